@@ -23,7 +23,7 @@ from hydration.mentions import find_mentioned, without_gone
 from hydration.polls import NO_BALLOT, Ballot, show_poll
 from hydration.visibility import People
 
-# Assembled tweets that a process remembers, some 3 kB each with the values they are made of.
+# A process memoizes this many assembled tweets. Each takes about 3 kB with its cached values.
 MEMOIZED = 8192
 
 
@@ -33,7 +33,7 @@ class HydratedTweet(NamedTuple):
     entry_id: int
     tweet_id: int
     is_visible: bool  # the viewer may see the tweet and the repost
-    left_out_until: float  # of timelines: see `People.left_out_until`
+    left_out_until: float  # applies to timelines: see `People.left_out_until`
     json: bytes
     follows_author: bool
     is_listed: bool  # see `People.is_listed`; if not, timelines leave it out, too
@@ -42,7 +42,7 @@ class HydratedTweet(NamedTuple):
 
 @dataclass(slots=True)
 class Parts:
-    """The known parts of a page. None is a part that does not exist; unknown parts have no key."""
+    """The data loaded for a page. A value of None does not exist; an unknown value has no key."""
 
     people: People
     entries: dict[int, Entry | None] = field(default_factory=dict)
@@ -85,11 +85,13 @@ class Parts:
         for user_id, code in zip(user_ids, codes.split(b"|"), strict=False):
             if relation := decode_relation(code):
                 self.people.relations[user_id] = relation
-        if viewer_id.isdigit():  # else it is junk
+        if viewer_id.isdigit():  # anything else is junk
             self.people.viewer_id = int(viewer_id)
 
     def has_tweet(self, entry_id: int) -> bool:
-        """Whether the entry and the tweet that it shows are known, or known not to exist."""
+        """Returns whether the entry and the tweet that it shows are known, or known not to
+        exist.
+        """
         if entry_id not in self.entries:
             return False
         entry = self.entries[entry_id]
@@ -103,25 +105,27 @@ class Parts:
         return tweet.quote_of is None or tweet.quote_of in self.entries
 
     def with_polls(self, tweet: Entry) -> list[Entry]:
-        """The tweet and the one that it quotes, if they have a poll."""
-        return [one for one in (tweet, self._find_quoted(tweet)) if one and one.poll]
+        """Returns the tweet and the one that it quotes, if they have a poll."""
+        return [entry for entry in (tweet, self._find_quoted(tweet)) if entry and entry.poll]
 
     def is_personal(self, tweet: Entry) -> bool:
-        """Whether it or its quoted tweet has a poll, or is not for everyone."""
-        return any(one and (one.poll or one.audience) for one in (tweet, self._find_quoted(tweet)))
+        """Returns whether the tweet or its quoted tweet has a poll, or is not for everyone."""
+        return any(
+            entry and (entry.poll or entry.audience) for entry in (tweet, self._find_quoted(tweet))
+        )
 
     def lacking_marks(self, tweet: Entry) -> list[int]:
-        """The tweet and the one that it quotes, if the viewer's ballot or mark is not known."""
+        """Returns the ids of the tweet and its quoted tweet whose mark or ballot is not loaded."""
         if not (tweet.poll or tweet.quote_of) or self.marks[tweet.tweet_id] == ANONYMOUS:
             return []
         return [
-            shown.tweet_id
-            for shown in filter(None, (tweet, self._find_quoted(tweet)))
-            if shown.tweet_id not in self.marks or (shown.poll and not self._find_ballot(shown))
+            entry.tweet_id
+            for entry in filter(None, (tweet, self._find_quoted(tweet)))
+            if entry.tweet_id not in self.marks or (entry.poll and not self._find_ballot(entry))
         ]
 
     def pairs(self, entry_ids: Sequence[int]) -> Iterator[tuple[int, Entry, Entry]]:
-        """The id of each entry that exists, the entry, and the tweet that it shows."""
+        """Yields the id of each entry that exists, the entry, and the tweet that it shows."""
         for entry_id in entry_ids:
             if (entry := self.entries.get(entry_id)) and (
                 tweet := self.entries.get(entry.tweet_id)
@@ -129,18 +133,18 @@ class Parts:
                 yield entry_id, entry, tweet
 
     def people_of(self, entry: Entry, tweet: Entry) -> list[int]:
-        """The author, the reposter, and the author of a quoted tweet."""
-        people = [tweet.user_id] if entry is tweet else [tweet.user_id, entry.user_id]
+        """Returns the author, the reposter, and the author of a quoted tweet."""
+        user_ids = [tweet.user_id] if entry is tweet else [tweet.user_id, entry.user_id]
         if quoted := self._find_quoted(tweet):
-            people.append(quoted.user_id)
-        return people
+            user_ids.append(quoted.user_id)
+        return user_ids
 
     def mentioned_in(self, tweet: Entry) -> list[int]:
         quoted = self._find_quoted(tweet)
         return find_mentioned(tweet.json + quoted.json if quoted else tweet.json)
 
     def assemble(self, entry_id: int, entry: Entry, tweet: Entry) -> HydratedTweet:
-        """Users who are not known, because accounts is down, are null."""
+        """Builds the tweet's JSON. Users who are unknown, because accounts is down, are null."""
         people = self.people
         mark = MARK_JSON[self.marks[tweet.tweet_id]]
         json = b'%b,"author":%b%b' % (self._with_poll(tweet), people.show(tweet.user_id), mark)
@@ -151,8 +155,8 @@ class Parts:
         reposter_id = None
         if entry is not tweet:
             reposter_id = entry.user_id
-            shown = people.show(reposter_id)
-            json += b',"entry_id":"%d","reposted_by":%b' % (entry_id, shown)
+            reposter_json = people.show(reposter_id)
+            json += b',"entry_id":"%d","reposted_by":%b' % (entry_id, reposter_json)
         is_listed = people.is_listed(entry.user_id)
         return HydratedTweet(
             entry_id,
@@ -169,11 +173,11 @@ class Parts:
         json = without_gone(tweet.json, self.people)
         if tweet.poll is None:
             return json + b',"poll":null'
-        shown = show_poll(tweet.poll, self._find_ballot(tweet) or NO_BALLOT)
-        return b'%b,"poll":%b' % (json, orjson.dumps(shown))
+        poll = show_poll(tweet.poll, self._find_ballot(tweet) or NO_BALLOT)
+        return b'%b,"poll":%b' % (json, orjson.dumps(poll))
 
     def _find_ballot(self, tweet: Entry) -> Ballot | None:
-        """A reset drops no voter's cached ballot: one of another round counts as unknown."""
+        """Ignores a ballot of another round, because a reset does not invalidate cached ballots."""
         ballot = self.ballots.get(tweet.tweet_id)
         return ballot if ballot and tweet.poll and ballot.round == tweet.poll.round else None
 
@@ -181,7 +185,7 @@ class Parts:
         return None if tweet.quote_of is None else self.entries.get(tweet.quote_of)
 
     def _show_quoted(self, tweet: Entry) -> bytes:
-        """One level: a quoted quote names its own quoted tweet by id."""
+        """Serializes only one level: if the quoted tweet is a quote, it has only `quote_of`."""
         quoted = self._find_quoted(tweet)
         if quoted is None or not self.people.may_see(quoted.audience, author_id=quoted.user_id):
             return b"null"
@@ -192,26 +196,26 @@ class Parts:
 
 @lru_cache(MEMOIZED)
 def assemble_cached(entry_id: int, row: Row) -> HydratedTweet | None:
-    """The tweet, or None if some part is not cached or the entry does not exist.
+    """Returns the tweet, or None if a value is not cached or the entry does not exist.
 
     Memoized: popular tweets repeat many times a second, and most viewers have the same relations to
-    their people. The row of a tweet that is not for everyone names the viewer.
+    their authors. The row of a tweet that is not for everyone names the viewer.
     """
     cached = CachedEntry._make(row)
-    parts = Parts(People())
-    parts.add(entry_id, cached)
-    if cached.author is None or not parts.has_tweet(entry_id):
+    page = Parts(People())
+    page.add(entry_id, cached)
+    if cached.author is None or not page.has_tweet(entry_id):
         return None
-    known = set(parts.people.users)
+    known_ids = set(page.people.users)
     if cached.mark != ANONYMOUS:
-        known &= parts.people.relations.keys()
-    for _, entry, tweet in parts.pairs([entry_id]):
-        if parts.people.is_limited(entry.user_id):
+        known_ids &= page.people.relations.keys()
+    for _, entry, tweet in page.pairs([entry_id]):
+        if page.people.is_limited(entry.user_id):
             return None  # the viewer may be the author, which the row does not say
-        if entry is not tweet and not parts.people.may_list_reposts(entry.user_id):
+        if entry is not tweet and not page.people.may_list_reposts(entry.user_id):
             return None  # the viewer may be the author or the reposter
-        if parts.lacking_marks(tweet) or tweet.shown_recipient_ids:
+        if page.lacking_marks(tweet) or tweet.shown_recipient_ids:
             return None
-        if parts.has_quoted(tweet) and known.issuperset(parts.people_of(entry, tweet)):
-            return parts.assemble(entry_id, entry, tweet)
+        if page.has_quoted(tweet) and known_ids.issuperset(page.people_of(entry, tweet)):
+            return page.assemble(entry_id, entry, tweet)
     return None

@@ -1,6 +1,7 @@
-"""Reads tweets as many viewers see them. The number of calls does not grow with the viewers.
+"""Reads tweets for many viewers at once. The number of calls does not grow with the viewers.
 
-Raises `Unavailable` if tweets or accounts is down, because nobody asks again for an event.
+Raises `Unavailable` if tweets or accounts is down, because no client would reload an incomplete
+event.
 """
 
 from collections.abc import Collection, Mapping
@@ -15,7 +16,7 @@ from hydration.polls import Ballot
 from hydration.read import read_parts
 from hydration.visibility import People
 
-# The facts that the rule needs.
+# The fields of a relation that the visibility rules need.
 _FACTS = ("following", "blocking", "blocked_by", "muting", "filtering")
 _NO_MARKS = Marks()
 _UNMARKED = mark_of(_NO_MARKS)
@@ -25,19 +26,19 @@ _BATCH = 300  # entries that are read at once
 def load_for_viewers(
     viewers: Mapping[int, Collection[int]],
 ) -> dict[tuple[int, int], HydratedTweet]:
-    """The results of `hydration.read.load` for each viewer, by entry and viewer.
+    """Returns the results of `hydration.read.load` for each viewer, by entry and viewer.
 
     `viewers` has the viewers of each entry. Entries that do not exist are left out.
     """
-    loaded: dict[tuple[int, int], HydratedTweet] = {}
+    results: dict[tuple[int, int], HydratedTweet] = {}
     for entry_ids in batched(viewers, _BATCH):
-        loaded |= _load({id: viewers[id] for id in entry_ids})
-    return loaded
+        results |= _load({id: viewers[id] for id in entry_ids})
+    return results
 
 
 def _load(viewers: Mapping[int, Collection[int]]) -> dict[tuple[int, int], HydratedTweet]:
-    shared = read_parts(list(viewers))
-    pairs = list(shared.pairs(list(viewers)))
+    shared_data = read_parts(list(viewers))
+    pairs = list(shared_data.pairs(list(viewers)))
     marks = tweets.find_marks(
         {
             Marked(tweet_id, viewer_id)
@@ -48,48 +49,51 @@ def _load(viewers: Mapping[int, Collection[int]]) -> dict[tuple[int, int], Hydra
     )
     relations = _read_relations(
         {
-            (viewer_id, person)
+            (viewer_id, user_id)
             for id, entry, tweet in pairs
-            for person in shared.people_of(entry, tweet)
+            for user_id in shared_data.people_of(entry, tweet)
             for viewer_id in viewers[id]
-            if person != viewer_id
+            if user_id != viewer_id
         }
     )
-    loaded = {}
+    results = {}
     for id, entry, tweet in pairs:
-        people, is_personal = shared.people_of(entry, tweet), shared.is_personal(tweet)
-        alike: dict[object, HydratedTweet] = {}  # most viewers have the same marks and relations
+        user_ids, is_personal = shared_data.people_of(entry, tweet), shared_data.is_personal(tweet)
+        memo: dict[object, HydratedTweet] = {}  # most viewers have the same marks and relations
         for viewer_id in viewers[id]:
-            own = relations.get(viewer_id, {})
-            kind: object = viewer_id
-            if not is_personal and viewer_id not in people:
-                marked = (Marked(tweet_id, viewer_id) for tweet_id in _with_quoted(tweet))
-                kind = (*map(marks.get, marked), *map(own.get, people))
-            if (shown := alike.get(kind)) is None:
-                parts = Parts(People(viewer_id, shared.people.users, own), shared.entries)
-                _add_marks(parts, tweet, viewer_id, marks)
-                shown = alike[kind] = parts.assemble(id, entry, tweet)
-            loaded[id, viewer_id] = shown
-    return loaded
+            viewer_relations = relations.get(viewer_id, {})
+            memo_key: object = viewer_id
+            if not is_personal and viewer_id not in user_ids:
+                mark_keys = (Marked(tweet_id, viewer_id) for tweet_id in _with_quoted(tweet))
+                memo_key = (*map(marks.get, mark_keys), *map(viewer_relations.get, user_ids))
+            if (result := memo.get(memo_key)) is None:
+                page = Parts(
+                    People(viewer_id, shared_data.people.users, viewer_relations),
+                    shared_data.entries,
+                )
+                _add_marks(page, tweet, viewer_id, marks)
+                result = memo[memo_key] = page.assemble(id, entry, tweet)
+            results[id, viewer_id] = result
+    return results
 
 
 def _with_quoted(tweet: Entry) -> tuple[int, ...]:
     return (tweet.tweet_id,) if tweet.quote_of is None else (tweet.tweet_id, tweet.quote_of)
 
 
-def _add_marks(parts: Parts, tweet: Entry, viewer_id: int, marks: Mapping[Marked, Marks]) -> None:
+def _add_marks(page: Parts, tweet: Entry, viewer_id: int, marks: Mapping[Marked, Marks]) -> None:
     for tweet_id in _with_quoted(tweet):
-        found = marks.get(Marked(tweet_id, viewer_id))
-        parts.marks[tweet_id] = mark_of(found) if found else _UNMARKED
-    for one in parts.with_polls(tweet):
-        assert one.poll
-        choices = marks.get(Marked(one.tweet_id, viewer_id), _NO_MARKS).choices
-        parts.ballots[one.tweet_id] = Ballot(one.poll.round, one.user_id == viewer_id, choices)
+        viewer_marks = marks.get(Marked(tweet_id, viewer_id))
+        page.marks[tweet_id] = mark_of(viewer_marks) if viewer_marks else _UNMARKED
+    for entry in page.with_polls(tweet):
+        assert entry.poll
+        choices = marks.get(Marked(entry.tweet_id, viewer_id), _NO_MARKS).choices
+        page.ballots[entry.tweet_id] = Ballot(entry.poll.round, entry.user_id == viewer_id, choices)
 
 
 def _read_relations(pairs: Collection[Pair]) -> dict[int, dict[int, Relation]]:
-    """By viewer and person."""
+    """Returns the relations by viewer and user."""
     relations: dict[int, dict[int, Relation]] = {}
-    for (viewer_id, person), relation in accounts.find_relations(pairs, facts=_FACTS).items():
-        relations.setdefault(viewer_id, {})[person] = relation
+    for (viewer_id, user_id), relation in accounts.find_relations(pairs, facts=_FACTS).items():
+        relations.setdefault(viewer_id, {})[user_id] = relation
     return relations

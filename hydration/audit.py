@@ -1,4 +1,4 @@
-"""Finds cached values that differ from what the services would give, and drops them."""
+"""Finds cached values that differ from the services' data, and drops them."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
@@ -38,7 +38,7 @@ _KINDS = ("tweet", "user", "marks", "relations", "filters")
 
 
 def iter_cached() -> Iterator[list[str]]:
-    """The names of all cached keys, in batches of some hundred. A name may occur twice."""
+    """Yields the names of all cached keys, in batches of some hundred. A name may occur twice."""
     for kind in _KINDS:
         names = redis_client().scan_iter(match=f"{kind}.{VERSION}:*", count=_SCANNED)
         for batch in batched(names, _SCANNED):
@@ -46,7 +46,8 @@ def iter_cached() -> Iterator[list[str]]:
 
 
 def find_stale(names: Sequence[str]) -> list[tuple[str, int]]:
-    """The stale keys among `names`, each with the field of a hash (`marks`, `relations`), else 0.
+    """Returns the stale keys among `names`, each with the field of a hash (`marks`, `relations`),
+    else 0.
 
     Leases and junk are not stale.
     """
@@ -72,7 +73,7 @@ def drop_stale(stale: Iterable[tuple[str, int]]) -> None:
 
 
 def _owner(name: str) -> int | None:
-    """The id in a key's name; None for a name that is not ours."""
+    """Returns the id in a key's name, or None for a name that is not ours."""
     return parse_id(name.partition(":")[2].removeprefix("{feed:").removesuffix("}"))
 
 
@@ -81,11 +82,11 @@ def _find_stale_entries(entry_ids: Sequence[int]) -> list[int]:
     for id, blob in zip(entry_ids, _fetch(map(tweet_key, entry_ids)), strict=True):
         decode_entry(cached, id, blob)
     originals = {entry.tweet_id for entry in cached.values() if entry}
-    shown = {tweet.entry_id: tweet for tweet in tweets.get_tweets({*cached, *originals})}
+    actual_tweets = {tweet.entry_id: tweet for tweet in tweets.get_tweets({*cached, *originals})}
     stale = []
     for id, entry in cached.items():
-        tweet = shown.get(id)
-        if entry and tweet is None and entry.tweet_id != id and entry.tweet_id not in shown:
+        tweet = actual_tweets.get(id)
+        if entry and tweet is None and entry.tweet_id != id and entry.tweet_id not in actual_tweets:
             continue  # a repost of a deleted tweet shows nothing, so its key does no harm
         if entry != (entry_of(tweet) if tweet else None):
             stale.append(id)
@@ -96,8 +97,8 @@ def _find_stale_users(user_ids: Sequence[int]) -> list[int]:
     cached: dict[int, bytes | None] = {}
     for id, blob in zip(user_ids, _fetch(map(user_key, user_ids)), strict=True):
         decode_user(cached, id, blob)
-    shown = {id: author_json(user) for id, user in accounts.get_users(cached).items()}
-    return [id for id, json in cached.items() if json != shown.get(id)]
+    actual_users = {id: author_json(user) for id, user in accounts.get_users(cached).items()}
+    return [id for id, json in cached.items() if json != actual_users.get(id)]
 
 
 def _find_stale_filters(viewer_ids: Sequence[int]) -> list[int]:
@@ -116,8 +117,9 @@ def _find_stale_marks(viewer_id: int) -> list[int]:
     for tweet in tweets.get_tweets([id for id in cached if cached[id][0]], viewer_id=viewer_id):
         mark, ballot = cached[tweet.entry_id]
         actual = find_ballot(tweet, viewer_id)
-        is_read = ballot and actual and ballot.round == actual.round  # readers ignore other rounds
-        if mark != mark_of(tweet) or (is_read and ballot != actual):
+        # readers ignore other rounds
+        is_current = ballot and actual and ballot.round == actual.round
+        if mark != mark_of(tweet) or (is_current and ballot != actual):
             stale.append(tweet.entry_id)
     return stale
 
@@ -133,15 +135,15 @@ def _find_stale_relations(viewer_id: int) -> list[int]:
 
 
 def _without_ended_mute(relation: Relation) -> Relation:
-    """Accounts leaves out a mute that has ended. Readers ignore it."""
+    """Clears an expired mute, which accounts leaves out and readers ignore."""
     if relation.muted_until is None or relation.muted_until > timezone.now():
         return relation
     return replace(relation, muting=False, muted_until=None)
 
 
 def _fetch_hash(name: str) -> list[tuple[int, bytes]]:
-    found: Any = value(run_all([("HGETALL", name)])[0]) or []
-    pairs = zip(found[::2], found[1::2], strict=True)
+    reply: Any = value(run_all([("HGETALL", name)])[0]) or []
+    pairs = zip(reply[::2], reply[1::2], strict=True)
     return [(int(id), cached) for id, cached in pairs if parse_id(id)]
 
 

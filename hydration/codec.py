@@ -20,7 +20,7 @@ A key may also hold a lease (`L…`, see `hydration.leases`) or junk, which the 
 count as not cached.
 
 The number in the names is the version of these formats. Processes of an older version read other
-keys, so they never show what only this version hides.
+keys, so they never show tweets that only this version hides.
 """
 
 import re
@@ -59,7 +59,7 @@ _RELATION = re.compile(rb"-|(f)?(?:(b)|(m)([0-9]{1,11})?)?(w)?")
 
 
 class CachedEntry(NamedTuple):
-    """The values that an entry is shown from. None is not cached."""
+    """The cached values from which an entry is assembled. None means not cached."""
 
     entry: bytes | None  # `tweet:` of the entry itself
     original: bytes | None  # `tweet:` of the tweet that a repost shows; None for a tweet
@@ -70,9 +70,9 @@ class CachedEntry(NamedTuple):
     quoted: bytes | None  # `tweet:` of the quoted tweet; None without a quote
     quoted_author: bytes | None
     mark: bytes | None  # the viewer's mark of the tweet; after `|`, that of a quoted tweet
-    # The viewer's relations to the author, the reposter and the quoted author, those who exist; `|`
-    # separates them. If a tweet is not for everyone, the answer depends on the viewer: then `/` and
-    # the viewer's id follow.
+    # The viewer's relations to the author, the reposter and the quoted author, as far as they
+    # exist; `|` separates them. If a tweet is not for everyone, the result depends on the viewer:
+    # then `/` and the viewer's id follow.
     relations: bytes | None
 
 
@@ -93,7 +93,7 @@ class Entry(NamedTuple):
 
     @property
     def shown_recipient_ids(self) -> Collection[int] | None:
-        """None unless the tweet is a message."""
+        """The recipients of a direct message, or None for any other tweet."""
         audience = self.audience
         return None if audience is None or audience.includes_followers else audience.recipient_ids
 
@@ -111,7 +111,7 @@ def user_key(user_id: int) -> str:
 
 
 def marks_key(viewer_id: int) -> str:
-    """In a Redis Cluster it is on the node of the viewer's timeline."""
+    """Returns a key that a Redis Cluster puts on the node of the viewer's timeline."""
     return f"marks.{VERSION}:{{feed:{viewer_id}}}"
 
 
@@ -120,7 +120,7 @@ def relations_key(viewer_id: int) -> str:
 
 
 def original_of(tweet: Tweet) -> Entry:
-    """The tweet's own entry, also if `tweet` was read by the id of a repost."""
+    """Returns the tweet's own entry, also if `tweet` was read by the id of a repost."""
     facts = show_facts(tweet)
     if tweet.visibility == MENTIONED:
         facts |= show_address(tweet)
@@ -148,12 +148,12 @@ def with_ballot(mark: bytes, ballot: Ballot) -> bytes:
 
 
 def split_mark(value: bytes | None) -> tuple[bytes | None, Ballot | None]:
-    """The key of `MARK_JSON` and the ballot in a cached mark. None is not cached."""
+    """Splits a cached mark into a key of `MARK_JSON` and a ballot. None means not cached."""
     mark, _, rest = (value or b"").partition(b"/")
     if mark not in MARK_JSON:
         return None, None
-    if rest and (found := _BALLOT.fullmatch(rest)):
-        return mark, Ballot(int(found[1]), bool(found[2]), tuple(map(int, found[3].decode())))
+    if rest and (match := _BALLOT.fullmatch(rest)):
+        return mark, Ballot(int(match[1]), bool(match[2]), tuple(map(int, match[3].decode())))
     return mark, None
 
 
@@ -188,11 +188,11 @@ def encode_relation(relation: Relation) -> bytes:
 
 @lru_cache(4096)
 def decode_relation(code: bytes) -> Relation | None:
-    """None for a lease or junk."""
-    found = _RELATION.fullmatch(code) if code else None
-    if found is None:
+    """Decodes a cached relation. Returns None for a lease or junk."""
+    match = _RELATION.fullmatch(code) if code else None
+    if match is None:
         return None
-    follows, blocked, muted, until, filtering = found.groups()
+    follows, blocked, muted, until, filtering = match.groups()
     return Relation(
         following=bool(follows),
         blocking=bool(blocked),
@@ -211,7 +211,7 @@ def decode_entry(entries: dict[int, Entry | None], entry_id: int, value: bytes |
 
 
 def decode_user(users: dict[int, bytes | None], user_id: int, value: bytes | None) -> None:
-    """Adds the author's JSON to `users` in the same way."""
+    """Adds the author's JSON to `users` as `decode_entry` adds an entry."""
     if value == _GONE:
         users[user_id] = None
         return

@@ -33,14 +33,14 @@ def filters_key(viewer_id: int) -> str:
 def words_of(filters: Iterable[Filter]) -> list[MutedWord]:
     return [
         MutedWord(
-            phrase=one.phrase,
-            normalised=normalise(one.phrase),
-            whole_word=one.whole_word,
-            contexts=list(one.contexts),
-            hides=one.action == "hide",
-            until=one.until.timestamp() if one.until else None,
+            phrase=word.phrase,
+            normalised=normalise(word.phrase),
+            whole_word=word.whole_word,
+            contexts=list(word.contexts),
+            hides=word.action == "hide",
+            until=word.until.timestamp() if word.until else None,
         )
-        for one in filters
+        for word in filters
     ]
 
 
@@ -51,7 +51,7 @@ def encode_words(words: Iterable[MutedWord]) -> bytes:
 
 @lru_cache(128)
 def decode_words(value: bytes | None) -> Sequence[MutedWord] | None:
-    """None for a missing key, a lease or junk."""
+    """Decodes the cached words. Returns None for a missing key, a lease or junk."""
     head, _, json = (value or b"").partition(b"\n")
     if head != b"W%d" % crc32(json):
         return None

@@ -1,4 +1,4 @@
-"""Applies a viewer's muted words to tweets. Every surface calls this before it cuts a page.
+"""Applies a viewer's muted words to tweets. Every list calls this before it paginates.
 
 The viewer's relation to a tweet's author says whether the viewer has filters. Pages read that
 relation anyway, so other viewers pay no round trip.
@@ -43,7 +43,7 @@ class Filters:
         return tweet._replace(json=b'%b,"filtered":%b}' % (tweet.json[:-1], orjson.dumps(phrases)))
 
     def mutes_hashtag(self, name: str, context: Context) -> bool:
-        """Whether its filter hides or warns: a hashtag alone can't be folded."""
+        """Returns whether any filter matches, even a warning, since a hashtag can't be folded."""
         return any(self._find_in(normalise(f"#{name}"), [context]))
 
     def _find(self, tweet: HydratedTweet, contexts: Collection[Context]) -> Iterator[MutedWord]:
@@ -65,23 +65,23 @@ NO_FILTERS = Filters(0)
 def apply_filters(
     tweets: list[HydratedTweet], context: Context, *, viewer_id: int | None, may_hide: bool = True
 ) -> list[HydratedTweet]:
-    """Leaves out the tweets that a filter hides, and folds those of which one warns.
+    """Leaves out the tweets that a filter hides, and folds those that a filter warns of.
 
     Without `may_hide` both are folded. While accounts is down, only cached filters apply.
     """
     if viewer_id is None or not any(tweet.may_be_filtered for tweet in tweets):
         return tweets
     filters = Filters(viewer_id, _load_words(viewer_id))
-    kept = []
+    results = []
     for tweet in tweets:
-        folded = filters.fold(tweet, context)
-        if folded is tweet or not (may_hide and filters.hides(tweet, context)):
-            kept.append(folded)
-    return kept
+        folded_tweet = filters.fold(tweet, context)
+        if folded_tweet is tweet or not (may_hide and filters.hides(tweet, context)):
+            results.append(folded_tweet)
+    return results
 
 
 def drop_muted_hashtags(names: Collection[str], *, viewer_id: int | None) -> list[str]:
-    """The names that the viewer does not mute in public places."""
+    """Returns the names that the viewer does not mute in public places."""
     if viewer_id is None or not names:
         return list(names)
     filters = Filters(viewer_id, _load_words(viewer_id))
@@ -89,12 +89,12 @@ def drop_muted_hashtags(names: Collection[str], *, viewer_id: int | None) -> lis
 
 
 def find_filters(tweets: Mapping[tuple[int, int], HydratedTweet]) -> dict[int, Filters]:
-    """By viewer, for an answer of `hydration.audiences`; without viewers who need none.
+    """Returns the filters by viewer for a result of `hydration.audiences`, if they may apply.
 
     Raises `Unavailable` if accounts is down.
     """
-    viewer_ids = {viewer_id for (_, viewer_id), one in tweets.items() if one.may_be_filtered}
-    return {id: Filters(id, words_of(found)) for id, found in get_filters(viewer_ids).items()}
+    viewer_ids = {viewer_id for (_, viewer_id), tweet in tweets.items() if tweet.may_be_filtered}
+    return {id: Filters(id, words_of(filters)) for id, filters in get_filters(viewer_ids).items()}
 
 
 def _load_words(viewer_id: int) -> Sequence[MutedWord]:
@@ -120,23 +120,23 @@ def _load_words(viewer_id: int) -> Sequence[MutedWord]:
 
 @lru_cache(2048)
 def _read_texts(json: bytes) -> list[tuple[str, str]]:
-    """The author's id and the normalised text of a tweet, and of the tweet that it quotes.
+    """Returns the author's id and the normalised text of a tweet, and of the tweet that it quotes.
 
     Line breaks separate the parts of a text, so that no phrase is found across two of them.
     """
     tweet = orjson.loads(json)
     return [
-        (one["user_id"], "\n".join(map(normalise, _parts_of(one))))
-        for one in (tweet, tweet.get("quoted"))
-        if one
+        (data["user_id"], "\n".join(map(normalise, _parts_of(data))))
+        for data in (tweet, tweet.get("quoted"))
+        if data
     ]
 
 
 def _parts_of(tweet: Json) -> Iterator[str]:
-    """A tweet that an older version cached lacks the newer fields; the search index has fewer."""
+    """Yields a tweet's texts. Older cached tweets and the search index lack some fields."""
     yield tweet["content"]
     yield tweet["content_warning"] or ""
-    yield from (picture["alt"] for picture in tweet.get("media") or ())
+    yield from (attachment["alt"] for attachment in tweet.get("media") or ())
     if poll := tweet.get("poll"):
         yield from (option["text"] for option in poll["options"])
     if preview := tweet.get("link_preview"):

@@ -2,7 +2,7 @@
 
 One script does that where all keys are on one server. In a Redis Cluster the values are on
 different nodes, so a level of them is fetched at a time: the entries; the originals of reposts, the
-quoted tweets, the people and the marks; the people behind those.
+quoted tweets, the users and the marks; the authors of those tweets.
 """
 
 import re
@@ -25,7 +25,7 @@ from hydration.codec import (
 )
 from hydration.mentions import find_mentioned
 
-# Defines `cached`, for scripts of other packages whose answers `complete` takes.
+# Defines `cached`, for other packages' scripts, whose results go to `hydration.read.complete`.
 LIBRARY = (
     f"local VERSION, ANONYMOUS = '.{VERSION}:', '{ANONYMOUS.decode()}'\n"
     f"{read_script('hydration/cached')}"
@@ -38,42 +38,42 @@ _REPOST = re.compile(rb"R(\d+)\|(\d+)")
 
 
 def fetch(entry_ids: Sequence[int], *, viewer_id: int | None) -> CachedValues:
-    """For each entry the fields of `hydration.codec.CachedEntry`, flat.
+    """Returns the fields of each entry's `hydration.codec.CachedEntry`, as one flat list.
 
-    In a cluster, values on nodes that are down count as not cached. Raises an outage if no node
-    answers.
+    In a cluster, values on nodes that are down count as not cached. Raises an outage error if no
+    node responds.
     """
     if settings.REDIS_IS_CLUSTER:
         return _Levels(viewer_id).fetch(entry_ids) if entry_ids else []
-    found: CachedValues = _LOAD(
+    values: CachedValues = _LOAD(
         keys=[marks_key(viewer_id or 0)], args=[viewer_id or "", *entry_ids]
     )
-    return found
+    return values
 
 
 def fetch_people(
     user_ids: Sequence[int], *, viewer_id: int | None, related_ids: Sequence[int]
 ) -> tuple[list[bytes | None], list[bytes | None]]:
-    """The cached values of users, and of the viewer's relations to others."""
+    """Returns the cached values of users, and of the viewer's relations to others."""
     names = list(map(user_key, user_ids))
     is_small = 0 < len(names) <= _MAX_IN_SCRIPT and 0 < len(related_ids) <= _MAX_IN_SCRIPT
     if viewer_id is not None and is_small and not settings.REDIS_IS_CLUSTER:
-        found, codes = _PEOPLE([relations_key(viewer_id), *names], related_ids)
+        values, codes = _PEOPLE([relations_key(viewer_id), *names], related_ids)
     else:
         commands: list[Command] = [("GET", name) for name in names]
         if viewer_id is not None and related_ids:
             commands.append(("HMGET", relations_key(viewer_id), *related_ids))
-        found = list(map(value, run_all(commands, is_partial=True)))
-        codes = found.pop() if len(found) > len(names) else None
-    return found, codes or [None] * len(related_ids)
+        values = list(map(value, run_all(commands, is_partial=True)))
+        codes = values.pop() if len(values) > len(names) else None
+    return values, codes or [None] * len(related_ids)
 
 
 class _Levels:
-    """Fetches what the values refer to, until all of it is there."""
+    """Fetches values from a Redis Cluster, following their references one level at a time."""
 
     def __init__(self, viewer_id: int | None) -> None:
         self._viewer_id = viewer_id
-        self._values: dict[str, Any] = {}  # None is not cached
+        self._values: dict[str, Any] = {}  # None means not cached
         self._relations: dict[int, bytes | None] = {viewer_id or 0: b"-"}
         self._marks: dict[int, bytes | None] = {}
 
@@ -81,52 +81,52 @@ class _Levels:
         self._fetch(map(tweet_key, entry_ids), (), ())
         while self._fetch_next(entry_ids):
             pass
-        return [part for entry_id in entry_ids for part in self._row(entry_id)]
+        return [field for entry_id in entry_ids for field in self._row(entry_id)]
 
     def _fetch_next(self, entry_ids: Sequence[int]) -> bool:
-        """The next level. Returns whether there was one."""
-        tweets: set[int] = set()
-        people: set[int] = set()
-        mentioned: set[int] = set()
+        """Fetches the next level. Returns whether there was one."""
+        tweet_ids: set[int] = set()
+        user_ids: set[int] = set()
+        mentioned_ids: set[int] = set()
         for entry_id in entry_ids:
             tweet_id, reposter_id = self._repost(entry_id)
             author_id, quoted_id, _ = self._tweet(tweet_id)
             quoted_author_id, _, _ = self._tweet(quoted_id)
-            tweets |= {id for id in (tweet_id, quoted_id) if id}
-            people |= {id for id in (author_id, reposter_id, quoted_author_id) if id}
-            mentioned.update(self._mentioned(tweet_id, quoted_id))
-        names = [*map(tweet_key, tweets), *map(user_key, people | mentioned)]
-        return self._fetch(names, people - self._relations.keys(), tweets - self._marks.keys())
+            tweet_ids |= {id for id in (tweet_id, quoted_id) if id}
+            user_ids |= {id for id in (author_id, reposter_id, quoted_author_id) if id}
+            mentioned_ids.update(self._mentioned(tweet_id, quoted_id))
+        names = [*map(tweet_key, tweet_ids), *map(user_key, user_ids | mentioned_ids)]
+        return self._fetch(names, user_ids - self._relations.keys(), tweet_ids - self._marks.keys())
 
     def _fetch(
-        self, names: Iterable[str], people: Collection[int], tweets: Collection[int]
+        self, names: Iterable[str], user_ids: Collection[int], tweet_ids: Collection[int]
     ) -> bool:
-        missing = [name for name in dict.fromkeys(names) if name not in self._values]
-        commands: list[Command] = [("GET", name) for name in missing]
-        own: list[tuple[dict[int, bytes | None], Collection[int]]] = []
+        missing_keys = [name for name in dict.fromkeys(names) if name not in self._values]
+        commands: list[Command] = [("GET", name) for name in missing_keys]
+        hash_reads: list[tuple[dict[int, bytes | None], Collection[int]]] = []
         if self._viewer_id is not None:
-            for name, found, ids in (
-                (relations_key(self._viewer_id), self._relations, people),
-                (marks_key(self._viewer_id), self._marks, tweets),
+            for name, target, ids in (
+                (relations_key(self._viewer_id), self._relations, user_ids),
+                (marks_key(self._viewer_id), self._marks, tweet_ids),
             ):
                 if ids:
                     commands.append(("HMGET", name, *ids))
-                    own.append((found, ids))
+                    hash_reads.append((target, ids))
         if not commands:
             return False
         values = list(map(value, run_all(commands, is_partial=True)))
-        self._values |= zip(missing, values[: len(missing)], strict=True)
-        for (found, ids), answer in zip(own, values[len(missing) :], strict=True):
-            found |= zip(ids, answer or [None] * len(ids), strict=True)
+        self._values |= zip(missing_keys, values[: len(missing_keys)], strict=True)
+        for (target, ids), reply in zip(hash_reads, values[len(missing_keys) :], strict=True):
+            target |= zip(ids, reply or [None] * len(ids), strict=True)
         return True
 
     def _repost(self, entry_id: int) -> tuple[int, int | None]:
-        """The tweet that an entry shows, and the reposter."""
+        """Returns the tweet that an entry shows, and the reposter."""
         match = _REPOST.match(self._values.get(tweet_key(entry_id)) or b"")
         return (int(match[1]), int(match[2])) if match else (entry_id, None)
 
     def _tweet(self, tweet_id: int | None) -> tuple[int | None, int | None, bool]:
-        """The author, the quoted tweet, and whether the tweet is not for everyone."""
+        """Returns the author, the quoted tweet, and whether the tweet is not for everyone."""
         value = self._values.get(tweet_key(tweet_id)) if tweet_id else None
         match = _TWEET.match(value or b"")
         if match is None:
@@ -141,8 +141,8 @@ class _Levels:
         tweet_id, reposter_id = self._repost(entry_id)
         author_id, quoted_id, is_restricted = self._tweet(tweet_id)
         quoted_author_id, _, is_quoted_restricted = self._tweet(quoted_id)
-        mentioned = (self._values.get(user_key(id)) for id in self._mentioned(tweet_id, quoted_id))
-        are_present = all(user and user.startswith(b"U") for user in mentioned)
+        mentions = (self._values.get(user_key(id)) for id in self._mentioned(tweet_id, quoted_id))
+        are_present = all(user and user.startswith(b"U") for user in mentions)
         row = [
             self._values.get(tweet_key(entry_id)),
             self._values.get(tweet_key(tweet_id)) if reposter_id else None,
@@ -153,12 +153,12 @@ class _Levels:
         ]
         if self._viewer_id is None:
             return [*row, ANONYMOUS, b""]
-        people = [id for id in (author_id, reposter_id, quoted_author_id) if id]
-        codes = [code for id in people if (code := self._relations.get(id))]
-        relations = b"|".join(codes) if author_id and len(codes) == len(people) else None
+        user_ids = [id for id in (author_id, reposter_id, quoted_author_id) if id]
+        codes = [code for id in user_ids if (code := self._relations.get(id))]
+        relations = b"|".join(codes) if author_id and len(codes) == len(user_ids) else None
         if relations and (is_restricted or is_quoted_restricted):
             relations += b"/%d" % self._viewer_id
         mark = self._marks.get(tweet_id)
-        if mark and quoted_id and (of_quoted := self._marks.get(quoted_id)):
-            mark += b"|" + of_quoted
+        if mark and quoted_id and (quoted_mark := self._marks.get(quoted_id)):
+            mark += b"|" + quoted_mark
         return [*row, mark, relations]

@@ -1,7 +1,7 @@
-"""Drops what a change makes stale from the cache.
+"""Invalidates the cached values that a change makes stale.
 
-The writer drops it after its commit. The worker that handles the change's event drops it again, in
-case the writer died in between.
+The writer drops them after its commit. The worker that handles the change's event drops them again,
+in case the writer died in between.
 """
 
 import logging
@@ -15,7 +15,7 @@ from common.redis.lanes import Command
 from hydration.codec import marks_key, relations_key, tweet_key, user_key
 from hydration.filter_codec import filters_key
 
-# Longer than a transaction lasts.
+# This is longer than a transaction lasts.
 _WITHHELD_SECONDS = 60
 
 log = logging.getLogger(__name__)
@@ -30,12 +30,12 @@ class Change:
     viewer: int | None = None  # the user whose marks of the entries changed
     marks_of: int | None = None  # the user whose marks of any tweets changed
     filters_of: Collection[int] = ()  # users whose muted words changed
-    # pairs of users who follow, block or mute each other since then, or do so no longer
+    # pairs of users between whom a follow, block or mute began or ended
     relations: Collection[tuple[int, int]] = ()
 
 
 def drop(change: Change) -> None:
-    """For handlers of events. Raises an outage, so that the message is retried."""
+    """Drops the values now. It raises during an outage, so that a handler's message is retried."""
     commands: list[Command] = [("UNLINK", tweet_key(id)) for id in change.entries]
     commands += [("UNLINK", user_key(id)) for id in change.users]
     # During an upgrade, processes of the previous version read these names.
@@ -47,26 +47,27 @@ def drop(change: Change) -> None:
         commands.append(("UNLINK", marks_key(change.marks_of)))
     for user_id in change.filters_of:  # each relation says whether the viewer has any
         commands += [("UNLINK", filters_key(user_id)), ("UNLINK", relations_key(user_id))]
-    for one, other in change.relations:
-        commands += [("HDEL", relations_key(one), other), ("HDEL", relations_key(other), one)]
+    for first, second in change.relations:
+        commands += [("HDEL", relations_key(first), second), ("HDEL", relations_key(second), first)]
     run_all(commands)
 
 
 def withhold_user(user_id: int) -> None:
     """Keeps the user's profile out of the cache, until its change is committed and dropped.
 
-    For a change that the next tweet must obey, even if that drop fails. Call it in the change's
-    transaction: it raises an outage, so that nothing changes while Redis is down.
+    Use it for a change that the next tweet must obey, even if that drop fails. Call it in the
+    change's transaction: it raises during an outage, so that nothing changes while Redis is down.
     """
     # a lease that no reader holds: see `hydration.leases`
     run("SET", user_key(user_id), "L", "EX", _WITHHELD_SECONDS)
 
 
 def drop_after_commit(service: str, change: Change, *, is_required: bool = False) -> None:
-    """Writers call it in their transaction. During an outage, only the worker drops the keys.
+    """Drops the values when the transaction commits. During an outage, the worker does it later.
 
-    With `is_required`, the commit raises that outage, although the change is stored. That is for a
-    change that shuts a reader out: its author must not rely on it while the cache lets them in.
+    With `is_required`, the commit raises the outage error, although the change is stored. That is
+    for a change that revokes a reader's access: its author must not rely on it while the cache
+    still grants access.
     """
 
     def drop_now() -> None:

@@ -1,9 +1,9 @@
 """Leases: a value that was read before a change is never cached after it.
 
 1. A reader that misses a key stores a lease (`L…`) under it *before* it reads the database, unless
-   another reader's lease is there: of concurrent readers, the first one caches.
+   another reader's lease is there, so only the first of several concurrent readers caches.
 2. A writer deletes the key after its commit (`hydration.invalidate`), the lease included.
-3. The reader caches what it read only if its lease is still there.
+3. The reader caches the value only if its lease is still there.
 
 If Redis refuses writes or is down, nothing is cached.
 """
@@ -19,8 +19,8 @@ from common.redis.commands import run_all
 from common.redis.lanes import Command
 from common.redis.scripts import Script, read_script
 
-SECONDS = 3600  # until a cached value expires, and a hash with all its fields
-MAX_FIELDS = 2000  # of a hash, such as the marks of one viewer
+SECONDS = 3600  # the lifetime of a cached value, and of a hash with all its fields
+MAX_FIELDS = 2000  # per hash, such as the marks of one viewer
 _LEASE_SECONDS = 10
 
 _LEASE = Script(read_script("hydration/lease"))
@@ -32,14 +32,14 @@ log = logging.getLogger(__name__)
 
 
 class Hash(NamedTuple):
-    """A key with a value for each of some ids."""
+    """The key of a Redis hash, and the ids that name some of its fields."""
 
     name: str
     ids: Collection[int]
 
 
 def take_lease(keys: Iterable[str], hashes: Iterable[Hash] = ()) -> bytes | None:
-    """Takes a lease on those keys, and on those fields of the hashes, without one.
+    """Takes a lease on the keys that have none, and on the fields of the hashes.
 
     Returns None if Redis refuses it or is down.
     """
@@ -61,7 +61,7 @@ def fill(
     *,
     seconds: int = SECONDS,
 ) -> None:
-    """Caches the values by key, and those in hashes, whose lease is still there."""
+    """Caches the values and the hash fields on which the lease is still held."""
     if lease is None:
         return
     commands = [_FILL.command([key], [lease, seconds, value]) for key, value in values.items()]

@@ -12,7 +12,8 @@ import orjson
 from grpc_services.clients.tweets import Entities
 from hydration.visibility import People
 
-# Within a string of JSON, the quotation marks would be escaped. scripts/cached.lua has it, too.
+# This cannot match inside a JSON string, whose quotation marks are escaped. scripts/cached.lua has
+# the same pattern.
 _MENTION = re.compile(rb'\{"user_id":"(\d+)"')
 
 
@@ -21,7 +22,7 @@ def find_mentioned(fragment: bytes) -> list[int]:
 
 
 def without_gone(fragment: bytes, people: People) -> bytes:
-    """Takes and returns a tweet's JSON without its closing brace."""
+    """Removes mentions of suspended and deleted users from JSON without its closing brace."""
     if not any(map(people.is_gone, find_mentioned(fragment))):
         return fragment
     facts = orjson.loads(fragment + b"}")
@@ -32,5 +33,5 @@ def without_gone(fragment: bytes, people: People) -> bytes:
 
 def keep_current(entities: Entities, people: People) -> Entities:
     """Does for entities what `without_gone` does for JSON."""
-    current = (mention for mention in entities.mentions if not people.is_gone(mention.user_id))
-    return replace(entities, mentions=tuple(current))
+    mentions = (mention for mention in entities.mentions if not people.is_gone(mention.user_id))
+    return replace(entities, mentions=tuple(mentions))

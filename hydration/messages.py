@@ -1,17 +1,18 @@
-"""Recognizes messages, which pages show in chats instead of feeds and profiles."""
+"""Recognizes direct messages, which pages show in chats instead of feeds and profiles."""
 
 from hydration.assembly import HydratedTweet
 from hydration.shapes import Json
 
-# Within a string of JSON the quotation marks would be escaped, and nobody can quote a message.
+# This cannot match inside a JSON string, whose quotation marks are escaped, or in a quoted tweet,
+# because nobody can quote a direct message.
 _IN_CHAT = b',"conversation_id":"'
 
 
 def is_in_chat(tweet: Json) -> bool:
-    """A message for its author alone has no chat."""
+    """Returns whether the tweet is in a chat. A direct message without recipients is not."""
     return bool(tweet.get("conversation_id"))
 
 
 def is_message(tweet: HydratedTweet) -> bool:
-    """As `is_in_chat`, without parsing."""
+    """Works like `is_in_chat`, without parsing the JSON."""
     return _IN_CHAT in tweet.json

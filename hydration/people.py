@@ -12,7 +12,7 @@ from hydration.visibility import NO_RELATION
 
 
 def show_people(user_ids: Sequence[int], *, viewer_id: int | None) -> list[Json]:
-    """In the order given, without those who are suspended, deleted, or block or are blocked.
+    """Returns the users' JSON in order, except if suspended, deleted or hidden by a block.
 
     Calls accounts, and raises `Unavailable` if it is down.
     """
@@ -28,13 +28,13 @@ def show_people(user_ids: Sequence[int], *, viewer_id: int | None) -> list[Json]
 
 
 def show_authors(user_ids: Sequence[int], *, viewer_id: int | None) -> list[Json]:
-    """As `show_people`, in the short form of a tweet's author, from the cache."""
+    """Works like `show_people`, but returns the short form of an author, from the cache."""
     people = load_people(user_ids, viewer_id=viewer_id, needs_all=True)
     return [orjson.loads(people.show(id)) for id in user_ids if people.may_see(None, author_id=id)]
 
 
 def show_people_to(pairs: Collection[Pair]) -> dict[Pair, Json]:
-    """As `show_people`, for pairs of a viewer and a user. The calls don't grow with the viewers."""
+    """Works like `show_people` for (viewer, user) pairs, without a call for each viewer."""
     users = accounts.get_users({id for _, id in pairs})
     relations = accounts.find_relations(pairs)
     return {

@@ -1,4 +1,4 @@
-"""Decides who sees the results of a poll. Every surface shows polls by `show_poll`."""
+"""Decides who sees the results of a poll. All output of polls goes through `show_poll`."""
 
 from collections.abc import Sequence
 from typing import Any, NamedTuple
@@ -9,7 +9,7 @@ from grpc_services.clients.tweets import Tweet
 
 
 class Ballot(NamedTuple):
-    """A viewer's part in one round of a poll."""
+    """A viewer's vote in one round of a poll."""
 
     round: int = 0
     is_author: bool = False
@@ -20,7 +20,7 @@ NO_BALLOT = Ballot()
 
 
 def find_ballot(tweet: Tweet, viewer_id: int | None) -> Ballot | None:
-    """Of the viewer for whom the tweet was read. None without a poll."""
+    """Returns the ballot of the viewer for whom the tweet was read, or None without a poll."""
     if tweet.poll is None:
         return None
     return Ballot(tweet.poll.round, tweet.user_id == viewer_id, tweet.choices)
@@ -33,7 +33,7 @@ def may_see_results(poll: Poll, ballot: Ballot) -> bool:
 
 
 def show_poll(poll: Poll, ballot: Ballot = NO_BALLOT) -> dict[str, Any]:
-    """The API's JSON, which `hydration.shapes.PollSerializer` describes."""
+    """Returns the API's JSON, which `hydration.shapes.PollSerializer` describes."""
     has_results = may_see_results(poll, ballot)
     return {
         "options": [

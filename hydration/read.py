@@ -52,7 +52,7 @@ class GetTweets(Protocol):
 def load(
     entry_ids: Sequence[int], *, viewer_id: int | None, get_tweets: GetTweets | None = None
 ) -> list[HydratedTweet]:
-    """The entries that exist, in the order given.
+    """Returns the entries that exist, in the order given.
 
     Raises `Unavailable` if tweets is down and an entry isn't cached. While accounts is down,
     authors who aren't cached are null.
@@ -74,12 +74,12 @@ def complete(
     viewer_id: int | None,
     get_tweets: GetTweets | None = None,
 ) -> list[HydratedTweet]:
-    """As `load`, from what `fragments.fetch` returned for the entries."""
+    """Works like `load`, starting from the values that `fragments.fetch` returned."""
     rows = rows_of(values)
     FRAGMENTS_READ.inc(len(rows))
-    assembled = list(map(assemble_cached, entry_ids, rows))
-    if None not in assembled:
-        return cast(list[HydratedTweet], assembled)
+    results = list(map(assemble_cached, entry_ids, rows))
+    if None not in results:
+        return cast(list[HydratedTweet], results)
     reader = _Reader(viewer_id, get_tweets=get_tweets)
     for entry_id, row in zip(entry_ids, rows, strict=True):
         reader.parts.add(entry_id, CachedEntry._make(row))
@@ -87,9 +87,9 @@ def complete(
 
 
 def read_parts(entry_ids: Sequence[int]) -> Parts:
-    """The parts that all viewers of the entries share: the tweets and their people.
+    """Returns the data that all viewers of the entries share: the tweets and their users.
 
-    Raises `Unavailable` if tweets or accounts is down and a part isn't cached.
+    Raises `Unavailable` if tweets or accounts is down and a value isn't cached.
     """
     reader = _Reader(None, needs_people=True)
     try:
@@ -105,19 +105,19 @@ def read_parts(entry_ids: Sequence[int]) -> Parts:
 
 
 def show(
-    found: Sequence[Tweet],
+    records: Sequence[Tweet],
     *,
     viewer_id: int | None,
     get_tweets: GetTweets | None = None,
     people: People | None = None,
 ) -> list[HydratedTweet]:
-    """As `load`, for tweets that the caller has read.
+    """Works like `load`, for tweets that the caller has already read.
 
-    `get_tweets` reads those that they quote. `people` are those whom the caller knows already.
+    `get_tweets` reads their quoted tweets. `people` has the users that are already loaded.
     """
     reader = _Reader(viewer_id, get_tweets=get_tweets, people=people)
-    reader.add(found)
-    return reader.read([tweet.entry_id for tweet in found])
+    reader.add(records)
+    return reader.read([tweet.entry_id for tweet in records])
 
 
 def check_visible(tweet: Tweet, *, viewer_id: int | None) -> None:
@@ -135,14 +135,17 @@ def is_visible(tweet: Tweet, *, viewer_id: int | None) -> bool:
 def load_people(
     user_ids: Collection[int], *, viewer_id: int | None, needs_all: bool = False
 ) -> People:
-    """While accounts is down, leaves out those who aren't cached, or with `needs_all` raises."""
+    """Loads the users, and the viewer's relations to them.
+
+    While accounts is down, it leaves out users who aren't cached, or raises with `needs_all`.
+    """
     reader = _Reader(viewer_id, needs_people=needs_all)
     reader.read_people(user_ids)
     return reader.parts.people
 
 
 class _Reader:
-    """Reads the parts of a page that aren't known, and caches them."""
+    """Reads the missing data of a page, and caches it."""
 
     def __init__(
         self,
@@ -154,15 +157,15 @@ class _Reader:
         people: People | None = None,
     ) -> None:
         self._viewer_id = viewer_id
-        self._is_cacheable = is_cacheable  # False after Redis failed to answer
-        self._needs_people = needs_people  # instead of null authors
+        self._is_cacheable = is_cacheable  # False after Redis failed to respond
+        self._needs_people = needs_people  # raise instead of returning null authors
         self._get_tweets = get_tweets or tweets.get_tweets
         self.parts = Parts(people or People(viewer_id))
         if viewer_id is not None:
             self.parts.people.relations[viewer_id] = NO_RELATION
 
     def add(self, found: Sequence[Tweet]) -> None:
-        """Tweets that were read from their table."""
+        """Adds tweets that were read from their table."""
         for tweet in found:
             self.parts.entries[tweet.id] = original_of(tweet)
             self.parts.marks[tweet.id] = ANONYMOUS if self._viewer_id is None else mark_of(tweet)
@@ -172,49 +175,55 @@ class _Reader:
                 self.parts.entries[tweet.entry_id] = entry_of(tweet)
 
     def read(self, entry_ids: Sequence[int]) -> list[HydratedTweet]:
-        parts = self.parts
-        self._read_tweets([id for id in entry_ids if not parts.has_tweet(id)])
-        quotes = [tweet for _, _, tweet in parts.pairs(entry_ids) if not parts.has_quoted(tweet)]
+        page = self.parts
+        self._read_tweets([id for id in entry_ids if not page.has_tweet(id)])
+        quotes = [tweet for _, _, tweet in page.pairs(entry_ids) if not page.has_quoted(tweet)]
         self._read_tweets({tweet.quote_of for tweet in quotes if tweet.quote_of})
-        pairs = list(parts.pairs(entry_ids))
-        if unmarked := {id for _, _, tweet in pairs for id in parts.lacking_marks(tweet)}:
-            self._read_marks(unmarked)
-            pairs = list(parts.pairs(entry_ids))
-        user_ids = {id for _, *pair in pairs for id in parts.people_of(*pair)}
+        pairs = list(page.pairs(entry_ids))
+        if unmarked_ids := {id for _, _, tweet in pairs for id in page.lacking_marks(tweet)}:
+            self._read_marks(unmarked_ids)
+            pairs = list(page.pairs(entry_ids))
+        user_ids = {id for _, *pair in pairs for id in page.people_of(*pair)}
         user_ids.update(id for *_, tweet in pairs for id in tweet.shown_recipient_ids or ())
-        self.read_people(user_ids, [id for *_, tweet in pairs for id in parts.mentioned_in(tweet)])
-        return [parts.assemble(*pair) for pair in pairs]
+        self.read_people(user_ids, [id for *_, tweet in pairs for id in page.mentioned_in(tweet)])
+        return [page.assemble(*pair) for pair in pairs]
 
-    def _read_tweets(self, missing: Collection[int]) -> None:
-        if not missing:
+    def _read_tweets(self, missing_ids: Collection[int]) -> None:
+        if not missing_ids:
             return
-        FRAGMENTS_MISSED.labels("tweet").inc(len(missing))
+        FRAGMENTS_MISSED.labels("tweet").inc(len(missing_ids))
         entries = self.parts.entries
         # Originals are requested by their own ids, because the id of a deleted repost leads to no
-        # original. So a requested id that the answer lacks does not exist, and only requested ids
+        # original. So a requested id that the response lacks does not exist, and only requested ids
         # are cached.
-        originals = [entry.tweet_id for id in missing if (entry := entries.get(id))]
-        requested = list(dict.fromkeys([*missing, *originals]))
-        own = [] if self._viewer_id is None else [Hash(marks_key(self._viewer_id), requested)]
-        lease = take_lease(map(tweet_key, requested), own) if self._is_cacheable else None
+        originals = [entry.tweet_id for id in missing_ids if (entry := entries.get(id))]
+        requested_ids = list(dict.fromkeys([*missing_ids, *originals]))
+        hashes = (
+            [] if self._viewer_id is None else [Hash(marks_key(self._viewer_id), requested_ids)]
+        )
+        lease = take_lease(map(tweet_key, requested_ids), hashes) if self._is_cacheable else None
 
-        entries.update(dict.fromkeys(requested))
-        fresh = self._get_tweets(requested, viewer_id=self._viewer_id)
-        self.add(fresh)
+        entries.update(dict.fromkeys(requested_ids))
+        records = self._get_tweets(requested_ids, viewer_id=self._viewer_id)
+        self.add(records)
 
-        values = {tweet_key(id): encode_entry(id, entries[id]) for id in requested}
+        values = {tweet_key(id): encode_entry(id, entries[id]) for id in requested_ids}
         fill(
-            lease, values, {key.name: {one.id: self._mark(one.id) for one in fresh} for key in own}
+            lease,
+            values,
+            {key.name: {tweet.id: self._mark(tweet.id) for tweet in records} for key in hashes},
         )
 
     def _read_marks(self, tweet_ids: Collection[int]) -> None:
-        """Leaves the cached tweets alone. While tweets is down, polls look as before a vote."""
-        own = Hash(marks_key(self._viewer_id or 0), tweet_ids)
-        lease = take_lease((), [own]) if self._is_cacheable else None
+        """Caches only the viewer's marks. While tweets is down, polls look as before a vote."""
+        marks_hash = Hash(marks_key(self._viewer_id or 0), tweet_ids)
+        lease = take_lease((), [marks_hash]) if self._is_cacheable else None
         with suppress(Unavailable):
-            fresh = self._get_tweets(tweet_ids, viewer_id=self._viewer_id)
-            self.add(fresh)
-            fill(lease, {}, {own.name: {one.id: self._mark(one.id) for one in fresh}})
+            records = self._get_tweets(tweet_ids, viewer_id=self._viewer_id)
+            self.add(records)
+            fill(
+                lease, {}, {marks_hash.name: {tweet.id: self._mark(tweet.id) for tweet in records}}
+            )
 
     def _mark(self, tweet_id: int) -> bytes:
         mark, ballot = self.parts.marks[tweet_id], self.parts.ballots.get(tweet_id)
@@ -223,57 +232,61 @@ class _Reader:
     def read_people(self, user_ids: Collection[int], mentioned_ids: Collection[int] = ()) -> None:
         """Tries the cache first: an author may be cached even if the tweet was not."""
         users, relations = self.parts.people.users, self.parts.people.relations
-        unknown = [id for id in dict.fromkeys([*user_ids, *mentioned_ids]) if id not in users]
-        unrelated = [id for id in user_ids if self._lacks_relation(id)]
-        if (unknown or unrelated) and self._is_cacheable:
+        unknown_ids = [id for id in dict.fromkeys([*user_ids, *mentioned_ids]) if id not in users]
+        relation_ids = [id for id in user_ids if self._lacks_relation(id)]
+        if (unknown_ids or relation_ids) and self._is_cacheable:
             try:
                 values, codes = fragments.fetch_people(
-                    unknown, viewer_id=self._viewer_id, related_ids=unrelated
+                    unknown_ids, viewer_id=self._viewer_id, related_ids=relation_ids
                 )
             except OUTAGES as error:
                 log.warning("the cache is down: %s", error)
                 self._is_cacheable = False
             else:
-                for id, value in zip(unknown, values, strict=True):
+                for id, value in zip(unknown_ids, values, strict=True):
                     decode_user(users, id, value)
-                for id, code in zip(unrelated, codes, strict=True):
+                for id, code in zip(relation_ids, codes, strict=True):
                     if relation := decode_relation(code or b""):
                         relations[id] = relation
-        self._call_users([id for id in unknown if id not in users])
-        self._call_relations([id for id in unrelated if id not in relations])
+        self._call_users([id for id in unknown_ids if id not in users])
+        self._call_relations([id for id in relation_ids if id not in relations])
 
     def _lacks_relation(self, user_id: int) -> bool:
         return self._viewer_id is not None and user_id not in self.parts.people.relations
 
-    def _call_users(self, missing: Sequence[int]) -> None:
-        if not missing:
+    def _call_users(self, missing_ids: Sequence[int]) -> None:
+        if not missing_ids:
             return
-        FRAGMENTS_MISSED.labels("user").inc(len(missing))
-        lease = take_lease(map(user_key, missing)) if self._is_cacheable else None
+        FRAGMENTS_MISSED.labels("user").inc(len(missing_ids))
+        lease = take_lease(map(user_key, missing_ids)) if self._is_cacheable else None
         try:
-            found = accounts.get_users(missing)
+            users = accounts.get_users(missing_ids)
         except Unavailable:
             if self._needs_people:
                 raise
             return  # the tweets are shown with a null author
         values = {}
-        for user_id in missing:
-            user = found.get(user_id)
+        for user_id in missing_ids:
+            user = users.get(user_id)
             json = self.parts.people.users[user_id] = author_json(user) if user else None
             values[user_key(user_id)] = encode_user(user_id, json)
         fill(lease, values)
 
-    def _call_relations(self, missing: Sequence[int]) -> None:
-        if not missing or self._viewer_id is None:
+    def _call_relations(self, missing_ids: Sequence[int]) -> None:
+        if not missing_ids or self._viewer_id is None:
             return
-        FRAGMENTS_MISSED.labels("relation").inc(len(missing))
-        own = Hash(relations_key(self._viewer_id), missing)
-        lease = take_lease((), [own]) if self._is_cacheable else None
+        FRAGMENTS_MISSED.labels("relation").inc(len(missing_ids))
+        relations_hash = Hash(relations_key(self._viewer_id), missing_ids)
+        lease = take_lease((), [relations_hash]) if self._is_cacheable else None
         try:
-            found = accounts.get_relations(viewer_id=self._viewer_id, user_ids=missing)
+            relations = accounts.get_relations(viewer_id=self._viewer_id, user_ids=missing_ids)
         except Unavailable:
             if self._needs_people:
                 raise
             return  # see `hydration.visibility`
-        self.parts.people.relations.update(found)
-        fill(lease, {}, {own.name: {id: encode_relation(found[id]) for id in missing}})
+        self.parts.people.relations.update(relations)
+        fill(
+            lease,
+            {},
+            {relations_hash.name: {id: encode_relation(relations[id]) for id in missing_ids}},
+        )

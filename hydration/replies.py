@@ -1,4 +1,4 @@
-"""Decides which replies belong to a reader's conversations. The feed and live updates both ask."""
+"""Decides which replies a viewer's feed shows. The feed and live updates share these rules."""
 
 import time
 from functools import lru_cache
@@ -11,19 +11,21 @@ from hydration.assembly import MEMOIZED, HydratedTweet
 
 class Reply(NamedTuple):
     parent_id: int
-    parent_user_id: int | None  # None in an old tweet that is not completed yet
-    continues_thread: bool  # the author answers a tweet of their own
+    parent_user_id: int | None  # None in an old tweet that is not backfilled yet
+    continues_thread: bool  # the author replies to a tweet of their own
 
 
 @lru_cache(MEMOIZED)
 def find_reply(tweet: HydratedTweet) -> Reply | None:
-    """None if the tweet answers no other. Memoized, because it parses the JSON."""
+    """Returns the facts of a reply, or None for another tweet. It is memoized: it parses JSON."""
     facts = orjson.loads(tweet.json)
     if facts["parent_id"] is None:
         return None
-    answered = facts["parent_user_id"]
+    parent_user_id = facts["parent_user_id"]
     return Reply(
-        int(facts["parent_id"]), int(answered) if answered else None, answered == facts["user_id"]
+        int(facts["parent_id"]),
+        int(parent_user_id) if parent_user_id else None,
+        parent_user_id == facts["user_id"],
     )
 
 
@@ -33,14 +35,14 @@ def continues_thread(tweet: HydratedTweet) -> bool:
 
 
 def is_in_timelines(tweet: HydratedTweet) -> bool:
-    """Whether the viewer may see the tweet, and mutes none of its people."""
+    """Returns whether the viewer may see the tweet, and mutes none of its users."""
     return tweet.is_visible and tweet.left_out_until <= time.time()
 
 
 def is_side_talk(tweet: HydratedTweet, parent: HydratedTweet | None, *, viewer_id: int) -> bool:
-    """Whether the tweet answers somebody whom the viewer does not follow, or a hidden tweet.
+    """Returns whether the tweet replies to a hidden tweet, or to a user the viewer doesn't follow.
 
-    Reposts, parts of an author's own thread and answers to the viewer are never side talk.
+    Reposts, posts of an author's own thread and replies to the viewer never count.
     """
     reply = find_reply(tweet)
     if reply is None or tweet.entry_id != tweet.tweet_id:

@@ -1,4 +1,4 @@
-"""The shapes of users and tweets in answers: one list of fields for each.
+"""The shapes of users and tweets in responses: one list of fields for each.
 
 A list gives a shape's JSON, the serializer that describes it to the OpenAPI schema, and an example.
 A field shows the attribute of the same name of the client's dataclass. Everything here is pure.
@@ -36,7 +36,7 @@ class Field:
     example: object = _NO_EXAMPLE
     help_text: str | None = None
     is_nullable: bool = False
-    is_optional: bool = False  # some answers leave it out
+    is_optional: bool = False  # some responses leave it out
 
     def schema(self) -> Any:
         return self.kind.schema(
@@ -53,11 +53,11 @@ class ShapeSerializer(serializers.Serializer[Any]):
 
 
 def show(shape: Iterable[Field], source: object) -> Json:
-    shown = {}
+    data = {}
     for field in shape:
         value, to_json = getattr(source, field.name), field.kind.to_json
-        shown[field.name] = value if to_json is None or value is None else to_json(value)
-    return shown
+        data[field.name] = value if to_json is None or value is None else to_json(value)
+    return data
 
 
 def example(shape: Iterable[Field]) -> Json:
@@ -67,7 +67,9 @@ def example(shape: Iterable[Field]) -> Json:
 ID = Kind(str, serializers.CharField)
 TEXT = Kind(None, serializers.CharField)
 TEXT_OR_EMPTY = Kind(None, partial(serializers.CharField, allow_blank=True))
-TEXTS = Kind(list, lambda **given: serializers.ListField(child=serializers.CharField(), **given))
+TEXTS = Kind(
+    list, lambda **options: serializers.ListField(child=serializers.CharField(), **options)
+)
 COUNT = Kind(None, serializers.IntegerField)
 NUMBER = Kind(None, serializers.FloatField)
 FLAG = Kind(None, serializers.BooleanField)
@@ -80,7 +82,7 @@ _SIGNED_IN = "only for a signed-in viewer"
 
 
 def list_of(shape: tuple[Field, ...], serializer: type[ShapeSerializer]) -> Kind:
-    """A list of objects of the shape, which the serializer has."""
+    """Returns the kind for a list of objects of this shape, which `serializer` describes."""
     return Kind(lambda items: [show(shape, item) for item in items], partial(serializer, many=True))
 
 
@@ -162,7 +164,7 @@ class UserSerializer(ShapeSerializer):
 
 
 def show_author(user: User) -> Json:
-    """`limited` comes last, where `hydration.visibility` looks for it."""
+    """Puts `limited` last, where `hydration.visibility` looks for it."""
     return show(AUTHOR, user) | ({"limited": True} if user.limited else {})
 
 
@@ -232,7 +234,7 @@ class AttachmentSerializer(ShapeSerializer):  # describes `Attachment.show`
 
 
 ATTACHMENTS = Kind(
-    lambda attachments: [one.show() for one in attachments],
+    lambda attachments: [attachment.show() for attachment in attachments],
     partial(AttachmentSerializer, many=True),
 )
 
@@ -370,7 +372,7 @@ def show_facts(tweet: Tweet) -> Json:
 
 
 def show_address(message: Tweet) -> Json:
-    """The further facts of a direct message."""
+    """Returns the fields that only a direct message has."""
     chat_id = message.chat_id
     return {
         "recipient_ids": list(map(str, message.recipient_ids)),

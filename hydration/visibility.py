@@ -1,6 +1,6 @@
 """Decides who may see a tweet, and which tweets a viewer's timelines leave out.
 
-Every surface that shows tweets asks `People`. The rules are pure: callers read the facts. While
+All code that shows tweets asks `People`. The rules are pure: callers read the facts. While
 accounts is down, people may be unknown: then tweets for everyone are shown, and others only to
 their author and recipients.
 """
@@ -28,14 +28,14 @@ class Audience(NamedTuple):
 
 
 def audience_of(tweet: Tweet) -> Audience | None:
-    """None if the tweet is for everyone."""
+    """Returns the tweet's audience, or None if the tweet is for everyone."""
     if tweet.visibility in (PUBLIC, UNLISTED):
         return None
     return Audience(tweet.visibility == FOLLOWERS, tweet.recipient_ids)
 
 
 def may_report_under_block(audience: Audience | None, reporter_id: int) -> bool:
-    """A block must not protect a tweet that is for everyone, or that addresses the reporter.
+    """Allows reporting a tweet despite a block if it is for everyone, or addresses the reporter.
 
     Direct messages follow `People.may_still_read` instead.
     """
@@ -45,7 +45,7 @@ def may_report_under_block(audience: Audience | None, reporter_id: int) -> bool:
 
 
 def is_listed(is_limited: bool, relation: Relation) -> bool:
-    """Whether search, public lists and hashtags may bring an account to a viewer.
+    """Returns whether search, public lists and hashtags may show an account to a viewer.
 
     An account that moderators limit reaches its followers only. Its profile, threads, and others'
     reposts show it as before. Trends and the search index have no viewer, and leave it out for all.
@@ -54,7 +54,7 @@ def is_listed(is_limited: bool, relation: Relation) -> bool:
 
 
 def may_show_linked(*, of_viewer: Relation, of_linker: Relation) -> bool:
-    """Whether a link to a tweet that the viewer may see shows that tweet, as a quote would.
+    """Returns whether a link to a tweet that the viewer may see shows that tweet, as a quote would.
 
     The relations are to its author. A block between the two authors also prevents a quote.
     """
@@ -63,16 +63,18 @@ def may_show_linked(*, of_viewer: Relation, of_linker: Relation) -> bool:
 
 @dataclass(slots=True)
 class People:
-    """Facts about the people behind some tweets, and how one viewer stands to them."""
+    """The authors and other users of some tweets, and one viewer's relations to them."""
 
     viewer_id: int | None = None  # None is an anonymous viewer
-    users: dict[int, bytes | None] = field(default_factory=dict)  # JSON; None has no account
-    relations: dict[int, Relation] = field(default_factory=dict)  # of the viewer to these people
+    users: dict[int, bytes | None] = field(default_factory=dict)  # JSON; None if gone
+    relations: dict[int, Relation] = field(default_factory=dict)  # by user id
 
     def may_see(
         self, audience: Audience | None, *, author_id: int, reposter_id: int | None = None
     ) -> bool:
-        """Whether the viewer may see an author's tweet, by itself or as somebody's repost."""
+        """Returns whether the viewer may see an author's tweet, by itself or as somebody's
+        repost.
+        """
         if not self._may_meet(author_id):
             return False
         if reposter_id is not None and not self._may_see_repost(reposter_id, author_id):
@@ -84,7 +86,7 @@ class People:
         return audience.includes_followers and self._relation(author_id).following
 
     def may_still_read(self, audience: Audience | None, *, author_id: int) -> bool:
-        """Whether the viewer keeps a message, even under a block.
+        """Returns whether the viewer keeps a message, even under a block.
 
         This only lets the viewer read and report it: in its chat, by its id, and in an export.
         """
@@ -93,14 +95,15 @@ class People:
         return self.viewer_id in audience.recipient_ids
 
     def left_out_until(self, user_ids: Iterable[int]) -> float:
-        """Until when timelines leave out a tweet because of its author, reposter or quoted author.
+        """Returns until when timelines leave out a tweet because of its author, reposter or quoted
+        author.
 
-        In seconds since 1970: 0 is never, infinity for ever.
+        The result is in seconds since 1970. 0 means never, and infinity means for ever.
         """
         return max(map(self._hidden_until, user_ids))
 
     def is_listed(self, author_id: int) -> bool:
-        """The function `is_listed`, for this viewer."""
+        """Applies the function `is_listed` for this viewer, who always sees their own account."""
         is_own = self.viewer_id == author_id
         return is_own or is_listed(self.is_limited(author_id), self._relation(author_id))
 
@@ -108,33 +111,35 @@ class People:
         return self.show(user_id).endswith(_LIMITED)
 
     def may_list_reposts(self, user_id: int) -> bool:
-        """Reposts of a locked account are for its followers, as are those of an unknown one."""
+        """Shows the reposts of a locked or unknown account only to itself and its followers."""
         if user_id == self.viewer_id or self.follows(user_id):
             return True
         user = orjson.loads(self.show(user_id))
         return user is not None and not user["locked"]
 
     def may_name_reposter(self, user_id: int, *, author_id: int) -> bool:
-        """The author of the reposted tweet sees every reposter, as the notifications name them."""
+        """Lets the tweet's author see every reposter, because notifications name them."""
         return self.viewer_id == author_id or self.may_list_reposts(user_id)
 
     def filters_words_of(self, author_id: int) -> bool:
-        """Whether the viewer has muted words. They never apply to the viewer's own tweets."""
+        """Returns whether the viewer has muted words. They never apply to the viewer's own
+        tweets.
+        """
         return author_id != self.viewer_id and self._relation(author_id).filtering
 
     def follows(self, user_id: int) -> bool:
         return self._relation(user_id).following
 
     def is_blocked(self, user_id: int) -> bool:
-        """Whether the viewer blocks the user, or is blocked."""
+        """Returns whether the viewer blocks the user, or is blocked."""
         return self._relation(user_id).is_blocked
 
     def is_gone(self, user_id: int) -> bool:
-        """Whether the user is suspended or has no account."""
+        """Returns whether the user is suspended or has no account."""
         return self.users.get(user_id, _UNKNOWN) is None
 
     def show(self, user_id: int) -> bytes:
-        """The JSON of an author; null for one who is unknown or has no account."""
+        """Returns an author's JSON, which is null for a user who is unknown or has no account."""
         return self.users.get(user_id) or _UNKNOWN
 
     def _may_meet(self, user_id: int) -> bool:

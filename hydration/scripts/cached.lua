@@ -19,11 +19,11 @@ local function cached(entries, viewer)
     return by_id
   end
 
-  -- The viewer's values of these fields in a hash, without those that are not cached.
-  local function fetch_own(name, fields)
+  -- Returns the viewer's values of these fields in a hash, without those that are not cached.
+  local function fetch_of_viewer(name, fields)
     if viewer == '' or #fields == 0 then return {} end
     local values = redis.pcall('HMGET', name .. VERSION .. '{feed:' .. viewer .. '}', unpack(fields))
-    return values.err and {} or values -- a value of another type
+    return values.err and {} or values -- an error means that the key has another type
   end
 
   local function add_once(ids, seen, id)
@@ -33,15 +33,15 @@ local function cached(entries, viewer)
     end
   end
 
-  -- by the index of the entry
+  -- These tables are indexed like `entries`.
   local values = fetch('tweet', entries)
   local tweet_ids, author_ids, reposter_ids, quoted_ids, is_restricted = {}, {}, {}, {}, {}
   local lacks_mentioned = {}
-  -- each once
+  -- These lists have no duplicates.
   local original_ids, quotes, user_ids = {}, {}, {}
   local seen_originals, seen_quotes, seen_users = {}, {}, {}
 
-  -- Whether each user whom a tweet mentions has a cached account: see hydration/mentions.py.
+  -- Returns whether each user whom a tweet mentions has a cached account: see hydration/mentions.py.
   local function are_mentioned_present(value)
     local first, last = find(value, '[{"user_id":"', 1, true)
     if not first then return true end
@@ -88,7 +88,7 @@ local function cached(entries, viewer)
   local quoted, quoted_authors, quoted_marks = {}, {}, {}
   if #quotes > 0 then
     quoted = fetch_by_id('tweet', quotes)
-    for i, mark in ipairs(fetch_own('marks', quotes)) do quoted_marks[quotes[i]] = mark end
+    for i, mark in ipairs(fetch_of_viewer('marks', quotes)) do quoted_marks[quotes[i]] = mark end
     for i, id in pairs(quoted_ids) do
       local author, _, audience = match(quoted[id] or '', TWEET)
       quoted_authors[i] = author
@@ -98,8 +98,8 @@ local function cached(entries, viewer)
     end
   end
 
-  local users, marks = fetch_by_id('user', user_ids), fetch_own('marks', tweet_ids)
-  local relations, codes = {}, fetch_own('relations', user_ids)
+  local users, marks = fetch_by_id('user', user_ids), fetch_of_viewer('marks', tweet_ids)
+  local relations, codes = {}, fetch_of_viewer('relations', user_ids)
   for i = 1, #codes do relations[user_ids[i]] = codes[i] end
   relations[viewer] = '-'
 
@@ -126,8 +126,8 @@ local function cached(entries, viewer)
     if viewer == '' then
       flat[n + 7], flat[n + 8] = ANONYMOUS, ''
     else
-      local mark, of_quoted = marks[i] or false, quoted_marks[quoted_ids[i]]
-      flat[n + 7] = mark and of_quoted and mark .. '|' .. of_quoted or mark
+      local mark, quoted_mark = marks[i] or false, quoted_marks[quoted_ids[i]]
+      flat[n + 7] = mark and quoted_mark and mark .. '|' .. quoted_mark or mark
       flat[n + 8] = author and relations_of(i) or false
     end
     n = n + 8

@@ -1,5 +1,5 @@
 -- Stores the fields of a hash whose lease is still there.
--- KEYS: the hash. ARGV: the lease, the most fields to keep, then pairs of a field and its value.
+-- KEYS: the hash. ARGV: the lease, the maximum number of fields, then pairs of a field and its value.
 for i = 3, #ARGV, 2 do
   if redis.pcall('HGET', KEYS[1], ARGV[i]) == ARGV[1] then
     redis.call('HSET', KEYS[1], ARGV[i], ARGV[i + 1])

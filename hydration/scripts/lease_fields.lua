@@ -4,6 +4,6 @@ if redis.call('TYPE', KEYS[1]).ok ~= 'hash' then redis.call('DEL', KEYS[1]) end
 for i = 3, #ARGV do
   redis.call('HSET', KEYS[1], ARGV[i], ARGV[1]) -- fields don't expire: the earlier holder may be dead
 end
--- Later fields do not extend the hash, or an active reader would keep a wrong one for ever.
+-- Later fields do not extend the TTL, or an active reader could keep a stale field for ever.
 if redis.call('TTL', KEYS[1]) < 0 then redis.call('EXPIRE', KEYS[1], ARGV[2]) end
 return 1

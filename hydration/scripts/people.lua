@@ -1,4 +1,4 @@
--- The cached values of users, and of a viewer's relations. Only for a Redis that is no cluster.
+-- Returns the cached values of users and of a viewer's relations. It does not work in a cluster.
 -- KEYS: the viewer's relations, then the users. ARGV: the ids of the related users.
 local relations = redis.pcall('HMGET', KEYS[1], unpack(ARGV))
 return {redis.call('MGET', unpack(KEYS, 2)), not relations.err and relations}
