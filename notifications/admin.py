@@ -1,4 +1,4 @@
-"""The admin's pages of notifications, which show them only."""
+"""The admin's read-only pages of notifications."""
 
 from datetime import datetime
 
@@ -22,7 +22,7 @@ class NotificationAdmin(LargeTableAdmin):
     search_help_text = "the id of the recipient or of the actor"
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Notification]:
-        """Leaves out those to reporters, which would name them to reported staff."""
+        """Leaves out notifications to reporters, which would reveal them to reported staff."""
         return Notification.objects.exclude(kind="report").order_by("-id")
 
     def get_search_results(
@@ -32,7 +32,7 @@ class NotificationAdmin(LargeTableAdmin):
         if not term:
             return queryset, False
         id = parse_id(term)
-        received = Q(user_id=id, kind__in=KINDS, state=State.SHOWN)  # as their index has them
+        received = Q(user_id=id, kind__in=KINDS, state=State.SHOWN)  # matches the index
         return queryset.filter(received | Q(actor_id=id)), False
 
     @admin.display

@@ -1,6 +1,6 @@
-"""Tells live updates of notifications, after they are committed.
+"""Publishes committed notifications to the live updates.
 
-It costs one look at who is connected, and nothing else while no recipient is.
+While no recipient is connected, it costs only one presence lookup.
 """
 
 import time
@@ -22,34 +22,34 @@ from notifications.expected import Key
 from notifications.models import State
 from notifications.selectors import find_groups, find_rows
 
-# A repeated message announces its notifications again. Live processes leave the repetition out if
+# A repeated message announces its notifications again. Live processes skip the duplicate if
 # they got the first record within `common.live.log.KEPT_SECONDS`.
 _NEW_SECONDS = 300
-# A recipient of more at once loads the list again.
+# A recipient who gets more than this at once reloads the list instead.
 _MOST = 50
 
 
 def announce(keys: Collection[Key]) -> None:
-    """Announces the new notifications among these, and the numbers of their recipients."""
+    """Announces the new notifications among these, and their recipients' unread counts."""
     with outages_reset_clients():
-        if connected := presence.find_connected({key.user_id for key in keys}):
-            own = [key for key in keys if key.user_id in connected]
-            append([*_find_new(own), _unread(connected)])
+        if connected_ids := presence.find_connected({key.user_id for key in keys}):
+            connected_keys = [key for key in keys if key.user_id in connected_ids]
+            append([*_find_new(connected_keys), _unread(connected_ids)])
 
 
 def announce_unread(user_ids: Collection[int]) -> None:
     """Announces how many notifications these users have not read."""
     with outages_reset_clients():
-        if connected := presence.find_connected(user_ids):
-            append([_unread(connected)])
+        if connected_ids := presence.find_connected(user_ids):
+            append([_unread(connected_ids)])
 
 
 def _find_new(keys: Collection[Key]) -> Iterator[Record]:
-    new = defaultdict(list)
+    new_ids = defaultdict(list)
     for row in find_rows(keys, find_groups(keys)).values():
         if row.state == State.SHOWN and time.time() - created_at(row.id).timestamp() < _NEW_SECONDS:
-            new[row.user_id].append(row.id)
-    for user_id, ids in new.items():
+            new_ids[row.user_id].append(row.id)
+    for user_id, ids in new_ids.items():
         if len(ids) > _MOST:
             yield _record(RESET, 0, [user_id])
         else:

@@ -1,4 +1,4 @@
-"""Notifications, compared with what tweets and accounts say, and their counters with the rows."""
+"""Compares notifications with the state of tweets and accounts, and counters with the rows."""
 
 from collections.abc import Collection, Iterator
 from typing import Any
@@ -50,7 +50,7 @@ _BESIDE_INBOXES: tuple[tuple[QuerySet[Any], str], ...] = (
 
 
 def iter_stored() -> Iterator[list[Key]]:
-    """The keys of all notifications."""
+    """Yields batches of the keys of all notifications."""
     after_id = 0
     while page := selectors.list_keys(after_id=after_id, limit=BATCH):
         yield [key for _, key in page]
@@ -58,38 +58,40 @@ def iter_stored() -> Iterator[list[Key]]:
 
 
 def iter_recent() -> Iterator[list[Key]]:
-    """The keys of the notifications that the events in the outbox caused."""
+    """Yields batches of the keys of the notifications that the events in the outbox caused."""
     yield from batched((key for event in _recent_events() for key in _caused_by(event)), BATCH)
 
 
 def find_wrong(keys: Collection[Key]) -> dict[Key, str]:
-    """The problems of the notifications with these keys; `BATCH` keys at most.
+    """Returns the problems of the notifications with these keys; `BATCH` keys at most.
 
     A dropped notification is never wrong while its reason exists.
     """
     expected, chat_ids = find_expected(keys)
     stored = selectors.find_rows(keys, selectors.find_groups(keys))
     missing = expected.keys() - stored.keys()
-    deleted = accounts.find_deleted({key.user_id for key in missing})
-    found = {key: "no" for key in missing if key.user_id not in deleted}
+    deleted_ids = accounts.find_deleted({key.user_id for key in missing})
+    problems = {key: "no" for key in missing if key.user_id not in deleted_ids}
     unmarked = selectors.read_in_chats().filter(id__in=[row.id for row in stored.values()])
     unmarked_ids = set(unmarked.values_list("id", flat=True))
     for key, row in stored.items():
         if key not in expected:
-            found[key] = "a surplus"
+            problems[key] = "a surplus"
         elif row.state not in (expected[key], State.DROPPED):
-            found[key] = f"a wrongly {State(row.state).label.lower()}"
+            problems[key] = f"a wrongly {State(row.state).label.lower()}"
         elif row.held_state not in (None, expected[key]):
-            found[key] = "a wrongly listed" if row.held_state == State.SHOWN else "a wrongly hidden"
+            problems[key] = (
+                "a wrongly listed" if row.held_state == State.SHOWN else "a wrongly hidden"
+            )
         elif row.chat_id not in (None, chat_ids.get(key)):
-            found[key] = "a misfiled"
+            problems[key] = "a misfiled"
         elif row.id in unmarked_ids:
-            found[key] = "a wrongly unread"
-    return found
+            problems[key] = "a wrongly unread"
+    return problems
 
 
 def iter_inboxes() -> Iterator[list[int]]:
-    """The recipients."""
+    """Yields batches of the recipients."""
     after_id = 0
     inboxes = Inbox.objects.order_by("user_id").values_list("user_id", flat=True)
     while page := list(inboxes.filter(user_id__gt=after_id)[:BATCH]):
@@ -98,10 +100,10 @@ def iter_inboxes() -> Iterator[list[int]]:
 
 
 def iter_without_inbox() -> Iterator[list[int]]:
-    """The users in other tables who have no inbox, which an older version may have deleted."""
+    """Yields users who have rows but no inbox, which an older version may have deleted."""
     for rows, column in _BESIDE_INBOXES:
-        without = rows.exclude(Exists(Inbox.objects.filter(pk=OuterRef(column))))
-        user_ids = without.order_by(column).values_list(column, flat=True).distinct()
+        orphans = rows.exclude(Exists(Inbox.objects.filter(pk=OuterRef(column))))
+        user_ids = orphans.order_by(column).values_list(column, flat=True).distinct()
         after_id = 0
         while page := list(user_ids.filter(**{f"{column}__gt": after_id})[:BATCH]):
             yield page
@@ -109,27 +111,27 @@ def iter_without_inbox() -> Iterator[list[int]]:
 
 
 def find_miscounted(user_ids: Collection[int]) -> dict[int, list[str]]:
-    """The counters that differ from the rows, by recipient.
+    """Returns the counters that differ from the rows, by recipient.
 
     Each statement sees the counters as of the same moment as the rows, so it needs no lock.
     """
-    found: dict[int, list[str]] = {}
+    problems: dict[int, list[str]] = {}
     inboxes = Inbox.objects.filter(user_id__in=user_ids).annotate(counted=_NUM_UNREAD)
     for user_id, stored, counted in inboxes.values_list("user_id", "num_unread", "counted"):
         if stored != counted:
-            found[user_id] = [f"num_unread is {stored}, counted {counted}"]
+            problems[user_id] = [f"num_unread is {stored}, counted {counted}"]
     groups = Group.objects.filter(user_id__in=user_ids).annotate(counted=_NUM_SHOWN)
     newest = Coalesce("newest_id", 0) - Coalesce(_NEWEST_ID, 0)
     for group in groups.alias(ahead=newest).exclude(num_shown=F("counted"), ahead=0):
         problem = f"group {group.id} shows {group.num_shown}, counted {group.counted}"
-        found.setdefault(group.user_id, []).append(problem)
+        problems.setdefault(group.user_id, []).append(problem)
     for user_id, actor_id in _find_wrong_requests(user_ids):
-        found.setdefault(user_id, []).append(f"the request of {actor_id} is missing or empty")
-    return found
+        problems.setdefault(user_id, []).append(f"the request of {actor_id} is missing or empty")
+    return problems
 
 
 def find_remaining(user_ids: Collection[int]) -> set[int]:
-    """Those who have an inbox or a row in `_BESIDE_INBOXES`, but no account."""
+    """Returns the users who have an inbox or a row in `_BESIDE_INBOXES`, but no account."""
     owners = (
         rows.filter(**{f"{column}__in": user_ids}).values_list(column, flat=True).distinct()
         for rows, column in ((Inbox.objects.all(), "user_id"), *_BESIDE_INBOXES)
@@ -148,19 +150,21 @@ def recount(user_id: int) -> None:
 
 
 def _find_wrong_requests(user_ids: Collection[int]) -> list[Pair]:
-    """The recipients and actors with held notifications but no request, or the other way round."""
-    held, requests = Notification.objects.filter(held_state=State.SHOWN), Request.objects.all()
-    same = {"user_id": OuterRef("user_id"), "actor_id": OuterRef("actor_id")}
-    missing = held.filter(user_id__in=user_ids).exclude(Exists(requests.filter(**same)))
-    empty = requests.filter(user_id__in=user_ids, answer="").exclude(Exists(held.filter(**same)))
+    """Returns the pairs with held notifications but no request, or the other way round."""
+    held_rows, requests = Notification.objects.filter(held_state=State.SHOWN), Request.objects.all()
+    same_pair = {"user_id": OuterRef("user_id"), "actor_id": OuterRef("actor_id")}
+    missing = held_rows.filter(user_id__in=user_ids).exclude(Exists(requests.filter(**same_pair)))
+    empty = requests.filter(user_id__in=user_ids, answer="").exclude(
+        Exists(held_rows.filter(**same_pair))
+    )
     pair = ("user_id", "actor_id")
     return [*missing.values_list(*pair).distinct(), *empty.values_list(*pair)]
 
 
 def _recent_events() -> Iterator[events.Event]:
-    """Leaves out those from before the upgrade that brought notifications."""
-    recorded = MigrationRecorder(connections[alias("notifications")]).migration_qs
-    since = recorded.get(app="notifications", name="0001_initial").applied
+    """Yields the outbox's events since the upgrade that introduced notifications."""
+    migrations = MigrationRecorder(connections[alias("notifications")]).migration_qs
+    since = migrations.get(app="notifications", name="0001_initial").applied
     for using in aliases():
         after_id = 0
         rows = OutboxEvent.objects.using(using).filter(routing_key__in=_CAUSING).order_by("id")

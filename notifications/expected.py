@@ -1,4 +1,4 @@
-"""The notifications that should exist, by what tweets and accounts say now."""
+"""Computes which notifications should exist, from the current state of tweets and accounts."""
 
 from collections.abc import Collection, Iterator, Mapping
 from itertools import chain
@@ -15,7 +15,7 @@ from hydration.visibility import People, audience_of
 from messaging.events import TweetCreated
 from notifications.models import ADDRESSED, NO_CHAT, POSTS, State
 
-# Keys that one call of `find_expected` takes, because RPCs take as many.
+# `find_expected` takes at most this many keys, which is the limit of the RPCs.
 BATCH = 1000
 
 REACTIONS: tuple[ReactionKind, ...] = ("like", "repost")
@@ -55,35 +55,37 @@ class Key(NamedTuple):
 
 
 class Expected(NamedTuple):
-    states: dict[Key, State]  # of the notifications that should exist
+    states: dict[Key, State]  # has only the notifications that should exist
     chat_ids: dict[Key, int]  # see `Notification.chat_id`
 
 
 def keys_of(tweet: Tweet | TweetCreated) -> list[Key]:
-    """The notifications of a tweet: one for each person, of the most specific kind."""
-    people = {*tweet.mentioned_ids, tweet.parent_user_id, tweet.quote_user_id}
+    """Returns a tweet's notifications: one for each user, of the most specific kind."""
+    user_ids = {*tweet.mentioned_ids, tweet.parent_user_id, tweet.quote_user_id}
     return [
         Key(user_id, kind, tweet.id, tweet.user_id)
-        for user_id in people
+        for user_id in user_ids
         if user_id is not None and (kind := _kind_for(user_id, tweet))
     ]
 
 
 def find_muted(keys: Collection[Key]) -> list[Key]:
-    """Those about a tweet whose thread or chat the recipient muted."""
+    """Returns the keys about a tweet whose thread or chat the recipient muted."""
     pairs = {(key.subject_id, key.user_id) for key in keys if key.kind in ABOUT_TWEETS}
-    found = tweets.find_thread_mutes([ThreadMute(*pair) for pair in pairs])
-    muted = {(mute.tweet_id, mute.user_id) for mute in found}
-    return [key for key in keys if (key.subject_id, key.user_id) in muted] if muted else []
+    mutes = tweets.find_thread_mutes([ThreadMute(*pair) for pair in pairs])
+    muted_pairs = {(mute.tweet_id, mute.user_id) for mute in mutes}
+    return (
+        [key for key in keys if (key.subject_id, key.user_id) in muted_pairs] if muted_pairs else []
+    )
 
 
 def find_expected(keys: Collection[Key]) -> Expected:
-    found = _find_tweets(keys)
-    return Expected(_find_states(keys, found), _chat_ids_of(keys, found))
+    tweets_by_id = _find_tweets(keys)
+    return Expected(_find_states(keys, tweets_by_id), _chat_ids_of(keys, tweets_by_id))
 
 
 def find_chat_ids(keys: Collection[Key]) -> dict[Key, int]:
-    """As those of `find_expected`, without a call to accounts."""
+    """Returns the same chat ids as `find_expected`, without a call to accounts."""
     return _chat_ids_of(keys, _find_tweets(keys))
 
 
@@ -92,52 +94,55 @@ def _find_tweets(keys: Collection[Key]) -> dict[int, Tweet]:
     return {tweet.id: tweet for tweet in tweets.get_tweets(posts)}
 
 
-def _chat_ids_of(keys: Collection[Key], found: Mapping[int, Tweet]) -> dict[Key, int]:
-    chat_ids = {id: tweet.chat_id for id, tweet in found.items()}
+def _chat_ids_of(keys: Collection[Key], tweets_by_id: Mapping[int, Tweet]) -> dict[Key, int]:
+    chat_ids = {id: tweet.chat_id for id, tweet in tweets_by_id.items()}
     return {key: chat_ids.get(key.subject_id) or NO_CHAT for key in keys if key.kind in ADDRESSED}
 
 
-def _find_states(keys: Collection[Key], found: Mapping[int, Tweet]) -> dict[Key, State]:
+def _find_states(keys: Collection[Key], tweets_by_id: Mapping[int, Tweet]) -> dict[Key, State]:
     are_reactions = all(key.kind in REACTIONS for key in keys)
     relations = accounts.find_relations(
         {key.people for key in keys}, facts=_HIDING if are_reactions else ()
     )
-    reasoned = _find_reactions(keys)
+    valid_keys = _find_reactions(keys)
     if not are_reactions:
-        reasoned = chain(
-            reasoned,
-            _find_posts(keys, found),
-            _find_polls(keys, found),
+        valid_keys = chain(
+            valid_keys,
+            _find_posts(keys, tweets_by_id),
+            _find_polls(keys, tweets_by_id),
             _find_failed_drafts(keys),
             # Moderation's log is append-only, so its notifications never lose their reason.
             (key for key in keys if key.kind in ("moderation", "report")),
             _find_follows(keys, relations),
         )
     elif not relations:  # most often nothing hides anybody
-        return {key: State.SHOWN for key in reasoned if key.user_id != key.actor_id}
+        return {key: State.SHOWN for key in valid_keys if key.user_id != key.actor_id}
     states = {}
-    for key in reasoned:
+    for key in valid_keys:
         relation = relations.get(key.people)
-        is_news = key.user_id != key.actor_id or key.kind in _ABOUT_ONESELF
-        if is_news and not (relation and relation.deleted):
+        should_notify = key.user_id != key.actor_id or key.kind in _ABOUT_ONESELF
+        if should_notify and not (relation and relation.deleted):
             # A reaction to a tweet depends on no audience: its recipient wrote the tweet.
-            tweet = found.get(key.subject_id) if key.kind in POSTS else None
+            tweet = tweets_by_id.get(key.subject_id) if key.kind in POSTS else None
             states[key] = _state_of(key, relation, tweet)
     return states | dict.fromkeys(_find_filtered(states, relations), State.HIDDEN)
 
 
 def _find_filtered(keys: Collection[Key], relations: Mapping[Pair, Relation]) -> Iterator[Key]:
-    """Those whose tweet a muted word of the recipient hides."""
-    filtering = {pair for pair, relation in relations.items() if relation.filtering}
-    asked = [key for key in keys if key.kind in POSTS and key.people in filtering]
+    """Yields the keys whose tweet a muted word of the recipient hides."""
+    filtering_pairs = {pair for pair, relation in relations.items() if relation.filtering}
+    candidates = [key for key in keys if key.kind in POSTS and key.people in filtering_pairs]
     readers: dict[int, set[int]] = {}  # by tweet
-    for key in asked:
+    for key in candidates:
         readers.setdefault(key.subject_id, set()).add(key.user_id)
-    found = load_for_viewers(readers)
-    filters = find_filters(found)
-    for key in asked:
-        tweet, own = found.get((key.subject_id, key.user_id)), filters.get(key.user_id)
-        if tweet and own and own.hides(tweet, "notifications"):
+    hydrated_tweets = load_for_viewers(readers)
+    filters = find_filters(hydrated_tweets)
+    for key in candidates:
+        tweet, user_filters = (
+            hydrated_tweets.get((key.subject_id, key.user_id)),
+            filters.get(key.user_id),
+        )
+        if tweet and user_filters and user_filters.hides(tweet, "notifications"):
             yield key
 
 
@@ -155,47 +160,51 @@ def _state_of(key: Key, relation: Relation | None, tweet: Tweet | None) -> State
     return State.SHOWN if people.may_see(audience, author_id=key.actor_id) else State.HIDDEN
 
 
-# Each returns the keys of its kinds whose actor did the thing and has not undone it.
+# Each function below yields the keys of its kinds whose action happened and was not undone.
 
 
 def _find_reactions(keys: Collection[Key]) -> Iterator[Key]:
     for kind in REACTIONS:
-        asked = [key for key in keys if key.kind == kind]
-        undone = tweets.find_undone(kind, [key.reaction for key in asked])
-        yield from (key for key in asked if key.reaction not in undone) if undone else asked
+        candidates = [key for key in keys if key.kind == kind]
+        undone = tweets.find_undone(kind, [key.reaction for key in candidates])
+        yield from (
+            (key for key in candidates if key.reaction not in undone) if undone else candidates
+        )
 
 
-def _find_posts(keys: Collection[Key], found: Mapping[int, Tweet]) -> Iterator[Key]:
-    reacted: dict[int, dict[int, Key]] = {}  # keys of edited tweets, by tweet and recipient
+def _find_posts(keys: Collection[Key], tweets_by_id: Mapping[int, Tweet]) -> Iterator[Key]:
+    edit_keys: dict[int, dict[int, Key]] = {}  # keys of edited tweets, by tweet and recipient
     for key in keys:
-        tweet = found.get(key.subject_id)
+        tweet = tweets_by_id.get(key.subject_id)
         if tweet and key.kind == "edited":
-            reacted.setdefault(tweet.id, {})[key.user_id] = key
+            edit_keys.setdefault(tweet.id, {})[key.user_id] = key
         elif tweet and key.kind == _kind_for(key.user_id, tweet):
             yield key
-    for tweet_id, by_recipient in reacted.items():
-        if edited_at := found[tweet_id].edited_at:
+    for tweet_id, by_recipient in edit_keys.items():
+        if edited_at := tweets_by_id[tweet_id].edited_at:
             ids = tweets.find_involved_ids(
                 tweet_id, among=by_recipient, before_id=first_id_at(edited_at)
             )
             yield from (by_recipient[id] for id in ids)
 
 
-def _find_polls(keys: Collection[Key], found: Mapping[int, Tweet]) -> Iterator[Key]:
-    """The actor is the poll's author, who is notified, too."""
-    ended = {id for id, tweet in found.items() if tweet.poll and tweet.poll.ended}
-    asked = {
+def _find_polls(keys: Collection[Key], tweets_by_id: Mapping[int, Tweet]) -> Iterator[Key]:
+    """Yields the keys of an ended poll's voters, and of its author, who is the actor."""
+    ended_ids = {id for id, tweet in tweets_by_id.items() if tweet.poll and tweet.poll.ended}
+    candidates = {
         Marked(key.subject_id, key.user_id): key
         for key in keys
-        if key.kind == "poll" and key.subject_id in ended
+        if key.kind == "poll" and key.subject_id in ended_ids
     }
-    voted = {pair for pair, marks in tweets.find_marks(asked).items() if marks.choices}
-    yield from (key for pair, key in asked.items() if pair in voted or key.user_id == key.actor_id)
+    voters = {pair for pair, marks in tweets.find_marks(candidates).items() if marks.choices}
+    yield from (
+        key for pair, key in candidates.items() if pair in voters or key.user_id == key.actor_id
+    )
 
 
 def _find_failed_drafts(keys: Collection[Key]) -> Iterator[Key]:
-    asked = {key.subject_id: key for key in keys if key.kind == "draft_failed"}
-    yield from (asked[id] for id in drafts.find_failed(asked))
+    candidates = {key.subject_id: key for key in keys if key.kind == "draft_failed"}
+    yield from (candidates[id] for id in drafts.find_failed(candidates))
 
 
 def _find_follows(keys: Collection[Key], relations: Mapping[Pair, Relation]) -> Iterator[Key]:

@@ -1,8 +1,8 @@
-"""The handlers of events that notify somebody, or end the reason for it.
+"""The handlers of events that cause a notification, or remove its cause.
 
-A handler derives from the events which notifications they may concern, and `services.refresh` makes
-these as tweets and accounts say now. So it does not matter whether an event comes late, twice or
-out of order.
+A handler derives from the events which notifications they may concern, and `services.refresh`
+brings these in line with the current state of tweets and accounts. So it does not matter whether an
+event comes late, twice or out of order.
 """
 
 import time
@@ -47,7 +47,7 @@ from messaging.worker import Handler, Worker
 from notifications import selectors, services
 from notifications.expected import NO_SUBJECT, Key, keys_of
 
-# Messages in a batch. A recipient's inbox is locked once for each batch.
+# The number of messages in a batch. A recipient's inbox is locked once for each batch.
 BATCH = 1000
 
 
@@ -59,17 +59,17 @@ def notify_of_posts(events: Sequence[TweetCreated]) -> None:
 
 
 def notify_of_edits(events: Sequence[TweetEdited]) -> None:
-    """Notifies the newly mentioned, and deletes the notifications of those no longer mentioned.
+    """Notifies newly mentioned users, and deletes the notifications of removed mentions.
 
-    The notifications of earlier versions may be deleted for their age, and must not come again.
+    The notifications of earlier versions may have been pruned, and must not reappear.
     The new version may have gained or lost a muted word.
     """
-    mentioned = [
+    mention_keys = [
         Key(user_id, "mention", event.id, event.user_id)
         for event in events
         for user_id in event.mentioned_ids
     ]
-    services.refresh([*mentioned, *selectors.find_addressed({event.id for event in events})])
+    services.refresh([*mention_keys, *selectors.find_addressed({event.id for event in events})])
     for event in events:
         before_id = first_id_at(event.edited_at)
         services.notify_of_edit(event.id, before_id=before_id, mentioned_ids=event.mentioned_ids)
@@ -78,7 +78,7 @@ def notify_of_edits(events: Sequence[TweetEdited]) -> None:
 
 
 def refresh_previewed(events: Sequence[PreviewChanged]) -> None:
-    """A link preview may have a muted word."""
+    """Rechecks the tweets' notifications, because a link preview may have a muted word."""
     services.refresh(selectors.find_addressed({event.tweet_id for event in events}))
 
 
@@ -98,19 +98,21 @@ def notify_more_voters(events: Sequence[PollSliced]) -> None:
 
 
 def mark_chats_read(events: Sequence[ChatRead]) -> None:
-    ascending = sorted(events, key=lambda event: event.up_to)
-    newest = {(event.user_id, event.chat_id): event.up_to for event in ascending}
-    for (user_id, chat_id), up_to in newest.items():
+    sorted_events = sorted(events, key=lambda event: event.up_to)
+    positions = {(event.user_id, event.chat_id): event.up_to for event in sorted_events}
+    for (user_id, chat_id), up_to in positions.items():
         services.mark_chat_read(user_id=user_id, chat_id=chat_id, up_to=up_to)
 
 
 def refresh_drafts(events: Sequence[DraftFailed] | Sequence[DraftFailureCleared]) -> None:
-    services.refresh(Key(one.user_id, "draft_failed", one.id, one.user_id) for one in events)
+    services.refresh(
+        Key(event.user_id, "draft_failed", event.id, event.user_id) for event in events
+    )
 
 
 def forget_tweets(events: Sequence[TweetDeleted]) -> None:
     services.refresh_about({event.id for event in events})
-    reacted = [
+    edit_keys = [
         Key(event.user_id, "edited", tweet_id, author_id)
         for event in events
         for tweet_id, author_id in (
@@ -119,7 +121,7 @@ def forget_tweets(events: Sequence[TweetDeleted]) -> None:
         )
         if tweet_id is not None and author_id is not None
     ]
-    services.refresh(selectors.filter_stored(reacted))
+    services.refresh(selectors.filter_stored(edit_keys))
 
 
 def refresh_likes(events: Sequence[TweetLiked] | Sequence[TweetUnliked]) -> None:
@@ -129,19 +131,19 @@ def refresh_likes(events: Sequence[TweetLiked] | Sequence[TweetUnliked]) -> None
 
 
 def refresh_reposts(events: Sequence[TweetReposted] | Sequence[TweetUnreposted]) -> None:
-    """After undoing a repost, a user is no longer notified of the tweet's edits."""
+    """Refreshes the reposts' notifications, and deletes those of edits after an undone repost."""
     services.refresh(
         Key(event.author_id, "repost", event.tweet_id, event.user_id) for event in events
     )
-    reacted = [Key(event.user_id, "edited", event.tweet_id, event.author_id) for event in events]
-    services.refresh(selectors.filter_stored(reacted))
+    edit_keys = [Key(event.user_id, "edited", event.tweet_id, event.author_id) for event in events]
+    services.refresh(selectors.filter_stored(edit_keys))
 
 
 def refresh_follows(
     events: Sequence[UserFollowed | UserUnfollowed]
     | Sequence[FollowRequested | FollowRefused | FollowAccepted],
 ) -> None:
-    """Follows also decide who may see some tweets, and so the notifications about them."""
+    """Refreshes the notifications of follows, and of tweets whose visibility depends on them."""
     follows = [
         Key(event.following_id, "follow", NO_SUBJECT, event.follower_id)
         for event in events
@@ -156,19 +158,19 @@ def refresh_follows(
 
 
 def notify_of_acceptances(events: Sequence[FollowAccepted]) -> None:
-    """A user who accepts a request needs no notification of the new follower."""
-    accepted = [
+    """Notifies the requester. The user who accepts gets no notification of the new follower."""
+    acceptances = [
         Key(event.follower_id, "follow_accepted", event.following_id, event.following_id)
         for event in events
     ]
     follows = [Key(event.following_id, "follow", NO_SUBJECT, event.follower_id) for event in events]
-    services.refresh([*accepted, *follows], dropped=follows)
+    services.refresh([*acceptances, *follows], dropped=follows)
     refresh_follows(events)
 
 
 def notify_of_decisions(events: Sequence[ModerationDecided]) -> None:
-    """The recipient stands in for the actor, because moderators stay unnamed."""
-    services.refresh(Key(one.user_id, "moderation", one.id, one.user_id) for one in events)
+    """Uses the recipient as the actor, because moderators stay anonymous."""
+    services.refresh(Key(event.user_id, "moderation", event.id, event.user_id) for event in events)
 
 
 def notify_reporters(events: Sequence[ReportsClosed]) -> None:
@@ -184,7 +186,7 @@ def refresh_between(events: Sequence[UserBlocked] | Sequence[UserUnblocked]) -> 
 
 
 def apply_blocks(events: Sequence[UserBlocked]) -> None:
-    """A block also takes back the acceptance of a notification request."""
+    """Refreshes both users' notifications, and revokes an accepted notification request."""
     services.forget_acceptances({(event.user_id, event.blocked_id) for event in events})
     refresh_between(events)
 

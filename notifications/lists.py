@@ -54,14 +54,14 @@ FROM ({listed} ORDER BY newest_id DESC LIMIT %(limit)s) listed
 ORDER BY newest_id DESC
 """
 _SHOWN, _HELD = Q(state=State.SHOWN), Q(held_state=State.SHOWN)
-# The newest actors that an item names.
+# An item names this many of its newest actors.
 NAMED = 3
 # The last columns of an `Item`.
 _OF_ITEM = ("marked_read", "app_id", "held_state")
 
 
 class Item(NamedTuple):
-    """A notification, or a group as its newest one."""
+    """A notification, or a group represented by its newest notification."""
 
     id: int
     kind: Kind
@@ -88,11 +88,11 @@ class Selection(NamedTuple):
     message_kinds: tuple[Kind, ...] = ADDRESSED
     grouped: bool = False
     actor_id: int | None = None  # a list of one actor has no groups
-    is_held: bool = False  # those that the policy holds in place of the shown ones, without groups
+    is_held: bool = False  # lists the held notifications instead, without groups
 
 
 def list_items(user_id: int, selection: Selection, key: int | None, limit: int) -> list[Item]:
-    """The newest items below the key."""
+    """Returns the newest items below the key."""
     if selection.actor_id is not None:
         return _list_of_actor(user_id, selection.actor_id, selection, key, limit)
     if selection.is_held:
@@ -101,15 +101,17 @@ def list_items(user_id: int, selection: Selection, key: int | None, limit: int) 
 
 
 def list_with_held(user_id: int, selection: Selection, key: int | None, limit: int) -> list[Item]:
-    shown = list_items(user_id, selection, key, limit)
-    held = list_items(user_id, selection._replace(is_held=True), key, limit)
-    return sorted({item.id: item for item in (*held, *shown)}.values(), reverse=True)[:limit]
+    shown_items = list_items(user_id, selection, key, limit)
+    held_items = list_items(user_id, selection._replace(is_held=True), key, limit)
+    return sorted({item.id: item for item in (*held_items, *shown_items)}.values(), reverse=True)[
+        :limit
+    ]
 
 
 def list_of_group(
     user_id: int, key: int | None, limit: int, *, kind: Kind, subject_id: int
 ) -> list[Item]:
-    """The shown notifications of one group, the newest first."""
+    """Returns the shown notifications of one group, the newest first."""
     group_id = find_groups([Key(user_id, kind, subject_id, 0)]).get((user_id, kind, subject_id), 0)
     rows = newest_of(
         Notification.objects.filter(state=State.SHOWN, id__lt=key or MAX_ID), "group_id", group_id
@@ -121,7 +123,7 @@ def list_of_group(
 
 
 def find_received(ids: Collection[int], *, with_held: bool = False) -> list[tuple[int, Item]]:
-    """Those of the notifications that are shown, each with its recipient."""
+    """Returns the visible notifications among the ids, each with its recipient."""
     rows = Notification.objects.filter(
         _SHOWN | _HELD if with_held else _SHOWN, id__in=ids
     ).values_list("user_id", "id", "kind", "group__subject_id", "actor_id", *_OF_ITEM)
@@ -143,15 +145,15 @@ def _list_of_actor(
         id__lt=key or MAX_ID,
     )
     rows = by_index(rows, "actor_id", actor_id, ("-actor_id", "-user_id", "-id"))
-    found = rows.values_list("id", "kind", "group__subject_id", *_OF_ITEM)
+    values = rows.values_list("id", "kind", "group__subject_id", *_OF_ITEM)
     return [
         Item(id, cast(Kind, kind), subject_id, 1, [actor_id], *rest)
-        for id, kind, subject_id, *rest in found[:limit]
+        for id, kind, subject_id, *rest in values[:limit]
     ]
 
 
 def _list_of_kinds(user_id: int, selection: Selection, key: int | None, limit: int) -> list[Item]:
-    """In one query."""
+    """Lists the items of all selected kinds in one query."""
     statement = _select(selection)
     rows = fetch("notifications", statement, user_id=user_id, key=key or MAX_ID, limit=limit)
     return [

@@ -29,7 +29,7 @@ Verdict = Literal["show", "hold", "drop"]
 
 class InboxQuerySet(models.QuerySet["Inbox"]):
     def lock(self, user_ids: Collection[int]) -> "dict[int, Inbox]":
-        """The existing inboxes, locked until the transaction ends.
+        """Returns the existing inboxes, locked until the transaction ends.
 
         All callers lock in the same order, so they cannot deadlock. Every notification needs this
         statement, and the ORM takes longer to build it than the database to run it.
@@ -47,9 +47,9 @@ class InboxQuerySet(models.QuerySet["Inbox"]):
 
 
 class Inbox(models.Model):
-    """A recipient."""
+    """A recipient's read position and unread count."""
 
-    # accounts' id; no foreign key crosses services
+    # the user's id in accounts; no foreign key crosses services
     user_id = models.BigIntegerField(primary_key=True)
     # the greatest id of any notification so far; the next one's is greater
     newest_id = models.BigIntegerField(default=0)
@@ -81,7 +81,7 @@ class Group(models.Model):
     subject_id = models.BigIntegerField()
     # the number of shown notifications
     num_shown = models.BigIntegerField(default=0)
-    # the newest shown one; null if none is shown
+    # the newest shown notification; null if none is shown
     newest_id = models.BigIntegerField(null=True)
 
     class Meta:
@@ -107,7 +107,7 @@ class State(models.IntegerChoices):
     # It may be shown again.
     HIDDEN = 1
     # The recipient deleted it, muted the thread, accepted the actor's follow request, or has a
-    # policy against it. The row remains, so that a repeated event does not notify again. Only one
+    # policy against it. The row remains, so that a repeated event does not notify again. Only a row
     # with a `held_state` can leave this state.
     DROPPED = 2
 
@@ -120,9 +120,9 @@ class Notification(models.Model):
     group = models.ForeignKey(
         Group, on_delete=models.DO_NOTHING, db_constraint=False, db_index=False, related_name="+"
     )
-    # accounts' id of the user who did it
+    # the acting user's id in accounts
     actor_id = models.BigIntegerField()
-    # those of the group, for the indexes
+    # copied from the group, for the indexes
     user_id = models.BigIntegerField()
     kind = models.CharField(max_length=15)  # one of KINDS
     state = models.SmallIntegerField(choices=State.choices, default=State.SHOWN)
@@ -177,14 +177,14 @@ class Notification(models.Model):
                 condition=Q(kind__in=ADDRESSED, chat_id__isnull=True),
                 name="notifications_unfiled",
             ),
-            # also the hidden ones, for a change of muted words
+            # includes hidden rows, for a change of muted words
             models.Index(
                 fields=["user_id", "-id"],
                 condition=Q(kind__in=POSTS),
                 name="notifications_of_posts",
             ),
             # Only lists name the state. Without it, PostgreSQL would also choose this index for
-            # one actor's rows, and read a whole pile-on for each.
+            # one actor's rows, and read all of a flooded recipient's held rows for each actor.
             models.Index(
                 fields=["user_id", "kind", "-id"],
                 condition=Q(held_state=State.SHOWN, state=State.DROPPED),
@@ -225,7 +225,7 @@ class Policy(models.Model):
 class Request(models.Model):
     """An actor has notifications that the recipient's policy holds, and that are not hidden."""
 
-    # that of the first of these notifications
+    # the id of the first of these notifications
     id = models.BigIntegerField(primary_key=True)
     user_id = models.BigIntegerField()
     actor_id = models.BigIntegerField()
@@ -294,7 +294,7 @@ class PushKey(models.Model):
     """The site's one VAPID key. Apps keep its public half, so it never changes."""
 
     id = models.SmallIntegerField(primary_key=True)
-    # of the curve P-256, as PEM
+    # a key on the curve P-256, as PEM
     private_key = models.TextField()
 
     def __str__(self) -> str:
@@ -320,7 +320,7 @@ class Subscription(models.Model):
     auth = models.TextField()
     # True for the encoding of RFC 8291, False for its draft `aesgcm`
     is_standard = models.BooleanField()
-    # words of `PUSH_KINDS`, separated by spaces
+    # values of `PUSH_KINDS`, separated by spaces
     kinds = models.TextField()
     policy = models.CharField(max_length=10)  # a `PushPolicy`
     # an app's token, encrypted; empty for a browser
@@ -346,7 +346,7 @@ class Subscription(models.Model):
 
     @property
     def host(self) -> str:
-        """Of the push service. The rest of the endpoint is a secret."""
+        """The push service's host. The rest of the endpoint is a secret."""
         return urlsplit(self.endpoint).hostname or ""
 
 
@@ -356,7 +356,7 @@ class Push(models.Model):
     id = models.BigAutoField(primary_key=True)
     subscription_id = models.IntegerField()
     notification_id = models.BigIntegerField()
-    # the subscription's, for the limits of requests at once
+    # copied from the subscription, for the limits on concurrent requests
     user_id = models.BigIntegerField()
     host = models.TextField()
     # the time of the next attempt, or the end of a worker's lease

@@ -9,7 +9,7 @@ from notifications.models import AcceptedSender, Policy, Subscription
 
 
 def _show_device(subscription: Subscription) -> Row:
-    """Without the endpoint and the keys, which are the device's secrets."""
+    """Omits the endpoint and the keys, which are the device's secrets."""
     return {
         "device": "app" if subscription.app_token else "browser",
         "push_service": subscription.host,

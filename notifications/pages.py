@@ -29,22 +29,24 @@ _ABOUT_A_REPORT = {"kind": "moderation", "about": "report"}
 def read_page(
     user_id: int, find: Find[Item], *, bounds: Bounds, limit: int, is_brief: bool = False
 ) -> Page[bytes]:
-    """The JSON of the next items. A page is short only at the end of the list.
+    """Returns the JSON of the next items. A page is short only at the end of the list.
 
     Items that became invisible just now are left out, although their event is not handled yet.
     With `is_brief`, actors have only the fields of an author, which are cached.
     """
-    marks = selectors.get_marks(user_id)
+    positions = selectors.get_marks(user_id)
 
-    def show(items: Sequence[Item]) -> Iterator[bytes | None]:
-        numbered = items
+    def serialize(items: Sequence[Item]) -> Iterator[bytes | None]:
+        numbered_items = items
         if not all(item.app_id for item in items):
-            numbered = [item for _, item in _with_app_ids([(user_id, item) for item in items])]
-        visible = _show(numbered, user_id, marks.read_up_to, is_brief)
-        yield from [visible.get(item.id) for item in items]
+            numbered_items = [
+                item for _, item in _with_app_ids([(user_id, item) for item in items])
+            ]
+        json_by_id = _show(numbered_items, user_id, positions.read_up_to, is_brief)
+        yield from [json_by_id.get(item.id) for item in items]
 
-    uncleared = Bounds(lowest=marks.cleared_up_to).apply(find)
-    return fill_page(uncleared, show, bounds=bounds, limit=limit, most=_MOST)
+    find_uncleared = Bounds(lowest=positions.cleared_up_to).apply(find)
+    return fill_page(find_uncleared, serialize, bounds=bounds, limit=limit, most=_MOST)
 
 
 def show_page(page: Page[bytes]) -> bytes:
@@ -52,7 +54,7 @@ def show_page(page: Page[bytes]) -> bytes:
 
 
 def show_to_recipients(ids: Collection[int], *, is_brief: bool = False) -> dict[int, bytes]:
-    """The JSON of these notifications, without those that their recipients may not see.
+    """Returns the JSON of these notifications, without those that their recipients may not see.
 
     The number of calls does not grow with the recipients. With `is_brief`, an actor who wrote the
     tweet has only the fields of an author, which saves reading the profile.
@@ -64,55 +66,57 @@ def show_to_recipients(ids: Collection[int], *, is_brief: bool = False) -> dict[
             readers.setdefault(item.tweet_id, set()).add(user_id)
     tweets = load_for_viewers(readers)
     filters = find_filters(tweets)
-    by_author = ADDRESSED if is_brief else ()
-    others = [(user_id, item) for user_id, item in received if item.kind not in by_author]
+    brief_kinds = ADDRESSED if is_brief else ()
+    others = [(user_id, item) for user_id, item in received if item.kind not in brief_kinds]
     people = show_people_to({(user_id, id) for user_id, item in others for id in item.actor_ids})
     read_up_to = selectors.find_read_up_to({user_id for user_id, _ in received})
-    shown = {}
+    json_by_id = {}
     for user_id, item in received:
         tweet = tweets.get((item.tweet_id or 0, user_id))
         if tweet and user_id in filters:
             tweet = filters[user_id].fold(tweet, "notifications")
         actors = [people[user_id, id] for id in item.actor_ids if (user_id, id) in people]
-        if tweet and tweet.is_visible and item.kind in by_author:
+        if tweet and tweet.is_visible and item.kind in brief_kinds:
             actors = [orjson.loads(tweet.json)["author"]]
         if json := _show_item(item, actors, tweet, read_up_to.get(user_id, 0)):
-            shown[item.id] = json
-    return shown
+            json_by_id[item.id] = json
+    return json_by_id
 
 
 def _with_app_ids(received: Sequence[tuple[int, Item]]) -> list[tuple[int, Item]]:
-    """Each item is with its recipient."""
-    new = app_ids.number((user_id, item.id) for user_id, item in received if not item.app_id)
+    """Assigns the missing app ids. It takes and returns pairs of a recipient and an item."""
+    new_app_ids = app_ids.number(
+        (user_id, item.id) for user_id, item in received if not item.app_id
+    )
     return [
-        (user_id, item if item.app_id else item._replace(app_id=new[item.id]))
+        (user_id, item if item.app_id else item._replace(app_id=new_app_ids[item.id]))
         for user_id, item in received
-        if item.app_id or item.id in new
+        if item.app_id or item.id in new_app_ids
     ]
 
 
 def _show(items: Sequence[Item], user_id: int, read_up_to: int, is_brief: bool) -> dict[int, bytes]:
-    """By id, without items whose tweet or actors the user may not see."""
+    """Returns the JSON by id, without items whose tweet or actors the user may not see."""
     tweet_ids = list(dict.fromkeys(item.tweet_id for item in items if item.tweet_id))
-    found = load(tweet_ids, viewer_id=user_id)
+    entries = load(tweet_ids, viewer_id=user_id)
     # Only the worker hides notifications for their words, so the list has all that count as unread.
-    found = apply_filters(found, "notifications", viewer_id=user_id, may_hide=False)
-    tweets = {tweet.entry_id: tweet for tweet in found}
+    entries = apply_filters(entries, "notifications", viewer_id=user_id, may_hide=False)
+    tweets = {tweet.entry_id: tweet for tweet in entries}
     actor_ids = list(dict.fromkeys(id for item in items for id in item.actor_ids))
     users = (show_authors if is_brief else show_people)(actor_ids, viewer_id=user_id)
     people = {int(user["id"]): user for user in users}
-    shown = {}
+    json_by_id = {}
     for item in items:
         actors = [people[id] for id in item.actor_ids if id in people]
         if json := _show_item(item, actors, tweets.get(item.tweet_id or 0), read_up_to):
-            shown[item.id] = json
-    return shown
+            json_by_id[item.id] = json
+    return json_by_id
 
 
 def _show_item(
     item: Item, actors: Sequence[Json], tweet: HydratedTweet | None, read_up_to: int
 ) -> bytes | None:
-    """None if the recipient may not see its tweet or any actor."""
+    """Returns the item's JSON, or None if its tweet or all of its actors are hidden."""
     if not actors or (item.tweet_id and not (tweet and tweet.is_visible)):
         return None
     facts = orjson.dumps(
@@ -132,5 +136,5 @@ def _show_item(
 
 @lru_cache(4096)
 def _show_time(id: int) -> str:
-    """Memoized, because it takes as long as the rest of an item."""
+    """Formats the id's time. It is memoized, because it takes as long as the rest of an item."""
     return format_time(created_at(id))

@@ -1,4 +1,4 @@
-"""The permissions of staff. Users act on their own notifications alone: services look them up."""
+"""The permissions of staff. Users need no rules, because services look up only their own rows."""
 
 from collections.abc import Container, Mapping
 

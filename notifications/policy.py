@@ -42,35 +42,35 @@ def get_policy(user_id: int) -> Policy:
 
 
 def judge(keys: Collection[Key], chat_ids: Mapping[Key, int]) -> dict[Key, Verdict]:
-    """Leaves out the notifications to show."""
+    """Returns `hold` or `drop` for each notification that a policy does not let through."""
     user_ids = {key.user_id for key in keys if key.kind in _JUDGED}
     if not user_ids:
         return {}
     policies = Policy.objects.in_bulk(user_ids)
-    judged = [key for key in keys if key.kind in _JUDGED and key.user_id in policies]
-    accepted = _find_pairs(_ACCEPTED, judged)
-    judged = [key for key in judged if key.people not in accepted]
+    candidates = [key for key in keys if key.kind in _JUDGED and key.user_id in policies]
+    accepted_pairs = _find_pairs(_ACCEPTED, candidates)
+    candidates = [key for key in candidates if key.people not in accepted_pairs]
 
-    actors = accounts.get_users({key.actor_id for key in judged})
+    actors = accounts.get_users({key.actor_id for key in candidates})
     relations = accounts.find_relations(
-        {key.people for key in judged}, facts=("following", "long_followed_by")
+        {key.people for key in candidates}, facts=("following", "long_followed_by")
     )
-    written_to = _find_pairs(_WRITTEN_TO, [key for key in judged if chat_ids.get(key)])
+    written_to = _find_pairs(_WRITTEN_TO, [key for key in candidates if chat_ids.get(key)])
     verdicts: dict[Key, Verdict] = {}
-    for key in judged:
+    for key in candidates:
         rules = _match(
             actors.get(key.actor_id),
             relations.get(key.people, NO_RELATION),
             is_unasked_message=bool(chat_ids.get(key)) and key.people not in written_to,
         )
-        chosen = {getattr(policies[key.user_id], rule) for rule in rules} - {"show"}
-        if chosen:
-            verdicts[key] = "drop" if "drop" in chosen else "hold"
+        rule_verdicts = {getattr(policies[key.user_id], rule) for rule in rules} - {"show"}
+        if rule_verdicts:
+            verdicts[key] = "drop" if "drop" in rule_verdicts else "hold"
     return verdicts
 
 
 def _match(actor: User | None, relation: Relation, *, is_unasked_message: bool) -> Iterator[Rule]:
-    """A suspended actor is None, and counts as new and limited."""
+    """Yields the rules that match. A suspended actor is None, and counts as new and limited."""
     if not relation.followed_by:
         yield "not_followers"
     if relation.following:

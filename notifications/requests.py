@@ -50,7 +50,7 @@ class Listed(NamedTuple):
     id: int
     actor_id: int
     num_held: int  # 0 if an older version has deleted them
-    newest_id: int  # of its notifications
+    newest_id: int  # its newest notification
     tweet_id: int | None  # the actor's newest tweet that addresses the recipient
 
     @property
@@ -59,7 +59,7 @@ class Listed(NamedTuple):
 
 
 def answered() -> QuerySet[Request]:
-    """The requests whose notifications are still being shown or dropped."""
+    """Selects the accepted or dismissed requests whose notifications are still being updated."""
     return Request.objects.filter(answer__gt="").order_by("user_id", "id")
 
 
@@ -72,7 +72,7 @@ def count_waiting(user_id: int) -> Json:
 def read_page(user_id: int, *, bounds: Bounds, limit: int) -> Page[Json]:
     return fill_page(
         lambda key, limit: _list(user_id, key, limit),
-        lambda listed: _show(listed, user_id),
+        lambda rows: _show(rows, user_id),
         bounds=bounds,
         limit=limit,
         most=_MOST,
@@ -80,8 +80,8 @@ def read_page(user_id: int, *, bounds: Bounds, limit: int) -> Page[Json]:
 
 
 def find_request(user_id: int, request_id: int) -> Json | None:
-    listed = [one for one in _list(user_id, min(request_id + 1, MAX_ID), 1) if one.id == request_id]
-    return _show(listed, user_id)[0] if listed else None
+    rows = [row for row in _list(user_id, min(request_id + 1, MAX_ID), 1) if row.id == request_id]
+    return _show(rows, user_id)[0] if rows else None
 
 
 def _list(user_id: int, key: int | None, limit: int) -> list[Listed]:
@@ -91,23 +91,23 @@ def _list(user_id: int, key: int | None, limit: int) -> list[Listed]:
     ]
 
 
-def _show(listed: Sequence[Listed], user_id: int) -> list[Json | None]:
-    """None for a request whose actor the user may not see."""
-    actors = show_people([one.actor_id for one in listed], viewer_id=user_id)
+def _show(rows: Sequence[Listed], user_id: int) -> list[Json | None]:
+    """Returns each request's JSON, or None if the user may not see its actor."""
+    actors = show_people([row.actor_id for row in rows], viewer_id=user_id)
     people = {int(actor["id"]): actor for actor in actors}
-    found = load([one.tweet_id for one in listed if one.tweet_id], viewer_id=user_id)
-    found = apply_filters(found, "notifications", viewer_id=user_id, may_hide=False)
-    tweets = {tweet.entry_id: orjson.loads(tweet.json) for tweet in found if tweet.is_visible}
+    entries = load([row.tweet_id for row in rows if row.tweet_id], viewer_id=user_id)
+    entries = apply_filters(entries, "notifications", viewer_id=user_id, may_hide=False)
+    tweets = {tweet.entry_id: orjson.loads(tweet.json) for tweet in entries if tweet.is_visible}
     return [
         {
-            "id": str(one.id),
-            "actor": people[one.actor_id],
-            "count": one.num_held,
-            "tweet": tweets.get(one.tweet_id or 0),
-            "created_at": format_time(created_at(one.id)),
-            "updated_at": format_time(created_at(one.newest_id)),
+            "id": str(row.id),
+            "actor": people[row.actor_id],
+            "count": row.num_held,
+            "tweet": tweets.get(row.tweet_id or 0),
+            "created_at": format_time(created_at(row.id)),
+            "updated_at": format_time(created_at(row.newest_id)),
         }
-        if one.num_held and one.actor_id in people
+        if row.num_held and row.actor_id in people
         else None
-        for one in listed
+        for row in rows
     ]

@@ -111,17 +111,17 @@ def find_recipients(keys: Iterable[Key]) -> Recipients:
 
 
 def find_groups(keys: Iterable[Key]) -> dict[GroupKey, int]:
-    """The ids of those groups of the keys that exist."""
-    asked = {key.group for key in keys}
-    rows = execute_frequent("notifications", _FIND_GROUPS, asked)
+    """Returns the ids of the keys' existing groups."""
+    group_keys = {key.group for key in keys}
+    rows = execute_frequent("notifications", _FIND_GROUPS, group_keys)
     return {(user_id, kind, subject_id): id for user_id, kind, subject_id, id in rows if id}
 
 
 def find_rows(keys: Collection[Key], groups: Mapping[GroupKey, int]) -> dict[Key, Row]:
-    """The notifications that exist, by key."""
-    asked = {(groups[key.group], key.actor_id): key for key in keys if key.group in groups}
-    rows = map(Row._make, execute_frequent("notifications", _FIND_ROWS, asked))
-    return {asked[row.group_id, row.actor_id]: row for row in rows}
+    """Returns the notifications that exist, by key."""
+    keys_by_pair = {(groups[key.group], key.actor_id): key for key in keys if key.group in groups}
+    rows = map(Row._make, execute_frequent("notifications", _FIND_ROWS, keys_by_pair))
+    return {keys_by_pair[row.group_id, row.actor_id]: row for row in rows}
 
 
 def read_rows(notifications: QuerySet[Notification], *, limit: int | None = None) -> list[Row]:
@@ -130,12 +130,12 @@ def read_rows(notifications: QuerySet[Notification], *, limit: int | None = None
 
 
 def filter_stored(keys: Collection[Key]) -> list[Key]:
-    """Those among the keys that have a notification."""
+    """Returns the keys that have a notification."""
     return list(find_rows(keys, find_groups(keys)))
 
 
 def find_between(pairs: Collection[Pair]) -> list[Key]:
-    """The notifications that depend on whether a recipient follows the actor.
+    """Returns the notifications that depend on whether a recipient follows the actor.
 
     Each pair is a recipient and an actor.
     """
@@ -143,34 +143,34 @@ def find_between(pairs: Collection[Pair]) -> list[Key]:
 
 
 def list_keys(*, after_id: int, limit: int) -> list[tuple[int, Key]]:
-    """The next notifications of all recipients with their ids, in order of id."""
+    """Returns the next notifications of all recipients with their ids, in order of id."""
     rows = Notification.objects.filter(id__gt=after_id).order_by("id")
     return [(id, Key(*key)) for id, *key in rows.values_list("id", *_KEY)[:limit]]
 
 
 def find_about(tweet_ids: Collection[int], *, limit: int) -> list[Key]:
-    """Some of the notifications about the tweets."""
+    """Returns some of the notifications about the tweets."""
     groups = Q(group__subject_id__in=tweet_ids, group__kind__in=ABOUT_TWEETS)
     return [Key(*row) for row in Notification.objects.filter(groups).values_list(*_KEY)[:limit]]
 
 
 def find_addressed(tweet_ids: Collection[int]) -> list[Key]:
-    """The notifications of those whom the tweets mention, answer or quote."""
+    """Returns the notifications of the users whom the tweets mention, reply to or quote."""
     groups = Q(group__subject_id__in=tweet_ids, group__kind__in=ADDRESSED)
     return [Key(*row) for row in Notification.objects.filter(groups).values_list(*_KEY)]
 
 
 def find_posts_to(user_id: int, *, before_id: int, limit: int) -> list[tuple[int, Key]]:
-    """The user's notifications of others' tweets with their ids, the newest first."""
+    """Returns the user's notifications of others' tweets with their ids, the newest first."""
     rows = Notification.objects.filter(kind__in=POSTS, id__lt=before_id)
-    found = newest_of(rows, "user_id", user_id).values_list("id", *_KEY)[:limit]
-    return [(id, Key(*key)) for id, *key in found]
+    values = newest_of(rows, "user_id", user_id).values_list("id", *_KEY)[:limit]
+    return [(id, Key(*key)) for id, *key in values]
 
 
 def find_caused(
     actor_id: int, *, user_id: int | None, after: Sequence[int], limit: int
 ) -> list[tuple[int, Key]]:
-    """The actor's notifications with their ids, in order of recipient and id.
+    """Returns the actor's notifications with their ids, in order of recipient and id.
 
     They begin after the recipient and id in `after`. `user_id` leaves out other recipients.
     """
@@ -180,24 +180,24 @@ def find_caused(
     if after:
         last_user_id, last_id = after
         rows = rows.filter(user_id__gte=last_user_id).exclude(user_id=last_user_id, id__lte=last_id)
-    found = rows.order_by("user_id", "id").values_list("id", *_KEY)[:limit]
-    return [(id, Key(*key)) for id, *key in found]
+    values = rows.order_by("user_id", "id").values_list("id", *_KEY)[:limit]
+    return [(id, Key(*key)) for id, *key in values]
 
 
 def unfiled() -> QuerySet[Notification]:
-    """The notifications whose chat is not known."""
+    """Selects the notifications whose chat is not known."""
     rows = Notification.objects.filter(kind__in=ADDRESSED, chat_id__isnull=True)
     return rows.order_by("user_id", "-id")
 
 
 def find_unfiled(*, user_id: int | None, limit: int) -> list[Key]:
-    """Some of `unfiled`, of this recipient or of any."""
+    """Returns some notifications whose chat is not known, of one recipient or of all."""
     rows = unfiled() if user_id is None else unfiled().filter(user_id=user_id)
     return [Key(*row) for row in rows.values_list(*_KEY)[:limit]]
 
 
 def read_in_chats() -> QuerySet[Notification]:
-    """The notifications that lack their mark, although their message was read in its chat."""
+    """Selects the notifications not yet marked as read whose message was read in its chat."""
     is_read = ReadChat.objects.filter(
         user_id=OuterRef("user_id"),
         chat_id=OuterRef("chat_id"),
@@ -209,9 +209,9 @@ def read_in_chats() -> QuerySet[Notification]:
 
 
 def count_unread(user_ids: Collection[int]) -> dict[int, Unread]:
-    """By user, without users who never had any notification.
+    """Returns the unread counts by user, without users who never had any notification.
 
-    Every page asks for it, and Django's ORM would take four times as long.
+    It uses raw SQL, because every page calls it and the ORM would take four times as long.
     """
     if not user_ids:
         return {}
@@ -220,7 +220,7 @@ def count_unread(user_ids: Collection[int]) -> dict[int, Unread]:
 
 
 def find_read_up_to(user_ids: Collection[int]) -> dict[int, int]:
-    """The ids up to which these users have read, without users who never had any notification."""
+    """Returns each user's read position, without users who never had any notification."""
     return dict(Inbox.objects.filter(user_id__in=user_ids).values_list("user_id", "read_up_to"))
 
 
@@ -230,7 +230,7 @@ def get_marks(user_id: int) -> Marks:
 
 
 def find_recipients_of_posts(user_ids: Collection[int]) -> list[int]:
-    """Those of the users with a notification, shown or not, of a tweet that addresses them."""
+    """Returns the users with a notification, shown or not, of a tweet that addresses them."""
     posts = Notification.objects.filter(user_id=OuterRef("pk"), kind__in=POSTS)  # has an index
     inboxes = Inbox.objects.filter(Exists(posts.filter(kind__in=ADDRESSED)), user_id__in=user_ids)
     return list(inboxes.values_list("user_id", flat=True))

@@ -26,18 +26,18 @@ class NotificationServicer(Base):
     def ShowNotifications(
         self, request: pb.ShowNotificationsReq, context: grpc.ServicerContext
     ) -> pb.ShowNotificationsRes:
-        shown = show_to_recipients(read_ids("ids", request.ids))
+        json_by_id = show_to_recipients(read_ids("ids", request.ids))
         return pb.ShowNotificationsRes(
             notifications=[
-                pb.ShownNotification(id=str(id), json=json) for id, json in shown.items()
+                pb.ShownNotification(id=str(id), json=json) for id, json in json_by_id.items()
             ]
         )
 
     def FindAddressed(
         self, request: pb.FindAddressedReq, context: grpc.ServicerContext
     ) -> pb.FindAddressedRes:
-        found = selectors.find_recipients_of_posts(read_ids("user_ids", request.user_ids))
-        return pb.FindAddressedRes(user_ids=map(str, found))
+        user_ids = selectors.find_recipients_of_posts(read_ids("user_ids", request.user_ids))
+        return pb.FindAddressedRes(user_ids=map(str, user_ids))
 
     def GetOwnData(self, request: OwnDataReq, context: grpc.ServicerContext) -> OwnDataRes:
         return answer_own_data(request, OWN_DATA)

@@ -1,4 +1,4 @@
-"""The things that users can do with their notifications: see `operations.declaring`."""
+"""The API's operations on notifications: see `operations.declaring`."""
 
 from notifications.operations.apps import (
     clear,

@@ -41,8 +41,8 @@ def list_for_app(
 def get_notification(caller: SignedIn, notification_id: str) -> bytes:
     id = app_ids.find_id(caller.viewer_id, require_id(notification_id, "notification"))
     received = lists.find_received([id] if id else [], with_held=True)
-    own = [item for user_id, item in received if user_id == caller.viewer_id]
-    page = read_page(caller.viewer_id, lambda *_: own, bounds=Bounds(), limit=1)
+    items = [item for user_id, item in received if user_id == caller.viewer_id]
+    page = read_page(caller.viewer_id, lambda *_: items, bounds=Bounds(), limit=1)
     if not page.items:
         raise no_such("notification")
     return b'{"notification":%b}' % page.items[0]
@@ -56,7 +56,7 @@ def list_group(
     cursor: str | None = None,
     limit: int = DEFAULT_LIMIT,
 ) -> bytes:
-    """The single notifications of a group: the likes or the reposts of a tweet, or the follows."""
+    """Lists the notifications of a group: the likes or the reposts of a tweet, or the follows."""
     find = partial(lists.list_of_group, caller.viewer_id, kind=kind, subject_id=int(tweet_id))
     return _show_page(caller.viewer_id, find, Bounds.read(cursor=cursor), limit)
 
@@ -81,8 +81,8 @@ def get_read_position(caller: SignedIn) -> Json:
 
 @operation("POST", internal=True, scope="write", body=shapes.ReadBody)
 def save_read_position(caller: SignedIn, up_to: str) -> None:
-    last = app_ids.last_id_up_to(caller.viewer_id, require_id(up_to, "notification"))
-    services.mark_read(user_id=caller.viewer_id, up_to=last)
+    last_id = app_ids.last_id_up_to(caller.viewer_id, require_id(up_to, "notification"))
+    services.mark_read(user_id=caller.viewer_id, up_to=last_id)
 
 
 @operation("POST", internal=True, scope="write")
@@ -91,11 +91,11 @@ def clear(caller: SignedIn) -> None:
 
 
 def _select(kinds: str, grouped: str, actor_id: str | None = None) -> lists.Selection:
-    """To apps, each direct message is a mention."""
-    named = read_kinds(kinds)
+    """Builds a selection for apps, which treat every direct message as a mention."""
+    selected_kinds = read_kinds(kinds)
     return lists.Selection(
-        kinds=named,
-        message_kinds=ADDRESSED if "mention" in named else (),
+        kinds=selected_kinds,
+        message_kinds=ADDRESSED if "mention" in selected_kinds else (),
         grouped=grouped == "true",
         actor_id=None if actor_id is None else int(actor_id),
     )
@@ -104,20 +104,20 @@ def _select(kinds: str, grouped: str, actor_id: str | None = None) -> lists.Sele
 def _show_page(
     user_id: int, find: Find[lists.Item], bounds: Bounds, limit: int, *, is_brief: bool = False
 ) -> bytes:
-    own = Bounds(
+    id_bounds = Bounds(
         bounds.cursor and app_ids.first_id_from(user_id, bounds.cursor),
         bounds.lowest and app_ids.last_id_up_to(user_id, bounds.lowest),
         bounds.is_upwards,
     )
-    known: dict[int, int | None] = {}
+    seen_app_ids: dict[int, int | None] = {}
 
     def remember(key: int | None, limit: int) -> Sequence[lists.Item]:
         items = find(key, limit)
-        known.update((item.id, item.app_id) for item in items)
+        seen_app_ids.update((item.id, item.app_id) for item in items)
         return items
 
-    def show(id: int | None) -> int | None:
-        return id and (known.get(id) or app_ids.last_app_id_up_to(user_id, id))
+    def to_app_id(id: int | None) -> int | None:
+        return id and (seen_app_ids.get(id) or app_ids.last_app_id_up_to(user_id, id))
 
-    page = read_page(user_id, remember, bounds=own, limit=limit, is_brief=is_brief)
-    return show_page(Page(page.items, show(page.next), show(page.previous)))
+    page = read_page(user_id, remember, bounds=id_bounds, limit=limit, is_brief=is_brief)
+    return show_page(Page(page.items, to_app_id(page.next), to_app_id(page.previous)))

@@ -30,7 +30,7 @@ def subscribe(
     policy: PushPolicy = "all",
     app_token: str | None = None,
 ) -> Json:
-    """Each session has one push subscription, which this replaces."""
+    """Creates or replaces the session's only push subscription."""
     subscription = services.subscribe(
         _session_of(caller),
         endpoint=endpoint,
@@ -68,7 +68,7 @@ def _session_of(caller: SignedIn) -> Session:
 
 
 def _show_subscription(subscription: Subscription) -> Json:
-    shown = {
+    data = {
         name: getattr(subscription, name) for name in ("id", "endpoint", "is_standard", "policy")
     }
-    return {"subscription": shown | {"kinds": subscription.kinds.split()}}
+    return {"subscription": data | {"kinds": subscription.kinds.split()}}

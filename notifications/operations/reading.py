@@ -1,4 +1,4 @@
-"""Users list their notifications, mark them as read, and delete them."""
+"""The operations that list notifications, mark them as read, and delete them."""
 
 from collections.abc import Sequence
 from functools import partial
@@ -47,7 +47,7 @@ def list_notifications(
 ) -> bytes:
     """My notifications.
 
-    Newest first.
+    The newest comes first.
     """
     selection = lists.Selection(
         kinds=read_kinds(kinds),
@@ -88,11 +88,11 @@ def count_unread(caller: SignedIn, messages: Literal["true", "false"] = "true") 
 def mark_read(caller: SignedIn, up_to: str) -> Json:
     """Mark my notifications as read.
 
-    Marks those up to an id. They stay read: a lower id than before changes nothing. The answer has
-    the number of those that are left.
+    Marks all notifications up to an id. They stay read: a lower id than before changes nothing. The
+    response has the remaining unread count.
     """
-    last = require_id(up_to, "notification")
-    return {"unread": services.mark_read(user_id=caller.viewer_id, up_to=last)}
+    last_id = require_id(up_to, "notification")
+    return {"unread": services.mark_read(user_id=caller.viewer_id, up_to=last_id)}
 
 
 @operation(
@@ -108,11 +108,11 @@ def mark_read(caller: SignedIn, up_to: str) -> Json:
 def mark_each_read(caller: SignedIn, ids: Sequence[str]) -> Json:
     """Mark some of my notifications as read.
 
-    Older ones stay unread, also those of the same group. The answer has the number of those that
-    are left.
+    Older notifications stay unread, even in the same group. The response has the remaining unread
+    count.
     """
-    seen = [require_id(id, "notification") for id in ids]
-    return {"unread": services.mark_each_read(user_id=caller.viewer_id, ids=seen)}
+    seen_ids = [require_id(id, "notification") for id in ids]
+    return {"unread": services.mark_each_read(user_id=caller.viewer_id, ids=seen_ids)}
 
 
 @operation(
@@ -127,7 +127,7 @@ def delete(
 ) -> None:
     """Delete a notification.
 
-    With `grouped=true` also the older ones of its group.
+    With `grouped=true`, it also deletes the older notifications of its group.
     """
     services.drop(
         user_id=caller.viewer_id,
@@ -137,5 +137,5 @@ def delete(
 
 
 def read_kinds(text: str) -> tuple[Kind, ...]:
-    named = cast(list[Kind], text.split(",")) if text else KINDS
-    return tuple(kind for kind in KINDS if ("moderation" if kind == "report" else kind) in named)
+    names = cast(list[Kind], text.split(",")) if text else KINDS
+    return tuple(kind for kind in KINDS if ("moderation" if kind == "report" else kind) in names)

@@ -1,4 +1,4 @@
-"""Users set a policy for their notifications, and answer the requests that it causes."""
+"""The operations on a user's notification policy, and on the requests that it causes."""
 
 from collections.abc import Sequence
 from typing import Unpack
@@ -140,10 +140,10 @@ def dismiss_all_requests(caller: SignedIn, up_to: str) -> None:
 
 @operation("GET", internal=True, scope="read")
 def get_merging(caller: SignedIn) -> Json:
-    """Whether notifications of accepted requests are still missing from the list."""
-    accepted = requests.answered().filter(user_id=caller.viewer_id, answer="accept")
-    return {"is_merging": accepted.exists()}
+    """Returns whether notifications of accepted requests are still missing from the list."""
+    accepted_requests = requests.answered().filter(user_id=caller.viewer_id, answer="accept")
+    return {"is_merging": accepted_requests.exists()}
 
 
-def _show_policy(own: Policy) -> Json:
-    return {"policy": own.verdicts, "waiting": requests.count_waiting(own.user_id)}
+def _show_policy(row: Policy) -> Json:
+    return {"policy": row.verdicts, "waiting": requests.count_waiting(row.user_id)}

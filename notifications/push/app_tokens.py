@@ -1,4 +1,6 @@
-"""Encrypts the tokens of apps, which each push must repeat: iPhone apps find the account by it."""
+"""Encrypts apps' tokens for storage. Each push has the token, by which iPhone apps find the
+account.
+"""
 
 from base64 import urlsafe_b64encode
 from functools import lru_cache
@@ -13,7 +15,7 @@ def encrypt(token: str) -> str:
 
 
 def decrypt(text: str) -> str | None:
-    """None if `SECRET_KEY` has changed."""
+    """Returns none if `SECRET_KEY` has changed."""
     try:
         return _cipher(settings.SECRET_KEY).decrypt(text).decode()
     except InvalidToken:

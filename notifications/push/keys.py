@@ -11,9 +11,9 @@ def to_text(data: bytes) -> str:
 
 
 def from_text(text: str) -> bytes:
-    """Takes both alphabets, with or without padding. Raises `ValueError`."""
-    bare = text.rstrip("=")
-    return b64decode(bare + "=" * (-len(bare) % 4), altchars=b"-_", validate=True)
+    """Decodes either Base64 alphabet, with or without padding. Raises `ValueError`."""
+    unpadded = text.rstrip("=")
+    return b64decode(unpadded + "=" * (-len(unpadded) % 4), altchars=b"-_", validate=True)
 
 
 def to_point(key: ec.EllipticCurvePublicKey) -> bytes:

@@ -38,7 +38,7 @@ _PAGES = {
 
 
 def kind_of(notification: Json) -> str:
-    """One of `PUSH_KINDS`, for a notification as the API shows it."""
+    """Returns one of `PUSH_KINDS`, for a notification as the API shows it."""
     if notification["kind"] in ADDRESSED and notification["tweet"].get("conversation_id"):
         return "message"
     return str(notification.get("about") or notification["kind"])
@@ -51,7 +51,7 @@ def find_sender_id(notification: Json) -> int | None:
 
 
 def tag_of(notification: Json) -> str:
-    """A device shows one notification for each tag: the newest of a chat, or of a sender."""
+    """Returns a tag per chat or sender. A device shows only the newest notification of a tag."""
     if kind_of(notification) == "message":
         return f"chat-{notification['tweet']['conversation_id']}"
     sender_id = find_sender_id(notification)
@@ -63,19 +63,23 @@ def site_of(subscription: Subscription) -> str:
 
 
 def for_browser(notification: Json, subscription: Subscription) -> bytes:
-    """`web/service_worker.js` reads it."""
-    own = {"id": notification["id"], "tag": tag_of(notification), "url": _find_page(notification)}
-    return orjson.dumps(own | _describe(notification, subscription))
+    """Builds the payload that `web/service_worker.js` reads."""
+    fields = {
+        "id": notification["id"],
+        "tag": tag_of(notification),
+        "url": _find_page(notification),
+    }
+    return orjson.dumps(fields | _describe(notification, subscription))
 
 
 def for_app(notification: Json, subscription: Subscription, token: str) -> bytes:
-    own = {
+    fields = {
         "access_token": token,
         "notification_id": int(notification["app_id"]),
         "notification_type": mastodon_type_of(notification),
         "preferred_locale": "en",
     }
-    return orjson.dumps(own | _describe(notification, subscription))
+    return orjson.dumps(fields | _describe(notification, subscription))
 
 
 def _describe(notification: Json, subscription: Subscription) -> Json:
@@ -97,7 +101,7 @@ def _find_title(notification: Json) -> str:
 
 
 def _preview(tweet: Json) -> str:
-    """A lock screen cannot fold a text, so it gets only what the pages show before a press."""
+    """Returns only the text that pages show unfolded, because a lock screen cannot fold text."""
     if tweet.get("filtered"):
         return ""
     if tweet["content_warning"]:
@@ -108,7 +112,7 @@ def _preview(tweet: Json) -> str:
 
 
 def _name_attachments(media: list[Json]) -> str:
-    """An alt text is left out, because it may describe a sensitive image."""
+    """Describes attachments without their alt texts, which may describe a sensitive image."""
     if len(media) > 1:
         return f"{len(media)} attachments"
     return _ATTACHMENTS[media[0]["kind"]] if media else ""

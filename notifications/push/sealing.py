@@ -1,4 +1,4 @@
-"""Encrypts a payload for a device (RFC 8291), and names this site to its service (RFC 8292)."""
+"""Encrypts a payload for a device (RFC 8291), and signs the request with VAPID (RFC 8292)."""
 
 import secrets
 import time
@@ -25,12 +25,12 @@ class Sealer:
         self._site_key = site_key
         self._public_key = to_text(to_point(site_key.public_key()))
         # Apple asks for a new token once an hour at most.
-        self._sign = lru_cache(1024)(self._sign_anew)
+        self._sign = lru_cache(1024)(self._sign_uncached)
 
     def seal(
         self, payload: bytes, subscription: Subscription, *, tag: str
     ) -> tuple[bytes, dict[str, str]]:
-        """The body and the headers of the request."""
+        """Returns the body and the headers of the request."""
         encoding = "aes128gcm" if subscription.is_standard else "aesgcm"
         key, salt = ec.generate_private_key(ec.SECP256R1()), secrets.token_bytes(16)
         body = http_ece.encrypt(
@@ -61,6 +61,6 @@ class Sealer:
             "Crypto-Key": f"dh={to_text(to_point(key.public_key()))};p256ecdsa={self._public_key}",
         }
 
-    def _sign_anew(self, origin: str, site: str, hour: int) -> str:
+    def _sign_uncached(self, origin: str, site: str, hour: int) -> str:
         claims = {"aud": origin, "sub": site, "exp": (hour + _SIGNED_HOURS) * _HOUR}
         return jwt.encode(claims, self._site_key, algorithm="ES256")

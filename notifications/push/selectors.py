@@ -17,25 +17,26 @@ BROWSER_LIFETIME: timedelta = settings.SIMPLE_JWT["REFRESH_TOKEN_LIFETIME"] - ti
 
 
 def get_subscription(session: Session) -> Subscription:
-    own = Subscription.objects.filter(user_id=session.user_id, family=session.family)
-    subscription = own.first() if settings.PUSH else None
+    rows = Subscription.objects.filter(user_id=session.user_id, family=session.family)
+    subscription = rows.first() if settings.PUSH else None
     if subscription is None:
         raise no_such("push subscription")
     return subscription
 
 
 def find_subscriptions(ids: Collection[int]) -> dict[int, Subscription]:
-    """By id, with only the fields that sending a push needs."""
+    """Returns the subscriptions by id, with only the fields that sending a push needs."""
     return Subscription.objects.defer("kinds", "policy", "pushed_groups", "check_at").in_bulk(ids)
 
 
 def find_ended_ids(subscriptions: Collection[Subscription]) -> set[int]:
-    """Those whose session has ended, by what accounts says now."""
-    of_id = {one.id: Session(one.user_id, one.epoch, one.family) for one in subscriptions}
-    ended = sessions.find_ended(set(of_id.values()))
+    """Returns the ids of the subscriptions that have expired, or whose session has ended."""
+    sessions_by_id = {row.id: Session(row.user_id, row.epoch, row.family) for row in subscriptions}
+    ended_sessions = sessions.find_ended(set(sessions_by_id.values()))
     expired_before = timezone.now() - BROWSER_LIFETIME
     return {
-        one.id
-        for one in subscriptions
-        if of_id[one.id] in ended or (not one.app_token and one.renewed_at < expired_before)
+        row.id
+        for row in subscriptions
+        if sessions_by_id[row.id] in ended_sessions
+        or (not row.app_token and row.renewed_at < expired_before)
     }

@@ -35,7 +35,7 @@ class SubscriptionBody(ChoicesBody):
     app_token = TextField(required=False, max_length=100)
 
     def validate_endpoint(self, text: str) -> str:
-        """Refuses at once what can be known without DNS. `common.outgoing` has the real guard."""
+        """Runs the checks that need no DNS lookup. `common.outgoing` has the real guard."""
         try:
             url = urlsplit(text if _HTTPS_URL.fullmatch(text) else "")
             host, port = url.hostname, url.port or _HTTPS_PORT

@@ -1,4 +1,4 @@
-"""The ids of notifications for Mastodon's apps, which read them as numbers of JavaScript.
+"""The ids of notifications for Mastodon's apps, which read them as JavaScript numbers.
 
 An *app id* is the milliseconds of the notification's id times 4,096, plus its place among the
 recipient's notifications of that millisecond. It stays below 2**53 until 2089. Both ids have the
@@ -20,7 +20,7 @@ from common.ids import MAX_ID, RANDOM_BITS
 from notifications.models import Inbox, Notification
 
 _PLACE_BITS = 12
-# Every notification's own id is greater, because that has been so since January 2020.
+# App ids are below this. Notifications' own ids are above it, like all ids since January 2020.
 _LIMIT = 2**53
 _MILLISECONDS_IN_A_QUERY = 100
 
@@ -32,7 +32,10 @@ FROM change WHERE notifications_notification.id = change.id
 
 
 def next_app_id(id: int, *, previous: int) -> int:
-    """`previous` is that of the recipient's last notification. A write has 1,000 rows at most."""
+    """Returns the app id that follows `previous`, the recipient's last.
+
+    A write has at most 1,000 rows, so they fit into one millisecond.
+    """
     return max(id >> RANDOM_BITS << _PLACE_BITS, previous + 1)
 
 
@@ -43,71 +46,73 @@ def end_of_millisecond(id: int) -> int:
 def number(notifications: Iterable[tuple[int, int]]) -> dict[int, int]:
     """Gives app ids to notifications that lack them. Each pair is a recipient and an id.
 
-    Returns the app ids of their milliseconds by id, without rows that are deleted meanwhile.
+    Returns the app ids of all remaining rows in the same milliseconds, by id.
     """
-    asked = {(user_id, id >> RANDOM_BITS) for user_id, id in notifications}
+    milliseconds = {(user_id, id >> RANDOM_BITS) for user_id, id in notifications}
     app_ids: dict[int, int] = {}
-    for batch in batched(sorted(asked), _MILLISECONDS_IN_A_QUERY):
+    for batch in batched(sorted(milliseconds), _MILLISECONDS_IN_A_QUERY):
         with atomic("notifications"):
             Inbox.objects.lock({user_id for user_id, _ in batch})
             previous: dict[int, int] = {}  # by recipient
-            new = []
+            updates = []
             for user_id, id, stored in _select(batch).values_list("user_id", "id", "app_id"):
                 app_id = stored or next_app_id(id, previous=previous.get(user_id, 0))
                 previous[user_id] = app_ids[id] = app_id
                 if not stored:
-                    new.append((id, app_id))
-            execute_with_values("notifications", _UPDATE, new)
+                    updates.append((id, app_id))
+            execute_with_values("notifications", _UPDATE, updates)
     return app_ids
 
 
-# These three take an app id. They also take a notification's own id, which apps may have kept.
+# The next three functions take an app id, or a notification's own id, which apps may have kept.
 
 
 def find_id(user_id: int, app_id: int) -> int | None:
     if app_id >= _LIMIT:
         return app_id
     rows = _read_millisecond(user_id, app_id >> _PLACE_BITS)
-    return next((id for id, own in rows.items() if own == app_id), None)
+    return next((id for id, row_app_id in rows.items() if row_app_id == app_id), None)
 
 
 def first_id_from(user_id: int, app_id: int) -> int:
-    """The bound below which are exactly the notifications with lower app ids."""
+    """Converts an app id to an id such that exactly the same notifications are below both."""
     return app_id if app_id >= _LIMIT else _find_bound(user_id, app_id, lowest=app_id)
 
 
 def last_id_up_to(user_id: int, app_id: int) -> int:
-    """The bound above which are exactly the notifications with greater app ids."""
+    """Converts an app id to an id such that exactly the same notifications are above both."""
     if app_id >= _LIMIT or not app_id:
         return app_id
     return _find_bound(user_id, app_id, lowest=app_id + 1) - 1
 
 
 def last_app_id_up_to(user_id: int, id: int) -> int:
-    """The reverse of `last_id_up_to`. No notification needs to have the id."""
+    """Reverses `last_id_up_to`. No notification needs to have the id."""
     millisecond = id >> RANDOM_BITS
     rows = _read_millisecond(user_id, millisecond)
-    above = (app_id - 1 for own, app_id in rows.items() if own > id)
-    return next(above, max(rows.values(), default=millisecond << _PLACE_BITS))
+    bounds = (app_id - 1 for row_id, app_id in rows.items() if row_id > id)
+    return next(bounds, max(rows.values(), default=millisecond << _PLACE_BITS))
 
 
 def _find_bound(user_id: int, app_id: int, *, lowest: int) -> int:
-    """The first id in the millisecond of `app_id` whose app id is `lowest` or more, or its end."""
+    """Returns the first id in the millisecond of `app_id` whose app id is at least `lowest`, or
+    else the end of that millisecond.
+    """
     millisecond = app_id >> _PLACE_BITS
     rows = _read_millisecond(user_id, millisecond)
-    found = (id for id, own in rows.items() if own >= lowest)
-    return next(found, min((millisecond + 1) << RANDOM_BITS, MAX_ID))
+    ids = (id for id, row_app_id in rows.items() if row_app_id >= lowest)
+    return next(ids, min((millisecond + 1) << RANDOM_BITS, MAX_ID))
 
 
 def _read_millisecond(user_id: int, millisecond: int) -> dict[int, int]:
-    """The app ids by id, in ascending order."""
+    """Returns the app ids by id, in ascending order."""
     rows = dict(_select([(user_id, millisecond)]).values_list("id", "app_id"))
-    numbered = {id: app_id for id, app_id in rows.items() if app_id}
-    return numbered if numbered == rows else number((user_id, id) for id in rows)
+    app_ids = {id: app_id for id, app_id in rows.items() if app_id}
+    return app_ids if app_ids == rows else number((user_id, id) for id in rows)
 
 
 def _select(milliseconds: Collection[tuple[int, int]]) -> QuerySet[Notification]:
-    """Each pair is a recipient and a millisecond."""
+    """Selects the notifications for pairs of a recipient and a millisecond."""
     ranges = (
         Q(user_id=user_id, id__range=(ms << RANDOM_BITS, end_of_millisecond(ms << RANDOM_BITS)))
         for user_id, ms in milliseconds

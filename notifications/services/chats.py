@@ -10,24 +10,24 @@ from notifications.expected import BATCH, find_chat_ids
 from notifications.models import ReadChat
 from notifications.services.writing import Changes, create_inboxes
 
-# Batches that one call of `file_in_chats` takes at most.
+# This limits one call of `file_in_chats`.
 _ROUNDS = 10
 
 
 def mark_chat_read(*, user_id: int, chat_id: int, up_to: int) -> None:
-    """Marks the notifications of the chat's messages up to this one, also those that come later."""
+    """Marks the notifications of messages up to `up_to` as read, even if they are written later."""
     create_inboxes([user_id])
     with atomic("notifications"):
         if not Changes([user_id]).inboxes:  # the account is deleted
             return
-        read = ReadChat.objects.filter(user_id=user_id, chat_id=chat_id)
-        if not read.update(up_to=Greatest("up_to", up_to)):
+        position = ReadChat.objects.filter(user_id=user_id, chat_id=chat_id)
+        if not position.update(up_to=Greatest("up_to", up_to)):
             ReadChat.objects.create(user_id=user_id, chat_id=chat_id, up_to=up_to)
-    unmarked = selectors.read_in_chats().filter(user_id=user_id, chat_id=chat_id).order_by("id")
-    while unmarked.exists():
+    unread_rows = selectors.read_in_chats().filter(user_id=user_id, chat_id=chat_id).order_by("id")
+    while unread_rows.exists():
         with atomic("notifications"):
             changes = Changes([user_id])
-            changes.mark_read(unmarked[:BATCH])
+            changes.mark_read(unread_rows[:BATCH])
             changes.save()
     file_in_chats(user_id)
     announce_unread([user_id])
@@ -48,7 +48,7 @@ def file_in_chats(user_id: int | None = None) -> None:
         with atomic("notifications"):
             changes = Changes({key.user_id for key in keys})
             rows = selectors.find_rows(keys, selectors.find_groups(keys))
-            # A worker may have filed some meanwhile, with a newer answer from tweets.
+            # A worker may have filed some meanwhile, with a newer response from tweets.
             changes.file({key: row for key, row in rows.items() if row.chat_id is None}, chat_ids)
             changes.mark_read_in_chats(messages)
             changes.save()

@@ -12,20 +12,22 @@ from notifications.selectors import read_rows
 from notifications.services.writing import Changes
 
 KEPT = timedelta(days=180)
-# Notifications that one transaction deletes, each maybe of another recipient.
+# One transaction deletes this many notifications, and may lock as many inboxes.
 BATCH = 500
 
 
 def prune_notifications() -> int:
     """Deletes a batch of notifications older than `KEPT`. Returns their number."""
-    old = Notification.objects.filter(id__lt=first_id_at(timezone.now() - KEPT)).order_by("id")
-    found = dict(old.values_list("id", "user_id")[:BATCH])
+    expired_rows = Notification.objects.filter(id__lt=first_id_at(timezone.now() - KEPT)).order_by(
+        "id"
+    )
+    recipients = dict(expired_rows.values_list("id", "user_id")[:BATCH])
     with atomic("notifications"):
-        changes = Changes(set(found.values()))
-        changes.delete(read_rows(Notification.objects.filter(id__in=found)))
+        changes = Changes(set(recipients.values()))
+        changes.delete(read_rows(Notification.objects.filter(id__in=recipients)))
         changes.save()
-    announce_unread(set(found.values()))
-    return len(found)
+    announce_unread(set(recipients.values()))
+    return len(recipients)
 
 
 def prune_read_chats() -> int:

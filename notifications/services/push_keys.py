@@ -11,14 +11,14 @@ from notifications.push.keys import to_point
 
 
 def get_public_key() -> str:
-    """As apps expect it: the uncompressed point in URL-safe Base64, with padding."""
+    """Returns the key as apps expect it: the uncompressed point in padded URL-safe Base64."""
     return urlsafe_b64encode(to_point(get_private_key().public_key())).decode()
 
 
 def get_private_key() -> ec.EllipticCurvePrivateKey:
-    """The first call makes it."""
+    """Returns the site's key, which the first call generates."""
     row = PushKey.objects.first()
-    if row is None:  # of racing calls, the first insert counts
+    if row is None:  # if calls race, the first insert wins
         PushKey.objects.bulk_create([PushKey(id=1, private_key=_generate())], ignore_conflicts=True)
         row = PushKey.objects.get()
     key = serialization.load_pem_private_key(row.private_key.encode(), None)

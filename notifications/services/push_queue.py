@@ -20,10 +20,10 @@ from notifications.models import Push, Subscription
 LEASE = timedelta(seconds=30)
 # The waits after failed attempts. The push is dropped if the attempt after the last one fails.
 RETRIES = tuple(timedelta(minutes=minutes) for minutes in (0.25, 1, 5, 30, 120))
-# Of one worker, so that devices and services that hang leave room for others.
+# These limits apply per worker, so that devices and services that hang leave room for others.
 MOST_RUNNING = {"subscription_id": 4, "user_id": 16, "host": 200}
 
-# The kinds that push once a minute for each group, and for so many groups a minute at most.
+# These kinds push at most once a minute per group, and for at most `_MAX_GROUPS` groups a minute.
 _GROUPED = ("like", "repost", "follow", "follow_request")
 _GROUP_SECONDS = 60
 _MAX_GROUPS = 30
@@ -47,45 +47,45 @@ class Devices(NamedTuple):
     """The facts from before a transaction that decide which of its notifications are pushed."""
 
     user_ids: Set[int] = frozenset()  # the recipients who have a subscription
-    relations: Mapping[Pair, Relation] = {}  # of those whose policy needs them
+    relations: Mapping[Pair, Relation] = {}  # only for recipients whose policy needs them
 
 
 def find_devices(keys: Collection[Key]) -> Devices:
     if not keys or not settings.PUSH:
         return Devices()
     rows = execute_with_values("notifications", _POLICIES, {(key.user_id,) for key in keys})
-    choosy = {user_id for user_id, policy in rows if policy in ("followed", "follower")}
-    pairs = {key.people for key in keys if key.user_id in choosy}
+    restricted_ids = {user_id for user_id, policy in rows if policy in ("followed", "follower")}
+    pairs = {key.people for key in keys if key.user_id in restricted_ids}
     return Devices(
         {user_id for user_id, _ in rows},
         accounts.find_relations(pairs, facts=("following", "followed_by")),
     )
 
 
-def queue_pushes(new: Mapping[Key, int], chat_ids: Mapping[Key, int], devices: Devices) -> None:
-    """In the transaction that has locked the inboxes and inserted these notifications."""
-    user_ids = devices.user_ids & {key.user_id for key in new}
+def queue_pushes(new_ids: Mapping[Key, int], chat_ids: Mapping[Key, int], devices: Devices) -> None:
+    """Queues pushes in the transaction that has locked the inboxes and inserted the rows."""
+    user_ids = devices.user_ids & {key.user_id for key in new_ids}
     if not user_ids:
         return
-    of_user = defaultdict(list)
+    subscriptions_by_user = defaultdict(list)
     fields = ("user_id", "endpoint", "kinds", "policy", "pushed_groups")
     for subscription in Subscription.objects.filter(user_id__in=user_ids).only(*fields):
-        of_user[subscription.user_id].append(subscription)
+        subscriptions_by_user[subscription.user_id].append(subscription)
 
     now = timezone.now()
     due_at = connections[alias("notifications")].ops.adapt_datetimefield_value(now)
-    pushes, changed = [], {}
-    for key, id in new.items():
+    pushes, changed_rows = [], {}
+    for key, id in new_ids.items():
         kind = "message" if chat_ids.get(key) else key.kind
-        for subscription in of_user[key.user_id]:
+        for subscription in subscriptions_by_user[key.user_id]:
             if not _wants(subscription, kind, key, devices.relations.get(key.people)):
                 continue
             if kind in _GROUPED:
                 if not _begin_minute(subscription, f"{kind} {key.subject_id}", now.timestamp()):
                     continue
-                changed[subscription.id] = subscription
+                changed_rows[subscription.id] = subscription
             pushes.append((key.user_id, subscription.id, id, subscription.host, due_at))
-    Subscription.objects.bulk_update(changed.values(), ["pushed_groups"], batch_size=100)
+    Subscription.objects.bulk_update(changed_rows.values(), ["pushed_groups"], batch_size=100)
     for batch in batched(pushes, _INSERT_BATCH):
         execute_with_values("notifications", _INSERT, batch)
 
@@ -101,13 +101,13 @@ def _wants(subscription: Subscription, kind: str, key: Key, relation: Relation |
 
 
 def _begin_minute(subscription: Subscription, group: str, now: float) -> bool:
-    """False if the group had a push in the last minute."""
-    recent = {
+    """Records a push for the group. Returns False instead if the limits per minute forbid it."""
+    recent_pushes = {
         name: at for name, at in subscription.pushed_groups.items() if at > now - _GROUP_SECONDS
     }
-    if group in recent or len(recent) >= _MAX_GROUPS:
+    if group in recent_pushes or len(recent_pushes) >= _MAX_GROUPS:
         return False
-    subscription.pushed_groups = recent | {group: now}
+    subscription.pushed_groups = recent_pushes | {group: now}
     return True
 
 
@@ -127,7 +127,7 @@ def delete_pushes(pushes: Collection[Push]) -> None:
 
 
 def retry_push(push: Push, *, not_before: timedelta = timedelta()) -> bool:
-    """False if the push has had all of its attempts."""
+    """Schedules another attempt. Returns False if the push has had all of its attempts."""
     if push.num_failures >= len(RETRIES):
         return False
     wait = min(max(RETRIES[push.num_failures], not_before), RETRIES[-1])

@@ -1,4 +1,4 @@
-"""Sends the waiting pushes, many at once. A push service that hangs delays only its own."""
+"""Sends the waiting pushes concurrently. A push service that hangs delays only its own pushes."""
 
 import logging
 import time
@@ -31,11 +31,11 @@ from notifications.services.push_queue import delete_pushes, lease_pushes, retry
 log = logging.getLogger(__name__)
 
 BATCH = 200
-MAX_REQUESTS = 500  # at once
-_RUN_SECONDS = 5.0  # after which a busy sender returns, so that its process can stop
-_WAIT_SECONDS = 0.05  # for responses, before it looks for new pushes
-# For each request that it has just started. Without this wait, the next lease would find most of a
-# host's places taken, and small batches cost more for each push.
+MAX_REQUESTS = 500
+_RUN_SECONDS = 5.0  # a busy sender returns after this time, so that its process can stop
+_WAIT_SECONDS = 0.05  # how long it waits for responses before it looks for new pushes
+# The sender waits this much longer for each request that it has just started. Without this wait,
+# the next lease would find most of a host's slots taken, and small batches cost more for each push.
 _WAIT_SECONDS_EACH = 0.001
 _WAITED = timedelta(seconds=5)  # a younger push had its mutes checked when it was queued
 _GONE = (404, 410)
@@ -48,11 +48,11 @@ class _Request(NamedTuple):
 
 
 class Sender:
-    """One thread calls `run` again and again. Requests go on between the calls."""
+    """Sends pushes. One thread calls `run` repeatedly, and requests continue between the calls."""
 
     def __init__(self, client: outgoing.Client) -> None:
         self._client = client
-        self._sealer = Sealer(get_private_key())
+        self._encryptor = Sealer(get_private_key())
         self._requests: dict[Future[outgoing.Response], _Request] = {}
 
     @property
@@ -63,13 +63,13 @@ class Sender:
         """Returns when no push is due and no response has come."""
         until = time.monotonic() + _RUN_SECONDS
         while time.monotonic() < until:
-            leased = self._lease()
-            started = self._start(leased)
-            seconds = _WAIT_SECONDS + _WAIT_SECONDS_EACH * len(started)
-            wait(started if leased else self._requests, timeout=seconds)
+            pushes = self._lease()
+            futures = self._start(pushes)
+            seconds = _WAIT_SECONDS + _WAIT_SECONDS_EACH * len(futures)
+            wait(futures if pushes else self._requests, timeout=seconds)
             done = [future for future in self._requests if future.done()]
             self._finish({future: self._requests.pop(future) for future in done})
-            if not leased and not done:
+            if not pushes and not done:
                 return
 
     def _lease(self) -> list[Push]:
@@ -78,22 +78,22 @@ class Sender:
 
     def _start(self, pushes: Sequence[Push]) -> list[Future[outgoing.Response]]:
         """Finishes each step for all pushes, so the client's thread seldom competes for the GIL."""
-        prepared = list(_prepare(pushes)) if pushes and settings.PUSH else []
+        messages = list(_prepare(pushes)) if pushes and settings.PUSH else []
         posts = [
             outgoing.Post(
                 subscription.endpoint,
-                *self._sealer.seal(payload, subscription, tag=tag),
+                *self._encryptor.seal(payload, subscription, tag=tag),
             )
-            for (_, subscription), payload, tag in prepared
+            for (_, subscription), payload, tag in messages
         ]
-        requests = (request for request, _, _ in prepared)
-        started = dict(zip(self._client.post_all(posts), requests, strict=True))
-        self._requests |= started
-        started_ids = {request.push.id for request in started.values()}
-        if skipped := [push for push in pushes if push.id not in started_ids]:
-            delete_pushes(skipped)
-            PUSHES.labels("skipped").inc(len(skipped))
-        return list(started)
+        requests = (request for request, _, _ in messages)
+        futures = dict(zip(self._client.post_all(posts), requests, strict=True))
+        self._requests |= futures
+        started_ids = {request.push.id for request in futures.values()}
+        if skipped_pushes := [push for push in pushes if push.id not in started_ids]:
+            delete_pushes(skipped_pushes)
+            PUSHES.labels("skipped").inc(len(skipped_pushes))
+        return list(futures)
 
     def _finish(self, done: dict[Future[outgoing.Response], _Request]) -> None:
         results = [
@@ -107,20 +107,24 @@ class Sender:
 def _prepare(pushes: Sequence[Push]) -> Iterator[tuple[_Request, bytes, str]]:
     """Yields each payload and its tag, as the recipient would read the notification now.
 
-    Leaves out the notifications that are no news.
+    Leaves out the notifications that are read, muted or too old.
     """
     subscriptions = find_subscriptions({push.subscription_id for push in pushes})
     ended_ids = find_ended_ids(subscriptions.values())
-    found = show_to_recipients({push.notification_id for push in pushes}, is_brief=True)
-    shown = {id: orjson.loads(json) for id, json in found.items()}
-    muted = _find_muted(pushes, shown) | _find_from_hidden(pushes, shown)
-    too_old = timezone.now() - TTL
+    json_by_id = show_to_recipients({push.notification_id for push in pushes}, is_brief=True)
+    notifications = {id: orjson.loads(json) for id, json in json_by_id.items()}
+    muted_ids = _find_muted(pushes, notifications) | _find_from_hidden(pushes, notifications)
+    cutoff = timezone.now() - TTL
     for push in pushes:
         subscription = subscriptions.get(push.subscription_id)
-        notification = shown.get(push.notification_id)
+        notification = notifications.get(push.notification_id)
         if subscription is None or subscription.id in ended_ids or notification is None:
             continue
-        if notification["read"] or push.id in muted or created_at(push.notification_id) < too_old:
+        if (
+            notification["read"]
+            or push.id in muted_ids
+            or created_at(push.notification_id) < cutoff
+        ):
             continue
         if payload := _write_payload(notification, subscription):
             yield _Request(push, subscription), payload, payloads.tag_of(notification)
@@ -130,39 +134,41 @@ def _prepare(pushes: Sequence[Push]) -> Iterator[tuple[_Request, bytes, str]]:
         Subscription.objects.filter(id__in=ended_ids).delete()
 
 
-def _find_muted(pushes: Sequence[Push], shown: Mapping[int, Json]) -> set[int]:
-    """The ids of the pushes whose thread or chat was muted while they waited."""
+def _find_muted(pushes: Sequence[Push], notifications: Mapping[int, Json]) -> set[int]:
+    """Returns the ids of the pushes whose thread or chat was muted while they waited."""
     waited_since = timezone.now() - _WAITED
     pairs = {
         push.id: ThreadMute(int(tweet["id"]), push.user_id)
         for push in pushes
         if push.num_failures or push.due_at < waited_since
-        if (tweet := shown.get(push.notification_id, {}).get("tweet"))
+        if (tweet := notifications.get(push.notification_id, {}).get("tweet"))
     }
-    muted = find_thread_mutes(set(pairs.values()))
-    return {id for id, pair in pairs.items() if pair in muted}
+    mutes = find_thread_mutes(set(pairs.values()))
+    return {id for id, pair in pairs.items() if pair in mutes}
 
 
-def _find_from_hidden(pushes: Sequence[Push], shown: Mapping[int, Json]) -> set[int]:
-    """The ids of the pushes from an account that moderators hide, to users who do not follow it."""
+def _find_from_hidden(pushes: Sequence[Push], notifications: Mapping[int, Json]) -> set[int]:
+    """Returns the ids of pushes from an account that moderators hide to its non-followers."""
     pairs = {
         push.id: (push.user_id, sender_id)
         for push in pushes
-        if (notification := shown.get(push.notification_id))
+        if (notification := notifications.get(push.notification_id))
         if (sender_id := payloads.find_sender_id(notification))
     }
     if not pairs:
         return set()
-    hidden = accounts.find_hidden({id for _, id in pairs.values()}, with_limited=True).user_ids
-    asked = {id: pair for id, pair in pairs.items() if pair[1] in hidden}
-    relations = accounts.find_relations(set(asked.values()), facts=("following",))
+    hidden_ids = accounts.find_hidden({id for _, id in pairs.values()}, with_limited=True).user_ids
+    hidden_pairs = {id: pair for id, pair in pairs.items() if pair[1] in hidden_ids}
+    relations = accounts.find_relations(set(hidden_pairs.values()), facts=("following",))
     return {
-        id for id, pair in asked.items() if not is_listed(True, relations.get(pair, NO_RELATION))
+        id
+        for id, pair in hidden_pairs.items()
+        if not is_listed(True, relations.get(pair, NO_RELATION))
     }
 
 
 def _write_payload(notification: Json, subscription: Subscription) -> bytes | None:
-    """None if the app's token is lost. The app subscribes again when it finds no subscription."""
+    """Returns None if the app's token is lost. An app without a subscription subscribes again."""
     if not subscription.app_token:
         return payloads.for_browser(notification, subscription)
     token = app_tokens.decrypt(subscription.app_token)
@@ -170,7 +176,7 @@ def _write_payload(notification: Json, subscription: Subscription) -> bytes | No
 
 
 def _store_result(request: _Request, future: Future[outgoing.Response]) -> str:
-    """Stores what follows from the response. Returns the result, as the metric names it."""
+    """Stores the effects of the response. Returns the result, as the metric names it."""
     push, subscription = request
     try:
         status, headers = future.result()
@@ -204,5 +210,5 @@ def _retry(push: Push, reason: str, retry_after: str = "") -> str:
 
 
 def _unchanged(subscription: Subscription) -> QuerySet[Subscription]:
-    """A response says nothing about an endpoint that has replaced the requested one."""
+    """Selects the subscription unless its endpoint was replaced since the request."""
     return Subscription.objects.filter(id=subscription.id, endpoint=subscription.endpoint)

@@ -13,14 +13,14 @@ if TYPE_CHECKING:
 @periodic.punctual
 @periodic.when(lambda now: Push.objects.order_by("due_at"))
 def send_pushes() -> None:
-    """A push keeps its row until its result is stored, so an empty table means no work."""
+    """Runs the sender unless the table is empty. A push keeps its row until it has a result."""
     if Push.objects.exists():
         _sender().run()
 
 
 @cache
 def _sender() -> "Sender":
-    """Imported late, because aiohttp would slow the start of a site that has no subscriptions."""
+    """Imports lazily, because aiohttp would slow the start of a site that has no subscriptions."""
     from common.outgoing import Client
     from notifications.services.push_sender import Sender
 

@@ -1,4 +1,4 @@
-"""Recipients read and delete their notifications."""
+"""Marks notifications as read, and deletes them, for their recipient."""
 
 from collections.abc import Collection
 
@@ -17,12 +17,12 @@ from notifications.selectors import read_rows
 from notifications.services.requests import dismiss_all_requests
 from notifications.services.writing import Changes
 
-# Notifications that one transaction drops.
+# The number of notifications that one transaction drops.
 BATCH = 1000
 
 
 def mark_read(*, user_id: int, up_to: int) -> int:
-    """Marks the notifications up to this id as read. Returns the number of unread ones.
+    """Marks the notifications up to this id as read. Returns the unread count.
 
     A lower id than before changes nothing. Ids that do not exist yet stay unread.
     """
@@ -34,8 +34,8 @@ def mark_read(*, user_id: int, up_to: int) -> int:
             return 0
         up_to = min(up_to, inbox.newest_id)
         if up_to > inbox.read_up_to:
-            later = _shown(user_id).filter(kind__in=KINDS, id__gt=up_to, marked_read=False)
-            inbox.read_up_to, inbox.num_unread = up_to, later.count()
+            unread_rows = _shown(user_id).filter(kind__in=KINDS, id__gt=up_to, marked_read=False)
+            inbox.read_up_to, inbox.num_unread = up_to, unread_rows.count()
             inbox.save(update_fields=["read_up_to", "num_unread"])
     announce_unread([user_id])
     return inbox.num_unread
@@ -55,7 +55,7 @@ def mark_each_read(*, user_id: int, ids: Collection[int]) -> int:
 
 
 def clear(*, user_id: int) -> None:
-    """Takes all notifications so far out of the user's lists, also the held ones.
+    """Removes all current notifications from the user's lists, including held notifications.
 
     Their rows are pruned as usual.
     """
@@ -68,25 +68,25 @@ def clear(*, user_id: int) -> None:
 
 
 def drop(*, user_id: int, notification_id: int, grouped: bool = False) -> None:
-    """The recipient deletes a notification, or with `grouped` also the older ones of its group."""
-    own = Notification.objects.filter(user_id=user_id, id=notification_id)
-    rows = own.filter(Q(state=State.SHOWN) | Q(held_state=State.SHOWN))
+    """Drops a notification, and with `grouped` also the older notifications of its group."""
+    target = Notification.objects.filter(user_id=user_id, id=notification_id)
+    rows = target.filter(Q(state=State.SHOWN) | Q(held_state=State.SHOWN))
     if grouped:
-        group = own.filter(state=State.SHOWN).values("group")
+        group = target.filter(state=State.SHOWN).values("group")
         rows = _shown(user_id).filter(group__in=group, id__lte=notification_id)
     if not _drop_newest(user_id, rows):
         raise NotFound("there is no such notification")
 
 
 def drop_older(*, user_id: int, group_id: int, before_id: int) -> None:
-    """Drops the notifications of a group that are older than one."""
+    """Drops the notifications of a group that are older than `before_id`."""
     _drop_newest(user_id, _shown(user_id).filter(group=group_id, id__lt=before_id))
 
 
 def _drop_newest(user_id: int, notifications: QuerySet[Notification]) -> int:
-    """Drops a batch, which is of one group, and publishes a message for the rest.
+    """Drops a batch of one group's notifications, and publishes a message for the rest.
 
-    Returns the number of dropped ones.
+    Returns the number of dropped rows.
     """
     with atomic("notifications"):
         changes = Changes([user_id])
@@ -95,10 +95,10 @@ def _drop_newest(user_id: int, notifications: QuerySet[Notification]) -> int:
         changes.save()
         if len(rows) == BATCH:
             last = rows[-1]
-            older = NotificationsSliced(
+            next_slice = NotificationsSliced(
                 group_id=last.group_id, after=(user_id, last.id), at=timezone.now()
             )
-            publish(older, service="notifications")
+            publish(next_slice, service="notifications")
     announce_unread([user_id])
     return len(rows)
 

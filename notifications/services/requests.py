@@ -1,7 +1,7 @@
-"""Recipients set their policy, and answer the requests that it causes.
+"""Changes a recipient's policy, and accepts or dismisses the requests that it causes.
 
-An answer is stored in its request first. One batch of the notifications follows at once, and the
-relay handles the rest, so an answer to thousands takes no longer than an answer to a few.
+A decision is stored in its request first. One batch of the notifications follows at once, and the
+relay handles the rest, so a decision on thousands takes no longer than a decision on a few.
 """
 
 from collections.abc import Collection, Mapping
@@ -18,9 +18,9 @@ from notifications.policy import get_policy
 from notifications.selectors import read_in_chats, read_rows
 from notifications.services.writing import Changes, create_inboxes
 
-# Requests, and notifications, that one transaction finishes.
+# The number of requests, and of notifications, that one transaction finishes.
 BATCH = 500
-# Batches that one call of `finish_requests` takes at most.
+# This limits one call of `finish_requests`.
 _ROUNDS = 20
 
 
@@ -41,12 +41,12 @@ def change_policy(*, user_id: int, verdicts: Mapping[str, object]) -> Policy:
 
 
 def accept_requests(*, user_id: int, ids: Collection[int]) -> int:
-    """Shows their notifications, and the actors' later ones. Returns the number of requests."""
+    """Shows the actors' held and future notifications. Returns the number of requests."""
     return _answer(user_id, ids, "accept")
 
 
 def dismiss_requests(*, user_id: int, ids: Collection[int]) -> int:
-    """Drops their notifications. Returns the number of requests."""
+    """Drops the requests' notifications. Returns the number of requests."""
     return _answer(user_id, ids, "dismiss")
 
 
@@ -55,7 +55,7 @@ def dismiss_all_requests(*, user_id: int, up_to: int) -> None:
 
 
 def forget_acceptances(pairs: Collection[Pair]) -> None:
-    """Each pair is a recipient and an actor, to whom the policy then applies again."""
+    """Makes the policy apply again to these pairs of a recipient and an actor."""
     for user_id, actor_id in pairs:
         AcceptedSender.objects.filter(user_id=user_id, actor_id=actor_id).delete()
 
@@ -72,12 +72,12 @@ def finish_requests() -> None:
 def _answer(user_id: int, ids: Collection[int], answer: str) -> int:
     with atomic("notifications"):
         Inbox.objects.lock([user_id])
-        waiting = Request.objects.filter(id__in=ids, user_id=user_id, answer="")
+        open_requests = Request.objects.filter(id__in=ids, user_id=user_id, answer="")
         if answer == "accept":
-            actor_ids = waiting.values_list("actor_id", flat=True)
+            actor_ids = open_requests.values_list("actor_id", flat=True)
             senders = [AcceptedSender(user_id=user_id, actor_id=id) for id in actor_ids]
             AcceptedSender.objects.bulk_create(senders, ignore_conflicts=True)
-        number = waiting.update(answer=answer)
+        number = open_requests.update(answer=answer)
     if number:
         _finish_batch(user_id)
     return number
@@ -86,26 +86,28 @@ def _answer(user_id: int, ids: Collection[int], answer: str) -> int:
 def _finish_batch(user_id: int) -> None:
     with atomic("notifications"):
         changes = Changes([user_id])
-        answered = requests.answered().filter(user_id=user_id)
-        if newest := answered.filter(answer="all").last():
+        decided_requests = requests.answered().filter(user_id=user_id)
+        if newest := decided_requests.filter(answer="all").last():
             _dismiss_older(newest)
-        answers = dict(answered.exclude(answer="all").values_list("actor_id", "answer")[:BATCH])
-        held = Notification.objects.filter(
-            user_id=user_id, actor_id__in=answers, held_state__isnull=False
+        decisions = dict(
+            decided_requests.exclude(answer="all").values_list("actor_id", "answer")[:BATCH]
         )
-        rows = read_rows(held.order_by("actor_id"), limit=BATCH)
-        accepted = [row for row in rows if answers[row.actor_id] == "accept"]
-        changes.release(accepted)
-        changes.mark_read(read_in_chats().filter(id__in=[row.id for row in accepted]))
-        changes.update([row for row in rows if answers[row.actor_id] != "accept"], State.DROPPED)
+        held_rows = Notification.objects.filter(
+            user_id=user_id, actor_id__in=decisions, held_state__isnull=False
+        )
+        rows = read_rows(held_rows.order_by("actor_id"), limit=BATCH)
+        accepted_rows = [row for row in rows if decisions[row.actor_id] == "accept"]
+        changes.release(accepted_rows)
+        changes.mark_read(read_in_chats().filter(id__in=[row.id for row in accepted_rows]))
+        changes.update([row for row in rows if decisions[row.actor_id] != "accept"], State.DROPPED)
         if len(rows) < BATCH:
-            Request.objects.filter(user_id=user_id, actor_id__in=answers).delete()
+            Request.objects.filter(user_id=user_id, actor_id__in=decisions).delete()
         changes.save()
     announce_unread([user_id])
 
 
 def _dismiss_older(request: Request) -> None:
-    """Answers a batch of the older requests, and with the last batch this one."""
+    """Dismisses a batch of the older requests. The last batch includes this request."""
     ids = _find_unanswered(request.user_id, up_to=request.id, limit=BATCH)
     if len(ids) < BATCH:
         ids.append(request.id)

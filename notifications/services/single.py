@@ -12,9 +12,9 @@ from notifications.expected import Expected, Key
 from notifications.models import State
 from notifications.services.app_ids import next_app_id
 
-# Each part reads the one before it, so the inbox is locked first. The subqueries may miss a
-# notification that was committed during the wait for that lock; its constraint then undoes all.
-# `selectors._FIND_GROUPS` explains the range.
+# Each CTE reads the one before it, so the inbox is locked first. The subqueries may miss a
+# notification that was committed during the wait for that lock; its constraint then rolls
+# everything back. `selectors._FIND_GROUPS` explains the range.
 _ADD = """
 WITH inbox AS (
     UPDATE notifications_inbox
@@ -54,7 +54,7 @@ def add_if_plain(key: Key, expected: Expected) -> bool:
         return False
     id = new_id()
     try:
-        added = fetch(
+        rows = fetch(
             "notifications",
             _ADD,
             id=id,
@@ -67,4 +67,4 @@ def add_if_plain(key: Key, expected: Expected) -> bool:
         if not violated(error, "notifications_once", "notifications_notification_pkey"):
             raise
         return False
-    return bool(added)
+    return bool(rows)

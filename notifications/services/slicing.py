@@ -1,7 +1,7 @@
 """Changes that concern many notifications.
 
-A message handles a thousand, and the next message continues. So others do not wait for a large
-account, and a crash repeats little work.
+A message handles a slice of a thousand, and the next message continues. So other events do not wait
+for a large account, and a crash repeats little work.
 """
 
 from collections.abc import Collection, Sequence
@@ -29,7 +29,7 @@ from notifications.models import (
 from notifications.selectors import read_rows
 from notifications.services.writing import Changes, refresh
 
-# Notifications that one message changes.
+# The number of notifications that one message changes.
 SLICE = BATCH
 
 
@@ -40,31 +40,31 @@ def refresh_about(tweet_ids: Collection[int]) -> None:
     if len(keys) < SLICE:
         return
     groups = Group.objects.filter(subject_id__in=tweet_ids, kind__in=ABOUT_TWEETS)
-    left = groups.values_list("subject_id", flat=True).distinct()
+    remaining_ids = groups.values_list("subject_id", flat=True).distinct()
     publish_alone(
-        *(NotificationsSliced(tweet_id=id, at=timezone.now()) for id in left),
+        *(NotificationsSliced(tweet_id=id, at=timezone.now()) for id in remaining_ids),
         service="notifications",
     )
 
 
 def refresh_caused(actor_id: int, *, user_id: int | None = None, after: Sequence[int] = ()) -> None:
-    """Hides, shows or deletes what the actor caused, or only what `user_id` got of it."""
-    found = selectors.find_caused(actor_id, user_id=user_id, after=after, limit=SLICE)
-    refresh(key for _, key in found)
-    if len(found) == SLICE:
-        last_id, last = found[-1]
-        next = NotificationsSliced(
+    """Refreshes the notifications that the actor caused, for all recipients or for `user_id`."""
+    batch = selectors.find_caused(actor_id, user_id=user_id, after=after, limit=SLICE)
+    refresh(key for _, key in batch)
+    if len(batch) == SLICE:
+        last_id, last = batch[-1]
+        next_slice = NotificationsSliced(
             actor_id=actor_id, user_id=user_id, after=(last.user_id, last_id), at=timezone.now()
         )
-        publish_alone(next, service="notifications")
+        publish_alone(next_slice, service="notifications")
 
 
 def refresh_filtered(user_id: int, *, before_id: int = MAX_ID) -> None:
-    """Hides or shows the user's notifications, as the muted words are now."""
-    found = selectors.find_posts_to(user_id, before_id=before_id, limit=BATCH)
-    refresh(key for _, key in found)
-    if len(found) == BATCH:
-        last_id, _ = found[-1]
+    """Hides or shows the user's notifications according to the current muted words."""
+    batch = selectors.find_posts_to(user_id, before_id=before_id, limit=BATCH)
+    refresh(key for _, key in batch)
+    if len(batch) == BATCH:
+        last_id, _ = batch[-1]
         publish_alone(
             FilteringSliced(user_id=user_id, before_id=last_id, at=timezone.now()),
             service="notifications",
@@ -72,17 +72,17 @@ def refresh_filtered(user_id: int, *, before_id: int = MAX_ID) -> None:
 
 
 def delete_received(user_id: int) -> None:
-    """Deletes what a deleted account got."""
+    """Deletes the notifications and the other rows of a deleted recipient."""
     groups = Group.objects.filter(user_id=user_id).order_by("kind", "-newest_id")
     with atomic("notifications"):
         changes = Changes([user_id])
         Subscription.objects.filter(user_id=user_id).delete()
         group_ids = list(groups.values_list("id", flat=True)[:SLICE])
         rows = Notification.objects.filter(group_id__in=group_ids).order_by("group_id", "actor_id")
-        found = read_rows(rows, limit=SLICE)
-        changes.delete(found)
+        batch = read_rows(rows, limit=SLICE)
+        changes.delete(batch)
         changes.save()
-        if len(found) < SLICE:
+        if len(batch) < SLICE:
             Group.objects.filter(id__in=group_ids).delete()  # any that had no notification
             if len(group_ids) < SLICE:
                 AcceptedSender.objects.filter(actor_id=user_id).delete()
@@ -93,9 +93,9 @@ def delete_received(user_id: int) -> None:
 
 
 def notify_of_edit(tweet_id: int, *, before_id: int, mentioned_ids: Collection[int]) -> None:
-    """Notifies those who had reposted, quoted or answered the tweet by entries older than this.
+    """Notifies the users who reposted, quoted or replied to the tweet before `before_id`.
 
-    The newly mentioned get another notification.
+    Newly mentioned users get a mention instead.
     """
     for tweet in tweets.get_tweets([tweet_id]):
         page = tweets.get_involved_ids(tweet_id, before_id=before_id)
@@ -105,13 +105,13 @@ def notify_of_edit(tweet_id: int, *, before_id: int, mentioned_ids: Collection[i
             if user_id not in mentioned_ids
         )
         if page.next is not None:
-            next = EditSliced(
+            next_slice = EditSliced(
                 tweet_id=tweet_id,
                 before_id=page.next,
                 mentioned_ids=tuple(mentioned_ids),
                 at=timezone.now(),
             )
-            publish_alone(next, service="notifications")
+            publish_alone(next_slice, service="notifications")
 
 
 def notify_of_poll(

@@ -16,7 +16,7 @@ from notifications.push import app_tokens
 from notifications.push.selectors import find_ended_ids, get_subscription
 from notifications.services.writing import create_inboxes
 
-MAX_SUBSCRIPTIONS = 20  # of a user; a further one replaces the one that was renewed longest ago
+MAX_SUBSCRIPTIONS = 20  # per user; a new subscription replaces the least recently renewed
 _CHECKED_EVERY = timedelta(days=1)
 _BATCH = 500
 
@@ -62,32 +62,32 @@ def subscribe(
             defaults=values, user_id=session.user_id, family=session.family
         )
         if not app_token:
-            of_browser = Subscription.objects.filter(endpoint=endpoint, app_token="")
-            of_browser.exclude(id=subscription.id).delete()
-        own = Subscription.objects.filter(user_id=session.user_id).order_by("-renewed_at")
-        surplus = list(own.values_list("id", flat=True)[MAX_SUBSCRIPTIONS:])
-        Subscription.objects.filter(id__in=surplus).delete()
+            browser_rows = Subscription.objects.filter(endpoint=endpoint, app_token="")
+            browser_rows.exclude(id=subscription.id).delete()
+        rows = Subscription.objects.filter(user_id=session.user_id).order_by("-renewed_at")
+        surplus_ids = list(rows.values_list("id", flat=True)[MAX_SUBSCRIPTIONS:])
+        Subscription.objects.filter(id__in=surplus_ids).delete()
     return subscription
 
 
 def change_subscription(
     session: Session, *, kinds: Collection[str], policy: PushPolicy
 ) -> Subscription:
-    own = Subscription.objects.filter(user_id=session.user_id, family=session.family)
-    own.update(kinds=" ".join(sorted(set(kinds))), policy=policy)
+    rows = Subscription.objects.filter(user_id=session.user_id, family=session.family)
+    rows.update(kinds=" ".join(sorted(set(kinds))), policy=policy)
     return get_subscription(session)
 
 
 def unsubscribe(session: Session) -> None:
-    """Idempotent."""
+    """Deletes the session's subscription, if it has one."""
     Subscription.objects.filter(user_id=session.user_id, family=session.family).delete()
 
 
 @periodic.when(lambda now: Subscription.objects.filter(check_at__lte=now).order_by("check_at"))
 def check_subscriptions() -> None:
-    """Deletes those of ended sessions. The sender does that, too, but some devices get no push."""
+    """Deletes the subscriptions of ended sessions. The sender does so only when it has a push."""
     now = timezone.now()
-    due = Subscription.objects.filter(check_at__lte=now)
-    if batch := list(due.order_by("check_at")[:_BATCH]):
-        due.filter(id__in=find_ended_ids(batch)).delete()
-        due.filter(id__in=[one.id for one in batch]).update(check_at=now + _CHECKED_EVERY)
+    due_rows = Subscription.objects.filter(check_at__lte=now)
+    if batch := list(due_rows.order_by("check_at")[:_BATCH]):
+        due_rows.filter(id__in=find_ended_ids(batch)).delete()
+        due_rows.filter(id__in=[row.id for row in batch]).update(check_at=now + _CHECKED_EVERY)

@@ -80,23 +80,25 @@ DELETE FROM notifications_request WHERE answer = '' AND id IN (
 
 
 def refresh(keys: Iterable[Key], *, dropped: Collection[Key] = (), is_repair: bool = False) -> None:
-    """Creates, changes and deletes the notifications with these keys, as the services say now.
+    """Creates, changes and deletes these notifications to match the other services' state.
 
-    It asks them again after each write. So a change that the first answer lacked is in the next
-    one, or its own event is handled after the write and finds the rows. `dropped` are not shown
-    even so. A repair pushes nothing to devices.
+    It reads that state again after each write. So a change that the first read missed is in the
+    next read, or its own event is handled after the write and finds the rows. The keys in `dropped`
+    are stored but never shown. A repair pushes nothing to devices.
     """
     by_recipient = sorted(dict.fromkeys(keys), key=lambda key: key.user_id)
     for batch in batched(by_recipient, BATCH):
-        silenced = {*find_muted(batch), *dropped}
-        written = None
-        withheld: set[Key] = set()
-        while (expected := find_expected(batch)) != written:
-            silent = dict.fromkeys(silenced & expected.states.keys(), State.DROPPED)
-            if len(batch) > 1 or silent or not add_if_plain(batch[0], expected):
-                withheld |= _write(batch, expected.states | silent, expected.chat_ids, is_repair)
-            written = expected
-        announce([key for key in batch if key not in withheld])
+        silenced_keys = {*find_muted(batch), *dropped}
+        last_written = None
+        withheld_keys: set[Key] = set()
+        while (expected := find_expected(batch)) != last_written:
+            dropped_states = dict.fromkeys(silenced_keys & expected.states.keys(), State.DROPPED)
+            if len(batch) > 1 or dropped_states or not add_if_plain(batch[0], expected):
+                withheld_keys |= _write(
+                    batch, expected.states | dropped_states, expected.chat_ids, is_repair
+                )
+            last_written = expected
+        announce([key for key in batch if key not in withheld_keys])
 
 
 def _write(
@@ -105,27 +107,33 @@ def _write(
     chat_ids: Mapping[Key, int],
     is_repair: bool,
 ) -> set[Key]:
-    """Gives each notification its state, and deletes those without one. Dropped ones stay so.
+    """Sets each notification's state, and deletes those without one. Dropped rows stay dropped.
 
-    Returns the new ones that a policy holds or drops.
+    Returns the new notifications that a policy holds or drops.
     """
     recipients = find_recipients(states)
     if recipients.without_inbox:
         create_inboxes(recipients.without_inbox)
     verdicts = judge([key for key in states if key.user_id in recipients.with_policy], chat_ids)
-    pushed = [] if is_repair else [key for key in states if key.user_id in recipients.with_devices]
-    devices = find_devices(pushed)
+    push_keys = (
+        [] if is_repair else [key for key in states if key.user_id in recipients.with_devices]
+    )
+    devices = find_devices(push_keys)
     with atomic("notifications"):
         changes = Changes({key.user_id for key in keys})
-        wanted = {key: state for key, state in states.items() if key.user_id in changes.inboxes}
+        target_states = {
+            key: state for key, state in states.items() if key.user_id in changes.inboxes
+        }
         groups = find_groups(keys)
-        existing = changes.insert(wanted, groups, chat_ids, verdicts)
+        existing = changes.insert(target_states, groups, chat_ids, verdicts)
         for state in (State.SHOWN, State.HIDDEN, State.DROPPED):
-            changes.update([row for key, row in existing.items() if wanted[key] == state], state)
-        gone = [key for key in keys if key not in states]
-        changes.delete(list(find_rows(gone, groups).values()))
+            changes.update(
+                [row for key, row in existing.items() if target_states[key] == state], state
+            )
+        obsolete_keys = [key for key in keys if key not in states]
+        changes.delete(list(find_rows(obsolete_keys, groups).values()))
         changes.file(existing, chat_ids)
-        changes.mark_read_in_chats(key for key in wanted if chat_ids.get(key))
+        changes.mark_read_in_chats(key for key in target_states if chat_ids.get(key))
         changes.save()
         queue_pushes(changes.new_ids, chat_ids, devices)
     return verdicts.keys() - existing.keys()
@@ -138,14 +146,14 @@ def update_requests(pairs: Collection[Pair]) -> None:
 
 
 def create_inboxes(user_ids: Collection[int]) -> None:
-    """For accounts that exist. Without an inbox, a recipient gets nothing.
+    """Creates the missing inboxes of existing accounts. Without one, a user gets nothing.
 
-    In a transaction of its own, so that a writer holds no new row while it waits for others.
+    It runs in its own transaction, so that a writer holds no new row while it waits for locks.
     """
     existing = Inbox.objects.filter(user_id__in=user_ids).values_list("user_id", flat=True)
     missing = set(user_ids).difference(existing)
-    if new := sorted(missing - accounts.find_deleted(missing)):
-        Inbox.objects.bulk_create([Inbox(user_id=id) for id in new], ignore_conflicts=True)
+    if new_user_ids := sorted(missing - accounts.find_deleted(missing)):
+        Inbox.objects.bulk_create([Inbox(user_id=id) for id in new_user_ids], ignore_conflicts=True)
 
 
 class Changes:
@@ -153,13 +161,14 @@ class Changes:
 
     def __init__(self, user_ids: Collection[int]) -> None:
         self.inboxes = Inbox.objects.lock(user_ids)
-        self.new_ids: dict[Key, int] = {}  # of the inserted notifications that are shown
-        self._shown: Counter[int] = Counter()  # how many more are shown, by group
-        self._holding: set[Pair] = set()  # recipients and actors whose held notifications changed
+        self.new_ids: dict[Key, int] = {}  # the inserted notifications that are shown
+        self._shown_deltas: Counter[int] = Counter()  # how many more are shown, by group
+        # recipients and actors whose held notifications changed
+        self._held_pairs: set[Pair] = set()
 
     def insert(
         self,
-        wanted: Mapping[Key, State],
+        target_states: Mapping[Key, State],
         groups: Mapping[GroupKey, int],
         chat_ids: Mapping[Key, int],
         verdicts: Mapping[Key, Verdict],
@@ -168,90 +177,95 @@ class Changes:
 
         Each recipient's notifications get ascending ids.
         """
-        groups = {**groups, **_create_groups({key.group for key in wanted}.difference(groups))}
-        existing: dict[Key, Row] = {}
-        left = {key: State.DROPPED if key in verdicts else state for key, state in wanted.items()}
-        held = {
-            key: int(wanted[key])
-            for key, verdict in verdicts.items()
-            if verdict == "hold" and wanted.get(key) in (State.SHOWN, State.HIDDEN)
+        groups = {
+            **groups,
+            **_create_groups({key.group for key in target_states}.difference(groups)),
         }
-        self._holding.update(key.people for key in held)
-        while left:  # again for ids that are taken by another recipient's notification
-            ids = self._draw_ids(left)
+        existing: dict[Key, Row] = {}
+        pending = {
+            key: State.DROPPED if key in verdicts else state for key, state in target_states.items()
+        }
+        held_states = {
+            key: int(target_states[key])
+            for key, verdict in verdicts.items()
+            if verdict == "hold" and target_states.get(key) in (State.SHOWN, State.HIDDEN)
+        }
+        self._held_pairs.update(key.people for key in held_states)
+        while pending:  # retries for ids that are taken by another recipient's notification
+            ids = self._draw_ids(pending)
             values = [
                 (
                     *ids[key],
                     groups[key.group],
                     key.actor_id,
-                    int(left[key]),
-                    held.get(key, -1),
+                    int(pending[key]),
+                    held_states.get(key, -1),
                     chat_ids.get(key, -1),
                 )
-                for key in left
+                for key in pending
             ]
-            inserted = {id for (id,) in execute_frequent("notifications", _INSERT, values)}
+            inserted_ids = {id for (id,) in execute_frequent("notifications", _INSERT, values)}
             for key, (id, _) in ids.items():
-                if id in inserted:
-                    row = Row(id, groups[key.group], key.user_id, key.actor_id, left.pop(key))
+                if id in inserted_ids:
+                    row = Row(id, groups[key.group], key.user_id, key.actor_id, pending.pop(key))
                     self._count(row, row.state == State.SHOWN)
                     if row.state == State.SHOWN:
                         self.new_ids[key] = id
-            found = find_rows(left, groups)
-            existing |= found
-            left = {key: state for key, state in left.items() if key not in found}
+            rows = find_rows(pending, groups)
+            existing |= rows
+            pending = {key: state for key, state in pending.items() if key not in rows}
         return existing
 
     def update(self, rows: Collection[Row], state: State) -> None:
-        """Dropped ones stay dropped, and held ones stay held unless they are dropped."""
-        if held := [row for row in rows if row.held_state not in (None, state)]:
+        """Sets the state. Dropped rows stay dropped, and held rows stay held unless dropped."""
+        if held_rows := [row for row in rows if row.held_state not in (None, state)]:
             held_state = None if state == State.DROPPED else state
-            Notification.objects.filter(id__in=[row.id for row in held]).update(
+            Notification.objects.filter(id__in=[row.id for row in held_rows]).update(
                 held_state=held_state
             )
-            self._holding.update((row.user_id, row.actor_id) for row in held)
-        changed = [row for row in rows if row.state not in (state, State.DROPPED)]
-        if changed:
-            Notification.objects.filter(id__in=[row.id for row in changed]).update(state=state)
-        for row in changed:
+            self._held_pairs.update((row.user_id, row.actor_id) for row in held_rows)
+        changed_rows = [row for row in rows if row.state not in (state, State.DROPPED)]
+        if changed_rows:
+            Notification.objects.filter(id__in=[row.id for row in changed_rows]).update(state=state)
+        for row in changed_rows:
             self._count(row, (state == State.SHOWN) - (row.state == State.SHOWN))
 
-    def release(self, held: Collection[Row]) -> None:
+    def release(self, held_rows: Collection[Row]) -> None:
         """Gives held notifications their state. They keep their ids, and so their places."""
-        rows = Notification.objects.filter(id__in=[row.id for row in held])
+        rows = Notification.objects.filter(id__in=[row.id for row in held_rows])
         rows.update(state=F("held_state"), held_state=None)
-        for row in held:
+        for row in held_rows:
             self._count(row, row.held_state == State.SHOWN)
 
     def delete(self, rows: Sequence[Row]) -> None:
-        """Deletes the groups that become empty, too."""
+        """Deletes the notifications, and the groups that become empty."""
         if not rows:
             return
         Notification.objects.filter(id__in=[row.id for row in rows]).delete()
         for row in rows:
             self._count(row, -(row.state == State.SHOWN))
             if row.held_state is not None:
-                self._holding.add((row.user_id, row.actor_id))
-        left = Notification.objects.filter(group=OuterRef("pk"))
+                self._held_pairs.add((row.user_id, row.actor_id))
+        remaining_rows = Notification.objects.filter(group=OuterRef("pk"))
         groups = Group.objects.filter(id__in={row.group_id for row in rows})
-        groups.exclude(Exists(left)).delete()
+        groups.exclude(Exists(remaining_rows)).delete()
 
     def file(self, rows: Mapping[Key, Row], chat_ids: Mapping[Key, int]) -> None:
-        """Stores their chats. An edit of its mentions moves a message to another chat."""
-        moved = [
+        """Stores the rows' chats. An edit of its mentions moves a message to another chat."""
+        updates = [
             (row.id, chat_ids[key]) for key, row in rows.items() if row.chat_id != chat_ids.get(key)
         ]
-        execute_with_values("notifications", _UPDATE_CHATS, moved)
+        execute_with_values("notifications", _UPDATE_CHATS, updates)
 
     def mark_read_in_chats(self, keys: Iterable[Key]) -> None:
-        """Marks those of the notifications whose message was read in its chat."""
-        if asked := list(keys):
-            ids = [row.id for row in find_rows(asked, find_groups(asked)).values()]
+        """Marks the notifications whose message was read in its chat."""
+        if key_list := list(keys):
+            ids = [row.id for row in find_rows(key_list, find_groups(key_list)).values()]
             self.mark_read(read_in_chats().filter(id__in=ids))
 
-    def mark_read(self, unmarked: QuerySet[Notification]) -> int:
-        """For shown notifications. Returns their number."""
-        rows = read_rows(unmarked)
+    def mark_read(self, notifications: QuerySet[Notification]) -> int:
+        """Marks shown notifications as read. Returns their number."""
+        rows = read_rows(notifications)
         Notification.objects.filter(id__in=[row.id for row in rows]).update(marked_read=True)
         for row in rows:
             self._count(row, -1)
@@ -259,31 +273,33 @@ class Changes:
         return len(rows)
 
     def save(self) -> None:
-        """Updates what counts the changed notifications."""
-        update_requests(self._holding)
-        if self._shown:
-            execute_frequent("notifications", _UPDATE_GROUPS, list(self._shown.items()))
-            inboxes = [(id, one.newest_id, one.num_unread) for id, one in self.inboxes.items()]
+        """Updates the requests, groups and inboxes of the changed notifications."""
+        update_requests(self._held_pairs)
+        if self._shown_deltas:
+            execute_frequent("notifications", _UPDATE_GROUPS, list(self._shown_deltas.items()))
+            inboxes = [
+                (id, inbox.newest_id, inbox.num_unread) for id, inbox in self.inboxes.items()
+            ]
             execute_frequent("notifications", _UPDATE_INBOXES, inboxes)
 
     def _draw_ids(self, keys: Collection[Key]) -> dict[Key, tuple[int, int]]:
-        """An id and an app id for each. A recipient's first is in a millisecond that has none."""
+        """Returns an id and an app id per key. Each recipient starts in an unused millisecond."""
         ids = {}
         app_ids: dict[int, int] = {}  # the last of each recipient
         for key, id in zip(keys, new_ids(len(keys)), strict=True):
             inbox, previous = self.inboxes[key.user_id], app_ids.get(key.user_id, 0)
-            taken = inbox.newest_id if previous else end_of_millisecond(inbox.newest_id)
-            if id <= taken:  # also if the clock of another worker was ahead
-                id = new_id(after=taken)
+            last_used_id = inbox.newest_id if previous else end_of_millisecond(inbox.newest_id)
+            if id <= last_used_id:  # another worker's clock may also have been ahead
+                id = new_id(after=last_used_id)
             inbox.newest_id, app_ids[key.user_id] = id, next_app_id(id, previous=previous)
             ids[key] = id, app_ids[key.user_id]
         return ids
 
-    def _count(self, row: Row, shown: int) -> None:
-        self._shown[row.group_id] += shown
+    def _count(self, row: Row, delta: int) -> None:
+        self._shown_deltas[row.group_id] += delta
         inbox = self.inboxes[row.user_id]
         if row.id > inbox.read_up_to and not row.marked_read:
-            inbox.num_unread += shown
+            inbox.num_unread += delta
 
 
 def _create_groups(keys: Collection[GroupKey]) -> dict[GroupKey, int]:
