@@ -1,6 +1,6 @@
 """Reports, the actions that moderators take, and their log.
 
-Every writer first locks the `Case` of the person concerned.
+Every writer first locks the `Case` of the affected user.
 """
 
 from datetime import datetime
@@ -43,15 +43,15 @@ OPEN_APPEAL = Q(answered_at__isnull=False, upheld_at=None, undone_at=None)
 
 
 class Case(models.Model):
-    """A person who was reported or moderated: one row of the queue."""
+    """A user who was reported or moderated: one row of the queue."""
 
-    # accounts' id; no foreign key crosses services
+    # the user's id in accounts; no foreign key crosses services
     id = models.BigIntegerField(primary_key=True)
     username = models.CharField(max_length=30, db_index=True)
-    # the account is deleted; the case goes with its last report
+    # the account is deleted; the case is deleted with its last report
     is_deleted = models.BooleanField(default=False)
 
-    # These summarize the open reports and answers: see `services.cases.summarize`.
+    # These summarize the open reports and appeals: see `services.cases.summarize`.
     waiting_since = models.DateTimeField(null=True, db_index=True)
     num_reports = models.IntegerField("reports", default=0)
     num_answers = models.IntegerField("answers", default=0)
@@ -65,12 +65,12 @@ class Case(models.Model):
 
     @property
     def main_reason(self) -> str:
-        """The reason of most open reports. Empty if there is none."""
+        """The most common reason of the open reports, or empty if there are none."""
         return self.reasons.partition(",")[0]
 
 
 class Dated(models.Model):
-    """Base of the rows whose id has their time."""
+    """The base of rows whose id encodes their creation time."""
 
     id = models.BigIntegerField(primary_key=True)
 
@@ -83,7 +83,7 @@ class Dated(models.Model):
 
 
 class Action(Dated):
-    """A moderator's decision. The person concerned reads all but dismissals."""
+    """A moderator's decision. The affected user can read it, unless it is a dismissal."""
 
     case = models.ForeignKey(Case, models.CASCADE, related_name="actions")
     # a username, shown to staff only
@@ -104,10 +104,10 @@ class Action(Dated):
     # set until accounts or tweets has this state: see `services.enforcing`
     due_at = models.DateTimeField(null=True, db_index=True)
 
-    # the one answer of the person concerned
+    # the affected user's appeal; there is at most one
     answer = models.TextField(default="")
     answered_at = models.DateTimeField(null=True)
-    # when a moderator read the answer and kept the action
+    # when a moderator read the appeal and kept the action
     upheld_at = models.DateTimeField(null=True)
     # the sentence with which a moderator granted or refused the appeal
     response = models.TextField(default="", db_default="")
@@ -130,17 +130,17 @@ class Action(Dated):
 
     @property
     def removed_tweets(self) -> list[tuple[str, str]]:
-        """The id and the text of each, newest first."""
+        """The id and the text of each removed tweet, newest first."""
         return sorted((self.texts or {}).items(), key=lambda pair: -int(pair[0]))
 
     @property
-    def has_open_answer(self) -> bool:
+    def has_open_appeal(self) -> bool:
         return bool(self.answered_at and not self.upheld_at and not self.undone_at)
 
 
 class Report(Dated):
     case = models.ForeignKey(Case, models.CASCADE, related_name="reports")
-    # accounts' id; null after the deletion of that account
+    # the reporter's id in accounts; null after the deletion of that account
     reporter_id = models.BigIntegerField(null=True)
     reason = models.CharField(max_length=16, choices=Reason)
     text = models.TextField(default="")
@@ -175,15 +175,15 @@ class Snapshot(models.Model):
     # null for the profile
     tweet_id = models.BigIntegerField(null=True)
     text = models.TextField()
-    # The tweet is for the mentioned only, so naming it to its author reveals the reporter.
+    # The tweet is a direct message, so naming it to its author reveals the reporter.
     is_message = models.BooleanField(default=False, db_default=False)
-    # the id, kind and alt text of each picture
+    # the id, kind and alt text of each attachment
     pictures = models.JSONField(default=list)
     # These two are null for the profile, and in copies of format 3.
     posted_at = models.DateTimeField(null=True)
     # the tweets that it replies to and quotes: see `services.copying`
     context = models.JSONField(null=True)
-    # the tweet's, as JSON: see `grpc_services.link_previews`
+    # the tweet's preview, as JSON: see `grpc_services.link_previews`
     link_preview = models.TextField(default="", db_default="")
 
     def __str__(self) -> str:
@@ -191,7 +191,7 @@ class Snapshot(models.Model):
 
 
 class ReportedMedia(models.Model):
-    """A report shows a picture, so media keeps its files."""
+    """A report shows an upload, so media keeps its files."""
 
     report = models.ForeignKey(Report, models.CASCADE, related_name="+")
     media_id = models.BigIntegerField(db_index=True)
@@ -214,11 +214,11 @@ class Note(Dated):
 class LogEntry(Dated):
     """A step of a moderator. Triggers refuse every change (`moderation.append_only`).
 
-    It outlives accounts and reports, so it has no name or text of the reported or the reporters.
+    It outlives accounts and reports, so it has no name or text of reported or reporting users.
     """
 
     moderator = models.CharField(max_length=30, db_index=True)
-    # accounts' id of the person concerned; 0 for a step on the trends
+    # the affected user's id in accounts; 0 for a step on the trends
     user_id = models.BigIntegerField(db_index=True)
     # a `Kind`, or undo, uphold, grant, restore, note, open_messages, hide_trend, show_trend
     step = models.CharField(max_length=16)

@@ -13,7 +13,7 @@ from moderation.models import Reason
 from moderation.services import deciding, reporting
 from operations.declaring import NoToken, SignedIn, operation
 
-# The words for each reason, for gateways.
+# The label of each reason, for gateways.
 REASONS = dict(Reason.choices)
 
 _ACTIONS = {"actions": [example(shapes.ACTION)], "next": None}
@@ -51,7 +51,7 @@ def report(
     They get a copy of the profile and the tweets. The user never learns who reported. After a block
     in either direction, you can still report the user's public tweets, and those that address you.
     """
-    sent = reporting.report(
+    row = reporting.report(
         reporter_id=caller.viewer_id,
         user_id=int(user_id) if user_id else reporting.get_user_id(username),
         reason=reason,
@@ -59,7 +59,7 @@ def report(
         text=text,
         idempotency_key=idempotency_key,
     )
-    return {"report": show(shapes.REPORT, sent)}
+    return {"report": show(shapes.REPORT, row)}
 
 
 @operation(
@@ -72,10 +72,10 @@ def report(
 def list_reports(caller: SignedIn, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
     """List my reports.
 
-    Newest first. A report is deleted 30 days after moderators have handled it.
+    The newest comes first. A report is deleted 30 days after moderators have handled it.
     """
     page = selectors.list_reports(caller.viewer_id, cursor=read_cursor(cursor), limit=limit)
-    reports = [show(shapes.OWN_REPORT, sent) for sent in page.items]
+    reports = [show(shapes.OWN_REPORT, row) for row in page.items]
     return {"reports": reports, "next": format_cursor(page.next)}
 
 
@@ -89,7 +89,7 @@ def list_reports(caller: SignedIn, cursor: str | None = None, limit: int = DEFAU
 def list_actions(caller: SignedIn, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
     """Moderators' actions that concern me.
 
-    Newest first.
+    The newest comes first.
     """
     return _list(caller.viewer_id, cursor, limit)
 
@@ -106,7 +106,7 @@ def list_actions(caller: SignedIn, cursor: str | None = None, limit: int = DEFAU
 def answer_action(caller: SignedIn, action_id: str, text: str) -> Json:
     """Answer a moderator's action.
 
-    Each action takes one answer. Repeating the same text is no error.
+    You can appeal each action once. Repeating the same text succeeds and changes nothing.
     """
     return _answer(caller.viewer_id, action_id, text)
 

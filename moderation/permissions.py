@@ -25,7 +25,7 @@ class Moderator:
     id: int
     username: str
     is_superuser: bool = False
-    permissions: Collection[str] = ()  # Django's
+    permissions: Collection[str] = ()  # the names of Django's permissions
 
 
 @Rule
@@ -37,25 +37,25 @@ def report(*, reporter_id: int, user_id: int) -> Decision:
 
 @Rule
 def read_case(moderator: Moderator, *, user_id: int) -> Decision:
-    """A superuser's own case is open to them, because a small site has nobody else."""
+    """Lets only a superuser read their own case, because a small site has nobody else."""
     return moderator.id != user_id or moderator.is_superuser
 
 
 @Rule
 def know_reporters(moderator: Moderator, *, user_id: int) -> Decision:
-    """Read the reporters' names and texts, and the notes. Nobody learns who reported them."""
+    """Hides reporters and notes in a moderator's own case: nobody learns who reported them."""
     return moderator.id != user_id
 
 
 @Rule
 def open_messages(moderator: Moderator) -> Decision:
-    """Read an account's direct messages, also those that nobody has reported."""
+    """Lets only a superuser read direct messages that nobody has reported."""
     return moderator.is_superuser
 
 
 @Rule
 def decide(moderator: Moderator, kind: str, *, user_id: int, of_staff: bool) -> Decision:
-    """Take, undo or uphold an action."""
+    """Decides whether the moderator may take, undo or uphold an action."""
     if kind == Kind.SUSPEND and moderator.id == user_id:
         return Forbidden("you cannot suspend yourself")
     if not may_moderate(by_superuser=moderator.is_superuser, of_staff=of_staff):

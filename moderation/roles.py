@@ -1,4 +1,4 @@
-"""The ready group of Django's permissions for moderators."""
+"""The predefined group of Django's permissions for moderators."""
 
 from django.apps import apps
 from django.contrib.auth.management import create_permissions

@@ -15,7 +15,7 @@ from hydration.shapes import show
 from moderation.models import Action, Case, Kind, Report, ReportedMedia, Snapshot
 from moderation.serializers import ACTION, REPORT
 
-# The tweets that one action concerns.
+# The maximum number of tweets that one action concerns.
 MAX_TWEETS = 1000
 _MAX_COUNTED = 1000
 
@@ -43,7 +43,9 @@ COPIED = ("tweet_id", "text", "is_message", "pictures", "posted_at", "context")
 
 
 def told_to(user_id: int) -> QuerySet[Action]:
-    """The actions that the user may read. A dismissal would reveal that somebody reported."""
+    """Selects the actions that the user may read. A dismissal would reveal that somebody
+    reported.
+    """
     return Action.objects.filter(case=user_id).exclude(kind=Kind.DISMISS)
 
 
@@ -53,7 +55,7 @@ def list_actions(user_id: int, *, cursor: int | None, limit: int) -> Page[Action
 
 
 def list_evidence(user_id: int, *, limit: int) -> list[Evidence]:
-    """The reported versions of the profile and of tweets, those with most open reports first."""
+    """Returns the reported versions of the profile and of tweets, by number of open reports."""
     rows = (
         Snapshot.objects.filter(report__case=user_id)
         .values(*COPIED)
@@ -65,15 +67,15 @@ def list_evidence(user_id: int, *, limit: int) -> list[Evidence]:
 
 
 def list_reports(reporter_id: int, *, cursor: int | None, limit: int) -> Page[Report]:
-    """The user's own reports, newest first, with their cases."""
+    """Returns the user's own reports, newest first, with their cases."""
     rows = Report.objects.filter(reporter_id=reporter_id, id__lt=cursor or MAX_ID).order_by("-id")
     return cut(list(rows.select_related("case")[: limit + 1]), limit, lambda report: report.id)
 
 
 def count_waiting(*, except_id: int | None) -> tuple[int, int]:
-    """The accounts with open reports, and the open appeals."""
-    waiting = Case.objects.exclude(waiting_since=None).exclude(id=except_id or 0)
-    rows = waiting.order_by("waiting_since").values_list("num_reports", "num_answers")
+    """Counts the accounts with open reports, and the open appeals."""
+    cases = Case.objects.exclude(waiting_since=None).exclude(id=except_id or 0)
+    rows = cases.order_by("waiting_since").values_list("num_reports", "num_answers")
     numbers = list(rows[:_MAX_COUNTED])
     return sum(reports > 0 for reports, _ in numbers), sum(appeals for _, appeals in numbers)
 
@@ -84,7 +86,7 @@ def find_reported_media(media_ids: Collection[int]) -> set[int]:
 
 
 def _show_report(report: Report) -> Row:
-    """Without its outcome and its copies of texts, which are for moderators."""
+    """Omits its outcome and its copies of texts, which are for moderators."""
     tweet_ids = [snapshot.tweet_id for snapshot in report.snapshots.all()]
     return show(REPORT, report) | {
         "user_id": str(report.case_id),

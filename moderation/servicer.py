@@ -15,8 +15,8 @@ class ModerationServicer(Base):
     def FindReportedMedia(
         self, request: pb.FindReportedMediaReq, context: grpc.ServicerContext
     ) -> pb.FindReportedMediaRes:
-        found = selectors.find_reported_media(read_ids("media_ids", request.media_ids))
-        return pb.FindReportedMediaRes(media_ids=map(str, found))
+        media_ids = selectors.find_reported_media(read_ids("media_ids", request.media_ids))
+        return pb.FindReportedMediaRes(media_ids=map(str, media_ids))
 
     def CountWaiting(
         self, request: pb.CountWaitingReq, context: grpc.ServicerContext

@@ -1,4 +1,4 @@
-"""The page of one reported person: evidence, reports, decisions, appeals and notes."""
+"""The page of one reported user: evidence, reports, decisions, appeals and notes."""
 
 from typing import Any
 
@@ -17,13 +17,16 @@ from moderation.admin.forms import AppealForm, DecisionForm, NoteForm, moderator
 from moderation.models import FINAL, MAX_TEXT, OPEN_APPEAL, Action, Case, Kind
 from moderation.services import deciding
 
-# The reports, actions and notes that the page shows, of each.
+# The page shows at most this many reports, and as many actions and notes.
 _SHOWN = 100
 
 
 def respond(request: HttpRequest, object_id: str, context: dict[str, Any]) -> HttpResponse:
-    """Also opens for an account that nobody has reported. The query's `tweet` is ticked."""
-    user_id, seen = parse_id(object_id) or 0, new_id()
+    """Serves a case's page, even if nobody has reported the account.
+
+    The query parameter `tweet` preselects a tweet.
+    """
+    user_id, loaded_at_id = parse_id(object_id) or 0, new_id()
     standing = enforcement.get_standings([user_id]).get(user_id)
     case = Case.objects.filter(id=user_id).first()
     if case is None and standing:
@@ -31,26 +34,26 @@ def respond(request: HttpRequest, object_id: str, context: dict[str, Any]) -> Ht
     if case is None or not permissions.read_case.allows(moderator_of(request), user_id=user_id):
         raise Http404
 
-    sent = request.POST.copy()
-    initial = {"seen": seen, "reason": _suggest_reason(case)}
-    form = DecisionForm(sent if "decide" in sent else None, initial=initial)
-    note_form = NoteForm(sent if "note" in sent else None)
-    ticked = sent.getlist("tweets") if form.is_bound else request.GET.getlist("tweet")[:1]
-    chosen = [id for id in map(parse_id, ticked) if id]
+    data = request.POST.copy()
+    initial = {"seen": loaded_at_id, "reason": _suggest_reason(case)}
+    form = DecisionForm(data if "decide" in data else None, initial=initial)
+    note_form = NoteForm(data if "note" in data else None)
+    selection = data.getlist("tweets") if form.is_bound else request.GET.getlist("tweet")[:1]
+    selected_ids = [id for id in map(parse_id, selection) if id]
     try:
-        if _submit(request, case, form, note_form, chosen):
+        if _submit(request, case, form, note_form, selected_ids):
             return redirect(request.path)
     except ServiceError as error:
         messages.error(request, f"{capfirst(error.message)}.")
-    sent["seen"] = str(seen)  # a refused form comes back on a current page
+    data["seen"] = str(loaded_at_id)  # a refused form is shown again with current data
 
-    context |= {"standing": standing, "form": form, "note_form": note_form, "chosen": chosen}
-    context["typed_response"] = sent.get("response", "")
-    return render(request, "moderation/case.html", context | _read(request, case, chosen))
+    context |= {"standing": standing, "form": form, "note_form": note_form, "chosen": selected_ids}
+    context["typed_response"] = data.get("response", "")
+    return render(request, "moderation/case.html", context | _read(request, case, selected_ids))
 
 
 def _suggest_reason(case: Case) -> str:
-    """That of most open reports, or else that of the last action. It may be empty."""
+    """Returns the most common reason of the open reports, or the last action's, or nothing."""
     actions = case.actions.exclude(kind=Kind.DISMISS).order_by("-id")
     return case.main_reason or actions.values_list("reason", flat=True).first() or ""
 
@@ -64,12 +67,16 @@ def confirm(request: HttpRequest, case: Case, action: Action) -> None:
 
 
 def _submit(
-    request: HttpRequest, case: Case, form: DecisionForm, note_form: NoteForm, chosen: list[int]
+    request: HttpRequest,
+    case: Case,
+    form: DecisionForm,
+    note_form: NoteForm,
+    selected_ids: list[int],
 ) -> bool:
     """Returns whether the request had a valid form."""
     moderator = moderator_of(request)
     if form.is_valid():
-        for action in form.apply(moderator, case.id, chosen):
+        for action in form.apply(moderator, case.id, selected_ids):
             confirm(request, case, action)
     elif note_form.is_valid():
         deciding.write_note(moderator, case, note_form.cleaned_data["text"])
@@ -96,15 +103,15 @@ def _decide_appeal(request: HttpRequest, case: Case, action_id: int) -> None:
         messages.success(request, f"The decision stays, and {case} is told so.")
 
 
-def _read(request: HttpRequest, case: Case, chosen: list[int]) -> dict[str, Any]:
+def _read(request: HttpRequest, case: Case, selected_ids: list[int]) -> dict[str, Any]:
     knows_reporters = permissions.know_reporters.allows(moderator_of(request), user_id=case.id)
     appeals_first = ExpressionWrapper(OPEN_APPEAL, BooleanField()).desc()
-    shown = {
+    context = {
         "title": str(case),
         "case": case,
         **read_evidence(
             case.id,
-            named_ids=chosen,
+            named_ids=selected_ids,
             with_messages=knows_reporters,  # only its readers can report a message
             with_recent=request.user.has_perm("tweets.view_tweet"),
         ),
@@ -112,11 +119,13 @@ def _read(request: HttpRequest, case: Case, chosen: list[int]) -> dict[str, Any]
         "final": FINAL,
     }
     if not knows_reporters:
-        return shown
+        return context
     reports = list(case.reports.order_by(F("closed_at").desc(nulls_first=True), "-id")[:_SHOWN])
-    reporters = enforcement.get_standings({one.reporter_id for one in reports if one.reporter_id})
-    return shown | {
+    reporters = enforcement.get_standings(
+        {report.reporter_id for report in reports if report.reporter_id}
+    )
+    return context | {
         "knows_reporters": True,
-        "reports": [(one, reporters.get(one.reporter_id or 0)) for one in reports],
+        "reports": [(report, reporters.get(report.reporter_id or 0)) for report in reports],
         "notes": case.notes.order_by("-id")[:_SHOWN],
     }

@@ -1,4 +1,4 @@
-"""The tweets on the page of a case: the reported ones, and the account's recent ones."""
+"""The reported tweets and the account's recent tweets, for the page of a case."""
 
 from collections.abc import Collection
 from dataclasses import asdict
@@ -13,29 +13,31 @@ from moderation import selectors
 from moderation.selectors import COPIED, Evidence
 from moderation.services.copying import copy_tweets, is_open_to_moderators
 
-# Each has a checkbox, and Django reads 1,000 fields of a form at most.
+# Each tweet has a checkbox, and Django reads 1,000 fields of a form at most.
 _REPORTED = 500
 _RECENT = 20
-_ENTRIES = 100  # among which the recent ones are sought, since some are reposts
+_ENTRIES = 100  # more than the recent tweets, since some entries are reposts
 
 
 def read_evidence(
     user_id: int, *, named_ids: Collection[int], with_messages: bool, with_recent: bool
 ) -> dict[str, Any]:
-    """The template's values. The tweets of `named_ids` come first among the unreported ones."""
-    found = selectors.list_evidence(user_id, limit=_REPORTED + 1)
-    reported = [one for one in found[:_REPORTED] if with_messages or not one.is_message]
-    reported_ids = {one.tweet_id for one in reported if one.tweet_id}
+    """Returns the template's context. `named_ids` come first among the unreported tweets."""
+    evidence = selectors.list_evidence(user_id, limit=_REPORTED + 1)
+    reported = [item for item in evidence[:_REPORTED] if with_messages or not item.is_message]
+    reported_ids = {item.tweet_id for item in reported if item.tweet_id}
     try:
-        current = {tweet.id: tweet for tweet in tweets.get_tweets(reported_ids)}
-        others = _copy_unreported(user_id, named_ids, reported_ids) if with_recent else []
+        current_tweets = {tweet.id: tweet for tweet in tweets.get_tweets(reported_ids)}
+        unreported = _copy_unreported(user_id, named_ids, reported_ids) if with_recent else []
     except Unavailable:  # the reports' copies are enough to decide
-        current, others = None, []
+        current_tweets, unreported = None, []
     return {
-        "evidence": [_present(one) | {"state": _find_state(one, current)} for one in reported],
-        "has_more_evidence": len(found) > _REPORTED,
-        "named": [_present(one) for one in others if one.tweet_id in named_ids],
-        "recent": [_present(one) for one in others if one.tweet_id not in named_ids],
+        "evidence": [
+            _present(item) | {"state": _find_state(item, current_tweets)} for item in reported
+        ],
+        "has_more_evidence": len(evidence) > _REPORTED,
+        "named": [_present(item) for item in unreported if item.tweet_id in named_ids],
+        "recent": [_present(item) for item in unreported if item.tweet_id not in named_ids],
     }
 
 
@@ -43,21 +45,24 @@ def _copy_unreported(
     user_id: int, named_ids: Collection[int], reported_ids: Collection[int]
 ) -> list[Evidence]:
     entries = tweets.get_author_tweets([user_id], limit=_ENTRIES)
-    written = [entry.id for entry in entries if entry.id == entry.tweet_id]
-    ids = [id for id in dict.fromkeys([*named_ids, *written]) if id not in reported_ids]
-    shown = [
+    tweet_ids = [entry.id for entry in entries if entry.id == entry.tweet_id]
+    ids = [id for id in dict.fromkeys([*named_ids, *tweet_ids]) if id not in reported_ids]
+    readable_tweets = [
         tweet
         for tweet in tweets.get_tweets(ids[: len(named_ids) + _RECENT])
         if is_open_to_moderators(tweet, user_id)
     ]
-    return [Evidence(**{name: getattr(one, name) for name in COPIED}) for one in copy_tweets(shown)]
+    return [
+        Evidence(**{name: getattr(item, name) for name in COPIED})
+        for item in copy_tweets(readable_tweets)
+    ]
 
 
-def _find_state(evidence: Evidence, current: dict[int, Tweet] | None) -> str:
-    """Empty for a profile, and while tweets is down."""
-    if evidence.tweet_id is None or current is None:
+def _find_state(evidence: Evidence, current_tweets: dict[int, Tweet] | None) -> str:
+    """Returns `exists`, `edited` or `deleted`, or nothing for a profile or while tweets is down."""
+    if evidence.tweet_id is None or current_tweets is None:
         return ""
-    tweet = current.get(evidence.tweet_id)
+    tweet = current_tweets.get(evidence.tweet_id)
     if tweet is None:
         return "deleted"
     edited_at, reported_at = tweet.edited_at, evidence.reported_at

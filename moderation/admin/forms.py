@@ -38,7 +38,7 @@ _DURATIONS = {
 
 def moderator_of(request: HttpRequest) -> Moderator:
     user = request.user
-    assert user.is_authenticated  # by the admin site
+    assert user.is_authenticated  # the admin site ensures it
     return Moderator(
         id=user.pk,
         username=user.get_username(),
@@ -71,7 +71,7 @@ class DecisionForm(forms.Form):
     seen = forms.IntegerField(min_value=0, max_value=MAX_ID, widget=forms.HiddenInput)
 
     def clean_reason(self) -> str:
-        """A dismissal needs none, because nobody reads it."""
+        """Requires a reason except for a dismissal, which the user never sees."""
         reason: str = self.cleaned_data["reason"]
         if not reason and self.cleaned_data.get("kind") != Kind.DISMISS:
             raise forms.ValidationError("Choose a reason. The person reads it.")

@@ -34,8 +34,8 @@ class LogAdmin(LargeTableAdmin):
         name = getattr(entry, "username", None)
         if name is None:
             return f"{entry.user_id} (deleted)"
-        address = reverse("admin:moderation_case_change", args=[entry.user_id])
-        return format_html('<a href="{}">@{}</a>', address, name)
+        url = reverse("admin:moderation_case_change", args=[entry.user_id])
+        return format_html('<a href="{}">@{}</a>', url, name)
 
     @admin.display(description="detail")
     def content(self, entry: LogEntry) -> str:
@@ -55,7 +55,7 @@ class LogAdmin(LargeTableAdmin):
         term = search_term.strip().removeprefix("@")
         if not term:
             return queryset, False
-        named = Case.objects.filter(username__iexact=term).values_list("id", flat=True)
-        user_id = find_named_id(term) or named.first()
+        case_ids = Case.objects.filter(username__iexact=term).values_list("id", flat=True)
+        user_id = find_named_id(term) or case_ids.first()
         of_account = Q(user_id=user_id) if user_id else Q()
         return queryset.filter(of_account | Q(moderator=term)), False

@@ -16,7 +16,7 @@ from moderation.services.opening import open_messages
 
 
 def respond(request: HttpRequest, object_id: str, context: dict[str, Any]) -> HttpResponse:
-    """Each page of messages takes a POST, so no link, bookmark or history entry reopens it."""
+    """Shows messages only after a POST, so no link, bookmark or history entry reopens them."""
     user_id = parse_id(object_id) or 0
     standing = enforcement.get_standings([user_id]).get(user_id)
     if standing is None:
@@ -42,7 +42,7 @@ def _present(request: HttpRequest, message: Row) -> Row:
     return message | {
         "created_at": parse_time(message["created_at"]),
         "media": [
-            picture | {"grant": grant_file(request, int(picture["id"]))}
-            for picture in message["media"]
+            attachment | {"grant": grant_file(request, int(attachment["id"]))}
+            for attachment in message["media"]
         ],
     }

@@ -1,4 +1,4 @@
-"""The queue: one row for each reported person, the longest waiting first."""
+"""The queue: one row for each reported user, the longest waiting first."""
 
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any
@@ -44,10 +44,10 @@ class StateFilter(admin.SimpleListFilter):
     def queryset(self, request: HttpRequest, queryset: QuerySet[Case]) -> QuerySet[Case]:
         if self.value() == "closed":
             return queryset.filter(waiting_since=None)
-        waiting = queryset.exclude(waiting_since=None)
+        waiting_cases = queryset.exclude(waiting_since=None)
         if self.value() == "answered":
-            return waiting.filter(num_answers__gt=0)
-        return queryset if request.GET.get("q") else waiting
+            return waiting_cases.filter(num_answers__gt=0)
+        return queryset if request.GET.get("q") else waiting_cases
 
 
 class Queue(ChangeList):
@@ -62,14 +62,14 @@ class Queue(ChangeList):
             report__case=OuterRef("pk"), report__closed_at=None, is_message=False
         ).order_by(F("tweet_id").desc(nulls_last=True))
         cases = list(self.result_list)
-        reported = Case.objects.filter(id__in=[case.id for case in cases if case.num_reports])
-        copied = dict(reported.values_list("id", Subquery(copies.values("text")[:1])))
+        reported_cases = Case.objects.filter(id__in=[case.id for case in cases if case.num_reports])
+        texts = dict(reported_cases.values_list("id", Subquery(copies.values("text")[:1])))
         # As a subquery with a limit, PostgreSQL would scan all actions for each case.
-        appealing = [case.id for case in cases if case.num_answers]
-        appeals = Action.objects.filter(OPEN_APPEAL, case__in=appealing)
-        answers = dict(appeals.order_by("answered_at").values_list("case_id", "answer"))
+        appeal_case_ids = [case.id for case in cases if case.num_answers]
+        appeals = Action.objects.filter(OPEN_APPEAL, case__in=appeal_case_ids)
+        appeal_texts = dict(appeals.order_by("answered_at").values_list("case_id", "answer"))
         for case in cases:
-            case.copied, case.appeal = copied.get(case.id), answers.get(case.id)
+            case.reported_text, case.appeal = texts.get(case.id), appeal_texts.get(case.id)
         self.result_list = cases
 
 
@@ -89,8 +89,8 @@ class QueueAdmin(LargeTableAdmin):
 
     @admin.display
     def excerpt(self, case: Case) -> str:
-        appeal, copied = getattr(case, "appeal", None), getattr(case, "copied", None)
-        return Truncator(copied or (appeal and f"Appeal: {appeal}") or "").chars(_EXCERPT)
+        appeal, text = getattr(case, "appeal", None), getattr(case, "reported_text", None)
+        return Truncator(text or (appeal and f"Appeal: {appeal}") or "").chars(_EXCERPT)
 
     @admin.display(description="open")
     def open_work(self, case: Case) -> str:
@@ -134,7 +134,9 @@ class QueueAdmin(LargeTableAdmin):
     def change_view(
         self, request: HttpRequest, object_id: str, *args: Any, **kwargs: Any
     ) -> HttpResponse:
-        """Django's own runs in a transaction, in which no other service may be called."""
+        """Replaces Django's view, which runs in a transaction and so could call no other
+        service.
+        """
         may_change = self.has_change_permission(request)
         if not (may_change if request.method == "POST" else self.has_view_permission(request)):
             raise PermissionDenied
@@ -169,8 +171,8 @@ class QueueAdmin(LargeTableAdmin):
     def decide(self, request: HttpRequest, queryset: QuerySet[Case]) -> HttpResponse | None:
         """Asks for the action, and then takes it for each account."""
         cases = list(queryset)
-        sent = request.POST if "seen" in request.POST else None
-        form = DecisionForm(sent, initial={"seen": new_id(), "reason": _common_reason(cases)})
+        data = request.POST if "seen" in request.POST else None
+        form = DecisionForm(data, initial={"seen": new_id(), "reason": _common_reason(cases)})
         if not form.is_valid():
             context = {"title": "Decide on several accounts", "cases": cases, "form": form}
             return render(
@@ -189,6 +191,6 @@ class QueueAdmin(LargeTableAdmin):
 
 
 def _common_reason(cases: Sequence[Case]) -> str:
-    """Empty unless most reports of each case give the same reason."""
+    """Returns the cases' main reason if they all have the same, or else an empty string."""
     reasons = {case.main_reason for case in cases}
     return reasons.pop() if len(reasons) == 1 else ""

@@ -11,7 +11,7 @@ from moderation.models import OPEN_APPEAL, Case, LogEntry
 
 
 def lock_case(user_id: int) -> None:
-    """Also works before the case has a row."""
+    """Locks the user's case, even before it has a row."""
     lock("moderation", f"case {user_id}")
 
 
@@ -22,21 +22,21 @@ def open_case(user_id: int, username: str) -> Case:
 
 
 def summarize(case: Case) -> None:
-    """Counts the open reports and answers again. A case without any leaves the queue."""
+    """Recounts the open reports and appeals. A case without any leaves the queue."""
     reports = list(
         case.reports.filter(closed_at=None)
         .values("reason")
         .annotate(number=Count("id"), first_id=Min("id"))
         .order_by("-number", "reason")
     )
-    answers = case.actions.filter(OPEN_APPEAL).aggregate(
+    appeals = case.actions.filter(OPEN_APPEAL).aggregate(
         number=Count("answered_at"), first=Min("answered_at")
     )
-    times = [answers["first"], *(created_at(row["first_id"]) for row in reports)]
+    times = [appeals["first"], *(created_at(row["first_id"]) for row in reports)]
     Case.objects.filter(id=case.id).update(
         waiting_since=min(filter(None, times), default=None),
         num_reports=sum(row["number"] for row in reports),
-        num_answers=answers["number"],
+        num_answers=appeals["number"],
         reasons=", ".join(row["reason"] for row in reports),
     )
 
@@ -48,7 +48,7 @@ def request_moderators(user_id: int) -> None:
 def log(
     step: str, detail: str, *, moderator: str, user_id: int, notifies: bool, id: int | None = None
 ) -> None:
-    """Appends to the log. With `notifies`, the person concerned gets a notification."""
+    """Appends to the log. With `notifies`, the affected user gets a notification."""
     entry = LogEntry.objects.create(
         id=id or new_id(), moderator=moderator, user_id=user_id, step=step, detail=detail
     )

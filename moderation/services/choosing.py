@@ -1,4 +1,4 @@
-"""Finds the tweets that an action concerns, and what a removal keeps of them."""
+"""Finds the tweets that an action concerns, and copies the data that a removal must keep."""
 
 from collections.abc import Collection
 from contextlib import suppress
@@ -20,7 +20,7 @@ from moderation.services.copying import (
     with_attachments,
 )
 
-# The tweets of one removal whose text their author can read.
+# A removal keeps the texts of this many tweets, for their author to read.
 MAX_TEXTS = 100
 
 
@@ -34,18 +34,19 @@ class Subjects(NamedTuple):
 
 
 def choose(kind: str, *, user_id: int, chosen: Collection[int] | None, seen: int) -> Subjects:
-    """`chosen` may name any tweets of the user, but direct messages only if they were reported.
+    """Returns the tweets, uploads and links that an action concerns.
 
+    `chosen` may name any tweets of the user, but direct messages only if they were reported.
     Without it, the action concerns the tweets of the open reports up to `seen`.
     """
-    reported = Snapshot.objects.filter(report__case=user_id, report__id__lte=seen)
+    snapshots = Snapshot.objects.filter(report__case=user_id, report__id__lte=seen)
     if kind not in ON_TWEETS:
-        reported = reported.filter(is_message=False)
+        snapshots = snapshots.filter(is_message=False)
     if chosen is None:
-        named = reported.filter(report__closed_at=None).exclude(tweet_id=None)
+        selection = snapshots.filter(report__closed_at=None).exclude(tweet_id=None)
     else:
-        named = reported.filter(tweet_id__in=chosen)
-    newest = named.order_by("-tweet_id").values_list("tweet_id").distinct()
+        selection = snapshots.filter(tweet_id__in=chosen)
+    newest = selection.order_by("-tweet_id").values_list("tweet_id").distinct()
     ids = {id for (id,) in newest[: MAX_TWEETS + 1] if id}
     ids |= {
         tweet.id
@@ -64,33 +65,33 @@ def _copy_removed(user_id: int, tweet_ids: list[int]) -> Subjects:
     """Prefers the reports' copies, because a tweet may have been edited or deleted since."""
     copies = Snapshot.objects.filter(report__case=user_id, tweet_id__in=tweet_ids)
     texts, media_ids = {}, set()
-    for id, text, pictures in copies.values_list("tweet_id", "text", "pictures").distinct():
-        texts[id] = with_attachments(text, pictures)
-        media_ids |= {picture["id"] for picture in pictures if picture["kind"] != PREVIEW_IMAGE}
+    for id, text, attachments in copies.values_list("tweet_id", "text", "pictures").distinct():
+        texts[id] = with_attachments(text, attachments)
+        media_ids |= {item["id"] for item in attachments if item["kind"] != PREVIEW_IMAGE}
     with suppress(Unavailable):  # the event `tweet.deleted` names their uploads, too
-        found = tweets.get_tweets(tweet_ids)
-        for tweet in found:
+        current_tweets = tweets.get_tweets(tweet_ids)
+        for tweet in current_tweets:
             texts.setdefault(tweet.id, describe(tweet))
             media_ids |= {attachment.id for attachment in tweet.media}
-        media_ids.update(get_earlier_media(list_edited(found), viewer_id=None))
-    first = [id for id in tweet_ids if id in texts][:MAX_TEXTS]
-    shortened = {str(id): Truncator(texts[id]).chars(MAX_TEXT) for id in first}
-    return Subjects(tweet_ids, sorted(media_ids), shortened)
+        media_ids.update(get_earlier_media(list_edited(current_tweets), viewer_id=None))
+    first_ids = [id for id in tweet_ids if id in texts][:MAX_TEXTS]
+    excerpts = {str(id): Truncator(texts[id]).chars(MAX_TEXT) for id in first_ids}
+    return Subjects(tweet_ids, sorted(media_ids), excerpts)
 
 
 def _copy_previews(user_id: int, tweet_ids: list[int]) -> Subjects:
     """Prefers the reports' copies, so an author cannot swap the link that is banned."""
     copies = Snapshot.objects.filter(report__case=user_id, tweet_id__in=tweet_ids)
-    reported = copies.exclude(link_preview="").values_list("tweet_id", "link_preview").distinct()
-    found = [(id, preview) for id, copy in reported if id and (preview := link_previews.load(copy))]
-    others = tweets.get_tweets(set(tweet_ids) - {id for id, _ in found})
-    found += [(tweet.id, tweet.link_preview) for tweet in others if tweet.link_preview]
-    if not found:
+    rows = copies.exclude(link_preview="").values_list("tweet_id", "link_preview").distinct()
+    pairs = [(id, preview) for id, copy in rows if id and (preview := link_previews.load(copy))]
+    others = tweets.get_tweets(set(tweet_ids) - {id for id, _ in pairs})
+    pairs += [(tweet.id, tweet.link_preview) for tweet in others if tweet.link_preview]
+    if not pairs:
         raise Invalid("none of these tweets has a link preview")
-    previews = dict(found)
+    previews = dict(pairs)
     ids = sorted(previews, reverse=True)
     return Subjects(
         ids,
         texts={str(id): previews[id].describe() for id in ids[:MAX_TEXTS]},
-        link_keys=sorted({key for _, preview in found for key in preview.link_keys}),
+        link_keys=sorted({key for _, preview in pairs for key in preview.link_keys}),
     )

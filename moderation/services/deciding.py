@@ -34,7 +34,7 @@ def act(
     """Takes one action of each kind, or none at all. The first closes the open reports.
 
     An action's `due_at` is set if its effect is delayed.
-    `seen` is an id of the time when the moderator read the case. Later reports stay open, and a
+    `seen` is an id generated when the moderator read the case. Later reports stay open, and a
     later action raises `Conflict`. `tweet_ids` are by default those of the reports that it closes.
     A suspension or a limit ends after `duration`, and other actions ignore it.
     """
@@ -43,8 +43,10 @@ def act(
     actions = []
     with atomic("moderation"):
         case = open_case(user_id, username)
-        if later := case.actions.filter(id__gt=seen).first():
-            raise Conflict(f"{later.moderator} has just decided on this account; read that first")
+        if later_action := case.actions.filter(id__gt=seen).first():
+            raise Conflict(
+                f"{later_action.moderator} has just decided on this account; read that first"
+            )
         now = timezone.now()
         for kind in kinds:
             action = case.actions.create(
@@ -58,10 +60,10 @@ def act(
                 due_at=now,
             )
             reports = case.reports.filter(closed_at=None, id__lte=seen)
-            closed = reports.update(closed_at=now, closed_by=action)
-            if kind == Kind.DISMISS and not closed:
+            num_closed = reports.update(closed_at=now, closed_by=action)
+            if kind == Kind.DISMISS and not num_closed:
                 raise Conflict("there is no open report to dismiss")
-            _log(moderator, kind, action, _describe(action, closed))
+            _log(moderator, kind, action, _describe(action, num_closed))
             _notify_reporters(action)
             actions.append(action)
         summarize(case)
@@ -108,7 +110,7 @@ def uphold(moderator: Moderator, *, user_id: int, action_id: int, response: str 
 def _close_appeal(
     moderator: Moderator, step: str, action: Action, response: str, **values: datetime
 ) -> None:
-    """The same decision again changes nothing. The opposite one raises `Conflict`."""
+    """Closes the appeal. Repeating a decision changes nothing; reversing it raises `Conflict`."""
     with atomic("moderation"):
         lock_case(action.case_id)
         if Action.objects.filter(OPEN_APPEAL, id=action.id).update(response=response, **values):
@@ -129,7 +131,7 @@ def write_note(moderator: Moderator, case: Case, text: str) -> None:
 
 
 def answer(*, user_id: int, action_id: int, text: str) -> Action:
-    """Puts the user's one answer into the queue. Repeating the same text changes nothing."""
+    """Puts the user's only appeal into the queue. Repeating the same text changes nothing."""
     with atomic("moderation"):
         lock_case(user_id)
         action = selectors.told_to(user_id).filter(id=action_id).first()
@@ -158,7 +160,7 @@ def _notify_reporters(action: Action) -> None:
 
 
 def _check(moderator: Moderator, *kinds: str, user_id: int) -> str:
-    """Returns the username."""
+    """Checks that the moderator may take these actions. Returns the account's username."""
     standing = enforcement.get_standings([user_id]).get(user_id)
     of_staff = standing is not None and standing.is_staff
     for kind in kinds:
@@ -176,8 +178,8 @@ def _get_action(moderator: Moderator, user_id: int, action_id: int) -> Action:
     return action
 
 
-def _describe(action: Action, closed: int) -> str:
-    facts = [f"reports closed: {closed}"]
+def _describe(action: Action, num_closed: int) -> str:
+    facts = [f"reports closed: {num_closed}"]
     if action.kind != Kind.DISMISS:
         facts.append(f"reason: {action.reason}")
     if action.ends_at:

@@ -1,4 +1,4 @@
-"""Makes actions take effect in accounts, tweets and media, and ends those with a time.
+"""Makes actions take effect in accounts, tweets and media, and lifts them when they expire.
 
 An action commits with `due_at` set. The request calls the other service and then clears it. After a
 crash or an outage, the relay repeats the call.
@@ -23,7 +23,7 @@ log = logging.getLogger(__name__)
 
 
 def enforce(action: Action) -> None:
-    """Idempotent. During an outage `due_at` stays set."""
+    """Applies the action in the other services. During an outage `due_at` stays set. Idempotent."""
     is_undone = action.undone_at is not None
     try:
         _apply(action, is_lifted=action.is_lifted)
@@ -54,31 +54,32 @@ def _apply(action: Action, *, is_lifted: bool) -> None:
         enforcement.remove_media(action.media_ids or (), is_lifted=is_lifted)
 
 
-def _find_cleared_tweets(lifted: Action) -> set[int]:
+def _find_cleared_tweets(action: Action) -> set[int]:
     """Leaves out the tweets that another removal still covers."""
-    in_force = Action.objects.filter(case=lifted.case_id, kind=Kind.REMOVE, undone_at=None)
-    return set(lifted.tweet_ids).difference(*in_force.values_list("tweet_ids", flat=True))
+    active_removals = Action.objects.filter(case=action.case_id, kind=Kind.REMOVE, undone_at=None)
+    return set(action.tweet_ids).difference(*active_removals.values_list("tweet_ids", flat=True))
 
 
 def _ending(now: datetime | Now) -> QuerySet[Action]:
-    timed = Action.objects.filter(ends_at__isnull=False, has_ended=False)
-    return timed.filter(ends_at__lte=now).order_by("ends_at")
+    actions = Action.objects.filter(ends_at__isnull=False, has_ended=False)
+    return actions.filter(ends_at__lte=now).order_by("ends_at")
 
 
 @periodic.when(lambda now: Action.objects.exclude(due_at=None).order_by("due_at"), _ending)
 def enforce_due_actions() -> None:
-    """The relay calls it. It also measures how long effects and the queue have waited."""
-    due = Action.objects.exclude(due_at=None)
-    _measure("effects", due.aggregate(oldest=Min("due_at"))["oldest"])
+    """Retries the due actions, lifts the expired actions, and measures the waiting times."""
+    due_actions = Action.objects.exclude(due_at=None)
+    _measure("effects", due_actions.aggregate(oldest=Min("due_at"))["oldest"])
     _measure("queue", Case.objects.aggregate(oldest=Min("waiting_since"))["oldest"])
     # In random order, so that actions that keep failing do not starve the others.
-    for action in due.order_by("?")[:_BATCH]:
+    for action in due_actions.order_by("?")[:_BATCH]:
         enforce(action)
-    # Ends do not use `due_at`, because a relay of format 3 would clear it without lifting anything.
+    # Expiry does not use `due_at`, because a relay of format 3 would clear it without lifting
+    # anything.
     for action in _ending(timezone.now())[:_BATCH]:
         _apply(action, is_lifted=True)
         Action.objects.filter(id=action.id).update(has_ended=True)
 
 
-def _measure(part: str, since: datetime | None) -> None:
-    MODERATION_WAIT.labels(part).set((timezone.now() - since).total_seconds() if since else 0)
+def _measure(label: str, since: datetime | None) -> None:
+    MODERATION_WAIT.labels(label).set((timezone.now() - since).total_seconds() if since else 0)

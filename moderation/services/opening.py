@@ -1,4 +1,4 @@
-"""A superuser reads the direct messages that an account has sent."""
+"""Lets a superuser read the direct messages that an account has sent."""
 
 from common.db import atomic
 from common.http.pagination import Page
@@ -12,14 +12,14 @@ from moderation.services.cases import log, open_case
 def open_messages(
     moderator: Moderator, *, user_id: int, username: str, reason: str, after_id: int | None
 ) -> Page[Row]:
-    """Returns a page of them, oldest first, once the log has its entry. The user is not told."""
+    """Logs the access and returns a page of messages, oldest first. The user is not notified."""
     permissions.open_messages.check(moderator)
     page = own_data.get_page("tweets", "messages", user_id=user_id, after_id=after_id)
-    shown = f"messages shown: {len(page.items)}"
+    summary = f"messages shown: {len(page.items)}"
     if page.items:
-        shown += f", from {page.items[0]['id']} to {page.items[-1]['id']}"
+        summary += f", from {page.items[0]['id']} to {page.items[-1]['id']}"
     with atomic("moderation"):
         open_case(user_id, username)  # the log takes the username from it
-        detail = f"{reason}; {shown}"
+        detail = f"{reason}; {summary}"
         log("open_messages", detail, moderator=moderator.username, user_id=user_id, notifies=False)
     return page

@@ -8,25 +8,25 @@ from common.db import atomic
 from moderation.models import Case, Report
 from moderation.services.cases import lock_case, summarize
 
-# A closed report stays this long, with its copies of texts and its pictures.
+# A closed report stays this long, with its copies of texts and its media.
 KEPT = timedelta(days=30)
 _BATCH = 200
 
 
 def prune_reports() -> int:
     """Deletes a batch of old reports. Returns their number."""
-    old = Report.objects.filter(closed_at__lt=timezone.now() - KEPT)
-    batch = dict(old.order_by("closed_at").values_list("id", "case_id")[:_BATCH])
+    expired_reports = Report.objects.filter(closed_at__lt=timezone.now() - KEPT)
+    batch = dict(expired_reports.order_by("closed_at").values_list("id", "case_id")[:_BATCH])
     for user_id in set(batch.values()):
         with atomic("moderation"):
             lock_case(user_id)  # an undo may open them again
-            old.filter(case=user_id, id__in=batch).delete()
+            expired_reports.filter(case=user_id, id__in=batch).delete()
             _delete_if_finished(user_id)
     return len(batch)
 
 
 def forget_user(user_id: int) -> None:
-    """Reports about the account stay their usual time. Its own reports lose their sender."""
+    """Anonymizes a deleted user's reports. Reports about the user stay for their usual time."""
     Report.objects.filter(reporter_id=user_id).update(reporter_id=None, idempotency_key="")
     with atomic("moderation"):
         lock_case(user_id)

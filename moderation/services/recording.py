@@ -11,7 +11,7 @@ from moderation.services.enforcing import enforce
 
 
 def record(events: Sequence[StaffActed]) -> None:
-    """The log's entry has the event's id, so a repeated event changes nothing."""
+    """Logs the actions. Each entry has its event's id, so a repeated event changes nothing."""
     standings = enforcement.get_standings({event.user_id for event in events})
     for event in events:
         with atomic("moderation"):
@@ -29,12 +29,12 @@ def record(events: Sequence[StaffActed]) -> None:
                 user_id=event.user_id,
                 notifies=standing is not None,
             )
-    for action in Action.objects.filter(id__in=[one.id for one in events]).exclude(due_at=None):
+    for action in Action.objects.filter(id__in=[event.id for event in events]).exclude(due_at=None):
         enforce(action)
 
 
 def record_trends(events: Sequence[TrendModerated]) -> None:
-    """As `record`. These entries concern no account."""
+    """Works like `record`, for entries that concern no account."""
     for event in events:
         with atomic("moderation"):
             lock_case(0)

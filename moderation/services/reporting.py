@@ -17,7 +17,7 @@ from moderation.models import Report, ReportedMedia, Snapshot
 from moderation.services.cases import open_case, request_moderators, summarize
 from moderation.services.copying import copy_profile, copy_reported
 
-MAX_A_DAY = 50  # reports by one person
+MAX_A_DAY = 50  # per user
 _DAY = timedelta(days=1)
 
 
@@ -30,16 +30,19 @@ def report(
     text: str = "",
     idempotency_key: str | None = None,
 ) -> Report:
-    """A repeated key returns the earlier report, even if its tweets are deleted by now."""
+    """Files a report. A repeated key returns the earlier report, even if its tweets are gone."""
     permissions.report.check(reporter_id=reporter_id, user_id=user_id)
     tweet_ids = sorted(set(tweet_ids))
-    new = Report(case_id=user_id, reporter_id=reporter_id, reason=reason, text=text)
+    new_report = Report(case_id=user_id, reporter_id=reporter_id, reason=reason, text=text)
     if idempotency_key is not None:
         check_key(idempotency_key)
         request = orjson.dumps([user_id, tweet_ids, reason, text])
-        new.idempotency_key, new.request_hash = idempotency_key, hashlib.sha256(request).hexdigest()
-    if earlier := _find_sent(new):
-        return earlier
+        new_report.idempotency_key, new_report.request_hash = (
+            idempotency_key,
+            hashlib.sha256(request).hexdigest(),
+        )
+    if earlier_report := _find_sent(new_report):
+        return earlier_report
 
     user = accounts.find_user(user_id=user_id)
     if user is None:
@@ -50,13 +53,13 @@ def report(
     def write(id: int) -> Report:
         with atomic("moderation"):
             lock("moderation", f"reporter {reporter_id}")
-            if earlier := _find_sent(new):
-                return earlier
+            if earlier_report := _find_sent(new_report):
+                return earlier_report
             _check_limit(reporter_id)
-            new.id = id
-            store(new, snapshots, username=user.username)
+            new_report.id = id
+            store(new_report, snapshots, username=user.username)
             request_moderators(user_id)
-        return new
+        return new_report
 
     return with_new_id(write, model=Report)
 
@@ -69,35 +72,35 @@ def get_user_id(username: str) -> int:
     return user.id
 
 
-def store(new: Report, snapshots: Sequence[Snapshot], *, username: str) -> None:
+def store(new_report: Report, snapshots: Sequence[Snapshot], *, username: str) -> None:
     """Puts a report into the queue, in the caller's transaction."""
-    case = open_case(new.case_id, username)
-    new.save(force_insert=True)
+    case = open_case(new_report.case_id, username)
+    new_report.save(force_insert=True)
     for snapshot in snapshots:
-        snapshot.report = new
+        snapshot.report = new_report
     Snapshot.objects.bulk_create(snapshots)
     ReportedMedia.objects.bulk_create(
-        ReportedMedia(report=new, media_id=picture["id"])
+        ReportedMedia(report=new_report, media_id=attachment["id"])
         for snapshot in snapshots
-        for picture in snapshot.pictures
+        for attachment in snapshot.pictures
     )
     summarize(case)
 
 
-def _find_sent(new: Report) -> Report | None:
-    if not new.idempotency_key:
+def _find_sent(new_report: Report) -> Report | None:
+    if not new_report.idempotency_key:
         return None
-    own = Report.objects.filter(reporter_id=new.reporter_id)
-    earlier = own.filter(idempotency_key=new.idempotency_key).first()
-    if earlier and earlier.request_hash != new.request_hash:
+    reports = Report.objects.filter(reporter_id=new_report.reporter_id)
+    earlier_report = reports.filter(idempotency_key=new_report.idempotency_key).first()
+    if earlier_report and earlier_report.request_hash != new_report.request_hash:
         raise reused_key()
-    return earlier
+    return earlier_report
 
 
 def _check_limit(reporter_id: int) -> None:
     since = timezone.now() - _DAY
-    recent = Report.objects.filter(reporter_id=reporter_id, id__gte=first_id_at(since))
-    ids = list(recent.values_list("id", flat=True))
+    recent_reports = Report.objects.filter(reporter_id=reporter_id, id__gte=first_id_at(since))
+    ids = list(recent_reports.values_list("id", flat=True))
     if len(ids) >= MAX_A_DAY:
         raise TooMany(
             f"you have sent {MAX_A_DAY} reports within a day; try again later",
