@@ -124,7 +124,7 @@ def find_links(text: str) -> list[Span]:
         if "." not in match[0].strip("."):
             continue
         run = _Run(text, *match.span())
-        # Like twitter-text, it takes the character before a URL from the text after `read`.
+        # Like twitter-text, it takes the character before a URL from the text after `position`.
         while domain := run.find_domain(
             run.start if run.start > position or not position else position + 1
         ):
