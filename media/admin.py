@@ -1,6 +1,6 @@
-"""The admin's pages of pictures: staff view and remove them.
+"""The admin's pages of uploads: staff view and remove them.
 
-A picture that may belong to a direct message is listed without its file and its description.
+An upload that may belong to a direct message is listed without its file and its description.
 """
 
 from django.contrib import admin
@@ -64,7 +64,7 @@ class MediaAdmin(ContentAdmin):
         return show_time(created_at(media.id))
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Media]:
-        """Without the pictures of link previews, which staff remove in the list of tweets."""
+        """Leaves out the images of link previews, which staff remove in the list of tweets."""
         return Media.objects.exclude(state=State.REMOVED).exclude(purpose=LINK).order_by("-id")
 
     def get_search_results(
@@ -76,8 +76,8 @@ class MediaAdmin(ContentAdmin):
         if term.startswith("@"):
             return _of_user(queryset, self._find_user_id(request, term[1:]) or 0), False
         id = names.find_id(term.rpartition("/")[2]) or 0
-        if (own := _of_user(queryset, id)).first():
-            return own, False
+        if (user_uploads := _of_user(queryset, id)).first():
+            return user_uploads, False
         return queryset.filter(Q(id=id) | held_by([id])), False
 
     def delete_model(self, request: HttpRequest, obj: Media) -> None:
@@ -88,15 +88,15 @@ class MediaAdmin(ContentAdmin):
 
     def get_urls(self) -> list[URLPattern]:
         view = self.admin_site.admin_view(self.file_view)
-        reported = self.admin_site.admin_view(self.reported_view)
+        reported_view = self.admin_site.admin_view(self.reported_view)
         return [
             path("<str:object_id>/file/", view, name="media_media_file"),
-            path("<str:object_id>/reported/", reported, name="media_media_reported"),
+            path("<str:object_id>/reported/", reported_view, name="media_media_reported"),
             *super().get_urls(),
         ]
 
     def file_view(self, request: HttpRequest, object_id: str) -> HttpResponseBase:
-        """Also shows the files of suspended users, and reveals no public name."""
+        """Sends a file, even a suspended user's, without revealing its public name."""
         if not self.has_view_permission(request):
             raise PermissionDenied
         media = Media.objects.filter(id=parse_id(object_id) or 0).first()
@@ -138,7 +138,10 @@ class MediaAdmin(ContentAdmin):
 
 
 def _may_be_private(media: Media) -> bool:
-    """An upload without a known tweet may be in a message that is a draft, just sent or deleted."""
+    """Returns whether the upload may belong to a direct message.
+
+    An upload without a known tweet may be in a message that is a draft, just sent or deleted.
+    """
     return media.purpose == "tweet" and media.visibility in ("", MENTIONED)
 
 

@@ -31,7 +31,7 @@ def save(key: str, content: IO[bytes]) -> str:
 
 
 def fetch(key: str, folder: Path) -> Path:
-    """The file on this machine: itself, or a copy in `folder`. Raises `FileNotFoundError`."""
+    """Returns the file's local path, or that of a copy in `folder`. Raises `FileNotFoundError`."""
     storage: Any = default_storage
     with reaching_storage():
         if isinstance(storage, FileSystemStorage):
@@ -72,7 +72,7 @@ def exists(key: str) -> bool:
 
 
 def find_size(key: str) -> int | None:
-    """None if there is no such file."""
+    """Returns the file's size, or None if it does not exist."""
     with reaching_storage():
         try:
             return default_storage.size(key)
@@ -91,7 +91,7 @@ def is_older(key: str, age: timedelta) -> bool:
 
 
 def iter_keys(folder: str) -> Iterator[str]:
-    """All files in the folder and below it."""
+    """Yields the keys of all files in the folder and below it."""
     try:
         with reaching_storage():
             folders, names = default_storage.listdir(folder)
@@ -104,7 +104,7 @@ def iter_keys(folder: str) -> Iterator[str]:
 
 @contextmanager
 def work_folder() -> Iterator[Path]:
-    """A temporary folder on this machine, for the results of a decoder."""
+    """Yields a temporary folder on this machine, for the results of a decoder."""
     with reaching_storage():
         folder = tempfile.TemporaryDirectory(prefix=_WORK_PREFIX, ignore_cleanup_errors=True)
     with folder as name:
@@ -112,7 +112,7 @@ def work_folder() -> Iterator[Path]:
 
 
 def delete_work_folders(age: timedelta) -> None:
-    """Those that killed processes left on this machine."""
+    """Deletes the old work folders that killed processes left on this machine."""
     for folder in Path(tempfile.gettempdir()).glob(f"{_WORK_PREFIX}*"):
         with suppress(OSError):
             if folder.stat().st_mtime < (timezone.now() - age).timestamp():

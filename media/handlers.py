@@ -1,4 +1,4 @@
-"""The queue `media` takes pictures out of reach. Slow work runs beside it, in other threads."""
+"""The handlers of the queue `media`, which revoke access to files. Slow work has other threads."""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -14,10 +14,14 @@ from messaging.worker import Handler, Worker
 
 def release_from_tweets(batch: Sequence[events.TweetDeleted]) -> None:
     links.release_links([event.id for event in batch])
-    moderated = {event.id for event in batch if event.deleted_by == "moderator"}
+    moderated_ids = {event.id for event in batch if event.deleted_by == "moderator"}
     tweet_ids = _find_uploads(batch)
-    named = [id for event in batch if event.id in moderated for id in event.media_ids or ()]
-    bans.remove_and_ban({*named, *(id for id in tweet_ids if tweet_ids[id] in moderated)})
+    moderated_media_ids = [
+        id for event in batch if event.id in moderated_ids for id in event.media_ids or ()
+    ]
+    bans.remove_and_ban(
+        {*moderated_media_ids, *(id for id in tweet_ids if tweet_ids[id] in moderated_ids)}
+    )
     for event in batch:
         if event.discarded_media_ids:
             # Another tweet may have one of them already.
@@ -25,14 +29,18 @@ def release_from_tweets(batch: Sequence[events.TweetDeleted]) -> None:
             changes.remove(Media.objects.filter(is_free, id__in=event.discarded_media_ids))
     url_rotation.release_deleted(tweet_ids)
     if authors := {event.id: event.user_id for event in batch if event.media_ids is None}:
-        url_rotation.release_from_tweets(authors, moderated=moderated)
+        url_rotation.release_from_tweets(authors, moderated=moderated_ids)
 
 
 def _find_uploads(batch: Sequence[events.TweetDeleted]) -> dict[int, int]:
-    """Maps uploads to their tweets. Events of format 4 do not name those of earlier versions."""
-    former = Media.objects.filter(holder_id=None, former_holder_id__in=[one.id for one in batch])
-    found = {id: tweet for id, tweet in former.values_list("id", "former_holder_id") if tweet}
-    return found | {id: event.id for event in batch for id in event.media_ids or ()}
+    """Maps uploads to their tweets. Events of format 4 omit the uploads of earlier versions."""
+    former_uploads = Media.objects.filter(
+        holder_id=None, former_holder_id__in=[event.id for event in batch]
+    )
+    tweet_ids = {
+        id: tweet for id, tweet in former_uploads.values_list("id", "former_holder_id") if tweet
+    }
+    return tweet_ids | {id: event.id for event in batch for id in event.media_ids or ()}
 
 
 def refresh_links(batch: Sequence[events.LinkChanged]) -> None:
@@ -44,7 +52,9 @@ def follow_edits(batch: Sequence[events.TweetEdited]) -> None:
         if event.changed_media_ids:
             claims.keep_for_history(event.changed_media_ids, tweet_id=event.id)
             claims.reconcile(Media.objects.filter(id__in=event.changed_media_ids))
-    url_rotation.rename_in_tweets({one.id: one.user_id for one in batch if one.unmentioned_ids})
+    url_rotation.rename_in_tweets(
+        {event.id: event.user_id for event in batch if event.unmentioned_ids}
+    )
 
 
 def rename_after_unfollows(batch: Sequence[events.UserUnfollowed]) -> None:
@@ -52,12 +62,12 @@ def rename_after_unfollows(batch: Sequence[events.UserUnfollowed]) -> None:
 
 
 def rename_after_blocks(batch: Sequence[events.UserBlocked]) -> None:
-    """An import of blocks causes many for one user. They share a pass over the user's pictures."""
-    others = defaultdict(set)
+    """Makes one pass over each user's uploads, because an import causes many blocks at once."""
+    other_ids_by_user = defaultdict(set)
     for event in batch:
-        others[event.user_id].add(event.blocked_id)
-        others[event.blocked_id].add(event.user_id)
-    url_rotation.rename_of_authors(others)
+        other_ids_by_user[event.user_id].add(event.blocked_id)
+        other_ids_by_user[event.blocked_id].add(event.user_id)
+    url_rotation.rename_of_authors(other_ids_by_user)
 
 
 def rename_more(batch: Sequence[events.RenamingSliced]) -> None:

@@ -1,6 +1,6 @@
 """One row for each upload. Its files are in the storage, under keys that no client sees.
 
-The picture of a link preview is such a row, too.
+The image of a link preview is such a row, too.
 """
 
 import secrets
@@ -11,15 +11,15 @@ from django.db.models import Q
 
 from grpc_services.words import FOLLOWERS, MENTIONED
 
-# The picture's tweet is not for everyone.
+# The upload's tweet is not for everyone.
 RESTRICTED = Q(visibility__in=(FOLLOWERS, MENTIONED))
 
-# The purpose and the owner of a link preview's picture. It counts for nobody's quota.
+# The purpose and the owner of a link preview's image. It counts for nobody's quota.
 LINK, NOBODY = "link", 0
 
 
 def held_by(holder_ids: Collection[int]) -> Q:
-    """The pictures that these tweets show in any version."""
+    """Returns a filter for the uploads that these tweets show in any version."""
     return Q(holder_id__in=holder_ids) | Q(holder_id=None, former_holder_id__in=holder_ids)
 
 
@@ -36,7 +36,7 @@ def new_secret() -> str:
 
 class Media(models.Model):
     id = models.BigIntegerField(primary_key=True)
-    user_id = models.BigIntegerField()  # accounts' id; no foreign key crosses
+    user_id = models.BigIntegerField()  # accounts' id; foreign keys never cross services
     purpose = models.CharField(max_length=16)  # tweet, avatar, header or link
     state = models.CharField(max_length=16, choices=State)
     error = models.TextField(default="")  # why it failed, for its owner
@@ -56,10 +56,10 @@ class Media(models.Model):
     secret = models.CharField(max_length=32, default=new_secret)
     generation = models.BigIntegerField(default=0)
 
-    upload_key = models.TextField(default="")  # a video as it came, until it is encoded
+    upload_key = models.TextField(default="")  # the original video, until it is encoded
     file_key = models.TextField(default="")
     preview_key = models.TextField(default="")
-    file_bytes = models.BigIntegerField(default=0)  # of the upload, until it is encoded
+    file_bytes = models.BigIntegerField(default=0)  # the original's size, until it is encoded
     preview_bytes = models.BigIntegerField(default=0)
 
     # The tweet or the user that showed it when media last asked, and that tweet's visibility.
@@ -79,7 +79,7 @@ class Media(models.Model):
 
     idempotency_key = models.TextField(default="")
     request_hash = models.TextField(default="")
-    # SHA-256 of the file as it came; empty in uploads of format 3
+    # SHA-256 of the original file; empty in uploads of format 3
     upload_digest = models.CharField(max_length=64, default="", db_default="")
 
     class Meta:
@@ -108,7 +108,7 @@ class Media(models.Model):
             models.Index(
                 fields=("user_id",), condition=~Q(purpose="tweet"), name="media_of_profile"
             ),
-            # finds the pictures that were posted again after a tweet
+            # finds the uploads that were posted again after a tweet
             models.Index(fields=("user_id", "holder_id", "id"), name="media_by_use"),
         )
 
@@ -127,11 +127,11 @@ class Media(models.Model):
 class Ban(models.Model):
     """Moderators removed an upload, so its owner cannot upload the same file again."""
 
-    # the upload's
+    # the upload's id
     id = models.BigIntegerField(primary_key=True)
     # accounts' id of the owner; 0 if the ban was lifted before it was imposed
     user_id = models.BigIntegerField(db_index=True)
-    # SHA-256 of the file as it came, and as the site served and exported it
+    # SHA-256 of the original file, and of the file that the site served and exported
     upload_digest = models.CharField(max_length=64, default="")
     file_digest = models.CharField(max_length=64, default="")
     # The row stays after a granted appeal, so that a late call cannot impose the ban again.
@@ -145,7 +145,7 @@ class LinkPreview(models.Model):
     """The result of one fetch of a URL. It has no title while it waits, and after a failure."""
 
     id = models.BigAutoField(primary_key=True)
-    # without a fragment. If it redirects to another host, a fetch stores the URL there.
+    # The URL without its fragment. After a redirect to another host, it is the URL on that host.
     url = models.TextField()
     # SHA-256 of the posted URL. It becomes null when new tweets must not use this fetch any more.
     key = models.CharField(max_length=64, null=True, unique=True)  # noqa: DJ001
@@ -160,9 +160,10 @@ class LinkPreview(models.Model):
     host = models.TextField(default="")  # after redirects
     title = models.TextField(default="")
     description = models.TextField(default="")
-    picture_id = models.BigIntegerField(null=True)  # of a `Media`
+    picture_id = models.BigIntegerField(null=True)  # the id of a `Media` row
 
-    # A week after this time, it is deleted if no tweet uses it. Null while one is known to use it.
+    # A week after this time, it is deleted if no tweet uses it. It is null while a tweet is known
+    # to use it.
     released_at = models.DateTimeField(null=True)
 
     class Meta:
@@ -185,7 +186,7 @@ class LinkPreview(models.Model):
 class LinkUse(models.Model):
     """A tweet shows a preview, or waits for it."""
 
-    id = models.BigIntegerField(primary_key=True)  # the tweet's
+    id = models.BigIntegerField(primary_key=True)  # the tweet's id
     url = models.TextField()  # as it was posted
     preview = models.ForeignKey(LinkPreview, models.PROTECT, related_name="uses")
     # the tweet's earlier links, which gave no preview; a line each
@@ -209,7 +210,7 @@ class LinkBan(models.Model):
     """Moderators removed the preview of a link, so further tweets do not get it."""
 
     id = models.BigAutoField(primary_key=True)
-    # as in `LinkPreview`
+    # SHA-256 of the URL, as in `LinkPreview`
     key = models.CharField(max_length=64)
     # moderation's id
     action_id = models.BigIntegerField()

@@ -1,7 +1,7 @@
 """The public names of files: `<id>-<signature>.<extension>`.
 
 The signature derives from the row's secret and generation. So one UPDATE gives any number of
-pictures new names, no file moves, and an old name reveals nothing about the next.
+uploads new names, no file moves, and an old name reveals nothing about the next.
 """
 
 import hmac
@@ -23,12 +23,12 @@ def url_of(media: Media, key: str) -> str:
 
 
 def find_id(name: str) -> int | None:
-    """The id in a public name, or in the last part of a storage key."""
+    """Returns the id in a public name, or in the last part of a storage key."""
     return parse_id(name.partition("-")[0])
 
 
 def find_key(media: Media, name: str) -> str | None:
-    """The storage key of the file that has this name now."""
+    """Returns the storage key of the file that has this name now."""
     for key in (media.preview_key, media.file_key):
         if name.isascii() and hmac.compare_digest(name, name_of(media, key)):
             return key

@@ -1,4 +1,4 @@
-"""Uploading a picture or a video, describing it, and previewing a link before posting."""
+"""Uploading an image or a video, describing it, and previewing a link before posting."""
 
 from common import media_limits as limits
 from common.idempotency import key_header
@@ -36,7 +36,7 @@ _WAITING = {"kind": "video", "state": "processing", "url": None, "preview_url": 
     body=shapes.UploadBody,
     response=shapes.MediaAnswer,
     extra_seconds=limits.DECODER_WAIT_SECONDS + limits.DECODER_IMAGE_SECONDS,
-    is_unfinished=lambda answer: answer["media"]["state"] == State.PROCESSING,
+    is_unfinished=lambda response: response["media"]["state"] == State.PROCESSING,
     request_example={"file": "(the bytes of a photo)", "alt": _PHOTO.alt},
     response_example=_EXAMPLE,
     response_examples={"video": {"media": _EXAMPLE["media"] | _WAITING}},
@@ -51,7 +51,7 @@ def upload(
 ) -> Json:
     """Upload a picture or a video.
 
-    An image is ready at once. A video or an animation answers 202: ask `GET /media/{media_id}`
+    An image is ready at once. A video or an animation gets a 202: poll `GET /media/{media_id}`
     until it is ready. An upload that no tweet or profile uses is deleted after a day.
     """
     media = uploading.upload(
@@ -84,7 +84,7 @@ def update_media(
 ) -> Json:
     """Describe an upload.
 
-    A tweet that has the picture shows the change a moment later.
+    A tweet that has the upload shows the change a moment later.
     """
     id = require_id(media_id, "upload")
     return _show(changes.describe(media_id=id, user_id=caller.viewer_id, alt=alt, focus=focus))
@@ -117,14 +117,14 @@ def preview_link(caller: SignedIn, content: str) -> Json:
     of your tweets do.
     """
     check_may_post(caller.viewer_id)
-    found = links.request_preview(content, user_id=caller.viewer_id)
-    if isinstance(found, LinkPreview):
-        return {"state": "ready", "link_preview": show(LINK_PREVIEW, as_card(found))}
-    return {"state": "waiting" if found else "none", "link_preview": None}
+    preview = links.request_preview(content, user_id=caller.viewer_id)
+    if isinstance(preview, LinkPreview):
+        return {"state": "ready", "link_preview": show(LINK_PREVIEW, as_card(preview))}
+    return {"state": "waiting" if preview else "none", "link_preview": None}
 
 
 def _show(media: Media) -> Json:
-    shown = selectors.attachment_of(media).show()
+    attachment = selectors.attachment_of(media).show()
     if media.state != State.READY:
-        shown |= {"url": None, "preview_url": None}
-    return {"media": shown | {"state": str(media.state), "error": media.error or None}}
+        attachment |= {"url": None, "preview_url": None}
+    return {"media": attachment | {"state": str(media.state), "error": media.error or None}}

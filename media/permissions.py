@@ -20,13 +20,13 @@ def upload_file(*, is_banned: bool) -> Decision:
 
 @Rule
 def use_upload(*, user_id: int, owner_id: int, state: str) -> Decision:
-    """To read, describe or attach it. Others do not learn that it exists."""
+    """Only the owner may read, describe or attach an upload. Others do not learn that it exists."""
     return (user_id == owner_id and state != State.REMOVED) or no_such("upload")
 
 
 @Rule
 def describe_in_message(*, is_under_block: bool) -> Decision:
-    """As for the message's text: a recipient may need it as evidence."""
+    """A block freezes the alt text like the message's text: a recipient may need it as evidence."""
     return not is_under_block or Forbidden("the message with this upload can no longer be changed")
 
 

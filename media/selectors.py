@@ -19,7 +19,7 @@ from media.models import LinkUse, Media, State
 
 
 class Use(NamedTuple):
-    """A picture's place in a tweet or a profile."""
+    """An upload's place in a tweet or a profile."""
 
     holder_id: int | None = None
     visibility: str = ""
@@ -36,7 +36,7 @@ def get_own(media_id: int, *, user_id: int) -> Media:
 
 
 def get_file(name: str) -> tuple[Media, str]:
-    """The row and the storage key of a public name."""
+    """Returns the row and the storage key of a public name."""
     media = Media.objects.filter(id=names.find_id(name) or 0).first()
     if media is None:
         raise no_such("file")
@@ -46,7 +46,7 @@ def get_file(name: str) -> tuple[Media, str]:
 
 
 def get_attachments(ids: Collection[int]) -> list[Attachment]:
-    return [attachment_of(one) for one in Media.objects.filter(id__in=ids, state=State.READY)]
+    return [attachment_of(media) for media in Media.objects.filter(id__in=ids, state=State.READY)]
 
 
 def find_file_keys(ids: Collection[int]) -> dict[int, str]:
@@ -72,36 +72,38 @@ def attachment_of(media: Media) -> Attachment:
 
 
 def show_previews(uses: Collection[LinkUse]) -> dict[int, LinkPreview]:
-    """The copies that the tweets should have, by tweet. The uses must come with their previews."""
-    ready = [use for use in uses if use.preview.title]
-    ids = [id for use in ready if (id := use.preview.picture_id)]
-    pictures = {picture.id: picture for picture in get_attachments(ids)} if ids else {}
-    return {use.id: show_preview(use, pictures.get(use.preview.picture_id or 0)) for use in ready}
+    """Returns each tweet's copy of its preview, by tweet id. Load the uses with their previews."""
+    ready_uses = [use for use in uses if use.preview.title]
+    ids = [id for use in ready_uses if (id := use.preview.picture_id)]
+    images = {image.id: image for image in get_attachments(ids)} if ids else {}
+    return {
+        use.id: show_preview(use, images.get(use.preview.picture_id or 0)) for use in ready_uses
+    }
 
 
-def show_preview(use: LinkUse, picture: Attachment | None) -> LinkPreview:
-    stored = use.preview
-    posted, mark, fragment = use.url.partition("#")
-    shown = LinkPreview(
+def show_preview(use: LinkUse, image: Attachment | None) -> LinkPreview:
+    row = use.preview
+    posted_url, mark, fragment = use.url.partition("#")
+    preview = LinkPreview(
         url=use.url,
-        last_url="" if stored.url == posted else stored.url + mark + fragment,
-        host=stored.host,
-        title=stored.title,
-        description=stored.description,
+        last_url="" if row.url == posted_url else row.url + mark + fragment,
+        host=row.host,
+        title=row.title,
+        description=row.description,
     )
-    if picture is None:
-        return shown
+    if image is None:
+        return preview
     return replace(
-        shown,
-        image_url=picture.url,
-        width=picture.width,
-        height=picture.height,
-        blurhash=picture.blurhash,
+        preview,
+        image_url=image.url,
+        width=image.width,
+        height=image.height,
+        blurhash=image.blurhash,
     )
 
 
 def _show_own(media: Media) -> Row:
-    """The export reads the file by `key`, and keeps the key out of the archive."""
+    """Adds `key`, by which the export reads the file. The export keeps it out of the archive."""
     return {"key": media.file_key, **show_picture(attachment_of(media))}
 
 
@@ -113,19 +115,25 @@ OWN_DATA = {"media": Source(_select_own, each(_show_own))}
 
 
 def find_uses(rows: Collection[Media]) -> dict[int, Use]:
-    """By media id. Leaves out the pictures of suspended and deleted profiles: nobody can tell."""
-    uses = {one.id: Use() for one in rows if one.purpose == "tweet"}
-    found = tweets.get_tweets_by_media(list(uses))
-    shown = {copy.id: Use(one.id, one.visibility, copy) for one in found for copy in one.media}
-    if uses.keys() - shown.keys():
-        edited = {tweet.id: tweet.visibility for tweet in found if tweet.edited_at}
-        for id, tweet_id in get_earlier_media(edited, viewer_id=None).items():
-            uses[id] = Use(visibility=edited[tweet_id], former_holder_id=tweet_id)
-    uses |= shown
+    """Returns each upload's use by id. Omits suspended and deleted profiles, which are unknown."""
+    uses = {media.id: Use() for media in rows if media.purpose == "tweet"}
+    holder_tweets = tweets.get_tweets_by_media(list(uses))
+    current_uses = {
+        copy.id: Use(tweet.id, tweet.visibility, copy)
+        for tweet in holder_tweets
+        for copy in tweet.media
+    }
+    if uses.keys() - current_uses.keys():
+        edited_visibilities = {
+            tweet.id: tweet.visibility for tweet in holder_tweets if tweet.edited_at
+        }
+        for id, tweet_id in get_earlier_media(edited_visibilities, viewer_id=None).items():
+            uses[id] = Use(visibility=edited_visibilities[tweet_id], former_holder_id=tweet_id)
+    uses |= current_uses
 
-    of_profiles = [one for one in rows if one.purpose != "tweet"]
-    users = accounts.get_users({one.user_id for one in of_profiles})
-    uses |= {one.id: Use() for one in of_profiles if one.user_id in users}
+    profile_images = [media for media in rows if media.purpose != "tweet"]
+    users = accounts.get_users({media.user_id for media in profile_images})
+    uses |= {media.id: Use() for media in profile_images if media.user_id in users}
     for user in users.values():
         uses |= {copy.id: Use(user.id, copy=copy) for copy in (user.avatar, user.header) if copy}
     return uses

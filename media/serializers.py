@@ -1,4 +1,4 @@
-"""The bodies and answers of media's operations."""
+"""The bodies and responses of media's operations."""
 
 from typing import Any
 

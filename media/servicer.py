@@ -26,12 +26,12 @@ from media.services import bans, claims, importing
 class MediaServicer(Base):
     def Claim(self, request: pb.ClaimReq, context: grpc.ServicerContext) -> pb.AttachmentsRes:
         check_size("ids", request.ids)
-        claimed = claims.claim(
+        rows = claims.claim(
             [parse_id(text) or 0 for text in request.ids],
             owner_id=parse_id(request.owner_id) or 0,
             purpose=read_option("purpose", request.purpose, claims.FIELDS),
         )
-        return pb.AttachmentsRes(attachments=dump([*map(selectors.attachment_of, claimed)]))
+        return pb.AttachmentsRes(attachments=dump([*map(selectors.attachment_of, rows)]))
 
     def KeepForHistory(
         self, request: pb.KeepForHistoryReq, context: grpc.ServicerContext
@@ -62,8 +62,8 @@ class MediaServicer(Base):
     def GetAttachments(
         self, request: pb.GetAttachmentsReq, context: grpc.ServicerContext
     ) -> pb.AttachmentsRes:
-        found = selectors.get_attachments(read_ids("ids", request.ids))
-        return pb.AttachmentsRes(attachments=dump(found))
+        attachments = selectors.get_attachments(read_ids("ids", request.ids))
+        return pb.AttachmentsRes(attachments=dump(attachments))
 
     def GetFileKeys(
         self, request: pb.GetAttachmentsReq, context: grpc.ServicerContext

@@ -1,4 +1,4 @@
-"""Sends the files of pictures and videos."""
+"""Sends the files of images and videos."""
 
 from functools import partial
 from pathlib import PurePosixPath
@@ -15,11 +15,11 @@ from media.models import Media
 from media.processing import CONTENT_TYPES
 
 _HEADERS = {
-    # A shared cache would go on answering after the name has changed.
+    # A shared cache would go on serving the file after the name has changed.
     "Cache-Control": "private, max-age=86400, immutable",
-    "Cross-Origin-Resource-Policy": "cross-origin",  # for feed readers and apps of others
+    "Cross-Origin-Resource-Policy": "cross-origin",  # for feed readers and third-party apps
     "Access-Control-Allow-Origin": "*",  # web apps draw on a canvas; no cookie counts here
-    # A browser plays a video's address in a page that it makes itself.
+    # A browser plays a video's URL in a page that it makes itself.
     "Content-Security-Policy": "default-src 'none'; media-src 'self'; frame-ancestors 'none'",
 }
 
@@ -27,7 +27,7 @@ _HEADERS = {
 class FileView(PlainView):
     authentication_classes = ()
     permission_classes = (AllowAny,)  # `permissions.load_file` decides
-    throttle_classes = ()  # a page shows dozens; the rate of the address still applies
+    throttle_classes = ()  # a page shows dozens; the IP address's rate limit still applies
 
     @extend_schema(exclude=True)
     def get(self, request: HttpRequest, file_name: str) -> HttpResponseBase:
@@ -35,7 +35,7 @@ class FileView(PlainView):
 
 
 def send(request: HttpRequest, media: Media, key: str) -> HttpResponseBase:
-    """Streams one of the picture's files. The caller has checked the permission."""
+    """Streams one of the upload's files. The caller has checked the permission."""
     size = media.file_bytes if key == media.file_key else media.preview_bytes
     etag = f'"{media.id}-{size}"'  # a file never changes
     return send_file(

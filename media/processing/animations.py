@@ -23,12 +23,12 @@ _TOO_SHORT = 10
 
 
 def check(source: Path, format: str) -> None:
-    """Only a GIF's length is known before it is decoded."""
+    """Refuses an oversized animation. Only a GIF's duration is known before it is decoded."""
     image = open_image(source, format).image
     check_size(*image.size)
     if format == "gif":
-        stated = endings.read_gif_frames(source)
-        _check_length(len(stated), sum(map(_shown, stated)))
+        durations = endings.read_gif_frames(source)
+        _check_length(len(durations), sum(map(_shown, durations)))
     else:
         frames = getattr(image, "n_frames", 1)
         _check_length(frames, 0)
@@ -41,7 +41,7 @@ def check(source: Path, format: str) -> None:
 
 
 def decode(source: Path, format: str) -> Iterator[av.VideoFrame]:
-    """Transparent pixels become white."""
+    """Yields the frames, in which transparent pixels become white."""
     start = 0
     frames = _decode_gif(source) if format == "gif" else _decode_with_pillow(source, format)
     for number, (frame, milliseconds) in enumerate(frames, 1):
@@ -60,26 +60,26 @@ def _shown(milliseconds: int) -> int:
 
 
 def _decode_gif(source: Path) -> Iterator[tuple[av.VideoFrame, int]]:
-    """FFmpeg is several times as fast as Pillow, which takes over where FFmpeg stops early."""
-    stated, done = endings.read_gif_frames(source), 0
+    """Decodes with FFmpeg, which is several times as fast. Pillow continues if it stops early."""
+    durations, decoded_count = endings.read_gif_frames(source), 0
     with opened(source) as (container, video, _), suppress(av.InvalidDataError):
         # The padding after the last frame is never decoded.
-        for milliseconds, frame in zip(stated, container.decode(video), strict=False):
+        for milliseconds, frame in zip(durations, container.decode(video), strict=False):
             yield frame, milliseconds
-            done += 1
-    if done < len(stated):
-        yield from islice(_decode_with_pillow(source, "gif"), done, len(stated))
+            decoded_count += 1
+    if decoded_count < len(durations):
+        yield from islice(_decode_with_pillow(source, "gif"), decoded_count, len(durations))
 
 
 def _decode_with_pillow(source: Path, format: str) -> Iterator[tuple[av.VideoFrame, int]]:
-    animation, colours, turn = open_image(source, format)
+    animation, colours, rotation = open_image(source, format)
     has_cover = bool(animation.info.get("default_image"))  # for programs that show no animations
     for step in islice(ImageSequence.Iterator(animation), int(has_cover), None):
         step.load()
         image = in_srgb(in_plain_mode(step), colours)
         if image.mode == "RGBA":
             image = Image.alpha_composite(Image.new("RGBA", image.size, "white"), image)
-        if turn is not None:
-            image = image.transpose(turn)
+        if rotation is not None:
+            image = image.transpose(rotation)
         frame = av.VideoFrame.from_image(image)  # type: ignore[no-untyped-call]
         yield frame, round(step.info.get("duration", 0))

@@ -1,4 +1,4 @@
-"""Mends AVIF files whose alpha channel states no size, as libavif wrote them until 2020.
+"""Repairs AVIF files whose alpha channel states no size, as libavif wrote them until 2020.
 
 Browsers show them. Pillow's decoder is strict, and has no option to accept them.
 """
@@ -19,15 +19,17 @@ def with_all_sizes(content: bytes) -> bytes:
     start = content.index(b"ipma") + 4
     if b"ispe" not in names or content[start : start + 4] != bytes(4):
         raise Refused(DAMAGED)
-    mended = bytearray(content)
+    patched_content = bytearray(content)
     position = start + 8
     for _ in range(min(int.from_bytes(content[start + 4 : position]), 100)):
         first = position + 3
         position = first + content[position + 2]
-        places = {names[(content[at] & _INDEX) - 1]: at for at in range(first, position)}
-        if b"ispe" not in places and b"pixi" in places:
-            mended[places[b"pixi"]] = names.index(b"ispe") + 1
-    return bytes(mended)
+        offsets = {
+            names[(content[offset] & _INDEX) - 1]: offset for offset in range(first, position)
+        }
+        if b"ispe" not in offsets and b"pixi" in offsets:
+            patched_content[offsets[b"pixi"]] = names.index(b"ispe") + 1
+    return bytes(patched_content)
 
 
 def _list_properties(content: bytes) -> list[bytes]:

@@ -12,7 +12,7 @@ _ISO_2022_JP_ESCAPE = b"\x1b$B"  # the charset has only the bytes of ASCII
 _DELIMITERS = re.compile(rb'[<>"\n]+')
 _SAMPLE_BYTES = 10_000
 
-# The usual charsets of the web: chardet's names, and those of browsers.
+# Maps chardet's names of the web's usual charsets to the names that browsers use.
 _CANDIDATES = {
     **{f"cp{number}": f"windows-{number}" for number in (874, *range(1250, 1258))},
     "iso8859-2": "iso-8859-2",
@@ -26,38 +26,40 @@ _CANDIDATES = {
 
 
 def look_up_declared(label: str) -> webencodings.Encoding | None:
-    """A declaration that could be read as ASCII cannot be right about UTF-16."""
+    """Returns the declared encoding. UTF-16 means UTF-8, as the declaration was readable as
+    ASCII.
+    """
     encoding = webencodings.lookup(label)
     return webencodings.UTF8 if encoding and encoding.name.startswith("utf-") else encoding
 
 
 def find_undeclared(data: bytes) -> webencodings.Encoding:
-    """The XML prolog decides, or else the bytes. It is UTF-8 if no charset fits them."""
+    """Returns the encoding of the XML prolog, or else detects it. The fallback is UTF-8."""
     prolog = _PROLOG.match(data, 0, _PROLOG_BYTES)
-    if prolog and (declared := look_up_declared(prolog[1].decode())):
-        return declared
+    if prolog and (encoding := look_up_declared(prolog[1].decode())):
+        return encoding
     if data.isascii() and _ISO_2022_JP_ESCAPE in data:
         return webencodings.lookup("iso-2022-jp")
     if _is_mostly_utf8(data):
         return webencodings.UTF8
-    detected = chardet.detect(
+    detection = chardet.detect(
         _take_sample(data),
         include_encodings=_CANDIDATES,
         compat_names=False,
         no_match_encoding=None,
         empty_input_encoding=None,
     )
-    return webencodings.lookup(_CANDIDATES.get(detected["encoding"] or "", "utf-8"))
+    return webencodings.lookup(_CANDIDATES.get(detection["encoding"] or "", "utf-8"))
 
 
 def _is_mostly_utf8(data: bytes) -> bool:
-    valid = data.decode(errors="ignore")
-    num_invalid_bytes = len(data) - len(valid.encode())
-    return num_invalid_bytes <= len(valid) - len(valid.encode("ascii", errors="ignore"))
+    valid_text = data.decode(errors="ignore")
+    num_invalid_bytes = len(data) - len(valid_text.encode())
+    return num_invalid_bytes <= len(valid_text) - len(valid_text.encode("ascii", errors="ignore"))
 
 
 def _take_sample(data: bytes) -> bytes:
-    """Leaves out the texts of plain ASCII, because they would hide the others from the detector."""
+    """Samples the texts that are not ASCII, because plain ASCII would mislead the detector."""
     sample = b""
     for text in _DELIMITERS.split(data):
         if not text.isascii() and len(sample) + len(text) < _SAMPLE_BYTES:

@@ -1,4 +1,4 @@
-"""The process that decodes: it answers the jobs of `pool.py` until its input closes."""
+"""The process that decodes: it runs the jobs of `pool.py` until its input closes."""
 
 import errno
 import json
@@ -25,13 +25,13 @@ _MACHINE_FAULTS = (errno.ENOSPC, errno.EDQUOT, errno.EROFS, errno.EMFILE, errno.
 
 def main() -> None:
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # Ctrl-C is for the parent
-    answers = os.dup(1)
-    os.dup2(2, 1)  # a library that prints must not disturb the answers
+    response_pipe = os.dup(1)
+    os.dup2(2, 1)  # a library that prints must not disturb the responses
     _limit_resources()
-    os.write(answers, b"ready\n")
+    os.write(response_pipe, b"ready\n")
     for line in sys.stdin:
         response = _answer(json.loads(line)) | {"cpu_seconds": time.process_time()}
-        os.write(answers, json.dumps(response, default=str).encode() + b"\n")
+        os.write(response_pipe, json.dumps(response, default=str).encode() + b"\n")
 
 
 def _answer(job: dict[str, Any]) -> dict[str, Any]:
@@ -85,7 +85,10 @@ def _process(source: Path, folder: Path, purpose: str, crop: Crop | None) -> Pro
 
 
 def _is_animation(source: Path, format: str) -> bool:
-    """Without FFmpeg, only a GIF counts as one. The other formats then give their first frame."""
+    """Returns whether the file is animated.
+
+    Without FFmpeg, only a GIF counts. The other formats then give their first frame.
+    """
     if format == "gif":
         _check_bytes(source, limits.MAX_VIDEO_BYTES, "an animation")
         return len(endings.read_gif_frames(source)) > 1
@@ -114,7 +117,7 @@ def _preview(source: Path, folder: Path) -> Path:
 
 
 def _read_page(source: Path, folder: Path, job: dict[str, Any]) -> Path:
-    """The result is a file, because it may be too long for an answer."""
+    """Writes the page's data to a file, because it may be too long for a response."""
     from . import pages
 
     if job["task"] == "oembed":
@@ -131,9 +134,9 @@ def _require_ffmpeg() -> None:
         raise Refused("is a video or an animation, which this site cannot read; send a picture")
 
 
-def _check_bytes(source: Path, limit: int, what: str) -> None:
+def _check_bytes(source: Path, limit: int, noun: str) -> None:
     if source.stat().st_size > limit:
-        raise Refused(f"is too large: {what} may have {limit // limits.MEGABYTE} MB at most")
+        raise Refused(f"is too large: {noun} may have {limit // limits.MEGABYTE} MB at most")
 
 
 def _limit_resources() -> None:

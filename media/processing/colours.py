@@ -22,11 +22,11 @@ _PQ = 16  # the curve of most HDR images
 # The exponents by which browsers show the other curves that differ from sRGB's. HLG (18), the other
 # HDR curve, is made to look right on such a screen, too.
 _EXPONENTS = {1: 2.4, 4: 2.2, 5: 2.8, 6: 2.4, 8: 1.0, 14: 2.4, 15: 2.4, 17: 2.6, 18: 2.8}
-# Browsers take a PNG's gamma within this range for sRGB.
+# Browsers treat a PNG's gamma within this range as sRGB.
 _USUAL_GAMMA = (0.432, 0.477)
 
 _SRGB = ImageCms.createProfile("sRGB")
-_GRID = 52  # values of a channel in a table: every fifth
+_GRID = 52  # points per channel in a lookup table: every fifth value
 # These chunks declare PQ, and a mastering display of 500 nits. With that peak, the result is as
 # bright as in Chromium.
 _PQ_TAGS = pngs.pack(b"cICP", bytes([9, _PQ, 0, 1])) + pngs.pack(
@@ -35,7 +35,7 @@ _PQ_TAGS = pngs.pack(b"cICP", bytes([9, _PQ, 0, 1])) + pngs.pack(
 
 
 class Colours(NamedTuple):
-    """A file's statements on its colours. Without any, they are sRGB."""
+    """A file's colour metadata. Without any, its colours are sRGB."""
 
     profile: bytes | None = None
     primaries: int = 0
@@ -70,7 +70,7 @@ def _find_exponent(colours: Colours) -> float | None:
 
 
 def _profile_with(exponent: float) -> bytes:
-    """sRGB's profile with a plain power curve, which its three channels share."""
+    """Returns sRGB's profile with a plain power curve, which its three channels share."""
     profile = bytearray(ImageCms.ImageCmsProfile(_SRGB).tobytes())
     (offset,) = struct.unpack_from(">I", profile, profile.index(b"rTRC") + 4)
     struct.pack_into(">4s4xH2xi", profile, offset, b"para", 0, round(exponent * 65536))
@@ -79,7 +79,10 @@ def _profile_with(exponent: float) -> bytes:
 
 @cache
 def _map_primaries(primaries: int) -> ImageFilter.Color3DLUT:
-    """The range `tv` has room for colours outside sRGB, which the last step then clips."""
+    """Returns a lookup table that converts these primaries to sRGB.
+
+    The range `tv` has room for colours outside sRGB, which the last step then clips.
+    """
     return _tabulate(
         b"",
         "scale=out_color_matrix=bt709:out_range=pc",
@@ -90,7 +93,10 @@ def _map_primaries(primaries: int) -> ImageFilter.Color3DLUT:
 
 @cache
 def _map_tones() -> ImageFilter.Color3DLUT:
-    """Keeps the primaries. FFmpeg's intent `perceptual` would take twenty times as long."""
+    """Returns a lookup table that tone-maps HDR and keeps the primaries.
+
+    FFmpeg's intent `perceptual` would take twenty times as long.
+    """
     return _tabulate(
         _PQ_TAGS, "scale=out_primaries=bt2020:out_transfer=iec61966-2-1:intent=saturation"
     )
@@ -105,5 +111,7 @@ def _tabulate(tags: bytes, *filters: str) -> ImageFilter.Color3DLUT:
     grid = io.BytesIO()
     Image.frombytes("RGB", (_GRID * _GRID, _GRID), values).save(grid, "PNG", compress_level=0)
     png = grid.getvalue()
-    mapped = filtering.filter_png(png[: pngs.HEADER_END] + tags + png[pngs.HEADER_END :], filters)
-    return ImageFilter.Color3DLUT(_GRID, [value / 255 for value in mapped.tobytes()])
+    mapped_grid = filtering.filter_png(
+        png[: pngs.HEADER_END] + tags + png[pngs.HEADER_END :], filters
+    )
+    return ImageFilter.Color3DLUT(_GRID, [value / 255 for value in mapped_grid.tobytes()])

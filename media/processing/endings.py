@@ -21,28 +21,28 @@ _GIF_TIMING = b"\x21\xf9\x04"
 def complete_jpeg(
     content: bytes, *, pixels_at: int, components: int, is_progressive: bool
 ) -> bytes:
-    """Adds what the decoder needs in place of a missing end mark.
+    """Adds the bytes that the decoder needs in place of a missing end mark.
 
-    The decoder notices a baseline file that ends early. A progressive one would take hundreds of
+    The decoder notices a baseline file that ends early. A progressive file would take hundreds of
     megabytes for that, so this refuses it unless the last scan of each component has begun.
     """
     if content.rfind(_JPEG_END) >= pixels_at:
         return content
     if not is_progressive:
         return content + _JPEG_LOOKAHEAD
-    finished: set[int] = set()
+    finished_components: set[int] = set()
     for scan in _JPEG_SCAN.finditer(content, pixels_at):
         count, fields = scan[1][0], scan[2]
         last_coefficient, precision = fields[2 * count + 1 : 2 * count + 3]
         if last_coefficient == 63 and precision & 0xF == 0:
-            finished.update(fields[: 2 * count : 2])
-    if len(finished) < components:
+            finished_components.update(fields[: 2 * count : 2])
+    if len(finished_components) < components:
         raise Refused(DAMAGED)
     return content + _JPEG_END
 
 
 def read_gif_frames(source: Path) -> list[int]:
-    """The milliseconds that each frame states. Stops once there are too many frames."""
+    """Returns each frame's stated duration in milliseconds. Stops if there are too many frames."""
     with source.open("rb") as file, mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as content:
         try:
             return _read_gif(content)
@@ -62,7 +62,7 @@ def _read_gif(content: mmap.mmap) -> list[int]:
             position += 2
         elif block == _GIF_FRAME:
             position += 11 + _palette_bytes(content[position + 9])
-        elif content[position : position + 2] in (b"\0!", b"\0,"):  # some programs write one more
+        elif content[position : position + 2] in (b"\0!", b"\0,"):  # an extra terminator
             position += 1
             continue
         else:
@@ -81,7 +81,7 @@ def _palette_bytes(flags: int) -> int:
 
 
 def has_all_boxes(source: Path) -> bool:
-    """Whether an MP4 has one index for all its frames, and the data to which that points."""
+    """Returns whether an MP4 has one index for all its frames, and the data that it points to."""
     names: list[bytes] = []
     with source.open("rb") as file:
         size, position = file.seek(0, os.SEEK_END), 0

@@ -15,7 +15,7 @@ TIME_BASE = Fraction(1, 90_000)
 
 
 def for_video(frame: av.VideoFrame, filters: Iterable[str]) -> Graph:
-    """Takes frames with the size and the format of this one."""
+    """Returns a filter graph for frames with this frame's size and format."""
     graph = _new_graph()
     source = graph.add_buffer(None, frame.width, frame.height, frame.format, None, TIME_BASE)
     return _link(graph, source, filters, "buffersink")
@@ -36,10 +36,10 @@ def run(graph: Graph, frame: av.VideoFrame | av.AudioFrame | None) -> Iterator[A
 
 
 def filter_png(content: bytes, filters: Iterable[str]) -> Image.Image:
-    """Only for our own files. FFmpeg's decoder passes their colour chunks to the filters."""
+    """Filters a PNG that we made ourselves. FFmpeg passes its colour chunks to the filters."""
     [frame] = av.CodecContext.create("png", "r").decode(av.Packet(content))
-    [filtered] = run(for_video(frame, [*filters, "format=rgb24"]), frame)
-    image: Image.Image = filtered.to_image()
+    [filtered_frame] = run(for_video(frame, [*filters, "format=rgb24"]), frame)
+    image: Image.Image = filtered_frame.to_image()
     return image
 
 

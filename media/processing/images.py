@@ -16,7 +16,7 @@ Size = tuple[int, int]
 
 QUALITY = 85
 _BLURHASH_SIDE = 24  # its encoder is pure Python
-_SMALLEST_LINK_SIDE = 50  # smaller pictures are icons or counters
+_SMALLEST_LINK_SIDE = 50  # smaller images are icons or tracking pixels
 # The longest sides that the formats allow.
 _JPEG_SIDE = 65_500
 _WEBP_SIDE = 16_383
@@ -26,7 +26,7 @@ def convert(
     source: Path, format: str, folder: Path, profile_size: Size | None, crop: Crop | None
 ) -> Processed:
     # Each step replaces `image`, which frees up to 256 MB.
-    image, colours, turn = open_image(source, format)
+    image, colours, rotation = open_image(source, format)
     size = _limited(image.size)
     if format == "jpeg":
         image.draft(None, size)  # decodes at a fraction of the size
@@ -36,8 +36,8 @@ def convert(
     size = fitted(size, _WEBP_SIDE if image.mode == "RGBA" else _JPEG_SIDE)
     if image.size != size:
         image = image.resize(size, Image.Resampling.LANCZOS)
-    if turn is not None:
-        image = image.transpose(turn)
+    if rotation is not None:
+        image = image.transpose(rotation)
     if profile_size:
         image = _cropped(image, profile_size, crop or (0, 0, 1, 1))
     image = in_srgb(image, colours)
@@ -47,37 +47,37 @@ def convert(
 
 
 def convert_for_link(source: Path, format: str, folder: Path) -> Processed:
-    """Makes only the size of a preview. It refuses a picture that takes much memory to decode."""
-    image, colours, turn = open_image(source, format)
+    """Converts at a preview's size only. Refuses an image that takes much memory to decode."""
+    image, colours, rotation = open_image(source, format)
     size = fitted(image.size, limits.PREVIEW_SIDE)
     if min(size) < _SMALLEST_LINK_SIDE:
         raise Refused("is too small or too narrow")
-    if format == "jpeg" and "progressive" not in image.info:  # a progressive one is held in full
+    if format == "jpeg" and "progressive" not in image.info:  # progressive JPEGs decode in full
         image.draft(None, size)
     if image.width * image.height > limits.MAX_LINK_PIXELS:
         raise Refused(f"has more than {limits.MAX_LINK_PIXELS:,} pixels")
 
     image = in_plain_mode(image).resize(size, Image.Resampling.LANCZOS)
-    if turn is not None:
-        image = image.transpose(turn)
+    if rotation is not None:
+        image = image.transpose(rotation)
     return write(in_srgb(image, colours), folder, is_drawing=format in ("png", "gif", "bmp"))
 
 
 def write(image: Image.Image, folder: Path, *, is_drawing: bool) -> Processed:
-    """Save an RGB or RGBA image and its preview."""
-    small = image.resize(fitted(image.size, limits.PREVIEW_SIDE), reducing_gap=2)
+    """Saves an RGB or RGBA image and its preview."""
+    preview = image.resize(fitted(image.size, limits.PREVIEW_SIDE), reducing_gap=2)
     return Processed(
         kind="image",
         file=save(image, folder / "file", is_drawing=is_drawing),
-        preview=save(small, folder / "preview", is_drawing=is_drawing),
+        preview=save(preview, folder / "preview", is_drawing=is_drawing),
         width=image.width,
         height=image.height,
-        blurhash=blurhash_of(small),
+        blurhash=blurhash_of(preview),
     )
 
 
 def save(image: Image.Image, stem: Path, *, is_drawing: bool = False) -> Path:
-    """A drawing keeps its colours at full resolution, or coloured text would blur."""
+    """Saves as WebP or JPEG. A drawing gets no chroma subsampling, which blurs coloured text."""
     image.info = {}  # Pillow would copy a comment from here
     if image.mode == "RGBA":
         path = stem.with_suffix(".webp")
@@ -89,9 +89,12 @@ def save(image: Image.Image, stem: Path, *, is_drawing: bool = False) -> Path:
 
 
 def blurhash_of(image: Image.Image) -> str:
-    tiny = image.resize((_BLURHASH_SIDE, _BLURHASH_SIDE), Image.Resampling.BOX).convert("RGBA")
-    tiny = Image.alpha_composite(Image.new("RGBA", tiny.size, "white"), tiny)
-    rows = [[tiny.getpixel((x, y)) for x in range(tiny.width)] for y in range(tiny.height)]
+    thumbnail = image.resize((_BLURHASH_SIDE, _BLURHASH_SIDE), Image.Resampling.BOX).convert("RGBA")
+    thumbnail = Image.alpha_composite(Image.new("RGBA", thumbnail.size, "white"), thumbnail)
+    rows = [
+        [thumbnail.getpixel((x, y)) for x in range(thumbnail.width)]
+        for y in range(thumbnail.height)
+    ]
     return str(blurhash.encode(rows, 4, 3))
 
 
@@ -101,13 +104,13 @@ def fitted(size: Size, longest_side: int) -> Size:
 
 
 def _limited(size: Size) -> Size:
-    """A long image is limited by its area, so that its text stays readable."""
+    """Returns the size to store. A long image is limited by area, so its text stays readable."""
     scale = min(limits.LONG_IMAGE_WIDTH / min(size), limits.IMAGE_SIDE / math.sqrt(math.prod(size)))
     return fitted(size, max(limits.IMAGE_SIDE, int(max(size) * scale)))
 
 
 def _cropped(image: Image.Image, size: Size, crop: Crop) -> Image.Image:
-    """The largest middle part of `crop` that has the shape of `size`."""
+    """Returns the largest centred region of `crop` that has the aspect ratio of `size`."""
     left, top, width, height = crop
     left, right = _pixel_range(left, width, image.width)
     top, bottom = _pixel_range(top, height, image.height)
@@ -117,6 +120,6 @@ def _cropped(image: Image.Image, size: Size, crop: Crop) -> Image.Image:
 
 
 def _pixel_range(start: float, length: float, pixels: int) -> tuple[int, int]:
-    """Inside the image, and never empty."""
+    """Converts fractions to a range of pixels that is inside the image and never empty."""
     first = min(max(round(start * pixels), 0), pixels - 1)
     return first, min(max(round((start + length) * pixels), first + 1), pixels)

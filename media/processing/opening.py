@@ -1,4 +1,4 @@
-"""Opens an image with Pillow, and reads what the file says about its colours and orientation."""
+"""Opens an image with Pillow, and reads its colours and orientation."""
 
 import io
 import math
@@ -17,7 +17,7 @@ from .colours import Colours
 from .results import DAMAGED, Refused
 
 _TOO_MANY_PIXELS = f"is too large: a picture may have {limits.MAX_MEGAPIXELS} megapixels at most"
-# Pillow does not read this box of an AVIF. The first one belongs to the main image.
+# Pillow does not read this box of an AVIF. The first such box belongs to the main image.
 _NCLX = re.compile(rb"colrnclx\0(.)\0(.)", re.DOTALL)
 _AVIF_HEADER_BYTES = 65_536
 _FURTHER_BYTES = bytes(range(1, 255))
@@ -25,7 +25,7 @@ _MAX_COMPARED_PIXELS = 13_000_000
 # Browsers show these curves of BT.709 and its relatives as that of sRGB, except in a PNG.
 _VIDEO_CURVES = (1, 6, 14, 15)
 
-# By EXIF orientation.
+# Maps each EXIF orientation to the operation that makes the image upright.
 _TO_UPRIGHT = {
     2: Image.Transpose.FLIP_LEFT_RIGHT,
     3: Image.Transpose.ROTATE_180,
@@ -59,7 +59,7 @@ def open_image(source: Path, format: str) -> Opened:
 
 
 def in_plain_mode(image: Image.Image) -> Image.Image:
-    """8 bits a channel, no palette, and an alpha channel only if a pixel uses it."""
+    """Converts to 8 bits a channel, without a palette, and with alpha only if a pixel uses it."""
     if image.mode.startswith("I"):
         image = _from_16_bit_grey(image)
     if image.has_transparency_data:
@@ -91,7 +91,7 @@ def _describe(image: Image.Image, primaries: int = 0, curve: int = 0) -> Opened:
 
 
 def _find_turn(image: Image.Image) -> Image.Transpose | None:
-    """As in browsers, an orientation in XMP does not count, and broken metadata does no harm."""
+    """Reads the EXIF orientation. Like browsers, it ignores XMP and tolerates broken metadata."""
     exif = Image.Exif()
     try:
         exif.load(image.info.get("exif") or b"")
@@ -104,27 +104,28 @@ def _open_jpeg(source: Path) -> Image.Image:
     content = source.read_bytes()
     header = _open(content, "jpeg")
     assert header.fp
-    completed = endings.complete_jpeg(
+    complete_content = endings.complete_jpeg(
         content,
         pixels_at=header.fp.tell(),
         components=len(header.getbands()),
         is_progressive="progressive" in header.info,
     )
-    if completed is content:
+    if complete_content is content:
         return header
     if "progressive" in header.info:
-        _check_last_scan(completed, header.size)
-    return _open(completed, "jpeg")
+        _check_last_scan(complete_content, header.size)
+    return _open(complete_content, "jpeg")
 
 
-def _check_last_scan(completed: bytes, size: tuple[int, int]) -> None:
-    """Further bytes before the end mark change the pixels only if the scan lacks some.
+def _check_last_scan(complete_content: bytes, size: tuple[int, int]) -> None:
+    """Refuses a truncated last scan, for which extra bytes before the end mark change the pixels.
 
     A larger image is refused unseen, because decoding it would take too much memory.
     """
-    longer = completed[:-2] + _FURTHER_BYTES + completed[-2:]
+    padded_content = complete_content[:-2] + _FURTHER_BYTES + complete_content[-2:]
     if math.prod(size) > _MAX_COMPARED_PIXELS or (
-        hash(_open(completed, "jpeg").tobytes()) != hash(_open(longer, "jpeg").tobytes())
+        hash(_open(complete_content, "jpeg").tobytes())
+        != hash(_open(padded_content, "jpeg").tobytes())
     ):
         raise Refused(DAMAGED)
 
@@ -140,20 +141,20 @@ def _open_png(source: Path) -> Opened:
         info["transparency"] = tuple(value >> 8 for value in info["transparency"])
     if png.exif:
         info["exif"] = png.exif  # Pillow finds it only before the pixels
-    opened = _describe(image)
+    opened_image = _describe(image)
     if len(png.code_points) == 4:
-        return opened._replace(colours=Colours(None, *png.code_points[:2]))
-    if opened.colours.profile or "srgb" in info:
-        return opened
-    return opened._replace(colours=Colours(gamma=info.get("gamma", 0.0)))
+        return opened_image._replace(colours=Colours(None, *png.code_points[:2]))
+    if opened_image.colours.profile or "srgb" in info:
+        return opened_image
+    return opened_image._replace(colours=Colours(gamma=info.get("gamma", 0.0)))
 
 
 def _from_16_bit_grey(image: Image.Image) -> Image.Image:
-    """`convert` alone would clip it to white."""
+    """Scales the values to 8 bits. `convert` alone would clip them to white."""
     grey = image.point(lambda value: value / 257).convert("L")
     if (transparent := grey.info.pop("transparency", None)) is not None:
         alpha = ImageMath.lambda_eval(
-            lambda given: (given["grey"] != transparent) * 255, grey=image.convert("I")
+            lambda operands: (operands["grey"] != transparent) * 255, grey=image.convert("I")
         )
         grey.putalpha(alpha.convert("L"))
     return grey

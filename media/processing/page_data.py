@@ -14,7 +14,7 @@ _SUBJECT = re.compile(
 
 class Described(NamedTuple):
     titles: list[str]
-    images: list[str]  # URLs, maybe relative ones
+    images: list[str]  # URLs, which may be relative
     site_names: list[str]
 
 
@@ -23,21 +23,21 @@ def read_json_ld(scripts: Iterable[str]) -> Described:
     nodes += _find_objects(node.get("@graph") for node in nodes)
     nodes += _find_objects(node.get("mainEntity") for node in nodes)
 
-    described = Described([], [], [])
+    metadata = Described([], [], [])
     for node in nodes:
         types = _find_texts([node], "@type")
         if "WebSite" in types:
-            described.site_names.extend(_find_texts([node], "name"))
+            metadata.site_names.extend(_find_texts([node], "name"))
         elif any(map(_SUBJECT.search, types)):
-            described.titles.extend(_find_texts([node], "headline", "name"))
+            metadata.titles.extend(_find_texts([node], "headline", "name"))
             images = _find_objects([node.get("image")])
-            described.images.extend(_find_texts(images, "url", "contentUrl"))
-            described.images.extend(_find_texts([node], "image", "thumbnailUrl"))
-    return described
+            metadata.images.extend(_find_texts(images, "url", "contentUrl"))
+            metadata.images.extend(_find_texts([node], "image", "thumbnailUrl"))
+    return metadata
 
 
 def read_oembed(content: bytes) -> Described:
-    """Never reads the field `html`."""
+    """Reads an oEmbed document, but never its field `html`."""
     nodes = _find_objects([_load(content)])
     photos = [node for node in nodes if node.get("type") == "photo"]
     return Described(

@@ -1,6 +1,6 @@
 """Cuts the few elements that describe a page out of its HTML.
 
-The tree of a whole page takes 20 times its size, and that of a contrived one gigabytes.
+The tree of a whole page takes 20 times its size, and gigabytes for a malicious page.
 """
 
 import re

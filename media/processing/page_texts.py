@@ -1,4 +1,4 @@
-"""Chooses the title and the description of a link preview among a stranger's texts."""
+"""Chooses the title and the description of a link preview among untrusted texts."""
 
 import html
 import re
@@ -67,6 +67,6 @@ def _to_text(description: str) -> str:
 
 def _to_lines(texts: Iterable[str], length: int) -> Iterator[str]:
     for line in filter(None, map(to_line, texts)):
-        shortened = line if len(line) <= length else f"{line[: length - 1].rstrip()}…"
-        if not _UNDECODED.search(shortened):
-            yield shortened
+        short_line = line if len(line) <= length else f"{line[: length - 1].rstrip()}…"
+        if not _UNDECODED.search(short_line):
+            yield short_line

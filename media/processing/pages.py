@@ -1,4 +1,4 @@
-"""Reads the title, the description and the pictures' URLs of a stranger's page."""
+"""Reads the title, the description and the images' URLs of an untrusted page."""
 
 import codecs
 import re
@@ -30,26 +30,29 @@ _REFRESH = re.compile(
     r"""\s*+(\d{1,9})[\d.]*+[\s;,]++(?:url\s*+=\s*+)?(?:'([^']*)|"([^"]*)|(.*))""",
     re.IGNORECASE | re.DOTALL,
 )
-# A page that leaves later is meant to be read, and leaves for a reason such as an ended session.
+# A page that redirects later is meant to be read. It redirects for a reason such as an ended
+# session.
 _MAX_REFRESH_SECONDS = 10
 
 _BYTE_ORDER_MARKS = (codecs.BOM_UTF8, codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)
 
 
 def read(source: Path, charset: str, url: str) -> Page:
-    """`charset` is that of the HTTP header, or empty."""
+    """Parses an HTML page. `charset` comes from the HTTP header, and may be empty."""
     excerpt = _parse(source.read_bytes(), charset)
     document = excerpt.document
     tags = _read_tags(document)
-    described = page_data.read_json_ld(excerpt.json_ld)
-    stated = tags["og:site_name"] + tags["application-name"] + described.site_names
-    site_names = [name[:MAX_TITLE_LENGTH] for name in stated[:_MAX_NAMES]] + _list_host_names(url)
+    metadata = page_data.read_json_ld(excerpt.json_ld)
+    stated_names = tags["og:site_name"] + tags["application-name"] + metadata.site_names
+    site_names = [name[:MAX_TITLE_LENGTH] for name in stated_names[:_MAX_NAMES]] + _list_host_names(
+        url
+    )
 
     titles = tags["og:title"] + tags["twitter:title"]
-    titles += [element.text() for element in document.css("title")[:1]] + described.titles
+    titles += [element.text() for element in document.css("title")[:1]] + metadata.titles
     title = choose_title(titles, site_names) or (choose_title(titles) if _is_front(url) else "")
     descriptions = tags["og:description"] + tags["twitter:description"] + tags["description"]
-    images = [image for name in _IMAGE_TAGS for image in tags[name]] + described.images
+    images = [image for name in _IMAGE_TAGS for image in tags[name]] + metadata.images
     return Page(
         title=title,
         description=choose_description(descriptions),
@@ -63,10 +66,10 @@ def read(source: Path, charset: str, url: str) -> Page:
 
 
 def read_oembed(source: Path, site_names: list[str]) -> Page:
-    described = page_data.read_oembed(source.read_bytes())
+    metadata = page_data.read_oembed(source.read_bytes())
     return Page(
-        title=choose_title(described.titles, site_names + described.site_names),
-        images=_choose_urls(described.images)[:1],
+        title=choose_title(metadata.titles, site_names + metadata.site_names),
+        images=_choose_urls(metadata.images)[:1],
     )
 
 
@@ -84,7 +87,7 @@ def _list_host_names(url: str) -> list[str]:
 
 
 def _is_front(url: str) -> bool:
-    """The site's name is the right title of its front page."""
+    """Returns whether the URL is a front page, for which the site's name is the right title."""
     parts = urlsplit(url)
     return parts.path in ("", "/") and not parts.query
 
@@ -99,10 +102,13 @@ def _find_href(document: LexborHTMLParser, selector: str) -> str:
 
 
 def _find_refresh(excerpt: Excerpt, *, has_title: bool) -> str:
-    """A page with a title keeps it despite a late refresh, or one for browsers without scripts."""
+    """Returns the target of a meta refresh, or "".
+
+    On a page with a title, it ignores a late refresh and a refresh inside `<noscript>`.
+    """
     selector = 'meta[http-equiv="refresh" i]'
-    hidden = [] if has_title else take_excerpt(excerpt.noscript).document.css(selector)
-    for meta in excerpt.document.css(selector) + hidden:
+    noscript_tags = [] if has_title else take_excerpt(excerpt.noscript).document.css(selector)
+    for meta in excerpt.document.css(selector) + noscript_tags:
         refresh = _REFRESH.match(meta.attributes.get("content") or "")
         if refresh and (not has_title or int(refresh[1]) <= _MAX_REFRESH_SECONDS):
             return (refresh[2] or refresh[3] or refresh[4] or "").strip()
@@ -110,10 +116,10 @@ def _find_refresh(excerpt: Excerpt, *, has_title: bool) -> str:
 
 
 def _parse(data: bytes, charset: str) -> Excerpt:
-    """A byte order mark decides the charset, or else the header, a meta tag, or `charsets`."""
-    named = webencodings.lookup(charset)
-    excerpt = take_excerpt(webencodings.decode(data, named or webencodings.UTF8)[0])
-    if named or data.startswith(_BYTE_ORDER_MARKS):
+    """Decodes and parses. The charset comes from a BOM, the header, a meta tag or detection."""
+    header_encoding = webencodings.lookup(charset)
+    excerpt = take_excerpt(webencodings.decode(data, header_encoding or webencodings.UTF8)[0])
+    if header_encoding or data.startswith(_BYTE_ORDER_MARKS):
         return excerpt
     encoding = _find_declared(excerpt.document) or charsets.find_undeclared(data)
     if encoding.name == "utf-8":
@@ -123,8 +129,8 @@ def _parse(data: bytes, charset: str) -> Excerpt:
 
 def _find_declared(document: LexborHTMLParser) -> webencodings.Encoding | None:
     for meta in document.css('meta[charset], meta[http-equiv="content-type" i]'):
-        within = _CHARSET.search(meta.attributes.get("content") or "")
-        label = meta.attributes.get("charset") or (within[1] if within else "")
+        match = _CHARSET.search(meta.attributes.get("content") or "")
+        label = meta.attributes.get("charset") or (match[1] if match else "")
         if encoding := charsets.look_up_declared(label):
             return encoding
     return None

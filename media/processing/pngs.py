@@ -8,7 +8,7 @@ from typing import NamedTuple
 from .results import DAMAGED, Refused
 
 SIGNATURE = b"\x89PNG\r\n\x1a\n"
-HEADER_END = 33  # of the chunk IHDR
+HEADER_END = 33  # the offset after the chunk IHDR
 
 _PIXELS = (b"IHDR", b"PLTE", b"IDAT", b"fcTL", b"fdAT")
 _APPEARANCE = (b"acTL", b"tRNS", b"cICP", b"iCCP", b"sRGB", b"gAMA", b"eXIf")
@@ -24,24 +24,24 @@ class Png(NamedTuple):
 def clean(content: bytes) -> Png:
     chunks = [memoryview(SIGNATURE)]
     # Pillow raises an error for a shorter chunk. The colour type decides the length of tRNS.
-    least = {
+    min_lengths = {
         b"gAMA": 4,
         b"sRGB": 1,
         b"acTL": 8,
         b"tRNS": {b"\0": 2, b"\2": 6}.get(content[25:26], 0),
     }
-    facts, frames = {}, 0
+    chunk_data, frames = {}, 0
     for name, chunk in _read_chunks(memoryview(content)):
-        if len(chunk) - 12 < least.get(name, 0):
+        if len(chunk) - 12 < min_lengths.get(name, 0):
             continue
         chunks.append(chunk)
         frames += name == b"fcTL"
         if name in _APPEARANCE:
-            facts[name] = bytes(chunk[8:-4])
-    if frames < int.from_bytes(facts.get(b"acTL", b"")[:4]):
+            chunk_data[name] = bytes(chunk[8:-4])
+    if frames < int.from_bytes(chunk_data.get(b"acTL", b"")[:4]):
         raise Refused(DAMAGED)
-    cleaned = b"".join([*chunks, pack(b"IEND", b"")])
-    return Png(cleaned, facts.get(b"cICP", b""), facts.get(b"eXIf", b""))
+    clean_content = b"".join([*chunks, pack(b"IEND", b"")])
+    return Png(clean_content, chunk_data.get(b"cICP", b""), chunk_data.get(b"eXIf", b""))
 
 
 def pack(name: bytes, data: bytes) -> bytes:

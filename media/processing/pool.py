@@ -1,4 +1,4 @@
-"""Runs each job in a child process. A job and its answer are one line of JSON each."""
+"""Runs each job in a child process. A job and its response are one line of JSON each."""
 
 import atexit
 import json
@@ -28,7 +28,7 @@ _HUGE_PAGES = {"GLIBC_TUNABLES": "glibc.malloc.hugetlb=1"}
 OWN_SHARE = 0.8
 # A child that the kernel killed is the file's fault if it had grown to this many kilobytes.
 _OWN_KILOBYTES = 300_000
-# A real page takes some milliseconds. Other previews wait while a contrived one is parsed.
+# A real page takes some milliseconds. Other previews wait while a malicious page is parsed.
 _PAGE_SECONDS = 2
 _TOO_BUSY = "the server is too busy to process the file; try again in a moment"
 
@@ -36,35 +36,35 @@ _TOO_BUSY = "the server is too busy to process the file; try again in a moment"
 def process(
     source: Path, folder: Path, *, purpose: str = "tweet", crop: Crop | None = None
 ) -> Processed | Pending:
-    """Convert an image into files in `folder`, or check a video. Raises Refused or Busy.
+    """Converts an image into files in `folder`, or checks a video. Raises Refused or Busy.
 
     Only a tweet's file may be a video or an animation. Only avatars and headers use `crop`.
     """
-    answer = _run_quick_job({"task": "process", "purpose": purpose, "crop": crop}, source, folder)
-    return Pending(**answer) if answer.keys() == {"kind"} else _result(answer, folder)
+    response = _run_quick_job({"task": "process", "purpose": purpose, "crop": crop}, source, folder)
+    return Pending(**response) if response.keys() == {"kind"} else _result(response, folder)
 
 
 def encode_video(source: Path, folder: Path) -> Processed:
-    """Make an MP4 and its poster in `folder`. This may take minutes. Raises Refused or Busy."""
+    """Makes an MP4 and its poster in `folder`. This may take minutes. Raises Refused or Busy."""
     with closing(_Decoder()) as decoder:
-        answer = decoder.run({"task": "encode"}, source, folder, limits.DECODER_VIDEO_SECONDS)
-    return _result(answer, folder)
+        response = decoder.run({"task": "encode"}, source, folder, limits.DECODER_VIDEO_SECONDS)
+    return _result(response, folder)
 
 
 def make_preview(source: Path, folder: Path) -> Path:
-    """Make the preview or poster of a processed file in `folder`. Raises Refused or Busy."""
-    answer = _run_quick_job({"task": "preview"}, source, folder)
-    _raise_failure(answer)
-    return folder / Path(answer["preview"]).name
+    """Makes the preview or poster of a processed file in `folder`. Raises Refused or Busy."""
+    response = _run_quick_job({"task": "preview"}, source, folder)
+    _raise_failure(response)
+    return folder / Path(response["preview"]).name
 
 
 def read_page(source: Path, folder: Path, *, charset: str, url: str) -> Page:
-    """Read an HTML page for a link preview. Raises Refused or Busy."""
+    """Reads an HTML page for a link preview. Raises Refused or Busy."""
     return _run_page_job({"task": "page", "charset": charset, "url": url}, source, folder)
 
 
 def read_oembed(source: Path, folder: Path, *, page: Page) -> Page:
-    """Read the title and the image in a page's oEmbed. Raises Refused or Busy."""
+    """Reads the title and the image in a page's oEmbed. Raises Refused or Busy."""
     return _run_page_job({"task": "oembed", "site_names": page.site_names}, source, folder)
 
 
@@ -77,11 +77,11 @@ def stop_idle_decoders() -> None:
 class _Decoder:
     def __init__(self) -> None:
         variables = os.environ.items()  # noqa: TID251 - passed on, not read
-        inherited = {name: value for name, value in variables if name.startswith(_INHERITED)}
+        environment = {name: value for name, value in variables if name.startswith(_INHERITED)}
         self.child = subprocess.Popen(
             [sys.executable, "-m", "media.processing.child"],
             cwd=Path(__file__).parents[2],
-            env=inherited | _HUGE_PAGES,
+            env=environment | _HUGE_PAGES,
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
         )
@@ -120,15 +120,15 @@ class _Decoder:
 
     def _reap(self) -> tuple[float, int]:
         """Closes the child. Returns its CPU time and the peak of its memory."""
-        used = 0.0, 0
+        usage_totals = 0.0, 0
         self._kill()
         with suppress(ChildProcessError):
             _, status, usage = os.wait4(self.child.pid, 0)
             self.child.returncode = os.waitstatus_to_exitcode(status)
             kilobytes = usage.ru_maxrss // (1024 if sys.platform == "darwin" else 1)
-            used = usage.ru_utime + usage.ru_stime, kilobytes
+            usage_totals = usage.ru_utime + usage.ru_stime, kilobytes
         self.close()
-        return used
+        return usage_totals
 
     def _kill(self) -> None:
         """Unlike `Popen.kill`, this never reaps the child, which would discard its usage."""
@@ -137,7 +137,10 @@ class _Decoder:
                 os.kill(self.child.pid, signal.SIGKILL)
 
     def _exchange(self, request: bytes, seconds: float) -> bytes:
-        """Empty if the child ends. A timer kills a child that takes too long."""
+        """Sends a request and returns the response, which is empty if the child ends.
+
+        A timer kills a child that takes too long.
+        """
         assert self.child.stdin
         assert self.child.stdout
         timer = threading.Timer(seconds, self._kill)
@@ -153,9 +156,9 @@ class _Decoder:
 
 
 def _run_page_job(job: dict[str, Any], source: Path, folder: Path) -> Page:
-    answer = _run_quick_job(job, source, folder, _PAGE_SECONDS)
-    _raise_failure(answer)
-    return Page(**json.loads((folder / Path(answer["page"]).name).read_text()))
+    response = _run_quick_job(job, source, folder, _PAGE_SECONDS)
+    _raise_failure(response)
+    return Page(**json.loads((folder / Path(response["page"]).name).read_text()))
 
 
 def _run_quick_job(
@@ -166,14 +169,14 @@ def _run_quick_job(
     try:
         decoder = _take_decoder()
         try:
-            answer = decoder.run(job, source, folder, seconds or limits.DECODER_IMAGE_SECONDS)
+            response = decoder.run(job, source, folder, seconds or limits.DECODER_IMAGE_SECONDS)
         except BaseException:
             decoder.close()
             raise
         _idle.append(decoder)
     finally:
         _slots.release()
-    return answer
+    return response
 
 
 def _take_decoder() -> _Decoder:
@@ -184,19 +187,19 @@ def _take_decoder() -> _Decoder:
     return _Decoder()
 
 
-def _raise_failure(answer: dict[str, Any]) -> None:
-    if "refused" in answer:
-        raise Refused(answer["refused"])
-    if "outage" in answer:
-        logger.error("a decoder cannot use its files: %s", answer["outage"])
+def _raise_failure(response: dict[str, Any]) -> None:
+    if "refused" in response:
+        raise Refused(response["refused"])
+    if "outage" in response:
+        logger.error("a decoder cannot use its files: %s", response["outage"])
         raise Busy("pictures cannot be processed right now")
 
 
-def _result(answer: dict[str, Any], folder: Path) -> Processed:
-    _raise_failure(answer)
+def _result(response: dict[str, Any], folder: Path) -> Processed:
+    _raise_failure(response)
     for name in ("file", "preview"):
-        answer[name] = folder / Path(answer[name]).name
-    return Processed(**answer)
+        response[name] = folder / Path(response[name]).name
+    return Processed(**response)
 
 
 _idle: list[_Decoder] = []

@@ -50,13 +50,13 @@ class Processed:
 
 @dataclass(frozen=True)
 class Page:
-    """The texts are single lines, and URLs may be relative. A missing value is empty."""
+    """A page's metadata. Texts are single lines, URLs may be relative, missing values are empty."""
 
     title: str = ""
     description: str = ""
-    images: list[str] = field(default_factory=list)  # URLs, the best one first
+    images: list[str] = field(default_factory=list)  # URLs, best first
     site_names: list[str] = field(default_factory=list)
-    base: str = ""  # the URL that the page names as the base of relative ones
+    base: str = ""  # the URL that the page names as the base of relative URLs
     oembed: str = ""  # the URL of its description in JSON
     refresh: str = ""  # the URL to which a meta tag redirects
     has_password_field: bool = False

@@ -26,7 +26,7 @@ _AUDIO_DECODERS = (
 _DECODER_OPTIONS = {"max_pixels": str(2 * limits.MAX_VIDEO_MEGAPIXELS * 1_000_000)}
 _MOST_PACKETS = 2 * limits.MAX_FRAME_RATE * limits.MAX_VIDEO_SECONDS
 _CONTAINER_OPTIONS = {
-    "protocol_whitelist": "none",  # no file or address that the video names is opened
+    "protocol_whitelist": "none",  # no file or URL that the video names is opened
     "codec_whitelist": ",".join(_VIDEO_DECODERS + _AUDIO_DECODERS),
     "max_streams": "32",
 }
@@ -38,19 +38,19 @@ def check(source: Path) -> av.VideoFrame:
         check_size(video.width, video.height)
         start = start_of(container)
         first_frames: list[av.VideoFrame] = []
-        frames, shown, end = 0, 0, 0.0
+        frames, visible_frames, end = 0, 0, 0.0
         for packet in container.demux():
             if packet.is_corrupt:
                 raise Refused(DAMAGED)
             if packet.stream.index == video.index:
                 frames += bool(packet.size)
-                shown += bool(packet.size) and not packet.is_discard
+                visible_frames += bool(packet.size) and not packet.is_discard
                 first_frames = first_frames or video.decode(packet)
             # A trimmed video keeps packets that it does not show.
             if packet.pts is not None and packet.time_base and not packet.is_discard:
                 end = max(end, float((packet.pts + (packet.duration or 0)) * packet.time_base))
             check_length(frames, end - start, most_frames=_MOST_PACKETS)
-        check_length(shown, end - start)
+        check_length(visible_frames, end - start)
 
         # Headers are not exact, and the last frame may have no duration. Some programs leave the
         # former length in the header of a trimmed video.
@@ -62,7 +62,7 @@ def check(source: Path) -> av.VideoFrame:
 
 @contextmanager
 def opened(source: Path) -> Iterator[tuple[InputContainer, av.VideoStream, av.AudioStream | None]]:
-    """FFmpeg gets an open file and its format, so it never follows a playlist."""
+    """Opens a video. FFmpeg gets an open file and its format, so it never follows a playlist."""
     format = formats.detect(source)
     if format not in (*formats.VIDEOS, "gif"):
         raise Refused(UNKNOWN_TYPE)
@@ -85,7 +85,7 @@ def start_of(container: InputContainer) -> float:
 
 
 def check_length(frames: int, seconds: float, *, most_frames: int | None = None) -> None:
-    """By default, the number of frames is limited by their rate."""
+    """Refuses too many seconds or frames. By default, the frame rate limits the frames."""
     if frames > (most_frames or max(limits.MAX_FRAMES, limits.MAX_FRAME_RATE * (seconds + 1))):
         raise Refused(
             f"has too many frames: an animation may have {limits.MAX_FRAMES:,} frames, and a video "

@@ -23,7 +23,7 @@ from .video_checks import check, check_length, check_size, opened, start_of
 _WIDE_PRIMARIES = (9, 11, 12)
 _SAMPLE_RATE = 48_000
 _UNSPECIFIED = 2  # FFmpeg's AVCOL_SPC_UNSPECIFIED
-_POSTER_CONTRAST = 20  # standard deviation of a channel, of 255
+_POSTER_CONTRAST = 20  # standard deviation of a channel's values (0 to 255)
 _X264_OPTIONS = {
     "preset": "veryfast",
     "crf": "23",
@@ -45,32 +45,34 @@ def encode(source: Path, folder: Path) -> Processed:
 
 
 def _encode_video(source: Path, output: OutputContainer) -> None:
-    first = check(source)
+    first_frame = check(source)
     with opened(source) as (container, video, audio):
         start = start_of(container)
         video.codec_context.thread_type = "AUTO"
-        picture = _VideoTrack(output, first, start, video.average_rate, video.sample_aspect_ratio)
-        sound = _AudioTrack(output, audio, start) if audio else None
+        video_track = _VideoTrack(
+            output, first_frame, start, video.average_rate, video.sample_aspect_ratio
+        )
+        audio_track = _AudioTrack(output, audio, start) if audio else None
         for frame in container.decode([video, audio] if audio else [video]):
             if isinstance(frame, av.VideoFrame):
-                picture.add(frame)
-            elif sound and isinstance(frame, av.AudioFrame):
-                sound.add(frame)
-        picture.finish()
-        if sound:
-            sound.finish()
+                video_track.add(frame)
+            elif audio_track and isinstance(frame, av.AudioFrame):
+                audio_track.add(frame)
+        video_track.finish()
+        if audio_track:
+            audio_track.finish()
 
 
 def _encode_animation(source: Path, format: str, output: OutputContainer) -> None:
     animations.check(source, format)
     frames = animations.decode(source, format)
-    if (first := next(frames, None)) is None:
+    if (first_frame := next(frames, None)) is None:
         raise Refused(DAMAGED)
-    picture = _VideoTrack(output, first)
-    picture.add(first)
+    video_track = _VideoTrack(output, first_frame)
+    video_track.add(first_frame)
     for frame in frames:
-        picture.add(frame)
-    picture.finish()
+        video_track.add(frame)
+    video_track.finish()
 
 
 class _VideoTrack:
@@ -79,16 +81,19 @@ class _VideoTrack:
     def __init__(
         self,
         output: OutputContainer,
-        first: av.VideoFrame,
+        first_frame: av.VideoFrame,
         start: float = 0.0,
         rate: Fraction | None = None,
         pixel_shape: Fraction | None = None,
     ) -> None:
         self._output, self._start, self._pixel_shape = output, start, pixel_shape or 1
         self._frames, self._last_pts, self._last_duration = 0, -1, 0
-        self._held: av.VideoFrame | None = None  # the last one of the current sixtieth of a second
-        self._first_shape, self._turns = (first.width, first.height), _turns(first)
-        self._size = _even(images.fitted(self._shown_size(first), limits.VIDEO_SIDE))
+        self._held: av.VideoFrame | None = None  # the last frame of the current 1/60 s
+        self._first_shape, self._turns = (
+            (first_frame.width, first_frame.height),
+            _turns(first_frame),
+        )
+        self._size = _even(images.fitted(self._shown_size(first_frame), limits.VIDEO_SIDE))
         self._graphs: dict[object, Graph] = {}  # one graph, for the last frame's size and format
 
         rate = min(rate or Fraction(30), Fraction(limits.VIDEO_FRAME_RATE))
@@ -123,8 +128,8 @@ class _VideoTrack:
         if frame := self._held:
             frame.pts, frame.time_base = self._last_pts, TIME_BASE
             frame.pict_type = PictureType.NONE  # the encoder chooses its key frames
-            for filtered in filtering.run(self._graph_for(frame), frame):
-                self._write(filtered)
+            for filtered_frame in filtering.run(self._graph_for(frame), frame):
+                self._write(filtered_frame)
 
     def _graph_for(self, frame: av.VideoFrame) -> Graph:
         shape = (frame.width, frame.height, frame.format.name)
@@ -132,9 +137,9 @@ class _VideoTrack:
             width, height = self._size
             size = self._size
             if shape[:2] != self._first_shape:
-                shown = self._shown_size(frame)
-                scale = min(width / shown[0], height / shown[1])
-                size = _even((round(shown[0] * scale), round(shown[1] * scale)))
+                display_size = self._shown_size(frame)
+                scale = min(width / display_size[0], height / display_size[1])
+                size = _even((round(display_size[0] * scale), round(display_size[1] * scale)))
             bars = [f"pad={width}:{height}:-1:-1"] if size != self._size else []
             filters = [*_scaling(frame, *size), *bars, *self._turns, "setsar=1", "sidedata=delete"]
             self._graphs = {shape: filtering.for_video(frame, filters)}
@@ -162,9 +167,9 @@ class _AudioTrack:
         self._stream = output.add_stream("aac", _SAMPLE_RATE, layout="stereo", bit_rate=128_000)
 
     def add(self, frame: av.AudioFrame | None) -> None:
-        for filtered in filtering.run(self._graph, frame):
-            check_length(0, filtered.time or 0)
-            self._output.mux(self._stream.encode(filtered))
+        for filtered_frame in filtering.run(self._graph, frame):
+            check_length(0, filtered_frame.time or 0)
+            self._output.mux(self._stream.encode(filtered_frame))
 
     def finish(self) -> None:
         self.add(None)
@@ -172,17 +177,17 @@ class _AudioTrack:
 
 
 def _even(size: images.Size) -> images.Size:
-    """H.264 needs even sides."""
+    """Rounds the sides down to even numbers, which H.264 needs."""
     return max(2, size[0] - size[0] % 2), max(2, size[1] - size[1] % 2)
 
 
 def _tick_of(pts: int) -> int:
-    """The margin keeps all frames of a video at this rate whose times are rounded."""
+    """Returns the frame's slot at the maximum frame rate. A margin tolerates rounded times."""
     return int(pts * TIME_BASE * limits.VIDEO_FRAME_RATE + Fraction(1, 4))
 
 
 def _scaling(frame: av.VideoFrame, width: int, height: int) -> list[str]:
-    """Filters to the given size and the colours of BT.709."""
+    """Returns the filters that convert to the given size and the colours of BT.709."""
     scale, colours = f"scale={width}:{height}", "out_color_matrix=bt709:out_range=tv"
     if frame.color_trc == ColorTrc.ARIB_STD_B67:
         # HLG, the HDR of most phones. Its curve suits ordinary screens; its gamut looks pale there.
@@ -201,13 +206,13 @@ def _scaling(frame: av.VideoFrame, width: int, height: int) -> list[str]:
 
 
 def _turns(frame: av.VideoFrame) -> list[str]:
-    """Filters that apply the display matrix, which moves (x, y) to (ax + cy, bx + dy)."""
+    """Returns filters that apply the display matrix, which moves (x, y) to (ax + cy, bx + dy)."""
     matrix = frame.side_data.get("DISPLAYMATRIX")
     if matrix is None:
         return []
     a, b, _, c, d = struct.unpack_from("5i", bytes(matrix))
-    needed = {"transpose": abs(b) > abs(a), "hflip": a + c < 0, "vflip": b + d < 0}
-    return [name for name, is_needed in needed.items() if is_needed]
+    is_needed_by_filter = {"transpose": abs(b) > abs(a), "hflip": a + c < 0, "vflip": b + d < 0}
+    return [name for name, is_needed in is_needed_by_filter.items() if is_needed]
 
 
 def describe(kind: str, path: Path, folder: Path) -> Processed:
@@ -227,7 +232,7 @@ def describe(kind: str, path: Path, folder: Path) -> Processed:
 
 
 def _poster(frames: Iterator[av.VideoFrame], size: images.Size) -> Image.Image:
-    """Many videos fade in, so blank frames of the first two seconds are skipped."""
+    """Picks the poster, skipping blank frames in the first two seconds, as many videos fade in."""
     for frame in frames:
         image: Image.Image = frame.to_image(threads=1).resize(size)  # type: ignore[no-untyped-call]
         if frame.time >= 2 or max(ImageStat.Stat(image).stddev) > _POSTER_CONTRAST:

@@ -1,1 +1,1 @@
-"""Writes of media."""
+"""The functions that change media's rows and files."""

@@ -18,38 +18,40 @@ from messaging.staff import Removed, publish_removals
 
 
 def remove_and_ban(media_ids: Collection[int]) -> None:
-    """Also removes the owners' other uploads of these files. Idempotent.
+    """Removes and bans the uploads, and their owners' copies of the same files. It is idempotent.
 
-    It ignores the pictures of link previews, because other users' tweets share them.
+    It ignores the images of link previews, because other users' tweets share them.
     """
     for batch in batched(media_ids, BATCH):
         uploads = list(Media.objects.filter(id__in=batch).exclude(purpose=LINK))
         ids = [upload.id for upload in uploads]
         Ban.objects.bulk_create(
             (
-                Ban(id=one.id, user_id=one.user_id, upload_digest=one.upload_digest)
-                for one in uploads
+                Ban(id=upload.id, user_id=upload.user_id, upload_digest=upload.upload_digest)
+                for upload in uploads
             ),
             ignore_conflicts=True,
         )
-        lifted = set(Ban.objects.filter(id__in=ids, is_lifted=True).values_list("id", flat=True))
-        same = Q(id__in=ids)
-        for one in uploads:
-            if one.upload_digest and one.id not in lifted:
-                same |= Q(user_id=one.user_id, upload_digest=one.upload_digest)
-        remove(Media.objects.filter(same))
+        lifted_ids = set(
+            Ban.objects.filter(id__in=ids, is_lifted=True).values_list("id", flat=True)
+        )
+        is_same_file = Q(id__in=ids)
+        for upload in uploads:
+            if upload.upload_digest and upload.id not in lifted_ids:
+                is_same_file |= Q(user_id=upload.user_id, upload_digest=upload.upload_digest)
+        remove(Media.objects.filter(is_same_file))
 
 
 def remove_as_staff(rows: QuerySet[Media], *, moderator: str) -> None:
     """Removes uploads for the admin's list. Moderation logs it and notifies the owners."""
     with atomic("media"):
-        removed = [Removed(*row) for row in rows.values_list("id", "user_id")]
-        publish_removals("remove_media", removed, moderator=moderator, service="media")
-        remove_and_ban([upload.id for upload in removed])
+        removed_items = [Removed(*row) for row in rows.values_list("id", "user_id")]
+        publish_removals("remove_media", removed_items, moderator=moderator, service="media")
+        remove_and_ban([upload.id for upload in removed_items])
 
 
 def lift(media_ids: Collection[int]) -> None:
-    """The uploads stay removed, but their owners may upload the files again."""
+    """Lifts the bans. The uploads stay removed, but their owners may upload the files again."""
     Ban.objects.bulk_create(
         (Ban(id=id, user_id=0, is_lifted=True) for id in media_ids), ignore_conflicts=True
     )
@@ -66,8 +68,8 @@ def ban_links(keys: Collection[str], *, action_id: int, is_lifted: bool) -> None
 
 def without_banned(urls: Sequence[str]) -> list[str]:
     bans = LinkBan.objects.filter(key__in=[key_of(url) for url in urls], is_lifted=False)
-    banned = set(bans.values_list("key", flat=True))
-    return [url for url in urls if key_of(url) not in banned]
+    banned_keys = set(bans.values_list("key", flat=True))
+    return [url for url in urls if key_of(url) not in banned_keys]
 
 
 def check_file(digest: str, *, user_id: int) -> None:
@@ -77,9 +79,10 @@ def check_file(digest: str, *, user_id: int) -> None:
 
 def add_file_digests(media_ids: Collection[int]) -> None:
     """Reads the stored files of banned uploads. The worker calls it before it deletes them."""
-    lacking = Ban.objects.filter(id__in=media_ids, file_digest="", is_lifted=False)
-    for media in Media.objects.filter(id__in=lacking.values("id")).exclude(file_key=""):
+    incomplete_bans = Ban.objects.filter(id__in=media_ids, file_digest="", is_lifted=False)
+    for media in Media.objects.filter(id__in=incomplete_bans.values("id")).exclude(file_key=""):
         with suppress(FileNotFoundError), files.work_folder() as folder:
             digest = files.digest_of(files.fetch(media.file_key, folder))
-            remove(Media.objects.filter(user_id=media.user_id, upload_digest=digest))  # came since
-            lacking.filter(id=media.id).update(file_digest=digest)
+            # Removes the copies that were uploaded since the ban.
+            remove(Media.objects.filter(user_id=media.user_id, upload_digest=digest))
+            incomplete_bans.filter(id=media.id).update(file_digest=digest)

@@ -16,14 +16,14 @@ from media.models import Media, State
 from messaging.events import MediaChanged
 from messaging.outbox import publish
 
-# Pictures in one statement, one event or one question to their holders.
+# The number of uploads in one statement, one event or one call to their holders.
 BATCH = 200
 
 
 def describe(
     *, media_id: int, user_id: int, alt: str | None, focus: Mapping[str, float] | None
 ) -> Media:
-    """Sets the values that are given, also after the picture was posted."""
+    """Sets the values that are given, also after the upload was posted."""
     upload = selectors.get_own(media_id, user_id=user_id)
     if upload.purpose == "tweet" and (upload.holder_id or upload.claimed_at):
         for tweet in tweets.get_tweets_by_media([media_id]):
@@ -39,31 +39,31 @@ def describe(
 
 
 def rename(rows: QuerySet[Media], **values: Any) -> None:
-    """Gives the files new names. The old addresses answer 404 at once."""
+    """Gives the files new names. The old URLs respond with 404 at once."""
     change(rows, generation=F("generation") + 1, **values)
 
 
 def remove(rows: QuerySet[Media]) -> None:
-    """Takes the pictures out of reach for good. The worker deletes their files."""
+    """Makes the uploads permanently inaccessible. The worker deletes their files."""
     change(rows, state=State.REMOVED, claimed_at=None, idempotency_key="")
 
 
 def change(rows: QuerySet[Media], **values: Any) -> None:
-    """Updates the rows and publishes `media.changed`, a batch a transaction, the newest first."""
+    """Updates the rows and publishes `media.changed`, newest first, one batch per transaction."""
     rows = rows.exclude(state=State.REMOVED)
     for ids in batched(sorted(rows.values_list("id", flat=True), reverse=True), BATCH):
         with atomic("media"):
-            locked = list(rows.filter(id__in=ids).order_by("-id").select_for_update())
-            Media.objects.filter(id__in=[one.id for one in locked]).update(
+            locked_rows = list(rows.filter(id__in=ids).order_by("-id").select_for_update())
+            Media.objects.filter(id__in=[media.id for media in locked_rows]).update(
                 version=F("version") + 1, **values
             )
-            _publish([one for one in locked if one.any_holder_id or one.claimed_at])
+            _publish([media for media in locked_rows if media.any_holder_id or media.claimed_at])
 
 
-def _publish(changed: Collection[Media]) -> None:
+def _publish(rows: Collection[Media]) -> None:
     groups = defaultdict(list)
-    for one in changed:
-        groups[one.user_id, one.purpose].append(one.id)
+    for media in rows:
+        groups[media.user_id, media.purpose].append(media.id)
     events = [
         MediaChanged(ids=tuple(ids), user_id=user_id, purpose=purpose, at=timezone.now())
         for (user_id, purpose), ids in groups.items()
@@ -75,13 +75,13 @@ def _publish(changed: Collection[Media]) -> None:
 def apply_suspensions(user_ids: Collection[int]) -> None:
     """Hides the files of suspended users, and shows those of the others.
 
-    Asks again after writing, because another worker may have written a newer answer before.
+    It checks again after writing, because it may have overwritten another worker's newer state.
     """
     rows = Media.objects.filter(user_id__in=user_ids)
     if not rows.exists():
         return
-    written = None
-    while (hidden := accounts.find_hidden(user_ids).user_ids) != written:
-        rows.filter(is_hidden=False, user_id__in=hidden).update(is_hidden=True)
-        rows.filter(is_hidden=True).exclude(user_id__in=hidden).update(is_hidden=False)
-        written = hidden
+    written_ids = None
+    while (hidden_ids := accounts.find_hidden(user_ids).user_ids) != written_ids:
+        rows.filter(is_hidden=False, user_id__in=hidden_ids).update(is_hidden=True)
+        rows.filter(is_hidden=True).exclude(user_id__in=hidden_ids).update(is_hidden=False)
+        written_ids = hidden_ids

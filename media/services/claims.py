@@ -1,4 +1,4 @@
-"""Records which tweet or profile uses a picture. `grpc_services.clients.media` has the protocol."""
+"""Records which tweet or profile uses an upload. `grpc_services.clients.media` has the protocol."""
 
 from collections.abc import Collection, Sequence
 from datetime import timedelta
@@ -26,39 +26,40 @@ def claim(ids: Sequence[int], *, owner_id: int, purpose: str) -> list[Media]:
     """Checks the uploads, and keeps them from being pruned while their holder writes."""
     rows = Media.objects.filter(id__in=ids)
     with atomic("media"):
-        own = {
-            one.id: one
-            for one in rows.order_by("-id").select_for_update()
+        own_uploads = {
+            media.id: media
+            for media in rows.order_by("-id").select_for_update()
             if permissions.use_upload.allows(
-                user_id=owner_id, owner_id=one.user_id, state=one.state
+                user_id=owner_id, owner_id=media.user_id, state=media.state
             )
         }
-        if problem := _find_problem(ids, own, purpose):
+        if problem := _find_problem(ids, own_uploads, purpose):
             raise Invalid.of_field(FIELDS[purpose], problem)
         rows.update(claimed_at=timezone.now())
-    return [own[id] for id in ids]
+    return [own_uploads[id] for id in ids]
 
 
-def _find_problem(ids: Sequence[int], own: dict[int, Media], purpose: str) -> str | None:
+def _find_problem(ids: Sequence[int], own_uploads: dict[int, Media], purpose: str) -> str | None:
     if len(set(ids)) < len(ids):
         return "must not name an upload twice"
-    if len(own) < len(ids):
+    if len(own_uploads) < len(ids):
         return "there is no such upload; upload the file again"
-    for one in own.values():
-        if one.purpose != purpose:
+    for media in own_uploads.values():
+        if media.purpose != purpose:
             return f"must be uploaded with the purpose {purpose}"
-        if one.state != State.READY:
-            return one.error or "the video is still being processed; try again when it is ready"
-    are_images = all(one.kind == "image" for one in own.values())
+        if media.state != State.READY:
+            return media.error or "the video is still being processed; try again when it is ready"
+    are_images = all(media.kind == "image" for media in own_uploads.values())
     if len(ids) > (media_limits.MAX_PER_TWEET if are_images else 1):
         return f"must be at most {media_limits.MAX_PER_TWEET} images, or one video or animated GIF"
     return None
 
 
 def keep_for_history(ids: Collection[int], *, tweet_id: int, visibility: str | None = None) -> None:
-    """Records the uploads as those of earlier versions. The claim finds those that the tweet shows.
+    """Records the uploads as belonging to the tweet's earlier versions, and claims them.
 
-    It does not ask first, because a worker of format 4 might release them meanwhile.
+    Confirming the claim later finds the uploads that the tweet still shows. It does not ask tweets
+    first, because a worker of format 4 might release them meanwhile.
     """
     rows = Media.objects.filter(Q(holder_id=None) | Q(holder_id=tweet_id), id__in=ids)
     rows.filter(purpose="tweet", state=State.READY).update(
@@ -80,31 +81,31 @@ def confirm_claims() -> None:
 
 
 def reconcile(rows: QuerySet[Media]) -> None:
-    """Asks the holders about the pictures, and records their answers."""
+    """Asks the holders which of the uploads they use, and records the result."""
     for ids in batched(sorted(rows.values_list("id", flat=True)), BATCH):
         page = list(rows.filter(id__in=ids))
         uses = selectors.find_uses(page)
-        for one in page:
-            if one.id in uses:
-                _record(one, uses[one.id])
+        for media in page:
+            if media.id in uses:
+                _record(media, uses[media.id])
 
 
 def _record(media: Media, use: selectors.Use) -> None:
-    """Writes nothing if the row has changed since it was read: the answer may be older then."""
+    """Records the use, unless the row has changed since it was read: the use may be outdated."""
     now = timezone.now()
-    unchanged = Media.objects.filter(
+    unchanged_row = Media.objects.filter(
         id=media.id, version=media.version, claimed_at=media.claimed_at
     )
     holder_id = use.holder_id or use.former_holder_id
     if holder_id is None:
         if media.any_holder_id is not None:
-            release(unchanged)
+            release(unchanged_row)
         elif media.claimed_at and media.claimed_at < now - CLAIM_LASTS:
-            unchanged.update(claimed_at=None)
+            unchanged_row.update(claimed_at=None)
         return
 
     with atomic("media"):
-        if not unchanged.update(
+        if not unchanged_row.update(
             holder_id=use.holder_id,
             former_holder_id=use.former_holder_id,
             visibility=use.visibility,
@@ -120,7 +121,7 @@ def _record(media: Media, use: selectors.Use) -> None:
 
 
 def release(rows: QuerySet[Media]) -> None:
-    """Makes them unused uploads with new names.
+    """Marks the uploads as unused, and gives them new names.
 
     They count as claimed, because the owner may be posting them again at this moment.
     """

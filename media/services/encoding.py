@@ -1,7 +1,7 @@
 """Encodes the videos that wait in the table, one at a time in each worker.
 
 A worker holds a lease on its video (`due_at`) and renews it. A worker that stops or dies abandons
-the video, and the next one begins it again when the lease expires.
+the video, and the next worker begins it again when the lease expires.
 """
 
 import logging
@@ -33,9 +33,9 @@ _LOST = "the file could not be processed; upload it again"
 class _Encoder(threading.Thread):
     """Encodes until no video waits. It is a daemon, so a stopping process does not wait for it."""
 
-    def __init__(self, first: Media) -> None:
+    def __init__(self, first_video: Media) -> None:
         super().__init__(name="media encoder", daemon=True)
-        self.current: Media | None = first
+        self.current: Media | None = first_video
 
     def run(self) -> None:
         try:
@@ -58,26 +58,26 @@ _encoder: _Encoder | None = None
 def encode_videos() -> None:
     """Renews the lease of the video in progress, or begins the next. Returns at once."""
     global _encoder
-    if _encoder and (current := _encoder.current):
-        in_progress(current).update(due_at=timezone.now() + LEASE)
-    elif first := take_next():
-        _encoder = _Encoder(first)
+    if _encoder and (video := _encoder.current):
+        in_progress(video).update(due_at=timezone.now() + LEASE)
+    elif first_video := take_next():
+        _encoder = _Encoder(first_video)
         _encoder.start()
 
 
 def take_next() -> Media | None:
     """Leases the video that has waited longest."""
     now = timezone.now()
-    due = Media.objects.filter(state=State.PROCESSING, due_at__lte=now)
-    while media := due.order_by("due_at").first():
-        if due.filter(id=media.id).update(due_at=now + LEASE, attempts=media.attempts + 1):
+    due_videos = Media.objects.filter(state=State.PROCESSING, due_at__lte=now)
+    while media := due_videos.order_by("due_at").first():
+        if due_videos.filter(id=media.id).update(due_at=now + LEASE, attempts=media.attempts + 1):
             media.attempts += 1
             return media
     return None
 
 
 def encode(media: Media) -> None:
-    """Makes a leased video ready or failed, and deletes the upload as it came."""
+    """Makes a leased video ready or failed, and deletes the original upload."""
     try:
         values = _failed(media, _LOST) if media.attempts > MAX_ATTEMPTS else _convert(media)
     except processing.Interrupted:
@@ -105,7 +105,7 @@ def _convert(media: Media) -> dict[str, Any]:
 
 
 def _failed(media: Media, error: str) -> dict[str, Any]:
-    """Frees the idempotency key, so that a repeated upload is a new attempt.
+    """Returns a failed row's values. They free the idempotency key, so a retry is a new attempt.
 
     An import keeps its key: it repeats its upload to learn the result, and would never end.
     """

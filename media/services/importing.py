@@ -1,4 +1,4 @@
-"""Takes the files of a user's archive."""
+"""Imports the files of a user's archive."""
 
 from typing import Any
 

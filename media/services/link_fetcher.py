@@ -1,4 +1,4 @@
-"""Fetches the pages and the pictures of the waiting link previews, many at once."""
+"""Fetches the pages and the images of the waiting link previews, many at once."""
 
 import logging
 import time
@@ -31,8 +31,8 @@ _USER_AT_ORIGIN = Concat(
     Cast("user_id", TextField()), Value(" "), "origin", output_field=TextField()
 )
 _BATCH = 50
-_RUN_SECONDS = 5.0  # after which a busy fetcher returns, so that its process can stop
-_WAIT_SECONDS = 0.05  # for downloads, before it looks for new previews
+_RUN_SECONDS = 5.0  # a busy fetcher returns after this time, so that its process can stop
+_WAIT_SECONDS = 0.05  # the wait for downloads, before it looks for new previews
 
 
 class _Fetch(NamedTuple):
@@ -56,36 +56,38 @@ class Fetcher:
 
         A fetch that meets an outage of this site is abandoned, and repeated after its lease.
         """
-        until = time.monotonic() + _RUN_SECONDS
-        while time.monotonic() < until:
-            leased = self._lease()
-            for preview in leased:
+        deadline = time.monotonic() + _RUN_SECONDS
+        while time.monotonic() < deadline:
+            leased_previews = self._lease()
+            for preview in leased_previews:
                 self._advance(_Fetch(preview, self._fetch(preview)))
-            done = wait(self._fetches, timeout=0 if leased else _WAIT_SECONDS).done
-            for future in done:
+            done_futures = wait(self._fetches, timeout=0 if leased_previews else _WAIT_SECONDS).done
+            for future in done_futures:
                 self._advance(self._fetches.pop(future))
-                if time.monotonic() >= until:
+                if time.monotonic() >= deadline:
                     return
-            if not leased and not done:
+            if not leased_previews and not done_futures:
                 return
 
     def _lease(self) -> list[LinkPreview]:
-        running = [fetch.preview for fetch in self._fetches.values()]
-        waiting = LinkPreview.objects.exclude(id__in=[preview.id for preview in running])
-        leased = lease(
-            waiting.annotate(user_at_origin=_USER_AT_ORIGIN),
+        running_previews = [fetch.preview for fetch in self._fetches.values()]
+        waiting_previews = LinkPreview.objects.exclude(
+            id__in=[preview.id for preview in running_previews]
+        )
+        leased_previews = lease(
+            waiting_previews.annotate(user_at_origin=_USER_AT_ORIGIN),
             service="media",
-            limit=min(_BATCH, MAX_RUNNING - len(running)),
+            limit=min(_BATCH, MAX_RUNNING - len(running_previews)),
             lasts=LEASE,
-            running=running,
+            running=running_previews,
             most_of=MOST_RUNNING,
         )
-        if leased:
-            ids = [preview.id for preview in leased]
+        if leased_previews:
+            ids = [preview.id for preview in leased_previews]
             LinkPreview.objects.filter(id__in=ids).update(attempts=F("attempts") + 1)
-        for preview in leased:
+        for preview in leased_previews:
             preview.attempts += 1
-        return leased
+        return leased_previews
 
     def _advance(self, fetch: _Fetch) -> None:
         try:

@@ -22,23 +22,26 @@ _SOURCE_PARAMETER = re.compile("utm_|ref|from|source|src|via", re.IGNORECASE)
 
 
 def is_gate(urls: Sequence[str], page: Page) -> bool:
-    """`urls` are the posted link and its redirects. A gate that was posted itself is none."""
-    *earlier, last = urls
+    """Returns whether the link led to a gate. A direct link to a gate does not count.
+
+    `urls` are the posted link and its redirects.
+    """
+    *earlier_urls, last_url = urls
     if _names_gate(urls[0]):
         return False
-    if _identify(urls[0]) == _identify(last):
+    if _identify(urls[0]) == _identify(last_url):
         return page.has_password_field and _GATE_TITLE.match(page.title) is not None
     return (
-        _names_gate(last)
-        or _has_fallen_to_front_page(urls[0], last)
-        or any(_leads_back(last, url) for url in earlier)
+        _names_gate(last_url)
+        or _has_fallen_to_front_page(urls[0], last_url)
+        or any(_leads_back(last_url, url) for url in earlier_urls)
         or _GATE_TITLE.match(page.title) is not None
         or (page.has_password_field and not page.description)
     )
 
 
 def _identify(url: str) -> tuple[str, str]:
-    """Ignores the changes that only make a URL canonical."""
+    """Returns the URL's host and path, without the differences that canonical redirects remove."""
     parts = urlsplit(url)
     return (parts.hostname or "").removeprefix("www."), unquote(parts.path).rstrip("/")
 
@@ -48,19 +51,21 @@ def _names_gate(url: str) -> bool:
     return bool(_GATE_HOST.match(host) or _GATE_PATH.match(path))
 
 
-def _has_fallen_to_front_page(posted: str, last: str) -> bool:
-    """Some sites send the visitors of a removed article there."""
-    host, path = _identify(posted)
-    return path.count("/") > 1 and _identify(last) == (host, "") and not urlsplit(last).query
+def _has_fallen_to_front_page(posted_url: str, last_url: str) -> bool:
+    """Returns whether a deep link ended on the front page, as removed articles sometimes do."""
+    host, path = _identify(posted_url)
+    return (
+        path.count("/") > 1 and _identify(last_url) == (host, "") and not urlsplit(last_url).query
+    )
 
 
-def _leads_back(url: str, earlier: str) -> bool:
-    """A gate keeps the wanted URL or its path in a parameter, to send the visitor on later."""
-    host, path = _identify(earlier)
-    wanted = [(host, path), ("", path)] if path else [(host, path)]
+def _leads_back(url: str, earlier_url: str) -> bool:
+    """Returns whether a parameter holds the earlier URL or its path, like a gate's `next`."""
+    host, path = _identify(earlier_url)
+    targets = [(host, path), ("", path)] if path else [(host, path)]
     for name, value in parse_qsl(urlsplit(url).query):
         if value.startswith(("/", "http")) and not _SOURCE_PARAMETER.search(name):
             with suppress(ValueError):
-                if _identify(value) in wanted:
+                if _identify(value) in targets:
                     return _identify(url) != (host, path)
     return False

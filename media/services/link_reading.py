@@ -1,4 +1,4 @@
-"""The requests for one link preview: its page, and then its oEmbed and its pictures as needed."""
+"""The requests for one link preview: its page, and then its oEmbed and its images as needed."""
 
 import logging
 import time
@@ -26,15 +26,15 @@ log = logging.getLogger(__name__)
 MAX_PAGE_BYTES = 2 * media_limits.MEGABYTE  # the rest is not read
 MAX_PICTURE_BYTES = 8 * media_limits.MEGABYTE
 MAX_OEMBED_BYTES = 100_000
-MAX_SECONDS = 60  # after which no further request begins, so that the fetch ends within its lease
-_MAX_URL_LENGTH = 2000  # of a redirect, because each tweet keeps a copy
+MAX_SECONDS = 60  # no request begins after this time, so that the fetch ends within its lease
+_MAX_URL_LENGTH = 2000  # for a redirect, because each tweet keeps a copy
 
 _LINKED = {
     "text/html": MAX_PAGE_BYTES,
     "application/xhtml+xml": MAX_PAGE_BYTES,
     "image/*": MAX_PICTURE_BYTES,
 }
-# Some storages name no type for a picture. The decoder tells it from the content.
+# Some storages name no type for an image. The decoder tells it from the content.
 _PICTURES = dict.fromkeys(
     ("image/*", "application/octet-stream", "binary/octet-stream"), MAX_PICTURE_BYTES
 )
@@ -55,7 +55,7 @@ class Reading:
         self._deadline = time.monotonic() + MAX_SECONDS
 
     def describe(self) -> Steps[None]:
-        """Sets the preview's fields. If only the pictures fail, the texts stay.
+        """Sets the preview's fields. If only the images fail, the texts stay.
 
         Raises `Busy` or `Unavailable` for an outage of this site.
         """
@@ -63,17 +63,19 @@ class Reading:
             download, page = yield from self._follow()
             if page is None:
                 self._keep_picture(download)
-                # The card opens the posted link, because a storage's URL often expires.
-                posted = urlsplit(self._urls[0])
-                name = unquote(posted.path.rpartition("/")[2])
-                self._keep_texts(choose_title([name]) or posted.hostname or "", url=self._urls[0])
+                # The preview opens the posted link, because a storage's URL often expires.
+                posted_url = urlsplit(self._urls[0])
+                name = unquote(posted_url.path.rpartition("/")[2])
+                self._keep_texts(
+                    choose_title([name]) or posted_url.hostname or "", url=self._urls[0]
+                )
             elif is_gate(self._urls, page):
                 raise outgoing.Failed("another page stands in for it, such as a log-in")
             else:
                 yield from self._describe_page(page)
 
     def _follow(self) -> Steps[tuple[outgoing.Download, processing.Page | None]]:
-        """Follows both kinds of redirects. There is no page if they end at a picture."""
+        """Follows both kinds of redirects. There is no page if they end at an image."""
         url = self._preview.url
         while True:
             download = yield from self._download(
@@ -81,7 +83,7 @@ class Reading:
             )
             self._urls += download.urls
             url = self._urls[-1]
-            if any(len(later) > _MAX_URL_LENGTH for later in self._urls[1:]):
+            if any(len(redirect) > _MAX_URL_LENGTH for redirect in self._urls[1:]):
                 raise outgoing.Failed("it redirects to a URL that is too long")
             if without_banned(download.urls) != download.urls:
                 raise outgoing.Failed("moderators have banned its preview")
@@ -96,20 +98,20 @@ class Reading:
             url = target
 
     def _describe_page(self, page: processing.Page) -> Steps[None]:
-        embedded = None if page.title else (yield from self._read_oembed(page))
-        title = embedded.title if embedded else page.title
+        oembed = None if page.title else (yield from self._read_oembed(page))
+        title = oembed.title if oembed else page.title
         if not title:
             return
         self._keep_texts(title, page.description, url=_find_entry(self._urls))
 
         yield from self._try_pictures(page, page.images)
         if self._preview.picture_id is None:
-            embedded = embedded or (yield from self._read_oembed(page))
-            untried = [image for image in embedded.images if image not in page.images]
-            yield from self._try_pictures(page, untried)
+            oembed = oembed or (yield from self._read_oembed(page))
+            untried_images = [image for image in oembed.images if image not in page.images]
+            yield from self._try_pictures(page, untried_images)
 
     def _read_oembed(self, page: processing.Page) -> Steps[processing.Page]:
-        """The result is empty if the page has no oEmbed, or if that fails."""
+        """Returns the page's oEmbed data, which is empty if it is missing or fails."""
         if page.oembed:
             with self._tolerating("oEmbed"):
                 yield from self._download(self._resolve(page, page.oembed), _OEMBEDS)
@@ -124,7 +126,7 @@ class Reading:
                 return
 
     def _keep_texts(self, title: str, description: str = "", *, url: str) -> None:
-        """The card opens `url`."""
+        """Sets the preview's texts, and the URL that the preview opens."""
         preview = self._preview
         preview.title, preview.description = title, description
         preview.host = urlsplit(url).hostname or ""
@@ -178,12 +180,12 @@ def _find_entry(urls: list[str]) -> str:
 def _store_picture(source: Path, folder: Path) -> int:
     result = processing.process(source, folder, purpose=LINK)
     assert isinstance(result, processing.Processed)
-    picture = Media.objects.create(
+    image = Media.objects.create(
         id=new_id(),
         user_id=NOBODY,
         purpose=LINK,
         state=State.PROCESSING,
         unused_since=timezone.now(),
     )
-    in_progress(picture).update(**store(picture, result))
-    return picture.id
+    in_progress(image).update(**store(image, result))
+    return image.id

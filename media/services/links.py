@@ -32,7 +32,7 @@ from messaging.watches import Now
 
 FRESH = timedelta(weeks=1)
 FAILURE_FRESH = timedelta(hours=1)
-MAX_FETCHES = 60  # that one user causes in an hour
+MAX_FETCHES = 60  # per user
 _RETRY_SECONDS = 600
 
 
@@ -41,33 +41,39 @@ class Waiting:
 
 
 def refresh_links(tweet_ids: Collection[int]) -> None:
-    """Asks again after writing, because another worker may have written a newer answer before.
+    """Brings the tweets' uses in line with their current links.
 
-    Also publishes the previews of unchanged links: a tweet loses its copy in an edit, and the next
-    edit may restore the link before this runs.
+    It checks again after writing, because it may have overwritten another worker's newer state.
+
+    It also publishes the previews of unchanged links: a tweet loses its copy in an edit, and the
+    next edit may restore the link before this runs.
     """
-    written = None
-    while (links := get_links(tweet_ids)) != written:
+    written_links = None
+    while (links := get_links(tweet_ids)) != written_links:
         uses = LinkUse.objects.select_related("preview").in_bulk(tweet_ids)
-        current = {
+        current_uses = {
             id: use
             for id, use in uses.items()
             if id in links and links[id].urls[: len(use.tried_urls)] == use.tried_urls
         }
-        kept = {
+        kept_ids = {
             id
-            for id, use in current.items()
+            for id, use in current_uses.items()
             if use.tried_urls == links[id].urls or not _has_failed(use.preview)
         }
-        release_links(uses.keys() - kept)
-        added = sorted(links.keys() - kept) if settings.LINK_PREVIEWS else []
-        for id in added:
-            _add_use(id, links[id], num_tried=len(current[id].tried_urls) if id in current else 0)
-        apply_suspensions({links[id].user_id for id in added})
-        if kept:
+        release_links(uses.keys() - kept_ids)
+        added_ids = sorted(links.keys() - kept_ids) if settings.LINK_PREVIEWS else []
+        for id in added_ids:
+            _add_use(
+                id,
+                links[id],
+                num_tried=len(current_uses[id].tried_urls) if id in current_uses else 0,
+            )
+        apply_suspensions({links[id].user_id for id in added_ids})
+        if kept_ids:
             with atomic("media"):
-                _publish(list(LinkUse.objects.filter(id__in=kept).select_related("preview")))
-        written = links
+                _publish(list(LinkUse.objects.filter(id__in=kept_ids).select_related("preview")))
+        written_links = links
 
 
 def release_links(tweet_ids: Collection[int]) -> None:
@@ -76,38 +82,40 @@ def release_links(tweet_ids: Collection[int]) -> None:
         with atomic("media"):
             ids = lock_previews(preview_ids)
             uses.filter(preview_id__in=ids).delete()
-            released = LinkPreview.objects.filter(id__in=ids)
-            released.update(released_at=timezone.now())
-            _withdraw(released.filter(uses=None))
+            previews = LinkPreview.objects.filter(id__in=ids)
+            previews.update(released_at=timezone.now())
+            _withdraw(previews.filter(uses=None))
             update_pictures(ids)
 
 
-def _withdraw(unused: QuerySet[LinkPreview]) -> None:
-    """Cancels waiting fetches, and removes pictures. The rows still count for the hourly limit."""
-    rows = list(unused.exclude(due_at=None, picture_id=None).values_list("id", "picture_id"))
-    remove(Media.objects.filter(id__in=[picture_id for _, picture_id in rows if picture_id]))
+def _withdraw(unused_previews: QuerySet[LinkPreview]) -> None:
+    """Cancels waiting fetches, and removes images. The rows still count for the hourly limit."""
+    rows = list(
+        unused_previews.exclude(due_at=None, picture_id=None).values_list("id", "picture_id")
+    )
+    remove(Media.objects.filter(id__in=[image_id for _, image_id in rows if image_id]))
     LinkPreview.objects.filter(id__in=[id for id, _ in rows]).update(
         key=None, due_at=None, picture_id=None
     )
 
 
 def forget_users(user_ids: Collection[int]) -> None:
-    """Other users' tweets may show the previews that these asked for."""
+    """Anonymizes the previews that these users requested. Other users' tweets may show them."""
     LinkPreview.objects.filter(user_id__in=user_ids).update(user_id=NOBODY)
 
 
 def withdraw_unposted(user_ids: Collection[int]) -> None:
     """Withdraws the previews that these users asked for and that no tweet has."""
-    recent = LinkPreview.objects.filter(
+    recent_previews = LinkPreview.objects.filter(
         user_id__in=user_ids, asked_at__gt=timezone.now() - 2 * FRESH, uses=None
     )
-    for batch in batched(list(recent.values_list("id", flat=True)), BATCH):
+    for batch in batched(list(recent_previews.values_list("id", flat=True)), BATCH):
         with atomic("media"):
             _withdraw(LinkPreview.objects.filter(id__in=lock_previews(batch), uses=None))
 
 
 def request_preview(content: str, *, user_id: int) -> link_previews.LinkPreview | Waiting | None:
-    """The preview that a tweet with this content would get. Queues a fetch if it needs one."""
+    """Returns the preview that a tweet with this content would get. Queues a fetch if needed."""
     urls = link_previews.list_links(content) if settings.LINK_PREVIEWS else ()
     for url in without_banned(urls):
         with atomic("media"):
@@ -117,14 +125,14 @@ def request_preview(content: str, *, user_id: int) -> link_previews.LinkPreview 
             raise TooMany(f"{problem}; try again later", retry_after=_RETRY_SECONDS)
         if preview.due_at:
             return Waiting()
-        if shown := show_previews([LinkUse(id=0, url=url, preview=preview)]).get(0):
-            is_hidden = Media.objects.filter(id=shown.image_id or 0, is_hidden=True).exists()
-            return replace(shown, image_url=None, width=0, height=0) if is_hidden else shown
+        if copy := show_previews([LinkUse(id=0, url=url, preview=preview)]).get(0):
+            is_hidden = Media.objects.filter(id=copy.image_id or 0, is_hidden=True).exists()
+            return replace(copy, image_url=None, width=0, height=0) if is_hidden else copy
     return None
 
 
 def _add_use(tweet_id: int, links: Links, *, num_tried: int) -> None:
-    """Uses the first link that is not known to give no preview, or else the last one."""
+    """Uses the first link that is not known to give no preview, or else the last link."""
     urls = without_banned(links.urls[num_tried:])
     for url in urls:
         with atomic("media"):
@@ -133,9 +141,9 @@ def _add_use(tweet_id: int, links: Links, *, num_tried: int) -> None:
                 return
             if _has_failed(preview) and url != urls[-1]:
                 continue
-            skipped = "\n".join(links.urls[: links.urls.index(url)])
+            skipped_urls = "\n".join(links.urls[: links.urls.index(url)])
             use = LinkUse(
-                id=tweet_id, url=url, preview=preview, skipped=skipped, user_id=links.user_id
+                id=tweet_id, url=url, preview=preview, skipped=skipped_urls, user_id=links.user_id
             )
             LinkUse.objects.bulk_create([use], ignore_conflicts=True)
             update_pictures([preview.id])
@@ -144,18 +152,18 @@ def _add_use(tweet_id: int, links: Links, *, num_tried: int) -> None:
 
 
 def _lock_or_queue(link: str, user_id: int) -> LinkPreview | None:
-    """The link's fresh or waiting row. None if it needs a fetch beyond the user's limit."""
+    """Returns the link's fresh or waiting row, or None if a fetch would exceed the user's limit."""
     url, now = link.partition("#")[0], timezone.now()
-    current = LinkPreview.objects.filter(key=key_of(url))
-    preview = current.select_for_update().first()
+    rows = LinkPreview.objects.filter(key=key_of(url))
+    preview = rows.select_for_update().first()
     if preview and not _is_stale(preview, now) and not _leads_to_ban(preview, url):
         return preview
     if _has_asked_enough(user_id, now):
         LINK_FETCHES.labels("limited").inc()
         return None
     if preview:
-        current.filter(id=preview.id).update(key=None)
-    preview, _ = current.select_for_update().get_or_create(
+        rows.filter(id=preview.id).update(key=None)
+    preview, _ = rows.select_for_update().get_or_create(
         key=key_of(url),
         defaults={
             "url": url,
@@ -173,30 +181,34 @@ def _has_failed(preview: LinkPreview) -> bool:
 
 
 def _is_stale(preview: LinkPreview, now: datetime) -> bool:
-    lasts = FRESH if preview.title else FAILURE_FRESH
-    return preview.due_at is None and preview.asked_at < now - lasts
+    ttl = FRESH if preview.title else FAILURE_FRESH
+    return preview.due_at is None and preview.asked_at < now - ttl
 
 
 def _leads_to_ban(preview: LinkPreview, url: str) -> bool:
-    """Whether the link redirected to a URL that was banned since. A new fetch stops there."""
+    """Returns whether the link redirected to a URL that is now banned. A new fetch stops there."""
     return bool(preview.title) and preview.url != url and not without_banned([preview.url])
 
 
 def _has_asked_enough(user_id: int, now: datetime) -> bool:
-    recent = LinkPreview.objects.filter(user_id=user_id, asked_at__gt=now - timedelta(hours=1))
-    return recent[:MAX_FETCHES].count() >= MAX_FETCHES
+    recent_previews = LinkPreview.objects.filter(
+        user_id=user_id, asked_at__gt=now - timedelta(hours=1)
+    )
+    return recent_previews[:MAX_FETCHES].count() >= MAX_FETCHES
 
 
 def finish(preview: LinkPreview) -> None:
     """Stores the result of a leased preview, unless another worker took over.
 
-    Its picture is an unused upload until then, so it is pruned if the result is never stored.
+    Its image is an unused upload until then, so it is pruned if the result is never stored.
     """
-    own = LinkPreview.objects.filter(id=preview.id, attempts=preview.attempts, due_at__isnull=False)
+    leased_row = LinkPreview.objects.filter(
+        id=preview.id, attempts=preview.attempts, due_at__isnull=False
+    )
     names = ("url", "host", "title", "description", "picture_id")
     result = {name: getattr(preview, name) for name in names}
     with atomic("media"):
-        if own.update(**result, due_at=None, released_at=timezone.now()):
+        if leased_row.update(**result, due_at=None, released_at=timezone.now()):
             Media.objects.filter(id=preview.picture_id or 0).update(unused_since=None)
             update_pictures([preview.id])
             uses = list(LinkUse.objects.filter(preview=preview).select_related("preview"))
@@ -208,8 +220,8 @@ def finish(preview: LinkPreview) -> None:
 
 def _publish(uses: Collection[LinkUse]) -> None:
     events = (
-        LinkPreviewed(tweet_id=id, preview=link_previews.dump(shown), at=timezone.now())
-        for id, shown in show_previews(uses).items()
+        LinkPreviewed(tweet_id=id, preview=link_previews.dump(copy), at=timezone.now())
+        for id, copy in show_previews(uses).items()
     )
     publish(*events, service="media")
 
@@ -227,12 +239,14 @@ def prune_previews() -> None:
         return
     with atomic("media"):
         lock_previews(ids)
-        checked = LinkPreview.objects.filter(id__in=ids)
-        unused = checked.filter(uses=None)
+        candidates = LinkPreview.objects.filter(id__in=ids)
+        unused_previews = candidates.filter(uses=None)
         remove(
             Media.objects.filter(
-                id__in=list(unused.exclude(picture_id=None).values_list("picture_id", flat=True))
+                id__in=list(
+                    unused_previews.exclude(picture_id=None).values_list("picture_id", flat=True)
+                )
             )
         )
-        ROWS_PRUNED.labels("link_previews").inc(unused.delete()[0])
-        checked.filter(released_at__lt=now - FRESH).update(released_at=None)
+        ROWS_PRUNED.labels("link_previews").inc(unused_previews.delete()[0])
+        candidates.filter(released_at__lt=now - FRESH).update(released_at=None)

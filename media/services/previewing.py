@@ -25,7 +25,7 @@ def fetch_previews() -> None:
 
 @cache
 def _fetcher() -> "Fetcher":
-    """Imported late, because aiohttp would slow the start of a site that fetches nothing."""
+    """Imports the fetcher late, as aiohttp would slow the start of a site that fetches nothing."""
     from common.outgoing import Client
     from media.services.link_fetcher import Fetcher
 

@@ -1,4 +1,4 @@
-"""Deletes unused uploads, the files of removed pictures, and what crashed requests left."""
+"""Deletes unused uploads, the files of removed uploads, and the leftovers of crashed requests."""
 
 import time
 from collections.abc import Collection
@@ -22,7 +22,7 @@ from messaging.pairing import storage
 from messaging.pairing.rules import SAMPLE, Sample
 from messaging.watches import Now
 
-# Longer than the encoding of a video, and than the time between an upload and its row.
+# This is longer than the encoding of a video, and than the time between an upload and its row.
 ABANDONED_AFTER = timedelta(minutes=30)
 _MULTIPART_LASTS = timedelta(days=1)  # longer than storing the largest archive takes
 _ASK_AGAIN_AFTER = timedelta(hours=1)
@@ -31,7 +31,9 @@ _next_sweep = 0.0
 
 
 def _unused(now: datetime | Now) -> QuerySet[Media]:
-    """Leaves out those of suspended users: accounts does not say which pictures they use."""
+    """Selects old unused uploads. Skips suspended users, as accounts hides which images they
+    use.
+    """
     return Media.objects.filter(
         state__in=(State.PROCESSING, State.READY, State.FAILED),
         unused_since__lt=now - timedelta(hours=media_limits.UNUSED_HOURS),
@@ -41,15 +43,15 @@ def _unused(now: datetime | Now) -> QuerySet[Media]:
 
 
 def _removed(now: datetime | Now) -> QuerySet[Media]:
-    due = Media.objects.filter(state=State.REMOVED).exclude(kept_until__gt=now)
-    return due.order_by("unused_since")
+    due_rows = Media.objects.filter(state=State.REMOVED).exclude(kept_until__gt=now)
+    return due_rows.order_by("unused_since")
 
 
 @periodic.when(_unused, _removed)
 def prune_media() -> None:
-    """One batch. The worker calls it, because the relay has no access to the storage.
+    """Prunes one batch. The worker calls it, because the relay has no access to the storage.
 
-    Its first sweep gives a storage without an id the site's. Beside another site's storage,
+    Its first sweep writes the site id to a storage that has none. In another site's storage,
     nothing is deleted.
     """
     global _next_sweep
@@ -61,28 +63,28 @@ def prune_media() -> None:
 
 
 def _remove_unused() -> None:
-    old = _unused(timezone.now())
-    ids = list(old.values_list("id", flat=True)[:BATCH])
+    old_uploads = _unused(timezone.now())
+    ids = list(old_uploads.values_list("id", flat=True)[:BATCH])
     if not ids or not storage.may_delete():
         return
     # A draft's uploads get another day. Drafts come first, because one may become a tweet now.
-    old.filter(id__in=drafts.find_drafted_media(ids)).update(unused_since=timezone.now())
-    batch = old.filter(id__in=ids)
+    old_uploads.filter(id__in=drafts.find_drafted_media(ids)).update(unused_since=timezone.now())
+    batch = old_uploads.filter(id__in=ids)
     reconcile(batch)
     remove(batch)
 
 
 def _delete_removed() -> None:
-    """Keeps the files that a report shows: moderators alone can still load them."""
+    """Deletes removed uploads, except files in a report, which only moderators can still load."""
     now = timezone.now()
     ids = set(_removed(now).values_list("id", flat=True)[:BATCH])
     if not ids or not storage.may_delete():
         return
     add_file_digests(ids)
-    reported = moderation.find_reported_media(ids)
-    if reported:
-        Media.objects.filter(id__in=reported).update(kept_until=now + _ASK_AGAIN_AFTER)
-    for media in Media.objects.filter(id__in=ids - reported):
+    reported_ids = moderation.find_reported_media(ids)
+    if reported_ids:
+        Media.objects.filter(id__in=reported_ids).update(kept_until=now + _ASK_AGAIN_AFTER)
+    for media in Media.objects.filter(id__in=ids - reported_ids):
         files.delete(media.storage_keys)
         media.delete()
         ROWS_PRUNED.labels("media").inc()
@@ -98,19 +100,21 @@ def delete_abandoned() -> None:
 
 
 def find_abandoned(upload_keys: Collection[str]) -> list[str]:
-    waiting = Media.objects.filter(state=State.PROCESSING, upload_key__in=upload_keys)
-    others = set(upload_keys) - set(waiting.values_list("upload_key", flat=True))
-    return [key for key in others if files.is_older(key, ABANDONED_AFTER)]
+    waiting_videos = Media.objects.filter(state=State.PROCESSING, upload_key__in=upload_keys)
+    unreferenced_keys = set(upload_keys) - set(waiting_videos.values_list("upload_key", flat=True))
+    return [key for key in unreferenced_keys if files.is_older(key, ABANDONED_AFTER)]
 
 
 def find_named(file_keys: Collection[str]) -> set[str]:
-    """Those of the keys that a row names."""
+    """Returns the keys that a row refers to."""
     ids = {names.find_id(key.rpartition("/")[2]) or 0 for key in file_keys}
-    named = {key for one in Media.objects.filter(id__in=ids) for key in one.storage_keys}
-    return named.intersection(file_keys)
+    referenced_keys = {
+        key for media in Media.objects.filter(id__in=ids) for key in media.storage_keys
+    }
+    return referenced_keys.intersection(file_keys)
 
 
 def sample_files() -> Sample:
     keys = list(islice(files.iter_keys(files.FOLDER), SAMPLE))
-    known = sum(len(find_named(batch)) for batch in batched(keys, BATCH))
-    return Sample(known, len(keys) - known)
+    known_count = sum(len(find_named(batch)) for batch in batched(keys, BATCH))
+    return Sample(known_count, len(keys) - known_count)

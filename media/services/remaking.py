@@ -1,4 +1,4 @@
-"""Makes a lost file of a picture again from its other file, for the audit."""
+"""Recreates an upload's lost file or preview from the other of the two, for the audit."""
 
 import logging
 from pathlib import Path
@@ -13,12 +13,12 @@ log = logging.getLogger(__name__)
 
 
 def has_whole_preview(media: Media) -> bool:
-    """Whether the preview has the size of the file itself, as that of every avatar has."""
+    """Returns whether the preview has the dimensions of the file itself, as every avatar's does."""
     return media.kind == "image" and max(media.width, media.height) <= PREVIEW_SIDE
 
 
 def remake_preview(media: Media) -> None:
-    """Of an image, or the poster of a video. A file that can't be read stays as it is."""
+    """Recreates an image's preview or a video's poster. Does nothing if the file is unreadable."""
     with files.work_folder() as folder:
         try:
             preview = processing.make_preview(files.fetch(media.file_key, folder), folder)
@@ -31,15 +31,15 @@ def remake_preview(media: Media) -> None:
 
 
 def remake_file(media: Media) -> None:
-    """Copies the preview, which must be whole."""
+    """Copies the preview, which must have the full size."""
     with files.work_folder() as folder:
         preview = files.fetch(media.preview_key, folder)
         _replace(media, "file", preview, Path(media.preview_key).suffix)
 
 
-def _replace(media: Media, which: str, path: Path, suffix: str = "") -> None:
-    """The key is new, so a crash leaves a file without a row, never half a file with one."""
+def _replace(media: Media, field_prefix: str, path: Path, suffix: str = "") -> None:
+    """Saves under a new key, so a crash leaves an orphaned file, never a row with half a file."""
     with path.open("rb") as content:
         key = files.save(files.new_key(media.id, suffix or path.suffix), content)
-    values = {f"{which}_key": key, f"{which}_bytes": path.stat().st_size}
+    values = {f"{field_prefix}_key": key, f"{field_prefix}_bytes": path.stat().st_size}
     change(Media.objects.filter(id=media.id, state=State.READY), **values)

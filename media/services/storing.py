@@ -10,7 +10,7 @@ from media.processing import Processed
 
 
 def in_progress(media: Media) -> QuerySet[Media]:
-    """Its row, unless it was removed meanwhile or another worker took over."""
+    """Selects the upload's row, unless it was removed meanwhile or another worker took over."""
     return Media.objects.filter(id=media.id, state=State.PROCESSING, attempts=media.attempts)
 
 
@@ -19,7 +19,7 @@ def store(media: Media, result: Processed) -> dict[str, Any]:
 
     The row names the files first, so after a crash they are pruned with it.
     """
-    files.delete([media.file_key, media.preview_key])  # of an earlier attempt
+    files.delete([media.file_key, media.preview_key])  # left by an earlier attempt
     paths = {files.new_key(media.id, path.suffix): path for path in (result.file, result.preview)}
     file_key, preview_key = paths
     in_progress(media).update(file_key=file_key, preview_key=preview_key)

@@ -24,7 +24,7 @@ from media.services.storing import in_progress, store
 
 log = logging.getLogger(__name__)
 
-_ROUNDING = 0.001  # by which a client's fractions may exceed the image
+_ROUNDING = 0.001  # a client's rounded fractions may exceed the image by this much
 
 
 def upload(
@@ -36,27 +36,30 @@ def upload(
     crop: str | None = None,
     key: str | None = None,
 ) -> Media:
-    """`upload_key` is one of `common.uploads`. A repeated idempotency `key` returns its upload."""
+    """Processes the file that `common.uploads` stored under `upload_key`, and returns its row.
+
+    A repeated idempotency `key` returns the earlier upload.
+    """
     box = _read_crop(crop, purpose) if crop else None
-    draft = Media(user_id=user_id, purpose=purpose, alt=alt, state=State.PROCESSING)
+    new_media = Media(user_id=user_id, purpose=purpose, alt=alt, state=State.PROCESSING)
     with files.work_folder() as folder:
         source = _fetch(upload_key, folder)
-        draft.upload_digest = files.digest_of(source)
+        new_media.upload_digest = files.digest_of(source)
         if key is not None:
             check_key(key)
-            draft.request_hash = _hash(draft.upload_digest, f"{purpose} {box} {alt}")
-        media = _find_repeated(draft, key)
+            new_media.request_hash = _hash(new_media.upload_digest, f"{purpose} {box} {alt}")
+        media = _find_repeated(new_media, key)
         if media is None:
-            check_file(draft.upload_digest, user_id=user_id)
-            _check_quotas(draft)  # before the work, and again under a lock
+            check_file(new_media.upload_digest, user_id=user_id)
+            _check_quotas(new_media)  # before the work, and again under a lock
             result = _process(source, folder, purpose, box)
-            draft.kind = result.kind
+            new_media.kind = result.kind
             if isinstance(result, processing.Pending):
                 uploads.keep(upload_key)
-                draft.upload_key, draft.file_bytes = upload_key, source.stat().st_size
+                new_media.upload_key, new_media.file_bytes = upload_key, source.stat().st_size
             else:
-                draft.file_bytes = result.file.stat().st_size
-            media = _create(draft, result, key)
+                new_media.file_bytes = result.file.stat().st_size
+            media = _create(new_media, result, key)
     if media.upload_key != upload_key and uploads.find_at_hand(upload_key) is None:
         with suppress(Unavailable):  # then the worker deletes it
             files.delete([upload_key])
@@ -86,13 +89,13 @@ def _hash(digest: str, fields: str) -> str:
     return hashlib.sha256(bytes.fromhex(digest) + fields.encode()).hexdigest()
 
 
-def _find_repeated(draft: Media, key: str | None) -> Media | None:
+def _find_repeated(new_media: Media, key: str | None) -> Media | None:
     if key is None:
         return None
-    earlier = Media.objects.filter(user_id=draft.user_id, idempotency_key=key).first()
-    if earlier and earlier.request_hash != draft.request_hash:
+    earlier_upload = Media.objects.filter(user_id=new_media.user_id, idempotency_key=key).first()
+    if earlier_upload and earlier_upload.request_hash != new_media.request_hash:
         raise reused_key()
-    return earlier
+    return earlier_upload
 
 
 def _process(
@@ -107,55 +110,59 @@ def _process(
 
 
 def _create(
-    draft: Media, result: processing.Processed | processing.Pending, key: str | None
+    new_media: Media, result: processing.Processed | processing.Pending, key: str | None
 ) -> Media:
-    """The key is written last, so a repeated request never finds half an upload."""
-    with_new_id(lambda id: _insert(draft, id), model=Media)
+    """Saves the row and files. The key is written last, so a retry never finds half an upload."""
+    with_new_id(lambda id: _insert(new_media, id), model=Media)
     try:
         if isinstance(result, processing.Processed):
-            values = store(draft, result)
+            values = store(new_media, result)
         else:
             values = {"due_at": timezone.now()}
         with atomic("media"):
-            in_progress(draft).update(idempotency_key=key or "", **values)
+            in_progress(new_media).update(idempotency_key=key or "", **values)
     except Exception as error:
         with suppress(*OUTAGES):
-            remove(in_progress(draft))
-        if isinstance(error, IntegrityError) and (parallel := _find_repeated(draft, key)):
-            return parallel
+            remove(in_progress(new_media))
+        if isinstance(error, IntegrityError) and (
+            concurrent_upload := _find_repeated(new_media, key)
+        ):
+            return concurrent_upload
         raise
-    return selectors.get_own(draft.id, user_id=draft.user_id)
+    return selectors.get_own(new_media.id, user_id=new_media.user_id)
 
 
-def _insert(draft: Media, id: int) -> None:
+def _insert(new_media: Media, id: int) -> None:
     with atomic("media"):
-        lock("media", f"uploads of {draft.user_id}")
-        _check_quotas(draft)
-        draft.id, draft.unused_since = id, timezone.now()
-        draft.save(force_insert=True)
+        lock("media", f"uploads of {new_media.user_id}")
+        _check_quotas(new_media)
+        new_media.id, new_media.unused_since = id, timezone.now()
+        new_media.save(force_insert=True)
 
 
-def _check_quotas(draft: Media) -> None:
+def _check_quotas(new_media: Media) -> None:
     size = F("file_bytes") + F("preview_bytes")
     is_recent = Q(id__gte=first_id_at(timezone.now() - timedelta(days=1)))
-    kept = Media.objects.filter(user_id=draft.user_id, state__in=(State.PROCESSING, State.READY))
-    used = kept.aggregate(
+    user_uploads = Media.objects.filter(
+        user_id=new_media.user_id, state__in=(State.PROCESSING, State.READY)
+    )
+    usage = user_uploads.aggregate(
         count=Count("id"),
         bytes=Sum(size, default=0),
         recent=Sum(size, filter=is_recent, default=0),
         videos=Count("id", filter=~Q(upload_key="")),
     )
-    is_full = used["bytes"] + draft.file_bytes > limits.QUOTA_BYTES
-    if is_full or used["count"] >= limits.QUOTA_UPLOADS:
+    is_full = usage["bytes"] + new_media.file_bytes > limits.QUOTA_BYTES
+    if is_full or usage["count"] >= limits.QUOTA_UPLOADS:
         raise Invalid.of_field(
             "file",
             f"exceeds your quota of {limits.QUOTA_BYTES // limits.MEGABYTE:,} MB in "
             f"{limits.QUOTA_UPLOADS:,} files; deleting tweets frees their space a day later",
         )
-    if used["recent"] + draft.file_bytes > limits.QUOTA_DAILY_BYTES:
+    if usage["recent"] + new_media.file_bytes > limits.QUOTA_DAILY_BYTES:
         megabytes = limits.QUOTA_DAILY_BYTES // limits.MEGABYTE
         raise TooMany(f"you can upload {megabytes:,} MB a day: try again later", retry_after=3600)
-    if draft.upload_key and used["videos"] >= limits.QUOTA_WAITING_VIDEOS:
+    if new_media.upload_key and usage["videos"] >= limits.QUOTA_WAITING_VIDEOS:
         raise TooMany(
             f"{limits.QUOTA_WAITING_VIDEOS} of your videos are being processed: wait for one",
             retry_after=10,

@@ -1,6 +1,6 @@
-"""Gives pictures new names when somebody loses the right to see them.
+"""Gives uploads new names when somebody loses the right to see them.
 
-A needless new name only makes readers load the tweet again, so every doubt leads to one.
+A needless new name only makes readers load the tweet again, so any doubt leads to a new name.
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -32,62 +32,68 @@ WITH asked (id) AS ({rows}) SELECT id FROM asked WHERE EXISTS (
 
 
 def release_deleted(tweet_ids: Mapping[int, int]) -> None:
-    """`tweet_ids` maps uploads to the deleted tweets that showed them."""
+    """Releases the uploads of deleted tweets. `tweet_ids` maps each upload to its tweet."""
     if not tweet_ids:
         return
     rows = Media.objects.filter(id__in=list(tweet_ids))
-    deleted = set(tweet_ids.values())
-    rename(rows.exclude(held_by(deleted)))  # their holder is unknown, or a newer tweet
-    release(rows.filter(held_by(deleted)))
+    deleted_ids = set(tweet_ids.values())
+    rename(rows.exclude(held_by(deleted_ids)))  # their holder is unknown, or a newer tweet
+    release(rows.filter(held_by(deleted_ids)))
 
 
 def release_from_tweets(authors: Mapping[int, int], *, moderated: Collection[int]) -> None:
-    """Does the same for events that name no uploads, and removes those of `moderated` tweets.
+    """Releases uploads for events that name none, and removes the uploads of moderated tweets.
 
     `authors` maps deleted tweets to their authors.
     """
-    own = Media.objects.filter(purpose="tweet", user_id__in=set(authors.values()))
-    if not own.exists():
+    author_uploads = Media.objects.filter(purpose="tweet", user_id__in=set(authors.values()))
+    if not author_uploads.exists():
         return
-    # A deleted tweet may have shown a picture that is older than it and is now in a newer tweet.
+    # A deleted tweet may have shown an upload that is older than it and is now in a newer tweet.
     posted_again = Q()
     for tweet_id, user_id in authors.items():
         posted_again |= Q(user_id=user_id, id__lt=tweet_id, holder_id__gt=tweet_id)
-    remove_and_ban(list(own.filter(holder_id__in=moderated).values_list("id", flat=True)))
+    remove_and_ban(
+        list(author_uploads.filter(holder_id__in=moderated).values_list("id", flat=True))
+    )
     _rename_claimed(set(authors.values()))
-    rename(own.filter(posted_again))
-    release(own.filter(holder_id__in=list(authors)))
+    rename(author_uploads.filter(posted_again))
+    release(author_uploads.filter(holder_id__in=list(authors)))
 
 
 def rename_in_tweets(authors: Mapping[int, int]) -> None:
-    """`authors` maps tweets that lost a mention to their authors."""
+    """Renames the uploads of tweets that lost a mention. `authors` maps tweets to their authors."""
     _rename_claimed(set(authors.values()))
     rename(Media.objects.filter(RESTRICTED, held_by(list(authors))))
 
 
-def rename_of_authors(losses: Mapping[int, Collection[int]]) -> None:
-    """Maps each author to the users who are blocked or block, or to none for a lost follower."""
-    _rename_claimed(set(losses))
-    for user_id, other_ids in losses.items():
+def rename_of_authors(other_ids_by_author: Mapping[int, Collection[int]]) -> None:
+    """Renames the authors' restricted uploads after blocks or lost followers.
+
+    Each author maps to the other users of the blocks, or to no users for a lost follower.
+    """
+    _rename_claimed(set(other_ids_by_author))
+    for user_id, other_ids in other_ids_by_author.items():
         rename_slice(user_id, other_ids=tuple(sorted(other_ids)))
 
 
 def rename_for_followers(author_ids: Collection[int]) -> None:
-    """The authors have lost a follower. Publishes a slice for each who has media for followers."""
+    """Publishes a slice for each author who lost a follower and has followers-only media."""
     for ids in batched(author_ids, BATCH):
         _rename_claimed(ids)
-        found = execute_with_values("media", _WITH_MEDIA_FOR_FOLLOWERS, [(id,) for id in ids])
+        author_rows = execute_with_values("media", _WITH_MEDIA_FOR_FOLLOWERS, [(id,) for id in ids])
         now = timezone.now()
         slices = (
-            RenamingSliced(user_id=id, other_ids=(), before_id=MAX_ID, at=now) for (id,) in found
+            RenamingSliced(user_id=id, other_ids=(), before_id=MAX_ID, at=now)
+            for (id,) in author_rows
         )
         publish_alone(*slices, service="media")
 
 
 def rename_slice(user_id: int, *, other_ids: tuple[int, ...], before_id: int = MAX_ID) -> None:
-    """Renames among the author's next pictures, newest first, and publishes the next slice.
+    """Renames among the author's next uploads, newest first, and publishes the next slice.
 
-    A lost follower could see all pictures for followers. A block ends follows by their own events,
+    A lost follower could see all uploads for followers. A block ends follows by their own events,
     so it concerns only the tweets that address the other user.
     """
     rows = newest_of(Media.objects.filter(RESTRICTED, id__lt=before_id), "user_id", user_id)
@@ -97,31 +103,35 @@ def rename_slice(user_id: int, *, other_ids: tuple[int, ...], before_id: int = M
     rename(Media.objects.filter(id__in=_shown_to(set(other_ids), ids) if other_ids else ids))
     if len(ids) == BATCH:
         now = timezone.now()
-        following = RenamingSliced(user_id=user_id, other_ids=other_ids, before_id=ids[-1], at=now)
-        publish_alone(following, service="media")
+        next_slice = RenamingSliced(user_id=user_id, other_ids=other_ids, before_id=ids[-1], at=now)
+        publish_alone(next_slice, service="media")
 
 
 def _shown_to(user_ids: set[int], media_ids: Sequence[int]) -> set[int]:
-    """Leaves out the pictures of tweets that address none of the users."""
+    """Leaves out the uploads of tweets that address none of the users."""
     try:
-        found = tweets.get_tweets_by_media(media_ids)
+        holder_tweets = tweets.get_tweets_by_media(media_ids)
     except Unavailable:  # new names do not wait for the end of an outage
-        found = []
-    others = (tweet for tweet in found if user_ids.isdisjoint(tweet.recipient_ids))
-    return set(media_ids).difference(copy.id for tweet in others for copy in tweet.media)
+        holder_tweets = []
+    unrelated_tweets = (
+        tweet for tweet in holder_tweets if user_ids.isdisjoint(tweet.recipient_ids)
+    )
+    return set(media_ids).difference(copy.id for tweet in unrelated_tweets for copy in tweet.media)
 
 
 def release_from_profiles(user_ids: Collection[int]) -> None:
     """Releases the avatars and headers that the users have replaced."""
     rows = Media.objects.filter(user_id__in=user_ids).exclude(purpose="tweet")
     rows = rows.exclude(holder_id=None, claimed_at=None)
-    if rows.update(claimed_at=timezone.now()):  # voids the answers that others are waiting for
+    if rows.update(claimed_at=timezone.now()):  # invalidates concurrent reconciliations
         reconcile(rows)
 
 
 def _rename_claimed(user_ids: Collection[int]) -> None:
-    """Finds the tweets of the users' claimed pictures, and renames those whose tweet is unknown."""
-    claimed = Media.objects.filter(purpose="tweet", user_id__in=user_ids, claimed_at__isnull=False)
+    """Finds the tweets of the users' claimed uploads, and renames those whose tweet is unknown."""
+    claimed_uploads = Media.objects.filter(
+        purpose="tweet", user_id__in=user_ids, claimed_at__isnull=False
+    )
     with suppress(Unavailable):
-        reconcile(claimed)
-    rename(claimed)
+        reconcile(claimed_uploads)
+    rename(claimed_uploads)
