@@ -41,27 +41,27 @@ def apply_command(subscriber: Subscriber, content: bytes) -> Command:
     count_message(subscriber.viewer_id)
     body: Any = _BODY.run_validation(read_json(content))
     topics = set(subscriber.topics) - parse_topics(body["unsubscribe"])
-    added = parse_topics(body["subscribe"]) - topics
-    _check_visible(added, subscriber.viewer_id)
-    topics |= added
+    added_topics = parse_topics(body["subscribe"]) - topics
+    _check_visible(added_topics, subscriber.viewer_id)
+    topics |= added_topics
     check_number(topics)
     presence.connect(subscriber.id, user_id=subscriber.viewer_id, topics=topics)
-    watched = subscriber.watched if body["watch"] is None else parse_watched(body["watch"])
-    return Command(topics=topics, watched=watched, resume=read_last_id(body["resume"]))
+    watched_ids = subscriber.watched if body["watch"] is None else parse_watched(body["watch"])
+    return Command(topics=topics, watched=watched_ids, resume=read_last_id(body["resume"]))
 
 
 def parse_watched(ids: Iterable[str]) -> set[int]:
-    """Ignores ids that don't parse, because no tweet has them."""
+    """Parses tweet ids. Ignores malformed ids, because no tweet has them."""
     return {id for text in ids if (id := parse_id(text))}
 
 
 def read_last_id(text: str | None) -> EventId | None:
-    """Returns for other text an id that is too old, which leads to a `reset`."""
+    """Parses an event id. A malformed id counts as too old, which leads to a `reset`."""
     return None if text is None else parse_event_id(text) or EventId("", START)
 
 
 def show_error(error: Exception) -> bytes:
-    """The error as the API answers it."""
+    """Returns the error's JSON in the API's format."""
     return orjson.dumps(handle(error, {}).data["error"])
 
 
@@ -75,6 +75,8 @@ def count_message(user_id: int) -> None:
 def _check_visible(topics: set[str], viewer_id: int) -> None:
     """Raises `NotFound` for a thread that the viewer may not see."""
     ids = {id for topic in topics if (id := tweet_of(topic))}
-    visible = {one.tweet_id for one in load(sorted(ids), viewer_id=viewer_id) if one.is_visible}
-    if ids - visible:
-        raise NotFound(f"there is no tweet {min(ids - visible)}")
+    visible_ids = {
+        tweet.tweet_id for tweet in load(sorted(ids), viewer_id=viewer_id) if tweet.is_visible
+    }
+    if ids - visible_ids:
+        raise NotFound(f"there is no tweet {min(ids - visible_ids)}")

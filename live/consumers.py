@@ -12,7 +12,7 @@ from live.hub import Hub, hub
 from live.positions import EventId
 from live.subscriber import TOO_SLOW, Ended, Event, Subscriber
 
-# Events begin after the client's first message, which may say where to resume, or after this.
+# Events begin after the client's first message, which may say where to resume, or after this time.
 START_SECONDS = 1.0
 _STALLED_SECONDS = 30.0
 
@@ -24,11 +24,11 @@ class LiveConsumer(AsyncWebsocketConsumer):
     sending: asyncio.Task[None] | None = None
 
     async def connect(self) -> None:
-        """The handshake (`live.views.LiveView`) has authenticated the client."""
+        """Accepts a client that the handshake (`live.views.LiveView`) has authenticated."""
         self.subscriber = self.scope["subscriber"]  # type: ignore[typeddict-item]
         self.hub = hub()
-        offered = self.scope["subprotocols"]
-        await self.accept(PROTOCOL if PROTOCOL in offered else None)
+        offered_protocols = self.scope["subprotocols"]
+        await self.accept(PROTOCOL if PROTOCOL in offered_protocols else None)
         loop = asyncio.get_running_loop()
         self.timer = loop.call_later(START_SECONDS, self._start, None)
 

@@ -20,7 +20,7 @@ from live.hub import Hub, hub
 from live.subscriber import Ended, Event, Subscriber
 from live.views import admit, check_streaming
 
-_REFRESH_SECONDS = 60  # of a client's topics
+_REFRESH_SECONDS = 60  # how often a client's topics are read again
 
 
 class DialectStream(StreamingHttpResponse):
@@ -32,7 +32,7 @@ class DialectStream(StreamingHttpResponse):
 
 
 def connect(request: HttpRequest, client: Client) -> DialectStream:
-    """Any origin may connect, because no cookie counts."""
+    """Opens a client's stream. Any origin may connect, because cookies are ignored."""
     check_streaming(request)
     subscriber = Subscriber(client.session, client.find_topics(), client=client)
     admit(subscriber)
@@ -61,28 +61,31 @@ class DialectConsumer(LiveConsumer):
 
 
 async def _stream(subscriber: Subscriber) -> AsyncIterator[bytes]:
-    current = hub()
+    current_hub = hub()
     try:
-        await current.join(subscriber, None)
+        await current_hub.join(subscriber, None)
         while True:
-            event = await _next_event(current, subscriber)
-            # A comment keeps the connection open, and tells that it is.
+            event = await _next_event(current_hub, subscriber)
+            # A comment keeps the connection open, and shows the client that it is alive.
             if text := ":\n" if event.name in ("subscribed", "ping") else "".join(event.frames):
                 yield text.encode()
     except Ended:
         pass
     finally:
-        current.leave(subscriber)
+        current_hub.leave(subscriber)
 
 
-async def _next_event(current: Hub, subscriber: Subscriber) -> Event:
-    """Raises `Ended`. The hub's pings wake an idle connection, too."""
+async def _next_event(current_hub: Hub, subscriber: Subscriber) -> Event:
+    """Waits for the next event, and refreshes the topics when due. Raises `Ended`.
+
+    The hub's pings wake an idle connection, too.
+    """
     if time.monotonic() > subscriber.followed_at + _REFRESH_SECONDS:
-        topics = before = subscriber.topics
+        topics = previous_topics = subscriber.topics
         with suppress(ServiceError, *OUTAGES):
-            topics = await current.run(_register, subscriber)
-        if subscriber.topics is before:  # else a message has changed them meanwhile
-            current.subscribe(subscriber, topics, ())
+            topics = await current_hub.run(_register, subscriber)
+        if subscriber.topics is previous_topics:  # no message has changed them meanwhile
+            current_hub.subscribe(subscriber, topics, ())
     event = await subscriber.next()
     if event.name == RESET:
         raise Ended(1012, "updates were lost; connect again")

@@ -57,12 +57,12 @@ from messaging.worker import Handler, Worker
 
 _Find = Callable[[Any], Iterator[Record]]
 
-# A user who gets more at once loads the list again.
+# A user who gets more follow requests at once loads the list again.
 _MOST_REQUESTS = 10
 
 
 def _writing(find_records: _Find) -> Handler:
-    """A handler that appends the records of its events."""
+    """Turns a generator of records into a handler that appends them to the log."""
 
     @wraps(find_records)
     def handle(events: Sequence[Any]) -> None:
@@ -78,34 +78,44 @@ def _writing(find_records: _Find) -> Handler:
 
 @_writing
 def add_tweets(events: Sequence[TweetCreated]) -> Iterator[Record]:
-    """For clients that look at public tweets, a hashtag, a thread or a list of people."""
+    """Announces tweets to the clients that view public tweets, a hashtag, a thread or a list."""
     _count_answered(events)
-    topics = {event.id: _lists_of(event, hashtags(event.content)) for event in events}
-    read = set(presence.find_subscribed({one for found in topics.values() for one in found}))
-    for id, found in topics.items():
-        if wanted := tuple(topic for topic in found if topic in read):
-            yield Record(event=TWEET, subject_id=id, topics=wanted)
+    topics_by_id = {event.id: _lists_of(event, hashtags(event.content)) for event in events}
+    subscribed_topics = set(
+        presence.find_subscribed(
+            {topic for tweet_topics in topics_by_id.values() for topic in tweet_topics}
+        )
+    )
+    for id, tweet_topics in topics_by_id.items():
+        if record_topics := tuple(topic for topic in tweet_topics if topic in subscribed_topics):
+            yield Record(event=TWEET, subject_id=id, topics=record_topics)
 
 
 @_writing
 def edit_tweets(events: Sequence[TweetEdited]) -> Iterator[Record]:
-    """For those who may no longer see the tweet, it is deleted."""
-    changed: defaultdict[int, set[str]] = defaultdict(set)
-    unmentioned: defaultdict[int, set[int]] = defaultdict(set)
+    """Announces edits. Users who may no longer see the tweet get a deletion."""
+    changed_tags: defaultdict[int, set[str]] = defaultdict(set)
+    unmentioned_ids: defaultdict[int, set[int]] = defaultdict(set)
     for event in events:
-        changed[event.id].update(event.changed_tags)
-        unmentioned[event.id].update(event.unmentioned_ids)
-    found = tweets.get_tweets(changed)
-    tags_of = {tweet.id: changed[tweet.id].union(hashtags(tweet.content)) for tweet in found}
-    readers = _Readers({tweet.user_id for tweet in found}, set().union(*tags_of.values()))
-    for tweet in found:
-        tags = tags_of[tweet.id]
+        changed_tags[event.id].update(event.changed_tags)
+        unmentioned_ids[event.id].update(event.unmentioned_ids)
+    edited_tweets = tweets.get_tweets(changed_tags)
+    tags_by_id = {
+        tweet.id: changed_tags[tweet.id].union(hashtags(tweet.content)) for tweet in edited_tweets
+    }
+    readers = _Readers(
+        {tweet.user_id for tweet in edited_tweets}, set().union(*tags_by_id.values())
+    )
+    for tweet in edited_tweets:
+        tags = tags_by_id[tweet.id]
         topics = (*_lists_of(tweet, tags), *_pages_of(tweet.id))
         yield Record(event=EDITED, subject_id=tweet.id, topics=topics)
         yield _at_home(EDITED, tweet.id, readers.of_tweet(tweet, tags))
-        if (allowed := readers.allowed(tweet)) is not None:
-            lost = sorted(unmentioned[tweet.id].difference(allowed))
-            yield Record(event=DELETED, subject_id=tweet.id, topics=(HOME, *topics), user_ids=lost)
+        if (allowed_ids := readers.allowed(tweet)) is not None:
+            excluded_ids = sorted(unmentioned_ids[tweet.id].difference(allowed_ids))
+            yield Record(
+                event=DELETED, subject_id=tweet.id, topics=(HOME, *topics), user_ids=excluded_ids
+            )
 
 
 @_writing
@@ -147,7 +157,7 @@ def _count_answered(events: Sequence[TweetCreated] | Sequence[TweetDeleted]) -> 
 
 
 def _lists_of(tweet: Any, tags: Collection[str]) -> list[str]:
-    """The lists that show the tweet, which may be an event: public ones, thread and author."""
+    """Returns the topics of the lists that show the tweet. `tweet` may also be an event."""
     topics = []
     if tweet.visibility == tweets.PUBLIC:
         topics = [f"tag:{tag}" for tag in tags]
@@ -167,15 +177,15 @@ def _at_home(event: str, entry_id: int, user_ids: Collection[int]) -> Record:
 
 
 def _pages_of(tweet_id: int) -> tuple[str, str]:
-    """The topics of clients that show the tweet."""
+    """Returns the topics of clients that show the tweet."""
     return f"tweet:{tweet_id}", f"watch:{tweet_id}"
 
 
 class _Readers:
-    """The connected users whose timelines have some tweets.
+    """The connected users whose timelines have certain tweets.
 
-    Asks once for the followers of all authors, and for each with more than 10,000 who of the
-    connected users follows it.
+    One call fetches the followers of all authors. For an author with more than 10,000, another call
+    asks which of the connected users are followers.
     """
 
     def __init__(self, author_ids: Collection[int], tags: Collection[str] = ()) -> None:
@@ -193,18 +203,18 @@ class _Readers:
         return self._followers[user_id] | self._connected.intersection([user_id])
 
     def of_tweet(self, tweet: tweets.Tweet | TweetDeleted, tags: Collection[str]) -> set[int]:
-        """`tags` are those that it has or had."""
+        """Returns the tweet's connected readers. `tags` are its current and former hashtags."""
         if tweet.visibility == tweets.MENTIONED:
             return self._connected.intersection([tweet.user_id, *tweet.mentioned_ids])
-        found = self.of_author(tweet.user_id)
+        user_ids = self.of_author(tweet.user_id)
         if tweet.visibility == tweets.PUBLIC:
-            found = found | accounts.find_tag_followers(
+            user_ids = user_ids | accounts.find_tag_followers(
                 self._followed_tags.intersection(tags), among=self._connected
             )
-        return found
+        return user_ids
 
     def allowed(self, tweet: tweets.Tweet | TweetDeleted) -> list[int] | None:
-        """The connected users who could see the tweet; None is everyone.
+        """Returns the connected users who could see the tweet, or None if everyone could.
 
         Others must not learn from its deletion that it existed.
         """
@@ -222,9 +232,13 @@ def _to_connected(find_records: _Find) -> _Find:
     @wraps(find_records)
     def find(events: Sequence[Any]) -> Iterator[Record]:
         records = list(find_records(events))
-        connected = presence.find_connected({id for one in records for id in one.user_ids or ()})
-        for one in records:
-            yield replace(one, user_ids=[id for id in one.user_ids or () if id in connected])
+        connected_ids = presence.find_connected(
+            {id for record in records for id in record.user_ids or ()}
+        )
+        for record in records:
+            yield replace(
+                record, user_ids=[id for id in record.user_ids or () if id in connected_ids]
+            )
 
     return find
 
@@ -234,7 +248,9 @@ def _to_connected(find_records: _Find) -> _Find:
 def show_requests(
     events: Sequence[FollowRequested] | Sequence[FollowAccepted] | Sequence[FollowRefused],
 ) -> Iterator[Record]:
-    """Somebody who unlocks an account may accept thousands."""
+    """Announces requests, or a reset if there are many: unlocking an account may accept
+    thousands.
+    """
     followers: defaultdict[int, list[int]] = defaultdict(list)
     for event in events:
         followers[event.following_id].append(event.follower_id)
@@ -251,7 +267,7 @@ def show_requests(
 @_writing
 @_to_connected
 def hide_people(events: Sequence[UserBlocked] | Sequence[UserMuted]) -> Iterator[Record]:
-    """Blocked users load their pages again, and do not learn who blocks them."""
+    """Hides blocked and muted users. A blocked user only gets a reset, which names nobody."""
     for event in events:
         if isinstance(event, UserMuted):
             yield _hidden(event.muted_id, event.user_id, event=MUTED)

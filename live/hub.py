@@ -1,7 +1,7 @@
 """Delivers the log's records to the clients of this process.
 
 A thread follows the log; the event loop owns everything else. Each record passes through three
-steps: match it with subscribers, read what it shows as each viewer may see it, put the events into
+steps: match it with subscribers, load its content as each viewer may see it, put the events into
 the subscribers' queues.
 
 No event is lost or repeated when a client joins: it gets the records that were matched before from
@@ -47,8 +47,8 @@ T = TypeVar("T")
 
 PING_SECONDS = 15
 _THREADS = 4
-# A client that resumes gets the edits of so long before its last event again: it may lack some that
-# were held back.
+# A client that resumes gets the edits from this long before its last event again, because it may
+# lack edits that were held back.
 _EDITS_REPEATED_MS = 3000
 
 log = logging.getLogger(__name__)
@@ -58,10 +58,10 @@ class Hub:
     def __init__(self) -> None:
         self._window = Window()
         self._epoch = ""
-        self._delivered = EventId("", START)  # all subscribers have the events up to this one
-        self._counted_at = 0  # up to when counts were read
+        self._delivered = EventId("", START)  # all subscribers have the events up to this id
+        self._counted_at = 0  # the time up to which counts were read
         self._edited: set[int] = set()  # tweets whose edits were sent in this second
-        self._held_edits: list[Matched] = []  # later ones of the same tweets
+        self._held_edits: list[Matched] = []  # later edits of the same tweets
         self._subscribers: set[Subscriber] = set()
         self._by_topic: defaultdict[str, set[Subscriber]] = defaultdict(set)
         self._by_user: defaultdict[int, set[Subscriber]] = defaultdict(set)
@@ -86,7 +86,7 @@ class Hub:
     # Clients
 
     async def join(self, subscriber: Subscriber, after: EventId | None) -> None:
-        """Starts the subscriber's events: after this one, or from now on.
+        """Starts the subscriber's events after the event `after`, or from now on.
 
         The first event says so; it is `reset` if the client must load its pages again.
         """
@@ -96,23 +96,23 @@ class Hub:
         if after is None:
             subscriber.release(_of_all_topics("subscribed", subscriber, position))
             return
-        missed = self._find_missed(subscriber, after)
-        if missed is None:
+        missed_matches = self._find_missed(subscriber, after)
+        if missed_matches is None:
             subscriber.release(_of_all_topics(RESET, subscriber, position))
             return
         subscriber.last_id = after
-        events = [event for _, event in await self._present(missed)]
+        events = [event for _, event in await self._present(missed_matches)]
         subscriber.release(*events, _of_all_topics("subscribed", subscriber, position))
 
     def leave(self, subscriber: Subscriber) -> None:
-        """Idempotent. The subscriber need not have joined."""
+        """Removes the subscriber. It is idempotent, and the subscriber need not have joined."""
         self._remove(subscriber)
         self._pool.submit(_disconnect, subscriber)
 
     def subscribe(
         self, subscriber: Subscriber, topics: Collection[str], watched: Collection[int]
     ) -> None:
-        """The client gets the events of new topics after the answer."""
+        """Replaces the subscriptions. The events of new topics follow the confirmation."""
         is_new = topics != subscriber.topics
         has_joined = subscriber in self._subscribers  # and has not left
         self._remove(subscriber)
@@ -143,11 +143,11 @@ class Hub:
         _discard(self._by_user, subscriber.viewer_id, subscriber)
 
     def _find_missed(self, subscriber: Subscriber, after: EventId) -> Sequence[Matched] | None:
-        """The records since this event, or None if they can't be replayed."""
+        """Returns the records since this event, or None if they can't be replayed."""
         if after.epoch != self._epoch or not self._window.can_replay(after.position):
             return None
         since = Position(after.position.ms - _EDITS_REPEATED_MS, 0)
-        missed = [
+        missed_matches = [
             Matched(
                 EventId(self._epoch, max(position, after.position)), record, {subscriber: topics}
             )
@@ -156,13 +156,13 @@ class Hub:
             and (topics := _topics_of(record, subscriber))
             and record.concerns(subscriber.viewer_id)
         ]
-        missed = merge_edits(missed)
-        return missed if len(missed) <= MAX_MISSED else None
+        missed_matches = merge_edits(missed_matches)
+        return missed_matches if len(missed_matches) <= MAX_MISSED else None
 
     # The log
 
     def _follow(self, loop: asyncio.AbstractEventLoop) -> None:
-        """Runs in a thread."""
+        """Reads the log in a thread, and passes each batch to the event loop."""
         for batch in reader.follow(self._stop):
             if self._stop.is_set():
                 return
@@ -174,13 +174,13 @@ class Hub:
     async def _take(self, batch: Batch) -> None:
         if batch.epoch != self._epoch or batch.has_gap:
             self._begin(batch.epoch)
-        added = self._window.add(batch.records, floor=batch.floor)
-        matched = self._match(added) if self._is_ready.is_set() else []
-        matched = self._hold_edits(matched)
-        if matched:
-            for subscriber, event in await self._present(matched):
+        new_records = self._window.add(batch.records, floor=batch.floor)
+        matches = self._match(new_records) if self._is_ready.is_set() else []
+        matches = self._hold_edits(matches)
+        if matches:
+            for subscriber, event in await self._present(matches):
                 subscriber.put(event)
-            for id, *_ in matched:
+            for id, *_ in matches:
                 LIVE_LAG.observe(max(time.time() - id.position.ms / 1000, 0.0))
         self._delivered = EventId(self._epoch, self._window.position)
         if batch.is_last:
@@ -197,45 +197,53 @@ class Hub:
             else:
                 subscriber.put_now(_of_all_topics(RESET, subscriber, self._delivered))
 
-    def _match(self, logged: Sequence[Logged]) -> list[Matched]:
-        matched = []
-        for position, record in logged:
-            found = {
+    def _match(self, records: Sequence[Logged]) -> list[Matched]:
+        matches = []
+        for position, record in records:
+            subscribers = {
                 subscriber: topics
                 for subscriber in self._candidates(record)
                 if (topics := _topics_of(record, subscriber))
             }
-            if found:
-                matched.append(Matched(EventId(self._epoch, position), record, found))
-        return matched
+            if subscribers:
+                matches.append(Matched(EventId(self._epoch, position), record, subscribers))
+        return matches
 
-    def _hold_edits(self, matched: Sequence[Matched]) -> list[Matched]:
-        """Leaves out edits of tweets whose last one was sent in this second."""
-        sent = []
-        for one in matched:
-            if one.record.event == EDITED and one.record.subject_id in self._edited:
-                self._held_edits.append(one)
+    def _hold_edits(self, matches: Sequence[Matched]) -> list[Matched]:
+        """Leaves out edits of tweets whose previous edit was sent in this second."""
+        due_matches = []
+        for match in matches:
+            if match.record.event == EDITED and match.record.subject_id in self._edited:
+                self._held_edits.append(match)
             else:
-                sent.append(one)
-        self._edited.update(one.record.subject_id for one in sent if one.record.event == EDITED)
-        return merge_edits(sent)
+                due_matches.append(match)
+        self._edited.update(
+            match.record.subject_id for match in due_matches if match.record.event == EDITED
+        )
+        return merge_edits(due_matches)
 
     def _candidates(self, record: Record) -> Collection[Subscriber]:
         if record.user_ids is None:
-            return {one for topic in record.topics for one in self._by_topic.get(topic, ())}
-        return [one for id in record.user_ids for one in self._by_user.get(id, ())]
+            return {
+                subscriber
+                for topic in record.topics
+                for subscriber in self._by_topic.get(topic, ())
+            }
+        return [subscriber for id in record.user_ids for subscriber in self._by_user.get(id, ())]
 
-    async def _present(self, matched: Sequence[Matched]) -> list[tuple[Subscriber, Event]]:
-        """Waits while a service that it needs is down."""
+    async def _present(self, matches: Sequence[Matched]) -> list[tuple[Subscriber, Event]]:
+        """Builds the events, and retries while a service that it needs is down."""
         for pause in waits(most=2.0):
             try:
-                return await self.run(present, matched)
+                return await self.run(present, matches)
             except (Unavailable, *OUTAGES) as error:
                 log.warning("live updates wait for a service, retrying in %.1f s: %s", pause, error)
                 await asyncio.sleep(pause)
             except Exception:
                 log.exception("events could not be read; their clients load their pages again")
-                for subscriber in {one for each in matched for one in each.subscribers}:
+                for subscriber in {
+                    subscriber for match in matches for subscriber in match.subscribers
+                }:
                     self.reset(subscriber)
                 break
         return []
@@ -243,10 +251,10 @@ class Hub:
     async def run(self, function: Callable[..., T], *args: Any) -> T:
         return await asyncio.get_running_loop().run_in_executor(self._pool, _call, function, *args)
 
-    # Repeated
+    # Periodic steps
 
     async def _repeat(self, step: Callable[[], Awaitable[None]], seconds: int) -> None:
-        """Each step has its own task, so that one that fails or hangs delays no other."""
+        """Repeats a step in its own task, so that a step that fails or hangs delays no other."""
         while True:
             try:
                 await step()
@@ -259,27 +267,27 @@ class Hub:
     async def _count(self) -> None:
         """Sends the counts of watched tweets that changed."""
         if any(subscriber.watched for subscriber in self._subscribers):
-            changed, self._counted_at = await self.run(read_changed, self._counted_at)
-            for id in changed:
+            changed_ids, self._counted_at = await self.run(read_changed, self._counted_at)
+            for id in changed_ids:
                 for subscriber in self._by_topic.get(f"watch:{id}", ()):
                     subscriber.uncounted.add(id)
-        watching: defaultdict[int, set[Subscriber]] = defaultdict(set)
+        watchers: defaultdict[int, set[Subscriber]] = defaultdict(set)
         for subscriber in self._subscribers:
             for id in () if subscriber.is_held else subscriber.uncounted:
-                watching[id].add(subscriber)
-        for subscriber, data in await self.run(present_counts, watching):
+                watchers[id].add(subscriber)
+        for subscriber, data in await self.run(present_counts, watchers):
             subscriber.put_now(
                 Event("counts", data, id=None if subscriber.is_held else self._delivered)
             )
-        for id, found in watching.items():
-            for subscriber in found:
+        for id, subscribers in watchers.items():
+            for subscriber in subscribers:
                 subscriber.uncounted.discard(id)
 
     async def _send_edits(self) -> None:
-        """Sends what became of the tweets whose edits were held back: one event for each."""
-        held, self._held_edits = self._held_edits, []
-        self._edited = {one.record.subject_id for one in held}
-        for subscriber, event in await self._present(merge_edits(held)) if held else ():
+        """Sends one event with the current state of each tweet whose edits were held back."""
+        held_edits, self._held_edits = self._held_edits, []
+        self._edited = {match.record.subject_id for match in held_edits}
+        for subscriber, event in await self._present(merge_edits(held_edits)) if held_edits else ():
             subscriber.put(replace(event, id=None))
 
     async def _ping(self) -> None:
@@ -305,7 +313,7 @@ def _of_all_topics(name: str, subscriber: Subscriber, id: EventId | None = None)
 
 
 def _topics_of(record: Record, subscriber: Subscriber) -> tuple[str, ...]:
-    """The record's topics that concern the client."""
+    """Returns the record's topics that concern the client."""
     return tuple(filter(subscriber.interests.__contains__, record.topics))
 
 
@@ -324,12 +332,17 @@ def _call(function: Callable[..., T], *args: Any) -> T:
 
 
 def _find_ended(subscribers: Sequence[Subscriber]) -> list[Subscriber]:
-    return [one for one in subscribers if one.session.has_ended]
+    return [subscriber for subscriber in subscribers if subscriber.session.has_ended]
 
 
 def _extend(subscribers: Sequence[Subscriber]) -> None:
     with outages_reset_clients():
-        presence.extend([(one.id, one.viewer_id, set(one.topics)) for one in subscribers])
+        presence.extend(
+            [
+                (subscriber.id, subscriber.viewer_id, set(subscriber.topics))
+                for subscriber in subscribers
+            ]
+        )
         append([Record(event=TICK, subject_id=0, topics=())])
 
 
@@ -342,10 +355,10 @@ _hubs: "WeakKeyDictionary[asyncio.AbstractEventLoop, Hub]" = WeakKeyDictionary()
 
 
 def hub() -> Hub:
-    """The hub of the running event loop. Its first client starts it."""
+    """Returns the hub of the running event loop. Its first client starts it."""
     loop = asyncio.get_running_loop()
-    found = _hubs.get(loop)
-    if found is None:
-        found = _hubs[loop] = Hub()
-        found.start()
-    return found
+    loop_hub = _hubs.get(loop)
+    if loop_hub is None:
+        loop_hub = _hubs[loop] = Hub()
+        loop_hub.start()
+    return loop_hub

@@ -32,6 +32,6 @@ class EventId(NamedTuple):
 
 
 def parse_event_id(text: str) -> EventId | None:
-    """None for any other text."""
-    found = _ID.fullmatch(text)
-    return found and EventId(found[1], Position(int(found[2]), int(found[3])))
+    """Returns None if the text is not an event id."""
+    match = _ID.fullmatch(text)
+    return match and EventId(match[1], Position(int(match[2]), int(match[3])))

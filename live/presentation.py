@@ -60,100 +60,105 @@ class Matched(NamedTuple):
     subscribers: Mapping[Subscriber, Topics]
 
 
-def merge_edits(matched: Sequence[Matched]) -> list[Matched]:
+def merge_edits(matches: Sequence[Matched]) -> list[Matched]:
     """Keeps the last edit of each tweet, for the subscribers of all its edits."""
-    last: dict[int, Matched] = {}
-    for one in matched:
-        if one.record.event == EDITED:
-            subscribers = dict(one.subscribers)
-            if earlier := last.get(one.record.subject_id):
-                for subscriber, topics in earlier.subscribers.items():
-                    others = subscribers.get(subscriber, ())
-                    subscribers[subscriber] = tuple(dict.fromkeys((*topics, *others)))
-            last[one.record.subject_id] = one._replace(subscribers=subscribers)
-    merged = []
-    for one in reversed(matched):
-        if one.record.event != EDITED:
-            merged.append(one)
-        elif edit := last.pop(one.record.subject_id, None):
-            merged.append(edit)
-    return merged[::-1]
+    last_edits: dict[int, Matched] = {}
+    for match in matches:
+        if match.record.event == EDITED:
+            subscribers = dict(match.subscribers)
+            if earlier_edit := last_edits.get(match.record.subject_id):
+                for subscriber, topics in earlier_edit.subscribers.items():
+                    later_topics = subscribers.get(subscriber, ())
+                    subscribers[subscriber] = tuple(dict.fromkeys((*topics, *later_topics)))
+            last_edits[match.record.subject_id] = match._replace(subscribers=subscribers)
+    merged_matches = []
+    for match in reversed(matches):
+        if match.record.event != EDITED:
+            merged_matches.append(match)
+        elif edit := last_edits.pop(match.record.subject_id, None):
+            merged_matches.append(edit)
+    return merged_matches[::-1]
 
 
-def present(matched: Sequence[Matched]) -> list[tuple[Subscriber, Event]]:
-    """The events in the order of the records. Subscribers who may not see one get none.
+def present(matches: Sequence[Matched]) -> list[tuple[Subscriber, Event]]:
+    """Returns the events in the records' order, for the subscribers who may see them.
 
     Takes a fixed number of calls to the services for all tweets.
     """
-    tweets = _load_tweets(matched)
+    tweets = _load_tweets(matches)
     filters = find_filters(tweets)
-    side_talk = _find_side_talk(matched, tweets)
-    received = _load_notifications(matched)
-    unread = _count_unread(matched)
-    asking = _load_asking(matched)
-    presented = []
-    for id, record, subscribers in matched:
-        made: dict[tuple[bytes, Topics], Event] = {}  # equal events share their text
+    side_talk = _find_side_talk(matches, tweets)
+    notification_json = _load_notifications(matches)
+    unread_json = _count_unread(matches)
+    requesters = _load_asking(matches)
+    events = []
+    for id, record, subscribers in matches:
+        shared_events: dict[tuple[bytes, Topics], Event] = {}  # equal events share their text
         for subscriber, topics in subscribers.items():
             if EVERYTHING in topics:
                 topics = tuple(sorted(subscriber.topics))
             if record.event in (TWEET, EDITED):
                 key = (record.subject_id, subscriber.viewer_id)
                 tweet = tweets.get(key)
-                if tweet and (own := filters.get(subscriber.viewer_id)):
-                    tweet, topics = _filter(tweet, topics, own, is_new=record.event == TWEET)
+                if tweet and (viewer_filters := filters.get(subscriber.viewer_id)):
+                    tweet, topics = _filter(
+                        tweet, topics, viewer_filters, is_new=record.event == TWEET
+                    )
                 data, topics = _show_tweet(tweet, topics)
                 if data and record.event == TWEET and HOME in topics and key in side_talk:
                     data = data[:-1] + b',"side_talk":true}'
             elif record.event == NOTIFICATION:
-                data = received.get(record.subject_id)
+                data = notification_json.get(record.subject_id)
             elif record.event == UNREAD:
-                data = unread.get((id, subscriber))
+                data = unread_json.get((id, subscriber))
             elif record.event == FOLLOW_REQUEST:
-                user = asking.get((subscriber.viewer_id, record.subject_id))
+                user = requesters.get((subscriber.viewer_id, record.subject_id))
                 data = _dump(user=user) if user else None
             elif record.event == RESET and record.subject_id == NOTHING_LOST and subscriber.client:
                 data = None  # a dialect cannot ask for a reload, and its later events are right
             else:
                 data = _show(record)
             if data is not None:
-                if (event := made.get((data, topics))) is None:
-                    event = made[data, topics] = Event(record.event, data, topics, id)
-                presented.append((subscriber, event))
-    return _translate(presented)
+                if (event := shared_events.get((data, topics))) is None:
+                    event = shared_events[data, topics] = Event(record.event, data, topics, id)
+                events.append((subscriber, event))
+    return _translate(events)
 
 
-def _translate(presented: list[tuple[Subscriber, Event]]) -> list[tuple[Subscriber, Event]]:
+def _translate(events: list[tuple[Subscriber, Event]]) -> list[tuple[Subscriber, Event]]:
     """Gives the events of dialects' clients their frames, in one batch for each dialect."""
     batches: dict[Callable[..., list[Sequence[str]]], dict[int, Delivery]] = {}
-    for place, (subscriber, event) in enumerate(presented):
+    for index, (subscriber, event) in enumerate(events):
         if client := subscriber.client:
-            batches.setdefault(client.translate, {})[place] = Delivery(
+            batches.setdefault(client.translate, {})[index] = Delivery(
                 client, event.name, event.data, event.topics
             )
     for translate, deliveries in batches.items():
-        for place, frames in zip(deliveries, translate(list(deliveries.values())), strict=True):
-            subscriber, event = presented[place]
-            presented[place] = subscriber, replace(event, frames=frames)
-    return presented
+        for index, frames in zip(deliveries, translate(list(deliveries.values())), strict=True):
+            subscriber, event = events[index]
+            events[index] = subscriber, replace(event, frames=frames)
+    return events
 
 
 def present_counts(
     subscribers: Mapping[int, Collection[Subscriber]],
 ) -> list[tuple[Subscriber, bytes]]:
-    """These tweets' likes, replies, reposts and quotes, with their polls and link previews."""
-    viewers = {id: {one.viewer_id for one in found} for id, found in subscribers.items()}
+    """Returns the tweets' counts, polls and link previews for each subscriber who watches them."""
+    viewers = {
+        id: {subscriber.viewer_id for subscriber in watchers}
+        for id, watchers in subscribers.items()
+    }
     tweets = load_for_viewers(viewers)
     texts: dict[bytes, bytes] = {}  # by the tweet's JSON: a poll differs between viewers
-    presented = []
-    for id, found in subscribers.items():
-        for subscriber in found:
+    payloads = []
+    for id, watchers in subscribers.items():
+        for subscriber in watchers:
             tweet = tweets.get((id, subscriber.viewer_id))
             if tweet and tweet.is_visible:
                 if tweet.json not in texts:
                     texts[tweet.json] = _show_counts(id, orjson.loads(tweet.json))
-                presented.append((subscriber, texts[tweet.json]))
-    return presented
+                payloads.append((subscriber, texts[tweet.json]))
+    return payloads
 
 
 def _show_counts(id: int, tweet: Json) -> bytes:
@@ -161,37 +166,37 @@ def _show_counts(id: int, tweet: Json) -> bytes:
     return _dump(id=str(id), **{name: tweet[name] for name in names})
 
 
-def _load_tweets(matched: Sequence[Matched]) -> Tweets:
+def _load_tweets(matches: Sequence[Matched]) -> Tweets:
     viewers: dict[int, set[int]] = {}
-    for _, record, subscribers in matched:
+    for _, record, subscribers in matches:
         if record.event in (TWEET, EDITED):
-            found = viewers.setdefault(record.subject_id, set())
-            found.update(one.viewer_id for one in subscribers)
+            viewer_ids = viewers.setdefault(record.subject_id, set())
+            viewer_ids.update(subscriber.viewer_id for subscriber in subscribers)
     return load_for_viewers(viewers)
 
 
-def _find_side_talk(matched: Sequence[Matched], tweets: Tweets) -> set[tuple[int, int]]:
-    """The new entries of timelines that the view `conversations` leaves out, with their viewers."""
-    new = {
+def _find_side_talk(matches: Sequence[Matched], tweets: Tweets) -> set[tuple[int, int]]:
+    """Returns the new timeline entries that the view `conversations` omits, with their viewers."""
+    new_keys = {
         (record.subject_id, subscriber.viewer_id)
-        for _, record, subscribers in matched
+        for _, record, subscribers in matches
         if record.event == TWEET and HOME in record.topics
         for subscriber in subscribers
     }
-    replies = {key: reply for key in new & tweets.keys() if (reply := find_reply(tweets[key]))}
+    replies = {key: reply for key in new_keys & tweets.keys() if (reply := find_reply(tweets[key]))}
     viewers: dict[int, set[int]] = {}
     for (_, viewer_id), reply in replies.items():
         viewers.setdefault(reply.parent_id, set()).add(viewer_id)
-    found = load_for_viewers(viewers)
-    filters = find_filters(found)
+    loaded_parents = load_for_viewers(viewers)
+    filters = find_filters(loaded_parents)
     parents = {
         (id, viewer_id): parent
-        for (id, viewer_id), parent in found.items()
+        for (id, viewer_id), parent in loaded_parents.items()
         if not (is_message(parent) or filters.get(viewer_id, NO_FILTERS).hides(parent, "home"))
     }
-    private = set(filter(is_message, set(tweets.values())))  # many viewers share one
-    messages = {key for key in new & tweets.keys() if tweets[key] in private}
-    return messages | {
+    direct_messages = set(filter(is_message, set(tweets.values())))  # many viewers share a tweet
+    message_keys = {key for key in new_keys & tweets.keys() if tweets[key] in direct_messages}
+    return message_keys | {
         (id, viewer_id)
         for (id, viewer_id), reply in replies.items()
         if is_side_talk(
@@ -200,23 +205,23 @@ def _find_side_talk(matched: Sequence[Matched], tweets: Tweets) -> set[tuple[int
     }
 
 
-def _load_notifications(matched: Sequence[Matched]) -> dict[int, bytes]:
-    ids = [record.subject_id for _, record, _ in matched if record.event == NOTIFICATION]
+def _load_notifications(matches: Sequence[Matched]) -> dict[int, bytes]:
+    ids = [record.subject_id for _, record, _ in matches if record.event == NOTIFICATION]
     return notifications.show_notifications(ids)
 
 
-def _count_unread(matched: Sequence[Matched]) -> dict[tuple[EventId, Subscriber], bytes]:
-    """The numbers of unread notifications. Only the last event of each subscriber has one."""
-    last = {
+def _count_unread(matches: Sequence[Matched]) -> dict[tuple[EventId, Subscriber], bytes]:
+    """Returns the counts of unread notifications, only for each subscriber's last event."""
+    last_event_ids = {
         subscriber: id
-        for id, record, subscribers in matched
+        for id, record, subscribers in matches
         if record.event == UNREAD
         for subscriber in subscribers
     }
-    numbers = notifications.get_unread({subscriber.viewer_id for subscriber in last})
+    numbers = notifications.get_unread({subscriber.viewer_id for subscriber in last_event_ids})
     return {
         (id, subscriber): _show_unread(numbers[subscriber.viewer_id])
-        for subscriber, id in last.items()
+        for subscriber, id in last_event_ids.items()
     }
 
 
@@ -226,12 +231,12 @@ def _show_unread(unread: notifications.Unread) -> bytes:
     return _dump(unread=unread.total)
 
 
-def _load_asking(matched: Sequence[Matched]) -> dict[Pair, Json]:
-    """Those who ask to follow, as the asked ones see them."""
+def _load_asking(matches: Sequence[Matched]) -> dict[Pair, Json]:
+    """Returns each follow requester as the requested user sees them."""
     return show_people_to(
         {
             (subscriber.viewer_id, record.subject_id)
-            for _, record, subscribers in matched
+            for _, record, subscribers in matches
             if record.event == FOLLOW_REQUEST
             for subscriber in subscribers
         }
@@ -243,17 +248,17 @@ def _filter(
 ) -> tuple[HydratedTweet, Topics]:
     """Applies muted words. An edit is only folded, because the client may show the tweet."""
     contexts = {topic: _CONTEXTS.get(topic.partition(":")[0]) for topic in topics}
-    kept = {
+    remaining_contexts = {
         topic: context
         for topic, context in contexts.items()
         if not (is_new and context and filters.hides(tweet, context))
     }
-    shown_in: list[Context] = [context for context in kept.values() if context]
-    return filters.fold(tweet, *shown_in), tuple(kept)
+    fold_contexts: list[Context] = [context for context in remaining_contexts.values() if context]
+    return filters.fold(tweet, *fold_contexts), tuple(remaining_contexts)
 
 
 def _show_tweet(tweet: HydratedTweet | None, topics: Topics) -> tuple[bytes | None, Topics]:
-    """The tweet, and those of the topics that don't leave it out. None if no one shows it."""
+    """Returns the tweet's JSON and the topics that show it. The JSON is None if no topic does."""
     if tweet is None or not tweet.is_visible:
         return None, ()
     if tweet.left_out_until > time.time():

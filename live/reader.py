@@ -37,12 +37,13 @@ class Batch:
     records: Sequence[tuple[Position, Record]]
     floor: Position  # the log has all records from here on
     has_gap: bool  # records before these were dropped from the log, and not read
-    is_last: bool  # the log had no others
+    is_last: bool  # the log had no further records
 
 
 def follow(stop: threading.Event) -> Iterator[Batch]:
-    """Yields a batch at least every second, until `stop` is set. The first ones have all records
-    that are kept. Waits during an outage of Redis.
+    """Yields a batch at least every second, until `stop` is set.
+
+    The first batches have all retained records. It waits during an outage of Redis.
     """
     position = START
     pauses = waits(most=1.0)
@@ -69,12 +70,12 @@ def _open(connection: NodeConnection) -> None:
     """Begins a new epoch if Redis has restarted. The embedded Redis has no id of its run."""
     info: Any = connection.run(pack("INFO", "server"))
     lines = info.splitlines() if isinstance(info, bytes) else []
-    run = next((line.removeprefix(_RUN) for line in lines if line.startswith(_RUN)), b"embedded")
-    _OPEN(keys=[keys.LOG, keys.STATE], args=[run, new_epoch(), EXPIRY_SECONDS])
+    run_id = next((line.removeprefix(_RUN) for line in lines if line.startswith(_RUN)), b"embedded")
+    _OPEN(keys=[keys.LOG, keys.STATE], args=[run_id, new_epoch(), EXPIRY_SECONDS])
 
 
 def _read(connection: NodeConnection, after: Position) -> Batch | None:
-    """None if the log must be opened again."""
+    """Returns the next batch, or None if the log must be opened again."""
     connection.send(
         pack(
             "XREAD", "COUNT", _MOST, "BLOCK", _BLOCK_MS,
@@ -83,15 +84,15 @@ def _read(connection: NodeConnection, after: Position) -> Batch | None:
         # The state comes second, because an epoch may begin while `XREAD` waits.
         + pack("HMGET", keys.STATE, "run", "epoch", "floor")
     )  # fmt: skip
-    found, state = connection.receive(2)
-    for reply in (state, found):
+    streams, state = connection.receive(2)
+    for reply in (state, streams):
         if isinstance(reply, Exception):
             raise reply
-    run, epoch, first = state
-    if run is None or epoch is None:  # after Redis was emptied, a writer sets only the epoch
+    run_id, epoch, raw_floor = state
+    if run_id is None or epoch is None:  # after Redis was emptied, a writer sets only the epoch
         return None
-    floor = START if first is None else Position.parse(first)
-    entries = found[0][1] if found else []
+    floor = START if raw_floor is None else Position.parse(raw_floor)
+    entries = streams[0][1] if streams else []
     return Batch(
         epoch=epoch.decode(),
         records=[

@@ -16,9 +16,9 @@ from common.live.log import EVERYTHING
 from common.observability.metrics import LIVE_ENDED
 from live.positions import START, EventId
 
-# Events that wait for a client. One that reads more slowly is disconnected, and can resume.
+# At most this many events wait for a client. A slower client is disconnected, and can resume.
 MAX_WAITING = 500
-# Events that a client gets when it resumes. More lead to a reset, so that new ones find room.
+# A resuming client gets at most this many events, or else a reset, so new events find room.
 MAX_MISSED = MAX_WAITING // 2
 
 
@@ -28,8 +28,8 @@ class Event:
 
     name: str
     data: bytes = b"{}"  # JSON
-    topics: tuple[str, ...] = ()  # the client's subscriptions that bring it
-    id: EventId | None = None  # None is that of the event before it, for an event of one client
+    topics: tuple[str, ...] = ()  # the client's subscriptions that match it
+    id: EventId | None = None  # None, in an event for one client, repeats the previous id
     frames: Sequence[str] = ()  # for a client of a dialect, in place of `text`
 
     @cached_property
@@ -39,7 +39,7 @@ class Event:
 
 
 class Ended(Exception):
-    """The server ends the connection. `code` is that of the WebSocket protocol."""
+    """The server ends the connection. `code` is the WebSocket close code."""
 
     def __init__(self, code: int, reason: str) -> None:
         super().__init__(reason)
@@ -61,27 +61,27 @@ class Subscriber:
     ) -> None:
         self.id = secrets.token_hex(8)
         self.session = session
-        self.client = client  # only of a dialect
+        self.client = client  # set only for a dialect
         self.viewer_id = session.viewer.id
         self.topics: Collection[str] = ()  # its subscriptions
         self.watched: Collection[int] = ()  # the tweets that it shows
-        self.uncounted: set[int] = set()  # watched ones whose counts it lacks
+        self.uncounted: set[int] = set()  # watched tweets whose counts it lacks
         self.interests: Collection[str] = ()  # the topics of records that concern it
         self.follow(topics, watched)
-        self.last_id = EventId("", START)  # of the last event that was sent
+        self.last_id = EventId("", START)  # the id of the last event that was sent
         self._waiting: deque[Event] = deque()
-        self._held: list[Event] | None = []  # while events that come first are prepared
+        self._held: list[Event] | None = []  # buffers events while `join` replays
         self._arrived = asyncio.Event()
         self._end: Ended | None = None
         self.put_at = time.monotonic()
 
-    def follow(self, topics: Collection[str], watched: Collection[int]) -> None:
-        """Replaces what the client subscribes to and shows. The hub must not know it meanwhile."""
-        new = set(watched).difference(self.watched)
-        self.uncounted = new | self.uncounted.intersection(watched)
-        self.topics, self.watched = frozenset(topics), frozenset(watched)
+    def follow(self, topics: Collection[str], watched_ids: Collection[int]) -> None:
+        """Replaces the topics and watched tweets. Remove the subscriber from the hub meanwhile."""
+        new_ids = set(watched_ids).difference(self.watched)
+        self.uncounted = new_ids | self.uncounted.intersection(watched_ids)
+        self.topics, self.watched = frozenset(topics), frozenset(watched_ids)
         self.followed_at = time.monotonic()
-        self.interests = {EVERYTHING, *topics, *(f"watch:{id}" for id in watched)}
+        self.interests = {EVERYTHING, *topics, *(f"watch:{id}" for id in watched_ids)}
 
     @property
     def is_held(self) -> bool:
@@ -105,7 +105,7 @@ class Subscriber:
         return event
 
     def put(self, event: Event) -> None:
-        """Puts an event of the log, unless another process has sent it to the client."""
+        """Queues an event of the log, unless another process has sent it to the client."""
         if self._held is not None:
             self._held.append(event)
             self._limit(len(self._held))
@@ -120,12 +120,12 @@ class Subscriber:
         self._arrived.set()
         self._limit(len(self._waiting))
 
-    def release(self, *first: Event) -> None:
-        """Puts these events, then those that were held."""
-        held, self._held = self._held or [], None
-        for event in first:
+    def release(self, *first_events: Event) -> None:
+        """Queues these events, then those that were held."""
+        held_events, self._held = self._held or [], None
+        for event in first_events:
             self.put_now(event)
-        for event in held:
+        for event in held_events:
             self.put(event)
 
     def _has(self, id: EventId) -> bool:

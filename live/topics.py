@@ -7,7 +7,7 @@ from common.ids import parse_id
 from common.live.log import HOME, NOTIFICATIONS, PUBLIC
 from common.text.tags import require_hashtag
 
-# Of one connection.
+# These limits are per connection.
 MAX_TOPICS = 100
 MAX_WATCHED = 100
 DEFAULT = (HOME, NOTIFICATIONS)
@@ -25,7 +25,7 @@ def check_number(topics: Collection[str]) -> None:
 
 
 def tweet_of(topic: str) -> int | None:
-    """The tweet whose answers the topic has."""
+    """Returns the tweet id of a `tweet:ID` topic, which carries that tweet's replies."""
     return parse_id(topic.removeprefix(_TWEET)) if topic.startswith(_TWEET) else None
 
 

@@ -1,4 +1,4 @@
-"""The handshake of both transports: it authenticates the client and answers with its events."""
+"""The handshake of both transports: it authenticates the client and streams its events."""
 
 import logging
 from collections.abc import AsyncIterator, Collection
@@ -79,11 +79,11 @@ class EventsView(ConnectionView):
         query = read_query(EventsQuery, request)
         topics = parse_topics(query["subscribe"].split(","))
         check_number(topics)
-        watched = parse_watched(query["watch"].split(","))
-        if len(watched) > MAX_WATCHED:
+        watched_ids = parse_watched(query["watch"].split(","))
+        if len(watched_ids) > MAX_WATCHED:
             raise Malformed.of_field("watch", f"must be {MAX_WATCHED} tweets at most")
         after = read_last_id(request.META.get("HTTP_LAST_EVENT_ID"))
-        return EventStream(self.connect(request, topics, watched), after)
+        return EventStream(self.connect(request, topics, watched_ids), after)
 
 
 def check_streaming(request: HttpRequest) -> None:
@@ -125,20 +125,20 @@ def _check_origin(request: Request) -> None:
 
 
 def _origin_of(url: str) -> str:
-    """As a browser writes it: in lower case, without the scheme's default port."""
+    """Returns the origin as a browser writes it: in lower case, without a default port."""
     parts = urlsplit(url.lower())
     default_port = ":443" if parts.scheme == "https" else ":80"
     return f"{parts.scheme}://{parts.netloc.removesuffix(default_port)}"
 
 
 async def _stream(subscriber: Subscriber, after: EventId | None) -> AsyncIterator[bytes]:
-    current = hub()
+    current_hub = hub()
     try:
-        await current.join(subscriber, after)
+        await current_hub.join(subscriber, after)
         while True:
             event = await subscriber.next()
             yield f"id: {event.id}\nevent: {event.name}\ndata: {event.text}\n\n".encode()
     except Ended:
         pass
     finally:
-        current.leave(subscriber)
+        current_hub.leave(subscriber)

@@ -1,4 +1,4 @@
-"""The recent records of the log in memory, from which a process replays what a client missed."""
+"""The recent records of the log in memory, from which a process replays missed events."""
 
 from bisect import bisect_right
 from collections.abc import Sequence
@@ -12,10 +12,10 @@ Logged = tuple[Position, Record]
 # A client that was away for longer loads its pages again. Subscriptions and records are kept for
 # longer than this, because positions are known and subscriptions extended every 30 s only.
 REPLAYED_SECONDS = 300
-# Records are dropped together, this long after the first could be.
+# Expired records are dropped together, this long after the first has expired.
 _SLACK_MS = 30_000
 
-# These happen once to their subject. Their messages may be delivered twice.
+# These events happen once to their subject. Their messages may be delivered twice.
 _ONCE = (TWEET, DELETED, NOTIFICATION)
 
 
@@ -29,19 +29,19 @@ class Window:
     def position(self) -> Position:
         return self._logged[-1][0] if self._logged else self._floor
 
-    def add(self, logged: Sequence[Logged], *, floor: Position = START) -> list[Logged]:
-        """Returns the records without the users and topics that earlier records have reached.
+    def add(self, records: Sequence[Logged], *, floor: Position = START) -> list[Logged]:
+        """Adds the records, and returns them without the recipients that duplicates have reached.
 
-        `floor` is that of the log, which this process may have begun to read above it.
+        `floor` is the log's floor. This process may have begun to read above it.
         """
         self._floor = max(self._floor, floor)
-        added = [
+        new_records = [
             (position, self._note(record) if record.event in _ONCE else record)
-            for position, record in logged
+            for position, record in records
         ]
-        self._logged += added
+        self._logged += new_records
         self._drop_old()
-        return added
+        return new_records
 
     def clear(self) -> None:
         """Forgets the records, because others between them are lost."""
@@ -59,36 +59,41 @@ class Window:
         return self._logged[first:last]
 
     def _note(self, record: Record) -> Record:
-        noted = self._once.setdefault((record.event, record.subject_id), [])
-        new = record
-        for earlier in noted:
-            new = _without(new, earlier)
-        noted.append(new)
-        return new
+        earlier_records = self._once.setdefault((record.event, record.subject_id), [])
+        remainder = record
+        for earlier_record in earlier_records:
+            remainder = _without(remainder, earlier_record)
+        earlier_records.append(remainder)
+        return remainder
 
     def _drop_old(self) -> None:
-        oldest = self.position.ms - KEPT_SECONDS * 1000
-        if not self._logged or self._logged[0][0].ms >= oldest - _SLACK_MS:
+        cutoff_ms = self.position.ms - KEPT_SECONDS * 1000
+        if not self._logged or self._logged[0][0].ms >= cutoff_ms - _SLACK_MS:
             return
-        kept_from = bisect_right(self._logged, Position(oldest, 0), key=_position)
-        self._floor = self._logged[kept_from - 1][0]
-        for _, record in self._logged[:kept_from]:
+        expired_count = bisect_right(self._logged, Position(cutoff_ms, 0), key=_position)
+        self._floor = self._logged[expired_count - 1][0]
+        for _, record in self._logged[:expired_count]:
             self._once.pop((record.event, record.subject_id), None)
-        del self._logged[:kept_from]
+        del self._logged[:expired_count]
 
 
-def _without(record: Record, earlier: Record) -> Record:
+def _without(record: Record, earlier_record: Record) -> Record:
     if record.user_ids is None:
-        if earlier.user_ids is not None:
+        if earlier_record.user_ids is not None:
             return record
-        topics = tuple(topic for topic in record.topics if topic not in earlier.topics)
+        topics = tuple(topic for topic in record.topics if topic not in earlier_record.topics)
         return replace(record, topics=topics)
-    if not record.user_ids or not earlier.user_ids or record.topics != earlier.topics:
+    if not record.user_ids or not earlier_record.user_ids or record.topics != earlier_record.topics:
         return record
-    if earlier.user_ids[-1] < record.user_ids[0] or record.user_ids[-1] < earlier.user_ids[0]:
+    if (
+        earlier_record.user_ids[-1] < record.user_ids[0]
+        or record.user_ids[-1] < earlier_record.user_ids[0]
+    ):
         return record  # usual: another slice of many followers
-    return replace(record, user_ids=[id for id in record.user_ids if not earlier.concerns(id)])
+    return replace(
+        record, user_ids=[id for id in record.user_ids if not earlier_record.concerns(id)]
+    )
 
 
-def _position(logged: Logged) -> Position:
-    return logged[0]
+def _position(logged_record: Logged) -> Position:
+    return logged_record[0]
