@@ -1,7 +1,7 @@
-"""Reads a feed as conversations: each reply with the tweets that it answers.
+"""Reads a feed as conversations: each reply with the tweets that it replies to.
 
-Tweets of a page that answer each other are one conversation, at the place of its newest entry. So a
-page shows some tweets before their own entries come. The cursor names them, and later pages skip
+Tweets of a page that reply to each other are one conversation, at the place of its newest entry. So
+a page shows some tweets before their own entries come. The cursor names them, and later pages skip
 them.
 """
 
@@ -18,11 +18,11 @@ from hydration.messages import is_message
 from hydration.read import load
 from hydration.replies import continues_thread, find_reply, is_in_timelines, is_side_talk
 
-# Tweets that a cursor names: 2 kB, half of the request line that gunicorn takes.
+# A cursor names at most this many tweets: 2 kB, half of the request line that gunicorn takes.
 MOST_REMEMBERED = 100
-# A page ends early with this many tweets, so that an endless talk makes no endless page.
+# A page ends early with this many tweets, so that an endless conversation makes no endless page.
 _MOST_TWEETS = 300
-# Reads that a page spends on earlier parts of threads. Each goes one part up in all its threads.
+# A page spends at most this many reads on earlier posts. Each goes one post up in all threads.
 _MOST_CLIMBS = 25
 
 
@@ -32,7 +32,7 @@ class Cursor(NamedTuple):
 
     @classmethod
     def parse(cls, text: str) -> "Cursor":
-        """Of a text that `FeedQuery` validated."""
+        """Parses a text that `FeedQuery` validated."""
         before_id, *shown_ids = map(int, text.split("."))
         return cls(before_id, shown_ids)
 
@@ -48,7 +48,7 @@ class ConversationsPage:
 
 
 def read_conversations(viewer_id: int, *, cursor: Cursor, limit: int) -> ConversationsPage:
-    """The newest `limit` conversations of the viewer's feed below the cursor."""
+    """Returns the newest `limit` conversations of the viewer's feed below the cursor."""
     return fill_conversations(partial(read_below, viewer_id), viewer_id, cursor=cursor, limit=limit)
 
 
@@ -60,15 +60,18 @@ def fill_conversations(
     limit: int,
     member_ids: Collection[int] = (),
 ) -> ConversationsPage:
-    """`read` is that of `fill_page`. Replies to the members of a list are no side talk."""
+    """Fills a page with conversations. `read` works as in `fill_page`.
+
+    Replies to the members of a list do not count as side talk.
+    """
     page = _Page(viewer_id, cursor.shown_ids, limit, member_ids)
     before_id: int | None = cursor.before_id
     count = 0
-    asked = limit + limit // 2  # usually enough for one round
+    read_size = limit + limit // 2  # usually enough for one round
     for _ in range(ROUNDS):
         assert before_id is not None
-        skeleton, found = read(before_id, asked)
-        if refused_id := page.fill(found):
+        skeleton, tweets = read(before_id, read_size)
+        if refused_id := page.fill(tweets):
             count += skeleton.entries.index(refused_id)
             before_id = refused_id + 1
             break
@@ -76,9 +79,9 @@ def fill_conversations(
         before_id = skeleton.cursor
         if before_id is None or page.size == limit:
             break
-        asked = min(count, MOST_ENTRIES)
-    following = None if before_id is None else page.cursor_at(before_id)
-    return ConversationsPage(count, arrange(page.tweets), following)
+        read_size = min(count, MOST_ENTRIES)
+    next_cursor = None if before_id is None else page.cursor_at(before_id)
+    return ConversationsPage(count, arrange(page.tweets), next_cursor)
 
 
 def _is_shown(tweet: HydratedTweet) -> bool:
@@ -103,15 +106,17 @@ class _Page:
 
     @property
     def size(self) -> int:
-        """In conversations."""
+        """The number of conversations."""
         return len(self._firsts)
 
-    def fill(self, found: Sequence[HydratedTweet]) -> int | None:
-        """Adds the entries, newest first. Returns the first one for which the page has no room."""
-        entries = [one for one in found if _is_shown(one) and one.tweet_id not in self._shown_ids]
-        self._known.update({one.entry_id: one for one in entries})
+    def fill(self, tweets: Sequence[HydratedTweet]) -> int | None:
+        """Adds the entries, newest first. Returns the id of the first entry that does not fit."""
+        entries = [
+            tweet for tweet in tweets if _is_shown(tweet) and tweet.tweet_id not in self._shown_ids
+        ]
+        self._known.update({tweet.entry_id: tweet for tweet in entries})
         self._read_parents(entries)
-        entries = [one for one in entries if not self._is_side_talk(one)]
+        entries = [tweet for tweet in entries if not self._is_side_talk(tweet)]
         self._read_threads(entries)
         for entry in entries:
             if not self._add(self._with_context(entry)):
@@ -119,9 +124,11 @@ class _Page:
         return None
 
     def cursor_at(self, before_id: int) -> Cursor:
-        """Newer tweets can't come again: their replies and reposts are newer still."""
-        older = [id for id in (*self._shown_ids, *self.tweets) if id < before_id]
-        return Cursor(before_id, sorted(older, reverse=True)[:MOST_REMEMBERED])
+        """Returns the next cursor. It omits newer tweets, whose replies and reposts are newer
+        still.
+        """
+        older_ids = [id for id in (*self._shown_ids, *self.tweets) if id < before_id]
+        return Cursor(before_id, sorted(older_ids, reverse=True)[:MOST_REMEMBERED])
 
     def _is_side_talk(self, tweet: HydratedTweet) -> bool:
         reply, parent = find_reply(tweet), self._find_parent(tweet)
@@ -130,21 +137,21 @@ class _Page:
         return is_side_talk(tweet, parent, viewer_id=self._viewer_id)
 
     def _add(self, chain: Sequence[HydratedTweet]) -> bool:
-        """Adds tweets of which each answers the next, if there is room."""
-        new = {one.tweet_id: one for one in chain if one.tweet_id not in self.tweets}
-        firsts = {id: parent for id, parent in self._firsts.items() if parent not in new}
+        """Adds a chain of tweets, each a reply to the next. Returns whether there was room."""
+        new_tweets = {tweet.tweet_id: tweet for tweet in chain if tweet.tweet_id not in self.tweets}
+        roots = {id: parent for id, parent in self._firsts.items() if parent not in new_tweets}
         reply = find_reply(chain[-1])
         parent_id = reply.parent_id if reply else None
         if parent_id not in self.tweets:
-            firsts[chain[-1].tweet_id] = parent_id
-        if len(firsts) > self._limit or len(self.tweets) >= _MOST_TWEETS:
+            roots[chain[-1].tweet_id] = parent_id
+        if len(roots) > self._limit or len(self.tweets) >= _MOST_TWEETS:
             return False
-        self._firsts = firsts
-        self.tweets |= new
+        self._firsts = roots
+        self.tweets |= new_tweets
         return True
 
     def _with_context(self, entry: HydratedTweet) -> list[HydratedTweet]:
-        """The entry, its parent, and the earlier parts of the parent's thread."""
+        """Returns the entry, its parent, and the earlier posts of the parent's thread."""
         chain = [entry]
         while (parent := self._find_parent(chain[-1])) and parent.tweet_id not in self._shown_ids:
             chain.append(parent)
@@ -157,18 +164,20 @@ class _Page:
         return self._known.get(reply.parent_id) if reply else None
 
     def _read_threads(self, entries: Sequence[HydratedTweet]) -> None:
-        tops = {one for one in entries if find_reply(one)}
-        while tops and self._climbs < _MOST_CLIMBS:
-            tops = set(filter(continues_thread, (self._with_context(one)[-1] for one in tops)))
-            if not self._read_parents(tops):
+        top_tweets = {tweet for tweet in entries if find_reply(tweet)}
+        while top_tweets and self._climbs < _MOST_CLIMBS:
+            top_tweets = set(
+                filter(continues_thread, (self._with_context(tweet)[-1] for tweet in top_tweets))
+            )
+            if not self._read_parents(top_tweets):
                 return
             self._climbs += 1
 
     def _read_parents(self, tweets: Collection[HydratedTweet]) -> bool:
-        """Returns whether any of them was unknown."""
+        """Loads the tweets' parents. Returns whether any parent was not loaded before."""
         ids = {reply.parent_id for reply in map(find_reply, tweets) if reply} - self._known.keys()
         self._known.update(dict.fromkeys(ids))
-        found = load(list(ids), viewer_id=self._viewer_id)
-        found = apply_filters(found, "home", viewer_id=self._viewer_id)
-        self._known.update({one.entry_id: one for one in found if _is_shown(one)})
+        parents = load(list(ids), viewer_id=self._viewer_id)
+        parents = apply_filters(parents, "home", viewer_id=self._viewer_id)
+        self._known.update({tweet.entry_id: tweet for tweet in parents if _is_shown(tweet)})
         return bool(ids)

@@ -27,36 +27,36 @@ class _Block:
 
 
 def entries_below(viewer_id: int, before_id: int, limit: int) -> list[int]:
-    """The newest `limit` entries of the user's feed that are older than `before_id`."""
-    cached = _take(_find(viewer_id), before_id, limit)
-    return _read(viewer_id, before_id).entries[:limit] if cached is None else cached
+    """Returns the newest `limit` entries of the user's feed that are older than `before_id`."""
+    cached_ids = _take(_find(viewer_id), before_id, limit)
+    return _read(viewer_id, before_id).entries[:limit] if cached_ids is None else cached_ids
 
 
 def make_probe(viewer_id: int) -> Callable[[int, int], list[int]]:
-    """As `entries_below`, for a search that jumps about. It reads no more than it is asked for."""
+    """Returns an `entries_below` for a search that jumps about. It reads no whole blocks."""
     sources = cache(partial(expected.sources_of, viewer_id))
 
     def probe(before_id: int, limit: int) -> list[int]:
-        if (cached := _take(_find(viewer_id), before_id, limit)) is not None:
-            return cached
+        if (cached_ids := _take(_find(viewer_id), before_id, limit)) is not None:
+            return cached_ids
         return expected.newest_entries(sources(), before_id=before_id, limit=limit)
 
     return probe
 
 
 def _take(block: _Block | None, before_id: int, limit: int) -> list[int] | None:
-    """None unless the block has all of these entries."""
+    """Returns the requested entries, or None unless the block has all of them."""
     if block is None or before_id > block.before_id:
         return None
-    below = [id for id in block.entries if id < before_id]
-    return below[:limit] if len(below) >= limit or block.is_last else None
+    older_ids = [id for id in block.entries if id < before_id]
+    return older_ids[:limit] if len(older_ids) >= limit or block.is_last else None
 
 
 def _find(viewer_id: int) -> _Block | None:
-    """The cached block; None if there is none, a lease, or a value of another format."""
+    """Returns the cached block, or None for a missing key, a lease or another format."""
     try:
-        found = run("GET", keys.older(viewer_id))
-        before_id, is_last, *entries = map(int, found.split() if isinstance(found, bytes) else [])
+        blob = run("GET", keys.older(viewer_id))
+        before_id, is_last, *entries = map(int, blob.split() if isinstance(blob, bytes) else [])
     except (redis.ResponseError, ValueError):
         return None
     return _Block(before_id, bool(is_last), entries)

@@ -41,6 +41,10 @@ def _read_part(
     # Unlike a timeline, a list has people whom the viewer does not follow.
     reposts = [entry for entry in entries if entry.id != entry.tweet_id]
     people = load_people({entry.user_id for entry in reposts}, viewer_id=viewer_id)
-    hidden = {entry.id for entry in reposts if not people.may_list_reposts(entry.user_id)}
-    found = hydrate(skeleton, viewer_id)
-    return skeleton, [one for one in found if one.entry_id not in hidden and not is_message(one)]
+    hidden_ids = {entry.id for entry in reposts if not people.may_list_reposts(entry.user_id)}
+    hydrated_tweets = hydrate(skeleton, viewer_id)
+    return skeleton, [
+        tweet
+        for tweet in hydrated_tweets
+        if tweet.entry_id not in hidden_ids and not is_message(tweet)
+    ]

@@ -16,5 +16,5 @@ _SHARED = f"local SLACK = {SLACK}\n{read_script('feed/lists')}"
 
 @cache
 def script(name: str, *libraries: str) -> Script:
-    """The script after the code that it may use: `SLACK`, lists.lua, the libraries."""
+    """Returns the script, prefixed by the code that it may use: `SLACK`, lists.lua, libraries."""
     return Script("".join([_SHARED, *libraries, read_script(f"feed/{name}")]))

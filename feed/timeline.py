@@ -38,24 +38,24 @@ class _Id(NamedTuple):
 
 
 def read_first_page(viewer_id: int, *, limit: int) -> FeedPage:
-    """The page at offset 0. If muted words hide some of its tweets, it is filled by cursor."""
+    """Returns the page at offset 0. If muted words hide some tweets, it is filled by cursor."""
     skeleton = read_part(viewer_id, limit=limit)
-    found = _load(skeleton, viewer_id)
-    unmuted = apply_filters(found, "home", viewer_id=viewer_id)
-    if len(unmuted) < len(found) and skeleton.has_more:
+    hydrated_tweets = _load(skeleton, viewer_id)
+    unmuted_tweets = apply_filters(hydrated_tweets, "home", viewer_id=viewer_id)
+    if len(unmuted_tweets) < len(hydrated_tweets) and skeleton.has_more:
         return read_by_cursor(viewer_id, before_id=MAX_ID, limit=limit)
-    return FeedPage(len(skeleton.entries), present(rules(unmuted, set())), skeleton.cursor)
+    return FeedPage(len(skeleton.entries), present(rules(unmuted_tweets, set())), skeleton.cursor)
 
 
 def read_by_offset(viewer_id: int, *, offset: int, limit: int) -> FeedPage:
-    """The list at these positions. Deleted and hidden tweets make the page shorter."""
+    """Returns the list at these positions. Deleted and hidden tweets make the page shorter."""
     skeleton = read_part(viewer_id, offset=offset, limit=limit)
-    kept = rules(hydrate(skeleton, viewer_id), set())
-    return FeedPage(len(skeleton.entries), present(kept), skeleton.cursor)
+    visible_tweets = rules(hydrate(skeleton, viewer_id), set())
+    return FeedPage(len(skeleton.entries), present(visible_tweets), skeleton.cursor)
 
 
 def read_by_cursor(viewer_id: int, *, before_id: int, limit: int) -> FeedPage:
-    """The newest tweets below `before_id`. The last page ends with the oldest tweet."""
+    """Returns the newest tweets below `before_id`. The last page ends with the oldest tweet."""
     return read_between(viewer_id, Bounds(before_id), limit=limit)
 
 
@@ -83,49 +83,53 @@ def read_below(viewer_id: int, before_id: int, limit: int) -> Part:
 
 
 def fill_page(read: Callable[[int, int], Part], bounds: Bounds, *, limit: int) -> FeedPage:
-    """`read` takes an id, and the number of entries to read after it within the bounds.
+    """Reads until the page is full.
+
+    `read` takes an id, and the number of entries to read after it within the bounds.
 
     Unlike `common.http.filling.fill_page`, it reads ids together with their tweets.
     """
-    last: int | None = MAX_ID if bounds.start is None else bounds.start
-    shown: set[int] = set()
+    last_id: int | None = MAX_ID if bounds.start is None else bounds.start
+    seen_ids: set[int] = set()
     tweets: list[tuple[int, bytes]] = []
-    count, asked = 0, limit
+    count, read_size = 0, limit
     for _ in range(ROUNDS):
-        assert last is not None
-        skeleton, found = read(last, asked)
-        kept = rules(found, shown)[: limit - len(tweets)]
-        tweets += [(tweet.entry_id, tweet.json) for tweet in kept]
-        if not (missing := limit - len(tweets)):
-            skeleton = skeleton.up_to(kept[-1].entry_id)
+        assert last_id is not None
+        skeleton, hydrated_tweets = read(last_id, read_size)
+        visible_tweets = rules(hydrated_tweets, seen_ids)[: limit - len(tweets)]
+        tweets += [(tweet.entry_id, tweet.json) for tweet in visible_tweets]
+        if not (missing_count := limit - len(tweets)):
+            skeleton = skeleton.up_to(visible_tweets[-1].entry_id)
         count += len(skeleton.entries)
-        last = skeleton.cursor
-        if last is None or not missing:
+        last_id = skeleton.cursor
+        if last_id is None or not missing_count:
             break
         # enough if the rules remove as many as so far
-        asked = min(missing * count // max(len(tweets), 1) + 1, MOST_ENTRIES)
-    page = bounds.make_page(tweets, last)
+        read_size = min(missing_count * count // max(len(tweets), 1) + 1, MOST_ENTRIES)
+    page = bounds.make_page(tweets, last_id)
     return FeedPage(count, list(page.items), page.next, page.previous)
 
 
 def skeleton_below(viewer_id: int, before_id: int, limit: int) -> Skeleton:
-    """From the list in Redis, and below its floor from the database."""
+    """Reads entries from the list in Redis, and below its floor from the database."""
     return _join_older(viewer_id, before_id, limit, partial(older_entries.entries_below, viewer_id))
 
 
 def _join_older(
     viewer_id: int, before_id: int, limit: int, read_older: Callable[[int, int], list[int]]
 ) -> Skeleton:
-    part = read_part(viewer_id, before_id=None if before_id == MAX_ID else before_id, limit=limit)
-    if len(part.entries) == limit or not part.has_more:
-        return part
-    floor = part.cursor or before_id
-    joined = [*part.entries, *read_older(floor, limit - len(part.entries) + 1)]
-    return Skeleton(joined[:limit], len(joined) > limit)
+    skeleton = read_part(
+        viewer_id, before_id=None if before_id == MAX_ID else before_id, limit=limit
+    )
+    if len(skeleton.entries) == limit or not skeleton.has_more:
+        return skeleton
+    floor = skeleton.cursor or before_id
+    entries = [*skeleton.entries, *read_older(floor, limit - len(skeleton.entries) + 1)]
+    return Skeleton(entries[:limit], len(entries) > limit)
 
 
 def hydrate(skeleton: Skeleton, viewer_id: int) -> list[HydratedTweet]:
-    """The entries' tweets: from the cache, and all others by one call to each service.
+    """Returns the entries' tweets: from the cache, and all others by one call to each service.
 
     The viewer's muted words leave out some, and fold others.
     """
@@ -139,22 +143,22 @@ def _load(skeleton: Skeleton, viewer_id: int) -> list[HydratedTweet]:
     return load(ids, viewer_id=viewer_id)
 
 
-def rules(found: Sequence[HydratedTweet], shown: set[int]) -> list[HydratedTweet]:
-    """The tweets that the viewer may see and does not mute, each once, under its newest entry.
+def rules(hydrated_tweets: Sequence[HydratedTweet], seen_ids: set[int]) -> list[HydratedTweet]:
+    """Returns the tweets that the viewer may see and does not mute, under their newest entry only.
 
-    `shown` holds the ids of the page's tweets; the returned ones are added to it.
+    `seen_ids` holds the ids of the page's tweets; the returned tweets are added to it.
 
     A later page shows a tweet again under an older entry: if the newer entry arrived after the
     reader's earlier pages, the reader has not seen the tweet.
     """
-    kept = []
+    visible_tweets = []
     now = time.time()
-    for tweet in found:
-        if tweet.is_visible and tweet.left_out_until <= now and tweet.tweet_id not in shown:
-            shown.add(tweet.tweet_id)
-            kept.append(tweet)
-    return kept
+    for tweet in hydrated_tweets:
+        if tweet.is_visible and tweet.left_out_until <= now and tweet.tweet_id not in seen_ids:
+            seen_ids.add(tweet.tweet_id)
+            visible_tweets.append(tweet)
+    return visible_tweets
 
 
-def present(kept: Sequence[HydratedTweet]) -> list[bytes]:
-    return [tweet.json for tweet in kept]
+def present(visible_tweets: Sequence[HydratedTweet]) -> list[bytes]:
+    return [tweet.json for tweet in visible_tweets]

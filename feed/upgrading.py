@@ -14,15 +14,16 @@ from feed.announcing import announce_changed
 from feed.fanout import slices
 
 _PULLED = "pulled"
-_FIRST_DROP = "dropped:{pulled}"  # its time; in the slot of the hash
-# Old workers may run beside new ones for this long, and still push nothing of these authors.
+_FIRST_DROP = "dropped:{pulled}"  # holds the first drop's time, in the hash's slot
+# Old workers may run beside new workers for this long, and still push nothing of these authors.
 OVERLAP_SECONDS = 3600
 
 
 def drop_incomplete_timelines() -> None:
-    """Drops them at the first call, and after `OVERLAP_SECONDS` again, with the old keys.
+    """Drops the timelines at the first call, and again with the old keys after `OVERLAP_SECONDS`.
 
-    Their next readers build them. Idempotent: workers may run it at once, or die in the middle.
+    Their next readers build them. It is idempotent: workers may run it at once, or die in the
+    middle.
     """
     fields = run("HKEYS", _PULLED)
     if not fields:

@@ -22,31 +22,38 @@ from grpc_services.clients.tweets import MAX_ENTRIES, MENTIONED
 from messaging.events import EntryRemovalSliced, TweetDeleted, TweetUnreposted
 from messaging.outbox import publish_alone
 
-# An author's followers who are handled at once, and those of each message after that.
+# The number of an author's followers that are handled immediately, and in each later message.
 FIRST_FOLLOWERS = 200
 SLICE_FOLLOWERS = 2000
-# In one call of the script, which blocks Redis for less than a millisecond.
+# A call of the script with this many entries blocks Redis for less than a millisecond.
 _ENTRIES = 200
 
 
 def remove_entries(events: Sequence[TweetDeleted] | Sequence[TweetUnreposted]) -> None:
-    """Skips deleted accounts, because `user.followers_removed` drops their followers' timelines."""
-    deleted = accounts.find_deleted({event.user_id for event in events})
+    """Removes deleted entries for the first followers, and publishes slices for the rest.
+
+    It skips deleted accounts, because `user.followers_removed` drops their followers' timelines.
+    """
+    deleted_user_ids = accounts.find_deleted({event.user_id for event in events})
     by_author = defaultdict(list)
     deliveries = []
     for event in events:
         if _is_message(event):
             deliveries.append(Delivery(None, [event.id], [event.user_id, *event.mentioned_ids]))
-        elif event.user_id not in deleted:
+        elif event.user_id not in deleted_user_ids:
             by_author[event.user_id].append(event.id)
 
-    later = list(_for_tag_followers(event for event in events if isinstance(event, TweetDeleted)))
+    next_slices = list(
+        _for_tag_followers(event for event in events if isinstance(event, TweetDeleted))
+    )
     for author_id, page in _first_followers(by_author):
         deliveries.append(Delivery(author_id, by_author[author_id], [author_id, *page.items]))
         if page.next is not None:
-            later.append(_slice(by_author[author_id], author_id=author_id, after_id=page.next))
+            next_slices.append(
+                _slice(by_author[author_id], author_id=author_id, after_id=page.next)
+            )
     writes.remove(deliveries)
-    publish_alone(*later, service="feed")  # after the work, so that retries don't repeat it
+    publish_alone(*next_slices, service="feed")  # after the work, so that retries don't repeat it
 
 
 def _is_message(event: TweetDeleted | TweetUnreposted) -> TypeGuard[TweetDeleted]:
@@ -58,8 +65,8 @@ def _first_followers(author_ids: Collection[int]) -> Iterator[tuple[int, Page[in
 
 
 def _for_tag_followers(events: Iterable[TweetDeleted]) -> Iterator[EntryRemovalSliced]:
-    followed = recipients.keep_followed({event.id: event.tags for event in events})
-    return (_slice(ids, tags=tags) for tags, ids in recipients.group_by_tags(followed).items())
+    followed_tags = recipients.keep_followed({event.id: event.tags for event in events})
+    return (_slice(ids, tags=tags) for tags, ids in recipients.group_by_tags(followed_tags).items())
 
 
 def _slice(
@@ -79,24 +86,24 @@ def remove_slices(events: Sequence[EntryRemovalSliced]) -> None:
     by_followers = defaultdict(list)
     for event in events:
         by_followers[event.author_id, event.tags, event.after_id].append(event)
-    following = []
-    for same in by_followers.values():
-        listed = _may_be_listed({id for event in same for id in event.ids}, same[0].author_id)
-        if not listed:
+    next_slices = []
+    for group in by_followers.values():
+        entry_ids = _may_be_listed({id for event in group for id in event.ids}, group[0].author_id)
+        if not entry_ids:
             continue
-        page = _followers(same[0])
+        page = _followers(group[0])
         user_ids = reads.materialised(page.items)
-        for ids in batched(listed, _ENTRIES):
+        for ids in batched(entry_ids, _ENTRIES):
             writes.remove([Delivery(None, ids, user_ids)])
             if page.next is not None:
-                following.append(replace(same[0], ids=tuple(ids), after_id=page.next))
-    publish_alone(*following, service="feed")
+                next_slices.append(replace(group[0], ids=tuple(ids), after_id=page.next))
+    publish_alone(*next_slices, service="feed")
 
 
 def _may_be_listed(entry_ids: Collection[int], author_id: int | None) -> list[int]:
-    """Leaves out the entries that the author's own newer ones have pushed out of every timeline."""
-    newest = expected.entries_of(author_id) if author_id else []
-    return sorted(id for id in entry_ids if len(newest) < MAX_ENTRIES or id > newest[-1])
+    """Omits the entries that the author's own newer entries have pushed out of every timeline."""
+    newest_ids = expected.entries_of(author_id) if author_id else []
+    return sorted(id for id in entry_ids if len(newest_ids) < MAX_ENTRIES or id > newest_ids[-1])
 
 
 def _followers(event: EntryRemovalSliced) -> Page[int]:

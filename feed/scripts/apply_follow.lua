@@ -1,7 +1,7 @@
 -- Applies a follow relation to the follower's timeline, unless a newer version of it was applied.
 -- KEYS: the timeline, the relation applied last, the cached entries below the timeline's floor.
 -- ARGV: '1' if following else '0', the relation's version (0 if unknown), the seconds that it is
---       remembered, entries shown, then the author's entries, newest first.
+--       remembered, the maximum length, then the author's entries, newest first.
 -- Returns 1 if the relation was applied, else 0.
 local following, version = ARGV[1] == '1', tonumber(ARGV[2])
 local applied = tonumber(string.match(redis.call('GET', KEYS[2]) or '', '^%d+') or '0')

@@ -1,9 +1,9 @@
 -- Creates a list that is being built, unless the list exists. It replaces a value of another type.
 -- KEYS: the list. ARGV: the marker of this build, the seconds after which an idle list expires.
--- Returns the list's last element: the marker of the build in progress, else the list is complete.
+-- Returns the list's last element: the marker of the build in progress, unless the list is complete.
 local kind = redis.call('TYPE', KEYS[1]).ok
 if kind ~= 'list' then
-  -- only then: a full Redis refuses nothing to a script that has already written
+  -- DEL only if needed, because a full Redis refuses nothing to a script that has already written
   if kind ~= 'none' then redis.call('DEL', KEYS[1]) end
   redis.call('RPUSH', KEYS[1], ARGV[1])
   redis.call('EXPIRE', KEYS[1], ARGV[2])

@@ -7,7 +7,7 @@ local function are_ids(list)
   return true
 end
 
--- The position of the first entry below `before` in a list of this length, exact if the list is in order.
+-- Returns the position of the first entry below `before`, which is exact if the list is in order.
 -- The search doubles its steps before it bisects, because most pages are near the head.
 local function find_position(key, length, before)
   local low, high = 0, 0
@@ -27,47 +27,47 @@ local function find_position(key, length, before)
 end
 
 -- Sorts a list in Redis and removes duplicates: fan-out pushes an entry that a build has read, too.
--- Returns false if the list holds an element that is no id, and changes nothing; or if duplicates made
+-- Returns false if the list holds an element that is not an id, and changes nothing; or if duplicates made
 -- up more than a tenth of it: then it is dropped, because pages by offset must not end early.
-local function sort_list(key, sentinel, shown)
+local function sort_list(key, sentinel, max_length)
   local list = redis.call('LRANGE', key, 0, sentinel and -2 or -1)
   if not are_ids(list) then return false end
   table.sort(list, is_newer)
-  local kept = {}
+  local unique_ids = {}
   for i, id in ipairs(list) do
-    if id ~= list[i - 1] then kept[#kept + 1] = id end
+    if id ~= list[i - 1] then unique_ids[#unique_ids + 1] = id end
   end
-  if not sentinel and #list >= shown * 0.9 and #kept < shown * 0.9 then
+  if not sentinel and #list >= max_length * 0.9 and #unique_ids < max_length * 0.9 then
     redis.call('DEL', key)
     return false
   end
-  kept[#kept + 1] = sentinel
-  rewrite(key, kept, #kept)
+  unique_ids[#unique_ids + 1] = sentinel
+  rewrite(key, unique_ids, #unique_ids)
   return true
 end
 
--- The entries around the page, in order, and whether the window reaches the first entry of all.
+-- Returns the entries around the page, in order, and whether the window reaches the first entry of all.
 -- The window exceeds the page by SLACK entries on both sides, because entries may be out of order by that.
--- nil if the list is missing, being built or of another type, or holds elements that are no ids.
-local function read_window(key, before, offset, limit, shown)
+-- Returns nil if the list is missing, being built or of another type, or holds elements that are not ids.
+local function read_window(key, before, offset, limit, max_length)
   local last = redis.pcall('LINDEX', key, -1)
   if type(last) ~= 'string' or is_building(last) then return nil end
   local sentinel = last == '0' and last or nil
   local length = redis.call('LLEN', key) - (sentinel and 1 or 0)
   local first, count = 0, offset + limit + SLACK
   if before ~= '' then
-    first = math.max(find_position(key, math.min(length, shown), before) - SLACK, 0)
+    first = math.max(find_position(key, math.min(length, max_length), before) - SLACK, 0)
     count = limit + 2 * SLACK
   end
   local stop = math.min(first + count, length)
   local window = {}
   if first < stop then window = redis.call('LRANGE', key, first, stop - 1) end
-  if first > 0 and is_newer(before, window[1]) then return nil end -- an element that is no id misled the search
+  if first > 0 and is_newer(before, window[1]) then return nil end -- an element that is not an id misled the search
   if not is_in_order(window) then
-    if not sort_list(key, sentinel, shown) then return nil end
-    return read_window(key, before, offset, limit, shown)
+    if not sort_list(key, sentinel, max_length) then return nil end
+    return read_window(key, before, offset, limit, max_length)
   end
-  -- cut after sorting: an entry past `shown` may have been newer than one before it
-  for i = #window, shown - first + 1, -1 do window[i] = nil end
+  -- cut after sorting: an entry past `max_length` may have been newer than one before it
+  for i = #window, max_length - first + 1, -1 do window[i] = nil end
   return window, sentinel ~= nil and first + #window == length
 end
