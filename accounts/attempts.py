@@ -27,19 +27,19 @@ from common.http.throttling import network_rate, rate_of, surrounding_network
 from common.redis.buckets import Bucket, digest, give_back, take
 
 # How long an IP address counts as known to an account after a log-in from it.
-KNOWN = timedelta(days=30)
+KNOWN_IP_RETENTION = timedelta(days=30)
 
 _FAILURES = (Unauthenticated, Forbidden, ValidationError)
 
 
 @contextmanager
-def counted(*, account: str, address: str, is_signed_in: bool = False) -> Iterator[None]:
+def limit_attempts(*, account: str, ip_address: str, is_signed_in: bool = False) -> Iterator[None]:
     """Wraps one attempt. Raises `TooMany` before the costly hash.
 
     `account` is the name that the client sent, of an existing account or not.
     """
     account = account.strip().lower()
-    buckets = _buckets(account, address, is_signed_in=is_signed_in)
+    buckets = _buckets(account, ip_address, is_signed_in=is_signed_in)
     if not buckets:
         yield  # the settings set no rate
         return
@@ -58,33 +58,33 @@ def counted(*, account: str, address: str, is_signed_in: bool = False) -> Iterat
         give_back(buckets)  # the server failed, not the client
         raise
     give_back(buckets)
-    remember(account=account, address=address)
+    remember_ip_address(account=account, ip_address=ip_address)
 
 
-def remember(*, account: str, address: str) -> None:
+def remember_ip_address(*, account: str, ip_address: str) -> None:
     """Records that the account has logged in from this IP address."""
-    cache.set(_known_key(account.lower(), address), 1, KNOWN.total_seconds())
+    cache.set(_known_key(account.lower(), ip_address), 1, KNOWN_IP_RETENTION.total_seconds())
 
 
-def _buckets(account: str, address: str, *, is_signed_in: bool) -> list[Bucket]:
+def _buckets(account: str, ip_address: str, *, is_signed_in: bool) -> list[Bucket]:
     """Puts the client's own buckets first: once they are empty, the account's loses no token."""
-    per_address, network = rate_of("guess_address"), surrounding_network(address)
+    per_address, network = rate_of("guess_address"), surrounding_network(ip_address)
     limits = [
-        ("guess", f"{account} {address}", rate_of("guess")),
-        ("guess_address", address, per_address),
+        ("guess", f"{account} {ip_address}", rate_of("guess")),
+        ("guess_address", ip_address, per_address),
     ]
     if network and per_address:
         limits.append(("guess_address", network, network_rate(per_address)))
-    if not _is_known(account, address):
+    if not _is_known(account, ip_address):
         scope = "guess_signed_in" if is_signed_in else "guess_account"
         limits.append((scope, account, rate_of(scope)))
     return [Bucket(scope, owner, rate) for scope, owner, rate in limits if rate]
 
 
-def _is_known(account: str, address: str) -> bool:
+def _is_known(account: str, ip_address: str) -> bool:
     """Returns false while Redis is down."""
-    return cache.get(_known_key(account, address)) is not None
+    return cache.get(_known_key(account, ip_address)) is not None
 
 
-def _known_key(account: str, address: str) -> str:
-    return f"known:{digest(f'{account} {address}')}"
+def _known_key(account: str, ip_address: str) -> str:
+    return f"known:{digest(f'{account} {ip_address}')}"

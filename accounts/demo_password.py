@@ -17,10 +17,10 @@ def email_of(username: str) -> str:
     return f"{username}@example.com"
 
 
-def is_public(*, username: str, email: str, hashed: str) -> bool:
+def is_public(*, username: str, email: str, password_hash: str) -> bool:
     """Returns whether a demo account has the demo's password. Never tests other accounts."""
     has_demo_name = username in USERNAMES or username.startswith(GRAPH_PREFIX)
-    return has_demo_name and email == email_of(username) and _is_demo_password(hashed)
+    return has_demo_name and email == email_of(username) and _is_demo_password(password_hash)
 
 
 @lru_cache(64)

@@ -17,18 +17,18 @@ log = logging.getLogger(__name__)
 
 # Addresses may have control characters and encoded words (RFC 2047). Python's mail library fails on
 # them, or decodes them to another person's address.
-_UNDELIVERABLE = re.compile(r"=\?|[\x00-\x1f\x7f]")
+_UNDELIVERABLE_PATTERN = re.compile(r"=\?|[\x00-\x1f\x7f]")
 # Many servers refuse the sender, the greeting or a missing log-in only when they get the recipient.
 # The codes are from RFC 3463. The keywords are for servers that send no such code, for example
 # Exim.
-_STATUS = re.compile(r"\b5\.\d+\.\d+\b")
-_STATUS_OF_THE_SITE = re.compile(r"5\.7\.\d+|5\.1\.[78]|5\.5\.2")
-_WORDS_OF_THE_SITE = re.compile(r"relay|authenticat|sender|\bhelo\b|rcpthosts", re.IGNORECASE)
+_STATUS_PATTERN = re.compile(r"\b5\.\d+\.\d+\b")
+_SITE_STATUS_PATTERN = re.compile(r"5\.7\.\d+|5\.1\.[78]|5\.5\.2")
+_SITE_KEYWORD_PATTERN = re.compile(r"relay|authenticat|sender|\bhelo\b|rcpthosts", re.IGNORECASE)
 # Amazon SES, SendGrid and Microsoft 365 refuse the sender only after the mail's text. These rules
 # are narrower, because at that step 5.7.1 and the word "sender" also occur in refusals of one mail.
-_STATUS_OF_THE_SENDER = re.compile(r"5\.1\.[78]|5\.2\.252|5\.7\.(2[0-7]|57|60|515)")
-_STATUS_OF_THE_RECIPIENT = re.compile(r"5\.1\.([1-6]|10)|5\.2\.[1-3]")
-_WORDS_OF_THE_SENDER = re.compile(
+_SENDER_STATUS_PATTERN = re.compile(r"5\.1\.[78]|5\.2\.252|5\.7\.(2[0-7]|57|60|515)")
+_RECIPIENT_STATUS_PATTERN = re.compile(r"5\.1\.([1-6]|10)|5\.2\.[1-3]")
+_SENDER_KEYWORD_PATTERN = re.compile(
     r"not verified|unverified|\b(sender|from) (address|domain|identity)|\bsend ?as(denied)?\b"
     r"|not authorized to perform|sending (limit|quota|paused|suspended)|relaying|relay access"
     r"|to relay|authentication (is )?required|not authenticated",
@@ -54,12 +54,15 @@ def deliver(subject: str, text: str, *, email: str, username: str) -> Outcome:
         return Outcome.UNCONFIRMED
     except smtplib.SMTPRecipientsRefused as error:
         [(code, reason)] = error.recipients.values()
-        response = describe(code, reason, email)
-        if blames_the_site(response):
+        response = format_smtp_response(code, reason, email)
+        if is_site_at_fault(response):
             raise Unavailable(f"the mail server refuses this site's mail: {response}") from None
     except smtplib.SMTPDataError as error:
-        code, response = error.smtp_code, describe(error.smtp_code, error.smtp_error, email)
-        if _blames_the_sender(response):
+        code, response = (
+            error.smtp_code,
+            format_smtp_response(error.smtp_code, error.smtp_error, email),
+        )
+        if _is_sender_at_fault(response):
             raise Unavailable(f"the mail server refuses this site's mail: {response}") from None
     except OSError as error:
         raise Unavailable(f"the mail server takes no mail: {error}") from error
@@ -77,10 +80,10 @@ def deliver(subject: str, text: str, *, email: str, username: str) -> Outcome:
 
 
 def is_deliverable(email: str) -> bool:
-    return not _UNDELIVERABLE.search(email)
+    return not _UNDELIVERABLE_PATTERN.search(email)
 
 
-def describe(code: int, reason: bytes | str, email: str) -> str:
+def format_smtp_response(code: int, reason: bytes | str, email: str) -> str:
     """Returns the server's response in one line, without the recipient, which logs must not
     have.
     """
@@ -89,24 +92,24 @@ def describe(code: int, reason: bytes | str, email: str) -> str:
     return f"{code} {' '.join(text.split())[:300]}"
 
 
-def blames_the_site(response: str) -> bool:
+def is_site_at_fault(response: str) -> bool:
     """Returns whether the site, rather than the address, caused a recipient's permanent refusal."""
     if not response.startswith("5"):
         return False
     if response.startswith("530") or "sender address" in response.lower():
         return True
-    if status := _STATUS.search(response):
-        return bool(_STATUS_OF_THE_SITE.fullmatch(status[0]))
-    return bool(_WORDS_OF_THE_SITE.search(response))
+    if status := _STATUS_PATTERN.search(response):
+        return bool(_SITE_STATUS_PATTERN.fullmatch(status[0]))
+    return bool(_SITE_KEYWORD_PATTERN.search(response))
 
 
-def _blames_the_sender(response: str) -> bool:
+def _is_sender_at_fault(response: str) -> bool:
     """Returns whether a mail's text was permanently refused because of the site that sends it."""
     if not response.startswith("5"):
         return False
-    status = match[0] if (match := _STATUS.search(response)) else ""
-    if response.startswith("530") or _STATUS_OF_THE_SENDER.fullmatch(status):
+    status = match[0] if (match := _STATUS_PATTERN.search(response)) else ""
+    if response.startswith("530") or _SENDER_STATUS_PATTERN.fullmatch(status):
         return True
-    if _STATUS_OF_THE_RECIPIENT.fullmatch(status):
+    if _RECIPIENT_STATUS_PATTERN.fullmatch(status):
         return False
-    return bool(_WORDS_OF_THE_SENDER.search(response))
+    return bool(_SENDER_KEYWORD_PATTERN.search(response))

@@ -13,11 +13,11 @@ from common.errors import Invalid
 LINK_LIFETIME = timedelta(days=3)
 _SALT = "accounts.mails"
 
-_CONFIRM = """\
+_CONFIRM_TEXT = """\
 Confirm this address within three days. The page asks you to log in:
 
 {url}/settings/email/confirm?link={link}"""
-_RELEASE = """\
+_RELEASE_TEXT = """\
 If @{username} is not your account, take your address off it. You can then register with it:
 
 {url}/release?link={link}"""
@@ -37,7 +37,7 @@ TEXTS: Mapping[str, tuple[str, ...]] = {
         "Somebody asked for a new password for @{username}, which has this address.",
         "If it is your account, choose the password here within an hour:",
         "{url}/forgot?link={reset_link}",
-        _RELEASE,
+        _RELEASE_TEXT,
     ),
     "no_reset": (
         "Your address is not confirmed on {site}",
@@ -45,18 +45,18 @@ TEXTS: Mapping[str, tuple[str, ...]] = {
         "address, so this e-mail has no link for a new password.",
         "If it is your account and you are still logged in somewhere, confirm the address in its "
         "settings, then ask again. Otherwise ask a moderator: {url}/about/contact",
-        _RELEASE,
+        _RELEASE_TEXT,
     ),
     "registered": (
         "Confirm your address for {site}",
         "The account @{username} was registered with this address.",
-        _CONFIRM,
-        _RELEASE,
+        _CONFIRM_TEXT,
+        _RELEASE_TEXT,
     ),
     "confirm": (
         "Confirm your address for {site}",
         "The account @{username} wants to use this address.",
-        _CONFIRM,
+        _CONFIRM_TEXT,
         "Until then, log in as before. If @{username} is not your account, ignore this e-mail.",
     ),
     "changing": (
@@ -72,8 +72,8 @@ TEXTS: Mapping[str, tuple[str, ...]] = {
     "approved": (
         "Welcome to {site}",
         "Your account @{username} is approved, and you can log in.",
-        _CONFIRM,
-        _RELEASE,
+        _CONFIRM_TEXT,
+        _RELEASE_TEXT,
     ),
     "waiting": (
         "Moderation on {site}: {summary}",
@@ -113,7 +113,7 @@ def read_link(link: str) -> tuple[int, str]:
     try:
         user_id, mailbox = signing.loads(link, salt=_SALT, max_age=LINK_LIFETIME)
     except signing.BadSignature:
-        raise outdated_link() from None
+        raise outdated_link_error() from None
     return user_id, mailbox
 
 
@@ -122,5 +122,5 @@ def fingerprint(email: str) -> str:
     return salted_hmac(_SALT, email.lower(), algorithm="sha256").hexdigest()[:24]
 
 
-def outdated_link() -> Invalid:
+def outdated_link_error() -> Invalid:
     return Invalid.of_field("link", "has expired or was used; ask for a new one")

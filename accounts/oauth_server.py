@@ -28,9 +28,11 @@ from common.errors import Invalid, Unauthenticated
 
 _AUTH_METHODS = ["client_secret_post", "client_secret_basic"]
 _RESPONSE_MODES = ("query", "fragment", "form_post")
-_CHALLENGE = re.compile(r"[A-Za-z0-9._~-]{43,128}")  # Authlib's pattern allows a final line break
+_CHALLENGE_PATTERN = re.compile(
+    r"[A-Za-z0-9._~-]{43,128}"
+)  # Authlib's pattern allows a final line break
 # A desktop app listens on whichever port is free (RFC 8252, 7.3).
-_LOOPBACK_PORT = re.compile(r"^(http://(?:127\.0\.0\.1|\[::1\])):[0-9]{1,5}(?=[/?]|\Z)")
+_LOOPBACK_PORT_PATTERN = re.compile(r"^(http://(?:127\.0\.0\.1|\[::1\])):[0-9]{1,5}(?=[/?]|\Z)")
 
 
 class Response(NamedTuple):
@@ -54,7 +56,9 @@ class Consent:
         try:
             if self._mode not in _RESPONSE_MODES:
                 raise rfc6749.InvalidRequestError("Unsupported 'response_mode'")
-            if (challenge := query.get("code_challenge")) and not _CHALLENGE.fullmatch(challenge):
+            if (challenge := query.get("code_challenge")) and not _CHALLENGE_PATTERN.fullmatch(
+                challenge
+            ):
                 raise rfc6749.InvalidRequestError("Invalid 'code_challenge'")
             self._grant = _server.get_consent_grant(self._request)
         except OAuth2Error as error:
@@ -76,9 +80,9 @@ class Consent:
         return Decision(uri + separator + urlencode(response.body), code, None)
 
 
-def respond_with_token(form: Mapping[str, str], *, authorization: str, address: str) -> Response:
+def respond_with_token(form: Mapping[str, str], *, authorization: str, ip_address: str) -> Response:
     """Implements the token endpoint of RFC 6749."""
-    return _server.create_token_response(_Request(form, authorization, address))
+    return _server.create_token_response(_Request(form, authorization, ip_address))
 
 
 def issue_token(app: App, user: User | None, scope: str, code_digest: str = "") -> dict[str, Any]:
@@ -131,12 +135,12 @@ class _Client(rfc6749.ClientMixin):
 
 class _Request(rfc6749.OAuth2Request[_Client, User]):
     def __init__(
-        self, fields: Mapping[str, str], authorization: str = "", address: str = ""
+        self, fields: Mapping[str, str], authorization: str = "", ip_address: str = ""
     ) -> None:
         # Authlib reads only the URL's scheme. The middleware enforces HTTPS.
         headers: dict[str, str] = {"Authorization": authorization}
         super().__init__("POST", "https://site.invalid/", headers=headers)
-        self.payload, self.ip_address = BasicOAuth2Payload(fields), address
+        self.payload, self.ip_address = BasicOAuth2Payload(fields), ip_address
 
     @property
     def form(self) -> Mapping[str, str]:
@@ -156,7 +160,7 @@ class _Code(rfc6749.AuthorizationCodeMixin):
         return self.row.scope
 
 
-class _ByCode(rfc6749.AuthorizationCodeGrant[_Client, User, _Code]):
+class _CodeGrant(rfc6749.AuthorizationCodeGrant[_Client, User, _Code]):
     TOKEN_ENDPOINT_AUTH_METHODS = _AUTH_METHODS
 
     def save_authorization_code(
@@ -201,7 +205,7 @@ class _ByCode(rfc6749.AuthorizationCodeGrant[_Client, User, _Code]):
         return digest_of(f"{form['code']} {form.get('code_verifier', '')}")
 
 
-class _ByPassword(rfc6749.ResourceOwnerPasswordCredentialsGrant[_Client, User]):
+class _PasswordGrant(rfc6749.ResourceOwnerPasswordCredentialsGrant[_Client, User]):
     TOKEN_ENDPOINT_AUTH_METHODS = _AUTH_METHODS
 
     @classmethod
@@ -210,11 +214,11 @@ class _ByPassword(rfc6749.ResourceOwnerPasswordCredentialsGrant[_Client, User]):
 
     def authenticate_user(self, username: str, password: str) -> User:
         return services.log_in(
-            email=username, password=password, address=self.request.ip_address
+            email=username, password=password, ip_address=self.request.ip_address
         ).user
 
 
-class _ByApp(rfc6749.ClientCredentialsGrant[_Client, User]):
+class _ClientCredentialsGrant(rfc6749.ClientCredentialsGrant[_Client, User]):
     TOKEN_ENDPOINT_AUTH_METHODS = _AUTH_METHODS
 
 
@@ -253,7 +257,7 @@ class _Server(rfc6749.AuthorizationServer[_Client, User, Response]):
 
 
 def _without_loopback_port(uri: str) -> str:
-    return _LOOPBACK_PORT.sub(r"\1", uri)
+    return _LOOPBACK_PORT_PATTERN.sub(r"\1", uri)
 
 
 def _generate_token(client: _Client, user: User | None, scope: str, **_: object) -> dict[str, Any]:
@@ -262,6 +266,6 @@ def _generate_token(client: _Client, user: User | None, scope: str, **_: object)
 
 _server = _Server()
 _server.register_token_generator("default", _generate_token)
-_server.register_grant(_ByCode, [_OnlyS256()])
-_server.register_grant(_ByPassword)
-_server.register_grant(_ByApp)
+_server.register_grant(_CodeGrant, [_OnlyS256()])
+_server.register_grant(_PasswordGrant)
+_server.register_grant(_ClientCredentialsGrant)

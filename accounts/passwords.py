@@ -10,29 +10,29 @@ MIN_LENGTH, MAX_LENGTH = 7, 128
 
 
 # NFC combines at most four characters into one.
-LONGEST_TO_COMPOSE = 4 * MAX_LENGTH
+MAX_UNNORMALIZED_LENGTH = 4 * MAX_LENGTH
 
 
-def compose(password: str) -> str:
+def normalize_password(password: str) -> str:
     """Normalizes to NFC: keyboards send an accented letter as one character or as two.
 
     A password that is too long in any form is returned unchanged, because normalizing takes time
     quadratic in the length of a run of combining marks: a second for a request's 64 kB.
     """
-    if len(password) > LONGEST_TO_COMPOSE:
+    if len(password) > MAX_UNNORMALIZED_LENGTH:
         return password
     return unicodedata.normalize("NFC", password)
 
 
 def encode(password: str) -> str:
-    return make_password(compose(password))
+    return make_password(normalize_password(password))
 
 
 class LengthValidator:
     """Applies the API's rule to Django's forms and commands (`AUTH_PASSWORD_VALIDATORS`)."""
 
     def validate(self, password: str, user: object = None) -> None:
-        if not MIN_LENGTH <= len(compose(password)) <= MAX_LENGTH:
+        if not MIN_LENGTH <= len(normalize_password(password)) <= MAX_LENGTH:
             raise ValidationError(self.get_help_text(), code="password_length")
 
     def get_help_text(self) -> str:

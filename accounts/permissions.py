@@ -110,7 +110,7 @@ def see_follows(*, viewer_id: int | None, user_id: int, hides_follows: bool) -> 
 
 
 @Rule
-def meet(*, blocked_by: bool) -> Decision:
+def see_user(*, blocked_by: bool) -> Decision:
     """Decides whether the viewer may see a user's profile, and act on the user.
 
     The error is that of an unknown user, so that nobody learns who blocks them.
@@ -125,7 +125,9 @@ def act_on_another(*, user_id: int, target_id: int) -> Decision:
 
 
 @Rule
-def act_on(*, user: Account | None, target: Account | None, is_defence: bool = False) -> Decision:
+def act_on(
+    *, user: Account | None, target: Account | None, is_protective: bool = False
+) -> Decision:
     """Requires both accounts to be active.
 
     Protective actions, such as blocks, also work on a suspended target, because it may return.
@@ -133,7 +135,7 @@ def act_on(*, user: Account | None, target: Account | None, is_defence: bool = F
     session = use_account.decide(user)
     if session is not True:
         return session
-    return (target is not None and (target.is_active or is_defence)) or no_such("user")
+    return (target is not None and (target.is_active or is_protective)) or no_such("user")
 
 
 # Follows

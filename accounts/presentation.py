@@ -1,23 +1,23 @@
 """The JSON of accounts, follows and tokens."""
 
 from accounts.models import EmailState, User
-from accounts.selectors import ListedFollow, Person, Suggestion, as_shown
+from accounts.selectors import ListedFollow, Person, Suggestion, as_public_user
 from accounts.serializers import FOLLOW
 from accounts.tokens import TokenPair
 from common.http.pagination import Page, format_cursor
 from grpc_services.clients.accounts import Follow
 from hydration.shapes import Json, show, show_author, show_user
 
-_FRIENDS = 3  # per suggestion
+_MAX_NAMED_FRIENDS = 3  # per suggestion
 
 
-def show_account(row: User) -> Json:
+def serialize_account(row: User) -> Json:
     """Returns the account as its owner sees it."""
-    data = show_user(as_shown(row)) | {"email": row.email, "messages_from": row.messages_from}
+    data = show_user(as_public_user(row)) | {"email": row.email, "messages_from": row.messages_from}
     return data | {"moderator": True} if row.is_moderator else data
 
 
-def show_email(row: User) -> Json:
+def serialize_email(row: User) -> Json:
     return {
         "email": None if row.email_state == EmailState.RELEASED else row.email,
         "email_state": row.email_state,
@@ -25,11 +25,11 @@ def show_email(row: User) -> Json:
     }
 
 
-def show_tokens(tokens: TokenPair) -> dict[str, str]:
+def serialize_tokens(tokens: TokenPair) -> dict[str, str]:
     return {"token": tokens.token, "refresh": tokens.refresh}
 
 
-def show_person(person: Person) -> Json:
+def serialize_person(person: Person) -> Json:
     data = show_user(person.user, relation=person.relation)
     if person.note is not None:
         data["relation"]["note"] = person.note
@@ -40,30 +40,33 @@ def show_person(person: Person) -> Json:
     return data
 
 
-def show_people(page: Page[Person]) -> Json:
-    return {"users": list(map(show_person, page.items)), "next": format_cursor(page.next)}
+def serialize_people(page: Page[Person]) -> Json:
+    return {"users": list(map(serialize_person, page.items)), "next": format_cursor(page.next)}
 
 
-def show_suggestion(suggestion: Suggestion) -> Json:
+def serialize_suggestion(suggestion: Suggestion) -> Json:
     return {
-        "user": show_person(suggestion.person),
-        "friends": list(map(show_author, suggestion.friends[:_FRIENDS])),
+        "user": serialize_person(suggestion.person),
+        "friends": list(map(show_author, suggestion.friends[:_MAX_NAMED_FRIENDS])),
         "num_friends": len(suggestion.friends),
     }
 
 
-def show_tag(tag: str, *, following: bool = True) -> Json:
+def serialize_tag(tag: str, *, following: bool = True) -> Json:
     return {"tag": tag, "following": following}
 
 
-def show_follow(follow: Follow) -> Json:
+def serialize_follow(follow: Follow) -> Json:
     return show(FOLLOW, follow)
 
 
-def show_users(page: Page[ListedFollow]) -> Json:
-    return show_people(Page([item.person for item in page.items], page.next))
+def serialize_users(page: Page[ListedFollow]) -> Json:
+    return serialize_people(Page([item.person for item in page.items], page.next))
 
 
-def show_follows(page: Page[ListedFollow]) -> Json:
-    result = [show_follow(item.follow) | {"user": show_person(item.person)} for item in page.items]
+def serialize_follows(page: Page[ListedFollow]) -> Json:
+    result = [
+        serialize_follow(item.follow) | {"user": serialize_person(item.person)}
+        for item in page.items
+    ]
     return {"result": result, "next": format_cursor(page.next)}

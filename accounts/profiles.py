@@ -16,11 +16,11 @@ from grpc_services.words import MessagesFrom
 
 MAX_PROFILE_FIELDS = 4
 # The lengths of a custom field's texts, in characters.
-MAX_FIELD_NAME, MAX_FIELD_VALUE = 50, 200
+MAX_FIELD_NAME_LENGTH, MAX_FIELD_VALUE_LENGTH = 50, 200
 
-_NOT_VISIBLE = "must contain a visible character"
-_LEAVES_LINE = "must not contain direction marks, control characters or line breaks"
-_NO_URL = "must be an http or https URL, such as https://example.com"
+_NOT_VISIBLE_MESSAGE = "must contain a visible character"
+_BREAKS_LINE_MESSAGE = "must not contain direction marks, control characters or line breaks"
+_INVALID_URL_MESSAGE = "must be an http or https URL, such as https://example.com"
 
 _check_url = URLValidator(schemes=["http", "https"])
 
@@ -50,16 +50,16 @@ def check_profile(**changes: Unpack[Profile]) -> None:
     }
     errors = {name: error for name, texts in lines.items() if (error := _check_lines(texts))}
     if is_invisible(changes.get("bio", "")):
-        errors["bio"] = _NOT_VISIBLE
+        errors["bio"] = _NOT_VISIBLE_MESSAGE
     if not is_website(changes.get("website", "")):
-        errors["website"] = _NO_URL
+        errors["website"] = _INVALID_URL_MESSAGE
     if errors:
         name, message = next(iter(errors.items()))
         fields = {name: [message] for name, message in errors.items()}
         raise Invalid(f"{name}: {message}", fields=fields)
 
 
-def is_kept(stored: object, sent: object) -> bool:
+def is_unchanged(stored: object, sent: object) -> bool:
     """Returns whether a form sent the stored text back, apart from a browser's line breaks.
 
     Such a text need not be valid, because it may predate the current rules.
@@ -73,9 +73,9 @@ def _check_lines(texts: Iterable[str]) -> str | None:
     """Validates single-line texts, and returns the first error message."""
     for text in texts:
         if breaks_line(text):
-            return _LEAVES_LINE
+            return _BREAKS_LINE_MESSAGE
         if is_invisible(text):
-            return _NOT_VISIBLE
+            return _NOT_VISIBLE_MESSAGE
     return None
 
 

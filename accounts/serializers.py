@@ -6,10 +6,10 @@ from django.core.validators import EmailValidator
 from rest_framework import serializers
 
 from accounts.models import MAX_REASON_LENGTH, EmailState
-from accounts.passwords import LONGEST_TO_COMPOSE, compose
 from accounts.passwords import MAX_LENGTH as MAX_PASSWORD_LENGTH
+from accounts.passwords import MAX_UNNORMALIZED_LENGTH, normalize_password
 from accounts.passwords import MIN_LENGTH as MIN_PASSWORD_LENGTH
-from accounts.profiles import MAX_FIELD_NAME, MAX_FIELD_VALUE, MAX_PROFILE_FIELDS
+from accounts.profiles import MAX_FIELD_NAME_LENGTH, MAX_FIELD_VALUE_LENGTH, MAX_PROFILE_FIELDS
 from accounts.usernames import MAX_LENGTH, PLACEHOLDER_DOMAIN, is_reserved, is_username
 from common.http.lookups import CommaListField, IdsField
 from common.http.pagination import LimitField, PageQuery
@@ -79,7 +79,7 @@ class PasswordField(TextField):
     Accepts every password that an account may have: earlier versions measured it as typed.
     """
 
-    def __init__(self, *, max_length: int = LONGEST_TO_COMPOSE, **kwargs: Any) -> None:
+    def __init__(self, *, max_length: int = MAX_UNNORMALIZED_LENGTH, **kwargs: Any) -> None:
         super().__init__(trim_whitespace=False, max_length=max_length, write_only=True, **kwargs)
 
 
@@ -89,7 +89,7 @@ class NewPasswordField(PasswordField):
 
     def run_validators(self, value: str) -> None:
         """Measures the composed form, which is hashed."""
-        super().run_validators(compose(value))
+        super().run_validators(normalize_password(value))
 
 
 class RegisterBody(StrictSerializer):
@@ -147,8 +147,8 @@ class DeleteAccountBody(StrictSerializer):
 
 
 class ProfileFieldBody(StrictSerializer):
-    name = TextField(max_length=MAX_FIELD_NAME)
-    value = TextField(max_length=MAX_FIELD_VALUE, allow_blank=True)
+    name = TextField(max_length=MAX_FIELD_NAME_LENGTH)
+    value = TextField(max_length=MAX_FIELD_VALUE_LENGTH, allow_blank=True)
 
     def to_internal_value(self, data: Any) -> ProfileField:
         return ProfileField(**super().to_internal_value(data))

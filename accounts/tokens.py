@@ -22,7 +22,7 @@ from common.errors import Unauthenticated
 from common.ids import parse_id
 
 # Rows and revocations outlive their token by this: see `common.http.revocation`.
-_OUTLASTS: timedelta = 3 * settings.SIMPLE_JWT["LEEWAY"]
+_EXPIRY_MARGIN: timedelta = 3 * settings.SIMPLE_JWT["LEEWAY"]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -63,18 +63,18 @@ def read_refresh(text: str) -> RefreshClaims:
     try:
         claims = RefreshToken(text)  # type: ignore[arg-type]
     except (TokenError, RecursionError):  # a deeply nested header, read before the signature
-        raise not_valid() from None
+        raise invalid_token_error() from None
     user_id, epoch = parse_id(str(claims.get("user_id"))), claims.get("epoch")
     family = claims.get("family")
     if user_id is None or not isinstance(epoch, int) or not isinstance(family, str | None):
-        raise not_valid()
+        raise invalid_token_error()
     jti = str(claims["jti"])
     return RefreshClaims(
         user_id=user_id,
         epoch=epoch,
         family=family or _derive("family", jti),
         jti=jti,
-        expires_at=datetime.fromtimestamp(claims["exp"], tz=UTC) + _OUTLASTS,
+        expires_at=datetime.fromtimestamp(claims["exp"], tz=UTC) + _EXPIRY_MARGIN,
     )
 
 
@@ -95,8 +95,8 @@ def latest_refresh_expiry() -> datetime:
     says.
     """
     lifetime: timedelta = settings.SIMPLE_JWT["REFRESH_TOKEN_LIFETIME"]
-    return timezone.now() + lifetime + _OUTLASTS
+    return timezone.now() + lifetime + _EXPIRY_MARGIN
 
 
-def not_valid() -> Unauthenticated:
+def invalid_token_error() -> Unauthenticated:
     return Unauthenticated("refresh: is not valid, has expired or was used; log in again")

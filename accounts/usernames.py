@@ -5,7 +5,7 @@ import re
 from common.ids import MAX_USERNAME_DIGITS
 from common.text.mentions import USERNAME
 
-_USERNAME = re.compile(USERNAME, re.IGNORECASE | re.ASCII)
+_USERNAME_REGEX = re.compile(USERNAME, re.IGNORECASE | re.ASCII)
 
 MAX_LENGTH = 30
 # No mail reaches this domain (RFC 2606), and nobody can register with it.
@@ -14,7 +14,7 @@ PLACEHOLDER_DOMAIN = "@released.invalid"
 # Words in the routes, which nobody can register: `/users/me` must never mean a user. An account
 # that is older than the reservation of its name keeps it. A new word refuses registrations that
 # worked before, so add one only if a route would hide the user.
-RESERVED = frozenset(
+RESERVED_USERNAMES = frozenset(
     {
         "about",
         "admin",
@@ -92,14 +92,14 @@ RESERVED = frozenset(
 
 def is_username(text: str) -> bool:
     """Returns whether an account can have this name. A longer run of digits would read as an id."""
-    return _USERNAME.fullmatch(text) is not None and not (
+    return _USERNAME_REGEX.fullmatch(text) is not None and not (
         text.isdigit() and len(text) > MAX_USERNAME_DIGITS
     )
 
 
 def is_reserved(username: str) -> bool:
     """Returns whether new accounts are refused this name."""
-    return username.lower() in RESERVED
+    return username.lower() in RESERVED_USERNAMES
 
 
 def placeholder_email(username: str) -> str:

@@ -57,7 +57,7 @@ class SignInForm(OTPAdminAuthenticationForm):  # type: ignore[misc]
     def clean(self) -> dict[str, Any]:
         account = f"admin {self.cleaned_data.get('username', '')}"
         try:
-            with attempts.counted(account=account, address=client_address(self.request)):
+            with attempts.limit_attempts(account=account, ip_address=client_address(self.request)):
                 return self._check()
         except TooMany as error:
             raise _too_many(error) from None
@@ -106,7 +106,7 @@ class OwnPasswordForm(AdminPasswordChangeForm):
         password: str = self.cleaned_data["old_password"]
         try:
             services.check_own_password(
-                user_id=self.user.id, password=password, address=self._address
+                user_id=self.user.id, password=password, ip_address=self._address
             )
         except TooMany as error:
             raise _too_many(error) from None

@@ -14,7 +14,7 @@ from django.utils import timezone
 from accounts import permissions, services
 from accounts.models import Application, Invitation, RefusedDomain, User
 from accounts.selectors.invitations import is_unauthorized
-from accounts.selectors.waiting import APPROVES
+from accounts.selectors.waiting import APPROVE_PERMISSION
 from common.admin import LargeTableAdmin
 from common.errors import ServiceError
 
@@ -69,16 +69,16 @@ class AdmissionAdmin(LargeTableAdmin):
     """An admin for staff who approve applications, so existing groups need no new permission."""
 
     def has_view_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
-        return self._may(request, "view")
+        return self._is_allowed(request, "view")
 
     def has_add_permission(self, request: HttpRequest) -> bool:
-        return self._may(request, "add")
+        return self._is_allowed(request, "add")
 
     def has_delete_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
-        return self._may(request, "delete")
+        return self._is_allowed(request, "delete")
 
-    def _may(self, request: HttpRequest, action: str) -> bool:
-        return action in self.staff_may and request.user.has_perm(APPROVES)
+    def _is_allowed(self, request: HttpRequest, action: str) -> bool:
+        return action in self.staff_may and request.user.has_perm(APPROVE_PERMISSION)
 
 
 @admin.register(Invitation)

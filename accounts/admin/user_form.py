@@ -5,11 +5,11 @@ from typing import Any
 from django import forms
 
 from accounts.profiles import (
-    MAX_FIELD_NAME,
-    MAX_FIELD_VALUE,
+    MAX_FIELD_NAME_LENGTH,
+    MAX_FIELD_VALUE_LENGTH,
     MAX_PROFILE_FIELDS,
     check_profile,
-    is_kept,
+    is_unchanged,
     load_fields,
 )
 from common.admin import MultilineField
@@ -17,19 +17,25 @@ from common.errors import Invalid
 from common.text.lines import in_one_line
 from grpc_services.clients.accounts import ProfileField
 
-PROFILE = ("display_name", "bio", "website", "location")
+PROFILE_FIELDS = ("display_name", "bio", "website", "location")
 # The two inputs of each of the profile's custom fields.
-CUSTOM_ROWS = tuple((f"name_{row}", f"value_{row}") for row in range(1, MAX_PROFILE_FIELDS + 1))
+CUSTOM_FIELD_ROWS = tuple(
+    (f"name_{row}", f"value_{row}") for row in range(1, MAX_PROFILE_FIELDS + 1)
+)
 
 
 def _name_input(row: int) -> forms.CharField:
     label = f"Custom field {row}"
-    return forms.CharField(label=label, max_length=MAX_FIELD_NAME, initial="", required=False)
+    return forms.CharField(
+        label=label, max_length=MAX_FIELD_NAME_LENGTH, initial="", required=False
+    )
 
 
 def _value_input(row: int) -> forms.CharField:
     label = f"Value {row}"
-    return forms.CharField(label=label, max_length=MAX_FIELD_VALUE, initial="", required=False)
+    return forms.CharField(
+        label=label, max_length=MAX_FIELD_VALUE_LENGTH, initial="", required=False
+    )
 
 
 class UserForm(forms.ModelForm):  # type: ignore[type-arg]
@@ -51,7 +57,9 @@ class UserForm(forms.ModelForm):  # type: ignore[type-arg]
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        for row, custom_field in zip(CUSTOM_ROWS, load_fields(self.instance.fields), strict=False):
+        for row, custom_field in zip(
+            CUSTOM_FIELD_ROWS, load_fields(self.instance.fields), strict=False
+        ):
             self.initial.update(zip(row, custom_field, strict=True))
         carries_initial = any(name.startswith("initial-") for name in self.data)
         for name, field in self.fields.items():
@@ -65,9 +73,9 @@ class UserForm(forms.ModelForm):  # type: ignore[type-arg]
         cleaned: dict[str, Any] = self.cleaned_data
         changes: dict[str, Any] = {
             name: text
-            for name in PROFILE
+            for name in PROFILE_FIELDS
             if name in self.changed_data
-            and not is_kept(getattr(self.instance, name), text := cleaned.get(name, ""))
+            and not is_unchanged(getattr(self.instance, name), text := cleaned.get(name, ""))
         }
         try:
             check_profile(**changes)
@@ -75,17 +83,17 @@ class UserForm(forms.ModelForm):  # type: ignore[type-arg]
             for name, messages in error.fields.items():
                 self.add_error(name, messages)
         if self._has_changed_custom_fields():
-            for row in CUSTOM_ROWS:
+            for row in CUSTOM_FIELD_ROWS:
                 self._check_custom_field(row)
         return cleaned
 
     def collect_profile_changes(self) -> dict[str, Any]:
         """Returns the arguments of `services.update_profile`. The form must be valid."""
         cleaned = self.cleaned_data
-        changes = {name: cleaned[name] for name in PROFILE if name in self.changed_data}
+        changes = {name: cleaned[name] for name in PROFILE_FIELDS if name in self.changed_data}
         if self._has_changed_custom_fields():
             custom_fields = (
-                ProfileField(cleaned[name], cleaned[value]) for name, value in CUSTOM_ROWS
+                ProfileField(cleaned[name], cleaned[value]) for name, value in CUSTOM_FIELD_ROWS
             )
             changes["fields"] = [
                 custom_field for custom_field in custom_fields if custom_field.name
@@ -93,7 +101,7 @@ class UserForm(forms.ModelForm):  # type: ignore[type-arg]
         return changes
 
     def _has_changed_custom_fields(self) -> bool:
-        return any(name in self.changed_data for row in CUSTOM_ROWS for name in row)
+        return any(name in self.changed_data for row in CUSTOM_FIELD_ROWS for name in row)
 
     def _check_custom_field(self, row: tuple[str, str]) -> None:
         texts = {name: self.cleaned_data[name] for name in row if name not in self.errors}

@@ -15,19 +15,19 @@ from django.forms import ModelForm, ModelMultipleChoiceField
 from django.http import HttpRequest
 
 from accounts import permissions, services
-from accounts.admin.user_form import CUSTOM_ROWS, PROFILE, UserForm
+from accounts.admin.user_form import CUSTOM_FIELD_ROWS, PROFILE_FIELDS, UserForm
 from accounts.models import Follow, User, UserQuerySet
 from accounts.profiles import load_fields
 from common.admin import LargeTableAdmin, show_time
 from common.errors import ServiceError
 from common.ids import find_named_id
 
-_IDENTITY = ("id", "username", "email", "email_state")
-_FACTS = ("tweets", "followers", "following", "joined", "suspended_at", "last_login")
+_IDENTITY_FIELDS = ("id", "username", "email", "email_state")
+_ACTIVITY_FIELDS = ("tweets", "followers", "following", "joined", "suspended_at", "last_login")
 # Access to the admin, and permissions in it.
 _FLAGS = ("is_staff", "is_superuser")
 _PRIVILEGES = (*_FLAGS, "groups")
-_GROUP_ID = re.compile(r"[0-9]{1,9}")  # the column has 32 bits
+_GROUP_ID_PATTERN = re.compile(r"[0-9]{1,9}")  # the column has 32 bits
 
 
 class StateFilter(admin.SimpleListFilter):
@@ -52,7 +52,7 @@ class GroupsField(ModelMultipleChoiceField):  # type: ignore[type-arg]
 
     def to_python(self, value: Any) -> Any:
         for pk in value or ():
-            if not _GROUP_ID.fullmatch(str(pk)):
+            if not _GROUP_ID_PATTERN.fullmatch(str(pk)):
                 message = self.error_messages["invalid_pk_value"]
                 raise ValidationError(message, code="invalid_pk_value", params={"pk": pk})
         return super().to_python(value)
@@ -71,8 +71,14 @@ class UserAdmin(LargeTableAdmin):
     search_fields = ("username",)
     search_help_text = "an id, an e-mail address, or the start of a username"
     actions = ("suspend", "restore", "trust_email")
-    fields = (*_IDENTITY, *PROFILE, *CUSTOM_ROWS, *_FACTS, *_PRIVILEGES)
-    readonly_fields = (*_IDENTITY, *_FACTS)
+    fields = (
+        *_IDENTITY_FIELDS,
+        *PROFILE_FIELDS,
+        *CUSTOM_FIELD_ROWS,
+        *_ACTIVITY_FIELDS,
+        *_PRIVILEGES,
+    )
+    readonly_fields = (*_IDENTITY_FIELDS, *_ACTIVITY_FIELDS)
 
     @admin.display
     def state(self, user: User) -> str:
@@ -108,7 +114,13 @@ class UserAdmin(LargeTableAdmin):
         """Replaces the custom fields' inputs on a read-only page, where Django shows them empty."""
         if self.has_change_permission(request, obj):
             return self.fields
-        return (*_IDENTITY, *PROFILE, "custom_fields", *_FACTS, *_PRIVILEGES)
+        return (
+            *_IDENTITY_FIELDS,
+            *PROFILE_FIELDS,
+            "custom_fields",
+            *_ACTIVITY_FIELDS,
+            *_PRIVILEGES,
+        )
 
     def get_search_results(
         self, request: HttpRequest, queryset: QuerySet[User], search_term: str
@@ -120,7 +132,7 @@ class UserAdmin(LargeTableAdmin):
             return queryset.filter(id=id), False
         if "@" in term[1:]:
             return queryset.with_email(term), False
-        return (queryset.beginning_with(term.removeprefix("@")) if term else queryset), False
+        return (queryset.with_username_prefix(term.removeprefix("@")) if term else queryset), False
 
     def formfield_for_manytomany(self, db_field: Any, request: HttpRequest, **kwargs: Any) -> Any:
         return super().formfield_for_manytomany(db_field, request, form_class=GroupsField, **kwargs)
@@ -169,11 +181,11 @@ class UserAdmin(LargeTableAdmin):
 
     @admin.action(description="Suspend the selected users", permissions=["change"])
     def suspend(self, request: HttpRequest, queryset: QuerySet[User]) -> None:
-        self._each(request, queryset, services.suspend, "suspended")
+        self._apply_to_users(request, queryset, services.suspend, "suspended")
 
     @admin.action(description="Restore the selected users", permissions=["change"])
     def restore(self, request: HttpRequest, queryset: QuerySet[User]) -> None:
-        self._each(request, queryset, services.restore, "restored")
+        self._apply_to_users(request, queryset, services.restore, "restored")
 
     @admin.action(description="Trust the e-mail address for a new password", permissions=["change"])
     def trust_email(self, request: HttpRequest, queryset: QuerySet[User]) -> None:
@@ -181,9 +193,9 @@ class UserAdmin(LargeTableAdmin):
             services.trust_email(user_id=user_id, by_superuser=by_superuser)
             self.log_change(request, User(id=user_id), "Trusted the e-mail address.")
 
-        self._each(request, queryset, trust, "can now ask for a new password")
+        self._apply_to_users(request, queryset, trust, "can now ask for a new password")
 
-    def _each(
+    def _apply_to_users(
         self,
         request: HttpRequest,
         queryset: QuerySet[User],

@@ -25,13 +25,13 @@ from accounts.models.name_words import (
     WordIndex,
     Words,
 )
-from accounts.passwords import compose
+from accounts.passwords import normalize_password
 from accounts.usernames import MAX_LENGTH, is_reserved, is_username
 from common.ids import new_id
 
 _LAST_CHARACTER = "\U0010ffff"
 _NAMES = Names("username", "display_name")
-_SEPARATOR = f"[{re.escape(SEPARATORS)}]"
+_SEPARATOR_PATTERN = f"[{re.escape(SEPARATORS)}]"
 
 
 class EmailState(models.TextChoices):
@@ -89,7 +89,7 @@ class UserQuerySet(models.QuerySet["User"]):
         rows = self.select_for_update(no_key=True).filter(id__in=ids).order_by("id")
         return {user.id: user for user in rows}
 
-    def beginning_with(self, prefix: str) -> "UserQuerySet":
+    def with_username_prefix(self, prefix: str) -> "UserQuerySet":
         """Matches the start of the username, ignoring case.
 
         The range lets the unique index serve the query in any collation, since no ASCII name sorts
@@ -102,7 +102,7 @@ class UserQuerySet(models.QuerySet["User"]):
             lower_username__startswith=low,
         )
 
-    def shown_as(self, prefix: str) -> "UserQuerySet":
+    def with_display_name_prefix(self, prefix: str) -> "UserQuerySet":
         """Matches the start of the display name, ignoring case."""
         return self.alias(lower_display_name=Bytewise(Lower("display_name"))).filter(
             lower_display_name__gte=Lower(Value(prefix)),
@@ -111,7 +111,7 @@ class UserQuerySet(models.QuerySet["User"]):
 
     def with_words(self, text: str, *, uses_index: bool = True) -> "UserQuerySet":
         """Matches if each word begins a word of the username or display name, ignoring case."""
-        prefixes = [word for word in re.split(_SEPARATOR, text) if word]
+        prefixes = [word for word in re.split(_SEPARATOR_PATTERN, text) if word]
         # A single letter matches too much of the index, and symbols are not in it.
         if not re.search(r"[^\W_][^ ._-]", text):
             return self.none()
@@ -119,7 +119,7 @@ class UserQuerySet(models.QuerySet["User"]):
         if uses_index and connections[self.db].vendor == "postgresql":
             users = users.filter(HasPrefixes(Words(_NAMES), prefixes))
         for prefix in prefixes:
-            users = users.filter(names__iregex=f"(^|{_SEPARATOR}){re.escape(prefix)}")
+            users = users.filter(names__iregex=f"(^|{_SEPARATOR_PATTERN}){re.escape(prefix)}")
         return users
 
     def containing(self, text: str) -> "UserQuerySet":
@@ -226,7 +226,7 @@ class User(AbstractBaseUser, PermissionsMixin):
             ),
         ]
         indexes: ClassVar = [
-            # for `shown_as`
+            # for `with_display_name_prefix`
             models.Index(Bytewise(Lower("display_name")), name="accounts_user_display_name"),
             # for `accounts.selectors.misspelt`
             models.Index(Lower(FirstWord("display_name")), name="accounts_user_first_word"),
@@ -250,12 +250,12 @@ class User(AbstractBaseUser, PermissionsMixin):
         return self.username
 
     def set_password(self, raw_password: str | None) -> None:
-        super().set_password(None if raw_password is None else compose(raw_password))
+        super().set_password(None if raw_password is None else normalize_password(raw_password))
 
     @property
     def has_public_password(self) -> bool:
         return demo_password.is_public(
-            username=self.username, email=self.email, hashed=self.password
+            username=self.username, email=self.email, password_hash=self.password
         )
 
     def check_password(self, raw_password: str | None) -> bool:
@@ -271,7 +271,7 @@ class User(AbstractBaseUser, PermissionsMixin):
         """
         if raw_password is None:
             return False
-        composed = compose(raw_password)
+        composed = normalize_password(raw_password)
         if check_password(composed, self.password, lambda _: self._rehash(composed)):
             return True
         if composed == raw_password or not check_password(raw_password, self.password):
@@ -291,7 +291,7 @@ class User(AbstractBaseUser, PermissionsMixin):
         return salted_hmac("accounts.User", text, algorithm="sha256").hexdigest()
 
     @property
-    def shown_name(self) -> str:
+    def name_for_display(self) -> str:
         return self.display_name or self.username
 
     @property

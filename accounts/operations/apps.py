@@ -29,7 +29,7 @@ def list_apps(caller: SignedIn) -> Json:
     grants: dict[int, list[Grant]] = {}
     for grant in selectors.select_grants(caller.viewer_id).order_by("-id"):
         grants.setdefault(grant.app_id, []).append(grant)
-    return {"apps": list(map(_show_allowed, grants.values()))}
+    return {"apps": list(map(_serialize_allowed_app, grants.values()))}
 
 
 @operation("DELETE /users/me/apps/{app_id}", tag="sessions")
@@ -52,7 +52,7 @@ def register_app(
     app, secret = services.register_app(
         name=client_name, website=website, redirect_uris=redirect_uris, scope=scopes
     )
-    return {"app": _show_app(app), "client_id": app.client_id, "client_secret": secret}
+    return {"app": _serialize_app(app), "client_id": app.client_id, "client_secret": secret}
 
 
 @operation("GET", internal=True, body=shapes.OAuthBody)
@@ -62,7 +62,7 @@ def read_app_request(caller: NoToken, parameters: dict[str, str]) -> Json:
 
     consent = Consent(parameters)
     return {
-        "app": _show_app(consent.app),
+        "app": _serialize_app(consent.app),
         "scopes": consent.scope.split(),
         "redirect_uri": consent.redirect_uri,
     }
@@ -82,7 +82,9 @@ def issue_app_token(caller: NoToken, parameters: dict[str, str], authorization: 
     """Returns the status and the body of the token endpoint's response, even for a refusal."""
     from accounts.oauth_server import respond_with_token
 
-    response = respond_with_token(parameters, authorization=authorization, address=caller.address)
+    response = respond_with_token(
+        parameters, authorization=authorization, ip_address=caller.address
+    )
     return response._asdict()
 
 
@@ -95,7 +97,7 @@ def issue_app_token(caller: NoToken, parameters: dict[str, str], authorization: 
 def open_app_session(caller: NoToken, token: str) -> Json:
     """Exchanges an app's token for an access token, which the gateway must keep to itself."""
     grant, access_token = services.open_app_session(token)
-    return {"token": access_token, "scopes": grant.scope.split(), "app": _show_app(grant.app)}
+    return {"token": access_token, "scopes": grant.scope.split(), "app": _serialize_app(grant.app)}
 
 
 @operation("POST", internal=True, body=shapes.AppTokenBody)
@@ -112,12 +114,12 @@ def register_by_app(caller: NoToken, /, token: str, **fields: str) -> Json:
     permissions.register_by_app.check(
         registration=settings.REGISTRATION, is_apps_own_token=grant.user_id is None
     )
-    session = services.register(address=caller.address, **fields)
+    session = services.register(ip_address=caller.address, **fields)
     assert session is not None  # registration is open
     return issue_token(grant.app, session.user, grant.scope)
 
 
-def _show_app(app: App) -> Json:
+def _serialize_app(app: App) -> Json:
     return {
         "id": str(app.id),
         "name": app.name,
@@ -127,7 +129,7 @@ def _show_app(app: App) -> Json:
     }
 
 
-def _show_allowed(grants: list[Grant]) -> Json:
+def _serialize_allowed_app(grants: list[Grant]) -> Json:
     """Merges the grants, which all belong to one app."""
     app = grants[0].app
     allowed_app = SimpleNamespace(

@@ -3,15 +3,15 @@
 from accounts import selectors, services
 from accounts import serializers as shapes
 from accounts.app_serializers import DismissalBody
-from accounts.examples import related
-from accounts.presentation import show_person, show_suggestion, show_tag
+from accounts.examples import user_with_relation
+from accounts.presentation import serialize_person, serialize_suggestion, serialize_tag
 from common.http.pagination import DEFAULT_LIMIT
 from common.ids import require_id
 from common.text.tags import require_hashtag
 from hydration.shapes import AUTHOR_EXAMPLE, Json
 from operations.declaring import SignedIn, operation
 
-_TAG = {"tag": "snow", "following": True}
+_TAG_EXAMPLE = {"tag": "snow", "following": True}
 
 
 @operation(
@@ -22,7 +22,9 @@ _TAG = {"tag": "snow", "following": True}
     query=shapes.SuggestionsQuery,
     response=shapes.SuggestionsAnswer,
     response_example={
-        "suggestions": [{"user": related(), "friends": [AUTHOR_EXAMPLE], "num_friends": 1}]
+        "suggestions": [
+            {"user": user_with_relation(), "friends": [AUTHOR_EXAMPLE], "num_friends": 1}
+        ]
     },
 )
 def suggest(caller: SignedIn, limit: int = DEFAULT_LIMIT) -> Json:
@@ -32,7 +34,7 @@ def suggest(caller: SignedIn, limit: int = DEFAULT_LIMIT) -> Json:
     follow or have asked to follow.
     """
     suggestions = selectors.suggest(caller.viewer_id, limit=limit)
-    return {"suggestions": list(map(show_suggestion, suggestions))}
+    return {"suggestions": list(map(serialize_suggestion, suggestions))}
 
 
 @operation("POST", internal=True, scope="write", body=DismissalBody)
@@ -48,7 +50,7 @@ def dismiss_suggestion(caller: SignedIn, user_id: str) -> None:
     scope="read",
     query=shapes.PeopleQuery,
     response=shapes.FoundUsersAnswer,
-    response_example={"users": [related(following=True)]},
+    response_example={"users": [user_with_relation(following=True)]},
 )
 def search_people(
     caller: SignedIn, q: str, limit: int = DEFAULT_LIMIT, following: str = "false"
@@ -61,7 +63,7 @@ def search_people(
     people = selectors.find_people(
         q, viewer_id=caller.viewer_id, limit=limit, only_followed=following == "true"
     )
-    return {"users": list(map(show_person, people))}
+    return {"users": list(map(serialize_person, people))}
 
 
 @operation(
@@ -71,7 +73,7 @@ def search_people(
     scope="follow",
     response=shapes.TagSerializer,
     errors=[422],
-    response_example=_TAG,
+    response_example=_TAG_EXAMPLE,
 )
 def follow_tag(caller: SignedIn, tag: str) -> Json:
     """Follow a hashtag.
@@ -81,7 +83,7 @@ def follow_tag(caller: SignedIn, tag: str) -> Json:
     """
     folded_tag = require_hashtag(tag)
     services.follow_tag(user_id=caller.viewer_id, tag=folded_tag, name=tag)
-    return show_tag(folded_tag, following=True)
+    return serialize_tag(folded_tag, following=True)
 
 
 @operation(
@@ -90,13 +92,13 @@ def follow_tag(caller: SignedIn, tag: str) -> Json:
     tag="follows",
     scope="follow",
     response=shapes.TagSerializer,
-    response_example=_TAG | {"following": False},
+    response_example=_TAG_EXAMPLE | {"following": False},
 )
 def unfollow_tag(caller: SignedIn, tag: str) -> Json:
     """Unfollow a hashtag."""
     folded_tag = require_hashtag(tag)
     services.unfollow_tag(user_id=caller.viewer_id, tag=folded_tag)
-    return show_tag(folded_tag, following=False)
+    return serialize_tag(folded_tag, following=False)
 
 
 @operation(
@@ -105,7 +107,7 @@ def unfollow_tag(caller: SignedIn, tag: str) -> Json:
     tag="follows",
     scope="read",
     response=shapes.TagsAnswer,
-    response_example={"tags": [_TAG | {"name": "Snow"}]},
+    response_example={"tags": [_TAG_EXAMPLE | {"name": "Snow"}]},
 )
 def list_tags(caller: SignedIn) -> Json:
     """List the hashtags I follow.
@@ -113,4 +115,4 @@ def list_tags(caller: SignedIn) -> Json:
     The most recently followed hashtag comes first.
     """
     names = selectors.get_tag_names(caller.viewer_id)
-    return {"tags": [show_tag(tag) | {"name": name} for tag, name in names.items()]}
+    return {"tags": [serialize_tag(tag) | {"name": name} for tag, name in names.items()]}

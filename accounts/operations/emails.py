@@ -3,22 +3,24 @@
 from accounts import selectors, services
 from accounts import serializers as shapes
 from accounts.examples import ACCOUNT, TOKENS
-from accounts.presentation import show_account, show_email, show_tokens
+from accounts.presentation import serialize_account, serialize_email, serialize_tokens
 from accounts.services import emails
 from hydration.shapes import Json
 from operations.declaring import NoToken, SignedIn, operation
 
 # The error message for a `link` that is used again. Gateways compare against it.
-ALREADY_CONFIRMED = emails.ALREADY_CONFIRMED
+ALREADY_CONFIRMED = emails.ALREADY_CONFIRMED_MESSAGE
 
-_EMAIL = {"email": "alice@example.com", "email_state": "confirmed", "new_email": None}
-_LINK = {"link": "WzkwNzMxMy…"}
+_EMAIL_EXAMPLE = {"email": "alice@example.com", "email_state": "confirmed", "new_email": None}
+_LINK_EXAMPLE = {"link": "WzkwNzMxMy…"}
 
 
-@operation("GET /users/me/email", tag="users", response=shapes.EmailAnswer, response_example=_EMAIL)
+@operation(
+    "GET /users/me/email", tag="users", response=shapes.EmailAnswer, response_example=_EMAIL_EXAMPLE
+)
 def get_email(caller: SignedIn) -> Json:
     """Get my e-mail address."""
-    return show_email(selectors.get_account(caller.viewer_id))
+    return serialize_email(selectors.get_account(caller.viewer_id))
 
 
 @operation(
@@ -29,7 +31,7 @@ def get_email(caller: SignedIn) -> Json:
     response=shapes.EmailAnswer,
     errors=[403],
     request_example={"email": "alice@example.org", "password": "pass123"},
-    response_example=_EMAIL | {"new_email": "alice@example.org"},
+    response_example=_EMAIL_EXAMPLE | {"new_email": "alice@example.org"},
 )
 def change_email(caller: SignedIn, email: str, password: str) -> Json:
     """Change my e-mail address.
@@ -38,20 +40,20 @@ def change_email(caller: SignedIn, email: str, password: str) -> Json:
     is a 403.
     """
     user = services.change_email(
-        user_id=caller.viewer_id, email=email, password=password, address=caller.address
+        user_id=caller.viewer_id, email=email, password=password, ip_address=caller.address
     )
-    return show_email(user)
+    return serialize_email(user)
 
 
 @operation(
     "DELETE /users/me/email/pending",
     tag="users",
     response=shapes.EmailAnswer,
-    response_example=_EMAIL,
+    response_example=_EMAIL_EXAMPLE,
 )
 def cancel_email_change(caller: SignedIn) -> Json:
     """Cancel the change of my e-mail address."""
-    return show_email(services.cancel_email_change(user_id=caller.viewer_id))
+    return serialize_email(services.cancel_email_change(user_id=caller.viewer_id))
 
 
 @operation("POST /users/me/email/resend", tag="users")
@@ -60,7 +62,7 @@ def resend_confirmation(caller: SignedIn) -> None:
 
     It goes to the new address if a change is pending.
     """
-    services.resend_confirmation(user_id=caller.viewer_id, address=caller.address)
+    services.resend_confirmation(user_id=caller.viewer_id, ip_address=caller.address)
 
 
 @operation(
@@ -70,7 +72,7 @@ def resend_confirmation(caller: SignedIn) -> None:
     body=shapes.LinkBody,
     response=shapes.SessionAnswer,
     errors=[403, 409],
-    request_example=_LINK,
+    request_example=_LINK_EXAMPLE,
     response_example={"user": ACCOUNT, **TOKENS},
 )
 def confirm_email(caller: SignedIn, link: str) -> Json:
@@ -79,7 +81,7 @@ def confirm_email(caller: SignedIn, link: str) -> Json:
     Starts a new session. If the address changes, all other sessions end.
     """
     session = services.confirm_email(user_id=caller.viewer_id, link=link)
-    return {"user": show_account(session.user), **show_tokens(session.tokens)}
+    return {"user": serialize_account(session.user), **serialize_tokens(session.tokens)}
 
 
 @operation(
@@ -87,7 +89,7 @@ def confirm_email(caller: SignedIn, link: str) -> Json:
     tag="users",
     rate="login",
     body=shapes.LinkBody,
-    request_example=_LINK,
+    request_example=_LINK_EXAMPLE,
 )
 def release_email(caller: NoToken, link: str) -> None:
     """Take my e-mail address off somebody else's account.

@@ -13,7 +13,7 @@ from common.times import format_time
 from hydration.shapes import Json, example, show
 from operations.declaring import SignedIn, operation
 
-_FILTER = example(shapes.FILTER)
+_FILTER_EXAMPLE = example(shapes.FILTER)
 
 
 @operation(
@@ -21,7 +21,7 @@ _FILTER = example(shapes.FILTER)
     scope="read",
     query=PageQuery,
     response=shapes.FiltersAnswer,
-    response_example={"filters": [_FILTER], "next": None},
+    response_example={"filters": [_FILTER_EXAMPLE], "next": None},
 )
 def list_filters(caller: SignedIn, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
     """List my muted words.
@@ -41,7 +41,7 @@ def list_filters(caller: SignedIn, cursor: str | None = None, limit: int = DEFAU
     response=shapes.FilterAnswer,
     errors=[409],
     request_example={"phrase": "world cup", "action": "warn"},
-    response_example={"filter": _FILTER},
+    response_example={"filter": _FILTER_EXAMPLE},
 )
 def create_filter(
     caller: SignedIn, idempotency_key: str | None = None, **fields: Unpack[FilterFields]
@@ -51,18 +51,22 @@ def create_filter(
     The phrase is matched against the text, the warning, the alt texts and the poll of a tweet and
     of the tweet that it quotes. Your own tweets are never filtered. You can mute 200.
     """
-    return _show(services.create_filter(user_id=caller.viewer_id, key=idempotency_key, **fields))
+    return _filter_response(
+        services.create_filter(user_id=caller.viewer_id, key=idempotency_key, **fields)
+    )
 
 
 @operation(
     "GET /users/me/filters/{filter_id}",
     scope="read",
     response=shapes.FilterAnswer,
-    response_example={"filter": _FILTER},
+    response_example={"filter": _FILTER_EXAMPLE},
 )
 def get_filter(caller: SignedIn, filter_id: str) -> Json:
     """One of my muted words."""
-    return _show(selectors.get_filter(require_id(filter_id, "filter"), user_id=caller.viewer_id))
+    return _filter_response(
+        selectors.get_filter(require_id(filter_id, "filter"), user_id=caller.viewer_id)
+    )
 
 
 @operation(
@@ -72,7 +76,7 @@ def get_filter(caller: SignedIn, filter_id: str) -> Json:
     response=shapes.FilterAnswer,
     errors=[409],
     request_example={"duration": 0},
-    response_example={"filter": _FILTER},
+    response_example={"filter": _FILTER_EXAMPLE},
 )
 def update_filter(caller: SignedIn, filter_id: str, **fields: Unpack[FilterFields]) -> Json:
     """Change a muted word.
@@ -80,7 +84,9 @@ def update_filter(caller: SignedIn, filter_id: str, **fields: Unpack[FilterField
     Fields that are left out stay as they are.
     """
     id = require_id(filter_id, "filter")
-    return _show(services.update_filter(user_id=caller.viewer_id, filter_id=id, **fields))
+    return _filter_response(
+        services.update_filter(user_id=caller.viewer_id, filter_id=id, **fields)
+    )
 
 
 @operation("DELETE /users/me/filters/{filter_id}", scope="write")
@@ -94,7 +100,7 @@ def delete_filter(caller: SignedIn, filter_id: str) -> None:
 
 @operation("GET", internal=True, scope="read")
 def list_filter_groups(caller: SignedIn) -> Json:
-    return {"groups": list(map(_show_group, selectors.list_filter_groups(caller.viewer_id)))}
+    return {"groups": list(map(_serialize_group, selectors.list_filter_groups(caller.viewer_id)))}
 
 
 @operation("POST", internal=True, scope="write", body=shapes.FilterGroupBody)
@@ -102,7 +108,7 @@ def save_filter_group(caller: SignedIn, /, group_id: str | None = None, **fields
     """Updates a group, or creates one if there is no id. Omitted fields and phrases are kept."""
     id = None if group_id is None else require_id(group_id, "filter")
     return {
-        "group": _show_group(
+        "group": _serialize_group(
             services.save_filter_group(user_id=caller.viewer_id, group_id=id, **fields)
         )
     }
@@ -113,7 +119,7 @@ def delete_filter_group(caller: SignedIn, group_id: str) -> None:
     services.delete_filter_group(user_id=caller.viewer_id, group_id=require_id(group_id, "filter"))
 
 
-def _show_group(group: selectors.Group) -> Json:
+def _serialize_group(group: selectors.Group) -> Json:
     row = group.row
     return {
         "id": str(row.id),
@@ -121,9 +127,9 @@ def _show_group(group: selectors.Group) -> Json:
         "contexts": row.contexts.split(),
         "action": row.action,
         "until": row.until and format_time(row.until),
-        "filters": [_show(muted_word)["filter"] for muted_word in group.filters],
+        "filters": [_filter_response(muted_word)["filter"] for muted_word in group.filters],
     }
 
 
-def _show(row: Filter) -> Json:
+def _filter_response(row: Filter) -> Json:
     return {"filter": show(shapes.FILTER, selectors.as_filter(row))}

@@ -4,16 +4,16 @@ from contextlib import suppress
 
 from accounts import permissions, selectors, services
 from accounts import serializers as shapes
-from accounts.examples import PERSON, related
-from accounts.operations.shared import act, changes_person, lists_people
-from accounts.presentation import show_follow, show_follows, show_users
+from accounts.examples import PERSON, user_with_relation
+from accounts.operations.shared import act_on_user, changes_person, lists_people
+from accounts.presentation import serialize_follow, serialize_follows, serialize_users
 from common.errors import NotFound
 from common.http.pagination import DEFAULT_LIMIT, Page, read_cursor
 from common.ids import require_id
 from hydration.shapes import USER_EXAMPLE, Json, example
 from operations.declaring import OptionalAuth, SignedIn, operation
 
-_FOLLOW = example(shapes.FOLLOW)
+_FOLLOW_EXAMPLE = example(shapes.FOLLOW)
 
 
 @operation(
@@ -24,7 +24,7 @@ _FOLLOW = example(shapes.FOLLOW)
     response=shapes.FollowAnswer,
     errors=[403, 404],
     request_example={"following_id": USER_EXAMPLE["id"]},
-    response_example={"message": "following", "follow": _FOLLOW},
+    response_example={"message": "following", "follow": _FOLLOW_EXAMPLE},
     response_examples={"locked": {"message": "requested", "follow": None}},
 )
 def follow(caller: SignedIn, following_id: str) -> Json:
@@ -38,7 +38,7 @@ def follow(caller: SignedIn, following_id: str) -> Json:
     row = services.follow(follower_id=caller.viewer_id, following_id=target_id)
     if row is None:
         return {"message": "requested", "follow": None}
-    return {"message": "following", "follow": show_follow(selectors.as_follow(row))}
+    return {"message": "following", "follow": serialize_follow(selectors.as_follow(row))}
 
 
 @operation("DELETE /follow/{following_id}", tag="follows", scope="follow")
@@ -52,7 +52,10 @@ def unfollow(caller: SignedIn, following_id: str) -> None:
 
 
 @changes_person(
-    "POST /users/{name}/follow", related(following=True), tag="follows", errors=[400, 403, 422]
+    "POST /users/{name}/follow",
+    user_with_relation(following=True),
+    tag="follows",
+    errors=[400, 403, 422],
 )
 def follow_user(caller: SignedIn, name: str) -> Json:
     """Follow a user, and get the user.
@@ -60,14 +63,14 @@ def follow_user(caller: SignedIn, name: str) -> Json:
     `name` is an id or a username. For a locked account, `relation.requested` is true until it
     accepts.
     """
-    return act(
+    return act_on_user(
         lambda user_id, target_id: services.follow(follower_id=user_id, following_id=target_id),
         caller,
         name,
     )
 
 
-@changes_person("DELETE /users/{name}/follow", related(), tag="follows")
+@changes_person("DELETE /users/{name}/follow", user_with_relation(), tag="follows")
 def unfollow_user(caller: SignedIn, name: str) -> Json:
     """Unfollow a user, and get the user.
 
@@ -78,7 +81,7 @@ def unfollow_user(caller: SignedIn, name: str) -> Json:
         with suppress(NotFound):
             services.unfollow(follower_id=user_id, following_id=target_id)
 
-    return act(write, caller, name, with_suspended=True)
+    return act_on_user(write, caller, name, with_suspended=True)
 
 
 @operation(
@@ -87,7 +90,7 @@ def unfollow_user(caller: SignedIn, name: str) -> Json:
     scope="read",
     query=shapes.OwnPeopleQuery,
     response=shapes.FollowsAnswer,
-    response_example={"result": [_FOLLOW | {"user": PERSON}], "next": None},
+    response_example={"result": [_FOLLOW_EXAMPLE | {"user": PERSON}], "next": None},
 )
 def list_followers(
     caller: SignedIn,
@@ -99,7 +102,7 @@ def list_followers(
 
     The newest follow comes first. Each follow includes its user.
     """
-    return _list_own("follower_id", caller, cursor, limit, with_suspended == "true")
+    return _list_own_follows("follower_id", caller, cursor, limit, with_suspended == "true")
 
 
 @operation(
@@ -108,7 +111,7 @@ def list_followers(
     scope="read",
     query=shapes.OwnPeopleQuery,
     response=shapes.FollowsAnswer,
-    response_example={"result": [_FOLLOW | {"user": PERSON}], "next": None},
+    response_example={"result": [_FOLLOW_EXAMPLE | {"user": PERSON}], "next": None},
 )
 def list_following(
     caller: SignedIn,
@@ -120,18 +123,18 @@ def list_following(
 
     The newest follow comes first. Each follow includes its user.
     """
-    return _list_own("following_id", caller, cursor, limit, with_suspended == "true")
+    return _list_own_follows("following_id", caller, cursor, limit, with_suspended == "true")
 
 
-def _list_own(
-    listed: selectors.Side, caller: SignedIn, cursor: str | None, limit: int, with_suspended: bool
+def _list_own_follows(
+    side: selectors.Side, caller: SignedIn, cursor: str | None, limit: int, with_suspended: bool
 ) -> Json:
     viewer_id = caller.viewer_id
     before_id = read_cursor(cursor)
-    return show_follows(
+    return serialize_follows(
         selectors.list_follows(
             viewer_id,
-            listed=listed,
+            side=side,
             viewer_id=viewer_id,
             cursor=before_id,
             limit=limit,
@@ -149,7 +152,7 @@ def list_followers_of(
     The newest follow comes first. The list is empty if the user hides it, and leaves out users who
     hide theirs.
     """
-    return _list_of("follower_id", caller, name, cursor, limit)
+    return _list_follows_of("follower_id", caller, name, cursor, limit)
 
 
 @lists_people("GET /users/{name}/following", PERSON, id="list_following_of_user", tag="follows")
@@ -161,11 +164,11 @@ def list_following_of(
     The newest follow comes first. The list is empty if the user hides it, and leaves out users who
     hide theirs.
     """
-    return _list_of("following_id", caller, name, cursor, limit)
+    return _list_follows_of("following_id", caller, name, cursor, limit)
 
 
-def _list_of(
-    listed: selectors.Side, caller: OptionalAuth, name: str, cursor: str | None, limit: int
+def _list_follows_of(
+    side: selectors.Side, caller: OptionalAuth, name: str, cursor: str | None, limit: int
 ) -> Json:
     viewer_id = caller.viewer_id
     user = selectors.get_person(name, viewer_id=viewer_id).user
@@ -173,9 +176,9 @@ def _list_of(
     if not permissions.see_follows.allows(
         viewer_id=viewer_id, user_id=user.id, hides_follows=user.hides_follows
     ):
-        return show_users(Page([], None))
-    return show_users(
+        return serialize_users(Page([], None))
+    return serialize_users(
         selectors.list_follows(
-            user.id, listed=listed, viewer_id=viewer_id, cursor=before_id, limit=limit
+            user.id, side=side, viewer_id=viewer_id, cursor=before_id, limit=limit
         )
     )

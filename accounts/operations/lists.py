@@ -4,17 +4,17 @@ from collections.abc import Sequence
 
 from accounts import owned_serializers as shapes
 from accounts import selectors, services
-from accounts.examples import related
+from accounts.examples import user_with_relation
 from accounts.models import PeopleList
-from accounts.operations.shared import act, changes_person, lists_people
-from accounts.presentation import show_people
+from accounts.operations.shared import act_on_user, changes_person, lists_people
+from accounts.presentation import serialize_people
 from common.http.pagination import DEFAULT_LIMIT, format_cursor, read_cursor
 from common.idempotency import key_header
 from common.ids import parse_id, require_id
 from hydration.shapes import Json, example
 from operations.declaring import SignedIn, operation
 
-_LIST = example(shapes.LIST)
+_LIST_EXAMPLE = example(shapes.LIST)
 
 
 @operation(
@@ -23,7 +23,7 @@ _LIST = example(shapes.LIST)
     scope="read",
     query=shapes.ListsQuery,
     response=shapes.ListsAnswer,
-    response_example={"lists": [_LIST], "next": None},
+    response_example={"lists": [_LIST_EXAMPLE], "next": None},
 )
 def list_lists(
     caller: SignedIn,
@@ -41,7 +41,7 @@ def list_lists(
         cursor=read_cursor(cursor),
         limit=limit,
     )
-    return {"lists": _show_all(page.items), "next": format_cursor(page.next)}
+    return {"lists": _serialize_lists(page.items), "next": format_cursor(page.next)}
 
 
 @operation(
@@ -52,15 +52,17 @@ def list_lists(
     headers=[key_header("answers with the same list, as long as that exists")],
     response=shapes.ListAnswer,
     errors=[409],
-    request_example={"name": _LIST["name"]},
-    response_example={"list": _LIST},
+    request_example={"name": _LIST_EXAMPLE["name"]},
+    response_example={"list": _LIST_EXAMPLE},
 )
 def create_list(caller: SignedIn, name: str, idempotency_key: str | None = None) -> Json:
     """Make a list of people.
 
     Only you see it. You can have 50.
     """
-    return _show(services.create_list(user_id=caller.viewer_id, name=name, key=idempotency_key))
+    return _list_response(
+        services.create_list(user_id=caller.viewer_id, name=name, key=idempotency_key)
+    )
 
 
 @operation(
@@ -68,11 +70,11 @@ def create_list(caller: SignedIn, name: str, idempotency_key: str | None = None)
     tag="people",
     scope="read",
     response=shapes.ListAnswer,
-    response_example={"list": _LIST},
+    response_example={"list": _LIST_EXAMPLE},
 )
 def get_list(caller: SignedIn, list_id: str) -> Json:
     """One of my lists."""
-    return _show(selectors.get_list(require_id(list_id, "list"), user_id=caller.viewer_id))
+    return _list_response(selectors.get_list(require_id(list_id, "list"), user_id=caller.viewer_id))
 
 
 @operation(
@@ -82,15 +84,15 @@ def get_list(caller: SignedIn, list_id: str) -> Json:
     body=shapes.ListChangesBody,
     response=shapes.ListAnswer,
     errors=[409],
-    request_example={"name": _LIST["name"]},
-    response_example={"list": _LIST},
+    request_example={"name": _LIST_EXAMPLE["name"]},
+    response_example={"list": _LIST_EXAMPLE},
 )
 def rename_list(caller: SignedIn, list_id: str, name: str | None = None) -> Json:
     """Rename a list."""
     id = require_id(list_id, "list")
     if name is None:
-        return _show(selectors.get_list(id, user_id=caller.viewer_id))
-    return _show(services.rename_list(user_id=caller.viewer_id, list_id=id, name=name))
+        return _list_response(selectors.get_list(id, user_id=caller.viewer_id))
+    return _list_response(services.rename_list(user_id=caller.viewer_id, list_id=id, name=name))
 
 
 @operation("DELETE /lists/{list_id}", tag="people", scope="write")
@@ -99,7 +101,7 @@ def delete_list(caller: SignedIn, list_id: str) -> None:
     services.delete_list(user_id=caller.viewer_id, list_id=require_id(list_id, "list"))
 
 
-@lists_people("GET /lists/{list_id}/members", related(), query=shapes.MembersQuery)
+@lists_people("GET /lists/{list_id}/members", user_with_relation(), query=shapes.MembersQuery)
 def list_members(
     caller: SignedIn,
     list_id: str,
@@ -120,34 +122,36 @@ def list_members(
         limit=limit,
         with_suspended=with_suspended == "true",
     )
-    return show_people(page)
+    return serialize_people(page)
 
 
-@changes_person("POST /lists/{list_id}/members/{name}", related(), scope="write", errors=[403, 422])
+@changes_person(
+    "POST /lists/{list_id}/members/{name}", user_with_relation(), scope="write", errors=[403, 422]
+)
 def add_member(caller: SignedIn, list_id: str, name: str) -> Json:
     """Add a user to a list.
 
     `name` is an id or a username. You need not follow the user, who is not notified. A list holds
     500 people. A block takes both users off each other's lists.
     """
-    return act(services.add_member, caller, name, list_id=require_id(list_id, "list"))
+    return act_on_user(services.add_member, caller, name, list_id=require_id(list_id, "list"))
 
 
-@changes_person("DELETE /lists/{list_id}/members/{name}", related(), scope="write")
+@changes_person("DELETE /lists/{list_id}/members/{name}", user_with_relation(), scope="write")
 def remove_member(caller: SignedIn, list_id: str, name: str) -> Json:
     """Take a user off a list.
 
     The request also succeeds if the user is not on the list.
     """
     id = require_id(list_id, "list")
-    return act(services.remove_member, caller, name, with_suspended=True, list_id=id)
+    return act_on_user(services.remove_member, caller, name, with_suspended=True, list_id=id)
 
 
-def _show(row: PeopleList) -> Json:
-    return {"list": _show_all([row])[0]}
+def _list_response(row: PeopleList) -> Json:
+    return {"list": _serialize_lists([row])[0]}
 
 
-def _show_all(rows: Sequence[PeopleList]) -> list[Json]:
+def _serialize_lists(rows: Sequence[PeopleList]) -> list[Json]:
     member_counts = selectors.count_members([row.id for row in rows])
     return [
         {"id": str(row.id), "name": row.name, "num_members": member_counts.get(row.id, 0)}

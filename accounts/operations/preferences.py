@@ -14,7 +14,7 @@ from operations.declaring import OptionalAuth, SignedIn, operation
 
 @operation("GET", internal=True, scope="read")
 def get_preferences(caller: SignedIn) -> Json:
-    return _show_preferences(*selectors.get_own_settings(caller.viewer_id))
+    return _serialize_preferences(*selectors.get_own_settings(caller.viewer_id))
 
 
 @operation("GET", internal=True, scope="read")
@@ -22,12 +22,12 @@ def get_account_with_preferences(caller: SignedIn) -> Json:
     user, preferences = selectors.get_own_settings(caller.viewer_id)
     return {
         "user": show_user(user),
-        "preferences": _show_preferences(user, preferences),
+        "preferences": _serialize_preferences(user, preferences),
         "num_requests": selectors.count_requests(user.id) if user.locked else 0,
     }
 
 
-def _show_preferences(user: User, preferences: Json) -> Json:
+def _serialize_preferences(user: User, preferences: Json) -> Json:
     """Narrows the default visibility of a locked account to its followers."""
     return preferences | {
         "visibility": narrowest(preferences["visibility"], FOLLOWERS if user.locked else PUBLIC)

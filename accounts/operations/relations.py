@@ -4,36 +4,36 @@ from collections.abc import Callable
 
 from accounts import selectors, services
 from accounts import serializers as shapes
-from accounts.examples import related
-from accounts.operations.shared import act, changes_person, defend, lists_people
-from accounts.presentation import show_people
+from accounts.examples import user_with_relation
+from accounts.operations.shared import act_on_any_user, act_on_user, changes_person, lists_people
+from accounts.presentation import serialize_people
 from common.http.pagination import DEFAULT_LIMIT, Page, read_cursor
 from hydration.shapes import Json
 from operations.declaring import SignedIn
 
 
-@changes_person("POST /users/{name}/block", related(blocking=True), errors=[400])
+@changes_person("POST /users/{name}/block", user_with_relation(blocking=True), errors=[400])
 def block(caller: SignedIn, name: str) -> Json:
     """Block a user.
 
     `name` is an id or a username. Neither of you sees the other then, and you no longer follow each
     other. The user is not notified.
     """
-    return defend(services.block, caller, name)
+    return act_on_any_user(services.block, caller, name)
 
 
-@changes_person("DELETE /users/{name}/block", related(), errors=[400])
+@changes_person("DELETE /users/{name}/block", user_with_relation(), errors=[400])
 def unblock(caller: SignedIn, name: str) -> Json:
     """Unblock a user.
 
     Earlier follows between you are not restored.
     """
-    return defend(services.unblock, caller, name)
+    return act_on_any_user(services.unblock, caller, name)
 
 
 @changes_person(
     "POST /users/{name}/mute",
-    related(muting=True, muted_until="2026-11-24T07:30:00.000Z"),
+    user_with_relation(muting=True, muted_until="2026-11-24T07:30:00.000Z"),
     body=shapes.MuteBody,
     request_example={"duration": 86400, "notifications": False},
 )
@@ -47,18 +47,18 @@ def mute(
     """
     arguments = {"duration": duration, "notifications": notifications}
     options = {option: value for option, value in arguments.items() if value is not None}
-    return defend(services.mute, caller, name, **options)
+    return act_on_any_user(services.mute, caller, name, **options)
 
 
-@changes_person("DELETE /users/{name}/mute", related(), errors=[400])
+@changes_person("DELETE /users/{name}/mute", user_with_relation(), errors=[400])
 def unmute(caller: SignedIn, name: str) -> Json:
     """Unmute a user."""
-    return defend(services.unmute, caller, name)
+    return act_on_any_user(services.unmute, caller, name)
 
 
 @changes_person(
     "POST /users/{name}/note",
-    related(note="met in Oslo"),
+    user_with_relation(note="met in Oslo"),
     scope="write",
     body=shapes.NoteBody,
     request_example={"note": "met in Oslo"},
@@ -68,21 +68,21 @@ def write_note(caller: SignedIn, name: str, note: str) -> Json:
 
     `name` is an id or a username. Only you can read it, in the user's `relation`.
     """
-    return defend(services.write_note, caller, name, note=note)
+    return act_on_any_user(services.write_note, caller, name, note=note)
 
 
-@changes_person("DELETE /users/me/followers/{name}", related(), errors=[400])
+@changes_person("DELETE /users/me/followers/{name}", user_with_relation(), errors=[400])
 def remove_follower(caller: SignedIn, name: str) -> Json:
     """Remove a follower.
 
     `name` is an id or a username. The user is not notified, and may follow you again.
     """
-    return act(services.remove_follower, caller, name, with_suspended=True)
+    return act_on_user(services.remove_follower, caller, name, with_suspended=True)
 
 
 @changes_person(
     "POST /users/me/follow-requests/{name}",
-    related(followed_by=True),
+    user_with_relation(followed_by=True),
     id="accept_follow_request",
     errors=[400],
 )
@@ -91,21 +91,26 @@ def accept_request(caller: SignedIn, name: str) -> Json:
 
     `name` is an id or a username. The response is a 404 if the user does not ask to follow you.
     """
-    return act(services.accept_request, caller, name)
+    return act_on_user(services.accept_request, caller, name)
 
 
 @changes_person(
-    "DELETE /users/me/follow-requests/{name}", related(), id="refuse_follow_request", errors=[400]
+    "DELETE /users/me/follow-requests/{name}",
+    user_with_relation(),
+    id="refuse_follow_request",
+    errors=[400],
 )
 def refuse_request(caller: SignedIn, name: str) -> Json:
     """Refuse a request to follow me.
 
     `name` is an id or a username. The user may ask again.
     """
-    return act(services.refuse_request, caller, name, with_suspended=True)
+    return act_on_user(services.refuse_request, caller, name, with_suspended=True)
 
 
-@lists_people("GET /users/me/blocks", related(blocking=True), query=shapes.OwnPeopleQuery)
+@lists_people(
+    "GET /users/me/blocks", user_with_relation(blocking=True), query=shapes.OwnPeopleQuery
+)
 def list_blocks(
     caller: SignedIn,
     cursor: str | None = None,
@@ -116,10 +121,10 @@ def list_blocks(
 
     The most recent comes first. Only you can read the list.
     """
-    return _list(selectors.list_blocked, caller, cursor, limit, with_suspended)
+    return _list_people(selectors.list_blocked, caller, cursor, limit, with_suspended)
 
 
-@lists_people("GET /users/me/mutes", related(muting=True), query=shapes.OwnPeopleQuery)
+@lists_people("GET /users/me/mutes", user_with_relation(muting=True), query=shapes.OwnPeopleQuery)
 def list_mutes(
     caller: SignedIn,
     cursor: str | None = None,
@@ -130,11 +135,13 @@ def list_mutes(
 
     The most recent comes first. Only you can read the list.
     """
-    return _list(selectors.list_muted, caller, cursor, limit, with_suspended)
+    return _list_people(selectors.list_muted, caller, cursor, limit, with_suspended)
 
 
 @lists_people(
-    "GET /users/me/follow-requests", related(requested_by=True), query=shapes.OwnPeopleQuery
+    "GET /users/me/follow-requests",
+    user_with_relation(requested_by=True),
+    query=shapes.OwnPeopleQuery,
 )
 def list_follow_requests(
     caller: SignedIn,
@@ -146,10 +153,10 @@ def list_follow_requests(
 
     The most recent comes first. Only you can read the list.
     """
-    return _list(selectors.list_requesters, caller, cursor, limit, with_suspended)
+    return _list_people(selectors.list_requesters, caller, cursor, limit, with_suspended)
 
 
-def _list(
+def _list_people(
     find: Callable[..., Page[selectors.Person]],
     caller: SignedIn,
     cursor: str | None,
@@ -157,7 +164,7 @@ def _list(
     with_suspended: str,
 ) -> Json:
     before_id = read_cursor(cursor)
-    return show_people(
+    return serialize_people(
         find(
             caller.viewer_id, cursor=before_id, limit=limit, with_suspended=with_suspended == "true"
         )

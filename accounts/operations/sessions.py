@@ -3,7 +3,7 @@
 from accounts import serializers as shapes
 from accounts import services, tokens
 from accounts.examples import ACCOUNT, TOKENS
-from accounts.presentation import show_account, show_tokens
+from accounts.presentation import serialize_account, serialize_tokens
 from accounts.services.sessions import Session
 from hydration.shapes import Json
 from operations.declaring import NoToken, SignedIn, operation
@@ -49,10 +49,10 @@ def register(
         username=username,
         password=password,
         reason=reason,
-        address=caller.address,
+        ip_address=caller.address,
         invitation=invitation,
     )
-    return _show(session) if session else {"awaits_approval": True}
+    return _serialize_session(session) if session else {"awaits_approval": True}
 
 
 @operation(
@@ -70,7 +70,9 @@ def log_in(caller: NoToken, email: str, password: str) -> Json:
 
     The field `email` takes the username, too.
     """
-    return _show(services.log_in(email=email, password=password, address=caller.address))
+    return _serialize_session(
+        services.log_in(email=email, password=password, ip_address=caller.address)
+    )
 
 
 @operation(
@@ -88,7 +90,7 @@ def log_in_suspended(caller: NoToken, email: str, password: str) -> Json:
 
     The token only allows reading and appealing moderators' actions.
     """
-    token = services.log_in_suspended(email=email, password=password, address=caller.address)
+    token = services.log_in_suspended(email=email, password=password, ip_address=caller.address)
     return {"token": token}
 
 
@@ -108,7 +110,7 @@ def refresh_session(caller: NoToken, refresh: str) -> Json:
     Spends the refresh token. The same request within 30 seconds gets the same successor, while that
     is unspent. Any other use of a spent token ends its session.
     """
-    return show_tokens(services.refresh_session(refresh=refresh))
+    return serialize_tokens(services.refresh_session(refresh=refresh))
 
 
 @operation(
@@ -156,7 +158,7 @@ def change_password(caller: SignedIn, password: str, new_password: str) -> None:
         user_id=caller.viewer_id,
         password=password,
         new_password=new_password,
-        address=caller.address,
+        ip_address=caller.address,
     )
 
 
@@ -190,7 +192,7 @@ def reset_password(caller: NoToken, link: str, new_password: str) -> Json:
     Ends all sessions and starts a new one. The link works once, within an hour, unless the password
     was changed since.
     """
-    return _show(services.reset_password(link=link, new_password=new_password))
+    return _serialize_session(services.reset_password(link=link, new_password=new_password))
 
 
 @operation("DELETE /users/me/sessions", tag="sessions")
@@ -202,5 +204,5 @@ def end_sessions(caller: SignedIn) -> None:
     services.end_sessions(user_id=caller.viewer_id)
 
 
-def _show(session: Session) -> Json:
-    return {"user": show_account(session.user), **show_tokens(session.tokens)}
+def _serialize_session(session: Session) -> Json:
+    return {"user": serialize_account(session.user), **serialize_tokens(session.tokens)}

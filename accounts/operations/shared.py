@@ -5,7 +5,7 @@ from typing import Any, Unpack
 
 from accounts import selectors
 from accounts import serializers as shapes
-from accounts.presentation import show_person
+from accounts.presentation import serialize_person
 from common.http.pagination import PageQuery
 from hydration.shapes import Json
 from operations.declaring import Declare, Options, SignedIn, operation
@@ -34,12 +34,12 @@ def lists_people(route: str, user_example: Json, **options: Unpack[Options]) -> 
     return operation(route, **(defaults | options))
 
 
-def act(
+def act_on_user(
     write: Callable[..., object],
     caller: SignedIn,
     name: str,
     *,
-    was_defence: bool = False,
+    with_blockers: bool = False,
     with_suspended: bool = False,
     **options: Any,
 ) -> Json:
@@ -47,11 +47,13 @@ def act(
     target_id = selectors.get_id(name, with_suspended=with_suspended)
     write(user_id=caller.viewer_id, target_id=target_id, **options)
     person = selectors.get_profile(
-        name, viewer_id=caller.viewer_id, was_defence=was_defence, with_suspended=with_suspended
+        name, viewer_id=caller.viewer_id, with_blockers=with_blockers, with_suspended=with_suspended
     )
-    return {"user": show_person(person)}
+    return {"user": serialize_person(person)}
 
 
-def defend(write: Callable[..., object], caller: SignedIn, name: str, **options: Any) -> Json:
-    """Works like `act`, even on a user who is suspended or blocks the caller."""
-    return act(write, caller, name, was_defence=True, with_suspended=True, **options)
+def act_on_any_user(
+    write: Callable[..., object], caller: SignedIn, name: str, **options: Any
+) -> Json:
+    """Works like `act_on_user`, even on a user who is suspended or blocks the caller."""
+    return act_on_user(write, caller, name, with_blockers=True, with_suspended=True, **options)

@@ -29,7 +29,7 @@ def get_site(caller: OptionalAuth, invitation: str = "") -> Json:
         "sends_email": mails.can_send(),
         "pages": selectors.get_site_pages(),
         "is_demo": settings.EMBEDDED_DATABASE and bool(demo.find_logins(["alice"])),
-        **({"is_invited": services.is_invitation(invitation)} if invitation else {}),
+        **({"is_invited": services.is_valid_invitation(invitation)} if invitation else {}),
     }
 
 

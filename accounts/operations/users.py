@@ -6,7 +6,7 @@ from accounts import selectors, services
 from accounts import serializers as shapes
 from accounts.app_serializers import ProfilesQuery
 from accounts.examples import ACCOUNT, PERSON
-from accounts.presentation import show_account, show_person
+from accounts.presentation import serialize_account, serialize_person
 from accounts.profiles import Profile
 from common.http.lookups import read_ids
 from hydration.read import load_people
@@ -23,7 +23,7 @@ from operations.declaring import NoToken, OptionalAuth, SignedIn, operation
 )
 def get_account(caller: SignedIn) -> Json:
     """Get my account."""
-    return {"user": show_account(selectors.get_account(caller.viewer_id))}
+    return {"user": serialize_account(selectors.get_account(caller.viewer_id))}
 
 
 @operation(
@@ -41,7 +41,7 @@ def update_profile(caller: SignedIn, **changes: Unpack[Profile]) -> Json:
 
     Fields that are left out keep their values.
     """
-    return {"user": show_account(services.update_profile(user_id=caller.viewer_id, **changes))}
+    return {"user": serialize_account(services.update_profile(user_id=caller.viewer_id, **changes))}
 
 
 @operation(
@@ -58,7 +58,7 @@ def delete_account(caller: SignedIn, password: str) -> None:
     Also deletes the account's tweets. The body holds the account's `password`; a wrong one is a
     403.
     """
-    services.delete_account(user_id=caller.viewer_id, password=password, address=caller.address)
+    services.delete_account(user_id=caller.viewer_id, password=password, ip_address=caller.address)
 
 
 @operation(
@@ -77,7 +77,7 @@ def get_user(caller: OptionalAuth, name: str, with_suspended: str = "false") -> 
     person = selectors.get_profile(
         name, viewer_id=caller.viewer_id, with_suspended=with_suspended == "true"
     )
-    return {"user": show_person(person)}
+    return {"user": serialize_person(person)}
 
 
 @operation(
@@ -105,7 +105,7 @@ def look_up_users(caller: OptionalAuth, ids: str = "", usernames: str = "") -> b
 def look_up_profiles(caller: OptionalAuth, ids: list[str]) -> Json:
     """Works like `get_user` for several ids, and leaves out the ids that would be a 404."""
     people = selectors.get_profiles(list(map(int, ids)), viewer_id=caller.viewer_id)
-    return {"users": list(map(show_person, people))}
+    return {"users": list(map(serialize_person, people))}
 
 
 @operation("GET", internal=True, scope="read", query=ProfilesQuery, is_counted=False)

@@ -51,12 +51,12 @@ from accounts.selectors.site_pages import get_site_pages
 from accounts.selectors.suggestions import Suggestion, suggest
 from accounts.selectors.totals import count_totals
 from accounts.selectors.users import (
-    as_shown,
+    as_public_user,
     find_deleted,
     find_hidden,
-    find_owners,
     find_user,
     find_user_named,
+    find_username_owners,
     get_account,
     get_accounts,
     get_accounts_named,

@@ -17,7 +17,7 @@ def get_contacts(viewer_id: int, user_ids: Collection[int]) -> dict[int, Contact
     users = list(rows)
     relations = get_relations(viewer_id, user_ids)
     # A deleted account's blocks are deleted later, and count for nothing until then.
-    blocked_at = _date_blocks(viewer_id, [id for id, *_ in users if relations[id].is_blocked])
+    blocked_at = _get_block_times(viewer_id, [id for id, *_ in users if relations[id].is_blocked])
     allowed_senders = {id: senders for id, suspended_at, senders in users if suspended_at is None}
     return {
         id: Contact(
@@ -30,7 +30,7 @@ def get_contacts(viewer_id: int, user_ids: Collection[int]) -> dict[int, Contact
     }
 
 
-def _date_blocks(viewer_id: int, user_ids: Collection[int]) -> dict[int, datetime]:
+def _get_block_times(viewer_id: int, user_ids: Collection[int]) -> dict[int, datetime]:
     """Returns when each block began. For a mutual block, the earlier time counts."""
     blocks = Block.objects.filter(
         Q(user_id=viewer_id, target_id__in=user_ids) | Q(user_id__in=user_ids, target_id=viewer_id)

@@ -30,7 +30,7 @@ def as_filter(row: models.Filter) -> Filter:
 
 def get_filter(filter_id: int, *, user_id: int) -> models.Filter:
     """Raises `NotFound` unless the user owns the filter."""
-    row = _current().filter(id=filter_id).first()
+    row = _unexpired_filters().filter(id=filter_id).first()
     permissions.use_filter.check(user_id=user_id, owner_id=row.user_id if row else None)
     assert row is not None  # the rule refuses None
     return row
@@ -38,15 +38,15 @@ def get_filter(filter_id: int, *, user_id: int) -> models.Filter:
 
 def list_filters(user_id: int, *, cursor: int | None, limit: int) -> Page[Filter]:
     """Returns a page of the user's unexpired filters, newest first."""
-    rows = _current().filter(user_id=user_id, id__lt=cursor or MAX_ID).order_by("-id")
+    rows = _unexpired_filters().filter(user_id=user_id, id__lt=cursor or MAX_ID).order_by("-id")
     return cut(list(map(as_filter, rows[: limit + 1])), limit, key=lambda muted_word: muted_word.id)
 
 
 def list_filter_groups(user_id: int) -> list[Group]:
     """Returns the unexpired groups, newest first. An ungrouped phrase forms its own group."""
-    rows = models.FilterGroup.objects.filter(_is_current(), user_id=user_id)
+    rows = models.FilterGroup.objects.filter(_is_unexpired(), user_id=user_id)
     groups = {row.id: Group(row, []) for row in rows}
-    for muted_word in _current().filter(user_id=user_id).order_by("id"):
+    for muted_word in _unexpired_filters().filter(user_id=user_id).order_by("id"):
         if muted_word.group_id in groups:
             groups[muted_word.group_id].filters.append(muted_word)
         else:
@@ -67,9 +67,9 @@ def find_filters(user_ids: Collection[int]) -> QuerySet[models.Filter]:
     return models.Filter.objects.filter(user_id__in=user_ids).order_by("-id")
 
 
-def _current() -> QuerySet[models.Filter]:
-    return models.Filter.objects.filter(_is_current())
+def _unexpired_filters() -> QuerySet[models.Filter]:
+    return models.Filter.objects.filter(_is_unexpired())
 
 
-def _is_current() -> Q:
+def _is_unexpired() -> Q:
     return Q(until=None) | Q(until__gt=timezone.now())

@@ -52,29 +52,29 @@ def find_follows_version(user_id: int) -> int | None:
 def get_follows(
     user_id: int,
     *,
-    listed: Side,
+    side: Side,
     viewer_id: int | None = None,
     cursor: int | None,
     limit: int,
     with_suspended: bool = False,
-    only_shown: bool = False,
+    only_public: bool = False,
 ) -> Page[Follow]:
     """Returns a page of the follows to or from the user, newest first.
 
-    Leaves out the users whom blocks hide from the viewer. With `only_shown`, it also leaves out
+    Leaves out the users whom blocks hide from the viewer. With `only_public`, it also leaves out
     users who hide their follows, apart from the viewer.
     """
-    rows = _select(user_id, listed, viewer_id, cursor, with_suspended=with_suspended)
-    if only_shown:
-        is_public = Q((f"{listed.removesuffix('_id')}__hides_follows", False))
-        rows = rows.filter(is_public | Q((listed, viewer_id or 0)))
+    rows = _select(user_id, side, viewer_id, cursor, with_suspended=with_suspended)
+    if only_public:
+        is_public = Q((f"{side.removesuffix('_id')}__hides_follows", False))
+        rows = rows.filter(is_public | Q((side, viewer_id or 0)))
     values = rows.values("id", "follower_id", "following_id", "created_at")
     return cut([Follow(**row) for row in values[: limit + 1]], limit, key=lambda follow: follow.id)
 
 
-def list_ids(user_id: int, *, listed: Side, cursor: int | None, limit: int) -> Page[int]:
+def list_ids(user_id: int, *, side: Side, cursor: int | None, limit: int) -> Page[int]:
     """Works like `get_follows`, but returns only the user ids, which is faster."""
-    rows = _select(user_id, listed, None, cursor).values_list("id", listed)
+    rows = _select(user_id, side, None, cursor).values_list("id", side)
     page = cut(list(rows[: limit + 1]), limit, key=lambda row: row[0])
     return Page([id for _, id in page.items], page.next)
 
@@ -82,7 +82,7 @@ def list_ids(user_id: int, *, listed: Side, cursor: int | None, limit: int) -> P
 def list_follows(
     user_id: int,
     *,
-    listed: Side,
+    side: Side,
     viewer_id: int | None,
     cursor: int | None,
     limit: int,
@@ -96,14 +96,14 @@ def list_follows(
     """
     page = get_follows(
         user_id,
-        listed=listed,
+        side=side,
         viewer_id=viewer_id,
         cursor=cursor,
         limit=limit,
         with_suspended=with_suspended,
-        only_shown=viewer_id != user_id,
+        only_public=viewer_id != user_id,
     )
-    ids = [getattr(follow, listed) for follow in page.items]
+    ids = [getattr(follow, side) for follow in page.items]
     people = get_people(ids, viewer_id=viewer_id, with_suspended=with_suspended)
     items = [
         ListedFollow(follow=follow, person=people[id])
@@ -115,16 +115,16 @@ def list_follows(
 
 def _select(
     user_id: int,
-    listed: Side,
+    side: Side,
     viewer_id: int | None,
     cursor: int | None,
     *,
     with_suspended: bool = False,
 ) -> QuerySet[models.Follow]:
-    user_side = "following_id" if listed == "follower_id" else "follower_id"
-    is_active = {} if with_suspended else {f"{listed.removesuffix('_id')}__suspended_at": None}
+    user_side = "following_id" if side == "follower_id" else "follower_id"
+    is_active = {} if with_suspended else {f"{side.removesuffix('_id')}__suspended_at": None}
     rows = newest_of(models.Follow.objects.filter(**is_active), user_side, user_id)
-    rows = without_blocked(rows, listed=listed, viewer_id=viewer_id)
+    rows = without_blocked(rows, side=side, viewer_id=viewer_id)
     return rows if cursor is None else rows.filter(id__lt=cursor)
 
 

@@ -17,9 +17,9 @@ from accounts.models.users import Bytewise, UserQuerySet
 from accounts.usernames import MAX_LENGTH
 
 # One edit turns a shorter text into too many names.
-_SHORTEST = 3
+_MIN_LENGTH = 3
 # The number of users that are read from each index.
-_CANDIDATES = 50
+_MAX_CANDIDATES = 50
 
 # A wrong or missing letter is assumed to come from an alphabet that the text uses.
 _ALPHABETS = (
@@ -30,13 +30,13 @@ _ALPHABETS = (
     "אבגדהוזחטיכךלמםנןסעפףצץקרשת",
 )
 # Each of these expressions has an index.
-_NAMES = (
+_INDEXED_NAMES = (
     Lower("username"),
     Bytewise(Lower("display_name")),
     Lower(FirstWord("display_name")),
     Lower(LastWord("display_name")),
 )
-_SEPARATOR = re.compile(f"[{re.escape(SEPARATORS)})]")
+_SEPARATOR_PATTERN = re.compile(f"[{re.escape(SEPARATORS)})]")
 
 
 def find_misspelt(text: str, *, viewer_id: int) -> list[int]:
@@ -45,9 +45,9 @@ def find_misspelt(text: str, *, viewer_id: int) -> list[int]:
     Compares the username, the display name, and its first and last word; for followed users, every
     word.
     """
-    if not _SHORTEST <= len(text) <= MAX_LENGTH + 1:
+    if not _MIN_LENGTH <= len(text) <= MAX_LENGTH + 1:
         return []
-    spellings = set(_respell(text.lower()))
+    spellings = set(_single_edits(text.lower()))
     followed = _find_followed(spellings, viewer_id)
     follower_counts = dict(followed)
     for users in look_up(spellings):
@@ -63,8 +63,8 @@ def look_up(spellings: set[str]) -> Iterator[UserQuerySet]:
         *spellings,
         *(_capitalise(spelling) for spelling in spellings if not spelling.isascii()),
     ]
-    for name in _NAMES:
-        yield User.objects.active().filter(IsAmong(name, texts)).order_by(name)[:_CANDIDATES]
+    for name in _INDEXED_NAMES:
+        yield User.objects.active().filter(IsAmong(name, texts)).order_by(name)[:_MAX_CANDIDATES]
 
 
 def _find_followed(spellings: set[str], viewer_id: int) -> dict[int, int]:
@@ -76,11 +76,11 @@ def _find_followed(spellings: set[str], viewer_id: int) -> dict[int, int]:
         id: num_followers
         for id, num_followers, *names in rows
         for name in map(str.lower, names)
-        if name in spellings or not spellings.isdisjoint(_SEPARATOR.split(name))
+        if name in spellings or not spellings.isdisjoint(_SEPARATOR_PATTERN.split(name))
     }
 
 
-def _respell(text: str) -> Iterator[str]:
+def _single_edits(text: str) -> Iterator[str]:
     """Yields the texts that are one edit away. The shortest texts keep all their letters."""
     letters = " " + "".join(
         alphabet for alphabet in _ALPHABETS if not set(alphabet).isdisjoint(text)
@@ -89,7 +89,7 @@ def _respell(text: str) -> Iterator[str]:
         before, after = text[:index], text[index:]
         yield from (before + letter + after for letter in letters)
         yield before + after[1:2] + after[:1] + after[2:]
-        if len(text) > _SHORTEST:
+        if len(text) > _MIN_LENGTH:
             yield before + after[1:]
             yield from (before + letter + after[1:] for letter in letters)
 

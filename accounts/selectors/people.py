@@ -22,9 +22,11 @@ from common.index_order import newest_of
 from common.queries import fetch
 from grpc_services.clients.accounts import Relation, User
 
-COUNTED_REQUESTS = 100
+MAX_COUNTED_REQUESTS = 100
 
-_NOTE = "SELECT text FROM accounts_note WHERE user_id = %(user_id)s AND target_id = %(target_id)s"
+_NOTE_SQL = (
+    "SELECT text FROM accounts_note WHERE user_id = %(user_id)s AND target_id = %(target_id)s"
+)
 
 Row = TypeVar("Row", bound=Model)
 
@@ -45,30 +47,30 @@ def get_id(name: str, *, with_suspended: bool) -> int:
 
 
 def get_person(
-    name: str, *, viewer_id: int | None, was_defence: bool = False, with_suspended: bool = False
+    name: str, *, viewer_id: int | None, with_blockers: bool = False, with_suspended: bool = False
 ) -> Person:
     """Finds a user by id or username. Raises `NotFound`, also for a user who blocks the viewer."""
     person = _get_named(name, with_suspended and viewer_id is not None)
     if viewer_id is None:
         return person
     relation = get_relations(viewer_id, [person.user.id])[person.user.id]
-    permissions.meet.check(blocked_by=relation.blocked_by and not was_defence)
-    return _as_met(person.user, relation, is_suspended=person.is_suspended)
+    permissions.see_user.check(blocked_by=relation.blocked_by and not with_blockers)
+    return _to_person(person.user, relation, is_suspended=person.is_suspended)
 
 
 def get_profile(
-    name: str, *, viewer_id: int | None, was_defence: bool = False, with_suspended: bool = False
+    name: str, *, viewer_id: int | None, with_blockers: bool = False, with_suspended: bool = False
 ) -> Person:
     """Works like `get_person`, and adds the viewer's note.
 
-    With `was_defence`, it also finds users who block the viewer.
+    With `with_blockers`, it also finds users who block the viewer.
     """
     person = get_person(
-        name, viewer_id=viewer_id, was_defence=was_defence, with_suspended=with_suspended
+        name, viewer_id=viewer_id, with_blockers=with_blockers, with_suspended=with_suspended
     )
     if viewer_id is None:
         return person
-    notes = fetch("accounts", _NOTE, user_id=viewer_id, target_id=person.user.id)
+    notes = fetch("accounts", _NOTE_SQL, user_id=viewer_id, target_id=person.user.id)
     return replace(person, note=notes[0][0] if notes else "")
 
 
@@ -80,11 +82,11 @@ def get_people(
     """
     users = get_users(user_ids)
     missing = set(user_ids) - users.keys() if with_suspended else ()
-    suspended = {row.id: _empty(row.id, row.username) for row in get_accounts(missing)}
+    suspended = {row.id: _empty_profile(row.id, row.username) for row in get_accounts(missing)}
     users |= suspended
     relations = {} if viewer_id is None else get_relations(viewer_id, users)
     return {
-        id: _as_met(user, relations.get(id), is_suspended=id in suspended)
+        id: _to_person(user, relations.get(id), is_suspended=id in suspended)
         for id, user in users.items()
     }
 
@@ -103,14 +105,16 @@ def get_profiles(user_ids: Sequence[int], *, viewer_id: int | None) -> list[Pers
         replace(person, note=None if relation is None else notes.get(person.user.id, ""))
         for person in filter(None, map(people.get, user_ids))
         if (relation := person.relation) is None
-        or permissions.meet.allows(blocked_by=relation.blocked_by and not relation.blocking)
+        or permissions.see_user.allows(blocked_by=relation.blocked_by and not relation.blocking)
     ]
 
 
 def count_requests(user_id: int) -> int:
-    """Counts the user's follow requests from active users, among the newest `COUNTED_REQUESTS`."""
+    """Counts the user's follow requests from active users, among the newest
+    `MAX_COUNTED_REQUESTS`.
+    """
     requests = newest_of(FollowRequest.objects.all(), "target_id", user_id)
-    ids = list(requests.values_list("user_id", flat=True)[:COUNTED_REQUESTS])
+    ids = list(requests.values_list("user_id", flat=True)[:MAX_COUNTED_REQUESTS])
     # With a join, PostgreSQL would read the whole table of users.
     return len(ids) - len(find_hidden(ids).user_ids)
 
@@ -120,18 +124,20 @@ def _get_named(name: str, with_suspended: bool) -> Person:
         return Person(user=get_user(name), relation=None)
     except NotFound:
         if with_suspended and (row := find_suspended(name)):
-            return Person(user=_empty(row.id, row.username), relation=None, is_suspended=True)
+            return Person(
+                user=_empty_profile(row.id, row.username), relation=None, is_suspended=True
+            )
         raise
 
 
-def _as_met(user: User, relation: Relation | None, *, is_suspended: bool) -> Person:
+def _to_person(user: User, relation: Relation | None, *, is_suspended: bool) -> Person:
     """Builds a `Person`, whose profile is empty if the user blocks the viewer."""
     if relation is not None and relation.blocked_by:
-        user = _empty(user.id, user.username)
+        user = _empty_profile(user.id, user.username)
     return Person(user=user, relation=relation, is_suspended=is_suspended)
 
 
-def _empty(user_id: int, username: str) -> User:
+def _empty_profile(user_id: int, username: str) -> User:
     return User(
         id=user_id,
         username=username,
@@ -144,12 +150,12 @@ def _empty(user_id: int, username: str) -> User:
     )
 
 
-def without_blocked(rows: QuerySet[Row], *, listed: str, viewer_id: int | None) -> QuerySet[Row]:
-    """Leaves out the rows whose column `listed` has a user who blocks the viewer or is blocked."""
+def without_blocked(rows: QuerySet[Row], *, side: str, viewer_id: int | None) -> QuerySet[Row]:
+    """Leaves out the rows whose column `side` has a user who blocks the viewer or is blocked."""
     if viewer_id is None:
         return rows
-    blocking = Block.objects.filter(user_id=viewer_id, target_id=OuterRef(listed))
-    blocked = Block.objects.filter(user_id=OuterRef(listed), target_id=viewer_id)
+    blocking = Block.objects.filter(user_id=viewer_id, target_id=OuterRef(side))
+    blocked = Block.objects.filter(user_id=OuterRef(side), target_id=viewer_id)
     return rows.filter(~Exists(blocking), ~Exists(blocked))
 
 
@@ -166,7 +172,7 @@ def list_muted(
 ) -> Page[Person]:
     """Returns the users that the user mutes now, most recent first."""
     mutes = Mute.objects.filter(Q(until=None) | Q(until__gt=timezone.now()), user_id=user_id)
-    mutes = without_blocked(mutes, listed="target_id", viewer_id=user_id)
+    mutes = without_blocked(mutes, side="target_id", viewer_id=user_id)
     return list_side(mutes, "target", user_id, cursor, limit, with_suspended=with_suspended)
 
 
@@ -180,7 +186,7 @@ def list_requesters(
 
 def list_side(
     rows: QuerySet[Any],
-    listed: Literal["user", "target"],
+    side: Literal["user", "target"],
     viewer_id: int,
     cursor: int | None,
     limit: int,
@@ -189,10 +195,10 @@ def list_side(
 ) -> Page[Person]:
     """Returns a page of the users on one side of the rows, in four queries at most."""
     if not with_suspended:
-        rows = rows.filter(**{f"{listed}__suspended_at": None})
+        rows = rows.filter(**{f"{side}__suspended_at": None})
     if cursor is not None:
         rows = rows.filter(id__lt=cursor)
-    pairs = rows.order_by("-id").values_list("id", f"{listed}_id")[: limit + 1]
+    pairs = rows.order_by("-id").values_list("id", f"{side}_id")[: limit + 1]
     page = cut(list(pairs), limit, key=lambda pair: pair[0])
     ids = [id for _, id in page.items]
     people = get_people(ids, viewer_id=viewer_id, with_suspended=with_suspended)

@@ -28,13 +28,13 @@ _TABLES = {
 }
 
 
-def _mute(table: str) -> str:
+def _mute_columns(table: str) -> str:
     return "until, hides_notifications" if table == "accounts_mute" else "NULL, NULL"
 
 
 # The SELECT that finds each fact for a list of pairs.
-_OF_PAIRS = {
-    fact: f"SELECT '{fact}', viewer_id, person_id, {_mute(table)} "  # noqa: S608 our names
+_PAIR_SQL_BY_FACT = {
+    fact: f"SELECT '{fact}', viewer_id, person_id, {_mute_columns(table)} "  # noqa: S608 our names
     f"FROM pair JOIN {table} ON {viewer} = viewer_id AND {user} = person_id"
     for fact, (table, viewer, user) in _TABLES.items()
 } | {
@@ -48,10 +48,10 @@ _OF_PAIRS = {
     "WHERE (SELECT max(id) FROM accounts_filter WHERE user_id = viewer_id) IS NOT NULL",
 }
 # The fact `long_followed_by` sets `followed_by` only for a follow of at least this age.
-LONG_FOLLOW = timedelta(days=3)
+LONG_FOLLOW_AGE = timedelta(days=3)
 
 
-def _look_up(fact: str, column: str) -> str:
+def _lookup_sql(fact: str, column: str) -> str:
     """Looks each person up in the index of the pairs, if the viewer has any row in the table."""
     table, viewer, user = _TABLES[fact]
     return f"""(
@@ -63,13 +63,19 @@ def _look_up(fact: str, column: str) -> str:
 
 
 _MUTES, _FLAGS = tuple(_TABLES)[:2], tuple(_TABLES)[2:]
-_OF_VIEWER = "WITH person (id) AS (SELECT unnest(%(ids)s)) SELECT id, {} FROM person".format(  # noqa: S608 our names
-    ", ".join(
-        [
-            *(_look_up(fact, name) for fact in _MUTES for name in ("until", "hides_notifications")),
-            *(_look_up(fact, "1") for fact in _FLAGS),
-            "(SELECT count(*) FROM accounts_filter WHERE user_id = %(viewer_id)s)",
-        ]
+_VIEWER_RELATIONS_SQL = (
+    "WITH person (id) AS (SELECT unnest(%(ids)s)) SELECT id, {} FROM person".format(  # noqa: S608 our names
+        ", ".join(
+            [
+                *(
+                    _lookup_sql(fact, name)
+                    for fact in _MUTES
+                    for name in ("until", "hides_notifications")
+                ),
+                *(_lookup_sql(fact, "1") for fact in _FLAGS),
+                "(SELECT count(*) FROM accounts_filter WHERE user_id = %(viewer_id)s)",
+            ]
+        )
     )
 )
 
@@ -79,7 +85,7 @@ def get_relations(viewer_id: int, user_ids: Collection[int]) -> dict[int, Relati
     if not user_ids:
         return {}
     relations = {}
-    rows = fetch("accounts", _OF_VIEWER, viewer_id=viewer_id, ids=list(user_ids))
+    rows = fetch("accounts", _VIEWER_RELATIONS_SQL, viewer_id=viewer_id, ids=list(user_ids))
     for id, until, hides, their_until, they_hide, *flags in rows:
         fields: dict[str, Any] = dict.fromkeys(compress((*_FLAGS, "filtering"), flags), True)
         if hides is not None:
@@ -92,10 +98,14 @@ def get_relations(viewer_id: int, user_ids: Collection[int]) -> dict[int, Relati
 
 def find_relations(pairs: Collection[Pair], *, facts: Collection[str] = ()) -> dict[Pair, Relation]:
     """Returns the relation of each pair that has one, in one query. `facts` defaults to all."""
-    selects = [_OF_PAIRS[fact] for fact in _OF_PAIRS if fact in (facts or _OF_PAIRS)]
+    selects = [
+        _PAIR_SQL_BY_FACT[fact]
+        for fact in _PAIR_SQL_BY_FACT
+        if fact in (facts or _PAIR_SQL_BY_FACT)
+    ]
     if "long_followed_by" in facts:
-        before_id = first_id_at(timezone.now() - LONG_FOLLOW)
-        selects.append(f"{_OF_PAIRS['followed_by']} AND accounts_follow.id < {before_id}")
+        before_id = first_id_at(timezone.now() - LONG_FOLLOW_AGE)
+        selects.append(f"{_PAIR_SQL_BY_FACT['followed_by']} AND accounts_follow.id < {before_id}")
     if not selects:  # `facts` may have only unknown names
         return {}
     with_clause = "WITH pair (viewer_id, person_id) AS ({rows}) "

@@ -9,10 +9,10 @@ from django.utils import timezone
 from accounts import models
 
 
-def iter_revocations(batch: int = 1000) -> Iterator[dict[str, datetime]]:
+def iter_revocations(batch_size: int = 1000) -> Iterator[dict[str, datetime]]:
     """Yields batches of the expiries of the unexpired revocations, by member."""
     after = ""
-    while expiries := _revocations(member__gt=after, limit=batch):
+    while expiries := _revocations(member__gt=after, limit=batch_size):
         yield expiries
         after = next(reversed(expiries))
 

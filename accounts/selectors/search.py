@@ -6,9 +6,9 @@ from accounts.selectors.people import Person, get_people
 from hydration.visibility import NO_RELATION, is_listed
 
 # A short prefix matches many users, so each query reads only this many, in the order of an index.
-_CANDIDATES = 50
+_MAX_CANDIDATES = 50
 # This many extra users are read, in case some block the viewer or are blocked.
-_SPARE = 10
+_EXTRA_CANDIDATES = 10
 
 
 def find_people(
@@ -23,8 +23,8 @@ def find_people(
     """
     text = text.removeprefix("@")
     active = User.objects.active()
-    by_username = active.beginning_with(text).order_by("lower_username")
-    by_display_name = active.shown_as(text).order_by("lower_display_name")
+    by_username = active.with_username_prefix(text).order_by("lower_username")
+    by_display_name = active.with_display_name_prefix(text).order_by("lower_display_name")
     followed = Follow.objects.filter(follower_id=viewer_id).values("following_id")
     ranks: dict[int, tuple[bool, bool, int]] = {}
     # PostgreSQL would look up every match of the words' index among the follows.
@@ -40,22 +40,22 @@ def find_people(
         ):
             if only_followed and not is_followed:
                 continue
-            rows = matches.values_list("id", "username", "num_followers")[:_CANDIDATES]
+            rows = matches.values_list("id", "username", "num_followers")[:_MAX_CANDIDATES]
             for id, username, num_followers in rows:
                 rank = (not is_followed, username.lower() != text.lower(), -num_followers)
                 ranks[id] = min(rank, ranks.get(id, rank))
-    best_ids = sorted(ranks, key=lambda id: (ranks[id], id))[: limit + _SPARE]
+    best_ids = sorted(ranks, key=lambda id: (ranks[id], id))[: limit + _EXTRA_CANDIDATES]
     infix_matches = active.filter(id__in=followed).containing(text).exclude(id__in=best_ids)
     best_ids += sorted(infix_matches.values_list("id", flat=True)[:limit])
     if len(best_ids) < limit and not only_followed:
         misspelt_ids = [id for id in find_misspelt(text, viewer_id=viewer_id) if id not in best_ids]
-        best_ids += misspelt_ids[: limit + _SPARE]
+        best_ids += misspelt_ids[: limit + _EXTRA_CANDIDATES]
     people = get_people(best_ids, viewer_id=viewer_id)
-    results = [people[id] for id in best_ids if id in people and _is_found(people[id], text)]
+    results = [people[id] for id in best_ids if id in people and _may_find(people[id], text)]
     return results[:limit]
 
 
-def _is_found(person: Person, text: str) -> bool:
+def _may_find(person: Person, text: str) -> bool:
     """Applies blocks and limits. Strangers find a limited account only by its whole username."""
     user, relation = person.user, person.relation or NO_RELATION
     is_exact_match = user.username.lower() == text.lower()

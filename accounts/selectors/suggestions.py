@@ -20,19 +20,19 @@ from common.ids import first_id_at
 from grpc_services.clients.accounts import Relation, User
 
 # The cost is bounded: only the newest follows of the newest friends count.
-_FRIENDS = 100
-_FOLLOWS = 50
+_MAX_FRIENDS = 100
+_MAX_FOLLOWS_PER_FRIEND = 50
 # More candidates are read than shown, in case the viewer mutes or blocks some.
-_SPARE = 50
+_EXTRA_CANDIDATES = 50
 # The candidates are cached, because finding them reads up to 5,000 follows.
-_KEPT_SECONDS = 600
+_CACHE_SECONDS = 600
 # The follows that decide who is popular. The number bounds the time on large sites.
-_RECENT = timedelta(days=90)
-_MOST_FOLLOWS = 200_000
-_POPULAR_SHOWN = 200
+_POPULARITY_WINDOW = timedelta(days=90)
+_MAX_RECENT_FOLLOWS = 200_000
+_MAX_POPULAR_USERS = 200
 
 # Returns one text of ids per friend. The subquery keeps the planner from reading all follows.
-_FIND = """
+_CANDIDATES_SQL = """
 SELECT following_id, (
     SELECT {join}(CAST(following_id AS text), ',') FROM (
         SELECT following_id FROM accounts_follow
@@ -47,7 +47,7 @@ ORDER BY id DESC
 """
 
 
-_POPULAR = """
+_POPULAR_SQL = """
 SELECT following_id FROM (
     SELECT following_id FROM accounts_follow WHERE id > %s ORDER BY id DESC LIMIT %s
 ) AS newest
@@ -74,20 +74,22 @@ def suggest(viewer_id: int, *, limit: int) -> list[Suggestion]:
     ]
     if (
         cached_candidates
-        and len(suggestions := _check(viewer_id, cached_candidates, limit)) == limit
+        and len(suggestions := _filter_candidates(viewer_id, cached_candidates, limit)) == limit
     ):
         return suggestions
-    friend_ids = _find_candidates(viewer_id, excluded_ids, limit + _SPARE)
-    if len(friend_ids) == limit + _SPARE:  # a newcomer's few candidates change with each follow
-        cache.set(key, friend_ids, _KEPT_SECONDS)
+    friend_ids = _find_candidates(viewer_id, excluded_ids, limit + _EXTRA_CANDIDATES)
+    if (
+        len(friend_ids) == limit + _EXTRA_CANDIDATES
+    ):  # a newcomer's few candidates change with each follow
+        cache.set(key, friend_ids, _CACHE_SECONDS)
     candidates = list(friend_ids.items())
     if len(friend_ids) < limit:
         popular = [id for id in once_a_minute("popular", _find_popular) if id not in excluded_ids]
-        candidates += [(id, []) for id in popular[: len(friend_ids) + limit + _SPARE]]
-    return _check(viewer_id, candidates, limit)
+        candidates += [(id, []) for id in popular[: len(friend_ids) + limit + _EXTRA_CANDIDATES]]
+    return _filter_candidates(viewer_id, candidates, limit)
 
 
-def _check(
+def _filter_candidates(
     viewer_id: int, candidates: Sequence[tuple[int, Sequence[int]]], limit: int
 ) -> list[Suggestion]:
     """Applies the current relations to the candidates and their friends, which may be stale.
@@ -119,8 +121,8 @@ def _is_new(relation: Relation) -> bool:
 
 def _find_popular() -> list[int]:
     """Returns the users with the most new followers. A follower counts once."""
-    since = first_id_at(timezone.now() - _RECENT)
-    rows = execute("accounts", _POPULAR, [since, _MOST_FOLLOWS, _POPULAR_SHOWN])
+    since = first_id_at(timezone.now() - _POPULARITY_WINDOW)
+    rows = execute("accounts", _POPULAR_SQL, [since, _MAX_RECENT_FOLLOWS, _MAX_POPULAR_USERS])
     return [id for (id,) in rows]
 
 
@@ -131,7 +133,11 @@ def _find_candidates(
     connection = connections[alias("accounts")]
     join = "string_agg" if connection.vendor == "postgresql" else "group_concat"
     friends_by_user: dict[int, list[int]] = {}
-    rows = execute("accounts", _FIND.format(join=join), [_FOLLOWS, viewer_id, _FRIENDS])
+    rows = execute(
+        "accounts",
+        _CANDIDATES_SQL.format(join=join),
+        [_MAX_FOLLOWS_PER_FRIEND, viewer_id, _MAX_FRIENDS],
+    )
     for friend_id, ids in rows:
         for id in orjson.loads(f"[{ids or ''}]"):
             friends_by_user.setdefault(id, []).append(friend_id)

@@ -17,34 +17,34 @@ from grpc_services.clients import media
 from grpc_services.clients.accounts import Hidden, User
 
 # The columns that everyone may see have the names of the fields of `User`.
-_PUBLIC = tuple(field.name for field in fields(User))
-_ACTIVE = f"SELECT {', '.join(_PUBLIC)} FROM accounts_user WHERE suspended_at IS NULL"  # noqa: S608 our names
-_BY_IDS = f"{_ACTIVE} AND id = ANY(%(ids)s)"
-_BY_NAME = f"{_ACTIVE} AND lower(username) = %(name)s"
+_PUBLIC_COLUMNS = tuple(field.name for field in fields(User))
+_ACTIVE_SQL = f"SELECT {', '.join(_PUBLIC_COLUMNS)} FROM accounts_user WHERE suspended_at IS NULL"  # noqa: S608 our names
+_BY_IDS_SQL = f"{_ACTIVE_SQL} AND id = ANY(%(ids)s)"
+_BY_NAME_SQL = f"{_ACTIVE_SQL} AND lower(username) = %(name)s"
 # These apply to a user who has no row of preferences.
-_PREFERENCES = {
+_DEFAULT_PREFERENCES = {
     field.name: field.get_default()
     for field in models.Preferences._meta.concrete_fields
     if field.name in ("visibility", "sensitive", "language", "discoverable")
 }
-_WITH_PREFERENCES = f"""
-SELECT {", ".join([*_PUBLIC, *_PREFERENCES])}
+_WITH_PREFERENCES_SQL = f"""
+SELECT {", ".join([*_PUBLIC_COLUMNS, *_DEFAULT_PREFERENCES])}
 FROM accounts_user LEFT JOIN accounts_preferences ON user_id = id
 WHERE suspended_at IS NULL AND id = %(id)s
 """  # noqa: S608 our names
 
 # Every mention and every batch of new tweets runs one of these. The ORM takes longer to build them
 # than PostgreSQL to run them.
-_FORMER = "SELECT hash FROM accounts_formerusername WHERE hash IN ({rows})"
-_HIDDEN = """
+_FORMER_USERNAMES_SQL = "SELECT hash FROM accounts_formerusername WHERE hash IN ({rows})"
+_HIDDEN_SQL = """
 WITH asked (user_id) AS ({{rows}}) SELECT user_id FROM asked
 WHERE (SELECT id FROM accounts_user WHERE id = user_id AND {is_visible}) IS NULL
 """
 
 
-def _shown(row: Iterable[Any]) -> User:
+def _user_from_row(row: Iterable[Any]) -> User:
     """Maps the public columns of a row; every read goes through here."""
-    columns = dict(zip(_PUBLIC, row, strict=True))
+    columns = dict(zip(_PUBLIC_COLUMNS, row, strict=True))
     columns["display_name"] = columns["display_name"] or columns["username"]
     columns["num_tweets"] = max(0, columns["num_tweets"])  # a deletion may be counted first
     columns["fields"] = load_fields(columns["fields"])
@@ -53,8 +53,8 @@ def _shown(row: Iterable[Any]) -> User:
     return User(**columns)
 
 
-def as_shown(row: models.User) -> User:
-    return _shown(getattr(row, name) for name in _PUBLIC)
+def as_public_user(row: models.User) -> User:
+    return _user_from_row(getattr(row, name) for name in _PUBLIC_COLUMNS)
 
 
 def get_account(user_id: int) -> models.User:
@@ -67,12 +67,16 @@ def get_account(user_id: int) -> models.User:
 
 def get_own_settings(user_id: int) -> tuple[User, dict[str, Any]]:
     """Reads the viewer's profile and preferences by one query. Raises as `get_account` does."""
-    rows = fetch("accounts", _WITH_PREFERENCES, id=user_id)
+    rows = fetch("accounts", _WITH_PREFERENCES_SQL, id=user_id)
     if not rows:
         permissions.use_account.check(None)
-    profile, stored = rows[0][: len(_PUBLIC)], rows[0][len(_PUBLIC) :]
-    preferences = _PREFERENCES if None in stored else dict(zip(_PREFERENCES, stored, strict=True))
-    return _shown(profile), preferences
+    profile, stored = rows[0][: len(_PUBLIC_COLUMNS)], rows[0][len(_PUBLIC_COLUMNS) :]
+    preferences = (
+        _DEFAULT_PREFERENCES
+        if None in stored
+        else dict(zip(_DEFAULT_PREFERENCES, stored, strict=True))
+    )
+    return _user_from_row(profile), preferences
 
 
 def get_user(name: str) -> User:
@@ -91,15 +95,15 @@ def find_user(user_id: int) -> User | None:
 def find_user_named(username: str) -> User | None:
     if not is_username(username):
         return None
-    return next(map(_shown, fetch("accounts", _BY_NAME, name=username.lower())), None)
+    return next(map(_user_from_row, fetch("accounts", _BY_NAME_SQL, name=username.lower())), None)
 
 
 def get_users(user_ids: Collection[int]) -> dict[int, User]:
     """Returns the users that exist, by id, in one query."""
     if not user_ids:
         return {}
-    rows = fetch("accounts", _BY_IDS, ids=list(user_ids))
-    return {user.id: user for user in map(_shown, rows)}
+    rows = fetch("accounts", _BY_IDS_SQL, ids=list(user_ids))
+    return {user.id: user for user in map(_user_from_row, rows)}
 
 
 def get_users_named(usernames: Collection[str]) -> list[User]:
@@ -107,7 +111,7 @@ def get_users_named(usernames: Collection[str]) -> list[User]:
     return _read_named(_valid_names(usernames))[0]
 
 
-def find_owners(usernames: Collection[str]) -> tuple[list[User], set[str]]:
+def find_username_owners(usernames: Collection[str]) -> tuple[list[User], set[str]]:
     """Returns the users with these names, and the withheld names in lower case.
 
     A name is withheld if a suspended account has it, or a deleted one had it.
@@ -116,7 +120,7 @@ def find_owners(usernames: Collection[str]) -> tuple[list[User], set[str]]:
     users, suspended = _read_named(names)
     unclaimed_names = names - suspended - {user.username.lower() for user in users}
     by_hash = {FormerUsername.of(name).hash: name for name in unclaimed_names}
-    former = execute_with_values("accounts", _FORMER, [(hash,) for hash in by_hash])
+    former = execute_with_values("accounts", _FORMER_USERNAMES_SQL, [(hash,) for hash in by_hash])
     return users, suspended | {by_hash[hash] for (hash,) in former}
 
 
@@ -128,8 +132,8 @@ def _read_named(names: Collection[str]) -> tuple[list[User], set[str]]:
     """Returns the active users, and the names of the suspended ones."""
     if not names:
         return [], set()
-    rows = models.User.objects.named_any(names).values_list("suspended_at", *_PUBLIC)
-    users = [(suspended_at, _shown(row)) for suspended_at, *row in rows]
+    rows = models.User.objects.named_any(names).values_list("suspended_at", *_PUBLIC_COLUMNS)
+    users = [(suspended_at, _user_from_row(row)) for suspended_at, *row in rows]
     active = [user for suspended_at, user in users if suspended_at is None]
     return active, {user.username.lower() for suspended_at, user in users if suspended_at}
 
@@ -137,7 +141,7 @@ def _read_named(names: Collection[str]) -> tuple[list[User], set[str]]:
 def find_deleted(user_ids: Collection[int]) -> set[int]:
     """Returns the ids without an account, in one query. A suspended account is not deleted."""
     rows = execute_frequent(
-        "accounts", _HIDDEN.format(is_visible="true"), [(id,) for id in user_ids]
+        "accounts", _HIDDEN_SQL.format(is_visible="true"), [(id,) for id in user_ids]
     )
     return {id for (id,) in rows}
 
@@ -168,6 +172,6 @@ def find_hidden(user_ids: Collection[int], *, with_limited: bool = False) -> Hid
     as_of_us = now_us("accounts")
     is_visible = "suspended_at IS NULL AND NOT limited" if with_limited else "suspended_at IS NULL"
     rows = execute_frequent(
-        "accounts", _HIDDEN.format(is_visible=is_visible), [(id,) for id in user_ids]
+        "accounts", _HIDDEN_SQL.format(is_visible=is_visible), [(id,) for id in user_ids]
     )
     return Hidden(user_ids=frozenset(id for (id,) in rows), as_of_us=as_of_us)

@@ -5,20 +5,20 @@ from typing import NamedTuple
 from accounts.models import Application, User
 from grpc_services.clients import moderation
 
-READS_CASES, APPROVES = "moderation.view_case", "accounts.change_application"
-_MAX_COUNTED = 1000
+VIEW_CASE_PERMISSION, APPROVE_PERMISSION = "moderation.view_case", "accounts.change_application"
+_MAX_COUNT = 1000
 
 
-class Waiting(NamedTuple):
+class QueueCounts(NamedTuple):
     reports: int  # accounts with an open report
     appeals: int
     applications: int
 
 
-def count_waiting(moderator: User) -> Waiting:
+def count_waiting(moderator: User) -> QueueCounts:
     """Counts only the work that this member of staff may open. Asks moderation."""
     cases = 0, 0
-    if moderator.has_perm(READS_CASES):
+    if moderator.has_perm(VIEW_CASE_PERMISSION):
         cases = moderation.count_waiting(except_id=None if moderator.is_superuser else moderator.id)
-    applications = Application.objects.values_list("id")[:_MAX_COUNTED]
-    return Waiting(*cases, len(applications) if moderator.has_perm(APPROVES) else 0)
+    applications = Application.objects.values_list("id")[:_MAX_COUNT]
+    return QueueCounts(*cases, len(applications) if moderator.has_perm(APPROVE_PERMISSION) else 0)

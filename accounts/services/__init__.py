@@ -1,6 +1,6 @@
 """Every write of accounts, each with its events."""
 
-from accounts.services.admission import is_invitation, withdraw_unauthorized_invitations
+from accounts.services.admission import is_valid_invitation, withdraw_unauthorized_invitations
 from accounts.services.alerts import alert_of_cases, send_alerts
 from accounts.services.apps import (
     create_grant,
@@ -31,7 +31,7 @@ from accounts.services.filters import create_filter, delete_filter, end_filters,
 from accounts.services.follows import follow, remove_follower, unfollow
 from accounts.services.lists import add_member, create_list, delete_list, remove_member, rename_list
 from accounts.services.mailing import prune_mails, send_mails
-from accounts.services.pictures import refresh_pictures
+from accounts.services.pictures import refresh_profile_images
 from accounts.services.preferences import (
     dismiss_suggestion,
     feature_tag,

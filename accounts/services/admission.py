@@ -8,20 +8,20 @@ from accounts.selectors.invitations import is_unauthorized
 from common.errors import Invalid
 
 
-def is_invitation(code: str) -> bool:
+def is_valid_invitation(code: str) -> bool:
     """Returns whether the code belongs to an invitation that is still valid."""
     return bool(code) and _usable(code).exists()
 
 
 def check_invitation(code: str) -> None:
-    if not is_invitation(code):
-        raise _no_invitation()
+    if not is_valid_invitation(code):
+        raise _invalid_invitation_error()
 
 
 def use_invitation(code: str) -> None:
     """Counts one use, in the transaction that creates the account."""
     if not _usable(code).update(num_uses=F("num_uses") + 1):
-        raise _no_invitation()
+        raise _invalid_invitation_error()
 
 
 def withdraw_invitations(user: User) -> None:
@@ -50,5 +50,5 @@ def _usable(code: str) -> QuerySet[Invitation]:
     return invitation.filter(expires_at__gt=timezone.now(), num_uses__lt=F("max_uses"))
 
 
-def _no_invitation() -> Invalid:
+def _invalid_invitation_error() -> Invalid:
     return Invalid.of_field("invitation", "has expired or is used up; ask for a new one")

@@ -12,13 +12,13 @@ from django.utils import timezone
 from accounts import mails
 from accounts.mail_delivery import Outcome
 from accounts.models import Alert, User
-from accounts.selectors.waiting import APPROVES, READS_CASES, count_waiting
+from accounts.selectors.waiting import APPROVE_PERMISSION, VIEW_CASE_PERMISSION, count_waiting
 from messaging import periodic
 
-PAUSE = timedelta(minutes=10)
-_BATCH = 100
+MIN_INTERVAL = timedelta(minutes=10)
+_BATCH_SIZE = 100
 # The noun of each field of `Waiting`, and its page in the admin.
-_WORK = (
+_WORK_KINDS = (
     ("reported account", "moderation/case/"),
     ("appeal", "moderation/case/?state=answered"),
     ("application", "accounts/application/"),
@@ -27,20 +27,22 @@ _WORK = (
 
 def alert_of_cases(user_ids: Collection[int]) -> None:
     """Alerts moderators to reports or appeals about these users, except for their own cases."""
-    moderators = _find_staff(READS_CASES)
+    moderators = _find_staff(VIEW_CASE_PERMISSION)
     _alert([id for id in moderators if set(user_ids) - {id}])
 
 
 def alert_of_application() -> None:
-    _alert(_find_staff(APPROVES))
+    _alert(_find_staff(APPROVE_PERMISSION))
 
 
 @periodic.when(lambda now: Alert.objects.filter(due_at__lte=now).order_by("due_at"))
 def send_alerts() -> None:
-    """Sends the due alerts. A mail that fails, or whose relay dies, is retried after `PAUSE`."""
-    for alert in Alert.objects.filter(due_at__lte=timezone.now()).order_by("due_at")[:_BATCH]:
+    """Sends the due alerts. A mail that fails, or whose relay dies, is retried after
+    `MIN_INTERVAL`.
+    """
+    for alert in Alert.objects.filter(due_at__lte=timezone.now()).order_by("due_at")[:_BATCH_SIZE]:
         row, now = Alert.objects.filter(user_id=alert.user_id), timezone.now()
-        if not row.filter(due_at=alert.due_at).update(due_at=now + PAUSE):
+        if not row.filter(due_at=alert.due_at).update(due_at=now + MIN_INTERVAL):
             continue  # another relay has leased it
         outcome = _send(alert.user_id)
         if outcome is not Outcome.DEFERRED:
@@ -59,7 +61,7 @@ def _find_staff(permission: str) -> list[int]:
 def _alert(user_ids: Collection[int]) -> None:
     now = timezone.now()
     Alert.objects.bulk_create((Alert(user_id=id) for id in sorted(user_ids)), ignore_conflicts=True)
-    after_pause = Greatest(Coalesce(F("sent_at") + PAUSE, Value(now)), Value(now))
+    after_pause = Greatest(Coalesce(F("sent_at") + MIN_INTERVAL, Value(now)), Value(now))
     rows = Alert.objects.filter(user_id__in=user_ids)
     rows.update(asked_at=now, due_at=Coalesce("due_at", after_pause))
 
@@ -71,7 +73,7 @@ def _send(user_id: int) -> Outcome | None:
         return None
     work = {
         f"{number} {noun}{pluralize(number)}": f"{settings.SITE_URL}/{settings.ADMIN_PATH}{page}"
-        for number, (noun, page) in zip(count_waiting(user), _WORK, strict=True)
+        for number, (noun, page) in zip(count_waiting(user), _WORK_KINDS, strict=True)
         if number
     }
     if not work:

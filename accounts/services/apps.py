@@ -26,9 +26,9 @@ MAX_GRANTS = 100
 CODE_LIFETIME = timedelta(minutes=10)
 UNUSED_APP_LIFETIME = timedelta(days=30)
 
-_USE_IS_NOTED_AFTER = timedelta(hours=1)
+_USED_AT_PRECISION = timedelta(hours=1)
 # A scheme, and printable ASCII without a fragment.
-_REDIRECT_URI = re.compile(r"(?P<scheme>[A-Za-z][A-Za-z0-9+.-]*):[!-\"$-~]*")
+_REDIRECT_URI_PATTERN = re.compile(r"(?P<scheme>[A-Za-z][A-Za-z0-9+.-]*):[!-\"$-~]*")
 _REFUSED_SCHEMES = ("javascript", "data", "vbscript", "file", "blob")
 
 
@@ -76,7 +76,7 @@ def create_grant(*, app: App, user: User | None, scope: str, code_digest: str = 
             if not App.objects.filter(id=app.id).update(was_used=True):
                 raise Unauthenticated("the app's registration has expired: register it again")
             other_grants.filter(epoch__lt=epoch).delete()
-            _end(other_grants.order_by("-used_at")[MAX_GRANTS - 1 :])
+            _revoke_grants(other_grants.order_by("-used_at")[MAX_GRANTS - 1 :])
             Grant.objects.create(
                 id=id,
                 digest=digest_of(token),
@@ -95,7 +95,7 @@ def create_grant(*, app: App, user: User | None, scope: str, code_digest: str = 
 def open_app_session(token: str) -> tuple[Grant, str | None]:
     """Returns the grant and, if it is a user's, an access token that must stay in the gateway."""
     grant = get_grant(token)
-    if grant.used_at < (now := timezone.now()) - _USE_IS_NOTED_AFTER:
+    if grant.used_at < (now := timezone.now()) - _USED_AT_PRECISION:
         Grant.objects.filter(id=grant.id).update(used_at=now)
     return grant, tokens.issue(grant.user, family=grant.family).token if grant.user else None
 
@@ -103,21 +103,21 @@ def open_app_session(token: str) -> tuple[Grant, str | None]:
 def revoke_app_token(token: str) -> None:
     """Revokes the token, if it exists. Knowing a token is enough to revoke it."""
     with atomic("accounts"):
-        _end(Grant.objects.filter(digest=digest_of(token)))
+        _revoke_grants(Grant.objects.filter(digest=digest_of(token)))
 
 
 def revoke_token_of_code(*, app: App, code_digest: str) -> None:
     """Revokes the token of a reused code, which may have been stolen (RFC 6749, 4.1.2)."""
     recent_grants = Grant.objects.filter(id__gte=first_id_at(timezone.now() - CODE_LIFETIME))
     with atomic("accounts"):
-        _end(recent_grants.filter(app=app, code_digest=code_digest))
+        _revoke_grants(recent_grants.filter(app=app, code_digest=code_digest))
 
 
 def remove_app(*, user_id: int, app_id: int) -> None:
     """Revokes all of the user's tokens for the app. Idempotent."""
     with atomic("accounts"):
         AppCode.objects.filter(user_id=user_id, app_id=app_id).delete()
-        _end(Grant.objects.filter(user_id=user_id, app_id=app_id))
+        _revoke_grants(Grant.objects.filter(user_id=user_id, app_id=app_id))
 
 
 def prune_apps() -> int:
@@ -131,7 +131,7 @@ def prune_app_codes() -> int:
     return prune(AppCode.objects.filter(expires_at__lt=timezone.now()), by="expires_at")
 
 
-def _end(grants: QuerySet[Grant]) -> None:
+def _revoke_grants(grants: QuerySet[Grant]) -> None:
     rows = list(grants)
     Grant.objects.filter(id__in=[grant.id for grant in rows]).delete()
     for grant in rows:
@@ -140,5 +140,5 @@ def _end(grants: QuerySet[Grant]) -> None:
 
 
 def _is_redirect_uri(text: str) -> bool:
-    match = _REDIRECT_URI.fullmatch(text)
+    match = _REDIRECT_URI_PATTERN.fullmatch(text)
     return match is not None and match["scheme"].lower() not in _REFUSED_SCHEMES

@@ -18,10 +18,10 @@ from common.drift import Drift
 from grpc_services.clients.accounts import TweetIncrement
 
 # This is longer than any event takes to arrive.
-KEPT = timedelta(days=90)
+KEY_RETENTION = timedelta(days=90)
 
 # The days are a JSON object by user id, which costs less than a fourth array and its join.
-_COUNT = """
+_COUNT_SQL = """
 WITH known AS (
     SELECT id FROM accounts_user WHERE id = ANY(%s) ORDER BY id FOR NO KEY UPDATE
 ), counted AS (
@@ -52,11 +52,11 @@ def increment_tweets(increments: Iterable[TweetIncrement]) -> set[int]:
     if not by_key:
         return set()
     is_postgresql = connections[alias("accounts")].vendor == "postgresql"
-    count = _count_as_one if is_postgresql else _count_in_turn
+    count = _count_on_postgresql if is_postgresql else _count_on_sqlite
     return {increment.user_id for increment in by_key.values()} - count(by_key)
 
 
-def _count_as_one(by_key: Mapping[str, TweetIncrement]) -> set[int]:
+def _count_on_postgresql(by_key: Mapping[str, TweetIncrement]) -> set[int]:
     """Counts by one statement, which is its own transaction. Returns the users that exist.
 
     It locks the users in order of id, as `UserQuerySet.lock` does, then the keys in their order, so
@@ -66,11 +66,11 @@ def _count_as_one(by_key: Mapping[str, TweetIncrement]) -> set[int]:
     user_ids = [increment.user_id for increment in by_key.values()]
     deltas = [increment.delta for increment in by_key.values()]
     days = orjson.dumps(_find_days(by_key.values()), option=orjson.OPT_NON_STR_KEYS).decode()
-    rows = execute("accounts", _COUNT, [user_ids, timezone.now(), keys, user_ids, deltas, days])
+    rows = execute("accounts", _COUNT_SQL, [user_ids, timezone.now(), keys, user_ids, deltas, days])
     return {id for (id,) in rows}
 
 
-def _count_in_turn(by_key: Mapping[str, TweetIncrement]) -> set[int]:
+def _count_on_sqlite(by_key: Mapping[str, TweetIncrement]) -> set[int]:
     """Counts by several statements, which is safe because SQLite serializes transactions."""
     with atomic("accounts"):
         user_ids = {increment.user_id for increment in by_key.values()}
@@ -89,7 +89,7 @@ def _count_in_turn(by_key: Mapping[str, TweetIncrement]) -> set[int]:
             deltas[count.user_id] += count.delta
         for user_id, delta in deltas.items():
             User.objects.filter(id=user_id).update(
-                num_tweets=F("num_tweets") + delta, last_tweeted_on=_not_before(days.get(user_id))
+                num_tweets=F("num_tweets") + delta, last_tweeted_on=_later_day(days.get(user_id))
             )
     return existing_ids
 
@@ -105,7 +105,7 @@ def _find_days(increments: Iterable[TweetIncrement]) -> dict[int, date]:
     )
 
 
-def _not_before(day: date | None) -> Combinable:
+def _later_day(day: date | None) -> Combinable:
     """Returns an expression for the later of `day` and the stored day.
 
     Events come in any order. Without `Coalesce`, SQLite would yield null for a first tweet.
@@ -115,8 +115,8 @@ def _not_before(day: date | None) -> Combinable:
 
 
 def prune_tweet_counts() -> int:
-    """Deletes a batch of the keys older than `KEPT`. Returns their number."""
-    return prune(TweetCount.objects.filter(at__lt=timezone.now() - KEPT), by="at")
+    """Deletes a batch of the keys older than `KEY_RETENTION`. Returns their number."""
+    return prune(TweetCount.objects.filter(at__lt=timezone.now() - KEY_RETENTION), by="at")
 
 
 def repair_follow_counters(*, user_ids: Collection[int]) -> list[Drift]:

@@ -9,24 +9,24 @@ from django.db import IntegrityError
 from accounts import mails, permissions, selectors, tokens
 from accounts.models import EmailState, User
 from accounts.services.admission import check_domain
-from accounts.services.mailing import count_mail, queue_mail
-from accounts.services.revocations import end_all
+from accounts.services.mailing import check_mail_rate, queue_mail
+from accounts.services.revocations import end_all_sessions
 from accounts.services.sessions import Session, check_own_password
 from accounts.usernames import placeholder_email
 from common.db import atomic, violated
 from common.errors import Conflict, Invalid, Unauthenticated, Unavailable
 
-ALREADY_CONFIRMED = "was used before, and your address is confirmed"
+ALREADY_CONFIRMED_MESSAGE = "was used before, and your address is confirmed"
 
 
-def change_email(*, user_id: int, email: str, password: str, address: str) -> User:
+def change_email(*, user_id: int, email: str, password: str, ip_address: str) -> User:
     """Mails a link to the new address. The response does not say whether another account has it."""
     _require_mail()
-    verified_user = check_own_password(user_id=user_id, password=password, address=address)
+    verified_user = check_own_password(user_id=user_id, password=password, ip_address=ip_address)
     if email.lower() == verified_user.email.lower():
         raise Invalid.of_field("email", "is your present address")
     check_domain(email)
-    count_mail(email=email, username=verified_user.username, address=address)
+    check_mail_rate(email=email, username=verified_user.username, ip_address=ip_address)
     with atomic("accounts"):
         user = _lock(user_id)
         if user.session_epoch != verified_user.session_epoch:  # the password may have changed
@@ -47,14 +47,14 @@ def cancel_email_change(*, user_id: int) -> User:
     return user
 
 
-def resend_confirmation(*, user_id: int, address: str) -> None:
+def resend_confirmation(*, user_id: int, ip_address: str) -> None:
     """Mails the new address if there is one. Does nothing if there is nothing to confirm."""
     _require_mail()
     user = selectors.get_account(user_id)
     if not (user.new_email or _awaits_confirmation(user)):
         return
     email = user.new_email or user.email
-    count_mail(email=email, username=user.username, address=address)
+    check_mail_rate(email=email, username=user.username, ip_address=ip_address)
     _queue("confirm" if user.new_email or user.has_trusted_email else "registered", user, email)
 
 
@@ -83,9 +83,9 @@ def confirm_email(*, user_id: int, link: str) -> Session:
             fingerprint == mails.fingerprint(user.email)
             and user.email_state == EmailState.CONFIRMED
         ):
-            raise Invalid.of_field("link", ALREADY_CONFIRMED)
+            raise Invalid.of_field("link", ALREADY_CONFIRMED_MESSAGE)
         else:
-            raise mails.outdated_link()
+            raise mails.outdated_link_error()
     return Session(user=user, tokens=tokens.issue(user))
 
 
@@ -104,7 +104,7 @@ def release_email(*, link: str) -> None:
     user_id, fingerprint = mails.read_link(link)
     user = User.objects.filter(id=user_id).first()
     if user is None or fingerprint != mails.fingerprint(user.email) or not _release(user):
-        raise mails.outdated_link()
+        raise mails.outdated_link_error()
 
 
 def _release(user: User) -> bool:
@@ -118,7 +118,7 @@ def _replace_email(user: User) -> None:
         _queue("changed", user, user.email)
     user.email, user.new_email, user.email_state = user.new_email, "", EmailState.CONFIRMED
     try:
-        end_all(user, "email", "new_email", "email_state")
+        end_all_sessions(user, "email", "new_email", "email_state")
     except IntegrityError as error:
         if not violated(error, "accounts_user_email_unique"):
             raise

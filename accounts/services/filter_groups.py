@@ -7,7 +7,12 @@ from django.utils import timezone
 
 from accounts import permissions, selectors
 from accounts.models import Filter, FilterGroup
-from accounts.services.filters import FilterFields, announce, check_phrase, set_effect
+from accounts.services.filters import (
+    FilterFields,
+    check_phrase,
+    publish_filters_changed,
+    set_group_fields,
+)
 from accounts.services.owned import locked_owner
 from common.db import with_new_id
 from common.errors import Invalid, no_such
@@ -38,19 +43,23 @@ def save_filter_group(
             FilterGroup.objects.filter(user_id=user_id, until__lt=timezone.now()).delete()
             groups = {group.row.id: group for group in selectors.list_filter_groups(user_id)}
             row, filters = (
-                _take(groups, group_id, user_id) if group_id else _begin(id, user_id, len(groups))
+                _pop_group(groups, group_id, user_id)
+                if group_id
+                else _new_group(id, user_id, len(groups))
             )
             row.title = title or row.title
             if not row.title:
                 raise Invalid.of_field("title", "is required")
-            set_effect(row, effect)
+            set_group_fields(row, effect)
             new_filters = _change_phrases(row, filters, phrases)
-            _check(new_filters, [word for group in groups.values() for word in group.filters])
+            _check_phrases(
+                new_filters, [word for group in groups.values() for word in group.filters]
+            )
 
             row.save(force_insert=row._state.adding)
             Filter.objects.filter(id__in=[word.id for word in filters]).delete()
             Filter.objects.bulk_create(new_filters)
-            announce([user_id])
+            publish_filters_changed([user_id])
         return selectors.Group(row, new_filters)
 
     return with_new_id(write, model=(FilterGroup, Filter))
@@ -59,20 +68,20 @@ def save_filter_group(
 def delete_filter_group(*, user_id: int, group_id: int) -> None:
     with locked_owner(user_id):
         groups = {group.row.id: group for group in selectors.list_filter_groups(user_id)}
-        _, filters = _take(groups, group_id, user_id)
+        _, filters = _pop_group(groups, group_id, user_id)
         FilterGroup.objects.filter(user_id=user_id, id=group_id).delete()
         Filter.objects.filter(id__in=[word.id for word in filters]).delete()
-        announce([user_id])
+        publish_filters_changed([user_id])
 
 
-def _begin(id: int, user_id: int, num_groups: int) -> selectors.Group:
+def _new_group(id: int, user_id: int, num_groups: int) -> selectors.Group:
     permissions.mute_one_more_word.check(num_filters=num_groups, limit=MAX_FILTERS)
     return selectors.Group(
         FilterGroup(id=id, user_id=user_id, contexts=" ".join(CONTEXTS), action="hide"), []
     )
 
 
-def _take(groups: dict[int, selectors.Group], group_id: int, user_id: int) -> selectors.Group:
+def _pop_group(groups: dict[int, selectors.Group], group_id: int, user_id: int) -> selectors.Group:
     """Removes the group from `groups` and returns it. Raises `NotFound` if it is not there."""
     permissions.use_filter.check(user_id=user_id, owner_id=user_id if group_id in groups else None)
     return groups.pop(group_id)
@@ -107,7 +116,7 @@ def _change_phrases(
     return list(filters_by_id.values())
 
 
-def _check(filters: Sequence[Filter], others: Sequence[Filter]) -> None:
+def _check_phrases(filters: Sequence[Filter], others: Sequence[Filter]) -> None:
     permissions.mute_one_more_word.check(
         num_filters=len(filters) + len(others) - 1, limit=MAX_FILTERS
     )

@@ -19,7 +19,7 @@ from messaging import outbox, periodic
 from messaging.events import FiltersChanged
 
 # The number of filters that one transaction ends.
-_ENDED = 500
+_BATCH_SIZE = 500
 
 
 class FilterFields(TypedDict, total=False):
@@ -39,10 +39,10 @@ def create_filter(
         num_filters = Filter.objects.filter(user_id=user_id).count()
         permissions.mute_one_more_word.check(num_filters=num_filters, limit=MAX_FILTERS)
         _check_phrase(row)
-        announce([user_id])
+        publish_filters_changed([user_id])
 
     row = Filter(user_id=user_id, whole_word=True, contexts=" ".join(CONTEXTS), action="hide")
-    _set(row, fields)
+    _set_fields(row, fields)
     return create_once(row, key=key, request=sorted(fields.items()), admit=admit)
 
 
@@ -50,19 +50,19 @@ def update_filter(*, user_id: int, filter_id: int, **fields: Unpack[FilterFields
     with locked_owner(user_id):
         row = selectors.get_filter(filter_id, user_id=user_id)
         old_settings = (row.contexts, row.action, row.until)
-        _set(row, fields)
+        _set_fields(row, fields)
         _check_phrase(row)
         if row.group_id and old_settings != (row.contexts, row.action, row.until):
             _leave_group(row)
         row.save()
-        announce([user_id])
+        publish_filters_changed([user_id])
     return row
 
 
 def delete_filter(*, user_id: int, filter_id: int) -> None:
     with locked_owner(user_id):
         selectors.get_filter(filter_id, user_id=user_id).delete()
-        announce([user_id])
+        publish_filters_changed([user_id])
 
 
 @periodic.when(lambda now: Filter.objects.filter(until__lt=now).order_by("until"))
@@ -73,9 +73,11 @@ def end_filters() -> int:
     """
     expired_filters = Filter.objects.filter(until__lt=timezone.now())
     with atomic("accounts"):
-        rows = list(expired_filters.order_by("until").select_for_update(skip_locked=True)[:_ENDED])
+        rows = list(
+            expired_filters.order_by("until").select_for_update(skip_locked=True)[:_BATCH_SIZE]
+        )
         expired_filters.filter(id__in=[row.id for row in rows]).delete()
-        announce({row.user_id for row in rows})
+        publish_filters_changed({row.user_id for row in rows})
     return len(rows)
 
 
@@ -94,13 +96,13 @@ def _leave_group(row: Filter) -> None:
     row.group_id = None
 
 
-def _set(row: Filter, fields: FilterFields) -> None:
+def _set_fields(row: Filter, fields: FilterFields) -> None:
     row.phrase = fields.get("phrase", row.phrase)
     row.whole_word = fields.get("whole_word", row.whole_word)
-    set_effect(row, fields)
+    set_group_fields(row, fields)
 
 
-def set_effect(row: Filter | FilterGroup, fields: FilterFields) -> None:
+def set_group_fields(row: Filter | FilterGroup, fields: FilterFields) -> None:
     """Sets the action, the contexts and the expiry, which the phrases of a group share."""
     row.action = fields.get("action", row.action)
     if "contexts" in fields:
@@ -124,7 +126,7 @@ def check_phrase(phrase: str, muted_phrases: Container[str]) -> None:
         raise Conflict.of_field("phrase", "is muted already; change that entry instead")
 
 
-def announce(user_ids: Collection[int]) -> None:
+def publish_filters_changed(user_ids: Collection[int]) -> None:
     drop_after_commit("accounts", Change(filters_of=user_ids))
     now = timezone.now()
     outbox.publish(*(FiltersChanged(user_id=id, at=now) for id in user_ids), service="accounts")

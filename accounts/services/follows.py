@@ -53,7 +53,7 @@ def _follow(id: int, follower_id: int, following_id: int) -> Follow | None:
             num_following=pair.user.num_following + num_requests, limit=settings.MAX_FOLLOWING
         )
         if not pair.target.locked:
-            return _add(id, [follower_id], following_id)[0]
+            return _create_follows(id, [follower_id], following_id)[0]
         FollowRequest(id=id, user_id=follower_id, target_id=following_id).save(force_insert=True)
         outbox.publish(
             FollowRequested(follower_id=follower_id, following_id=following_id, at=timezone.now()),
@@ -75,17 +75,17 @@ def accept(id: int, follower_ids: Sequence[int], following_id: int) -> list[Foll
         for follower_id in follower_ids
     ]
     outbox.publish(*events, service="accounts")
-    return _add(id, follower_ids, following_id)
+    return _create_follows(id, follower_ids, following_id)
 
 
-def _add(id: int, follower_ids: Sequence[int], following_id: int) -> list[Follow]:
+def _create_follows(id: int, follower_ids: Sequence[int], following_id: int) -> list[Follow]:
     ids = [id, *new_ids(len(follower_ids) - 1)]
     follows = [
         Follow(id=id, follower_id=follower_id, following_id=following_id, created_at=created_at(id))
         for id, follower_id in zip(ids, follower_ids, strict=True)
     ]
     Follow.objects.bulk_create(follows)
-    _count(follower_ids, following_id, 1)
+    _update_counters(follower_ids, following_id, 1)
     outbox.publish(*map(user_followed, follows), service="accounts")
     return follows
 
@@ -109,7 +109,7 @@ def unfollow(*, follower_id: int, following_id: int) -> None:
 
 def remove_follower(*, user_id: int, target_id: int) -> None:
     """Makes the target stop following the user. Idempotent."""
-    with locked_pair(user_id, target_id, is_defence=True, shuts_out=True):
+    with locked_pair(user_id, target_id, is_protective=True, revokes_access=True):
         end_follow(target_id, user_id)
 
 
@@ -118,7 +118,7 @@ def end_follow(follower_id: int, following_id: int) -> bool:
     rows = Follow.objects.filter(follower_id=follower_id, following_id=following_id)
     if not rows.delete()[0]:
         return False
-    _count([follower_id], following_id, -1)
+    _update_counters([follower_id], following_id, -1)
     outbox.publish(
         UserUnfollowed(follower_id=follower_id, following_id=following_id, at=timezone.now()),
         service="accounts",
@@ -137,7 +137,7 @@ def end_request(follower_id: int, following_id: int) -> bool:
     return True
 
 
-def _count(follower_ids: Sequence[int], following_id: int, change: int) -> None:
+def _update_counters(follower_ids: Sequence[int], following_id: int, change: int) -> None:
     User.objects.filter(id__in=follower_ids).update(
         num_following=F("num_following") + change, follows_version=F("follows_version") + 1
     )

@@ -19,8 +19,8 @@ from common.http.serializers import validate
 from common.text.tags import require_hashtag
 from grpc_services.clients.imports import ImportedPreference, ImportedRelation
 
-KINDS = ("follows", "blocks", "mutes", "members", "notes")
-PREFERENCES = ("lists", "muted_words", "hashtags")
+RELATION_KINDS = ("follows", "blocks", "mutes", "members", "notes")
+PREFERENCE_KINDS = ("lists", "muted_words", "hashtags")
 
 
 def import_relations(relations: Sequence[ImportedRelation], *, user_id: int) -> list[str]:
@@ -29,11 +29,12 @@ def import_relations(relations: Sequence[ImportedRelation], *, user_id: int) -> 
     ids = {user.username.lower(): user.id for user in users}
     lists = dict(PeopleList.objects.filter(user_id=user_id).values_list("name", "id"))
     return [
-        _add(relation, user_id, ids.get(relation.username.lower()), lists) for relation in relations
+        _import_relation(relation, user_id, ids.get(relation.username.lower()), lists)
+        for relation in relations
     ]
 
 
-def _add(
+def _import_relation(
     relation: ImportedRelation, user_id: int, target_id: int | None, lists: Mapping[str, int]
 ) -> str:
     if target_id is None:

@@ -18,19 +18,21 @@ from common.http.throttling import count_address, count_owner
 from messaging import periodic
 
 # A mail that could not be sent for this long is dropped.
-KEPT = timedelta(days=3)
-_SHORTEST_PAUSE, _LONGEST_PAUSE = timedelta(minutes=1), timedelta(minutes=30)
+MAIL_RETENTION = timedelta(days=3)
+_MIN_RETRY_DELAY, _MAX_RETRY_DELAY = timedelta(minutes=1), timedelta(minutes=30)
 # This is longer than any delivery. The mail of a relay that was killed waits for this long.
-_LEASE = timedelta(seconds=settings.EMAIL_CONFIRMATION_SECONDS + 20 * settings.EMAIL_TIMEOUT)
-_BATCH = 100
+_LEASE_DURATION = timedelta(
+    seconds=settings.EMAIL_CONFIRMATION_SECONDS + 20 * settings.EMAIL_TIMEOUT
+)
+_BATCH_SIZE = 100
 
 Queued = TypeVar("Queued", QueuedMail, ResetRequest)
 
 
-def count_mail(*, email: str, username: str, address: str) -> None:
+def check_mail_rate(*, email: str, username: str, ip_address: str) -> None:
     """Raises `TooMany` if the client, the account or the recipient has had too many mails."""
     for count, scope, owner in (
-        (count_address, "confirm", address),
+        (count_address, "confirm", ip_address),
         (count_owner, "confirm_account", username.lower()),
         (count_owner, "confirm_account", email.lower()),
     ):
@@ -62,9 +64,9 @@ def send_due(model: type[Queued], send: Callable[[Queued], Outcome]) -> None:
     A mail that the server did not confirm is sent only once more, since a retry may duplicate it.
     """
     due_rows = model.objects.filter(try_at__lte=timezone.now()).order_by("try_at")
-    for row in due_rows[:_BATCH]:
+    for row in due_rows[:_BATCH_SIZE]:
         queryset = model.objects.filter(pk=row.pk)
-        if not queryset.filter(try_at=row.try_at).update(try_at=timezone.now() + _LEASE):
+        if not queryset.filter(try_at=row.try_at).update(try_at=timezone.now() + _LEASE_DURATION):
             continue
         try:
             outcome = send(row)
@@ -83,9 +85,11 @@ def _choose_next_try(row: Queued) -> datetime:
     """Returns the time of the next try. The delay is a quarter of the mail's age, within bounds."""
     now = timezone.now()
     age = now - (row.created_at if isinstance(row, QueuedMail) else row.asked_at)
-    return now + min(max(age / 4, _SHORTEST_PAUSE), _LONGEST_PAUSE)
+    return now + min(max(age / 4, _MIN_RETRY_DELAY), _MAX_RETRY_DELAY)
 
 
 def prune_mails() -> int:
     """Deletes a batch of mails that could not be sent. Returns their number."""
-    return prune(QueuedMail.objects.filter(created_at__lt=timezone.now() - KEPT), by="created_at")
+    return prune(
+        QueuedMail.objects.filter(created_at__lt=timezone.now() - MAIL_RETENTION), by="created_at"
+    )

@@ -19,24 +19,24 @@ class LockedPair(NamedTuple):
 
 @contextmanager
 def locked_pair(
-    user_id: int, target_id: int, *, is_defence: bool = False, shuts_out: bool = False
+    user_id: int, target_id: int, *, is_protective: bool = False, revokes_access: bool = False
 ) -> Iterator[LockedPair]:
     """Opens a transaction in which nobody else changes the relation of the two.
 
-    Raises an error unless the user may act on the target. With `is_defence`, the target may be
-    suspended or may block the user. The commit drops the cached relation. With `shuts_out`, it
+    Raises an error unless the user may act on the target. With `is_protective`, the target may be
+    suspended or may block the user. The commit drops the cached relation. With `revokes_access`, it
     raises an outage error if that fails, so the client repeats the request.
     """
     permissions.act_on_another.check(user_id=user_id, target_id=target_id)
     with atomic("accounts"):
         users = User.objects.lock(user_id, target_id)
         user, target = users.get(user_id), users.get(target_id)
-        permissions.act_on.check(user=user, target=target, is_defence=is_defence)
+        permissions.act_on.check(user=user, target=target, is_defence=is_protective)
         assert user is not None  # the rule refuses None
         assert target is not None
         relation = selectors.get_relations(user_id, [target_id])[target_id]
-        permissions.meet.check(blocked_by=relation.blocked_by and not is_defence)
+        permissions.see_user.check(blocked_by=relation.blocked_by and not is_protective)
         yield LockedPair(user, target, relation)
         drop_after_commit(
-            "accounts", Change(relations=[(user_id, target_id)]), is_required=shuts_out
+            "accounts", Change(relations=[(user_id, target_id)]), is_required=revokes_access
         )

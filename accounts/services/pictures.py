@@ -8,10 +8,10 @@ from grpc_services.clients import media
 from hydration.invalidate import Change, drop
 
 # Each name is both a column and the purpose of its upload.
-PICTURES: tuple[media.Purpose, ...] = ("avatar", "header")
+PROFILE_IMAGES: tuple[media.Purpose, ...] = ("avatar", "header")
 
 
-def claim_picture(media_id: str, *, user_id: int, purpose: media.Purpose) -> str:
+def claim_profile_image(media_id: str, *, user_id: int, purpose: media.Purpose) -> str:
     """Claims the upload and returns the column's value, which is empty for an empty id.
 
     Raises `Invalid` if media refuses the claim.
@@ -21,16 +21,16 @@ def claim_picture(media_id: str, *, user_id: int, purpose: media.Purpose) -> str
     return media.dump(media.claim([int(media_id)], owner_id=user_id, purpose=purpose))
 
 
-def refresh_pictures(user_ids: Collection[int]) -> None:
+def refresh_profile_images(user_ids: Collection[int]) -> None:
     """Updates the copies from media, also for suspended users. Idempotent."""
-    rows = User.objects.filter(id__in=user_ids).values_list(*PICTURES)
+    rows = User.objects.filter(id__in=user_ids).values_list(*PROFILE_IMAGES)
     current = media.get_attachments(
         [copy.id for row in rows for column in row for copy in media.load(column)]
     )
     with atomic("accounts"):
-        users = User.objects.only(*PICTURES).lock(*user_ids).values()
+        users = User.objects.only(*PROFILE_IMAGES).lock(*user_ids).values()
         for user in users:
             user.avatar = media.dump(media.refreshed(media.load(user.avatar), current))
             user.header = media.dump(media.refreshed(media.load(user.header), current))
-        User.objects.bulk_update(users, PICTURES)
+        User.objects.bulk_update(users, PROFILE_IMAGES)
     drop(Change(users=user_ids))

@@ -20,7 +20,7 @@ from common.http.throttling import count_owner
 from messaging import periodic
 
 # Links expire after this, and so do requests that could not be mailed.
-VALID = timedelta(hours=1)
+RESET_LINK_LIFETIME = timedelta(hours=1)
 _SALT = "accounts.recovery"
 
 
@@ -44,7 +44,7 @@ def mail_links() -> None:
 
     Two relays share the work. A mail that fails is tried again until the request expires.
     """
-    ResetRequest.objects.filter(asked_at__lt=timezone.now() - VALID).delete()
+    ResetRequest.objects.filter(asked_at__lt=timezone.now() - RESET_LINK_LIFETIME).delete()
     send_due(ResetRequest, _mail)
 
 
@@ -55,13 +55,13 @@ def reset_password(*, link: str, new_password: str) -> Session:
     only one of several concurrent requests succeeds.
     """
     try:
-        user_id, epoch = signing.loads(link, salt=_SALT, max_age=VALID)
+        user_id, epoch = signing.loads(link, salt=_SALT, max_age=RESET_LINK_LIFETIME)
         user = selectors.get_account(user_id)
         if not _may_reset(user):  # since the mail, the account was used or lost its address
-            raise mails.outdated_link()
+            raise mails.outdated_link_error()
         user = set_password(user_id=user_id, new_password=new_password, of_epoch=epoch)
     except (signing.BadSignature, NotFound, Unauthenticated):
-        raise mails.outdated_link() from None
+        raise mails.outdated_link_error() from None
     if User.objects.filter(id=user_id, email_state=EmailState.UNCONFIRMED).update(
         email_state=EmailState.CONFIRMED
     ):

@@ -12,7 +12,7 @@ from accounts import passwords, permissions, tokens
 from accounts.models import Application, EmailState, FormerUsername, User
 from accounts.services.admission import check_domain, check_invitation, use_invitation
 from accounts.services.alerts import alert_of_application
-from accounts.services.mailing import count_mail, queue_mail
+from accounts.services.mailing import check_mail_rate, queue_mail
 from accounts.services.sessions import Session
 from common.db import atomic, prune, violated, with_new_id
 from common.errors import Conflict, Invalid, NotFound, TooMany
@@ -24,7 +24,10 @@ from messaging.events import UserRegistered
 # An application without a decision is deleted after this.
 APPLICATION_LIFETIME = timedelta(days=60)
 # The constraint that makes each field unique, ignoring case.
-_UNIQUE = {"email": "accounts_user_email_unique", "username": "accounts_user_username_unique"}
+_UNIQUE_CONSTRAINTS = {
+    "email": "accounts_user_email_unique",
+    "username": "accounts_user_username_unique",
+}
 
 
 def register(
@@ -33,7 +36,7 @@ def register(
     username: str,
     password: str,
     reason: str = "",
-    address: str = "",
+    ip_address: str = "",
     invitation: str = "",
 ) -> Session | None:
     """Creates an account and returns its session, or None if it must wait for approval.
@@ -48,11 +51,13 @@ def register(
     check_domain(email)
     _refuse_taken(email, username)  # before the costly hash
     if settings.REGISTRATION == "approval" and not invitation:
-        _apply(email=email, username=username, password=password, reason=reason, address=address)
+        _create_application(
+            email=email, username=username, password=password, reason=reason, ip_address=ip_address
+        )
         return None
 
     try:
-        count_mail(email=email, username=username, address=address)
+        check_mail_rate(email=email, username=username, ip_address=ip_address)
         mail = "registered"
     except TooMany:  # the account can ask for its link later
         mail = None
@@ -75,7 +80,7 @@ def approve_application(application: Application) -> User:
 
 def refuse_application(application: Application, *, with_mail: bool = True) -> None:
     with atomic("accounts"):
-        _remove(application)
+        _delete_application(application)
         if with_mail:
             queue_mail("refused", email=application.email, username=application.username)
 
@@ -88,10 +93,12 @@ def prune_applications() -> int:
     return prune(expired_applications, by="created_at")
 
 
-def _apply(*, email: str, username: str, password: str, reason: str, address: str) -> None:
+def _create_application(
+    *, email: str, username: str, password: str, reason: str, ip_address: str
+) -> None:
     if not reason:
         raise Invalid.of_field("reason", "must say why you want to join")
-    verdict = count_address("application", address)
+    verdict = count_address("application", ip_address)
     if verdict and verdict.wait:
         raise TooMany("too many applications; try again later", retry_after=verdict.wait)
     password_hash = passwords.encode(password)
@@ -107,7 +114,7 @@ def _apply(*, email: str, username: str, password: str, reason: str, address: st
         raise _conflict(["username"]) from None
 
 
-def _remove(application: Application) -> None:
+def _delete_application(application: Application) -> None:
     """Raises `NotFound` if a concurrent decision has already deleted the row."""
     deleted, _ = Application.objects.filter(id=application.id).delete()
     if not deleted:
@@ -138,7 +145,7 @@ def _create_user(
         )
         with atomic("accounts"):
             if application:
-                _remove(application)
+                _delete_application(application)
             if invitation:
                 use_invitation(invitation)
             user.save(force_insert=True)
@@ -147,7 +154,7 @@ def _create_user(
             if mail:
                 queue_mail(mail, email=email, username=username, user_id=id)
             outbox.publish(
-                UserRegistered(id=id, username=username, display_name=user.shown_name),
+                UserRegistered(id=id, username=username, display_name=user.name_for_display),
                 service="accounts",
             )
         return user
@@ -155,7 +162,9 @@ def _create_user(
     try:
         return with_new_id(write, model=User)
     except IntegrityError as error:
-        taken_fields = [name for name, constraint in _UNIQUE.items() if violated(error, constraint)]
+        taken_fields = [
+            name for name, constraint in _UNIQUE_CONSTRAINTS.items() if violated(error, constraint)
+        ]
         if not taken_fields:
             raise
         raise _conflict(taken_fields) from None

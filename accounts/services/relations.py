@@ -13,7 +13,7 @@ from messaging import outbox, periodic
 from messaging.events import UserBlocked, UserMuted, UserUnblocked, UserUnmuted
 
 # The number of mutes that one transaction ends.
-_ENDED = 500
+_BATCH_SIZE = 500
 
 
 def block(*, user_id: int, target_id: int) -> None:
@@ -21,7 +21,7 @@ def block(*, user_id: int, target_id: int) -> None:
     check_known_everywhere()
 
     def write(id: int) -> None:
-        with locked_pair(user_id, target_id, is_defence=True, shuts_out=True) as pair:
+        with locked_pair(user_id, target_id, is_protective=True, revokes_access=True) as pair:
             if pair.relation.blocking:
                 return
             Block(id=id, user_id=user_id, target_id=target_id).save(force_insert=True)
@@ -39,7 +39,7 @@ def block(*, user_id: int, target_id: int) -> None:
 
 def unblock(*, user_id: int, target_id: int) -> None:
     """Removes the block. It does not restore the follows that the block ended."""
-    with locked_pair(user_id, target_id, is_defence=True):
+    with locked_pair(user_id, target_id, is_protective=True):
         if Block.objects.filter(user_id=user_id, target_id=target_id).delete()[0]:
             outbox.publish(
                 UserUnblocked(user_id=user_id, blocked_id=target_id, at=timezone.now()),
@@ -65,7 +65,7 @@ def mute(
             "until": now + timedelta(seconds=duration) if duration else None,
             "hides_notifications": notifications,
         }
-        with locked_pair(user_id, target_id, is_defence=True):
+        with locked_pair(user_id, target_id, is_protective=True):
             Mute.objects.update_or_create(
                 user_id=user_id,
                 target_id=target_id,
@@ -80,7 +80,7 @@ def mute(
 
 
 def unmute(*, user_id: int, target_id: int) -> None:
-    with locked_pair(user_id, target_id, is_defence=True):
+    with locked_pair(user_id, target_id, is_protective=True):
         if Mute.objects.filter(user_id=user_id, target_id=target_id).delete()[0]:
             outbox.publish(
                 UserUnmuted(user_id=user_id, muted_id=target_id, at=timezone.now()),
@@ -98,7 +98,9 @@ def end_mutes() -> int:
     now = timezone.now()
     expired_mutes = Mute.objects.filter(until__lt=now)
     with atomic("accounts"):
-        mutes = list(expired_mutes.order_by("until").select_for_update(skip_locked=True)[:_ENDED])
+        mutes = list(
+            expired_mutes.order_by("until").select_for_update(skip_locked=True)[:_BATCH_SIZE]
+        )
         expired_mutes.filter(id__in=[mute.id for mute in mutes]).delete()
         outbox.publish(
             *(UserUnmuted(user_id=mute.user_id, muted_id=mute.target_id, at=now) for mute in mutes),
@@ -111,7 +113,7 @@ def write_note(*, user_id: int, target_id: int, note: str) -> None:
     """Replaces the user's private note about the target. An empty one removes it."""
 
     def write(id: int) -> None:
-        with locked_pair(user_id, target_id, is_defence=True):
+        with locked_pair(user_id, target_id, is_protective=True):
             notes = Note.objects.filter(user_id=user_id, target_id=target_id)
             if not note:
                 notes.delete()

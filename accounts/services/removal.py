@@ -27,11 +27,11 @@ from messaging import outbox
 from messaging.events import Event, FollowersRemoved, FollowsRemoved
 
 # One transaction removes this many follows, and so locks this many users.
-BATCH = 200
+BATCH_SIZE = 200
 
 # The tables that affect no counter. Each has its model, the column with the deleted account, and an
 # indexed column by which to order the rows.
-UNCOUNTED: list[tuple[type[Model], str, str]] = [
+UNCOUNTED_TABLES: list[tuple[type[Model], str, str]] = [
     (Restriction, "user_id", "id"),
     *((model, "user_id", "id") for model in (FollowRequest, Block, Mute, Note, TagFollow)),
     *((model, "target_id", "user_id") for model in (FollowRequest, Block, Mute, Note)),
@@ -56,7 +56,7 @@ def remove_relations(*, user_id: int) -> bool:
         or _remove_follows(user_id, "follower_id", "following_id", "num_followers")
         or any(
             prune(model._base_manager.filter(**{column: user_id}), by=order)
-            for model, column, order in UNCOUNTED
+            for model, column, order in UNCOUNTED_TABLES
         )
     )
 
@@ -65,7 +65,9 @@ def _remove_follows(user_id: int, side: str, other_side: str, counter: str) -> b
     """Removes follows with the user on `side`, and decrements `counter` of the other users."""
     follows = Follow.objects.filter(**{side: user_id})
     with atomic("accounts"):
-        other_ids = list(follows.order_by(other_side).values_list(other_side, flat=True)[:BATCH])
+        other_ids = list(
+            follows.order_by(other_side).values_list(other_side, flat=True)[:BATCH_SIZE]
+        )
         if not other_ids:
             return False
         User.objects.only("id").lock(*other_ids)

@@ -11,9 +11,9 @@ from hydration.invalidate import Change, drop_after_commit
 from messaging import periodic
 
 # One transaction accepts this many requests, and so locks this many users.
-BATCH = 200
+BATCH_SIZE = 200
 # This limits one call of `accept_open_requests`, because other events queue behind the new follows.
-_BATCHES = 2
+_MAX_BATCHES = 2
 
 
 def accept_request(*, user_id: int, target_id: int) -> None:
@@ -31,14 +31,14 @@ def accept_request(*, user_id: int, target_id: int) -> None:
 
 def refuse_request(*, user_id: int, target_id: int) -> None:
     """Refuses the target's request. The target may ask again. Idempotent."""
-    with locked_pair(user_id, target_id, is_defence=True):
+    with locked_pair(user_id, target_id, is_protective=True):
         end_request(target_id, user_id)
 
 
 @periodic.when(lambda now: User.objects.filter(unlocking=True).order_by("id"))
 def accept_open_requests() -> None:
     """Accepts the requests to accounts that were unlocked, in batches. The relay calls it."""
-    for _ in range(_BATCHES):
+    for _ in range(_MAX_BATCHES):
         user_id = User.objects.filter(unlocking=True).values_list("id", flat=True).first()
         if user_id is None:
             return
@@ -48,7 +48,7 @@ def accept_open_requests() -> None:
 def _accept_batch(user_id: int, id: int) -> None:
     requests = FollowRequest.objects.filter(target_id=user_id)
     with atomic("accounts"):
-        requester_ids = list(requests.order_by("id").values_list("user_id", flat=True)[:BATCH])
+        requester_ids = list(requests.order_by("id").values_list("user_id", flat=True)[:BATCH_SIZE])
         users = User.objects.lock(user_id, *requester_ids)
         user = users.pop(user_id, None)
         if user is None or not user.unlocking:

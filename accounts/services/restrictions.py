@@ -6,7 +6,7 @@ from django.utils import timezone
 from accounts import permissions
 from accounts.models import LIMIT, SUSPEND, Restriction, User
 from accounts.services.admission import withdraw_invitations
-from accounts.services.revocations import end_all
+from accounts.services.revocations import end_all_sessions
 from common.db import atomic
 from common.errors import NotFound
 from common.ids import new_id
@@ -35,7 +35,7 @@ def restore(*, user_id: int, by_superuser: bool = True, moderator: str = "") -> 
         user = _lock(user_id, by_superuser=by_superuser)
         if user.is_active:
             return
-        suspensions = _in_force(user_id, SUSPEND)
+        suspensions = _active_restrictions(user_id, SUSPEND)
         lifted_ids = tuple(suspensions.values_list("id", flat=True))
         suspensions.update(is_lifted=True)
         _publish_action(new_id(), "restore", user_id, moderator, lifted_ids)
@@ -48,24 +48,24 @@ def restrict(*, action_id: int, user_id: int, kind: str, is_lifted: bool) -> Non
         user = User.objects.lock(user_id).get(user_id)
         if user is None:
             return
-        if not user.is_active and not _in_force(user_id, SUSPEND).exists():
+        if not user.is_active and not _active_restrictions(user_id, SUSPEND).exists():
             # Earlier versions suspend without a row. Undoing another action must not end that.
             Restriction.objects.create(id=new_id(), user_id=user_id, kind=SUSPEND)
         Restriction.objects.get_or_create(id=action_id, defaults={"user_id": user_id, "kind": kind})
         if is_lifted:
-            _in_force(user_id, kind).filter(id=action_id).update(is_lifted=True)
+            _active_restrictions(user_id, kind).filter(id=action_id).update(is_lifted=True)
         set_state = _set_limited if kind == LIMIT else _set_suspended
-        set_state(user, _in_force(user_id, kind).exists())
+        set_state(user, _active_restrictions(user_id, kind).exists())
 
 
-def _in_force(user_id: int, kind: str) -> QuerySet[Restriction]:
+def _active_restrictions(user_id: int, kind: str) -> QuerySet[Restriction]:
     return Restriction.objects.filter(user_id=user_id, kind=kind, is_lifted=False)
 
 
 def _set_suspended(user: User, is_suspended: bool) -> None:
     if is_suspended and user.is_active:
         user.suspended_at = timezone.now()
-        end_all(user, "suspended_at")
+        end_all_sessions(user, "suspended_at")
         withdraw_invitations(user)
         outbox.publish(UserSuspended(id=user.id, at=user.suspended_at), service="accounts")
     elif not is_suspended and not user.is_active:

@@ -46,20 +46,20 @@ def revoke(member: str) -> None:
     on_commit("accounts", write)
 
 
-def end_all(user: User, *changed_fields: str) -> None:
+def end_all_sessions(user: User, *changed_fields: str) -> None:
     """Ends all sessions of a user whose row is locked. Saves the named fields with the epoch."""
     user.session_epoch += 1
     user.save(update_fields=[*changed_fields, "session_epoch"])
     revoke(revocation.of_user(user.id, before_epoch=user.session_epoch))
 
 
-def end_all_of(users: Iterable[User]) -> None:
+def end_sessions_of_users(users: Iterable[User]) -> None:
     with atomic("accounts"):
         for user in User.objects.filter(id__in=[user.id for user in users]).select_for_update():
-            end_all(user)
+            end_all_sessions(user)
 
 
-def end_all_of_everybody() -> None:
+def end_sessions_of_everybody() -> None:
     """Ends every session, because a restore forgets which sessions ended after the backup.
 
     Tokens may carry later epochs than the restored rows, also from an earlier restore. So the new

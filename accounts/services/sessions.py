@@ -13,7 +13,7 @@ from django.utils import timezone
 
 from accounts import attempts, passwords, permissions, selectors, tokens
 from accounts.models import Application, SpentRefresh, User
-from accounts.services.revocations import end_all, revoke
+from accounts.services.revocations import end_all_sessions, revoke
 from accounts.tokens import RefreshClaims, TokenPair
 from accounts.usernames import placeholder_email
 from common import suspension
@@ -25,7 +25,7 @@ from common.permissions import Rule
 log = logging.getLogger(__name__)
 
 # A refresh token may be sent again within this time, because two tabs race or a response is lost.
-REPEATABLE = timedelta(seconds=30)
+REUSE_WINDOW = timedelta(seconds=30)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -34,18 +34,18 @@ class Session:
     tokens: TokenPair
 
 
-def log_in(*, email: str, password: str, address: str) -> Session:
-    user = _authenticate(email, password, address, permissions.log_in)
+def log_in(*, email: str, password: str, ip_address: str) -> Session:
+    user = _authenticate(email, password, ip_address, permissions.log_in)
     return Session(user=user, tokens=tokens.issue(user))
 
 
-def log_in_suspended(*, email: str, password: str, address: str) -> str:
+def log_in_suspended(*, email: str, password: str, ip_address: str) -> str:
     """Returns a token of `common.suspension`."""
-    user = _authenticate(email, password, address, permissions.log_in_suspended)
+    user = _authenticate(email, password, ip_address, permissions.log_in_suspended)
     return suspension.issue_token(user.id)
 
 
-def _authenticate(email: str, password: str, address: str, rule: Rule[[User]]) -> User:
+def _authenticate(email: str, password: str, ip_address: str, rule: Rule[[User]]) -> User:
     """Fails in the same way, in equal time, for an unknown account and for a wrong password.
 
     `email` may be a username. The two names of an account are rate-limited separately, or the
@@ -58,7 +58,7 @@ def _authenticate(email: str, password: str, address: str, rule: Rule[[User]]) -
         name = email.removeprefix("@")
         label, account_key = "username", placeholder_email(name)
         users, condition = User.objects.named(name), Q(lower_username=name.lower())
-    with attempts.counted(account=account_key, address=address):
+    with attempts.limit_attempts(account=account_key, ip_address=ip_address):
         user: User | None = users.first()
         applications = Application.objects.alias(lower_username=Lower("username"))
         application = applications.filter(condition).last()
@@ -70,14 +70,16 @@ def _authenticate(email: str, password: str, address: str, rule: Rule[[User]]) -
             raise Unauthenticated("this account is still waiting for approval")
         rule.check(user)
     if account_key != email:
-        attempts.remember(account=user.email, address=address)  # for `check_own_password`
+        attempts.remember_ip_address(
+            account=user.email, ip_address=ip_address
+        )  # for `check_own_password`
     return user
 
 
 def refresh_session(*, refresh: str) -> TokenPair:
     """Spends the refresh token and returns a pair with its successor.
 
-    The same token within `REPEATABLE` gets the same successor, unless that is spent itself. Any
+    The same token within `REUSE_WINDOW` gets the same successor, unless that is spent itself. Any
     other reuse means that the token was copied: its session ends.
     """
     claims = tokens.read_refresh(refresh)
@@ -96,7 +98,7 @@ def refresh_session(*, refresh: str) -> TokenPair:
             _end_session(claims)
             user = None
     if user is None:
-        raise tokens.not_valid()
+        raise tokens.invalid_token_error()
     return tokens.issue(user, family=claims.family, jti=claims.successor_jti)
 
 
@@ -110,7 +112,7 @@ def _find_owner(claims: RefreshClaims) -> User | None:
 
 def _is_repeatable(claims: RefreshClaims) -> bool:
     successor = SpentRefresh.objects.filter(jti=claims.successor_jti)
-    recent = SpentRefresh.objects.filter(jti=claims.jti, spent_at__gt=Now() - REPEATABLE)
+    recent = SpentRefresh.objects.filter(jti=claims.jti, spent_at__gt=Now() - REUSE_WINDOW)
     return recent.filter(~Exists(successor)).exists()
 
 
@@ -132,9 +134,9 @@ def _end_session(claims: RefreshClaims) -> None:
         revoke(of_family(claims.family))
 
 
-def change_password(*, user_id: int, password: str, new_password: str, address: str) -> None:
+def change_password(*, user_id: int, password: str, new_password: str, ip_address: str) -> None:
     """Ends all sessions of the user, the current one included."""
-    user = check_own_password(user_id=user_id, password=password, address=address)
+    user = check_own_password(user_id=user_id, password=password, ip_address=ip_address)
     set_password(user_id=user_id, new_password=new_password, of_epoch=user.session_epoch)
 
 
@@ -143,7 +145,7 @@ def end_sessions(*, user_id: int) -> None:
     with atomic("accounts"):
         user = User.objects.lock(user_id).get(user_id)
         permissions.use_account.check(user)
-        end_all(user)
+        end_all_sessions(user)
 
 
 def set_password(*, user_id: int, new_password: str, of_epoch: int | None = None) -> User:
@@ -161,14 +163,14 @@ def set_password(*, user_id: int, new_password: str, of_epoch: int | None = None
             raise Unauthenticated("the session has ended; log in again")
         user.password = password_hash
         user.new_email = ""  # a thief of the old password may have asked for it
-        end_all(user, "password", "new_email")
+        end_all_sessions(user, "password", "new_email")
     return user
 
 
-def check_own_password(*, user_id: int, password: str, address: str) -> User:
+def check_own_password(*, user_id: int, password: str, ip_address: str) -> User:
     """Confirms an action that cannot be undone. Raises `Forbidden` for a wrong password."""
     user = selectors.get_account(user_id)
-    with attempts.counted(account=user.email, address=address, is_signed_in=True):
+    with attempts.limit_attempts(account=user.email, ip_address=ip_address, is_signed_in=True):
         permissions.confirm.check(password_is_right=user.check_password(password))
     return user
 

@@ -7,9 +7,9 @@ from django.utils import timezone
 
 from accounts import permissions
 from accounts.models import Alert, FormerUsername, QueuedMail, User
-from accounts.profiles import Profile, check_profile, dump_fields, is_kept
+from accounts.profiles import Profile, check_profile, dump_fields, is_unchanged
 from accounts.services.admission import withdraw_invitations
-from accounts.services.pictures import PICTURES, claim_picture
+from accounts.services.pictures import PROFILE_IMAGES, claim_profile_image
 from accounts.services.revocations import revoke
 from accounts.services.sessions import check_own_password
 from common.db import atomic
@@ -30,9 +30,9 @@ def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Pr
     columns: dict[str, Any] = {**changes}
     if "fields" in changes:
         columns["fields"] = dump_fields(changes["fields"])
-    for purpose in PICTURES:
+    for purpose in PROFILE_IMAGES:
         if (media_id := columns.pop(f"{purpose}_id", None)) is not None:
-            columns[purpose] = claim_picture(media_id, user_id=user_id, purpose=purpose)
+            columns[purpose] = claim_profile_image(media_id, user_id=user_id, purpose=purpose)
     with atomic("accounts"):
         user: User | None = User.objects.lock(user_id).get(user_id)
         permissions.edit_profile.check(user, by_staff=by_staff)
@@ -42,7 +42,7 @@ def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Pr
         new_values = {
             name: inputs[name]
             for name in changed_names & inputs.keys()
-            if not is_kept(getattr(user, name), inputs[name])
+            if not is_unchanged(getattr(user, name), inputs[name])
         }
         check_profile(**cast(Profile, new_values))
         if "locked" in changed_names:
@@ -56,15 +56,15 @@ def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Pr
                 setattr(user, name, value)
             drop_after_commit("accounts", Change(users=[user_id]))
             outbox.publish(
-                UserUpdated(id=user.id, username=user.username, display_name=user.shown_name),
+                UserUpdated(id=user.id, username=user.username, display_name=user.name_for_display),
                 service="accounts",
             )
     return user
 
 
-def delete_account(*, user_id: int, password: str, address: str) -> None:
+def delete_account(*, user_id: int, password: str, ip_address: str) -> None:
     """Deletes the account at its owner's request, after checking the password."""
-    check_own_password(user_id=user_id, password=password, address=address)
+    check_own_password(user_id=user_id, password=password, ip_address=ip_address)
     delete_user(user_id=user_id)
 
 

@@ -45,7 +45,7 @@ CAPS = {
     "tweets.selectors.listings.MAX_RANKED": 100,
     "tweets.selectors.profiles.EXCEPTIONS_DEPTH": 20,
     "tweets.selectors.profiles.TAG_USES_DEPTH": 200,
-    "accounts.selectors.suggestions._MOST_FOLLOWS": 200,
+    "accounts.selectors.suggestions._MAX_RECENT_FOLLOWS": 200,
     "tweets.services.deletion.BATCH": 50,
     "notifications.services.requests.BATCH": 50,
     "common.admin.MAX_ROWS": 100,

@@ -6,7 +6,7 @@ from typing import Any
 from django.db.models import QuerySet
 
 from accounts.models import User
-from accounts.services.pictures import refresh_pictures
+from accounts.services.pictures import refresh_profile_images
 from common import uploads
 from common.batches import batched
 from grpc_services.clients import accounts
@@ -82,7 +82,7 @@ def repair(findings: Sequence[Finding]) -> None:
         ids = [finding.id for finding in batch]
         profile_images = Media.objects.filter(id__in=ids).exclude(purpose="tweet")
         refresh_media(ids)
-        refresh_pictures(
+        refresh_profile_images(
             [
                 *(finding.item for finding in batch),
                 *profile_images.values_list("user_id", flat=True),

@@ -8,7 +8,11 @@ from django.core.management import call_command
 from django.db import connections
 
 from accounts import demo
-from accounts.services.revocations import end_all_of, end_all_of_everybody, restore_revocations
+from accounts.services.revocations import (
+    end_sessions_of_everybody,
+    end_sessions_of_users,
+    restore_revocations,
+)
 from messaging.backends.in_process import InProcessBroker
 from messaging.broker import broker, dead_queue
 from messaging.models import OutboxEvent
@@ -39,10 +43,10 @@ def recover(manifest: Manifest, report: Report, *, keep_sessions: bool) -> None:
         storage.adopt()
     if not keep_sessions:
         with report.step("Signing everybody out"):
-            end_all_of_everybody()
+            end_sessions_of_everybody()
             Session.objects.all().delete()
     if not settings.DEMO_LOGINS:
-        end_all_of(demo.list_with_public_password())
+        end_sessions_of_users(demo.list_with_public_password())
     restore_revocations()
     with report.step("Rebuilding the search index"):
         _delete_embedded_index()

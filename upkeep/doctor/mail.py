@@ -49,7 +49,7 @@ def _check_server(sender: str) -> Iterator[Finding]:
         backend.open()
         refusal = _offer_mail(backend, sender)
     except smtplib.SMTPAuthenticationError as error:
-        response = mail_delivery.describe(error.smtp_code, error.smtp_error, sender)
+        response = mail_delivery.format_smtp_response(error.smtp_code, error.smtp_error, sender)
         remedy = "correct the user and password in EMAIL_URL"
         yield Finding("mail", f"{server} refuses the log-in: {response}", remedy)
         return
@@ -80,9 +80,9 @@ def _offer_mail(backend: EmailBackend, sender: str) -> str:
     code, reason = backend.connection.mail(sender)
     recipient = _find_waiting_recipient() or sender
     if code >= 500:
-        return mail_delivery.describe(code, reason, recipient)
-    response = mail_delivery.describe(*backend.connection.rcpt(recipient), recipient)
-    return response if code < 400 and mail_delivery.blames_the_site(response) else ""
+        return mail_delivery.format_smtp_response(code, reason, recipient)
+    response = mail_delivery.format_smtp_response(*backend.connection.rcpt(recipient), recipient)
+    return response if code < 400 and mail_delivery.is_site_at_fault(response) else ""
 
 
 def _find_waiting_recipient() -> str | None:

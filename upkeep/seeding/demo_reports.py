@@ -5,7 +5,7 @@ from collections.abc import Iterable, Mapping
 from datetime import datetime, timedelta
 
 from accounts.models import User
-from accounts.selectors import as_shown
+from accounts.selectors import as_public_user
 from moderation.models import Reason, Report, Snapshot
 from moderation.services.copying import copy_profile
 from moderation.services.reporting import store
@@ -30,7 +30,7 @@ def add_reports(
             id=id, case_id=dave.id, reporter_id=users[name].id, reason=Reason.SPAM, text=text
         )
         snapshots = [
-            copy_profile(as_shown(dave)),
+            copy_profile(as_public_user(dave)),
             Snapshot(tweet_id=tweet.id, text=tweet.content, posted_at=tweet.created_at),
         ]
         store(report, snapshots, username=dave.username)

@@ -15,14 +15,18 @@ class Command(BaseCommand):
     )
 
     def handle(self, *args: Any, **options: Any) -> None:
-        self.stdout.write(f"{_all(services.prune_spent_refreshes)} spent refresh tokens deleted")
-        self.stdout.write(f"{_all(services.prune_revocations)} revocations deleted")
-        self.stdout.write(f"{_all(services.prune_tweet_counts)} keys of tweet counts deleted")
-        self.stdout.write(f"{_all(services.prune_admin_sessions)} sessions of the admin deleted")
-        self.stdout.write(f"{_all(services.end_mutes)} mutes deleted")
+        self.stdout.write(
+            f"{_prune_all(services.prune_spent_refreshes)} spent refresh tokens deleted"
+        )
+        self.stdout.write(f"{_prune_all(services.prune_revocations)} revocations deleted")
+        self.stdout.write(f"{_prune_all(services.prune_tweet_counts)} keys of tweet counts deleted")
+        self.stdout.write(
+            f"{_prune_all(services.prune_admin_sessions)} sessions of the admin deleted"
+        )
+        self.stdout.write(f"{_prune_all(services.end_mutes)} mutes deleted")
 
 
-def _all(prune_batch: Callable[[], int]) -> int:
+def _prune_all(prune_batch: Callable[[], int]) -> int:
     total = 0
     while count := prune_batch():
         total += count

@@ -117,7 +117,7 @@ def test_a_large_account_is_deleted_in_slices(
     alice: User, tweet: Tweet, monkeypatch: pytest.MonkeyPatch, drain: Drain
 ) -> None:
     monkeypatch.setattr(deletion, "BATCH", 1)
-    monkeypatch.setattr(removal, "BATCH", 1)
+    monkeypatch.setattr(removal, "BATCH_SIZE", 1)
     monkeypatch.setattr(handlers, "BATCHES", 2)
     TweetFactory.create_batch(3, user_id=alice.id)
     services.like(user_id=alice.id, tweet_id=tweet.id)

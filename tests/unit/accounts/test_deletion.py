@@ -58,7 +58,7 @@ def test_the_request_does_not_wait_for_the_lock_of_a_follower(alice: User, bob: 
 def test_follows_are_removed_in_batches_with_exact_counters_after_each(
     alice: User, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(removal, "BATCH", 3)
+    monkeypatch.setattr(removal, "BATCH_SIZE", 3)
     make_popular(alice, followers=7, following=4)
     services.delete_user(user_id=alice.id)
     remaining = []
@@ -143,7 +143,7 @@ def test_a_token_that_outlives_its_account_cannot_unfollow(
 def test_concurrent_workers_and_unfollows_leave_exact_counters(
     alice: User, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(removal, "BATCH", 3)
+    monkeypatch.setattr(removal, "BATCH_SIZE", 3)
     users = UserFactory.create_batch(12)
     for user in users:
         FollowFactory.create(follower=user, following=alice)

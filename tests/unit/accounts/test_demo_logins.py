@@ -9,7 +9,7 @@ from rest_framework.test import APIClient
 from accounts import demo, tokens
 from accounts.demo_password import PASSWORD, USERNAMES
 from accounts.models import User
-from accounts.services.revocations import end_all_of
+from accounts.services.revocations import end_sessions_of_users
 from tests.support.factories import UserFactory
 from tests.support.third_party import app_of
 from upkeep.doctor.demo import check_demo_accounts
@@ -99,7 +99,7 @@ def test_only_the_sessions_of_demo_accounts_end() -> None:
     alice, dora = create("alice"), create("dora")
     app, refresh = app_of(alice), [tokens.issue(user).refresh for user in (alice, dora)]
 
-    end_all_of(demo.list_with_public_password())
+    end_sessions_of_users(demo.list_with_public_password())
 
     responses = [APIClient().post("/users/refresh", {"refresh": token}) for token in refresh]
     assert [response.status_code for response in responses] == [401, 200]

@@ -114,7 +114,7 @@ def test_a_suspended_friend_is_no_reason(
 def test_cached_candidates_follow_the_viewers_relations(
     sign_in: SignIn, alice: User, bob: User, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(suggestions, "_SPARE", 1)
+    monkeypatch.setattr(suggestions, "_EXTRA_CANDIDATES", 1)
     third, second, first = UserFactory.create_batch(3)
     follow(alice, bob)
     make_follows(bob, first, second, third)
@@ -133,8 +133,8 @@ def test_cached_candidates_follow_the_viewers_relations(
 def test_only_the_newest_follows_of_the_newest_friends_count(
     alice: User, monkeypatch: pytest.MonkeyPatch, django_assert_num_queries: Callable[[int], Any]
 ) -> None:
-    monkeypatch.setattr(suggestions, "_FRIENDS", 2)
-    monkeypatch.setattr(suggestions, "_FOLLOWS", 3)
+    monkeypatch.setattr(suggestions, "_MAX_FRIENDS", 2)
+    monkeypatch.setattr(suggestions, "_MAX_FOLLOWS_PER_FRIEND", 3)
     friends = UserFactory.create_batch(4)
     make_follows(alice, *friends)
     followed = [UserFactory.create_batch(5) for _ in friends]

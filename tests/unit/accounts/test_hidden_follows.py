@@ -89,7 +89,7 @@ def test_a_hidden_follow_is_no_reason_for_a_suggestion(people: list[Person], hid
 def test_cached_suggestions_do_not_show_it_either(
     people: list[Person], hiding: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(suggestions, "_SPARE", 0)
+    monkeypatch.setattr(suggestions, "_EXTRA_CANDIDATES", 0)
     bob = people[1]
     assert suggested(bob.client, limit=1) == [("carol", ["alice"])]
 

@@ -86,9 +86,9 @@ def test_deleting_selected_groups_withdraws_them(root: Client, group: Group) -> 
 def test_they_admit_nobody_after_a_dismissal_outside_the_admin(
     root: Client, mona: User, invitation: Invitation
 ) -> None:
-    assert services.is_invitation(invitation.code)
+    assert services.is_valid_invitation(invitation.code)
 
     mona.groups.clear()
 
-    assert not services.is_invitation(invitation.code)
+    assert not services.is_valid_invitation(invitation.code)
     assert invitation.code not in root.get("/admin/accounts/invitation/").text

@@ -14,7 +14,7 @@ from rest_framework.test import APIClient
 
 from accounts import services
 from accounts.models import User
-from accounts.passwords import compose
+from accounts.passwords import normalize_password
 from common.http.revocation import revocations
 from tests.support.factories import PASSWORD, UserFactory
 from tests.support.fixture_types import Rates
@@ -273,7 +273,7 @@ def test_a_password_that_grows_when_it_is_composed_still_works(api: APIClient, a
 
 @pytest.mark.slow
 def test_combining_marks_cost_linear_time() -> None:
-    assert_linear(compose, lambda length: "e" + "\u0301\u0323" * length)
+    assert_linear(normalize_password, lambda length: "e" + "\u0301\u0323" * length)
 
 
 @pytest.mark.in_process

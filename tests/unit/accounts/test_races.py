@@ -160,7 +160,7 @@ def test_one_of_racing_changes_of_password_succeeds(alice: User) -> None:
                 user_id=alice.id,
                 password=PASSWORD,
                 new_password=f"password-{n}",
-                address="192.0.2.1",
+                ip_address="192.0.2.1",
             )
             for n in range(4)
         ]

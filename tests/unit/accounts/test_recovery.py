@@ -17,7 +17,7 @@ from rest_framework.test import APIClient
 
 from accounts import services
 from accounts.models import QueuedMail, ResetRequest, User
-from accounts.services.recovery import VALID, make_link
+from accounts.services.recovery import RESET_LINK_LIFETIME, make_link
 from common.errors import Unavailable
 from common.http.revocation import revocations
 from tests.support.factories import PASSWORD
@@ -95,7 +95,7 @@ def test_all_sessions_and_links_of_a_user_end_together(
 
 def test_a_link_expires(api: APIClient, alice: User, monkeypatch: pytest.MonkeyPatch) -> None:
     link = make_link(alice)
-    monkeypatch.setattr("accounts.services.recovery.VALID", timedelta(seconds=-1))
+    monkeypatch.setattr("accounts.services.recovery.RESET_LINK_LIFETIME", timedelta(seconds=-1))
 
     assert_refused(choose(api, link), 422, "link")
 
@@ -256,7 +256,7 @@ def converse(stream: Any, received: list[str], refusals: Mapping[str, int]) -> N
 
 def test_a_request_that_cannot_be_mailed_expires(api: APIClient, alice: User) -> None:
     forget(api)
-    age(VALID + timedelta(seconds=1))
+    age(RESET_LINK_LIFETIME + timedelta(seconds=1))
 
     services.mail_links()
 

@@ -8,7 +8,7 @@ from django.urls import URLPattern, URLResolver, get_resolver, is_valid_path, re
 from rest_framework.test import APIClient
 
 from accounts.models import User
-from accounts.usernames import RESERVED
+from accounts.usernames import RESERVED_USERNAMES
 from messaging.models import OutboxEvent
 from tests.support.responses import assert_refused, published
 from tests.support.sessions import hello
@@ -162,7 +162,7 @@ def test_no_route_hides_a_user() -> None:
     routes = {path: match.route for path in paths if (match := is_valid_path(path.format("alice")))}
 
     assert "/users/{}/followers" in routes
-    for name in found - RESERVED:
+    for name in found - RESERVED_USERNAMES:
         assert {path: resolve(path.format(name)).route for path in routes} == routes
 
 
@@ -184,4 +184,4 @@ def words(patterns: list[URLPattern | URLResolver]) -> set[str]:
 
 
 def test_reserved_words_are_lower_case() -> None:
-    assert all(word == word.lower() for word in RESERVED)
+    assert all(word == word.lower() for word in RESERVED_USERNAMES)

@@ -110,7 +110,7 @@ def test_all_unexpired_revocations_are_read_in_batches(db: None) -> None:
     Revocation.objects.bulk_create(Revocation(member=m, expires_at=later) for m in members)
     Revocation.objects.create(member="5:1", expires_at=LONG_AGO)
 
-    batches = list(selectors.iter_revocations(batch=3))
+    batches = list(selectors.iter_revocations(batch_size=3))
 
     assert [len(batch) for batch in batches] == [3, 3, 1]
     assert set().union(*batches) == members

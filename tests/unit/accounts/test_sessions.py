@@ -207,7 +207,7 @@ def test_the_slower_of_two_changes_fails_because_its_session_has_ended(alice: Us
         patch.setattr("accounts.services.sessions.check_own_password", lambda **_: alice)
         with pytest.raises(Unauthenticated, match="session has ended"):
             services.change_password(
-                user_id=alice.id, password=PASSWORD, new_password="pass1234", address=""
+                user_id=alice.id, password=PASSWORD, new_password="pass1234", ip_address=""
             )
 
 

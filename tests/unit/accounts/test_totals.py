@@ -35,7 +35,7 @@ def test_a_small_site_is_counted_exactly() -> None:
 
 @pytest.mark.skipif(not is_real(), reason="only PostgreSQL takes a sample")
 def test_a_large_site_is_estimated(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(totals, "_MOST_PAGES", 40)
+    monkeypatch.setattr(totals, "_MAX_SAMPLED_PAGES", 40)
 
     found = totals.count_totals()
 

@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from accounts import services
 from accounts.models import Alert, User
-from accounts.services.alerts import PAUSE
+from accounts.services.alerts import MIN_INTERVAL
 from common.errors import Unavailable
 from tests.support.channels import outage_of
 from tests.support.factories import PASSWORD
@@ -30,7 +30,7 @@ def subjects(drain, mona, settings):
 
 
 def let_the_pause_pass():
-    Alert.objects.update(due_at=F("due_at") - PAUSE, sent_at=F("sent_at") - PAUSE)
+    Alert.objects.update(due_at=F("due_at") - MIN_INTERVAL, sent_at=F("sent_at") - MIN_INTERVAL)
 
 
 def test_the_first_report_is_mailed_at_once_and_later_ones_after_the_pause(
