@@ -8,11 +8,11 @@ from messaging import events
 from messaging.worker import Handler, Worker
 
 
-def delete_of_users(batch: Sequence[events.UserDeleted]) -> None:
+def delete_jobs_of_users(batch: Sequence[events.UserDeleted]) -> None:
     pruning.delete(list(Job.objects.filter(user_id__in={event.id for event in batch})))
 
 
-HANDLERS: dict[str, Handler] = {events.UserDeleted.routing_key: delete_of_users}
+HANDLERS: dict[str, Handler] = {events.UserDeleted.routing_key: delete_jobs_of_users}
 
 WORKER = Worker(
     queue="archives",

@@ -7,7 +7,7 @@ from django.db.models import Q
 from django.utils import timezone
 
 # A job that has ended, or has made no progress, is deleted after this time.
-KEPT = timedelta(days=7)
+JOB_RETENTION = timedelta(days=7)
 
 
 class Kind(models.TextChoices):
@@ -23,7 +23,7 @@ class State(models.TextChoices):
     REMOVED = "removed"  # by its owner; the row still counts for the daily limit
 
 
-UNFINISHED = (State.WAITING, State.RUNNING)
+UNFINISHED_STATES = (State.WAITING, State.RUNNING)
 
 
 class Job(models.Model):

@@ -4,8 +4,8 @@ from django.http import HttpRequest, HttpResponseBase
 
 from archives import reading, selectors, views
 from archives import serializers as shapes
-from archives.models import KEPT, UNFINISHED, Job, Kind, State
-from archives.serializers import show_job
+from archives.models import JOB_RETENTION, UNFINISHED_STATES, Job, Kind, State
+from archives.serializers import serialize_job
 from archives.services import starting
 from common.http.pagination import DEFAULT_LIMIT, PageQuery, format_cursor, read_cursor
 from common.idempotency import key_header
@@ -13,34 +13,40 @@ from common.ids import created_at, require_id
 from grpc_services.confirmed_email import check_may_post
 from operations.declaring import Json, SignedIn, operation
 
-_KEY = key_header("starts no second job and gets the first one, as long as that exists")
+_IDEMPOTENCY_HEADER = key_header(
+    "starts no second job and gets the first one, as long as that exists"
+)
 _MOVE_SECONDS = 600  # S3 copies the upload
 
-_ID = 905226700000000011
-_EXPORT = {"kind": Kind.EXPORT, "file_name": "alice-2026-11-02.zip"}
-_IMPORT = {"kind": Kind.IMPORT, "file_name": "following_accounts.csv", "content": "follows"}
-_DONE = {"state": State.DONE, "total": 120, "done": 120, "used": 120, "size": 48213}
+_EXAMPLE_ID = 905226700000000011
+_EXAMPLE_EXPORT = {"kind": Kind.EXPORT, "file_name": "alice-2026-11-02.zip"}
+_EXAMPLE_IMPORT = {"kind": Kind.IMPORT, "file_name": "following_accounts.csv", "content": "follows"}
+_EXAMPLE_DONE = {"state": State.DONE, "total": 120, "done": 120, "used": 120, "size": 48213}
 
 
 def _example(**values: object) -> Json:
-    return {"job": show_job(Job(id=_ID, expires_at=created_at(_ID) + KEPT, **values))}
+    return {
+        "job": serialize_job(
+            Job(id=_EXAMPLE_ID, expires_at=created_at(_EXAMPLE_ID) + JOB_RETENTION, **values)
+        )
+    }
 
 
 def _is_unfinished(response: Json) -> bool:
-    return response["job"]["state"] in UNFINISHED
+    return response["job"]["state"] in UNFINISHED_STATES
 
 
 @operation(
     f"POST {shapes.EXPORT_PATH}",
     rate="login",
-    headers=[_KEY],
+    headers=[_IDEMPOTENCY_HEADER],
     body=shapes.ExportBody,
     response=shapes.JobAnswer,
     is_unfinished=_is_unfinished,
     errors=[403, 409],
     request_example={"password": "pass123"},
-    response_example=_example(**_EXPORT),
-    response_examples={"repeated": _example(**_EXPORT, **_DONE)},
+    response_example=_example(**_EXAMPLE_EXPORT),
+    response_examples={"repeated": _example(**_EXAMPLE_EXPORT, **_EXAMPLE_DONE)},
 )
 def start_export(caller: SignedIn, password: str, idempotency_key: str | None = None) -> Json:
     """Export my data.
@@ -52,10 +58,10 @@ def start_export(caller: SignedIn, password: str, idempotency_key: str | None = 
         user_id=caller.viewer_id,
         username=caller.username,
         password=password,
-        address=caller.address,
+        ip_address=caller.address,
         key=idempotency_key,
     )
-    return {"job": show_job(job)}
+    return {"job": serialize_job(job)}
 
 
 def send_export(request: HttpRequest) -> HttpResponseBase:
@@ -68,7 +74,7 @@ def send_export(request: HttpRequest) -> HttpResponseBase:
 
 @operation(
     "POST /users/me/import",
-    headers=[_KEY],
+    headers=[_IDEMPOTENCY_HEADER],
     body=shapes.ImportBody,
     response=shapes.JobAnswer,
     is_unfinished=_is_unfinished,
@@ -76,8 +82,8 @@ def send_export(request: HttpRequest) -> HttpResponseBase:
     essential="deleted_tweets",
     errors=[409],
     request_example={"file": "(the bytes of following_accounts.csv)"},
-    response_example=_example(**_IMPORT),
-    response_examples={"repeated": _example(**_IMPORT, **_DONE)},
+    response_example=_example(**_EXAMPLE_IMPORT),
+    response_examples={"repeated": _example(**_EXAMPLE_IMPORT, **_EXAMPLE_DONE)},
 )
 def start_import(
     caller: SignedIn,
@@ -103,14 +109,14 @@ def start_import(
         key=idempotency_key,
         skips_deleted=deleted_tweets == "skip",
     )
-    return {"job": show_job(job)}
+    return {"job": serialize_job(job)}
 
 
 @operation(
     "GET /users/me/jobs",
     query=shapes.JobsQuery,
     response=shapes.JobsAnswer,
-    response_example={"jobs": [_example(**_EXPORT, **_DONE)["job"]], "next": None},
+    response_example={"jobs": [_example(**_EXAMPLE_EXPORT, **_EXAMPLE_DONE)["job"]], "next": None},
 )
 def list_jobs(
     caller: SignedIn, kind: str | None = None, cursor: str | None = None, limit: int = DEFAULT_LIMIT
@@ -122,20 +128,24 @@ def list_jobs(
     page = selectors.list_jobs(
         user_id=caller.viewer_id, kind=kind, cursor=read_cursor(cursor), limit=limit
     )
-    return {"jobs": [show_job(job) for job in page.items], "next": format_cursor(page.next)}
+    return {"jobs": [serialize_job(job) for job in page.items], "next": format_cursor(page.next)}
 
 
 @operation(
     "GET /users/me/jobs/{job_id}",
     response=shapes.JobAnswer,
-    response_example=_example(**_EXPORT, **_DONE),
+    response_example=_example(**_EXAMPLE_EXPORT, **_EXAMPLE_DONE),
 )
 def get_job(caller: SignedIn, job_id: str) -> Json:
     """An export or import.
 
     `done` of `total` is its progress.
     """
-    return {"job": show_job(selectors.get_own(require_id(job_id, "job"), user_id=caller.viewer_id))}
+    return {
+        "job": serialize_job(
+            selectors.get_own_job(require_id(job_id, "job"), user_id=caller.viewer_id)
+        )
+    }
 
 
 @operation("DELETE /users/me/jobs/{job_id}")
@@ -144,7 +154,7 @@ def remove_job(caller: SignedIn, job_id: str) -> None:
 
     Deletes its file. Records that were imported stay.
     """
-    starting.remove_own(require_id(job_id, "job"), user_id=caller.viewer_id)
+    starting.remove_own_job(require_id(job_id, "job"), user_id=caller.viewer_id)
 
 
 @operation(
@@ -163,7 +173,7 @@ def list_problems(
 
     Lists the first 5,000 lines, each with its cause.
     """
-    job = selectors.get_own(require_id(job_id, "job"), user_id=caller.viewer_id)
+    job = selectors.get_own_job(require_id(job_id, "job"), user_id=caller.viewer_id)
     page = selectors.list_problems(job, cursor=read_cursor(cursor), limit=limit)
     problems = [
         {"where": problem.where, "text": problem.text, "cause": problem.cause}

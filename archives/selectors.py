@@ -4,11 +4,11 @@ from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from archives import permissions
-from archives.models import UNFINISHED, Job, Kind, Problem, State
+from archives.models import UNFINISHED_STATES, Job, Kind, Problem, State
 from common.errors import no_such
 from common.http.pagination import Page, cut
 
-NEEDS_FILES = Q(state__in=UNFINISHED) | Q(kind=Kind.EXPORT, state=State.DONE)
+NEEDS_FILES = Q(state__in=UNFINISHED_STATES) | Q(kind=Kind.EXPORT, state=State.DONE)
 
 
 def current_jobs() -> QuerySet[Job]:
@@ -18,11 +18,13 @@ def current_jobs() -> QuerySet[Job]:
 
 def due_jobs() -> QuerySet[Job]:
     """Returns the jobs that are waiting for a worker, longest wait first."""
-    due = current_jobs().filter(has_files=True, state__in=UNFINISHED, due_at__lte=timezone.now())
+    due = current_jobs().filter(
+        has_files=True, state__in=UNFINISHED_STATES, due_at__lte=timezone.now()
+    )
     return due.order_by("due_at")
 
 
-def get_own(job_id: int, *, user_id: int) -> Job:
+def get_own_job(job_id: int, *, user_id: int) -> Job:
     job = current_jobs().filter(id=job_id).first()
     if job is None:
         raise no_such("job")

@@ -92,7 +92,7 @@ class ProblemsAnswer(serializers.Serializer[Any]):
     next = serializers.CharField(allow_null=True)
 
 
-def show_job(job: Job) -> Json:
+def serialize_job(job: Job) -> Json:
     is_ready = job.kind == Kind.EXPORT and job.state == State.DONE
     return {
         "id": str(job.id),

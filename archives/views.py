@@ -10,7 +10,7 @@ from drf_spectacular.utils import OpenApiResponse, extend_schema
 
 from archives import files, selectors
 from archives.models import Kind
-from archives.serializers import EXPORT_PATH, show_job
+from archives.serializers import EXPORT_PATH, serialize_job
 from common.errors import NotFound
 from common.http.authentication import find_viewer_id
 from common.http.ranges import send_file
@@ -18,7 +18,7 @@ from common.http.schema import errors
 from common.http.views import PlainView
 from operations.declaring import Json
 
-_ZIP = "application/zip"
+_ZIP_CONTENT_TYPE = "application/zip"
 
 
 class ExportView(PlainView):
@@ -28,15 +28,17 @@ class ExportView(PlainView):
         description="The ZIP that `POST` started, from when it is done until it expires.",
         tags=["archives"],
         responses={
-            (200, _ZIP): OpenApiResponse(OpenApiTypes.BINARY, "The archive."),
-            (206, _ZIP): OpenApiResponse(OpenApiTypes.BINARY, "The `Range` that was asked for."),
+            (200, _ZIP_CONTENT_TYPE): OpenApiResponse(OpenApiTypes.BINARY, "The archive."),
+            (206, _ZIP_CONTENT_TYPE): OpenApiResponse(
+                OpenApiTypes.BINARY, "The `Range` that was asked for."
+            ),
             **errors(401, 404, 503),
         },
     )
     def get(self, request: HttpRequest) -> HttpResponseBase:
         user_id = find_viewer_id(request) or 0
         page = selectors.list_jobs(user_id=user_id, kind=Kind.EXPORT, cursor=None, limit=1)
-        return send(request, [show_job(job) for job in page.items])
+        return send(request, [serialize_job(job) for job in page.items])
 
 
 def send(request: HttpRequest, own_jobs: Sequence[Json]) -> HttpResponseBase:
@@ -52,6 +54,6 @@ def send(request: HttpRequest, own_jobs: Sequence[Json]) -> HttpResponseBase:
         partial(files.ChunkReader, int(job["id"]), job["download"]["run"]),
         size=job["download"]["size"],
         etag=f'"{job["id"]}"',
-        content_type=_ZIP,
+        content_type=_ZIP_CONTENT_TYPE,
         headers={"Content-Disposition": str(disposition), "Cache-Control": "no-store"},
     )

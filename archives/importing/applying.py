@@ -6,15 +6,15 @@ from django.utils import timezone
 
 from archives.importing import preferences, relations, tweets
 from archives.importing.outcomes import Outcome
-from archives.reading.records import Listed, Preference, Problem, Record, Tweet, problem
+from archives.reading.records import ListEntry, Preference, Problem, Record, Tweet, problem
 from common.errors import no_such
 from grpc_services.clients import accounts
 
 # A plain tweet has a weight of 1. A list entry weighs more because it needs its own transaction.
-_BATCH = 200
-_LINE = 4
-_PICTURE = 25
-_PICTURE_BYTES = 100_000  # a batch that waits for a video uploads all its files again
+_BATCH_WEIGHT = 200
+_LIST_ENTRY_WEIGHT = 4
+_MIN_ATTACHMENT_WEIGHT = 25
+_BYTES_PER_WEIGHT = 100_000  # a batch that waits for a video uploads all its files again
 
 
 def batches(records: Iterable[Record]) -> Iterator[list[Record]]:
@@ -24,7 +24,7 @@ def batches(records: Iterable[Record]) -> Iterator[list[Record]]:
     for record in records:
         batch.append(record)
         weight += _weigh(record)
-        if weight >= _BATCH:
+        if weight >= _BATCH_WEIGHT:
             yield batch
             batch, weight = [], 0
     if batch:
@@ -34,10 +34,11 @@ def batches(records: Iterable[Record]) -> Iterator[list[Record]]:
 def _weigh(record: Record) -> int:
     if isinstance(record, Tweet):
         attachment_weights = (
-            max(_PICTURE, attachment.size // _PICTURE_BYTES) for attachment in record.pictures
+            max(_MIN_ATTACHMENT_WEIGHT, attachment.size // _BYTES_PER_WEIGHT)
+            for attachment in record.attachments
         )
         return 1 + len(record.text) // 1000 + sum(attachment_weights)
-    return _LINE if isinstance(record, Listed | Preference) else 1
+    return _LIST_ENTRY_WEIGHT if isinstance(record, ListEntry | Preference) else 1
 
 
 def apply(
@@ -55,9 +56,9 @@ def apply(
     user = accounts.find_user(user_id=user_id)
     if user is None:
         raise no_such("user")
-    batch = [*map(_unless_ended, batch)]
+    batch = [*map(_reject_if_expired, batch)]
     outcome = Outcome(problems=[record for record in batch if isinstance(record, Problem)])
-    lines = [record for record in batch if isinstance(record, Listed)]
+    lines = [record for record in batch if isinstance(record, ListEntry)]
     # A list of people must exist before its members, a block before the tweets that it hides, and a
     # tweet before its bookmark.
     preferences.apply(
@@ -74,7 +75,11 @@ def apply(
     return outcome
 
 
-def _unless_ended(record: Record) -> Record:
-    if isinstance(record, Listed | Preference) and record.until and record.until <= timezone.now():
+def _reject_if_expired(record: Record) -> Record:
+    if (
+        isinstance(record, ListEntry | Preference)
+        and record.until
+        and record.until <= timezone.now()
+    ):
         return problem(record.where, record.text, "this mute has ended")
     return record

@@ -5,21 +5,21 @@ from collections.abc import Collection, Sequence
 from django.core.files import File
 
 from archives import files
-from archives.reading.records import Picture, Tweet, Unreadable
+from archives.reading.records import Attachment, Tweet, Unreadable
 from common import media_limits, uploads
 from common.errors import Conflict, Invalid
 from common.text.storable import storable
 from grpc_services.clients import imports, own_data
 
 _MAX_FILES = 20  # per tweet
-_TOO_MANY = f"a tweet can bring {_MAX_FILES} files at most"
+_TOO_MANY_MESSAGE = f"a tweet can bring {_MAX_FILES} files at most"
 
 
 def upload_all(tweet: Tweet, user_id: int) -> tuple[list[imports.Upload], list[str]]:
     """Returns the uploads, and the cause for each attachment that could not be uploaded."""
     completed_uploads: list[imports.Upload] = []
-    causes = [_TOO_MANY] if len(tweet.pictures) > _MAX_FILES else []
-    for number, attachment in enumerate(tweet.pictures[:_MAX_FILES]):
+    causes = [_TOO_MANY_MESSAGE] if len(tweet.attachments) > _MAX_FILES else []
+    for number, attachment in enumerate(tweet.attachments[:_MAX_FILES]):
         key = f"{imports.UPLOAD_KEY_PREFIX}{tweet.key}:{number}"
         try:
             completed_uploads.append(_upload(attachment, user_id, key=key))
@@ -32,10 +32,12 @@ def upload_all(tweet: Tweet, user_id: int) -> tuple[list[imports.Upload], list[s
     return completed_uploads, [f"a picture or video is left out: {cause}" for cause in causes]
 
 
-def list_cuts(tweet: Tweet) -> list[str]:
+def list_truncations(tweet: Tweet) -> list[str]:
     """Returns a problem if a description is too long to be kept whole."""
     max_length = media_limits.MAX_ALT_LENGTH
-    is_truncated = any(len(storable(attachment.alt)) > max_length for attachment in tweet.pictures)
+    is_truncated = any(
+        len(storable(attachment.alt)) > max_length for attachment in tweet.attachments
+    )
     return (
         [f"the description of a picture or video is cut to {max_length:,} characters"]
         if is_truncated
@@ -74,7 +76,7 @@ def were_any_removed(user_id: int) -> bool:
     return False
 
 
-def _upload(attachment: Picture, user_id: int, *, key: str) -> imports.Upload:
+def _upload(attachment: Attachment, user_id: int, *, key: str) -> imports.Upload:
     if attachment.size > media_limits.MAX_VIDEO_BYTES:
         raise Invalid("it is too large")
     alt = storable(attachment.alt)[: media_limits.MAX_ALT_LENGTH]

@@ -19,7 +19,7 @@ def apply(preferences: Sequence[Preference], user_id: int, outcome: Outcome) -> 
             preference.whole_word,
             preference.contexts,
             preference.action,
-            duration_to(preference.until),
+            seconds_until(preference.until),
         )
         for preference in preferences
     ]
@@ -28,6 +28,6 @@ def apply(preferences: Sequence[Preference], user_id: int, outcome: Outcome) -> 
         outcome.add(preference, refusal)
 
 
-def duration_to(until: datetime | None) -> int:
+def seconds_until(until: datetime | None) -> int:
     """Returns the seconds until a mute ends, or 0 if it never ends."""
     return max(ceil((until - timezone.now()).total_seconds()), 1) if until else 0

@@ -6,27 +6,27 @@ from urllib.parse import urlsplit
 from django.conf import settings
 
 from archives.importing.outcomes import Outcome
-from archives.importing.preferences import duration_to
-from archives.reading.records import Listed
+from archives.importing.preferences import seconds_until
+from archives.reading.records import ListEntry
 from grpc_services.clients import imports
 
-_ELSEWHERE = "this is on another site"
+_OTHER_SITE_MESSAGE = "this is on another site"
 
 
-def apply(lines: Sequence[Listed], user_id: int, outcome: Outcome) -> None:
+def apply(lines: Sequence[ListEntry], user_id: int, outcome: Outcome) -> None:
     local_lines = []
     for line in lines:
-        if _is_ours(line.host):
+        if _is_local_host(line.host):
             local_lines.append(line)
         else:
-            outcome.report(line, _ELSEWHERE)
+            outcome.report(line, _OTHER_SITE_MESSAGE)
     relations = [
         imports.ImportedRelation(
             line.kind,
             line.name,
             line.hides_notifications,
             line.list_name,
-            duration_to(line.until),
+            seconds_until(line.until),
             line.note,
         )
         for line in local_lines
@@ -36,7 +36,7 @@ def apply(lines: Sequence[Listed], user_id: int, outcome: Outcome) -> None:
         outcome.add(line, refusal)
 
 
-def add_bookmarks(lines: Sequence[Listed], user_id: int, outcome: Outcome) -> None:
+def add_bookmarks(lines: Sequence[ListEntry], user_id: int, outcome: Outcome) -> None:
     """Adds bookmarks. A bookmark of the user's own imported tweet points to its new id."""
     keys = {key for line in lines for key in (line.name, line.alias) if key}
     known_tweets = imports.find_known(keys, user_id=user_id).tweets
@@ -45,10 +45,10 @@ def add_bookmarks(lines: Sequence[Listed], user_id: int, outcome: Outcome) -> No
     } | known_tweets
     local_lines = []
     for line in lines:
-        if line.name in own_tweets or _is_ours(line.host):
+        if line.name in own_tweets or _is_local_host(line.host):
             local_lines.append(line)
         else:
-            outcome.report(line, _ELSEWHERE)
+            outcome.report(line, _OTHER_SITE_MESSAGE)
     bookmarks = [
         imports.Bookmarked(
             str(own_tweets[line.name].id) if line.name in own_tweets else line.name, line.folder
@@ -61,7 +61,7 @@ def add_bookmarks(lines: Sequence[Listed], user_id: int, outcome: Outcome) -> No
         outcome.add(line, refusal)
 
 
-def _is_ours(host: str) -> bool:
+def _is_local_host(host: str) -> bool:
     """Ignores patterns in `ALLOWED_HOSTS`: with `*`, users would follow local namesakes."""
     allowed_hosts = (name.lower().removeprefix(".") for name in settings.ALLOWED_HOSTS)
     return host in {"", urlsplit(settings.SITE_URL).hostname, *allowed_hosts}

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from archives.importing import pictures
 from archives.importing.outcomes import Outcome
-from archives.reading.records import MISSING_PICTURE, Tweet
+from archives.reading.records import MISSING_MEDIA_MESSAGE, Tweet
 from common.errors import TooMany
 from common.text.storable import storable
 from grpc_services.attributes import attributes_of
@@ -17,15 +17,19 @@ from grpc_services.clients.imports import MAX_CONTENT, ImportedTweet, KnownTweet
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC
 from grpc_services.words import WIDEST_FIRST
 
-_DELETED = "you deleted this tweet after the export; to restore it, choose that and import again"
-_LEFT_ALONE = "this tweet is here already without its pictures, and stays as it is"
-_WIDER = (
+_DELETED_MESSAGE = (
+    "you deleted this tweet after the export; to restore it, choose that and import again"
+)
+_UNCHANGED_MESSAGE = "this tweet is here already without its pictures, and stays as it is"
+_WIDER_VISIBILITY_MESSAGE = (
     "this tweet is here already, for more readers than this import allows, so nothing is added; "
     "delete it if they should not see it"
 )
-_REMOVED = "no picture is added to this tweet, because moderators have removed some of yours"
-_UNQUOTED = "the quoted tweet is not among yours, so it becomes a link"
-_VIDEO_SECONDS = 3  # while a video is being encoded
+_MEDIA_REMOVED_MESSAGE = (
+    "no picture is added to this tweet, because moderators have removed some of yours"
+)
+_UNQUOTED_MESSAGE = "the quoted tweet is not among yours, so it becomes a link"
+_VIDEO_POLL_SECONDS = 3  # while a video is being encoded
 
 
 class _Media(NamedTuple):
@@ -52,26 +56,28 @@ def apply(
         existing = earlier_imports.tweets.get(tweet.key)
         to_repair = existing if existing and existing.is_repairable else None
         is_new = earlier_imports.keys.isdisjoint({tweet.key, tweet.alias})
-        post = _as_post(tweet, _narrowest(tweet.visibility, visibility, user))
+        post = _as_post(tweet, _narrowest_visibility(tweet.visibility, visibility, user))
         if is_new and skips_deleted and tweet.author_id == user.id:
-            outcome.report(tweet, _DELETED)
+            outcome.report(tweet, _DELETED_MESSAGE)
         elif to_repair and _is_wider(to_repair.visibility, post.visibility):
             outcome.add(tweet, None)
-            outcome.report(tweet, _WIDER)
+            outcome.report(tweet, _WIDER_VISIBILITY_MESSAGE)
         elif is_new or to_repair:
             if to_repair:  # its new continuations get no more readers than it has
                 post = replace(post, visibility=to_repair.visibility)
-            media = _bring_media(tweet, user.id, to_repair, were_any_removed)
+            media = _import_media(tweet, user.id, to_repair, were_any_removed)
             is_ready &= media.is_ready
-            posts += _split(_with_links(post, tweet, media), media.groups)
-            sent_tweets.append((tweet, [*tweet.losses, *media.losses, *pictures.list_cuts(tweet)]))
+            posts += _split_into_thread(_with_links(post, tweet, media), media.groups)
+            sent_tweets.append(
+                (tweet, [*tweet.losses, *media.losses, *pictures.list_truncations(tweet)])
+            )
         else:
             # The response says whether it was deleted.
             posts.append(replace(post, content=post.content[:MAX_CONTENT]))
-            lacks_media = tweet.pictures and existing and not existing.media_ids
-            sent_tweets.append((tweet, [_LEFT_ALONE] if lacks_media else []))
+            lacks_media = tweet.attachments and existing and not existing.media_ids
+            sent_tweets.append((tweet, [_UNCHANGED_MESSAGE] if lacks_media else []))
     if not is_ready:
-        raise TooMany("a video is being processed", retry_after=_VIDEO_SECONDS)
+        raise TooMany("a video is being processed", retry_after=_VIDEO_POLL_SECONDS)
 
     response = imports.add_tweets(posts, user_id=user.id)
     reply_refusals = {
@@ -85,24 +91,24 @@ def apply(
             losses.append(f"its continuation is left out: {reply_refusals[tweet.key]}")
         had_link = tweet.quote_url and tweet.quote_url in tweet.text
         if tweet.key in response.unquoted and not had_link:
-            losses.append(_UNQUOTED if tweet.quote_url else "the quoted tweet is left out")
+            losses.append(_UNQUOTED_MESSAGE if tweet.quote_url else "the quoted tweet is left out")
         for cause in losses:
             outcome.report(tweet, cause)
 
 
-def _bring_media(
+def _import_media(
     tweet: Tweet, user_id: int, existing: KnownTweet | None, were_any_removed: Callable[[], bool]
 ) -> _Media:
     """Uploads the tweet's media. `existing` is the tweet as an earlier import left it."""
     present_ids = existing.media_ids if existing else ()
-    if existing and tweet.pictures:
-        is_complete = len(present_ids) >= len(tweet.pictures)
+    if existing and tweet.attachments:
+        is_complete = len(present_ids) >= len(tweet.attachments)
         if is_complete and not any(
-            attachment.is_gif or any(attachment.focus) for attachment in tweet.pictures
+            attachment.is_gif or any(attachment.focus) for attachment in tweet.attachments
         ):
             return _Media([present_ids])
         if were_any_removed():
-            return _Media(losses=[] if is_complete else [_REMOVED])
+            return _Media(losses=[] if is_complete else [_MEDIA_REMOVED_MESSAGE])
     uploads, losses = pictures.upload_all(tweet, user_id)
     return _Media(
         pictures.group(uploads, present_ids), losses, all(upload.is_ready for upload in uploads)
@@ -128,7 +134,7 @@ def _as_post(tweet: Tweet, visibility: str) -> ImportedTweet:
 
 def _with_links(post: ImportedTweet, tweet: Tweet, media: _Media) -> ImportedTweet:
     """Appends links to the quoted tweet and, if an attachment is lost, to the original."""
-    is_lost = MISSING_PICTURE in tweet.losses or set(media.losses) - {_REMOVED}
+    is_lost = MISSING_MEDIA_MESSAGE in tweet.losses or set(media.losses) - {_MEDIA_REMOVED_MESSAGE}
     links = [storable(tweet.url)[:MAX_CONTENT] if is_lost else "", post.quote_url]
     content = " ".join([post.content, *(link for link in links if link not in post.content)])
     return replace(post, content=content.strip())
@@ -145,7 +151,7 @@ def _is_wider(visibility: str, other: str) -> bool:
     return WIDEST_FIRST.index(visibility) < WIDEST_FIRST.index(other)
 
 
-def _narrowest(archived: str | None, chosen: str | None, user: User) -> str:
+def _narrowest_visibility(archived: str | None, chosen: str | None, user: User) -> str:
     """Returns the narrower of the archived and the chosen visibility.
 
     Without a choice, a locked account's tweets are for its followers, like its new tweets.
@@ -157,7 +163,9 @@ def _narrowest(archived: str | None, chosen: str | None, user: User) -> str:
     return max(candidates, key=WIDEST_FIRST.index)
 
 
-def _split(tweet: ImportedTweet, groups: Sequence[Sequence[int]]) -> Iterator[ImportedTweet]:
+def _split_into_thread(
+    tweet: ImportedTweet, groups: Sequence[Sequence[int]]
+) -> Iterator[ImportedTweet]:
     """Yields the tweet, and replies for any text and media that do not fit into it."""
     post, rest, number = replace(tweet, media_ids=groups[0] if groups else ()), tweet.content, 1
     while len(rest) > MAX_CONTENT:

@@ -10,12 +10,12 @@ from dataclasses import dataclass
 from itertools import chain, islice
 from typing import IO, NamedTuple
 
-from archives.reading.decoding import as_text, as_western
+from archives.reading.decoding import as_text, as_windows_1252
 from archives.reading.records import (
     MAX_LINE_LENGTH,
     MAX_LINES,
     Kind,
-    Listed,
+    ListEntry,
     Problem,
     Unreadable,
     problem,
@@ -23,36 +23,36 @@ from archives.reading.records import (
 from common.media_limits import MEGABYTE
 from common.text.normalizing import to_normal_form
 
-UNKNOWN = "must be an archive of X, Mastodon or this site (a ZIP), or a list as CSV"
+UNKNOWN_FORMAT_MESSAGE = "must be an archive of X, Mastodon or this site (a ZIP), or a list as CSV"
 
-_HEAD = 30  # the header must be within these first lines
+_HEAD_LINES = 30  # the header must be within these first lines
 _DELIMITERS = "\t;,|"
-_AROUND = " \t\"'<>\u2018\u2019\u201c\u201d\u201e"
-_INVISIBLE = re.compile("[\0\x1a\xad\u200b-\u200f\u202a-\u202e\u2060-\u2069\ufeff]")
-_NO_DATA = re.compile(r"[\W_]*|\"?sep=.\W*|```\w*\s*", re.IGNORECASE)
-_CELL_LINES = 10  # a quoted cell may span this many lines
-_CELL_END = re.compile(rf'(?:[^"]|"")*+"(?:[{_DELIMITERS}]|$)')
-_BULLET = re.compile(r"^(?:[-*•]|\d+[.)]) +")
+_STRIPPED_CHARACTERS = " \t\"'<>\u2018\u2019\u201c\u201d\u201e"
+_INVISIBLE_PATTERN = re.compile("[\0\x1a\xad\u200b-\u200f\u202a-\u202e\u2060-\u2069\ufeff]")
+_NO_DATA_PATTERN = re.compile(r"[\W_]*|\"?sep=.\W*|```\w*\s*", re.IGNORECASE)
+_MAX_CELL_LINES = 10  # a quoted cell may span this many lines
+_CELL_END_PATTERN = re.compile(rf'(?:[^"]|"")*+"(?:[{_DELIMITERS}]|$)')
+_BULLET_PATTERN = re.compile(r"^(?:[-*•]|\d+[.)]) +")
 
 _NAME = r"(?P<name>[a-z0-9_][a-z0-9_.-]{0,63})"
 _HOST = r"(?P<host>[\w.-]+|\[[0-9a-f:]+\])(?::\d+)?"
-_ACCOUNTS = (
+_ACCOUNT_PATTERNS = (
     re.compile(rf"(?:acct:|mailto:)?@?{_NAME}(?:@{_HOST})?"),
     re.compile(rf"(?:https?://)?{_HOST}/(?:@|users/){_NAME}/?"),
 )
-_TWEET = re.compile(
+_TWEET_URL_PATTERN = re.compile(
     rf"(?:https?://)?(?:{_HOST})?(?:/[^\s/?#]+)+/(?P<name>[0-9]{{1,19}})/?(?:[?#]\S*)?"
 )
 
 # Titles of columns, in lower case and without spaces.
 _ADDRESS_TITLES = ("accountaddress", "#uri")
 # These could be usernames, so they are titles only in the first line.
-_TYPED_TITLES = ("account", "accounts", "acct", "address", "handle", "username", "uri", "url")
-_HIDING_TITLE = "hidenotifications"
+_AMBIGUOUS_TITLES = ("account", "accounts", "acct", "address", "handle", "username", "uri", "url")
+_HIDE_NOTIFICATIONS_TITLE = "hidenotifications"
 _KIND_BY_TITLE: dict[str, Kind] = {
     "showboosts": "follows",
     "notifyonnewposts": "follows",
-    _HIDING_TITLE: "mutes",
+    _HIDE_NOTIFICATIONS_TITLE: "mutes",
     "#uri": "bookmarks",
 }
 _KIND_BY_NAME: dict[str, Kind] = {
@@ -63,10 +63,10 @@ _KIND_BY_NAME: dict[str, Kind] = {
     r"(?<![a-z])bookmarks": "bookmarks",
 }
 # Spreadsheets save truth values in their user's language.
-_TRUE = re.compile(
+_TRUE_PATTERN = re.compile(
     r"|true|t|yes|y|on|x|1|ja|oui|s[ií]|wahr|vrai|vero|verdade(i?)ro|waar|prawda|sant"
 )
-_FALSE = re.compile(r"false|f|no|n|off|0|nein|non|falsch|faux|falso|onwaar|fałsz|falskt")
+_FALSE_PATTERN = re.compile(r"false|f|no|n|off|0|nein|non|falsch|faux|falso|onwaar|fałsz|falskt")
 
 
 class _Line(NamedTuple):
@@ -84,14 +84,14 @@ class _Header:
 
 def recognise(file: IO[bytes], *, name: str, kind: Kind | None) -> Kind:
     """Returns the list's kind. Never guesses it for a bare list of accounts."""
-    head = list(islice(read_rows(file), _HEAD))
+    head = list(islice(read_rows(file), _HEAD_LINES))
     if not head:
         raise Unreadable("is empty")
     header = _find_header(head)
     rows = [_split(line.text) for line in head if line.number > header.number]
-    has_tweets = any(_TWEET.fullmatch(cell) for row in rows for cell in row)
+    has_tweets = any(_TWEET_URL_PATTERN.fullmatch(cell) for row in rows for cell in row)
     if not (header.titles or has_tweets or _has_accounts(rows)):
-        raise Unreadable(UNKNOWN)
+        raise Unreadable(UNKNOWN_FORMAT_MESSAGE)
     if re.search("blocked.domains|domain.blocks|#domain", f"{name} {head[0].text}".lower()):
         raise Unreadable("lists servers; this site talks to no other server")
 
@@ -102,9 +102,9 @@ def recognise(file: IO[bytes], *, name: str, kind: Kind | None) -> Kind:
         detected_kinds |= {
             candidate for word, candidate in _KIND_BY_NAME.items() if re.search(word, name.lower())
         }
-    if not all(len([*filter(None, row)]) == 2 for row in rows if _find_addresses(row)):
+    if not all(len([*filter(None, row)]) == 2 for row in rows if _find_handles_or_urls(row)):
         detected_kinds.discard("lists")  # a line of that file has a list's name and a member
-    return _choose(kind, detected_kinds)
+    return _choose_kind(kind, detected_kinds)
 
 
 def _has_accounts(rows: Sequence[Sequence[str]]) -> bool:
@@ -113,10 +113,10 @@ def _has_accounts(rows: Sequence[Sequence[str]]) -> bool:
     A single word may be a username, whereas most lines of other texts have several words.
     """
     names = [row for row in rows if _match(row[0], "follows") and not any(row[1:])]
-    return any(map(_find_addresses, rows)) or 2 * len(names) > len(rows)
+    return any(map(_find_handles_or_urls, rows)) or 2 * len(names) > len(rows)
 
 
-def _choose(chosen_kind: Kind | None, detected_kinds: set[Kind]) -> Kind:
+def _choose_kind(chosen_kind: Kind | None, detected_kinds: set[Kind]) -> Kind:
     if chosen_kind is None and len(detected_kinds) == 1:
         return detected_kinds.pop()
     if chosen_kind is None or chosen_kind == "tweets":
@@ -138,16 +138,16 @@ def _choose(chosen_kind: Kind | None, detected_kinds: set[Kind]) -> Kind:
     return chosen_kind
 
 
-def read(file: IO[bytes], kind: Kind, name: str = "") -> Iterator[Listed | Problem]:
+def read(file: IO[bytes], kind: Kind, name: str = "") -> Iterator[ListEntry | Problem]:
     """Yields the list's entries and problems. `name` is the file's name inside a ZIP."""
     lines = read_rows(file)
-    head = list(islice(lines, _HEAD))
+    head = list(islice(lines, _HEAD_LINES))
     header = _find_header(head)
-    first = header.number or _find_first(head)
-    possible_title = None if header.titles else _find_doubtful(head)
+    first = header.number or _find_first_data_line(head)
+    possible_title = None if header.titles else _find_possible_title(head)
     for number, text, _ in chain(head, lines):
         cells = _split(text)
-        is_title = number < first and not _find_addresses(cells, kind)
+        is_title = number < first and not _find_handles_or_urls(cells, kind)
         if not (is_title or text.startswith("#") or _titles(cells) == header.titles):
             where = f"{name}, line {number}" if name else f"line {number}"
             if number == possible_title:
@@ -158,20 +158,20 @@ def read(file: IO[bytes], kind: Kind, name: str = "") -> Iterator[Listed | Probl
 
 def _read_row(
     where: str, text: str, cells: Sequence[str], header: _Header, kind: Kind
-) -> Iterator[Listed | Problem]:
-    hide_value = _find_hiding(cells, header) if kind == "mutes" else ""
-    if not (_TRUE.fullmatch(hide_value) or _FALSE.fullmatch(hide_value)):
+) -> Iterator[ListEntry | Problem]:
+    hide_value = _find_hide_notifications(cells, header) if kind == "mutes" else ""
+    if not (_TRUE_PATTERN.fullmatch(hide_value) or _FALSE_PATTERN.fullmatch(hide_value)):
         yield problem(where, text, "Hide notifications must be true or false")
         return
     for cell in _choose_cells(cells, header, kind):
         if match := _match(cell, kind):
-            yield Listed(
+            yield ListEntry(
                 where=where,
                 text=text,
                 kind=kind,
                 name=match["name"],
                 host=(match["host"] or "").rstrip("."),
-                hides_notifications=not _FALSE.fullmatch(hide_value),
+                hides_notifications=not _FALSE_PATTERN.fullmatch(hide_value),
             )
         elif kind == "bookmarks":
             yield problem(where, text, "this is no link to a tweet of this site")
@@ -183,17 +183,19 @@ def _choose_cells(cells: Sequence[str], header: _Header, kind: Kind) -> Sequence
     """Returns the cells that should hold a handle or URL. There is always at least one."""
     if header.column is not None and len(cells) == len(header.titles):
         return [cells[header.column]]
-    if targets := _find_addresses(cells, kind):
+    if targets := _find_handles_or_urls(cells, kind):
         return targets
     first, *others = [cell for cell in cells if cell] or [""]
-    is_alone = all(_TRUE.fullmatch(cell) or _FALSE.fullmatch(cell) for cell in others[:1])
+    is_alone = all(
+        _TRUE_PATTERN.fullmatch(cell) or _FALSE_PATTERN.fullmatch(cell) for cell in others[:1]
+    )
     return [first if is_alone else ""]
 
 
-def _find_hiding(cells: Sequence[str], header: _Header) -> str:
-    if _HIDING_TITLE in header.titles and len(cells) == len(header.titles):
-        return cells[header.titles.index(_HIDING_TITLE)]
-    return next(filter(_FALSE.fullmatch, cells[1:2]), "")
+def _find_hide_notifications(cells: Sequence[str], header: _Header) -> str:
+    if _HIDE_NOTIFICATIONS_TITLE in header.titles and len(cells) == len(header.titles):
+        return cells[header.titles.index(_HIDE_NOTIFICATIONS_TITLE)]
+    return next(filter(_FALSE_PATTERN.fullmatch, cells[1:2]), "")
 
 
 def find_account(cell: str) -> re.Match[str] | None:
@@ -202,21 +204,21 @@ def find_account(cell: str) -> re.Match[str] | None:
 
 
 def _normalised(text: str) -> str:
-    return _INVISIBLE.sub("", to_normal_form("NFKC", text))
+    return _INVISIBLE_PATTERN.sub("", to_normal_form("NFKC", text))
 
 
 def _match(cell: str, kind: Kind) -> re.Match[str] | None:
-    patterns = (_TWEET,) if kind == "bookmarks" else _ACCOUNTS
+    patterns = (_TWEET_URL_PATTERN,) if kind == "bookmarks" else _ACCOUNT_PATTERNS
     return next(filter(None, (pattern.fullmatch(cell) for pattern in patterns)), None)
 
 
-def _find_addresses(cells: Sequence[str], kind: Kind = "follows") -> list[str]:
+def _find_handles_or_urls(cells: Sequence[str], kind: Kind = "follows") -> list[str]:
     """Returns the cells that are clearly a handle or a URL, unlike a bare name."""
     return [cell for cell in cells if ("@" in cell or "/" in cell) and _match(cell, kind)]
 
 
 def _find_header(head: Sequence[_Line]) -> _Header:
-    for known_titles, lines in ((_ADDRESS_TITLES, head), (_TYPED_TITLES, head[:1])):
+    for known_titles, lines in ((_ADDRESS_TITLES, head), (_AMBIGUOUS_TITLES, head[:1])):
         for number, text, _ in lines:
             titles = _titles(_split(text))
             for title in known_titles:
@@ -225,7 +227,7 @@ def _find_header(head: Sequence[_Line]) -> _Header:
     return _Header()
 
 
-def _find_first(head: Sequence[_Line]) -> int:
+def _find_first_data_line(head: Sequence[_Line]) -> int:
     """Returns the number of the first line below the titles of a list without a header."""
     for number, text, _ in head:
         first = _split(text)[0]
@@ -237,10 +239,10 @@ def _find_first(head: Sequence[_Line]) -> int:
     return 0
 
 
-def _find_doubtful(head: Sequence[_Line]) -> int | None:
+def _find_possible_title(head: Sequence[_Line]) -> int | None:
     """Returns the first line's number if it is a bare word and all others are `name@host`."""
     have_hosts = [re.search(r"\w@\w", line.text) for line in head[1:]]
-    is_bare = have_hosts and all(have_hosts) and not _find_addresses(_split(head[0].text))
+    is_bare = have_hosts and all(have_hosts) and not _find_handles_or_urls(_split(head[0].text))
     return head[0].number if is_bare else None
 
 
@@ -250,10 +252,10 @@ def _titles(cells: Sequence[str]) -> list[str]:
 
 def _split(text: str) -> list[str]:
     """Returns the line's cells in lower case. There is always at least one."""
-    cells = _split_once(_BULLET.sub("", text.lower()))
+    cells = _split_once(_BULLET_PATTERN.sub("", text.lower()))
     if not any(cells[1:]) and len(inner := _split_once(cells[0])) > 1:
         cells = inner  # a spreadsheet with another delimiter had the whole line in one cell
-    return [cell.removeprefix("=").strip(_AROUND) for cell in cells]
+    return [cell.removeprefix("=").strip(_STRIPPED_CHARACTERS) for cell in cells]
 
 
 def _split_once(text: str) -> list[str]:
@@ -266,14 +268,14 @@ def read_rows(file: IO[bytes]) -> Iterator[_Line]:
     pending_lines: list[_Line] = []
     for line in _read_lines(file):
         has_odd_quote = line.text.count('"') % 2
-        if pending_lines and has_odd_quote and _CELL_END.match(line.text):
+        if pending_lines and has_odd_quote and _CELL_END_PATTERN.match(line.text):
             yield _Line(
                 pending_lines[0].number,
                 " ".join(pending_line.text for pending_line in (*pending_lines, line)),
             )
             pending_lines = []
             continue
-        if has_odd_quote or len(pending_lines) == _CELL_LINES:
+        if has_odd_quote or len(pending_lines) == _MAX_CELL_LINES:
             yield from pending_lines
             pending_lines = []
         if pending_lines or has_odd_quote:
@@ -292,10 +294,10 @@ def _read_lines(file: IO[bytes]) -> Iterator[_Line]:
             if not text:
                 return
             if len(text) > MAX_LINE_LENGTH:
-                raise Unreadable(f"{UNKNOWN}; line {number} is too long")
-            typed = as_western(text)
+                raise Unreadable(f"{UNKNOWN_FORMAT_MESSAGE}; line {number} is too long")
+            typed = as_windows_1252(text)
             text = _normalised(typed)
-            if not _NO_DATA.fullmatch(text):
+            if not _NO_DATA_PATTERN.fullmatch(text):
                 yield _Line(number, text.strip(" \n"), typed.strip(" \n\ufeff"))
             elif (skipped := skipped + len(text)) > MEGABYTE:
                 raise Unreadable(f"has too many empty lines before line {number}; remove them")

@@ -9,14 +9,14 @@ from typing import IO
 
 from archives.reading.records import Unreadable
 
-_UNDECODED = re.compile("[\udc80-\udcff]+")
+_UNDECODED_PATTERN = re.compile("[\udc80-\udcff]+")
 
 
 @contextmanager
 def as_text(file: IO[bytes]) -> Iterator[IO[str]]:
     """Reads UTF-8, -16 and -32 from the start, with any line ends. Leaves the file open.
 
-    Bytes of a code page become surrogates: see `as_western`.
+    Bytes of a code page become surrogates: see `as_windows_1252`.
     """
     file.seek(0)
     encoding = json.detect_encoding(file.read(4))
@@ -31,12 +31,12 @@ def as_text(file: IO[bytes]) -> Iterator[IO[str]]:
             text.detach()
 
 
-def has_code_page(text: str) -> bool:
-    return bool(_UNDECODED.search(text))
+def has_undecoded_bytes(text: str) -> bool:
+    return bool(_UNDECODED_PATTERN.search(text))
 
 
-def as_western(text: str) -> str:
+def as_windows_1252(text: str) -> str:
     """Reads the bytes that were not valid UTF-8 as Windows-1252."""
-    return _UNDECODED.sub(
+    return _UNDECODED_PATTERN.sub(
         lambda run: run[0].encode(errors="surrogateescape").decode("cp1252", "replace"), text
     )

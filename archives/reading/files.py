@@ -14,20 +14,20 @@ from archives.reading import (
     x_tweets,
 )
 from archives.reading.decoding import as_text
-from archives.reading.json_records import START, read_items, read_objects
+from archives.reading.json_records import START_PATTERN, read_items, read_objects
 from archives.reading.records import Kind, Record, Unreadable
 from archives.reading.zips import Zip, folder_of
 
 _HEAD_LENGTH = 16_384
 _HEAD_OBJECTS = 5
-_BINARY = re.compile("[\x01-\x08]")
+_BINARY_PATTERN = re.compile("[\x01-\x08]")
 # X's files of deleted and of private tweets have the same shape under other names.
-_OTHER_FILE_OF_X = re.compile(r"YTD\.(?!tweets?\.)")
-_CSV_OF_X = re.compile(r"tweet_id\W+in_reply_to_status_id", re.IGNORECASE)
-_SPREADSHEET = "is a spreadsheet; save it as CSV"
+_OTHER_X_FILE_PATTERN = re.compile(r"YTD\.(?!tweets?\.)")
+_X_CSV_PATTERN = re.compile(r"tweet_id\W+in_reply_to_status_id", re.IGNORECASE)
+_SPREADSHEET_MESSAGE = "is a spreadsheet; save it as CSV"
 # The reasons to refuse other ZIPs, by a file in them.
-_OTHER_ZIPS = {
-    r"xl/workbook\.xml|content\.xml|index/document\.iwa": _SPREADSHEET,
+_ZIP_REFUSALS = {
+    r"xl/workbook\.xml|content\.xml|index/document\.iwa": _SPREADSHEET_MESSAGE,
     r"[^/]*\.(?:zip|csv)": "has no tweets; unpack it, and import the ZIP or each CSV file in it",
 }
 
@@ -78,58 +78,61 @@ def _find_archive(file: IO[bytes]) -> _Archive | None:
     if signature in (b"PK\3\4", b"PK\5\6"):
         return _open_zip(Zip(file))
     if signature == b"\xd0\xcf\x11\xe0":
-        raise Unreadable(_SPREADSHEET)
+        raise Unreadable(_SPREADSHEET_MESSAGE)
     if signature.startswith(b"\x1f\x8b"):  # Mastodon's archives until 2023
         raise Unreadable("is packed with gzip; unpack it, and pack its folder as a ZIP file")
     with as_text(file) as text:
         beginning = text.read(_HEAD_LENGTH)
-    if _BINARY.search(beginning):
-        raise Unreadable(f"{csv_files.UNKNOWN}; it is no text")
-    start = START.match(beginning)
+    if _BINARY_PATTERN.search(beginning):
+        raise Unreadable(f"{csv_files.UNKNOWN_FORMAT_MESSAGE}; it is no text")
+    start = START_PATTERN.match(beginning)
     if start is None:
-        if _CSV_OF_X.search(beginning):
+        if _X_CSV_PATTERN.search(beginning):
             raise Unreadable(
                 "is the table of X's archive, which lacks details; choose the ZIP file"
             )
         return None
-    if not start["array"] and mastodon_archives.START.match(beginning):
+    if not start["array"] and mastodon_archives.START_PATTERN.match(beginning):
         return _open_outbox(file)
-    if _OTHER_FILE_OF_X.search(start["variable"] or ""):
+    if _OTHER_X_FILE_PATTERN.search(start["variable"] or ""):
         raise Unreadable("is another file of X's archive; choose the ZIP, or tweets.js in it")
     head = [entry for _, entry in islice(read_objects(file), _HEAD_OBJECTS)]
     if any(map(own_archives.is_tweet, head)):
         return _Archive(own_archives.read_tweets(read_objects(file)), has_visibility=True)
     if any(map(x_tweets.is_tweet, head)):
         return _Archive(
-            x_archives.read_alone(read_objects(file), start["variable"] or ""),
+            x_archives.read_single_file(read_objects(file), start["variable"] or ""),
             has_visibility=False,
         )
-    raise Unreadable(csv_files.UNKNOWN if head else "has no tweets")
+    raise Unreadable(csv_files.UNKNOWN_FORMAT_MESSAGE if head else "has no tweets")
 
 
 def _open_outbox(file: IO[bytes]) -> _Archive:
     """Opens Mastodon's outbox. Refuses favourites and bookmarks, which look alike but hold URLs."""
-    head = [entry for _, entry in islice(read_items(file, mastodon_archives.START), _HEAD_OBJECTS)]
+    head = [
+        entry
+        for _, entry in islice(read_items(file, mastodon_archives.START_PATTERN), _HEAD_OBJECTS)
+    ]
     if not any("object" in entry for entry in head):
         raise Unreadable("has no posts; choose Mastodon's ZIP file, or outbox.json in it")
-    return _Archive(mastodon_archives.read_alone(file), has_visibility=True)
+    return _Archive(mastodon_archives.read_single_file(file), has_visibility=True)
 
 
 def _open_zip(zip: Zip) -> _Archive:
     if (folder := own_archives.find_folder(zip)) is not None:
         return _Archive(own_archives.read_zip(zip, folder), has_visibility=True)
-    folders = {folder_of(path) for path in zip.find(x_archives.TWEETS)}
-    outboxes = {folder_of(path) for path in zip.find(mastodon_archives.OUTBOX)}
+    folders = {folder_of(path) for path in zip.find(x_archives.TWEET_FILES_PATTERN)}
+    outboxes = {folder_of(path) for path in zip.find(mastodon_archives.OUTBOX_PATTERN)}
     if len(folders) + len(outboxes) > 1:
         raise Unreadable("has tweets in several folders; import each archive by itself")
     for folder in outboxes:
         return _Archive(mastodon_archives.read_zip(zip, folder), has_visibility=True)
     for folder in folders:
-        head = islice(zip.read_objects(x_archives.TWEETS, folder), _HEAD_OBJECTS)
+        head = islice(zip.read_objects(x_archives.TWEET_FILES_PATTERN, folder), _HEAD_OBJECTS)
         if any(x_tweets.is_tweet(entry) for _, entry in head):
             visibility = x_archives.find_visibility(zip, folder)
             return _Archive(x_archives.read_zip(zip, folder), has_visibility=bool(visibility))
-    reasons = (reason for pattern, reason in _OTHER_ZIPS.items() if zip.find(pattern))
+    reasons = (reason for pattern, reason in _ZIP_REFUSALS.items() if zip.find(pattern))
     raise Unreadable(
         next(reasons, "has no tweets of X (data/tweets.js), Mastodon (outbox.json) or this site")
     )

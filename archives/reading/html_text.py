@@ -11,7 +11,7 @@ from html import unescape
 from urllib.parse import unquote
 
 # Each alternative also matches at the end of the text, so unclosed markup is scanned only once.
-_MARKUP = re.compile(
+_MARKUP_PATTERN = re.compile(
     r"""
     <!--.*?(?:-->|\Z)
     | <(?P<hidden>script|style)(?=[\s/>]).*?(?:</(?P=hidden)\s*+>|\Z)
@@ -23,9 +23,9 @@ _MARKUP = re.compile(
     """,
     re.ASCII | re.DOTALL | re.IGNORECASE | re.VERBOSE,
 )
-_ATTRIBUTE = re.compile(r"""([^\s/=]++)(?:\s*+=\s*+(?:"([^"]*+)"|'([^']*+)'|(\S*+)))?""")
-_NUMBER = re.compile(r"-?[0-9]{1,9}")
-_BLOCKS = {"p", "blockquote", "pre", "ul", "ol", "div", *(f"h{level}" for level in range(1, 7))}
+_ATTRIBUTE_PATTERN = re.compile(r"""([^\s/=]++)(?:\s*+=\s*+(?:"([^"]*+)"|'([^']*+)'|(\S*+)))?""")
+_NUMBER_PATTERN = re.compile(r"-?[0-9]{1,9}")
+_BLOCK_TAGS = {"p", "blockquote", "pre", "ul", "ol", "div", *(f"h{level}" for level in range(1, 7))}
 _SYNONYMS = {"s": "del", "strike": "del"}
 # Each level copies the text inside it, so deeper levels get no marks of their own.
 _MAX_DEPTHS = {"a": 1, "del": 1, "blockquote": 3}
@@ -39,7 +39,7 @@ def as_text(html: str, names: Mapping[str, str]) -> str:
     """
     writer = _Writer(names)
     position = 0
-    for markup in _MARKUP.finditer(html):
+    for markup in _MARKUP_PATTERN.finditer(html):
         if markup["unclosed"] is not None:
             break
         writer.add_text(html[position : markup.start()])
@@ -102,7 +102,7 @@ class _Writer:
             step = -1 if "reversed" in attributes and start is not None else 1
             self._lists.append(_List(1 if start is None else start, step))
 
-        if tag in _BLOCKS and not self._is_item_empty:
+        if tag in _BLOCK_TAGS and not self._is_item_empty:
             self._pieces.append("\n\n")
         if tag in _MAX_DEPTHS:
             self._open_span(tag, attributes.get("href", ""))
@@ -111,7 +111,7 @@ class _Writer:
         self._close_span(tag)
         if tag in ("ul", "ol") and self._lists:
             self._lists.pop()
-        if tag in _BLOCKS:
+        if tag in _BLOCK_TAGS:
             self._pieces.append("\n\n")
             self._is_item_empty = False
 
@@ -153,12 +153,12 @@ class _Writer:
     def _rewrite(self, span: _Span) -> None:
         text = "".join(self._pieces[span.start :])
         if span.tag == "a":
-            text = self._show_link(text, span.target)
+            text = self._format_link(text, span.target)
         else:
-            text = _show_deletion(text) if span.tag == "del" else _show_quotation(text)
+            text = _format_deletion(text) if span.tag == "del" else _format_quotation(text)
         self._pieces[span.start :] = [text]
 
-    def _show_link(self, text: str, target: str) -> str:
+    def _format_link(self, text: str, target: str) -> str:
         if text.startswith("#") or not target.startswith(("https://", "http://")):
             return text
         if text.startswith("@"):
@@ -169,11 +169,11 @@ class _Writer:
         return target if is_url else f"{text} ({target})"
 
 
-def _show_quotation(text: str) -> str:
+def _format_quotation(text: str) -> str:
     return "\n".join(f"> {line}".rstrip() for line in _tidy(text).splitlines())
 
 
-def _show_deletion(text: str) -> str:
+def _format_deletion(text: str) -> str:
     """Keeps the marks apart from a URL, because they would become part of it."""
     words = text.strip()
     if not words:
@@ -187,8 +187,11 @@ def _tidy(text: str) -> str:
 
 
 def _read_attributes(source: str) -> dict[str, str]:
-    return {name.lower(): unescape("".join(value)) for name, *value in _ATTRIBUTE.findall(source)}
+    return {
+        name.lower(): unescape("".join(value))
+        for name, *value in _ATTRIBUTE_PATTERN.findall(source)
+    }
 
 
 def _find_number(text: str) -> int | None:
-    return int(text) if _NUMBER.fullmatch(text) else None
+    return int(text) if _NUMBER_PATTERN.fullmatch(text) else None

@@ -16,15 +16,15 @@ from common.text.normalizing import to_normal_form
 Json: TypeAlias = dict[str, Any]
 
 # Reading an object raises these errors if values are missing or have the wrong type.
-MISSHAPEN = (LookupError, TypeError, AttributeError, ValueError, OverflowError)
+SHAPE_ERRORS = (LookupError, TypeError, AttributeError, ValueError, OverflowError)
 
 # White space, marks that editors leave, Markdown's fences, comments and separators.
 _GAP = r"(?:[\s\ufeff\x1a,;]++|```[a-z]*+|//[^\n]*+|/\*(?s:.*?)\*/)*+"
-_BETWEEN = re.compile(_GAP)
-START = re.compile(
+_GAP_PATTERN = re.compile(_GAP)
+START_PATTERN = re.compile(
     rf"{_GAP}(?:(?P<variable>[\w. ]{{1,80}}+)\s*+=)?\s*+(?:(?P<array>\[)(?={_GAP}[{{\]])|(?={{))"
 )
-_STRING_OR_LAST_COMMA = re.compile(r'("(?:[^"\\]++|\\.)*+"?)|,(?=\s*+[}\]])')
+_STRING_OR_TRAILING_COMMA_PATTERN = re.compile(r'("(?:[^"\\]++|\\.)*+"?)|,(?=\s*+[}\]])')
 _DECODER = json.JSONDecoder(strict=False)
 
 
@@ -54,13 +54,13 @@ class _Window:
         try:
             return _DECODER.raw_decode(self.text, self.position)
         except ValueError:
-            rest = _STRING_OR_LAST_COMMA.sub(r"\1", self.text[self.position :])
+            rest = _STRING_OR_TRAILING_COMMA_PATTERN.sub(r"\1", self.text[self.position :])
             self.text = self.text[: self.position] + rest
             return _DECODER.raw_decode(self.text, self.position)
 
     def peek(self) -> str:
         """Returns the first character after a gap, or "" at the end of the file."""
-        self.skip(_BETWEEN)
+        self.skip(_GAP_PATTERN)
         return self.text[self.position : self.position + 1]
 
 
@@ -69,7 +69,7 @@ def read_objects(file: IO[bytes], name: str = "") -> Iterator[tuple[str, Json]]:
     prefix = f"{name}, " if name else ""
     with as_text(file) as source:
         window = _Window(source)
-        start = window.skip(START)
+        start = window.skip(START_PATTERN)
         end = "]" if start and start["array"] else ""
         yield from _read_until(end, window, prefix)
         window.move_to(window.position + len(end))
@@ -95,7 +95,7 @@ def _read_until(end: str, window: _Window, prefix: str) -> Iterator[tuple[str, J
         if window.peek() == end:
             return
         yield f"{prefix}line {window.line}", _decode(window, prefix)
-    raise too_many()
+    raise too_many_tweets_error()
 
 
 def _decode(window: _Window, prefix: str) -> Json:
@@ -114,7 +114,7 @@ def _decode(window: _Window, prefix: str) -> Json:
     return value if isinstance(value, dict) else {}
 
 
-def too_many() -> Unreadable:
+def too_many_tweets_error() -> Unreadable:
     return Unreadable(f"must have at most {MAX_TWEETS:,} tweets")
 
 
@@ -160,7 +160,7 @@ def objects_of(value: object) -> list[Json]:
     return [optional_object(item) for item in list_of(value)]
 
 
-def word_of(value: object) -> str:
+def keyword_of(value: object) -> str:
     """Returns a keyword in lower case, without surrounding spaces and dots."""
     return to_normal_form("NFKC", text_of(value)).strip(" \t\n.").lower()
 

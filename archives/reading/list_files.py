@@ -6,13 +6,13 @@ from collections.abc import Iterator
 from typing import IO
 
 from archives.reading import csv_files
-from archives.reading.records import Listed, Preference, Record, problem
+from archives.reading.records import ListEntry, Preference, Record, problem
 from common.text.normalizing import to_normal_form
 from common.text.storable import storable
 
 # Our export puts an apostrophe before anything that a spreadsheet would compute.
-_PROTECTION = re.compile(r"(^|[;\t])'(?=[\s\"]*[-+=@])")
-_TITLES = re.compile(r"list[ _]?(name)?\W+(account|member)", re.IGNORECASE)
+_FORMULA_ESCAPE_PATTERN = re.compile(r"(^|[;\t])'(?=[\s\"]*[-+=@])")
+_HEADER_PATTERN = re.compile(r"list[ _]?(name)?\W+(account|member)", re.IGNORECASE)
 
 
 def read(file: IO[bytes]) -> Iterator[Record]:
@@ -21,15 +21,15 @@ def read(file: IO[bytes]) -> Iterator[Record]:
         where = f"line {number}"
         cells = _split(to_normal_form("NFC", typed or text))
         member = csv_files.find_account(cells[-1]) if cells else None
-        if _TITLES.match(text.strip('"')) and "@" not in text:
+        if _HEADER_PATTERN.match(text.strip('"')) and "@" not in text:
             continue
         if len(cells) != 2 or member is None:
             yield problem(where, text, "write a list's name and one account in each line")
             continue
-        if name != (name := storable(_PROTECTION.sub(r"\1", cells[0]))):
+        if name != (name := storable(_FORMULA_ESCAPE_PATTERN.sub(r"\1", cells[0]))):
             yield Preference(where=where, kind="lists", text=name)
         host = (member["host"] or "").rstrip(".")
-        yield Listed(
+        yield ListEntry(
             where=where, text=text, kind="members", name=member["name"], host=host, list_name=name
         )
 

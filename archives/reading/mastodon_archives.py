@@ -9,9 +9,9 @@ from hashlib import sha256
 from typing import IO
 
 from archives.reading import html_text
-from archives.reading.decoding import has_code_page
+from archives.reading.decoding import has_undecoded_bytes
 from archives.reading.json_records import (
-    MISSHAPEN,
+    SHAPE_ERRORS,
     Json,
     focus_of,
     is_true,
@@ -23,11 +23,11 @@ from archives.reading.json_records import (
     text_of,
 )
 from archives.reading.records import (
-    MISSING_PICTURE,
-    POLL_AS_TEXT,
-    PROFILE_LEFT_OUT,
-    UNKNOWN_ENCODING,
-    Picture,
+    MISSING_MEDIA_MESSAGE,
+    POLL_AS_TEXT_MESSAGE,
+    PROFILE_SKIPPED_MESSAGE,
+    UNKNOWN_ENCODING_MESSAGE,
+    Attachment,
     Problem,
     Tweet,
     excerpt,
@@ -38,28 +38,28 @@ from archives.reading.records import (
 from archives.reading.sorting import open_database
 from archives.reading.zips import Zip
 
-OUTBOX = r"outbox\.json"
-START = re.compile(r'(?s:.*?)(?<!\\)"orderedItems"\s*:\s*\[')
+OUTBOX_PATTERN = r"outbox\.json"
+START_PATTERN = re.compile(r'(?s:.*?)(?<!\\)"orderedItems"\s*:\s*\[')
 
-_TABLES = """
+_SCHEMA_SQL = """
 CREATE TABLE post (uri TEXT PRIMARY KEY, at, json);
 CREATE INDEX post_by_time ON post (at);
 """
-_PUBLIC = {"https://www.w3.org/ns/activitystreams#Public", "as:Public", "Public"}
-_ACCOUNT_IN_URL = re.compile(r"https?://(?P<host>[^/]+)/(?:users/|@)(?P<name>[\w.-]+)/")
-_INLINE_QUOTE = re.compile(r"RE: https?://\S+")
+_PUBLIC_AUDIENCES = {"https://www.w3.org/ns/activitystreams#Public", "as:Public", "Public"}
+_ACCOUNT_URL_PATTERN = re.compile(r"https?://(?P<host>[^/]+)/(?:users/|@)(?P<name>[\w.-]+)/")
+_INLINE_QUOTE_PATTERN = re.compile(r"RE: https?://\S+")
 # glitch-soc marks a local-only post only by this emoji at its end. A server may append a quote.
-_LOCAL_MARK = re.compile(r"\N{EYE}\ufe0f?\s*+(?:RE: https?://[!-~]++)?\Z")
-_MARKED_LOCAL = (
+_LOCAL_ONLY_PATTERN = re.compile(r"\N{EYE}\ufe0f?\s*+(?:RE: https?://[!-~]++)?\Z")
+_LOCAL_ONLY_MESSAGE = (
     "this post ends with the eye emoji, which marks local-only posts, so it is not made public"
 )
-_MEDIA = "media_attachments/"
-_MAX_WARNING = 100  # characters on this site
+_MEDIA_FOLDER = "media_attachments/"
+_MAX_WARNING_LENGTH = 100  # characters on this site
 _HEAD_BYTES = 4096
-_UNREADABLE_WARNING = "the content warning can't be read, so it is left out"
-_NO_ITEMS = re.compile(rb'"orderedItems"\s*:\s*\[\s*\]')
+_UNREADABLE_WARNING_MESSAGE = "the content warning can't be read, so it is left out"
+_NO_ITEMS_PATTERN = re.compile(rb'"orderedItems"\s*:\s*\[\s*\]')
 _NOT_IMPORTED = {
-    "actor.json": PROFILE_LEFT_OUT,
+    "actor.json": PROFILE_SKIPPED_MESSAGE,
     "likes.json": "favourites are not imported, because their posts are on other sites",
     "bookmarks.json": "bookmarks are not imported, because their posts are on other sites",
 }
@@ -67,24 +67,24 @@ _NOT_IMPORTED = {
 
 def read_zip(zip: Zip, folder: str) -> Iterator[Tweet | Problem]:
     with zip.open_text(f"{folder}outbox.json") as file:
-        yield from _sort(read_items(file, START, "outbox.json"), zip, folder)
+        yield from _read_sorted(read_items(file, START_PATTERN, "outbox.json"), zip, folder)
     for name, cause in _NOT_IMPORTED.items():
         if zip.has_content(folder + name):
             with zip.open_text(folder + name) as file:
-                is_empty = _NO_ITEMS.search(file.read(_HEAD_BYTES))
+                is_empty = _NO_ITEMS_PATTERN.search(file.read(_HEAD_BYTES))
             if not is_empty:
                 yield problem(name, "", cause)
 
 
-def read_alone(file: IO[bytes]) -> Iterator[Tweet | Problem]:
-    return _sort(read_items(file, START), None, "")
+def read_single_file(file: IO[bytes]) -> Iterator[Tweet | Problem]:
+    return _read_sorted(read_items(file, START_PATTERN), None, "")
 
 
-def _sort(
+def _read_sorted(
     activities: Iterable[tuple[str, Json]], zip: Zip | None, folder: str
 ) -> Iterator[Tweet | Problem]:
     skipped: Counter[str] = Counter()
-    with open_database(_TABLES) as database:
+    with open_database(_SCHEMA_SQL) as database:
         for where, activity in activities:
             try:
                 if activity.get("type") == "Announce":
@@ -95,26 +95,26 @@ def _sort(
                     post = activity | activity["object"]  # either may have the audience
                     row = [_key_of(post["id"]), _time_of(post).timestamp(), json.dumps(post)]
                     database.execute("REPLACE INTO post VALUES (?, ?, ?)", row)
-            except MISSHAPEN:
+            except SHAPE_ERRORS:
                 yield problem(where, "", "this post has no readable id or date")
         for (post_json,) in database.execute("SELECT json FROM post ORDER BY at, rowid"):
-            yield _record(json.loads(post_json), zip, folder)
+            yield _to_record(json.loads(post_json), zip, folder)
     yield from summarize_skipped(skipped)
 
 
-def _record(post: Json, zip: Zip | None, folder: str) -> Tweet | Problem:
+def _to_record(post: Json, zip: Zip | None, folder: str) -> Tweet | Problem:
     where = f"post {excerpt(post['id'].rstrip('/').rpartition('/')[2])}"
     try:
         tweet = _read_post(post, where, zip, folder)
-    except MISSHAPEN:
+    except SHAPE_ERRORS:
         return problem(where, "", "this post can't be read")
-    if has_code_page(tweet.text + tweet.content_warning):
-        return problem(where, tweet.text, UNKNOWN_ENCODING)
+    if has_undecoded_bytes(tweet.text + tweet.content_warning):
+        return problem(where, tweet.text, UNKNOWN_ENCODING_MESSAGE)
     return tweet
 
 
 def _read_post(post: Json, where: str, zip: Zip | None, folder: str) -> Tweet:
-    """Raises `MISSHAPEN` only for the text. Other unreadable fields are left out."""
+    """Raises `SHAPE_ERRORS` only for the text. Other unreadable fields are left out."""
     names = _read_mentions(post)
     languages = optional_object(post.get("contentMap"))
     html = text_of(post.get("content") or optional_text(next(iter(languages.values()), "")))
@@ -122,25 +122,27 @@ def _read_post(post: Json, where: str, zip: Zip | None, folder: str) -> Tweet:
     plain_text = html_text.as_text(html, names)
     text = with_poll(plain_text, options)
     visibility = _visibility_of(post)
-    is_marked_local = visibility in ("public", "unlisted") and bool(_LOCAL_MARK.search(plain_text))
+    is_marked_local = visibility in ("public", "unlisted") and bool(
+        _LOCAL_ONLY_PATTERN.search(plain_text)
+    )
     summary = post.get("summary") or ""
     is_warning_lost = not isinstance(summary, str)
     warning = " ".join(optional_text(summary).split())
-    if len(warning) > _MAX_WARNING:
-        text, warning = f"{warning}\n\n{text}", f"{warning[: _MAX_WARNING - 1]}…"
+    if len(warning) > _MAX_WARNING_LENGTH:
+        text, warning = f"{warning}\n\n{text}", f"{warning[: _MAX_WARNING_LENGTH - 1]}…"
     attachments = [
-        _find_picture(entry, zip, folder) for entry in objects_of(post.get("attachment"))
+        _find_attachment(entry, zip, folder) for entry in objects_of(post.get("attachment"))
     ]
     losses = {
-        MISSING_PICTURE: not all(attachments),
-        POLL_AS_TEXT: bool(options),
-        _UNREADABLE_WARNING: is_warning_lost,
-        _MARKED_LOCAL: is_marked_local,
+        MISSING_MEDIA_MESSAGE: not all(attachments),
+        POLL_AS_TEXT_MESSAGE: bool(options),
+        _UNREADABLE_WARNING_MESSAGE: is_warning_lost,
+        _LOCAL_ONLY_MESSAGE: is_marked_local,
     }
     parent = _uri_of(post.get("inReplyTo"))
     quote_uri = _uri_of([post.get("quoteUri"), post.get("quoteUrl"), post.get("quote")])
     # Mastodon writes a link to the quoted post into the text, under another URL.
-    inline = _INLINE_QUOTE.search(text) if quote_uri and "quote-inline" in html else None
+    inline = _INLINE_QUOTE_PATTERN.search(text) if quote_uri and "quote-inline" in html else None
     return Tweet(
         where=where,
         text=text,
@@ -153,7 +155,7 @@ def _read_post(post: Json, where: str, zip: Zip | None, folder: str) -> Tweet:
         parent_name=_find_author(parent, names),
         quote_key=quote_uri and _key_of(quote_uri),
         quote_url=inline[0] if inline else quote_uri,
-        pictures=tuple(filter(None, attachments)),
+        attachments=tuple(filter(None, attachments)),
         losses=tuple(cause for cause, applies in losses.items() if applies),
         content_warning=warning,
         sensitive=is_warning_lost or (is_true(post.get("sensitive")) and any(attachments)),
@@ -208,13 +210,13 @@ def _uri_of(value: object) -> str:
 def _visibility_of(post: Json) -> str:
     """Returns the post's visibility. A local-only post becomes followers-only."""
     to, cc = set(_uris_of(post.get("to"))), set(_uris_of(post.get("cc")))
-    if _PUBLIC & (to | cc) and not post.get("localOnly"):
-        return "public" if _PUBLIC & to else "unlisted"
+    if _PUBLIC_AUDIENCES & (to | cc) and not post.get("localOnly"):
+        return "public" if _PUBLIC_AUDIENCES & to else "unlisted"
     author = _uri_of(post.get("attributedTo")) or _uri_of(post.get("actor"))
     has_followers = any(
         uri == f"{author}/followers" if author else uri.endswith("/followers") for uri in to | cc
     )
-    return "followers" if has_followers or _PUBLIC & (to | cc) else "mentioned"
+    return "followers" if has_followers or _PUBLIC_AUDIENCES & (to | cc) else "mentioned"
 
 
 def _find_author(uri: str, names: dict[str, str]) -> str:
@@ -222,17 +224,17 @@ def _find_author(uri: str, names: dict[str, str]) -> str:
     for account, name in names.items():
         if uri.startswith(f"{account}/") and "@" in name[1:]:
             return name.removeprefix("@")
-    if account_in_url := _ACCOUNT_IN_URL.match(uri):
+    if account_in_url := _ACCOUNT_URL_PATTERN.match(uri):
         return "{name}@{host}".format_map(account_in_url.groupdict())
     return next(iter(names.values()), "").removeprefix("@") if uri and len(names) == 1 else ""
 
 
-def _find_picture(attachment: Json, zip: Zip | None, folder: str) -> Picture | None:
+def _find_attachment(attachment: Json, zip: Zip | None, folder: str) -> Attachment | None:
     """Finds the file in the ZIP. Its URL may begin with a bucket's folder, which the ZIP lacks."""
     url, alt = _uri_of(attachment.get("url")), optional_text(attachment.get("name"))
     if zip is None or not url:
         return None
     focus = focus_of(*[*list_of(attachment.get("focalPoint")), None, None][:2])
-    paths = (url.lstrip("/"), _MEDIA + url.partition(_MEDIA)[2])
-    candidates = (zip.take_picture(folder + path, alt, focus=focus) for path in paths if path)
+    paths = (url.lstrip("/"), _MEDIA_FOLDER + url.partition(_MEDIA_FOLDER)[2])
+    candidates = (zip.take_attachment(folder + path, alt, focus=focus) for path in paths if path)
     return next(filter(None, candidates), None)

@@ -3,15 +3,15 @@
 from collections.abc import Iterator
 from urllib.parse import urlsplit
 
-from archives.reading.json_records import MISSHAPEN, Json, is_true, text_of
-from archives.reading.records import MAX_LINES, Listed, Preference, Record, Unreadable, problem
+from archives.reading.json_records import SHAPE_ERRORS, Json, is_true, text_of
+from archives.reading.records import MAX_LINES, ListEntry, Preference, Record, Unreadable, problem
 from archives.reading.zips import Zip
 from common.text.storable import storable
 from common.times import parse_time
 
 # These limits exceed those of accounts. They only bound the size of a call.
 _MAX_LENGTH = 500
-_MAX_NOTE = 4000
+_MAX_NOTE_LENGTH = 4000
 _MAX_CONTEXTS = 10
 
 
@@ -21,7 +21,7 @@ def read(zip: Zip, folder: str, manifest: Json) -> Iterator[Record]:
         for where, entry in zip.read_objects(rf"{kind}\.jsonl", folder):
             try:
                 records = list(_read_line(kind, where, entry, manifest))
-            except MISSHAPEN:
+            except SHAPE_ERRORS:
                 records = [problem(where, "", "a field of this line is missing or unreadable")]
             record_count += len(records)
             if record_count > MAX_LINES:
@@ -45,8 +45,8 @@ def _read_line(kind: str, where: str, entry: Json, manifest: Json) -> Iterator[R
             until=parse_time(entry["until"]) if entry.get("until") else None,
         )
     elif kind == "notes":
-        name, note = _text(entry["username"]).lower(), storable(entry["text"])[:_MAX_NOTE]
-        yield Listed(
+        name, note = _text(entry["username"]).lower(), storable(entry["text"])[:_MAX_NOTE_LENGTH]
+        yield ListEntry(
             where=where, text=name, kind="notes", name=name, host=_host(manifest), note=note
         )
     else:
@@ -54,7 +54,7 @@ def _read_line(kind: str, where: str, entry: Json, manifest: Json) -> Iterator[R
         yield Preference(where=where, kind=kind, text=list_name)
         for member in entry["members"]:
             name = _text(member["username"]).lower()
-            yield Listed(
+            yield ListEntry(
                 where=where, text=name, kind="members", name=name, host=host, list_name=list_name
             )
 

@@ -61,7 +61,7 @@ def excerpt(text: str) -> str:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Listed:
+class ListEntry:
     """A line of a list: an account, or a bookmarked tweet."""
 
     where: str
@@ -92,7 +92,7 @@ class Preference:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Picture:
+class Attachment:
     """An image or a video in a ZIP."""
 
     size: int
@@ -120,14 +120,14 @@ class Tweet(Attributes):
     quote_key: str = ""
     quote_url: str = ""
     is_pinned: bool = False
-    pictures: tuple[Picture, ...] = ()
+    attachments: tuple[Attachment, ...] = ()
     losses: tuple[str, ...] = ()  # a cause for each part that can't be imported
 
 
-MISSING_PICTURE = "a picture or video is not in the file"
-POLL_AS_TEXT = "the poll is kept as text"
-PROFILE_LEFT_OUT = "the profile is not imported; set it in Settings"
-UNKNOWN_ENCODING = "this text has an unknown encoding; save it as UTF-8"
+MISSING_MEDIA_MESSAGE = "a picture or video is not in the file"
+POLL_AS_TEXT_MESSAGE = "the poll is kept as text"
+PROFILE_SKIPPED_MESSAGE = "the profile is not imported; set it in Settings"
+UNKNOWN_ENCODING_MESSAGE = "this text has an unknown encoding; save it as UTF-8"
 
 
 def with_poll(text: str, options: Iterable[tuple[str, object]]) -> str:
@@ -136,4 +136,4 @@ def with_poll(text: str, options: Iterable[tuple[str, object]]) -> str:
     return "\n".join([text, "", *lines]).strip() if lines else text
 
 
-Record: TypeAlias = Listed | Preference | Tweet | Problem
+Record: TypeAlias = ListEntry | Preference | Tweet | Problem

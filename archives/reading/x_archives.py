@@ -13,12 +13,12 @@ from dataclasses import dataclass, field, replace
 from itertools import islice
 
 from archives.reading import x_tweets
-from archives.reading.decoding import as_western, has_code_page
-from archives.reading.json_records import MISSHAPEN, Json, too_many
+from archives.reading.decoding import as_windows_1252, has_undecoded_bytes
+from archives.reading.json_records import SHAPE_ERRORS, Json, too_many_tweets_error
 from archives.reading.records import (
     MAX_TWEETS,
-    MISSING_PICTURE,
-    UNKNOWN_ENCODING,
+    MISSING_MEDIA_MESSAGE,
+    UNKNOWN_ENCODING_MESSAGE,
     Problem,
     Tweet,
     Unreadable,
@@ -30,13 +30,13 @@ from archives.reading.x_tweets import XTweet
 from archives.reading.zips import Zip
 from common.times import from_ms
 
-_PART = r"(?:-part\d{1,3})?\.js"
+_SUFFIX_PATTERN = r"(?:-part\d{1,3})?\.js"
 # Until 2018, an archive had a file for each month.
-TWEETS = rf"tweets?{_PART}|\d{{4}}_\d\d\.js"
-_NOTES = f"note-tweet{_PART}"
-_RESTRICTED = f"(?:twitter-circle|community)-tweet{_PART}"
+TWEET_FILES_PATTERN = rf"tweets?{_SUFFIX_PATTERN}|\d{{4}}_\d\d\.js"
+_NOTE_FILES_PATTERN = f"note-tweet{_SUFFIX_PATTERN}"
+_RESTRICTED_FILES_PATTERN = f"(?:twitter-circle|community)-tweet{_SUFFIX_PATTERN}"
 
-_TABLES = """
+_SCHEMA_SQL = """
 CREATE TABLE tweet (id INTEGER PRIMARY KEY, first_id, at_ms, json);
 CREATE INDEX tweet_by_time ON tweet (at_ms, id);
 CREATE TABLE note (at_ms, json);
@@ -44,15 +44,15 @@ CREATE INDEX note_by_time ON note (at_ms);
 CREATE TABLE restricted (id INTEGER PRIMARY KEY);
 """
 # A note's time may differ a little from its tweet's. A thread has 25 posts at most.
-_NEAR_NOTES = "SELECT json FROM note WHERE at_ms BETWEEN :at - 2000 AND :at + 2000 LIMIT 25"
-_ONE_OF_SEVERAL = re.compile(r"\.part[1-9]|Grailbird")
-_MAX_CHANGES = 100
+_NEARBY_NOTES_SQL = "SELECT json FROM note WHERE at_ms BETWEEN :at - 2000 AND :at + 2000 LIMIT 25"
+_MULTI_FILE_PATTERN = re.compile(r"\.part[1-9]|Grailbird")
+_MAX_PROTECTION_CHANGES = 100
 # These languages use the Windows code page 1252.
-_WESTERN = ("ca", "da", "de", "en", "es", "fi", "fr", "it", "nl", "no", "pt", "sv")
+_WESTERN_LANGUAGES = ("ca", "da", "de", "en", "es", "fi", "fr", "it", "nl", "no", "pt", "sv")
 
 
 @dataclass(frozen=True, slots=True)
-class _Surroundings:
+class _ZipContext:
     """The data that a ZIP holds in addition to the tweets."""
 
     zip: Zip | None = None
@@ -65,40 +65,42 @@ def find_visibility(zip: Zip, folder: str) -> str | None:
 
     X records only the changes of the last six months, so most archives give None.
     """
-    entries = islice(zip.read_objects(r"protected-history\.js", folder), _MAX_CHANGES)
-    with suppress(*MISSHAPEN):
+    entries = islice(zip.read_objects(r"protected-history\.js", folder), _MAX_PROTECTION_CHANGES)
+    with suppress(*SHAPE_ERRORS):
         changes = [entry["protectedHistory"] for _, entry in entries]
         last = max(changes, key=lambda change: change["protectedAt"])
-        if len(changes) < _MAX_CHANGES:
+        if len(changes) < _MAX_PROTECTION_CHANGES:
             return "public" if last["action"].lower().startswith("unprotect") else "followers"
     return None
 
 
 def read_zip(zip: Zip, folder: str) -> Iterator[Tweet | Problem]:
-    context = _Surroundings(zip, find_visibility(zip, folder))
+    context = _ZipContext(zip, find_visibility(zip, folder))
     for path in zip.find(r"tweets?_media/\d+-[^/]+", folder):
         context.paths.setdefault(path.rpartition("/")[2].partition("-")[0], []).append(path)
-    with open_database(_TABLES) as database:
-        for where, entry in _limit(zip.read_objects(_NOTES, folder)):
+    with open_database(_SCHEMA_SQL) as database:
+        for where, entry in _limit(zip.read_objects(_NOTE_FILES_PATTERN, folder)):
             try:
                 at_ms, text = x_tweets.read_note(entry)
                 database.execute("INSERT INTO note VALUES (?, ?)", [at_ms, json.dumps(text)])
-            except MISSHAPEN:
+            except SHAPE_ERRORS:
                 yield problem(where, "", "the rest of this long tweet can't be read")
-        for where, entry in _limit(zip.read_objects(_RESTRICTED, folder)):
+        for where, entry in _limit(zip.read_objects(_RESTRICTED_FILES_PATTERN, folder)):
             try:
                 database.execute("REPLACE INTO restricted VALUES (?)", [x_tweets.read_id(entry)])
-            except MISSHAPEN:
+            except SHAPE_ERRORS:
                 raise Unreadable(f"has a private tweet without an id in {where}") from None
-        tweets = zip.read_objects(f"{TWEETS}|{_RESTRICTED}", folder)
-        yield from _sort(tweets, database, context)
+        tweets = zip.read_objects(f"{TWEET_FILES_PATTERN}|{_RESTRICTED_FILES_PATTERN}", folder)
+        yield from _read_sorted(tweets, database, context)
 
 
-def read_alone(entries: Iterable[tuple[str, Json]], variable: str) -> Iterator[Tweet | Problem]:
+def read_single_file(
+    entries: Iterable[tuple[str, Json]], variable: str
+) -> Iterator[Tweet | Problem]:
     """Reads a file outside a ZIP. `variable` is the JavaScript variable that holds its tweets."""
-    with open_database(_TABLES) as database:
-        yield from _sort(entries, database, _Surroundings())
-    if _ONE_OF_SEVERAL.search(variable):
+    with open_database(_SCHEMA_SQL) as database:
+        yield from _read_sorted(entries, database, _ZipContext())
+    if _MULTI_FILE_PATTERN.search(variable):
         cause = "this is one of several files; import the whole ZIP file to join their threads"
         yield problem("the file", variable, cause)
 
@@ -106,17 +108,17 @@ def read_alone(entries: Iterable[tuple[str, Json]], variable: str) -> Iterator[T
 def _limit(entries: Iterable[tuple[str, Json]]) -> Iterator[tuple[str, Json]]:
     for number, entry in enumerate(entries):
         if number == MAX_TWEETS:
-            raise too_many()
+            raise too_many_tweets_error()
         yield entry
 
 
-def _sort(
-    entries: Iterable[tuple[str, Json]], database: sqlite3.Connection, context: _Surroundings
+def _read_sorted(
+    entries: Iterable[tuple[str, Json]], database: sqlite3.Connection, context: _ZipContext
 ) -> Iterator[Tweet | Problem]:
     for where, entry in _limit(entries):
         try:
             tweet = x_tweets.read_tweet(entry)
-        except MISSHAPEN:
+        except SHAPE_ERRORS:
             yield problem(where, "", "this tweet has no readable id_str, created_at or full_text")
             continue
         row = [tweet.id, tweet.first_id, tweet.first_at_ms, json.dumps(tweet)]
@@ -130,18 +132,22 @@ def _sort(
         elif tweet.newest_id != tweet.id and _find_key(tweet.newest_id, database):
             skipped["earlier versions of edited tweets"] += 1
         else:
-            yield _record(tweet, database, context)
+            yield _to_record(tweet, database, context)
     yield from summarize_skipped(skipped)
 
 
-def _record(tweet: XTweet, database: sqlite3.Connection, context: _Surroundings) -> Tweet | Problem:
+def _to_record(
+    tweet: XTweet, database: sqlite3.Connection, context: _ZipContext
+) -> Tweet | Problem:
     where = f"tweet {tweet.id}"
-    if has_code_page(tweet.text) and tweet.language not in _WESTERN:
-        return problem(where, tweet.text, UNKNOWN_ENCODING)
+    if has_undecoded_bytes(tweet.text) and tweet.language not in _WESTERN_LANGUAGES:
+        return problem(where, tweet.text, UNKNOWN_ENCODING_MESSAGE)
 
-    notes = (json.loads(note) for (note,) in database.execute(_NEAR_NOTES, {"at": tweet.at_ms}))
+    notes = (
+        json.loads(note) for (note,) in database.execute(_NEARBY_NOTES_SQL, {"at": tweet.at_ms})
+    )
     restricted = database.execute("SELECT 1 FROM restricted WHERE id = ?", [tweet.id]).fetchone()
-    text = as_western(x_tweets.complete(tweet, notes))
+    text = as_windows_1252(x_tweets.find_full_text(tweet, notes))
     quote_id, quote_url = x_tweets.find_quote(text)
     parent_url = x_tweets.url_of(tweet.parent_id, tweet.parent_name) if tweet.parent_id else ""
     record = Tweet(
@@ -158,7 +164,7 @@ def _record(tweet: XTweet, database: sqlite3.Connection, context: _Surroundings)
         quote_url=quote_url,
         language=tweet.language,
     )
-    return _with_pictures(record, tweet, context) if tweet.files else record
+    return _with_attachments(record, tweet, context) if tweet.files else record
 
 
 def _key_of(id: int, database: sqlite3.Connection) -> str:
@@ -172,7 +178,7 @@ def _find_key(id: int, database: sqlite3.Connection) -> str | None:
     return f"x:{row[0]}" if row else None
 
 
-def _with_pictures(record: Tweet, tweet: XTweet, context: _Surroundings) -> Tweet:
+def _with_attachments(record: Tweet, tweet: XTweet, context: _ZipContext) -> Tweet:
     """Adds the tweet's media files.
 
     A file is named after the tweet's id and the name in its URL. Videos are named differently.
@@ -186,12 +192,14 @@ def _with_pictures(record: Tweet, tweet: XTweet, context: _Surroundings) -> Twee
         for path, alt, is_gif in files
         if context.zip
         and (
-            attachment := context.zip.take_picture(
+            attachment := context.zip.take_attachment(
                 path or next(unmatched_paths, ""), alt, is_gif=is_gif
             )
         )
     )
-    record = replace(record, pictures=attachments, sensitive=tweet.sensitive and bool(attachments))
+    record = replace(
+        record, attachments=attachments, sensitive=tweet.sensitive and bool(attachments)
+    )
     if len(attachments) == len(tweet.files):
         return record
-    return replace(record, losses=(MISSING_PICTURE,))
+    return replace(record, losses=(MISSING_MEDIA_MESSAGE,))

@@ -13,30 +13,30 @@ from archives.reading.json_records import (
     Json,
     id_of,
     is_true,
+    keyword_of,
     list_of,
     objects_of,
     optional_id,
     optional_object,
     optional_text,
     text_of,
-    word_of,
 )
 from archives.reading.records import MAX_RECORD_LENGTH
 from common.times import parse_time, to_ms
 
 _ID_EPOCH_MS = 1288834974657  # X's ids count milliseconds from here, above 22 other bits
-_SHORT_LINK = re.compile(r"https?://t\.co/[A-Za-z0-9]+")
+_SHORT_LINK_PATTERN = re.compile(r"https?://t\.co/[A-Za-z0-9]+")
 # X escapes these only. `html.unescape` would also change the `&copy=1` of a link.
 _ESCAPES = {"&lt;": "<", "&gt;": ">", "&quot;": '"', "&#39;": "'", "&amp;": "&"}
-_RETWEET = re.compile(r"RT @\w+: ")
+_RETWEET_PATTERN = re.compile(r"RT @\w+: ")
 # Before X had a button for it, people typed "RT", often with a comment of their own.
 _RETWEETS_SINCE_MS = to_ms(datetime(2009, 11, 5, tzinfo=UTC))
-_LINK = re.compile(r"https?://\S+")
-_STATUS = re.compile(
+_LINK_PATTERN = re.compile(r"https?://\S+")
+_STATUS_URL_PATTERN = re.compile(
     r"https?://(?:\w+\.)?(?:twitter|x)\.com/[\w/]+?/status(?:es)?/([0-9]{1,19})(?:\?\S*)?(?!\S)"
 )
-_EDIT_MS = 86_400_000  # X allows edits for an hour
-_ANSWERED = re.compile(r"(?:@\w+ )*")
+_EDIT_WINDOW_MS = 86_400_000  # X allows edits for an hour
+_LEADING_MENTIONS_PATTERN = re.compile(r"(?:@\w+ )*")
 _COMPARED_LENGTH = 100
 _MAX_FURTHER_LINKS = 10  # each link costs a search of the whole note
 # X has outdated codes, and three-letter codes for tweets without a language.
@@ -87,15 +87,15 @@ def read_tweet(entry: Json) -> XTweet:
         text = text.replace(escape, character)
     versions = [id, *_read_versions(tweet)]
     parents = [tweet.get("in_reply_to_status_id_str"), tweet.get("in_reply_to_status_id")]
-    language = word_of(optional_text(tweet.get("lang"))).partition("-")[0]
-    at_ms, first_at_ms = _read_time(tweet["created_at"], id), _time_in(min(versions))
+    language = keyword_of(optional_text(tweet.get("lang"))).partition("-")[0]
+    at_ms, first_at_ms = _read_time(tweet["created_at"], id), _time_from_id(min(versions))
     # The monthly archives have `user`, and mark each real retweet.
     may_be_retweet = at_ms >= _RETWEETS_SINCE_MS and "user" not in tweet
     return XTweet(
         id=id,
         at_ms=at_ms,
         first_at_ms=first_at_ms
-        if 0 < at_ms - first_at_ms < _EDIT_MS and id > min(versions)
+        if 0 < at_ms - first_at_ms < _EDIT_WINDOW_MS and id > min(versions)
         else at_ms,
         parent_name=optional_text(tweet.get("in_reply_to_screen_name")),
         text=_expand(text, links | {optional_text(file.get("url")): "" for file in media}),
@@ -104,7 +104,9 @@ def read_tweet(entry: Json) -> XTweet:
         language=_LANGUAGES.get(language, language if len(language) == 2 else ""),
         sensitive=is_true(tweet.get("possibly_sensitive")),
         is_restricted=any(tweet.get(name) for name in ("community_id", "deleted_at")),
-        is_retweet=bool((may_be_retweet and _RETWEET.match(text)) or tweet.get("retweeted_status")),
+        is_retweet=bool(
+            (may_be_retweet and _RETWEET_PATTERN.match(text)) or tweet.get("retweeted_status")
+        ),
         newest_id=max(versions),
         first_id=min(versions),
         files=[
@@ -147,19 +149,19 @@ def read_note(entry: Json) -> tuple[int, str]:
     return to_ms(parse_time(note["createdAt"])), _expand(text_of(note["core"]["text"]), links)
 
 
-def complete(tweet: XTweet, notes: Iterable[str]) -> str:
+def find_full_text(tweet: XTweet, notes: Iterable[str]) -> str:
     """Returns the note that continues a truncated tweet, or else the tweet's own text.
 
     Notes carry no tweet id, so they are matched by their beginning. A reply's text begins with
     mentions, and its note does not.
     """
     text = tweet.text
-    body = _ANSWERED.sub("", text, count=1)
+    body = _LEADING_MENTIONS_PATTERN.sub("", text, count=1)
     beginning = body.rpartition("…")[0].rstrip()
     if not beginning and len(body) > _COMPARED_LENGTH:  # cut without a mark
         beginning = body[:_COMPARED_LENGTH]
     for note in notes:
-        note_body = _ANSWERED.sub("", note, count=1)
+        note_body = _LEADING_MENTIONS_PATTERN.sub("", note, count=1)
         if beginning and note_body.startswith(beginning) and not body.startswith(note_body):
             links = _find_further_links(body.rpartition("…")[2], note_body, tweet.id)
             return " ".join([text.removesuffix(body) + note_body, *links])
@@ -172,14 +174,18 @@ def _find_further_links(end: str, note: str, id: int) -> list[str]:
     """
     return [
         link
-        for link in _LINK.findall(end)[:_MAX_FURTHER_LINKS]
-        if link not in note and not _SHORT_LINK.match(link) and not link.endswith(f"/{id}")
+        for link in _LINK_PATTERN.findall(end)[:_MAX_FURTHER_LINKS]
+        if link not in note and not _SHORT_LINK_PATTERN.match(link) and not link.endswith(f"/{id}")
     ]
 
 
 def find_quote(text: str) -> tuple[int, str]:
     """X shows the last link to a tweet as a quote. Returns its id and the link, or 0."""
-    links = [(int(link[1]), link[0]) for link in _STATUS.finditer(text) if int(link[1]) < 2**63]
+    links = [
+        (int(link[1]), link[0])
+        for link in _STATUS_URL_PATTERN.finditer(text)
+        if int(link[1]) < 2**63
+    ]
     return links[-1] if links else (0, "")
 
 
@@ -188,9 +194,12 @@ def url_of(id: int, name: str) -> str:
 
 
 def _expand(text: str, targets: Mapping[str, str]) -> str:
-    if sum(len(targets.get(short, "")) for short in _SHORT_LINK.findall(text)) > MAX_RECORD_LENGTH:
+    if (
+        sum(len(targets.get(short, "")) for short in _SHORT_LINK_PATTERN.findall(text))
+        > MAX_RECORD_LENGTH
+    ):
         raise ValueError("the links are too long")
-    return _SHORT_LINK.sub(lambda link: targets.get(link[0], link[0]), text).strip()
+    return _SHORT_LINK_PATTERN.sub(lambda link: targets.get(link[0], link[0]), text).strip()
 
 
 def _read_time(text: str, id: int) -> int:
@@ -198,11 +207,11 @@ def _read_time(text: str, id: int) -> int:
     text = text.strip()
     moment = datetime.fromisoformat(text) if text[:4].isdigit() else parsedate_to_datetime(text)
     at_ms = to_ms(moment.replace(tzinfo=moment.tzinfo or UTC).astimezone(UTC))
-    exact_ms = _time_in(id)
+    exact_ms = _time_from_id(id)
     return exact_ms if exact_ms // 1000 == at_ms // 1000 else at_ms
 
 
-def _time_in(id: int) -> int:
+def _time_from_id(id: int) -> int:
     return (id >> 22) + _ID_EPOCH_MS
 
 

@@ -15,26 +15,37 @@ from archives.reading.records import (
     MAX_ENTRIES,
     MAX_TEXT_BYTES,
     MAX_UNPACKED_BYTES,
-    Picture,
+    Attachment,
     Unreadable,
     excerpt,
 )
 from common.media_limits import MEGABYTE
 
 # macOS packs a second entry with the attributes of each file.
-_TWINS = "__macosx/"
-_MAX_LISTED = 2 * MAX_ENTRIES
-_MAX_DIRECTORY_BYTES = 300 * _MAX_LISTED
-_ZIP64_END = re.compile(rb"PK\x06\x06.{28}(.{8})", re.DOTALL)  # captures the number of entries
+_MACOS_METADATA_FOLDER = "__macosx/"
+_MAX_DIRECTORY_ENTRIES = 2 * MAX_ENTRIES
+_MAX_DIRECTORY_BYTES = 300 * _MAX_DIRECTORY_ENTRIES
+_ZIP64_END_PATTERN = re.compile(
+    rb"PK\x06\x06.{28}(.{8})", re.DOTALL
+)  # captures the number of entries
 _END_BYTES = 98  # the trailer of a ZIP64 without a comment
-_TOO_MANY = f"must hold at most {MAX_ENTRIES:,} files; pack only the tweets and their pictures"
-_DAMAGED = (zipfile.BadZipFile, zlib.error, struct.error, EOFError, ValueError, NotImplementedError)
+_TOO_MANY_MESSAGE = (
+    f"must hold at most {MAX_ENTRIES:,} files; pack only the tweets and their pictures"
+)
+_CORRUPTION_ERRORS = (
+    zipfile.BadZipFile,
+    zlib.error,
+    struct.error,
+    EOFError,
+    ValueError,
+    NotImplementedError,
+)
 # `zipfile` unpacks other methods without a limit on memory, or not at all.
-_METHODS = (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)
-_ENCRYPTED = 0x1
+_COMPRESSION_METHODS = (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)
+_ENCRYPTED_FLAG = 0x1
 
 
-class _Limited:
+class _LimitedFile:
     """Refuses a huge directory, which `zipfile` reads in one call and parses as a whole."""
 
     def __init__(self, file: IO[bytes]) -> None:
@@ -43,11 +54,11 @@ class _Limited:
 
     def read(self, size: int = -1, /) -> bytes:
         if size > _MAX_DIRECTORY_BYTES:
-            raise Unreadable(_TOO_MANY)
+            raise Unreadable(_TOO_MANY_MESSAGE)
         content = self._file.read(size)
         # Only a directory is read in pieces of this size.
-        if size > 4 * MEGABYTE and content.count(b"PK\1\2") > _MAX_LISTED:
-            raise Unreadable(_TOO_MANY)
+        if size > 4 * MEGABYTE and content.count(b"PK\1\2") > _MAX_DIRECTORY_ENTRIES:
+            raise Unreadable(_TOO_MANY_MESSAGE)
         return content
 
 
@@ -57,16 +68,20 @@ class Zip:
     def __init__(self, file: IO[bytes]) -> None:
         self._size = file.seek(0, 2)
         file.seek(max(self._size - _END_BYTES, 0))
-        end = _ZIP64_END.match(file.read(_END_BYTES))
-        if end and int.from_bytes(end[1], "little") > _MAX_LISTED:
-            raise Unreadable(_TOO_MANY)
+        end = _ZIP64_END_PATTERN.match(file.read(_END_BYTES))
+        if end and int.from_bytes(end[1], "little") > _MAX_DIRECTORY_ENTRIES:
+            raise Unreadable(_TOO_MANY_MESSAGE)
         try:
-            self._zip = zipfile.ZipFile(_Limited(file))
-        except _DAMAGED:
+            self._zip = zipfile.ZipFile(_LimitedFile(file))
+        except _CORRUPTION_ERRORS:
             raise Unreadable("is a damaged or incomplete ZIP; download it again") from None
-        entries = [entry for entry in self._zip.infolist() if _TWINS not in entry.filename.lower()]
+        entries = [
+            entry
+            for entry in self._zip.infolist()
+            if _MACOS_METADATA_FOLDER not in entry.filename.lower()
+        ]
         if len(entries) > MAX_ENTRIES:
-            raise Unreadable(_TOO_MANY)
+            raise Unreadable(_TOO_MANY_MESSAGE)
         if sum(entry.file_size for entry in entries) > MAX_UNPACKED_BYTES:
             raise Unreadable(f"must unpack to at most {MAX_UNPACKED_BYTES // MEGABYTE:,} MB")
         self._entries = {entry.filename.replace("\\", "/").lower(): entry for entry in entries}
@@ -96,15 +111,15 @@ class Zip:
             with self.open_text(path) as file:
                 yield from read_objects(file, path.removeprefix(folder))
 
-    def take_picture(
+    def take_attachment(
         self, path: str, alt: str, *, is_gif: bool = False, focus: tuple[float, float] = (0, 0)
-    ) -> Picture | None:
+    ) -> Attachment | None:
         """Returns each file only once, so that all attachments stay within the unpacked size."""
         entry = self._entries.get(path.lower())
         if entry is None or entry in self._taken:
             return None
         self._taken.add(entry)
-        return Picture(
+        return Attachment(
             size=entry.file_size,
             alt=alt,
             copy_to=partial(self._copy, entry),
@@ -118,9 +133,9 @@ class Zip:
 
     @contextmanager
     def _open(self, entry: zipfile.ZipInfo) -> Iterator[IO[bytes]]:
-        if entry.flag_bits & _ENCRYPTED:
+        if entry.flag_bits & _ENCRYPTED_FLAG:
             raise Unreadable("has a password; pack it without one")
-        if entry.compress_type not in _METHODS:
+        if entry.compress_type not in _COMPRESSION_METHODS:
             raise Unreadable("has an unusual compression; pack it with the method Deflate")
         damage_error = Unreadable(f"is damaged in {excerpt(entry.filename)}; download it again")
         if not 0 <= entry.header_offset < self._size:
@@ -128,7 +143,7 @@ class Zip:
         try:
             with self._zip.open(entry) as file:
                 yield file
-        except _DAMAGED as error:
+        except _CORRUPTION_ERRORS as error:
             raise damage_error from error
 
 

@@ -7,10 +7,10 @@ from archives import files
 from archives.models import Job
 from archives.services import leases
 from archives.writing.archive import Archive
-from archives.writing.parts import PARTS
+from archives.writing.parts import SECTIONS
 from grpc_services.clients import own_data
 
-_RECORD_SECONDS = 0.5
+_PROGRESS_INTERVAL_SECONDS = 0.5
 
 
 def export_steps(job: Job) -> leases.Steps:
@@ -21,7 +21,7 @@ def export_steps(job: Job) -> leases.Steps:
         yield None
 
     total = 0
-    for section in PARTS:
+    for section in SECTIONS:
         total += own_data.count(section.service, section.name, user_id=job.user_id)
         yield None
 
@@ -31,7 +31,7 @@ def export_steps(job: Job) -> leases.Steps:
             done += rows
             if time.monotonic() >= next_report_at:
                 leases.record(job, done=done, total=max(total, done))
-                next_report_at = time.monotonic() + _RECORD_SECONDS
+                next_report_at = time.monotonic() + _PROGRESS_INTERVAL_SECONDS
             yield None
         chunks.finish()
     leases.record(job, done=done, total=done, used=done, size=chunks.size)

@@ -16,7 +16,7 @@ from common.text.storable import storable
 T = TypeVar("T")
 
 MAX_PROBLEMS = 5000  # per job; further problems are only counted
-_WAIT_SECONDS = 0.1
+_POLL_SECONDS = 0.1
 
 
 def import_steps(job: Job) -> leases.Steps:
@@ -44,7 +44,7 @@ def _begin(job: Job, total: int) -> None:
 
 
 def _await(future: Future[T]) -> Generator[None, None, T]:
-    while not wait([future], _WAIT_SECONDS).done:
+    while not wait([future], _POLL_SECONDS).done:
         yield None
     return future.result()
 

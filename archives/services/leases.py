@@ -10,25 +10,25 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from archives import selectors
-from archives.models import KEPT, Job, State
+from archives.models import JOB_RETENTION, Job, State
 
-LEASE = timedelta(seconds=15)
+LEASE_DURATION = timedelta(seconds=15)
 
 # A job's work. It yields after each short step: nothing, or the seconds that it has to wait.
 Steps: TypeAlias = Generator[float | None, None, None]
 
 
-class Lost(Exception):
+class LeaseLost(Exception):
     """The job was removed, or another worker has taken it."""
 
 
-def take_next(*, besides: Collection[int] = ()) -> Job | None:
-    due_jobs = selectors.due_jobs().exclude(id__in=besides)
+def take_next(*, excluded_ids: Collection[int] = ()) -> Job | None:
+    due_jobs = selectors.due_jobs().exclude(id__in=excluded_ids)
     while job := due_jobs.first():
         row = due_jobs.filter(id=job.id, run=job.run, done=job.done)
         job.run += 1
         job.attempts += 1
-        due_at = timezone.now() + LEASE
+        due_at = timezone.now() + LEASE_DURATION
         if row.update(state=State.RUNNING, due_at=due_at, run=job.run, attempts=job.attempts):
             return job
     return None
@@ -36,13 +36,13 @@ def take_next(*, besides: Collection[int] = ()) -> Job | None:
 
 def renew(job: Job) -> bool:
     """Extends the lease, and returns whether the worker still holds it."""
-    return bool(_held(job).update(due_at=timezone.now() + LEASE))
+    return bool(_leased_row(job).update(due_at=timezone.now() + LEASE_DURATION))
 
 
 def record(job: Job, **values: Any) -> None:
-    """Writes progress or the end to the row and to `job`. Raises `Lost`."""
-    if not _held(job).update(expires_at=timezone.now() + KEPT, **values):
-        raise Lost
+    """Writes progress or the end to the row and to `job`. Raises `LeaseLost`."""
+    if not _leased_row(job).update(expires_at=timezone.now() + JOB_RETENTION, **values):
+        raise LeaseLost
     for name, value in values.items():
         setattr(job, name, value)
 
@@ -50,8 +50,8 @@ def record(job: Job, **values: Any) -> None:
 def release(job: Job, seconds: float) -> None:
     """Releases the job for any worker to take after the pause. This is not a failed attempt."""
     due_at = timezone.now() + timedelta(seconds=seconds)
-    _held(job).update(state=State.WAITING, due_at=due_at, attempts=0)
+    _leased_row(job).update(state=State.WAITING, due_at=due_at, attempts=0)
 
 
-def _held(job: Job) -> QuerySet[Job]:
+def _leased_row(job: Job) -> QuerySet[Job]:
     return Job.objects.filter(id=job.id, run=job.run, state=State.RUNNING)

@@ -18,7 +18,7 @@ from messaging.pairing import storage
 from messaging.pairing.rules import SAMPLE, Sample
 from messaging.watches import Now
 
-BATCH = 100
+BATCH_SIZE = 100
 # Longer than the time between an upload and its row.
 ABANDONED_AFTER = timedelta(minutes=30)
 
@@ -39,8 +39,8 @@ def prune_jobs() -> None:
     """Prunes one batch. The worker calls it, because the relay has no access to the storage."""
     global _next_sweep
     now = timezone.now()
-    delete(list(_expired(now)[:BATCH]))
-    if (batch := list(_with_needless_files(now)[:BATCH])) and storage.may_delete():
+    delete(list(_expired(now)[:BATCH_SIZE]))
+    if (batch := list(_with_needless_files(now)[:BATCH_SIZE])) and storage.may_delete():
         for job in batch:
             files.delete_folder(job.id)
             Job.objects.filter(id=job.id).update(has_files=False)
@@ -71,7 +71,7 @@ def delete(jobs: Collection[Job]) -> None:
 
 def _delete_abandoned() -> None:
     if storage.may_delete():
-        for ids in batched(files.list_job_ids(), BATCH):
+        for ids in batched(files.list_job_ids(), BATCH_SIZE):
             for id in find_abandoned(ids):
                 files.delete_folder(id)
 
@@ -79,7 +79,9 @@ def _delete_abandoned() -> None:
 def sample_files() -> Sample:
     """Counts the folders of jobs."""
     ids = files.list_job_ids()[:SAMPLE]
-    known_count = sum(Job.objects.filter(id__in=batch).count() for batch in batched(ids, BATCH))
+    known_count = sum(
+        Job.objects.filter(id__in=batch).count() for batch in batched(ids, BATCH_SIZE)
+    )
     return Sample(known_count, len(ids) - known_count)
 
 

@@ -20,20 +20,20 @@ from messaging.watches import Now
 
 log = logging.getLogger(__name__)
 
-MAX_OPEN = 32  # per worker; each job holds a few megabytes
+MAX_OPEN_JOBS = 32  # per worker; each job holds a few megabytes
 # The last resort against a job that kills its worker.
 MAX_ATTEMPTS = 8
 
 _TURN_SECONDS = 0.5
 _CALL_SECONDS = 3.0  # a stopping process waits this long, plus one step
-_OUTAGE_SECONDS = 5.0
+_OUTAGE_RETRY_SECONDS = 5.0
 _MAX_OPEN_PAUSE_SECONDS = 60.0  # a job that waits longer makes room for another
 
-_FAULT = "something went wrong on our side: try again"
+_INTERNAL_ERROR_MESSAGE = "something went wrong on our side: try again"
 
 
 @dataclass
-class _Open:
+class _OpenJob:
     job: Job
     steps: leases.Steps
     next_turn: float = 0.0  # by the monotonic clock
@@ -42,19 +42,21 @@ class _Open:
 class Runner:
     def __init__(self, turn_seconds: float = _TURN_SECONDS) -> None:
         self._turn_seconds = turn_seconds
-        self._open: dict[int, _Open] = {}
+        self._open: dict[int, _OpenJob] = {}
 
     def take_turn(self) -> bool:
         """Works on a new job or the longest-waiting job. Returns False if none is ready."""
-        if len(self._open) < MAX_OPEN and (job := leases.take_next(besides=list(self._open))):
+        if len(self._open) < MAX_OPEN_JOBS and (
+            job := leases.take_next(excluded_ids=list(self._open))
+        ):
             steps = export_steps(job) if job.kind == Kind.EXPORT else import_steps(job)
-            self._open[job.id] = _Open(job, steps)
+            self._open[job.id] = _OpenJob(job, steps)
         next_job = min(self._open.values(), key=lambda open_job: open_job.next_turn, default=None)
         if next_job is None or next_job.next_turn > time.monotonic():
             return False
         stays_open = False
         try:
-            with suppress(leases.Lost):
+            with suppress(leases.LeaseLost):
                 stays_open = leases.renew(next_job.job) and self._work_or_end(next_job)
         finally:
             if not stays_open:
@@ -65,25 +67,25 @@ class Runner:
         for open_job in list(self._open.values()):
             leases.renew(open_job.job)
 
-    def _work_or_end(self, open_job: _Open) -> bool:
+    def _work_or_end(self, open_job: _OpenJob) -> bool:
         job = open_job.job
         try:
             return self._work(open_job)
-        except leases.Lost:
+        except leases.LeaseLost:
             raise
         except (Unavailable, *OUTAGES) as error:
             log.warning("%s was interrupted, and is retried: %s", job, error)
-            leases.release(job, _OUTAGE_SECONDS)
+            leases.release(job, _OUTAGE_RETRY_SECONDS)
         except reading.Unreadable as error:
             _end(job, "refused", f"the file {error.message}")
         except ServiceError as error:
             _end(job, "refused", error.message)
         except Exception:
             log.exception("%s failed", job)
-            _end(job, "failed", _FAULT)
+            _end(job, "failed", _INTERNAL_ERROR_MESSAGE)
         return False
 
-    def _work(self, open_job: _Open) -> bool:
+    def _work(self, open_job: _OpenJob) -> bool:
         """Runs one turn, and returns whether the job stays open for another."""
         if open_job.job.attempts > MAX_ATTEMPTS:
             raise RuntimeError(f"{MAX_ATTEMPTS} workers ended while they had the job")

@@ -8,7 +8,7 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from archives import files, reading, selectors
-from archives.models import KEPT, UNFINISHED, Job, Kind, Problem, State
+from archives.models import JOB_RETENTION, UNFINISHED_STATES, Job, Kind, Problem, State
 from common import stored_files, uploads
 from common.db import atomic, lock
 from common.errors import Conflict, Invalid, TooMany, Unavailable
@@ -18,19 +18,19 @@ from common.media_limits import MAX_ARCHIVE_BYTES, MEGABYTE
 from grpc_services.clients import own_data
 
 # Limits per user.
-MAX_DAILY: dict[str, int] = {Kind.EXPORT: 5, Kind.IMPORT: 20}
-MAX_UNFINISHED: dict[str, int] = {Kind.EXPORT: 1, Kind.IMPORT: 4}
+MAX_DAILY_JOBS: dict[str, int] = {Kind.EXPORT: 5, Kind.IMPORT: 20}
+MAX_UNFINISHED_JOBS: dict[str, int] = {Kind.EXPORT: 1, Kind.IMPORT: 4}
 
 _DAY = timedelta(days=1)
 
 
 def start_export(
-    *, user_id: int, username: str, password: str, address: str, key: str | None
+    *, user_id: int, username: str, password: str, ip_address: str, key: str | None
 ) -> Job:
     """Starts an export and removes the previous export, so each user stores at most one."""
     job = _new_job(user_id, Kind.EXPORT, key)
     job.file_name = f"{username}-{timezone.now():%Y-%m-%d}.zip"
-    own_data.check_password(user_id=user_id, password=password, address=address)
+    own_data.check_password(user_id=user_id, password=password, address=ip_address)
     with atomic("archives"):
         saved_job = _save(job)
         if saved_job is job:
@@ -56,7 +56,7 @@ def start_import(
     if is_final := uploads.ARCHIVE_KEY.fullmatch(upload):
         job.id = int(is_final["job_id"])
         if Job.objects.filter(id=job.id).exists():  # the call was repeated
-            return selectors.get_own(job.id, user_id=user_id)
+            return selectors.get_own_job(job.id, user_id=user_id)
     job.file_name = "".join(filter(str.isprintable, file_name))
     job.visibility, job.skips_deleted = visibility or "", skips_deleted
     try:
@@ -83,8 +83,8 @@ def start_import(
     return saved_job
 
 
-def remove_own(job_id: int, *, user_id: int) -> None:
-    remove(Job.objects.filter(id=selectors.get_own(job_id, user_id=user_id).id))
+def remove_own_job(job_id: int, *, user_id: int) -> None:
+    remove(Job.objects.filter(id=selectors.get_own_job(job_id, user_id=user_id).id))
 
 
 def remove(jobs: QuerySet[Job]) -> None:
@@ -102,7 +102,7 @@ def _new_job(user_id: int, kind: Kind, key: str | None) -> Job:
         user_id=user_id,
         kind=kind,
         idempotency_key=key or "",
-        expires_at=timezone.now() + KEPT,
+        expires_at=timezone.now() + JOB_RETENTION,
     )
 
 
@@ -124,12 +124,14 @@ def _save(job: Job) -> Job:
 
 def _check_limits(user_id: int, kind: str, size: int) -> None:
     jobs, now = Job.objects.filter(user_id=user_id, kind=kind), timezone.now()
-    sizes = jobs.filter(state__in=UNFINISHED, expires_at__gt=now).values_list("size", flat=True)
-    if len(sizes) >= MAX_UNFINISHED[kind] or (sizes and sum(sizes) + size > MAX_ARCHIVE_BYTES):
+    sizes = jobs.filter(state__in=UNFINISHED_STATES, expires_at__gt=now).values_list(
+        "size", flat=True
+    )
+    if len(sizes) >= MAX_UNFINISHED_JOBS[kind] or (sizes and sum(sizes) + size > MAX_ARCHIVE_BYTES):
         raise Conflict(f"an earlier {kind} is still running: wait for it, or stop it")
     recent_ids = list(jobs.filter(id__gte=first_id_at(now - _DAY)).values_list("id", flat=True))
-    if len(recent_ids) >= MAX_DAILY[kind]:
+    if len(recent_ids) >= MAX_DAILY_JOBS[kind]:
         raise TooMany(
-            f"you can start {MAX_DAILY[kind]} {kind}s a day: try again tomorrow",
+            f"you can start {MAX_DAILY_JOBS[kind]} {kind}s a day: try again tomorrow",
             retry_after=int((created_at(min(recent_ids)) + _DAY - now).total_seconds()) + 1,
         )

@@ -15,7 +15,7 @@ from jinja2 import ChainableUndefined, Environment, FileSystemLoader
 
 from archives import files
 from archives.writing import tables
-from archives.writing.parts import PARTS, Part
+from archives.writing.parts import SECTIONS, Section
 from common.errors import no_such
 from common.media_limits import MEGABYTE
 from common.stored_files import open_seekable
@@ -25,16 +25,16 @@ from grpc_services.clients.own_data import Row
 
 log = logging.getLogger(__name__)
 
-_TEMPLATES = Path(__file__).with_name("pages")
-_pages = Environment(
-    loader=FileSystemLoader(_TEMPLATES),
+_TEMPLATE_DIR = Path(__file__).with_name("pages")
+_jinja = Environment(
+    loader=FileSystemLoader(_TEMPLATE_DIR),
     autoescape=True,
     undefined=ChainableUndefined,
     trim_blocks=True,
     lstrip_blocks=True,
 )
-_pages.filters["day"] = lambda moment: f"{parse_time(moment):%-d %b %Y}"
-_pages.filters["time"] = lambda moment: f"{parse_time(moment):%-d %B %Y, %H:%M} UTC"
+_jinja.filters["day"] = lambda moment: f"{parse_time(moment):%-d %b %Y}"
+_jinja.filters["time"] = lambda moment: f"{parse_time(moment):%-d %B %Y, %H:%M} UTC"
 
 
 class _Page(NamedTuple):
@@ -54,14 +54,14 @@ class Archive:
         """Yields after each short step, with the number of rows that it finished."""
         with self._zip:
             profile = self._write_profile()
-            for section in PARTS:
-                yield from self._write_part(section)
-            self._add("pages/style.css", (_TEMPLATES / "style.css").read_bytes())
+            for section in SECTIONS:
+                yield from self._write_section(section)
+            self._add("pages/style.css", (_TEMPLATE_DIR / "style.css").read_bytes())
             self._add_page(
                 "index.html",
                 "index.html",
                 profile=profile,
-                parts=PARTS,
+                parts=SECTIONS,
                 written=self._written,
                 tables=tables.TABLES,
                 now=format_time(self._now),
@@ -84,47 +84,47 @@ class Archive:
         self._add("profile.json", orjson.dumps(profiles[0], option=orjson.OPT_INDENT_2))
         return profiles[0]
 
-    def _write_part(self, part: Part) -> Iterator[int]:
+    def _write_section(self, section: Section) -> Iterator[int]:
         """Writes a section. A ZIP takes one entry at a time, so long entries wait in temp files."""
-        table = tables.TABLES.get(part.name)
+        table = tables.TABLES.get(section.name)
         with files.temporary_file() as lines, files.temporary_file() as csv:
             if table and table.titles:
                 csv.write(tables.format_lines([table.titles]))
-            for rows, has_more in self._iter_pages(part):
-                if part.name == "media":
+            for rows, has_more in self._iter_pages(section):
+                if section.name == "media":
                     yield from self._copy_media(rows)
                 else:
-                    if part.name == "received_messages":
-                        yield from self._copy_attached(rows)
+                    if section.name == "received_messages":
+                        yield from self._copy_attachments(rows)
                     yield len(rows)
                 if rows:
-                    self._write_page(part, rows, has_more=has_more)
+                    self._write_page(section, rows, has_more=has_more)
                 lines.writelines(orjson.dumps(row) + b"\n" for row in rows)
                 if table:
                     csv.writelines(tables.format_lines(table.lines_of(row)) for row in rows)
-            yield from self._copy(f"{part.name}.jsonl", lines)
+            yield from self._copy(f"{section.name}.jsonl", lines)
             if table:
                 yield from self._copy(table.file_name, csv)
 
-    def _iter_pages(self, part: Part) -> Iterator[tuple[Sequence[Row], bool]]:
+    def _iter_pages(self, section: Section) -> Iterator[tuple[Sequence[Row], bool]]:
         """Holds rows back until it knows whether more follow. Yields after each call."""
         cursor: int | None = 0
         pending_rows: Sequence[Row] = ()
         while cursor is not None:
             page = own_data.get_page(
-                part.service, part.name, user_id=self._user_id, after_id=cursor
+                section.service, section.name, user_id=self._user_id, after_id=cursor
             )
             cursor = page.next
             yield pending_rows if page.items else (), True
             pending_rows = page.items or pending_rows
         yield pending_rows, False
 
-    def _write_page(self, part: Part, rows: Sequence[Row], *, has_more: bool) -> None:
-        pages = self._written[part.name]
+    def _write_page(self, section: Section, rows: Sequence[Row], *, has_more: bool) -> None:
+        pages = self._written[section.name]
         pages.append(_Page(len(rows), rows[0].get("created_at")))
-        name = f"pages/{part.name}-{len(pages)}.html"
+        name = f"pages/{section.name}-{len(pages)}.html"
         self._add_page(
-            name, "part.html", part=part, rows=rows, number=len(pages), has_more=has_more
+            name, "part.html", part=section, rows=rows, number=len(pages), has_more=has_more
         )
 
     def _copy_media(self, rows: Sequence[Row]) -> Iterator[int]:
@@ -132,7 +132,7 @@ class Archive:
             yield from self._copy_file(row, row.pop("key"))
             yield 1
 
-    def _copy_attached(self, messages: Sequence[Row]) -> Iterator[int]:
+    def _copy_attachments(self, messages: Sequence[Row]) -> Iterator[int]:
         """Copies received attachments. Other users own them, so the `media` section lacks them."""
         attachments = [attachment for message in messages for attachment in message["media"]]
         keys = own_data.find_file_keys(attachments)
@@ -152,13 +152,13 @@ class Archive:
 
     def _add_page(self, name: str, template: str, **context: Any) -> None:
         context |= {"site": settings.SITE_NAME, "url": tables.site_url()}
-        self._add(name, _pages.get_template(template).render(context).encode())
+        self._add(name, _jinja.get_template(template).render(context).encode())
 
     def _add(self, name: str, content: bytes) -> None:
-        self._zip.writestr(self._describe(name), content)
+        self._zip.writestr(self._make_zip_info(name), content)
 
     def _copy(self, name: str, file: IO[bytes], level: int | None = None) -> Iterator[int]:
-        info = self._describe(name)
+        info = self._make_zip_info(name)
         info.file_size = file.seek(0, SEEK_END)  # decides whether it needs ZIP64
         info._compresslevel = level  # type: ignore[attr-defined]  # public from Python 3.13
         file.seek(0)
@@ -167,7 +167,7 @@ class Archive:
                 entry.write(block)
                 yield 0
 
-    def _describe(self, name: str) -> ZipInfo:
+    def _make_zip_info(self, name: str) -> ZipInfo:
         """Deflates all entries: some readers refuse a stored entry whose size follows it."""
         info = ZipInfo(name, self._now.timetuple()[:6])
         info.compress_type = ZIP_DEFLATED

@@ -13,8 +13,8 @@ from grpc_services.clients.own_data import Row
 
 # A spreadsheet computes a cell that begins with one of these signs. Depending on its language, it
 # also begins a cell after a semicolon or a tab.
-_FORMULA = re.compile(r"""(?<![\s"])[\s"]*+[-+=@\uff0d\uff0b\uff1d\uff20]""")
-_SEPARATOR = re.compile(r"[\t\r\n]")
+_FORMULA_PATTERN = re.compile(r"""(?<![\s"])[\s"]*+[-+=@\uff0d\uff0b\uff1d\uff20]""")
+_SEPARATOR_PATTERN = re.compile(r"[\t\r\n]")
 
 
 class Table(NamedTuple):
@@ -32,7 +32,7 @@ def site_host() -> str:
     return urlsplit(site_url()).netloc
 
 
-def _address(user: Row) -> str:
+def _handle(user: Row) -> str:
     return f"{user['username']}@{site_host()}"
 
 
@@ -40,18 +40,18 @@ def _address(user: Row) -> str:
 TABLES = {
     "following": Table(
         "following_accounts.csv",
-        lambda row: [(_address(row), "true", "false", "")],
+        lambda row: [(_handle(row), "true", "false", "")],
         ("Account address", "Show boosts", "Notify on new posts", "Languages"),
     ),
-    "blocks": Table("blocked_accounts.csv", lambda row: [(_address(row),)]),
+    "blocks": Table("blocked_accounts.csv", lambda row: [(_handle(row),)]),
     "mutes": Table(
         "muted_accounts.csv",
-        lambda row: [(_address(row), str(row["hides_notifications"]).lower())],
+        lambda row: [(_handle(row), str(row["hides_notifications"]).lower())],
         ("Account address", "Hide notifications"),
     ),
     "bookmarks": Table("bookmarks.csv", lambda row: [(f"{site_url()}/t/{row['tweet_id']}",)]),
     "lists": Table(
-        "lists.csv", lambda row: [(row["name"], _address(member)) for member in row["members"]]
+        "lists.csv", lambda row: [(row["name"], _handle(member)) for member in row["members"]]
     ),
 }
 
@@ -59,13 +59,13 @@ TABLES = {
 def format_lines(lines: Iterable[Sequence[str]]) -> bytes:
     """Formats the lines as CSV, and escapes formulas with an apostrophe."""
     text = io.StringIO()
-    cells = ([_FORMULA.sub(_keep_as_text, cell) for cell in line] for line in lines)
+    cells = ([_FORMULA_PATTERN.sub(_escape_formula, cell) for cell in line] for line in lines)
     csv.writer(text, lineterminator="\n").writerows(cells)
     return text.getvalue().encode()
 
 
-def _keep_as_text(formula: re.Match[str]) -> str:
+def _escape_formula(formula: re.Match[str]) -> str:
     """Puts an apostrophe at each place before the sign where a cell may begin."""
     start = formula.start()
     begins_cell = start == 0 or formula.string[start - 1] == ";"
-    return ("'" if begins_cell else "") + _SEPARATOR.sub(r"\g<0>'", formula[0])
+    return ("'" if begins_cell else "") + _SEPARATOR_PATTERN.sub(r"\g<0>'", formula[0])

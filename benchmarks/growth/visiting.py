@@ -23,7 +23,7 @@ from django.utils.module_loading import import_string
 from accounts import mails, tokens
 from accounts.models import User
 from accounts.services import apps, recovery, restrictions
-from archives.models import UNFINISHED, Job
+from archives.models import UNFINISHED_STATES, Job
 from archives.services.running import run_jobs
 from benchmarks.growth import cases, filling
 from benchmarks.growth.cases import Case
@@ -254,7 +254,7 @@ def _run_idle(path: str) -> None:
 
 def _handle_all() -> None:
     """Runs the jobs and handles the events that a write has caused."""
-    unfinished = Job.objects.filter(state__in=UNFINISHED)
+    unfinished = Job.objects.filter(state__in=UNFINISHED_STATES)
     while unfinished.exists():
         run_jobs()
     confirm_claims()

@@ -10,7 +10,7 @@ from django.utils import timezone
 from rest_framework.test import APIClient
 
 from archives import files
-from archives.models import KEPT, Job
+from archives.models import JOB_RETENTION, Job
 from archives.services.running import Runner
 from common.ids import new_id
 from tests.support.factories import PASSWORD
@@ -59,7 +59,7 @@ def make_export(user_id: int, content: bytes = b"PK") -> Job:
         kind="export",
         state="done",
         size=len(content),
-        expires_at=timezone.now() + KEPT,
+        expires_at=timezone.now() + JOB_RETENTION,
     )
     chunks = files.ChunkWriter(job.id, job.run)
     chunks.write(content)

@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator, Sequence
 from archives import files
 from archives.models import Job, Kind, State
 from archives.services import pruning
-from archives.services.pruning import BATCH
+from archives.services.pruning import BATCH_SIZE
 from common.batches import batched
 from grpc_services.clients import accounts
 from upkeep.auditing.checks import Check, Checked, Finding, pages
@@ -14,16 +14,16 @@ _LEFT = "belongs to a deleted account"
 
 
 def find() -> Iterator[Checked]:
-    for jobs in pages(Job.objects.all(), BATCH):
+    for jobs in pages(Job.objects.all(), BATCH_SIZE):
         yield Checked(len(jobs), _compare_jobs(jobs))
-    for ids in batched(files.list_job_ids(), BATCH):
+    for ids in batched(files.list_job_ids(), BATCH_SIZE):
         yield Checked(0, _compare_folders(ids))
 
 
 def recheck(findings: Sequence[Finding]) -> list[Finding]:
     folder_ids = set(files.list_job_ids())
     current_findings = []
-    for ids in batched({finding.id for finding in findings}, BATCH):
+    for ids in batched({finding.id for finding in findings}, BATCH_SIZE):
         current_findings += _compare_jobs(list(Job.objects.filter(id__in=ids)))
         current_findings += _compare_folders(folder_ids.intersection(ids))
     return current_findings

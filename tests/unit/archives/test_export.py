@@ -20,7 +20,7 @@ from accounts.selectors import own_data as of_accounts
 from archives import files
 from archives.models import Job
 from archives.services import pruning
-from archives.writing.parts import PARTS
+from archives.writing.parts import SECTIONS
 from archives.writing.tables import format_lines
 from common.chat_ids import chat_id_of
 from common.media_limits import MEGABYTE
@@ -103,7 +103,7 @@ def test_it_has_everything_as_text_and_nothing_of_others(
 
     archive = export(owner)
 
-    assert [part.name for part in PARTS if not lines(archive, part.name)] == []
+    assert [part.name for part in SECTIONS if not lines(archive, part.name)] == []
     edited, asking = lines(archive, "tweets")
     assert (edited["content"], edited["versions"][0]["content"]) == (MARKUP, "look")
     assert archive.read(edited["media"][0]["path"]) == tiny_image()
@@ -120,7 +120,7 @@ def test_it_has_everything_as_text_and_nothing_of_others(
         for link in re.findall(r'(?:href|src)="(?!https:)(.*?)"', page):
             assert normpath(join(dirname(name), link)) in archive.namelist()
     of_carol = export(sign_in(carol))
-    assert [part.name for part in PARTS if lines(of_carol, part.name)] == []
+    assert [part.name for part in SECTIONS if lines(of_carol, part.name)] == []
 
 
 def test_it_asks_for_every_part_that_a_service_has() -> None:
@@ -131,7 +131,7 @@ def test_it_asks_for_every_part_that_a_service_has() -> None:
         *of_moderation.OWN_DATA,
         *of_notifications.OWN_DATA,
     }
-    assert offered == {"profile", *(part.name for part in PARTS)}
+    assert offered == {"profile", *(part.name for part in SECTIONS)}
 
 
 def test_many_tweets_are_in_order_on_several_pages(

@@ -102,7 +102,7 @@ def test_a_key_starts_one_job(owner: APIClient) -> None:
 
 
 def test_a_person_has_one_export_at_a_time_and_few_a_day(owner: APIClient, alice: User) -> None:
-    for _ in range(starting.MAX_DAILY["export"] - 1):
+    for _ in range(starting.MAX_DAILY_JOBS["export"] - 1):
         make_export(alice.id)
     job = start_export(owner).json()["job"]
     assert owner.get("/users/me/jobs").json()["jobs"] == [job]

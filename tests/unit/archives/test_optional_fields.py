@@ -2,7 +2,7 @@
 
 import pytest
 
-from archives.reading.records import MISSING_PICTURE
+from archives.reading.records import MISSING_MEDIA_MESSAGE
 from tests.support.archive_samples import (
     ACTOR,
     EVERYONE,
@@ -116,5 +116,8 @@ def test_a_reply_to_an_unreadable_parent_stays_a_reply():
 
 def test_an_unreadable_warning_or_picture_is_listed_as_a_loss():
     [post] = records_of(outbox(toot(1, summary={"en": "food"}, attachment=[7])))
-    assert post.losses == (MISSING_PICTURE, "the content warning can't be read, so it is left out")
+    assert post.losses == (
+        MISSING_MEDIA_MESSAGE,
+        "the content warning can't be read, so it is left out",
+    )
     assert post.sensitive

@@ -7,7 +7,7 @@ from accounts import services as accounts
 from accounts.models import Note
 from archives.importing import applying
 from archives.reading.own_archives import NOT_IMPORTED
-from archives.writing.parts import PARTS
+from archives.writing.parts import SECTIONS
 from tests.support import jobs
 from tests.support.archive_samples import (
     import_file,
@@ -123,11 +123,11 @@ def test_each_model_is_exported_or_has_a_reason():
 
     assert ours == EXPORTED.keys() | left_out
     sections = {section for names in EXPORTED.values() for section in names}
-    assert sections == {"profile", *(part.name for part in PARTS)}
+    assert sections == {"profile", *(part.name for part in SECTIONS)}
 
 
 def test_each_section_is_imported_or_named():
-    assert {part.name for part in PARTS} == IMPORTED | NOT_IMPORTED.keys()
+    assert {part.name for part in SECTIONS} == IMPORTED | NOT_IMPORTED.keys()
 
 
 def test_ones_relations_to_a_suspended_user_are_exported(owner, bob, carol):
@@ -247,7 +247,7 @@ def test_a_file_that_has_a_tweet_and_its_copy_gives_one(bob):
 def test_after_a_move_and_back_replies_and_bookmarks_find_their_tweets(
     owner, alice, bob, sign_in, monkeypatch
 ):
-    monkeypatch.setattr(applying, "_BATCH", 1)
+    monkeypatch.setattr(applying, "_BATCH_WEIGHT", 1)
     root = post(owner, content="root")
     import_file(bob, export(owner))
     moved, copy = sign_in(bob), Tweet.objects.get(user_id=bob.id).id
