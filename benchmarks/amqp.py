@@ -12,7 +12,7 @@ from pika.spec import Basic, BasicProperties
 
 from benchmarks.samples import CheckFailed
 
-BATCH = 500
+BATCH_SIZE = 500
 PREFETCH = 1000
 ACK_EVERY = 100
 
@@ -85,7 +85,7 @@ class _Publisher:
         channel.confirm_delivery(self._confirmed, callback=lambda _: self._send_batch())
 
     def _send_batch(self) -> None:
-        for message_properties, body in islice(self._messages, BATCH):
+        for message_properties, body in islice(self._messages, BATCH_SIZE):
             self._sent += 1
             self._unconfirmed.add(self._sent)
             self._channel.basic_publish(*self._address, body, message_properties)
@@ -97,7 +97,7 @@ class _Publisher:
         if isinstance(frame.method, Basic.Nack):
             self._connection.close(reply_text="a queue is full")
         elif frame.method.multiple:
-            self._unconfirmed.difference_update(range(tag - BATCH, tag + 1))
+            self._unconfirmed.difference_update(range(tag - BATCH_SIZE, tag + 1))
         else:
             self._unconfirmed.discard(tag)
         if not self._unconfirmed:

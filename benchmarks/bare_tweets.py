@@ -17,19 +17,19 @@ from hydration.shapes import TWEET_EXAMPLE
 
 _EXCHANGE = "bare"
 _QUEUES = ("bare_feed", "bare_tweets", "bare_search")
-_SHOWN = 800  # entries of a timeline
+_TIMELINE_LENGTH = 800  # entries of a timeline
 
-_COPIES = {
+_TABLE_COPIES = {
     "bare_tweet": "tweets_tweet",
     "bare_event": "messaging_outboxevent",
     "bare_count": "accounts_tweetcount",
     "bare_user": "accounts_user",
 }
-_PENDING = """
+_PENDING_EVENTS_SQL = """
 SELECT id, routing_key, body, created_at, traceparent FROM bare_event
 WHERE published_at IS NULL ORDER BY id LIMIT %s FOR UPDATE SKIP LOCKED
 """
-_COUNT = """
+_COUNT_TWEETS_SQL = """
 WITH counted AS (
     INSERT INTO bare_count (key, user_id, delta, at)
     SELECT 'tweet.created:' || id, user_id, 1, now() FROM unnest(%s, %s) AS tweet (id, user_id)
@@ -39,13 +39,15 @@ UPDATE bare_user SET num_tweets = num_tweets + number
 FROM (SELECT user_id, count(*) AS number FROM counted GROUP BY user_id) AS numbers
 WHERE id = user_id
 """
-_FOLLOWERS = "SELECT following_id, follower_id FROM accounts_follow WHERE following_id = ANY(%s)"
+_FOLLOWERS_SQL = (
+    "SELECT following_id, follower_id FROM accounts_follow WHERE following_id = ANY(%s)"
+)
 
 
 def make_tables(testbed: Testbed, authors: Sequence[User]) -> None:
     """Makes the tables and keys that `benchmarks.limit_urls.post` uses."""
     sql = testbed.sql()
-    for copy, table in _COPIES.items():
+    for copy, table in _TABLE_COPIES.items():
         sql.execute(f"CREATE TABLE {copy} (LIKE {table} INCLUDING ALL)")
         testbed.defer(sql.execute, f"DROP TABLE {copy}")
     ids = [author.id for author in authors]
@@ -63,23 +65,23 @@ def make_queues() -> None:
             channel.queue_bind(queue, _EXCHANGE, "tweet.created")
 
 
-def handle_events(sql: Any, client: redis.Redis, *, batch: int) -> int:
+def handle_events(sql: Any, client: redis.Redis, *, batch_size: int) -> int:
     """Does the work of the relay and the workers. Returns the number of tweets."""
     tweet_count = 0
     with amqp.open_channel() as publisher:
         publisher.tx_select()  # a commit confirms the whole batch
         channels = {queue: publisher.connection.channel() for queue in _QUEUES}
-        while ids := _publish(sql, publisher, batch):
+        while ids := _publish(sql, publisher, batch_size):
             for queue, channel in channels.items():
                 rows = _consume(channel, queue, ids)
             user_ids = [row["user_id"] for row in rows]
-            sql.execute(_FOLLOWERS, [list(set(user_ids))])
+            sql.execute(_FOLLOWERS_SQL, [list(set(user_ids))])
             pushes = client.pipeline(transaction=False)
             for row in rows:
                 pushes.lpushx(f"bare:feed:{row['user_id']}", row["id"])
-                pushes.ltrim(f"bare:feed:{row['user_id']}", 0, _SHOWN)
+                pushes.ltrim(f"bare:feed:{row['user_id']}", 0, _TIMELINE_LENGTH)
             pushes.execute()
-            sql.execute(_COUNT, [ids, user_ids])
+            sql.execute(_COUNT_TWEETS_SQL, [ids, user_ids])
             tweet_count += len(ids)
     return tweet_count
 
@@ -87,7 +89,7 @@ def handle_events(sql: Any, client: redis.Redis, *, batch: int) -> int:
 def _publish(sql: Any, channel: Any, batch_size: int) -> list[int]:
     """Publishes one batch, as the relay does. Returns its ids."""
     sql.execute("BEGIN")
-    sql.execute(_PENDING, [batch_size])
+    sql.execute(_PENDING_EVENTS_SQL, [batch_size])
     ids = []
     for id, key, body, *_ in sql.fetchall():
         channel.basic_publish(_EXCHANGE, key, body, amqp.properties(str(id), key))

@@ -8,8 +8,10 @@ import sys
 
 from redis import asyncio as redis
 
-_ACCEPTED = b"HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n"
-_TEXT, _LONG = 0x81, 126  # a frame's first two bytes
+_UPGRADE_RESPONSE = (
+    b"HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n"
+)
+_TEXT_FRAME, _TWO_BYTE_LENGTH = 0x81, 126  # a frame's first two bytes
 
 
 async def main(url: str, channel: str) -> None:
@@ -17,7 +19,7 @@ async def main(url: str, channel: str) -> None:
 
     async def accept(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         await reader.readuntil(b"\r\n\r\n")
-        writer.write(_ACCEPTED)
+        writer.write(_UPGRADE_RESPONSE)
         writers.append(writer)
 
     server = await asyncio.start_server(accept, "127.0.0.1", 0)
@@ -26,7 +28,7 @@ async def main(url: str, channel: str) -> None:
     print(server.sockets[0].getsockname()[1], flush=True)
     async for message in pubsub.listen():
         text: bytes = message["data"]
-        frame = bytes([_TEXT, _LONG]) + len(text).to_bytes(2, "big") + text
+        frame = bytes([_TEXT_FRAME, _TWO_BYTE_LENGTH]) + len(text).to_bytes(2, "big") + text
         for writer in writers:
             writer.write(frame)
 

@@ -19,11 +19,11 @@ from common.errors import OUTAGES, Unavailable
 from deploy.local.processes import ProcessFailed
 from deploy.local.readiness import find_server_problem
 
-_BY_NAME = {row.name: row for row in ROWS}
+_ROWS_BY_NAME = {row.name: row for row in ROWS}
 
-_SERVER_DOWN = (Unavailable, *OUTAGES, AMQPError, HTTPError)
+_SERVER_ERRORS = (Unavailable, *OUTAGES, AMQPError, HTTPError)
 # A row fails if its work is wrong, a process does not start, or a server is down.
-FAILURES = (CheckFailed, ProcessFailed, *_SERVER_DOWN)
+FAILURES = (CheckFailed, ProcessFailed, *_SERVER_ERRORS)
 
 _console = Console(stderr=True)
 
@@ -47,7 +47,7 @@ def main(arguments: Sequence[str]) -> int:
     except (NotReady, profile.NoProfile) as error:
         _console.print(str(error), soft_wrap=True)
         return 1
-    except _SERVER_DOWN as error:
+    except _SERVER_ERRORS as error:
         _console.print(f"a server went down: {' '.join(str(error).split())}")
         return 1
     except KeyboardInterrupt:
@@ -78,8 +78,10 @@ def _parse(arguments: Sequence[str]) -> argparse.Namespace:
         help="draw a flame graph of this row's work instead",
     )
     options = parser.parse_args(arguments)
-    if unknown := set(options.rows) - {*_BY_NAME, *(row.group for row in ROWS)}:
-        parser.error(f"no such row: {', '.join(sorted(unknown))} (rows: {', '.join(_BY_NAME)})")
+    if unknown := set(options.rows) - {*_ROWS_BY_NAME, *(row.group for row in ROWS)}:
+        parser.error(
+            f"no such row: {', '.join(sorted(unknown))} (rows: {', '.join(_ROWS_BY_NAME)})"
+        )
     return options
 
 
@@ -92,7 +94,7 @@ def _measure(rows: Sequence[Row]) -> int:
     with Testbed() as testbed, _progress() as progress:
         for _, group in groupby(ordered_rows, key=lambda row: row.group):
             for result in _measure_group(list(group), testbed, progress):
-                all_passed &= result is not None and result.held is not False
+                all_passed &= result is not None and result.passed is not False
                 if result:
                     progress.console.print(report.describe(result), soft_wrap=True)
                     report.add(table, result)
@@ -131,7 +133,7 @@ def _measure_row(row: Row, testbed: Testbed, progress: Progress) -> Result:
 
 
 def _profile(target: str) -> int:
-    row = _BY_NAME[profile.TARGETS[target]]
+    row = _ROWS_BY_NAME[profile.TARGETS[target]]
     with Testbed() as testbed:
         testbed.set_up()
         with testbed.scope():

@@ -10,15 +10,15 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
-_TICKS_A_SECOND = os.sysconf("SC_CLK_TCK")
+_TICKS_PER_SECOND = os.sysconf("SC_CLK_TCK")
 _PROC = Path("/proc")
 _libc = ctypes.CDLL(None, use_errno=True)
 
 # Fields of /proc/<pid>/stat after the command's name.
-_PARENT, _OF_CHILDREN = 1, slice(13, 15)
+_PARENT_FIELD, _CHILD_TIME_FIELDS = 1, slice(13, 15)
 # Fields of /proc/stat's first line, in ticks: user, nice, system, irq, softirq and steal, which is
 # time that other virtual machines took.
-_BUSY = (1, 2, 3, 6, 7, 8)
+_BUSY_FIELDS = (1, 2, 3, 6, 7, 8)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -41,13 +41,13 @@ class Meter:
         """Returns the current usage. This takes a few milliseconds, mostly in this process."""
         parents, child_seconds = _read_processes()
         pids = {pid for root in self._roots for pid in _tree(root, parents)}
-        fields = (_PROC / "stat").read_text().split(maxsplit=max(_BUSY) + 1)
+        fields = (_PROC / "stat").read_text().split(maxsplit=max(_BUSY_FIELDS) + 1)
         own_seconds = time.process_time()
         return Usage(
             here=own_seconds,
             others=sum(child_seconds[pid] + _seconds(pid) for pid in pids - {os.getpid()})
             + child_seconds[os.getpid()],
-            machine=sum(int(fields[number]) for number in _BUSY) / _TICKS_A_SECOND,
+            machine=sum(int(fields[number]) for number in _BUSY_FIELDS) / _TICKS_PER_SECOND,
         )
 
 
@@ -76,7 +76,7 @@ def is_process(pid: int, command: str) -> bool:
 def find_parent(pid: int) -> int:
     """Returns the parent's pid, or 0 if there is no such process."""
     try:
-        return int(_stat(pid)[_PARENT])
+        return int(_stat(pid)[_PARENT_FIELD])
     except OSError:
         return 0
 
@@ -89,8 +89,8 @@ def _read_processes() -> tuple[dict[int, int], dict[int, float]]:
             fields = _stat(pid)
         except OSError:  # it ended
             continue
-        parents[pid] = int(fields[_PARENT])
-        child_seconds[pid] = sum(map(int, fields[_OF_CHILDREN])) / _TICKS_A_SECOND
+        parents[pid] = int(fields[_PARENT_FIELD])
+        child_seconds[pid] = sum(map(int, fields[_CHILD_TIME_FIELDS])) / _TICKS_PER_SECOND
     return parents, child_seconds
 
 

@@ -18,23 +18,23 @@ from tweets.models import Tweet
 from upkeep.seeding import seed_graph
 from upkeep.seeding.seed_graph import Graph
 
-_EDGES = find_public_data("socfb-Reed98/socfb-Reed98.edges")
-_TWEETS = find_public_data("tweets/tweets.txt")
-_DEMO = settings.BASE_DIR / "upkeep" / "seeding" / "demo.txt"
+_EDGES_FILE = find_public_data("socfb-Reed98/socfb-Reed98.edges")
+_TWEETS_FILE = find_public_data("tweets/tweets.txt")
+_DEMO_FILE = settings.BASE_DIR / "upkeep" / "seeding" / "demo.txt"
 
 # The size of the generated graph, which replaces the real graph if that is missing.
-_USERS = 962
+_USER_COUNT = 962
 _FRIENDS_OF_A_NEW_USER = 20
 _TWEETS_GENERATED = 4200
 
-FOLLOWERS = 10_000
-AUTHORS_WITH_FOLLOWERS, AUTHORS_WITHOUT = 80, 20
+FOLLOWER_COUNT = 10_000
+AUTHORS_WITH_FOLLOWERS, AUTHORS_WITHOUT_FOLLOWERS = 80, 20
 # These authors post alongside the author with a million followers.
 _SMALL_AUTHORS, _SMALL_FOLLOWERS = 10, 10
 _SEED = 98
 # Shares of the tweets that continue their author's last tweet, and that reply to a friend's.
-_CONTINUING, _ANSWERING = 0.1, 0.3
-_SHORT = 140  # characters; within the limit for any weights
+_THREAD_SHARE, _REPLY_SHARE = 0.1, 0.3
+_MAX_TWEET_LENGTH = 140  # characters; within the limit for any weights
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -45,7 +45,7 @@ class PopularAuthor:
     follower_ids: Sequence[int]  # ascending
 
     @classmethod
-    def make(cls, size: int = FOLLOWERS) -> "PopularAuthor":
+    def make(cls, size: int = FOLLOWER_COUNT) -> "PopularAuthor":
         author, *followers = write_users("popular", size + 1)
         _write_follows([(user, author) for user in followers])
         return cls(author_id=author.id, follower_ids=[user.id for user in followers])
@@ -60,8 +60,8 @@ class RankedAuthors:
     @classmethod
     def make(cls, popular: PopularAuthor) -> "RankedAuthors":
         users = [User(id=id) for id in popular.follower_ids]
-        counts = [FOLLOWERS // rank for rank in range(1, AUTHORS_WITH_FOLLOWERS + 1)]
-        counts += [0] * AUTHORS_WITHOUT
+        counts = [FOLLOWER_COUNT // rank for rank in range(1, AUTHORS_WITH_FOLLOWERS + 1)]
+        counts += [0] * AUTHORS_WITHOUT_FOLLOWERS
         random.Random(_SEED).shuffle(counts)
         authors = dict(zip(write_users("author", len(counts)), counts, strict=True))
         _write_follows([(user, author) for author, n in authors.items() for user in users[:n]])
@@ -158,8 +158,8 @@ class SocialGraph:
         replies = []
         for tweet in Tweet.objects.filter(user_id__in=friends).order_by("id"):
             kind, friend_id = rng.random(), rng.choice(friends[tweet.user_id])
-            parent = last_tweets.get(tweet.user_id if kind < _CONTINUING else friend_id)
-            if parent and kind < _CONTINUING + _ANSWERING:
+            parent = last_tweets.get(tweet.user_id if kind < _THREAD_SHARE else friend_id)
+            if parent and kind < _THREAD_SHARE + _REPLY_SHARE:
                 tweet.parent_id, tweet.parent_user_id = parent.id, parent.user_id
                 tweet.root_id = parent.root_id or parent.id
                 replies.append(tweet)
@@ -268,7 +268,7 @@ def _tweets(users: Sequence[User], contents: Sequence[str]) -> list[Tweet]:
 
 
 def _graph() -> Graph:
-    return seed_graph.read_graph(_EDGES) if _EDGES else _make_graph()
+    return seed_graph.read_graph(_EDGES_FILE) if _EDGES_FILE else _make_graph()
 
 
 def _make_graph() -> Graph:
@@ -276,18 +276,18 @@ def _make_graph() -> Graph:
     rng = random.Random(_SEED)
     ends: list[int] = list(range(_FRIENDS_OF_A_NEW_USER))
     edges: set[tuple[int, int]] = set()
-    for user in range(_FRIENDS_OF_A_NEW_USER, _USERS):
+    for user in range(_FRIENDS_OF_A_NEW_USER, _USER_COUNT):
         friends = {rng.choice(ends) for _ in range(_FRIENDS_OF_A_NEW_USER)}
         edges |= {(friend, user) for friend in friends}
         ends += [*friends, *[user] * len(friends)]
     return Graph(
-        [str(user) for user in range(_USERS)], [(str(a), str(b)) for a, b in sorted(edges)]
+        [str(user) for user in range(_USER_COUNT)], [(str(a), str(b)) for a, b in sorted(edges)]
     )
 
 
 def _contents() -> list[str]:
-    if _TWEETS:
-        lines = [html.unescape(line).strip() for line in _TWEETS.read_text().splitlines()]
-        return [line for line in lines if 0 < len(line) <= _SHORT]
-    lines = [line.partition(": ")[2] for line in _DEMO.read_text().splitlines()]
+    if _TWEETS_FILE:
+        lines = [html.unescape(line).strip() for line in _TWEETS_FILE.read_text().splitlines()]
+        return [line for line in lines if 0 < len(line) <= _MAX_TWEET_LENGTH]
+    lines = [line.partition(": ")[2] for line in _DEMO_FILE.read_text().splitlines()]
     return random.Random(_SEED).choices([line for line in lines if line], k=_TWEETS_GENERATED)

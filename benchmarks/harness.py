@@ -20,18 +20,18 @@ from itertools import accumulate
 from benchmarks.samples import Measure, Sample
 from benchmarks.testbed import Testbed
 
-BUSY_CORES = 0.25  # a machine is busy if other processes use more cores
-MOST_ROUNDS = 4  # multiplies the row's own number of rounds
-_RISK = 0.05  # the chance that the true figure is beyond one end of its interval
+BUSY_CORES_THRESHOLD = 0.25  # a machine is busy if other processes use more cores
+MAX_ROUNDS_FACTOR = 4  # multiplies the row's own number of rounds
+_TAIL_PROBABILITY = 0.05  # the chance that the true figure is beyond one end of its interval
 
 
-class Sense(Enum):
+class Criterion(Enum):
     """The figure that is compared with gate and goal, and the direction that is better."""
 
-    SHARE = "ours / limit, at least"
-    SIZE = "ours / limit, at most"
-    ADDED = "ours - limit, at most"
-    WITHIN = "ours, at most"
+    MIN_RATIO = "ours / limit, at least"
+    MAX_RATIO = "ours / limit, at most"
+    MAX_OVERHEAD = "ours - limit, at most"
+    MAX_VALUE = "ours, at most"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -39,7 +39,7 @@ class Comparison:
     """A row that is set up. Each measurement does one round's work and returns its figure."""
 
     ours: Measure
-    limit: Measure | None = None  # None if the row has no baseline
+    baseline: Measure | None = None  # None if the row has no baseline
     check: Callable[[], None] = lambda: None  # runs after the last round; raises CheckFailed
     pid: int | None = None  # the process to profile
     describe: Callable[[], str] = lambda: ""  # a line to print after the last round
@@ -51,9 +51,9 @@ class Row:
 
     name: str  # for `make bench ONLY=…`
     quantity: str
-    limit: str = ""  # describes the baseline
+    baseline: str = ""  # describes the baseline
     unit: str  # the same for our code and the baseline
-    sense: Sense
+    criterion: Criterion
     gate: float | None  # a worse figure fails the run; None in a row that only informs
     goal: float | None
     prepare: Callable[[Testbed], Comparison]  # runs in a scope of the testbed
@@ -69,7 +69,7 @@ class Row:
 @dataclass(frozen=True, kw_only=True)
 class Round:
     ours: Sample
-    limit: Sample | None = None
+    baseline: Sample | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -82,8 +82,8 @@ class Result:
         return self._typical(round_.ours.figure for round_ in self.rounds)
 
     @property
-    def limit(self) -> float | None:
-        baselines = [round_.limit.figure for round_ in self.rounds if round_.limit]
+    def baseline(self) -> float | None:
+        baselines = [round_.baseline.figure for round_ in self.rounds if round_.baseline]
         return self._typical(baselines) if baselines else None
 
     def _typical(self, figures: Iterable[float]) -> float:
@@ -94,20 +94,20 @@ class Result:
 
     @property
     def _is_latency(self) -> bool:
-        return self.row.sense in (Sense.ADDED, Sense.WITHIN)
+        return self.row.criterion in (Criterion.MAX_OVERHEAD, Criterion.MAX_VALUE)
 
     @property
     def figures(self) -> list[float]:
         """The figures of the rounds."""
-        return [_figure(self.row.sense, round_) for round_ in self.rounds]
+        return [_figure(self.row.criterion, round_) for round_ in self.rounds]
 
     @property
     def figure(self) -> float:
         """The figure that is compared with gate and goal, unless `is_by_cpu`."""
-        if self.row.sense is Sense.WITHIN:
+        if self.row.criterion is Criterion.MAX_VALUE:
             return self.ours
-        if self.row.sense is Sense.ADDED:
-            return self.ours - (self.limit or 0)
+        if self.row.criterion is Criterion.MAX_OVERHEAD:
+            return self.ours - (self.baseline or 0)
         return statistics.median(self.figures)
 
     @property
@@ -116,9 +116,11 @@ class Result:
         return find_median(round_.ours.cost.micros for round_ in self.rounds if round_.ours.cost)
 
     @property
-    def limit_cpu(self) -> float | None:
+    def baseline_cpu(self) -> float | None:
         return find_median(
-            round_.limit.cost.micros for round_ in self.rounds if round_.limit and round_.limit.cost
+            round_.baseline.cost.micros
+            for round_ in self.rounds
+            if round_.baseline and round_.baseline.cost
         )
 
     @property
@@ -129,22 +131,22 @@ class Result:
     @property
     def _cpu_ratios(self) -> list[float]:
         return [
-            round_.limit.cost.micros / round_.ours.cost.micros
+            round_.baseline.cost.micros / round_.ours.cost.micros
             for round_ in self.rounds
-            if round_.ours.cost and round_.limit and round_.limit.cost
+            if round_.ours.cost and round_.baseline and round_.baseline.cost
         ]
 
     @property
     def other_cores(self) -> float | None:
         """The number of cores that unrelated processes kept busy."""
-        samples = [sample for round_ in self.rounds for sample in (round_.ours, round_.limit)]
+        samples = [sample for round_ in self.rounds for sample in (round_.ours, round_.baseline)]
         return find_median(sample.cost.other_cores for sample in samples if sample and sample.cost)
 
     @property
     def is_by_cpu(self) -> bool:
         """Whether the ratio of CPU times is compared with gate and goal."""
-        is_busy = (self.other_cores or 0) > BUSY_CORES
-        return self.row.sense is Sense.SHARE and self.cpu_ratio is not None and is_busy
+        is_busy = (self.other_cores or 0) > BUSY_CORES_THRESHOLD
+        return self.row.criterion is Criterion.MIN_RATIO and self.cpu_ratio is not None and is_busy
 
     @property
     def interval(self) -> tuple[float, float]:
@@ -152,15 +154,15 @@ class Result:
         if not self._is_latency:
             return _find_interval(self._cpu_ratios if self.is_by_cpu else self.figures, 0.5)
         low, high = _find_interval((round_.ours.figure for round_ in self.rounds), 0.25)
-        baselines = [round_.limit.figure for round_ in self.rounds if round_.limit]
-        if self.row.sense is Sense.WITHIN or not baselines:
+        baselines = [round_.baseline.figure for round_ in self.rounds if round_.baseline]
+        if self.row.criterion is Criterion.MAX_VALUE or not baselines:
             return low, high
         # The figure is a difference of two quartiles, and either of them may be off.
         baseline_low, baseline_high = _find_interval(baselines, 0.25)
         return low - baseline_high, high - baseline_low
 
     @property
-    def is_in_doubt(self) -> bool:
+    def is_inconclusive(self) -> bool:
         low, high = self.interval
         return self.row.gate is not None and low < self.row.gate < high
 
@@ -171,11 +173,13 @@ class Result:
         if self.is_by_cpu and self.cpu_ratio is not None:
             return self.cpu_ratio >= threshold
         return (
-            self.figure >= threshold if self.row.sense is Sense.SHARE else self.figure <= threshold
+            self.figure >= threshold
+            if self.row.criterion is Criterion.MIN_RATIO
+            else self.figure <= threshold
         )
 
     @property
-    def held(self) -> bool | None:
+    def passed(self) -> bool | None:
         return self.reaches(self.row.gate)
 
 
@@ -184,8 +188,8 @@ def measure(comparison: Comparison, row: Row) -> Iterator[Round]:
     if row.warm_up:
         _measure_round(comparison, ours_first=True)
     rounds: list[Round] = []
-    for number in range(MOST_ROUNDS * row.rounds):
-        if number >= row.rounds and not Result(row=row, rounds=rounds).is_in_doubt:
+    for number in range(MAX_ROUNDS_FACTOR * row.rounds):
+        if number >= row.rounds and not Result(row=row, rounds=rounds).is_inconclusive:
             break
         rounds.append(_measure_round(comparison, ours_first=number % 2 == 0))
         yield rounds[-1]
@@ -193,21 +197,21 @@ def measure(comparison: Comparison, row: Row) -> Iterator[Round]:
 
 
 def _measure_round(comparison: Comparison, *, ours_first: bool) -> Round:
-    if comparison.limit is None:
+    if comparison.baseline is None:
         return Round(ours=comparison.ours())
     if ours_first:
         ours = comparison.ours()
-        return Round(ours=ours, limit=comparison.limit())
-    baseline = comparison.limit()
-    return Round(ours=comparison.ours(), limit=baseline)
+        return Round(ours=ours, baseline=comparison.baseline())
+    baseline = comparison.baseline()
+    return Round(ours=comparison.ours(), baseline=baseline)
 
 
-def _figure(criterion: Sense, round_: Round) -> float:
-    if criterion is Sense.WITHIN:
+def _figure(criterion: Criterion, round_: Round) -> float:
+    if criterion is Criterion.MAX_VALUE:
         return round_.ours.figure
-    assert round_.limit is not None
-    ours, baseline = round_.ours.figure, round_.limit.figure
-    return ours - baseline if criterion is Sense.ADDED else ours / baseline
+    assert round_.baseline is not None
+    ours, baseline = round_.ours.figure, round_.baseline.figure
+    return ours - baseline if criterion is Criterion.MAX_OVERHEAD else ours / baseline
 
 
 def _find_interval(figures: Iterable[float], share: float) -> tuple[float, float]:
@@ -222,7 +226,7 @@ def _find_interval(figures: Iterable[float], share: float) -> tuple[float, float
 def _count_beyond(rounds: int, share: float) -> int:
     """Returns how many of the lowest rounds lie outside the interval of this quantile."""
     chances = (math.comb(rounds, n) * share**n * (1 - share) ** (rounds - n) for n in range(rounds))
-    return max(sum(total <= _RISK for total in accumulate(chances)) - 1, 0)
+    return max(sum(total <= _TAIL_PROBABILITY for total in accumulate(chances)) - 1, 0)
 
 
 def find_median(values: Iterable[float]) -> float | None:

@@ -17,19 +17,19 @@ from urllib.parse import urlsplit
 from benchmarks.samples import CheckFailed
 
 # Enough to keep a server with one thread busy.
-CONNECTIONS = 8
+CONNECTION_COUNT = 8
 _TIMEOUT_SECONDS = 10.0
-_LENGTH = re.compile(rb"\r\ncontent-length: *(\d+)", re.IGNORECASE)
+_CONTENT_LENGTH_PATTERN = re.compile(rb"\r\ncontent-length: *(\d+)", re.IGNORECASE)
 
 
 @dataclass(frozen=True, slots=True)
-class Answer:
+class Response:
     status: int
     body: bytes
 
 
 # Receives each response with the index of its request; raises `CheckFailed`.
-Check = Callable[[int, Answer], None]
+Check = Callable[[int, Response], None]
 
 
 def request(
@@ -58,14 +58,14 @@ class Connection:
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         self._received = b""
 
-    def ask(self, request: bytes) -> Answer:
+    def fetch(self, request: bytes) -> Response:
         self.send(request)
         while (response := self.receive()) is None:
             pass
         return response
 
-    def ask_for_json(self, request: bytes) -> Any:
-        response = self.ask(request)
+    def fetch_json(self, request: bytes) -> Any:
+        response = self.fetch(request)
         if response.status != 200:
             raise CheckFailed(f"status {response.status}: {response.body[:200]!r}")
         return json.loads(response.body)
@@ -74,13 +74,13 @@ class Connection:
         self._received = b""
         self.socket.sendall(request)
 
-    def receive(self) -> Answer | None:
+    def receive(self) -> Response | None:
         """Waits for the next bytes. Returns None while the response is incomplete."""
         chunk = self.socket.recv(1 << 18)
         if not chunk:
             raise CheckFailed("the server closed the connection")
         self._received += chunk
-        return _read(self._received)
+        return _parse_response(self._received)
 
     def close(self) -> None:
         self.socket.close()
@@ -89,7 +89,7 @@ class Connection:
 class Load:
     """Sends requests over several connections at once, one at a time on each."""
 
-    def __init__(self, base_url: str, *, connections: int = CONNECTIONS) -> None:
+    def __init__(self, base_url: str, *, connections: int = CONNECTION_COUNT) -> None:
         self._connections = [Connection(base_url) for _ in range(connections)]
 
     def run(self, requests: Sequence[bytes], seconds: float, check: Check) -> int:
@@ -135,13 +135,13 @@ def median_ms(connection: Connection, requests: Sequence[bytes], check: Check) -
     times = []
     for index, raw_request in enumerate(requests):
         started_at = time.perf_counter()
-        response = connection.ask(raw_request)
+        response = connection.fetch(raw_request)
         times.append(time.perf_counter() - started_at)
         check(index, response)
     return statistics.median(times) * 1000
 
 
-def expect_ok(index: int, response: Answer) -> None:
+def expect_ok(index: int, response: Response) -> None:
     if response.status != 200:
         raise CheckFailed(f"request {index} was answered with {response.status}")
 
@@ -149,24 +149,24 @@ def expect_ok(index: int, response: Answer) -> None:
 def expect_bodies(bodies: Sequence[bytes]) -> Check:
     """Checks that every response equals the expected body of its request."""
 
-    def check(index: int, response: Answer) -> None:
+    def check(index: int, response: Response) -> None:
         if response.status != 200 or response.body != bodies[index]:
             raise CheckFailed(f"unexpected answer with status {response.status}")
 
     return check
 
 
-def _read(received: bytes) -> Answer | None:
+def _parse_response(received: bytes) -> Response | None:
     end = received.find(b"\r\n\r\n")
     if end < 0:
         return None
     head, rest = received[:end], received[end + 4 :]
-    length = _LENGTH.search(head)
+    length = _CONTENT_LENGTH_PATTERN.search(head)
     if length is None:
         if not rest.endswith(b"0\r\n\r\n"):
             return None
-        return Answer(int(head[9:12]), _join_chunks(rest))
-    return Answer(int(head[9:12]), rest) if len(rest) >= int(length[1]) else None
+        return Response(int(head[9:12]), _join_chunks(rest))
+    return Response(int(head[9:12]), rest) if len(rest) >= int(length[1]) else None
 
 
 def _join_chunks(rest: bytes) -> bytes:

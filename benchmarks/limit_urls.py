@@ -24,7 +24,7 @@ from grpc_services.generated import tweet_service_pb2 as pb
 from grpc_services.generated.tweet_service_pb2_grpc import TweetStub
 from hydration.shapes import TWEET_EXAMPLE
 
-_POST = """
+_POST_SQL = """
 WITH event AS (
     INSERT INTO bare_event (id, routing_key, body, created_at)
     VALUES (%(id)s, 'tweet.created', %(body)s, %(created_at)s)
@@ -36,22 +36,24 @@ _FRAGMENT_START = b'{"id"'  # begins each tweet and each author
 
 
 def store_page(user_id: int, body: bytes) -> None:
-    _ask_redis("RPUSH", f"bare:page:{user_id}", *body.split(_FRAGMENT_START))
+    _call_redis("RPUSH", f"bare:page:{user_id}", *body.split(_FRAGMENT_START))
 
 
 def feed(request: HttpRequest) -> HttpResponse:
     user_id = _user_id(request.META["HTTP_AUTHORIZATION"])
-    fragments = _ask_redis("LRANGE", f"bare:page:{user_id}", 0, -1)
+    fragments = _call_redis("LRANGE", f"bare:page:{user_id}", 0, -1)
     return HttpResponse(_FRAGMENT_START.join(fragments), content_type="application/json")
 
 
 def post(request: HttpRequest) -> HttpResponse:
     """Needs the tables and keys of `benchmarks.bare_tweets`."""
     user_id = _user_id(request.META["HTTP_AUTHORIZATION"])
-    author = _ask_redis("GET", f"bare:author:{user_id}")
+    author = _call_redis("GET", f"bare:author:{user_id}")
     tweet = orjson.loads(request.body)
     tweet |= {"id": new_id(), "user_id": user_id, "created_at": timezone.now()}
-    _cursor(threading.get_ident()).execute(_POST, tweet | {"body": orjson.dumps(tweet).decode()})
+    _cursor(threading.get_ident()).execute(
+        _POST_SQL, tweet | {"body": orjson.dumps(tweet).decode()}
+    )
     payload = TWEET_EXAMPLE | tweet | {"author": orjson.loads(author)}
     return HttpResponse(orjson.dumps({"tweet": payload}), content_type="application/json")
 
@@ -71,7 +73,7 @@ def _user_id(authorization: str) -> int:
     return int(jwt.decode(authorization.split()[1], options={"verify_signature": False})["user_id"])
 
 
-def _ask_redis(*command: object) -> Any:
+def _call_redis(*command: object) -> Any:
     """Runs a command with the same system calls as our code. redis-py's pool would add more."""
     connection = _redis(threading.get_ident())
     connection.send_command(*command)

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from benchmarks.harness import Comparison
 
-PROFILES = Path(__file__).parent / "profiles"
+PROFILE_DIR = Path(__file__).parent / "profiles"
 # The row that loads each target.
 TARGETS = {
     "feed": "feed",
@@ -23,8 +23,8 @@ TARGETS = {
     "relay": "relay",
     "search": "search",
 }
-_SECONDS = 15
-_SAMPLES_A_SECOND = 500
+_PROFILE_SECONDS = 15
+_SAMPLES_PER_SECOND = 500
 
 
 class NoProfile(Exception):
@@ -33,20 +33,20 @@ class NoProfile(Exception):
 
 def record(target: str, comparison: Comparison) -> Path:
     """Profiles the process and its children while only our side is under load."""
-    PROFILES.mkdir(exist_ok=True)
-    path = PROFILES / f"{target}.svg"
+    PROFILE_DIR.mkdir(exist_ok=True)
+    path = PROFILE_DIR / f"{target}.svg"
     comparison.ours()  # warm up
     profiler = subprocess.Popen(
         [
             str(Path(sys.executable).with_name("py-spy")), "record", "--subprocesses",
-            "--pid", str(comparison.pid or os.getpid()), "--duration", str(_SECONDS),
-            "--rate", str(_SAMPLES_A_SECOND), "--output", str(path),
+            "--pid", str(comparison.pid or os.getpid()), "--duration", str(_PROFILE_SECONDS),
+            "--rate", str(_SAMPLES_PER_SECOND), "--output", str(path),
         ],
         stdout=subprocess.DEVNULL,
         stderr=subprocess.PIPE,
         text=True,
     )  # fmt: skip
-    deadline = time.monotonic() + _SECONDS
+    deadline = time.monotonic() + _PROFILE_SECONDS
     while time.monotonic() < deadline:
         comparison.ours()
     _, errors = profiler.communicate()

@@ -25,10 +25,10 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 
 HOST = "127.0.0.1"
-HANGING = "/hanging/"  # requests below this path get no response
+HANGING_PATH = "/hanging/"  # requests below this path get no response
 
-_CREATED = b"HTTP/1.1 201 Created\r\nContent-Length: 0\r\n\r\n"
-_LENGTH = re.compile(rb"\r\ncontent-length: *(\d+)", re.IGNORECASE)
+_CREATED_RESPONSE = b"HTTP/1.1 201 Created\r\nContent-Length: 0\r\n\r\n"
+_CONTENT_LENGTH_PATTERN = re.compile(rb"\r\ncontent-length: *(\d+)", re.IGNORECASE)
 
 
 @dataclass
@@ -94,16 +94,16 @@ async def _respond(
     with suppress(asyncio.IncompleteReadError, OSError):  # the client has left
         while True:
             head = await reader.readuntil(b"\r\n\r\n")
-            length = _LENGTH.search(head)
+            length = _CONTENT_LENGTH_PATTERN.search(head)
             body = await reader.readexactly(int(length[1]) if length else 0)
             method, path, _ = head.split(b" ", 2)
-            if path.startswith(HANGING.encode()):
+            if path.startswith(HANGING_PATH.encode()):
                 await _hang(counts, reader, is_push=method == b"POST")
                 break
             counts.pushes += 1
             counts.body_bytes += len(body)
             counts.last_at = time.monotonic()
-            writer.write(_CREATED)
+            writer.write(_CREATED_RESPONSE)
     writer.close()
 
 

@@ -2,7 +2,7 @@
 
 from rich.table import Table
 
-from benchmarks.harness import Result, Row, Sense
+from benchmarks.harness import Criterion, Result, Row
 
 _COLUMNS = (
     "row", "unit", "limit", "ours", "ratio", "interval", "CPU µs: limit", "ours", "ratio", "others",
@@ -21,48 +21,48 @@ def table() -> Table:
     return results_table
 
 
-def add(to: Table, result: Result) -> None:
+def add(results_table: Table, result: Result) -> None:
     row = result.row
     low, high = result.interval
-    to.add_row(
+    results_table.add_row(
         row.name,
         row.unit,
-        show(result.limit),
-        show(result.ours),
-        _mark(row, result.figure) + "*" * (not result.is_by_cpu),
-        f"{show(low)}…{show(high)}",
-        show(result.limit_cpu),
-        show(result.cpu),
+        format_number(result.baseline),
+        format_number(result.ours),
+        _format_figure(row, result.figure) + "*" * (not result.is_by_cpu),
+        f"{format_number(low)}…{format_number(high)}",
+        format_number(result.baseline_cpu),
+        format_number(result.cpu),
         "" if result.cpu_ratio is None else f"{result.cpu_ratio:.2f}" + "*" * result.is_by_cpu,
         "" if result.other_cores is None else f"{result.other_cores:.1f}",
-        _mark(row, row.gate),
-        _mark(row, row.goal),
-        {True: "[green]yes[/]", False: "[red]no[/]", None: ""}[result.held],
+        _format_figure(row, row.gate),
+        _format_figure(row, row.goal),
+        {True: "[green]yes[/]", False: "[red]no[/]", None: ""}[result.passed],
     )
 
 
 def describe(result: Result) -> str:
     """Returns one line, so that a run that is stopped leaves its results so far."""
     row = result.row
-    line = f"{row.name}: {show(result.ours)} {row.unit}"
+    line = f"{row.name}: {format_number(result.ours)} {row.unit}"
     if result.is_by_cpu:
-        line += f", {_mark(row, result.cpu_ratio)} of the baseline by CPU time"
-    elif row.sense is not Sense.WITHIN:
-        line += f", {_mark(row, result.figure)} against a baseline of {show(result.limit)}"
-    if result.held is None:
+        line += f", {_format_figure(row, result.cpu_ratio)} of the baseline by CPU time"
+    elif row.criterion is not Criterion.MAX_VALUE:
+        line += f", {_format_figure(row, result.figure)} against a baseline of {format_number(result.baseline)}"
+    if result.passed is None:
         return line
-    return f"{line}; {'holds' if result.held else 'MISSES'} its gate of {_mark(row, row.gate)}"
+    return f"{line}; {'holds' if result.passed else 'MISSES'} its gate of {_format_figure(row, row.gate)}"
 
 
-def _mark(row: Row, value: float | None) -> str:
+def _format_figure(row: Row, value: float | None) -> str:
     if value is None:
         return ""
-    if row.sense in (Sense.SHARE, Sense.SIZE):
+    if row.criterion in (Criterion.MIN_RATIO, Criterion.MAX_RATIO):
         return f"{value:.2f}"
-    return f"{'+' if row.sense is Sense.ADDED and value >= 0 else ''}{show(value)}"
+    return f"{'+' if row.criterion is Criterion.MAX_OVERHEAD and value >= 0 else ''}{format_number(value)}"
 
 
-def show(value: float | None) -> str:
+def format_number(value: float | None) -> str:
     if value is None:
         return ""
     return f"{value:,.0f}" if abs(value) >= 100 else f"{value:.3g}"

@@ -32,7 +32,7 @@ def _find() -> Iterator[tuple[int, str]]:
     [node] = manage(str(settings.RABBITMQ_URL), "GET", "nodes")
     yield int(node["os_pid"]), RABBITMQ
     elasticsearch = Connection(str(settings.ELASTICSEARCH_URL))
-    nodes = elasticsearch.ask_for_json(request("GET", "/_nodes/process"))["nodes"]
+    nodes = elasticsearch.fetch_json(request("GET", "/_nodes/process"))["nodes"]
     elasticsearch.close()
     [node] = nodes.values()
     yield node["process"]["id"], ELASTICSEARCH

@@ -15,7 +15,7 @@ _HANDSHAKE = (
     "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n"
     "Authorization: Bearer {token}\r\n\r\n"
 )
-_AT_ONCE = 250  # each waits a second for its greeting
+_MAX_CONCURRENT_HANDSHAKES = 250  # each waits a second for its greeting
 _DEADLINE_SECONDS = 30.0
 
 
@@ -61,7 +61,7 @@ class Sockets:
             raise CheckFailed("a socket did not get its text") from None
 
     async def _open(self, tokens: Iterable[str]) -> None:
-        slots = asyncio.Semaphore(_AT_ONCE)
+        slots = asyncio.Semaphore(_MAX_CONCURRENT_HANDSHAKES)
 
         async def connect(token: str) -> None:
             async with slots:

@@ -24,7 +24,7 @@ from benchmarks.datasets import (
     RankedAuthors,
     SocialGraph,
 )
-from benchmarks.http_load import CONNECTIONS, Check, Connection, Load, median_ms
+from benchmarks.http_load import CONNECTION_COUNT, Check, Connection, Load, median_ms
 from benchmarks.samples import NotReady, Sample
 from benchmarks.stopwatch import Stopwatch
 from deploy.local import claims, ports
@@ -43,7 +43,7 @@ from messaging.worker import workers
 T = TypeVar("T")
 
 SETTINGS = "benchmarks.settings"
-LIMIT_SETTINGS = "benchmarks.limit_settings"
+BASELINE_SETTINGS = "benchmarks.limit_settings"
 
 
 class Testbed:
@@ -106,7 +106,7 @@ class Testbed:
     def empty_redis(self) -> None:
         claims.empty_redis(self.redis)
 
-    def start_watch(self, *servers: str, here: bool = False) -> Stopwatch:
+    def start_stopwatch(self, *servers: str, here: bool = False) -> Stopwatch:
         """Counts the CPU time of our processes, and of the servers that take part in the work.
 
         `here` says that this process takes part, too. Servers in containers leave no CPU time.
@@ -122,7 +122,7 @@ class Testbed:
         self, connection: Connection, requests: Sequence[bytes], check: Check, *servers: str
     ) -> Sample:
         """Returns the median milliseconds of requests that are sent one at a time."""
-        watch = self.start_watch(*servers)
+        watch = self.start_stopwatch(*servers)
         milliseconds = median_ms(connection, requests, check)
         return replace(watch.stop(len(requests)), figure=milliseconds)
 
@@ -159,7 +159,7 @@ class Testbed:
         }
 
     @cached_property
-    def network(self) -> dict[str, str]:
+    def grpc_environment(self) -> dict[str, str]:
         """The environment of processes that call the services over gRPC. Starts both servers."""
         names = {"accounts": "USERS_GRPC", "tweets": "TWEETS_GRPC"}
         return {
@@ -188,7 +188,7 @@ class Testbed:
     def live(self) -> tuple[str, Process]:
         """Starts `manage.py run_live_server`, and returns its URL and process."""
         port = f"--port={ports.find_free()}"
-        process = self._start_in_scope("run_live_server", port, **self.network)
+        process = self._start_in_scope("run_live_server", port, **self.grpc_environment)
         return web_address(process), process
 
     def relay(self) -> Process:
@@ -198,7 +198,9 @@ class Testbed:
 
     def worker(self, service: str, **environment: str) -> Process:
         """Starts a worker that calls the services over gRPC."""
-        process = self._start_in_scope(f"run_{service}_worker", **self.network, **environment)
+        process = self._start_in_scope(
+            f"run_{service}_worker", **self.grpc_environment, **environment
+        )
         wait_for_worker(process, service)
         return process
 
@@ -214,11 +216,11 @@ class Testbed:
 
     # Direct connections
 
-    def connect(self, address: str) -> Connection:
-        return self.enter(closing(Connection(address)))
+    def connect(self, base_url: str) -> Connection:
+        return self.enter(closing(Connection(base_url)))
 
-    def load(self, address: str, *, connections: int = CONNECTIONS) -> Load:
-        return self.enter(closing(Load(address, connections=connections)))
+    def load(self, base_url: str, *, connections: int = CONNECTION_COUNT) -> Load:
+        return self.enter(closing(Load(base_url, connections=connections)))
 
     def sql(self) -> Any:
         """Returns a psycopg2 cursor. Every statement commits."""

@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 import redis
 from django.conf import settings
 
-from benchmarks.datasets import FOLLOWERS
+from benchmarks.datasets import FOLLOWER_COUNT
 from benchmarks.samples import CheckFailed, Sample, wait_until
 from benchmarks.server_pids import REDIS
 from benchmarks.testbed import Testbed
@@ -18,11 +18,11 @@ from common.ids import RANDOM_BITS
 from deploy.services import programs
 from feed.keys import timeline
 
-SHOWN = settings.FEED_SHOWN
-TOLERATED = SHOWN + 64
+TRIMMED_LENGTH = settings.FEED_SHOWN
+MAX_LENGTH = TRIMMED_LENGTH + 64
 # Pushes that a list may get before it is trimmed: a batch of messages, at most.
-_UNTRIMMED = 100
-_A_YEAR_AGO = (200_000_000_000 << RANDOM_BITS) - 1  # older than all entries that the rows push
+_MAX_UNTRIMMED_PUSHES = 100
+_OLD_ENTRY_ID = (200_000_000_000 << RANDOM_BITS) - 1  # older than all entries that the rows push
 
 
 def fill(client: redis.Redis, user_ids: Sequence[int]) -> None:
@@ -31,9 +31,9 @@ def fill(client: redis.Redis, user_ids: Sequence[int]) -> None:
 
 def _fill(client: redis.Redis, keys: Sequence[str]) -> None:
     """Creates lists of 800 to 864 entries, as trimming leaves them."""
-    lengths = range(SHOWN, TOLERATED + 1)
+    lengths = range(TRIMMED_LENGTH, MAX_LENGTH + 1)
     for length in lengths:
-        entries = [_A_YEAR_AGO - number * (1 << RANDOM_BITS) for number in range(length)]
+        entries = [_OLD_ENTRY_ID - number * (1 << RANDOM_BITS) for number in range(length)]
         client.delete(f"full:{length}")
         client.rpush(f"full:{length}", *entries)
     for names in batched(keys, 1000):
@@ -43,14 +43,14 @@ def _fill(client: redis.Redis, keys: Sequence[str]) -> None:
         pipeline.execute()
 
 
-_RANGE = 10_000  # ids per script
+_RANGE_SIZE = 10_000  # ids per script
 _DIGITS = 7  # the last digits of an id, which Lua counts; its numbers cannot hold a whole id
-_BEGIN_RANGE = """
+_CREATE_RANGE_LUA = """
 for n = tonumber(ARGV[2]), tonumber(ARGV[3]) do
   redis.call('RPUSH', 'feed:' .. ARGV[1] .. string.format('%07d', n), ARGV[4], '0')
 end
 """
-_COUNT_RANGE = """
+_COUNT_RANGE_LUA = """
 local count = 0
 for n = tonumber(ARGV[2]), tonumber(ARGV[3]) do
   local head = redis.call('LINDEX', 'feed:' .. ARGV[1] .. string.format('%07d', n), 0)
@@ -60,14 +60,14 @@ return count
 """
 
 
-def begin(client: redis.Redis, before_id: int, count: int) -> None:
+def create_short(client: redis.Redis, before_id: int, count: int) -> None:
     """Creates lists of one old entry for the `count` users after `before_id`."""
-    _for_ranges(client, _BEGIN_RANGE, before_id, count, _A_YEAR_AGO)
+    _for_ranges(client, _CREATE_RANGE_LUA, before_id, count, _OLD_ENTRY_ID)
 
 
-def count_headed(client: redis.Redis, before_id: int, count: int, entry_id: int) -> int:
+def count_starting_with(client: redis.Redis, before_id: int, count: int, entry_id: int) -> int:
     """Returns how many of these users have the entry at the head of their timeline."""
-    return sum(_for_ranges(client, _COUNT_RANGE, before_id, count, entry_id))
+    return sum(_for_ranges(client, _COUNT_RANGE_LUA, before_id, count, entry_id))
 
 
 def _for_ranges(
@@ -76,18 +76,18 @@ def _for_ranges(
     script = client.register_script(source)
     prefix = str(before_id)[:-_DIGITS]
     return [
-        script(args=[prefix, first, min(first + _RANGE - 1, count), entry_id]) or 0
-        for first in range(1, count + 1, _RANGE)
+        script(args=[prefix, first, min(first + _RANGE_SIZE - 1, count), entry_id]) or 0
+        for first in range(1, count + 1, _RANGE_SIZE)
     ]
 
 
-def is_headed(client: redis.Redis, user_id: int, entry_id: int) -> bool:
+def starts_with(client: redis.Redis, user_id: int, entry_id: int) -> bool:
     return client.lindex(timeline(user_id), 0) == str(entry_id).encode()
 
 
 def wait_for(client: redis.Redis, user_id: int, entry_id: int) -> None:
     """Waits until the entry is at the head of the user's timeline."""
-    has_arrived = partial(is_headed, client, user_id, entry_id)
+    has_arrived = partial(starts_with, client, user_id, entry_id)
     wait_until(has_arrived, problem="a tweet did not arrive", poll_seconds=0.001)
 
 
@@ -103,43 +103,43 @@ def check(client: redis.Redis, newest: Mapping[int, Collection[int]]) -> None:
             expected = {str(id).encode() for id in entries}
             if set(head[:-1]) != expected or head[-1] in expected:
                 raise CheckFailed("a timeline does not start with the new entries, once each")
-            if not SHOWN <= length <= TOLERATED + _UNTRIMMED:
+            if not TRIMMED_LENGTH <= length <= MAX_LENGTH + _MAX_UNTRIMMED_PUSHES:
                 raise CheckFailed(f"a timeline has {length} entries")
 
 
-def fill_limit(client: redis.Redis) -> None:
-    """Creates the lists of `lpush_limit`, as full as ours are at first."""
-    _fill(client, _limit_keys())
+def fill_baseline(client: redis.Redis) -> None:
+    """Creates the lists of `lpush_baseline`, as full as ours are at first."""
+    _fill(client, _baseline_keys())
 
 
-def lpush_limit(testbed: Testbed, tweets: int) -> Sample:
+def lpush_baseline(testbed: Testbed, tweets: int) -> Sample:
     """Runs redis-benchmark with one LPUSH per delivery, to the same number of lists."""
     program = programs.find("redis-benchmark")
     if program is None:
         raise CheckFailed(programs.describe_missing("redis-benchmark"))
-    pushes, before = tweets * FOLLOWERS, _entries(testbed.redis)
+    pushes, before = tweets * FOLLOWER_COUNT, _count_entries(testbed.redis)
     url = urlsplit(str(settings.REDIS_URL))
     command = [
         str(program), "-h", str(url.hostname), "-p", str(url.port),
         "--dbnum", url.path[1:] or "0", "-P", "1000", "-c", "1", "-n", str(pushes),
-        "-r", str(FOLLOWERS), "--csv", "LPUSH", "feed:__rand_int__", str(_A_YEAR_AGO),
+        "-r", str(FOLLOWER_COUNT), "--csv", "LPUSH", "feed:__rand_int__", str(_OLD_ENTRY_ID),
     ]  # fmt: skip
-    watch = testbed.start_watch(REDIS)
+    watch = testbed.start_stopwatch(REDIS)
     result = subprocess.run(command, capture_output=True, text=True, check=True)
     sample = watch.stop(pushes)
-    if _entries(testbed.redis) - before != pushes:
+    if _count_entries(testbed.redis) - before != pushes:
         raise CheckFailed("redis-benchmark did not push all entries")
     # redis-benchmark's own figure excludes its start-up time.
     return replace(sample, figure=float(result.stdout.splitlines()[-1].split(",")[1].strip('"')))
 
 
-def _limit_keys() -> list[str]:
+def _baseline_keys() -> list[str]:
     """Returns the keys as redis-benchmark expands `feed:__rand_int__`."""
-    return [f"feed:{number:012}" for number in range(FOLLOWERS)]
+    return [f"feed:{number:012}" for number in range(FOLLOWER_COUNT)]
 
 
-def _entries(client: redis.Redis) -> int:
+def _count_entries(client: redis.Redis) -> int:
     pipeline = client.pipeline(transaction=False)
-    for name in _limit_keys():
+    for name in _baseline_keys():
         pipeline.llen(name)
     return sum(pipeline.execute())

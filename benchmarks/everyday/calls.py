@@ -6,12 +6,12 @@ import time
 from collections.abc import Callable, Iterable, Sequence
 from typing import Any, NamedTuple
 
-from benchmarks.everyday.community import HASHTAG, Community, Member, Posted, write_text
+from benchmarks.everyday.community import HASHTAG, Community, Member, PostedTweet, write_text
 from benchmarks.http_load import Connection, request
 from benchmarks.samples import CheckFailed
 from common.ids import STATUS_ID_OFFSET
 
-PAGE = 20
+PAGE_SIZE = 20
 # The pause exceeds a batch's wait, so the events of each write are handled separately.
 WRITE_PAUSE_SECONDS = 0.12
 
@@ -33,7 +33,7 @@ def send(connection: Connection, exchanges: Sequence[Exchange]) -> None:
     """Sends one request at a time. Afterwards, it raises `CheckFailed` for a wrong response."""
     responses = []
     for exchange in exchanges:
-        responses.append(connection.ask(exchange.request))
+        responses.append(connection.fetch(exchange.request))
         if exchange.is_write:
             time.sleep(WRITE_PAUSE_SECONDS)
     for exchange, response in zip(exchanges, responses, strict=True):
@@ -73,7 +73,7 @@ def thread(site: Community, member: Member) -> Exchange:
 
 def notifications(site: Community, member: Member) -> Exchange:
     return Exchange(
-        _get(f"/api/v1/notifications?limit={PAGE}", member.app),
+        _get(f"/api/v1/notifications?limit={PAGE_SIZE}", member.app),
         lambda body: sorted(_read_ids(item["status"] for item in json.loads(body))),
         member.notified_of,
     )
@@ -128,7 +128,7 @@ def api_thread(site: Community, member: Member) -> Exchange:
 
 def api_notifications(site: Community, member: Member) -> Exchange:
     return Exchange(
-        _get(f"/users/me/notifications?limit={PAGE}", member.api),
+        _get(f"/users/me/notifications?limit={PAGE_SIZE}", member.api),
         lambda body: sorted(_read_ids(item["tweet"] for item in json.loads(body)["notifications"])),
         member.notified_of,
     )
@@ -179,12 +179,12 @@ def _get(path: str, headers: dict[str, str]) -> bytes:
 
 
 def _list_statuses(path: str, member: Member, ids: list[int]) -> Exchange:
-    raw_request = _get(f"/api/v1/{path}?limit={PAGE}", member.app)
+    raw_request = _get(f"/api/v1/{path}?limit={PAGE_SIZE}", member.app)
     return Exchange(raw_request, lambda body: _read_ids(json.loads(body)), ids)
 
 
 def _list_tweets(path: str, member: Member, ids: list[int], key: str = "tweets") -> Exchange:
-    raw_request = _get(f"{path}?limit={PAGE}", member.api)
+    raw_request = _get(f"{path}?limit={PAGE_SIZE}", member.api)
     return Exchange(raw_request, lambda body: _read_ids(json.loads(body)[key]), ids)
 
 
@@ -209,8 +209,8 @@ def _choose_like(site: Community) -> tuple[int, Member]:
     return tweet.id, site.after(site.members[tweet.author], -1)
 
 
-def _newest(tweets: Sequence[Posted]) -> list[int]:
-    return [tweet.id for tweet in reversed(tweets[-PAGE:])]
+def _newest(tweets: Sequence[PostedTweet]) -> list[int]:
+    return [tweet.id for tweet in reversed(tweets[-PAGE_SIZE:])]
 
 
 def _home_ids(site: Community, reader: Member) -> list[int]:

@@ -8,13 +8,13 @@ import httpx
 
 from benchmarks.http_load import bearer
 
-MEMBERS, FOLLOWED, TWEETS, REPLIES = 24, 12, 1200, 10
+MEMBER_COUNT, FOLLOWS_PER_MEMBER, TWEET_COUNT, REPLIES_PER_THREAD = 24, 12, 1200, 10
 HASHTAG = "harbour"
 _PASSWORD = "ferry-to-the-islands"
 _TEXT = "The ferry left on time today, and the whole deck watched the lights go out along the coast"
 
 
-class Posted(NamedTuple):
+class PostedTweet(NamedTuple):
     id: int
     author: int  # the member's number
     text: str
@@ -31,11 +31,11 @@ class Member:
     api: dict[str, str]
     app: dict[str, str]
     browser: dict[str, str]
-    thread_id: int = 0  # the member's tweet with `REPLIES` replies
+    thread_id: int = 0  # the member's tweet with `REPLIES_PER_THREAD` replies
     notified_of: list[int] = field(default_factory=list)  # tweets that were liked, and replies
 
     def follows(self, number: int) -> bool:
-        return 0 < (number - self.number) % MEMBERS <= FOLLOWED
+        return 0 < (number - self.number) % MEMBER_COUNT <= FOLLOWS_PER_MEMBER
 
 
 class Community:
@@ -43,26 +43,32 @@ class Community:
 
     def __init__(self, client: httpx.Client) -> None:
         self._client = client
-        self.tweets: list[Posted] = []  # the oldest first
+        self.tweets: list[PostedTweet] = []  # the oldest first
         app = self._post(
             "/api/v1/apps", client_name="Bench", redirect_uris="app://", scopes="read write"
         )
-        self.members = [self._register(number, app) for number in range(MEMBERS)]
+        self.members = [self._register(number, app) for number in range(MEMBER_COUNT)]
         for member, other in product(self.members, repeat=2):
             if member.follows(other.number):
                 self._post(f"/api/v1/accounts/{other.id}/follow", member.app)
         for member in self.members:
             self._write_thread(member)
-        while len(self.tweets) < TWEETS:
-            self._write(self.members[len(self.tweets) % MEMBERS])
-        for position, tweet in enumerate(self.tweets[-MEMBERS * REPLIES :]):
+        while len(self.tweets) < TWEET_COUNT:
+            self._write(self.members[len(self.tweets) % MEMBER_COUNT])
+        for position, tweet in enumerate(self.tweets[-MEMBER_COUNT * REPLIES_PER_THREAD :]):
             author = self.members[tweet.author]
-            self._post(f"/tweet/{tweet.id}/like", self.after(author, 1 + position // MEMBERS).api)
+            self._post(
+                f"/tweet/{tweet.id}/like", self.after(author, 1 + position // MEMBER_COUNT).api
+            )
             author.notified_of.append(tweet.id)
-        self.unliked = [tweet for tweet in self.tweets[: -MEMBERS * REPLIES] if not tweet.parent_id]
+        self.unliked = [
+            tweet
+            for tweet in self.tweets[: -MEMBER_COUNT * REPLIES_PER_THREAD]
+            if not tweet.parent_id
+        ]
 
     def after(self, member: Member, steps: int = 1) -> Member:
-        return self.members[(member.number + steps) % MEMBERS]
+        return self.members[(member.number + steps) % MEMBER_COUNT]
 
     def renew_tokens(self) -> None:
         """Refreshes the access tokens, which last for only 15 minutes."""
@@ -98,14 +104,14 @@ class Community:
 
     def _write_thread(self, author: Member) -> None:
         author.thread_id = self._write(author)
-        for steps in range(1, REPLIES + 1):
+        for steps in range(1, REPLIES_PER_THREAD + 1):
             author.notified_of.append(self._write(self.after(author, steps), author.thread_id))
 
     def _write(self, author: Member, parent_id: int | None = None) -> int:
         text = write_text(len(self.tweets))
         path = f"/tweet/{parent_id}/reply" if parent_id else "/tweet"
         id = int(self._post(path, author.api, content=text)["tweet"]["id"])
-        self.tweets.append(Posted(id, author.number, text, parent_id))
+        self.tweets.append(PostedTweet(id, author.number, text, parent_id))
         return id
 
     def _post(self, path: str, headers: dict[str, str] | None = None, **body: str) -> Any:

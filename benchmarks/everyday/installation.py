@@ -17,7 +17,7 @@ from deploy.local.readiness import web_address
 from twitter_project.installing.variables import PRODUCTION
 
 _COMMAND_SECONDS = 300
-_HAS_WORK = """
+_HAS_WORK_SQL = """
 SELECT EXISTS (SELECT FROM messaging_outboxevent WHERE published_at IS NULL)
     OR EXISTS (SELECT FROM messaging_queuedmessage)
 """
@@ -25,7 +25,7 @@ SELECT EXISTS (SELECT FROM messaging_outboxevent WHERE published_at IS NULL)
 
 @dataclass(frozen=True)
 class Installation:
-    address: str
+    url: str
     process: Process
     database: psycopg2.extensions.cursor
 
@@ -33,7 +33,7 @@ class Installation:
         wait_until(self._is_idle, problem="the workers did not finish", poll_seconds=0.05)
 
     def _is_idle(self) -> bool:
-        self.database.execute(_HAS_WORK)
+        self.database.execute(_HAS_WORK_SQL)
         return self.database.fetchone() == (False,)
 
 

@@ -10,10 +10,10 @@ from django.urls import URLPattern, URLResolver, get_resolver, resolve
 from mastodon_api.endpoints import DECLARED
 from web.urls import ACTIONS
 
-_WRITE = re.compile(r"(\* )?(\S+) ([A-Z]+) (\S+) ?(.*?)(?: ?> (\w+)=(\S+))?")
+_WRITE_CASE_PATTERN = re.compile(r"(\* )?(\S+) ([A-Z]+) (\S+) ?(.*?)(?: ?> (\w+)=(\S+))?")
 _METHODS = ("GET", "POST", "PUT", "PATCH", "DELETE")
 # These routes keep a connection open or send a file, and read no table.
-_WITHOUT_CASE = {("GET", "live"), ("GET", "live/events"), ("GET", "static/<path:path>")}
+_EXEMPT_ROUTES = {("GET", "live"), ("GET", "live/events"), ("GET", "static/<path:path>")}
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -27,7 +27,7 @@ class Case:
     body: str = ""
     is_linear: bool = False  # inherently linear, so the cost is compared per unit
     cap: int = 0  # its row limit, if the smaller site's tables have fewer pages
-    keeps: tuple[str, str] | None = None  # a new name, and the path to its value in the response
+    capture: tuple[str, str] | None = None  # a new name, and the path to its value in the response
 
     def __str__(self) -> str:
         return f"{self.person} {self.method} {self.path} {self.body}".strip()
@@ -44,12 +44,17 @@ def list_reads() -> Iterator[Case]:
 
 def list_writes() -> Iterator[Case]:
     for line in _lines("writes.txt"):
-        match = _WRITE.fullmatch(line)
+        match = _WRITE_CASE_PATTERN.fullmatch(line)
         assert match, line
         star, person, method, path, body, name, source = match.groups()
         capture = (name, source) if name else None
         yield Case(
-            person=person, method=method, path=path, body=body, is_linear=bool(star), keeps=capture
+            person=person,
+            method=method,
+            path=path,
+            body=body,
+            is_linear=bool(star),
+            capture=capture,
         )
 
 
@@ -74,7 +79,7 @@ def find_missing(cases: Iterable[Case]) -> list[str]:
     missing = (
         {*_list_routes(get_resolver().url_patterns), *mastodon_routes}
         - covered_routes
-        - _WITHOUT_CASE
+        - _EXEMPT_ROUTES
     )
     missing -= set(_list_absent())
     return sorted(f"{method} /{route}" for method, route in missing)

@@ -18,7 +18,7 @@ from benchmarks.samples import CheckFailed
 SCALE = 10
 GATE = 3.0
 # Fewer buffers count as this many. One more index level can turn two buffers into four.
-FEW_BUFFERS = 100
+MIN_BUFFERS = 100
 
 
 @dataclass(frozen=True, order=True)
@@ -36,7 +36,7 @@ class Growth:
         return f"{self.ratio:.1f}x {self.name}: {self.small:,.0f} to {self.large:,.0f} {unit}"
 
 
-def compare(people: int, *, few_buffers: int = FEW_BUFFERS) -> list[Growth]:
+def compare(people: int, *, min_buffers: int = MIN_BUFFERS) -> list[Growth]:
     """Returns each case's growth, worst first. Empties the Redis database.
 
     `people` is the number of users on the smaller site.
@@ -44,10 +44,12 @@ def compare(people: int, *, few_buffers: int = FEW_BUFFERS) -> list[Growth]:
     if missing := cases.find_missing([*cases.list_reads(), *cases.list_writes()]):
         raise CheckFailed(f"benchmarks/growth has no case for {', '.join(missing)}")
     pairs = zip(measure(people, 1), measure(people, SCALE), strict=True)
-    return sorted((_grow(small, large, few_buffers) for small, large in pairs), reverse=True)
+    return sorted(
+        (_compute_growth(small, large, min_buffers) for small, large in pairs), reverse=True
+    )
 
 
-def _grow(small: Cost, large: Cost, min_buffers: int) -> Growth:
+def _compute_growth(small: Cost, large: Cost, min_buffers: int) -> Growth:
     base_cost = small.figure if small.is_cpu else max(small.figure, small.cap, min_buffers)
     ratio = large.figure / base_cost / (SCALE if small.is_linear else 1)
     return Growth(ratio, small.name, small.figure, large.figure, small.is_cpu)

@@ -24,11 +24,11 @@ ENTRIES_PER_PERSON = 20
 PASSWORD = "password"
 
 _AGE_MS = 3 * 365 * 86_400_000
-_FILE = "files/1-same.jpg"  # all attachments share this file
+_IMAGE_KEY = "files/1-same.jpg"  # all attachments share this file
 
 # Pairs of statements for before and after the load. Required columns get a default, so that
 # site.sql names only those that matter. The indexes of large tables are built at the end.
-_AROUND = """
+_BEFORE_AND_AFTER_SQL = """
 SELECT
     format('ALTER TABLE %s ALTER %I SET DEFAULT %L', table_name, column_name,
         CASE WHEN data_type ~ 'text|char' THEN '' ELSE '0' END),
@@ -44,7 +44,7 @@ UNION ALL
 SELECT format('ALTER TABLE %I SET (autovacuum_enabled = off)', tablename), 'SELECT'
 FROM pg_tables WHERE schemaname = 'public'
 """
-_PUBLIC_TWEETS = """
+_PUBLIC_TWEETS_SQL = """
 SELECT id, user_id, content, media <> '', parent_user_id FROM tweets_tweet
 WHERE visibility = 'public' AND repost_of_id IS NULL AND id > %s ORDER BY id LIMIT 20000
 """
@@ -57,7 +57,7 @@ def fill(*, people: int, smallest: int) -> None:
 
 
 def _fill_database(people: int, smallest: int) -> None:
-    image_path = Path(settings.MEDIA_ROOT, _FILE)
+    image_path = Path(settings.MEDIA_ROOT, _IMAGE_KEY)
     image_path.parent.mkdir(parents=True, exist_ok=True)
     Image.radial_gradient("L").resize((640, 480)).save(image_path)
     entries = ENTRIES_PER_PERSON * people
@@ -70,14 +70,14 @@ def _fill_database(people: int, smallest: int) -> None:
         STEP=_AGE_MS // entries,
         BACKFILL=backfill.VERSION,
         PASSWORD=make_password(PASSWORD),
-        KEY=_FILE,
+        KEY=_IMAGE_KEY,
         BYTES=image_path.stat().st_size,
-        SIGNATURE=hmac.digest(b"same", f"0 {_FILE}".encode(), "sha256")[:16].hex(),
+        SIGNATURE=hmac.digest(b"same", f"0 {_IMAGE_KEY}".encode(), "sha256")[:16].hex(),
     )
     with atomic("tweets"), connection.cursor() as cursor:
         cursor.execute("SET LOCAL work_mem = '200MB'; SET LOCAL maintenance_work_mem = '200MB'")
         cursor.execute("SET LOCAL jit = off; SET CONSTRAINTS ALL IMMEDIATE")
-        cursor.execute(_AROUND)
+        cursor.execute(_BEFORE_AND_AFTER_SQL)
         before, after = zip(*cursor.fetchall(), strict=True)
         for statement in filter(str.strip, [*before, *script.split(";\n"), *after]):
             cursor.execute(statement)
@@ -92,7 +92,7 @@ def _fill_index() -> None:
     tokens = cache(lambda word: " ".join(analysis.tokens(word)))
     with closing(sqlite3.connect(settings.SEARCH_INDEX["path"])) as file:
         after_id = 0
-        while rows := execute("tweets", _PUBLIC_TWEETS, [after_id]):
+        while rows := execute("tweets", _PUBLIC_TWEETS_SQL, [after_id]):
             entries, words, traits = [], [], []
             for id, user_id, content, has_media, parent_user_id in rows:
                 ms = (id >> RANDOM_BITS) + EPOCH_MS

@@ -52,15 +52,15 @@ CAPS = {
     "tweets.admin.MAX_ROWS": 100,
 }
 
-_BUFFERS = """
+_BUFFERS_SQL = """
 SELECT sum(pg_stat_get_blocks_fetched(oid))::bigint FROM pg_class
 WHERE relnamespace = 'public'::regnamespace
 """
 # Autovacuum is off here, and handlers empty these tables. The next case would read their dead rows.
-_VACUUM = "VACUUM messaging_queuedmessage, messaging_outboxevent, notifications_request"
-_SEARCHES = 5  # the fastest run counts
-_NAMED = ("retired", "bot", "locked", "talker")
-_IN_SQL = {
+_VACUUM_SQL = "VACUUM messaging_queuedmessage, messaging_outboxevent, notifications_request"
+_SEARCH_REPEATS = 5  # the fastest run counts
+_NAMED_USERS = ("retired", "bot", "locked", "talker")
+_SQL_BY_NAME = {
     "root": "(SELECT tweet_id FROM moderation_snapshot LIMIT 1)",
     "middle": "(SELECT tweet_id FROM moderation_snapshot LIMIT 1) - 1",
     "day": "at(tid(0))::date + 700",
@@ -71,7 +71,7 @@ _IN_SQL = {
     "star": "uid(1)",
     "plain": "uid(5)",
     "listener": "uid(9)",
-    **{name: f"id FROM accounts_user WHERE username = '{name}'" for name in _NAMED},
+    **{name: f"id FROM accounts_user WHERE username = '{name}'" for name in _NAMED_USERS},
     "asker": "max(user_id) FROM accounts_followrequest",
     "newest_client": "client_id FROM accounts_app ORDER BY id DESC LIMIT 1",
     "device_key": "p256dh FROM notifications_subscription LIMIT 1",
@@ -96,7 +96,7 @@ _IN_SQL = {
 }
 
 
-_refused: dict[str, str] = {}  # by case
+_error_responses: dict[str, str] = {}  # by case
 
 
 class Cost(NamedTuple):
@@ -111,8 +111,8 @@ class _Names(dict[str, Any]):
     """The values of `$names`. Those that no case has captured are looked up each time."""
 
     def __missing__(self, name: str) -> Any:
-        if name in _IN_SQL:
-            return execute("tweets", f"SELECT {_IN_SQL[name]}", [])[0][0]
+        if name in _SQL_BY_NAME:
+            return execute("tweets", f"SELECT {_SQL_BY_NAME[name]}", [])[0][0]
         user = User.objects.get(username="joiner")
         if name == "reset":
             return recovery.make_link(user)
@@ -132,8 +132,8 @@ def main(smallest: int, scale: int, file: Path) -> None:
         connection.close_at = None
         file.write_text(json.dumps(list(_measure_all(_Names()))))
         connection.close()
-    if _refused:
-        sys.exit("\n".join(f"{case}: {response}" for case, response in _refused.items()))
+    if _error_responses:
+        sys.exit("\n".join(f"{case}: {response}" for case, response in _error_responses.items()))
 
 
 def _measure_all(names: _Names) -> Iterator[Cost]:
@@ -165,7 +165,7 @@ def _measure_read(case: Case, names: _Names) -> Iterator[Cost]:
     yield Cost(f"{case} (cold)", _count_buffers(send), case.is_linear, cap=case.cap)
     yield Cost(str(case), _count_buffers(send), case.is_linear, cap=case.cap)
     if case.path.startswith("/search?"):
-        ms = min(_time(send) for _ in range(_SEARCHES))
+        ms = min(_time(send) for _ in range(_SEARCH_REPEATS))
         yield Cost(f"{case} (CPU)", ms, case.is_linear, is_cpu=True)
 
 
@@ -173,7 +173,7 @@ def _measure_writes(writes: list[Case], names: _Names) -> Iterator[Cost]:
     for case in writes:
         yield Cost(str(case), _count_buffers(_prepare(case, names)))
         yield Cost(f"{case} (handlers)", _count_buffers(_handle_all), case.is_linear)
-        execute("tweets", _VACUUM, [])
+        execute("tweets", _VACUUM_SQL, [])
 
 
 def _prepare(case: Case, names: _Names) -> Callable[[], None]:
@@ -195,9 +195,9 @@ def _prepare(case: Case, names: _Names) -> Callable[[], None]:
     def send() -> None:
         response = request()
         if response.status_code >= 400:
-            _refused[str(case)] = f"{response.status_code} {response.content[:200]!r}"
-        elif case.keeps:
-            name, source = case.keeps
+            _error_responses[str(case)] = f"{response.status_code} {response.content[:200]!r}"
+        elif case.capture:
+            name, source = case.capture
             names[name] = reduce(lambda value, key: value[key], source.split("."), response.json())
 
     return send
@@ -271,7 +271,7 @@ def _count_buffers(work: Callable[[], None]) -> int:
 def _read_buffers() -> int:
     """Returns how many buffers of our tables and indexes this database has read so far."""
     execute("tweets", "SELECT pg_stat_force_next_flush()", [])
-    return int(execute("tweets", _BUFFERS, [])[0][0])
+    return int(execute("tweets", _BUFFERS_SQL, [])[0][0])
 
 
 def _time(work: Callable[[], None]) -> float:

@@ -12,7 +12,7 @@ from benchmarks.command import FAILURES
 from benchmarks.harness import find_median
 from benchmarks.peers import home, ours, stream
 from benchmarks.peers.sides import FANOUT, PAGE, TWEET
-from benchmarks.report import show
+from benchmarks.report import format_number
 from benchmarks.samples import NotReady, Sample
 from benchmarks.testbed import Testbed
 from deploy.local.readiness import find_server_problem
@@ -114,12 +114,14 @@ def _table(measurements: Mapping[str, Rounds]) -> Table:
                 for our_sample, side in pairs
                 if our_sample.cost and side.cost
             ]
-            rate = show(find_median(side.figure for _, side in pairs))
-            cpu = show(find_median(side.micros for _, side in costs))
+            rate = format_number(find_median(side.figure for _, side in pairs))
+            cpu = format_number(find_median(side.micros for _, side in costs))
             if name == "ours":
                 table.add_row(quantity, name, rate, unit, cpu, work)
                 continue
             speedup = find_median(our_sample.figure / side.figure for our_sample, side in pairs)
             cpu_ratio = find_median(side.micros / our_sample.micros for our_sample, side in costs)
-            table.add_row("", name, rate, unit, cpu, work, show(speedup), show(cpu_ratio))
+            table.add_row(
+                "", name, rate, unit, cpu, work, format_number(speedup), format_number(cpu_ratio)
+            )
     return table

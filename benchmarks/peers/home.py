@@ -16,7 +16,7 @@ from benchmarks.datasets import newest_entries
 from benchmarks.http_load import Connection, bearer, expect_bodies, post_request, request
 from benchmarks.peers import venvs
 from benchmarks.peers.ours import expect_created, quiet_authors
-from benchmarks.peers.sides import FANOUT, PAGE, READERS, THREADS, TWEET, WORKERS, Side, send
+from benchmarks.peers.sides import FANOUT, PAGE, READER_COUNT, THREADS, TWEET, WORKERS, Side, send
 from benchmarks.samples import CheckFailed, NotReady, Sample, wait_until
 from benchmarks.server_pids import POSTGRES, RABBITMQ, REDIS
 from benchmarks.testbed import Testbed
@@ -25,7 +25,7 @@ from deploy.local import ports
 _FOLDER = venvs.FOLDER / "home_timeline"
 _QUEUE = "celery"
 
-_COPY = """
+_COPY_SQL = """
 INSERT INTO peer.timeline_user (id, password, is_superuser, username, first_name, last_name, email,
         is_staff, is_active, date_joined)
     SELECT id, '', false, username, display_name, '', email, false, true, created_at
@@ -48,7 +48,7 @@ def start(testbed: Testbed) -> Side:
     """Starts gunicorn and a Celery worker on the same servers, with the same users, follows and
     tweets.
     """
-    readers = testbed.social_graph.readers(READERS)
+    readers = testbed.social_graph.readers(READER_COUNT)
     authors, followed = quiet_authors(testbed)
     popular = User(id=testbed.popular_author.author_id)
     environment = {
@@ -68,13 +68,13 @@ def start(testbed: Testbed) -> Side:
     pages = [request("GET", "/feed", headers=bearer(token(user))) for user in readers]
     bodies = []
     for user, page_request in zip(readers, pages, strict=True):
-        tweet_ids = [row["tweet"]["id"] for row in connection.ask_for_json(page_request)["results"]]
+        tweet_ids = [row["tweet"]["id"] for row in connection.fetch_json(page_request)["results"]]
         if tweet_ids != newest_entries(user.id, len(tweet_ids)):
             raise CheckFailed(f"the peer's feed of {user} differs from the database")
-        bodies.append(connection.ask(page_request).body)
+        bodies.append(connection.fetch(page_request).body)
 
     def page() -> Sample:
-        watch = testbed.start_watch(POSTGRES, REDIS, RABBITMQ)
+        watch = testbed.start_stopwatch(POSTGRES, REDIS, RABBITMQ)
         return watch.stop(send(url, pages, expect_bodies(bodies)))
 
     cursor.execute("SELECT max(id) FROM peer.timeline_tweet")
@@ -97,13 +97,13 @@ def start(testbed: Testbed) -> Side:
 
     def post_as(user: User) -> None:
         with closing(Connection(url)) as connection:
-            expect_created(0, connection.ask(post_request(token(user))))
+            expect_created(0, connection.fetch(post_request(token(user))))
 
     posts = [post_request(token(author)) for author in authors]
     follower_count = len(testbed.ranked_authors.follower_ids[followed.id])
 
     def tweet() -> Sample:
-        watch = testbed.start_watch(POSTGRES, REDIS, RABBITMQ)
+        watch = testbed.start_stopwatch(POSTGRES, REDIS, RABBITMQ)
         count = send(url, posts, expect_created) + 1
         post_as(followed)
         wait_for_entries(count + follower_count)
@@ -113,7 +113,7 @@ def start(testbed: Testbed) -> Side:
 
     def fanout() -> Sample:
         deliveries = len(testbed.popular_author.follower_ids)
-        watch = testbed.start_watch(POSTGRES, REDIS, RABBITMQ)
+        watch = testbed.start_stopwatch(POSTGRES, REDIS, RABBITMQ)
         post_as(popular)
         wait_for_entries(deliveries + 1)
         sample = watch.stop(deliveries)
@@ -142,7 +142,7 @@ def _running(environment: Mapping[str, str], cursor: Any) -> Iterator[str]:
     with venvs.running(django, folder=_FOLDER, environment=environment) as migrating:
         if migrating.wait(60) != 0:
             raise NotReady("migrate failed")
-    cursor.execute(_COPY)
+    cursor.execute(_COPY_SQL)
     with (
         venvs.running(web, folder=_FOLDER, environment=environment),
         venvs.running(worker, folder=_FOLDER, environment=environment),

@@ -5,16 +5,16 @@ from collections.abc import Sequence
 from accounts.models import User
 from benchmarks import timelines
 from benchmarks.datasets import token
-from benchmarks.http_load import Answer, expect_bodies, post_request
+from benchmarks.http_load import Response, expect_bodies, post_request
 from benchmarks.peers.sides import (
     FANOUT,
     PAGE,
-    READERS,
+    READER_COUNT,
     THREADS,
     TWEET,
     WORKERS,
     Side,
-    ask_for_json,
+    fetch_json,
     send,
 )
 from benchmarks.rows.feed import read_feeds
@@ -22,11 +22,11 @@ from benchmarks.samples import CheckFailed, Sample, wait_until
 from benchmarks.server_pids import POSTGRES, RABBITMQ, REDIS
 from benchmarks.testbed import Testbed
 
-TWEETS = 20  # posted by the popular author
+TWEETS_PER_ROUND = 20  # posted by the popular author
 
 
 def start(testbed: Testbed) -> Side:
-    readers = testbed.social_graph.readers(READERS)
+    readers = testbed.social_graph.readers(READER_COUNT)
     follower_ids = testbed.popular_author.follower_ids
     timelines.fill(testbed.redis, follower_ids)
     url, _ = testbed.web(workers=WORKERS, threads=THREADS)
@@ -37,7 +37,7 @@ def start(testbed: Testbed) -> Side:
     pages, bodies = read_feeds(testbed, url, readers)
 
     def page() -> Sample:
-        watch = testbed.start_watch(POSTGRES, REDIS, RABBITMQ)
+        watch = testbed.start_stopwatch(POSTGRES, REDIS, RABBITMQ)
         return watch.stop(send(url, pages, expect_bodies(bodies)))
 
     authors, followed = quiet_authors(testbed)
@@ -45,9 +45,9 @@ def start(testbed: Testbed) -> Side:
 
     def tweet() -> Sample:
         before = _count_tweets([*authors, followed])
-        watch = testbed.start_watch(POSTGRES, REDIS, RABBITMQ)
+        watch = testbed.start_stopwatch(POSTGRES, REDIS, RABBITMQ)
         count = send(url, posts, expect_created) + 1
-        last = ask_for_json(url, post_request(token(followed)))["tweet"]["id"]
+        last = fetch_json(url, post_request(token(followed)))["tweet"]["id"]
         last_follower = testbed.ranked_authors.follower_ids[followed.id][-1]
         timelines.wait_for(testbed.redis, last_follower, int(last))
         _wait_for_tweets([*authors, followed], before + count)
@@ -56,11 +56,11 @@ def start(testbed: Testbed) -> Side:
     popular_post = post_request(token(User(id=testbed.popular_author.author_id)))
 
     def fanout() -> Sample:
-        watch = testbed.start_watch(POSTGRES, REDIS, RABBITMQ)
-        responses = [ask_for_json(url, popular_post) for _ in range(TWEETS)]
+        watch = testbed.start_stopwatch(POSTGRES, REDIS, RABBITMQ)
+        responses = [fetch_json(url, popular_post) for _ in range(TWEETS_PER_ROUND)]
         entries = [int(response["tweet"]["id"]) for response in responses]
         timelines.wait_for(testbed.redis, follower_ids[-1], entries[-1])
-        sample = watch.stop(TWEETS * len(follower_ids))
+        sample = watch.stop(TWEETS_PER_ROUND * len(follower_ids))
         timelines.check(testbed.redis, dict.fromkeys(follower_ids, entries))
         return sample
 
@@ -77,7 +77,7 @@ def quiet_authors(testbed: Testbed) -> tuple[list[User], User]:
     return [users[id] for id in followers if not followers[id]], users[least_followed_id]
 
 
-def expect_created(_: int, response: Answer) -> None:
+def expect_created(_: int, response: Response) -> None:
     if response.status not in (200, 201):
         raise CheckFailed(f"a POST was answered with {response.status}: {response.body[:200]!r}")
 

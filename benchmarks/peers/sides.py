@@ -17,18 +17,18 @@ class Side:
 
 PAGE, TWEET, FANOUT = "feed page", "tweet", "fan-out"
 
-SECONDS = 1.0
+ROUND_SECONDS = 1.0
 WORKERS, THREADS, CONNECTIONS = 2, 4, 16
-READERS = 100
-LIMIT = 20  # tweets on a page
+READER_COUNT = 100
+PAGE_SIZE = 20  # tweets on a page
 
 
-def send(address: str, requests: Sequence[bytes], check: Check) -> int:
+def send(url: str, requests: Sequence[bytes], check: Check) -> int:
     """Returns the number of responses. Opens new connections, as servers close idle connections."""
-    with closing(Load(address, connections=CONNECTIONS)) as load:
-        return load.run(requests, SECONDS, check)
+    with closing(Load(url, connections=CONNECTIONS)) as load:
+        return load.run(requests, ROUND_SECONDS, check)
 
 
-def ask_for_json(url: str, request: bytes) -> Any:
+def fetch_json(url: str, request: bytes) -> Any:
     with closing(Connection(url)) as connection:
-        return connection.ask_for_json(request)
+        return connection.fetch_json(request)

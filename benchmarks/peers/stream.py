@@ -8,7 +8,7 @@ from typing import Any
 from django.conf import settings
 
 from benchmarks.peers import venvs
-from benchmarks.peers.sides import FANOUT, LIMIT, PAGE, READERS, Side
+from benchmarks.peers.sides import FANOUT, PAGE, PAGE_SIZE, READER_COUNT, Side
 from benchmarks.samples import CheckFailed, Sample
 from benchmarks.server_pids import REDIS
 from benchmarks.testbed import Testbed
@@ -16,7 +16,7 @@ from benchmarks.testbed import Testbed
 _SCRIPT = "fan_out.py"
 _OLD_AUTHOR = 1
 _OLD_TWEETS = 100  # a timeline's length by default
-_READS = 5  # in a round
+_READS_PER_READER = 5  # in a round
 
 
 def start(testbed: Testbed) -> Side:
@@ -51,19 +51,22 @@ def start(testbed: Testbed) -> Side:
     for key in others:
         pipeline.copy(first, key)
     pipeline.execute()
-    read = ("read", {"user_ids": list(follower_ids[:READERS]) * _READS, "limit": LIMIT})
+    read = (
+        "read",
+        {"user_ids": list(follower_ids[:READER_COUNT]) * _READS_PER_READER, "limit": PAGE_SIZE},
+    )
 
     def page() -> Sample:
-        watch = testbed.start_watch(REDIS)
+        watch = testbed.start_stopwatch(REDIS)
         lengths = call_peer(read)
-        sample = watch.stop(READERS * _READS)
-        if set(lengths) != {LIMIT}:
+        sample = watch.stop(READER_COUNT * _READS_PER_READER)
+        if set(lengths) != {PAGE_SIZE}:
             raise CheckFailed("a page of Stream-Framework is not full")
         return sample
 
     def fanout() -> Sample:
         before = _newest(testbed, keys)
-        watch = testbed.start_watch(REDIS)
+        watch = testbed.start_stopwatch(REDIS)
         post(author_id)
         sample = watch.stop(len(follower_ids))
         after = _newest(testbed, keys)

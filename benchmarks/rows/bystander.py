@@ -10,7 +10,7 @@ from accounts import services as accounts
 from accounts.models import Follow
 from benchmarks import timelines
 from benchmarks.datasets import LargeAccount
-from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.rows.delivery import start_delivering
 from benchmarks.samples import Sample, wait_until
 from benchmarks.testbed import Testbed
@@ -21,16 +21,16 @@ from messaging.models import OutboxEvent
 from tweets import services as tweets
 from tweets.models import Tweet
 
-SIZE = 20_000  # entries, and followers
+ACCOUNT_SIZE = 20_000  # entries, and followers
 OLD_TWEETS = 2000
-_AT_ONCE = 20  # deletes far faster than the API's rate limit allows
+_DELETE_BATCH_SIZE = 20  # deletes far faster than the API's rate limit allows
 _RESTORATIONS = 10  # a single restoration ends before there are enough samples
-_SAMPLES = 20
+_MIN_SAMPLES = 20
 _POLL_SECONDS = 0.02  # faster polling would take a core from the workers
 
 
 def prepare(testbed: Testbed) -> Comparison:
-    large = LargeAccount.make(SIZE)
+    large = LargeAccount.make(ACCOUNT_SIZE)
     deliver = start_delivering(testbed, poll_seconds=_POLL_SECONDS)
     for service in ("tweets", "search", "notifications"):
         testbed.worker(service)
@@ -51,15 +51,16 @@ def prepare(testbed: Testbed) -> Comparison:
 
     def delete_old_tweets() -> None:
         for ids in batched(
-            account_tweets.order_by("id").values_list("id", flat=True)[:OLD_TWEETS], _AT_ONCE
+            account_tweets.order_by("id").values_list("id", flat=True)[:OLD_TWEETS],
+            _DELETE_BATCH_SIZE,
         ):
             tweets.remove_tweets(ids)
 
     def ours() -> Sample:
-        delays["restored"] = _during(restore, deliver, _is_quiet)
+        delays["restored"] = _measure_during(restore, deliver, _is_quiet)
         fill()
-        delays["deletes old tweets"] = _during(delete_old_tweets, deliver, _is_quiet)
-        delays["deleted"] = _during(
+        delays["deletes old tweets"] = _measure_during(delete_old_tweets, deliver, _is_quiet)
+        delays["deleted"] = _measure_during(
             lambda: accounts.delete_user(user_id=large.user_id),
             deliver,
             lambda: not Follow.objects.filter(following_id=large.user_id).exists() and _is_quiet(),
@@ -67,24 +68,24 @@ def prepare(testbed: Testbed) -> Comparison:
         return Sample(max(delays.values()))
 
     def baseline() -> Sample:
-        idle_ms.append(_during(lambda: None, deliver, _is_quiet))
+        idle_ms.append(_measure_during(lambda: None, deliver, _is_quiet))
         return Sample(idle_ms[-1])
 
     def describe() -> str:
         phases = ", ".join(f"{name} {ms:.0f} ms" for name, ms in delays.items())
         return f"{phases}; {max(delays.values()) / idle_ms[-1]:.1f} times the quiet time (goal: 2)"
 
-    return Comparison(ours=ours, limit=baseline, describe=describe)
+    return Comparison(ours=ours, baseline=baseline, describe=describe)
 
 
-def _during(
+def _measure_during(
     work: Callable[[], object], deliver: Callable[[], float], has_ended: Callable[[], bool]
 ) -> float:
     """Returns the p95 delivery time from the start of the work until its events are handled."""
     delays: list[float] = []
     with ThreadPoolExecutor(1) as thread:
         future = thread.submit(work)
-        while len(delays) < _SAMPLES or not (future.done() and has_ended()):
+        while len(delays) < _MIN_SAMPLES or not (future.done() and has_ended()):
             delays.append(deliver())
             if future.done():
                 future.result()
@@ -101,9 +102,9 @@ def _is_quiet() -> bool:
 ROW = Row(
     name="bystander",
     quantity="tweet → in a follower's GET /feed, p95, during a large account's worst bulk work",
-    limit="the same on a quiet site",
+    baseline="the same on a quiet site",
     unit="ms",
-    sense=Sense.WITHIN,
+    criterion=Criterion.MAX_VALUE,
     gate=1000,
     goal=None,  # twice the baseline, which `describe` reports
     prepare=prepare,

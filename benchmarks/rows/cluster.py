@@ -13,7 +13,7 @@ from django.test import override_settings
 
 from benchmarks import events, timelines
 from benchmarks.cpu import read_trees
-from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.samples import CheckFailed, Sample
 from benchmarks.testbed import Testbed
 from common.ids import new_ids
@@ -23,7 +23,7 @@ from deploy.local.redis_cluster import RedisClusterServers
 from feed import keys
 from feed.handlers import WORKER
 
-TWEETS = 10
+TWEETS_PER_ROUND = 10
 _NODE_TIMEOUT_SECONDS = 15.0
 
 
@@ -45,7 +45,7 @@ def prepare(testbed: Testbed) -> Comparison:
     with _use(servers):
         run_all([("RESTORE", name, 0, dump) for name, dump in zip(names, dumps, strict=True)])
     return Comparison(
-        ours=on_cluster, limit=partial(_measure, author.author_id, names, single_server)
+        ours=on_cluster, baseline=partial(_measure, author.author_id, names, single_server)
     )
 
 
@@ -60,7 +60,7 @@ def _use(servers: RedisClusterServers) -> Any:
 
 
 def _measure(author_id: int, names: Sequence[str], servers: dict[str, int]) -> Sample:
-    entries = new_ids(TWEETS)
+    entries = new_ids(TWEETS_PER_ROUND)
     before = sum(read_trees(servers).values())
     events.handle(WORKER, [[events.delivery(id, events.created(id, author_id)) for id in entries]])
     seconds = sum(read_trees(servers).values()) - before
@@ -73,9 +73,9 @@ def _measure(author_id: int, names: Sequence[str], servers: dict[str, int]) -> S
 ROW = Row(
     name="cluster",
     quantity="the feed worker on a Redis Cluster of three",
-    limit="the same on one server",
+    baseline="the same on one server",
     unit="deliveries/s of Redis",
-    sense=Sense.SHARE,
+    criterion=Criterion.MIN_RATIO,
     gate=0.60,
     goal=0.80,
     prepare=prepare,

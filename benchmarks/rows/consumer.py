@@ -4,7 +4,7 @@ from functools import partial
 
 from benchmarks import amqp
 from benchmarks.events import created, message
-from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.samples import CheckFailed, Sample
 from benchmarks.server_pids import RABBITMQ
 from benchmarks.testbed import Testbed
@@ -13,7 +13,7 @@ from messaging.broker import broker
 from messaging.events import TweetCreated
 from messaging.worker import Worker
 
-MESSAGES = 10_000
+MESSAGES_PER_ROUND = 10_000
 QUEUE = "benchmark"
 
 
@@ -22,17 +22,17 @@ def prepare(testbed: Testbed) -> Comparison:
     testbed.defer(_delete_queue)
 
     def measure(consume: Callable[[], set[int] | set[str]]) -> Sample:
-        ids = set(new_ids(MESSAGES))
+        ids = set(new_ids(MESSAGES_PER_ROUND))
         amqp.publish("", QUEUE, [message(created(id, id)) for id in ids])
-        watch = testbed.start_watch(RABBITMQ, here=True)
+        watch = testbed.start_stopwatch(RABBITMQ, here=True)
         seen_ids = consume()
-        sample = watch.stop(MESSAGES)
+        sample = watch.stop(MESSAGES_PER_ROUND)
         if {int(id) for id in seen_ids} != ids or broker().depth(QUEUE):
             raise CheckFailed("the consumer missed a message or did not acknowledge it")
         return sample
 
-    bare = partial(amqp.consume, QUEUE, MESSAGES)
-    return Comparison(ours=lambda: measure(_consume), limit=lambda: measure(bare))
+    bare = partial(amqp.consume, QUEUE, MESSAGES_PER_ROUND)
+    return Comparison(ours=lambda: measure(_consume), baseline=lambda: measure(bare))
 
 
 def _delete_queue() -> None:
@@ -47,7 +47,7 @@ def _consume() -> set[int]:
 
     def collect(events: Sequence[TweetCreated]) -> None:
         seen_ids.update(event.id for event in events)
-        if len(seen_ids) == MESSAGES:
+        if len(seen_ids) == MESSAGES_PER_ROUND:
             stop.set()
 
     broker().consume(Worker(queue=QUEUE, handlers={"tweet.created": collect}), stop)
@@ -57,9 +57,9 @@ def _consume() -> set[int]:
 ROW = Row(
     name="consumer",
     quantity="consumer, no work",
-    limit="pika, prefetch 1000, one ack per 100",
+    baseline="pika, prefetch 1000, one ack per 100",
     unit="messages/s",
-    sense=Sense.SHARE,
+    criterion=Criterion.MIN_RATIO,
     gate=0.60,
     goal=0.90,
     prepare=prepare,

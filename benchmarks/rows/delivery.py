@@ -7,7 +7,7 @@ from collections.abc import Callable
 
 from accounts.models import Follow, User
 from benchmarks.datasets import token
-from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.http_load import Connection, bearer, post_request, request
 from benchmarks.rows.search import fill_index
 from benchmarks.samples import Sample, wait_until
@@ -17,14 +17,16 @@ from hydration.shapes import Json
 from search.documents import REFRESH_INTERVAL
 
 # Tweets in a round.
-DELIVERED = 10
-SEARCHED = 8
+DELIVERIES_PER_ROUND = 10
+SEARCHES_PER_ROUND = 8
 _POLL_SECONDS = 0.001
 
 
 def prepare_delivery(testbed: Testbed) -> Comparison:
     wait = start_delivering(testbed)
-    return Comparison(ours=lambda: Sample(statistics.median(wait() for _ in range(DELIVERED))))
+    return Comparison(
+        ours=lambda: Sample(statistics.median(wait() for _ in range(DELIVERIES_PER_ROUND)))
+    )
 
 
 def start_delivering(
@@ -35,12 +37,12 @@ def start_delivering(
     follower = Follow.objects.filter(following=author).earliest("id").follower
     connection, post = start_posting(testbed, author, worker="feed")
     feed = request("GET", "/feed?limit=1", headers=bearer(token(follower)))
-    connection.ask_for_json(feed)  # builds the timeline
+    connection.fetch_json(feed)  # builds the timeline
 
     def wait() -> float:
         return _time(
             lambda: post("The first snow."),
-            lambda: connection.ask_for_json(feed)["tweets"],
+            lambda: connection.fetch_json(feed)["tweets"],
             poll_seconds,
         )
 
@@ -58,13 +60,13 @@ def prepare_searchable(testbed: Testbed) -> Comparison:
         search = request("GET", f"/search?q={word}", headers=headers)
         return _time(
             lambda: post(f"The first snow, {word}."),
-            lambda: connection.ask_for_json(search)["results"],
+            lambda: connection.fetch_json(search)["results"],
         )
 
     return Comparison(
         # The slowest tweet arrives just after a refresh and waits for a whole interval.
-        ours=lambda: Sample(max(wait() for _ in range(SEARCHED))),
-        limit=lambda: Sample(float(REFRESH_INTERVAL.removesuffix("ms"))),
+        ours=lambda: Sample(max(wait() for _ in range(SEARCHES_PER_ROUND))),
+        baseline=lambda: Sample(float(REFRESH_INTERVAL.removesuffix("ms"))),
     )
 
 
@@ -72,13 +74,13 @@ def start_posting(
     testbed: Testbed, author: User, *, worker: str
 ) -> tuple[Connection, Callable[[str], str]]:
     """Starts web, relay and a worker. The returned function posts a text and gives its id."""
-    base_url, _ = testbed.web(testbed.network)
+    base_url, _ = testbed.web(testbed.grpc_environment)
     testbed.relay()
     testbed.worker(worker)
     connection, secret = testbed.connect(base_url), token(author)
 
     def post(content: str) -> str:
-        return str(connection.ask_for_json(post_request(secret, content))["tweet"]["id"])
+        return str(connection.fetch_json(post_request(secret, content))["tweet"]["id"])
 
     return connection, post
 
@@ -103,7 +105,7 @@ ROWS = [
         name="delivery",
         quantity="tweet → in a follower's GET /feed, idle, p50",
         unit="ms",
-        sense=Sense.WITHIN,
+        criterion=Criterion.MAX_VALUE,
         gate=100,
         goal=20,
         prepare=prepare_delivery,
@@ -112,9 +114,9 @@ ROWS = [
     Row(
         name="searchable",
         quantity="tweet → searchable, the slowest of 8",
-        limit="the index's refresh interval",
+        baseline="the index's refresh interval",
         unit="ms",
-        sense=Sense.ADDED,
+        criterion=Criterion.MAX_OVERHEAD,
         gate=150,
         goal=30,
         prepare=prepare_searchable,

@@ -16,19 +16,19 @@ from benchmarks import limit_urls
 from benchmarks.everyday import calls
 from benchmarks.everyday.community import Community
 from benchmarks.everyday.installation import Installation, install
-from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.http_load import Connection, request
 from benchmarks.samples import Sample
 from benchmarks.server_pids import POSTGRES, REDIS
-from benchmarks.testbed import LIMIT_SETTINGS, Testbed
+from benchmarks.testbed import BASELINE_SETTINGS, Testbed
 
-_READS, _WRITES = 96, 12
+_READS_PER_ROUND, _WRITES_PER_ROUND = 96, 12
 
 
 class _Site(NamedTuple):
     installation: Installation
     community: Community
-    bare_address: str
+    bare_url: str
     bare_exchange: calls.Exchange
 
 
@@ -39,14 +39,14 @@ def prepare(call: calls.Call, testbed: Testbed) -> Comparison:
 
     def measure() -> Sample:
         is_write = call in calls.WRITES
-        turns = range(_WRITES if is_write else _READS)
+        turns = range(_WRITES_PER_ROUND if is_write else _READS_PER_ROUND)
         exchanges = [call(site.community, members[turn % len(members)]) for turn in turns]
         finish = installation.wait_for_workers if is_write else None
-        return _measure(testbed, installation.address, exchanges, finish)
+        return _measure(testbed, installation.url, exchanges, finish)
 
     return Comparison(
         ours=measure,
-        limit=lambda: _measure(testbed, site.bare_address, [site.bare_exchange] * _READS),
+        baseline=lambda: _measure(testbed, site.bare_url, [site.bare_exchange] * _READS_PER_ROUND),
         pid=installation.process.pid,
     )
 
@@ -61,15 +61,15 @@ def _start(testbed: Testbed) -> _Site:
     url = urlsplit(settings.DATABASE_URL)
     database_url = url._replace(path=f"{url.path}_everyday").geturl()
     installation = testbed.enter(install(database_url, settings.REDIS_NODES[0]))
-    client = httpx.Client(base_url=installation.address, timeout=60, trust_env=False)
+    client = httpx.Client(base_url=installation.url, timeout=60, trust_env=False)
     community = Community(testbed.enter(client))
     installation.wait_for_workers()
     installation.database.execute("VACUUM ANALYZE")  # keeps autovacuum out of the measurement
     for member in community.members:  # only timelines that were read get new tweets
-        page = client.get(f"/feed?limit={calls.PAGE}", headers=member.api).raise_for_status()
+        page = client.get(f"/feed?limit={calls.PAGE_SIZE}", headers=member.api).raise_for_status()
 
     limit_urls.store_page(int(member.id), page.content)
-    bare_url, _ = testbed.web(module=LIMIT_SETTINGS, threads=8)
+    bare_url, _ = testbed.web(module=BASELINE_SETTINGS, threads=8)
     exchange = calls.Exchange(request("GET", "/feed", headers=member.api), bytes, page.content)
     return _Site(installation, community, bare_url, exchange)
 
@@ -81,7 +81,7 @@ def _measure(
     finish: Callable[[], None] | None = None,
 ) -> Sample:
     with closing(Connection(base_url)) as connection:
-        watch = testbed.start_watch(POSTGRES, REDIS)
+        watch = testbed.start_stopwatch(POSTGRES, REDIS)
         calls.send(connection, exchanges)
         if finish:
             finish()
@@ -119,9 +119,9 @@ ROWS = [
         Row(
             name=f"everyday.{call.__name__}",
             quantity="CPU on one server",
-            limit="a bare view that joins a page of the feed from fragments in Redis",
+            baseline="a bare view that joins a page of the feed from fragments in Redis",
             unit="ms",
-            sense=Sense.SIZE,
+            criterion=Criterion.MAX_RATIO,
             gate=gate,
             goal=None,
             prepare=partial(prepare, call),
@@ -132,7 +132,7 @@ ROWS = [
         name="everyday.memory",
         quantity="memory of the site's processes after these calls",
         unit="MB",
-        sense=Sense.WITHIN,
+        criterion=Criterion.MAX_VALUE,
         gate=320,
         goal=None,
         prepare=prepare_memory,

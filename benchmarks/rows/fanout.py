@@ -5,7 +5,7 @@ from unittest.mock import patch
 
 from benchmarks import amqp, events, timelines
 from benchmarks.datasets import write_tweets
-from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.samples import CheckFailed, Measure, Sample
 from benchmarks.server_pids import POSTGRES, RABBITMQ, REDIS
 from benchmarks.testbed import Testbed
@@ -15,7 +15,7 @@ from feed.handlers import WORKER
 from feed.writes import Delivery
 from messaging.broker import EXCHANGE, broker
 
-TWEETS = 10
+TWEETS_PER_ROUND = 10
 
 
 def prepare_fanout(testbed: Testbed) -> Comparison:
@@ -23,7 +23,7 @@ def prepare_fanout(testbed: Testbed) -> Comparison:
     timelines.fill(testbed.redis, author.follower_ids)
 
     def ours() -> Sample:
-        entries = new_ids(TWEETS)
+        entries = new_ids(TWEETS_PER_ROUND)
         sample = _push(testbed, entries)
         if duplicate_count := writes.insert(
             [Delivery(author.author_id, entries[-1:], author.follower_ids)]
@@ -32,7 +32,7 @@ def prepare_fanout(testbed: Testbed) -> Comparison:
         timelines.check(testbed.redis, dict.fromkeys(author.follower_ids, entries))
         return sample
 
-    return Comparison(ours=ours, limit=_prepare_limit(testbed))
+    return Comparison(ours=ours, baseline=_prepare_baseline(testbed))
 
 
 def prepare_announced(testbed: Testbed) -> Comparison:
@@ -41,14 +41,18 @@ def prepare_announced(testbed: Testbed) -> Comparison:
 
     def push_silently() -> Sample:
         with patch.object(writes, "announce"):
-            return _push(testbed, new_ids(TWEETS))
+            return _push(testbed, new_ids(TWEETS_PER_ROUND))
 
-    return Comparison(ours=lambda: _push(testbed, new_ids(TWEETS)), limit=push_silently)
+    return Comparison(
+        ours=lambda: _push(testbed, new_ids(TWEETS_PER_ROUND)), baseline=push_silently
+    )
 
 
 def prepare_worker(testbed: Testbed) -> Comparison:
     author = testbed.popular_author
-    return _compare_worker(testbed, {author.author_id: author.follower_ids}, tweets_each=TWEETS)
+    return _compare_worker(
+        testbed, {author.author_id: author.follower_ids}, tweets_each=TWEETS_PER_ROUND
+    )
 
 
 def prepare_mixed(testbed: Testbed) -> Comparison:
@@ -59,7 +63,7 @@ def prepare_mixed(testbed: Testbed) -> Comparison:
 def _push(testbed: Testbed, entries: Sequence[int]) -> Sample:
     author = testbed.popular_author
     deliveries = [Delivery(author.author_id, [entry], author.follower_ids) for entry in entries]
-    watch = testbed.start_watch(REDIS, here=True)
+    watch = testbed.start_stopwatch(REDIS, here=True)
     delivery_count = writes.push(deliveries)
     sample = watch.stop(delivery_count)
     if delivery_count != len(entries) * len(author.follower_ids):
@@ -79,7 +83,7 @@ def _compare_worker(
         messages = [events.message(events.created(tweet.id, tweet.user_id)) for tweet in tweets]
         with worker.paused():
             amqp.publish(EXCHANGE, "tweet.created", messages)
-            watch = testbed.start_watch(POSTGRES, REDIS, RABBITMQ)
+            watch = testbed.start_stopwatch(POSTGRES, REDIS, RABBITMQ)
         last = next(tweet for tweet in reversed(tweets) if followers[tweet.user_id])
         timelines.wait_for(testbed.redis, followers[last.user_id][-1], last.id)
         sample = watch.stop(tweets_each * sum(map(len, followers.values())))
@@ -95,21 +99,21 @@ def _compare_worker(
         if depth := broker().depth(WORKER.queue):
             raise CheckFailed(f"{depth} messages are left in the queue")
 
-    return Comparison(ours=ours, limit=_prepare_limit(testbed), check=check, pid=worker.pid)
+    return Comparison(ours=ours, baseline=_prepare_baseline(testbed), check=check, pid=worker.pid)
 
 
-def _prepare_limit(testbed: Testbed) -> Measure:
-    timelines.fill_limit(testbed.redis)
-    return lambda: timelines.lpush_limit(testbed, TWEETS)
+def _prepare_baseline(testbed: Testbed) -> Measure:
+    timelines.fill_baseline(testbed.redis)
+    return lambda: timelines.lpush_baseline(testbed, TWEETS_PER_ROUND)
 
 
 ROWS = [
     Row(
         name="fanout",
         quantity="fan-out, 10,000 followers, redelivery-safe",
-        limit="redis-benchmark -P 1000 -c 1 LPUSH, lists as full",
+        baseline="redis-benchmark -P 1000 -c 1 LPUSH, lists as full",
         unit="deliveries/s",
-        sense=Sense.SHARE,
+        criterion=Criterion.MIN_RATIO,
         gate=0.50,
         goal=0.80,
         prepare=prepare_fanout,
@@ -118,9 +122,9 @@ ROWS = [
     Row(
         name="announced",
         quantity="fan-out with live updates, nobody connected",
-        limit="the same without live updates",
+        baseline="the same without live updates",
         unit="deliveries/s",
-        sense=Sense.SHARE,
+        criterion=Criterion.MIN_RATIO,
         gate=0.95,
         goal=0.98,
         prepare=prepare_announced,
@@ -129,9 +133,9 @@ ROWS = [
     Row(
         name="worker",
         quantity="whole worker: broker → follower ids → Redis",
-        limit="redis-benchmark -P 1000 -c 1 LPUSH, lists as full",
+        baseline="redis-benchmark -P 1000 -c 1 LPUSH, lists as full",
         unit="deliveries/s",
-        sense=Sense.SHARE,
+        criterion=Criterion.MIN_RATIO,
         gate=0.50,
         goal=0.80,
         prepare=prepare_worker,
@@ -140,9 +144,9 @@ ROWS = [
     Row(
         name="mixed",
         quantity="whole worker, 100 authors with 10,000 to no followers by a power law",
-        limit="redis-benchmark -P 1000 -c 1 LPUSH, lists as full",
+        baseline="redis-benchmark -P 1000 -c 1 LPUSH, lists as full",
         unit="deliveries/s",
-        sense=Sense.SHARE,
+        criterion=Criterion.MIN_RATIO,
         gate=0.30,
         goal=0.60,
         prepare=prepare_mixed,

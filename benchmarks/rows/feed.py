@@ -6,42 +6,42 @@ from collections.abc import Iterator, Sequence
 from accounts.models import Block, Mute, User
 from benchmarks import limit_urls
 from benchmarks.datasets import HeavyReader, newest_entries, token
-from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.http_load import bearer, expect_bodies, request
 from benchmarks.samples import CheckFailed, Measure, Sample
-from benchmarks.testbed import LIMIT_SETTINGS, Testbed
+from benchmarks.testbed import BASELINE_SETTINGS, Testbed
 from common.ids import new_ids
 from grpc_services.clients import media
 from tweets.models import Tweet
 
-PAGE = 20
-READERS = 100
-HIDDEN = 500  # a reader blocks this many users, and mutes as many
-_SECONDS = 0.3
+PAGE_SIZE = 20
+READER_COUNT = 100
+HIDDEN_USER_COUNT = 500  # a reader blocks this many users, and mutes as many
+_ROUND_SECONDS = 0.3
 
 
 def prepare_feed(testbed: Testbed) -> Comparison:
     """The baseline responds to the same requests with the same bytes, which it reads from Redis."""
-    readers = testbed.social_graph.readers(READERS)
+    readers = testbed.social_graph.readers(READER_COUNT)
     base_url, process = testbed.web(threads=4)
-    bare_url, _ = testbed.web(module=LIMIT_SETTINGS, threads=4)
+    bare_url, _ = testbed.web(module=BASELINE_SETTINGS, threads=4)
     pages, bodies = read_feeds(testbed, base_url, readers)
     for user, body in zip(readers, bodies, strict=True):
         limit_urls.store_page(user.id, body)
     return Comparison(
         ours=prepare_load(testbed, base_url, pages, bodies),
-        limit=prepare_load(testbed, bare_url, pages, bodies),
+        baseline=prepare_load(testbed, bare_url, pages, bodies),
         pid=process.pid,
     )
 
 
 def prepare_feed_grpc(testbed: Testbed) -> Comparison:
-    readers = testbed.social_graph.readers(READERS)
-    base_url, _ = testbed.web(testbed.network, threads=4)
-    bare_url, _ = testbed.web(testbed.network, module=LIMIT_SETTINGS, threads=4)
+    readers = testbed.social_graph.readers(READER_COUNT)
+    base_url, _ = testbed.web(testbed.grpc_environment, threads=4)
+    bare_url, _ = testbed.web(testbed.grpc_environment, module=BASELINE_SETTINGS, threads=4)
     return Comparison(
         ours=prepare_load(testbed, base_url, *read_feeds(testbed, base_url, readers)),
-        limit=prepare_load(testbed, bare_url, [request("GET", "/one-call")], [b"{}"]),
+        baseline=prepare_load(testbed, bare_url, [request("GET", "/one-call")], [b"{}"]),
     )
 
 
@@ -49,37 +49,39 @@ def prepare_hiding(testbed: Testbed) -> Comparison:
     """Every other reader blocks and mutes people. These people never post, so all pages are
     full.
     """
-    readers = testbed.social_graph.readers(READERS)
+    readers = testbed.social_graph.readers(READER_COUNT)
     hiding, others = readers[::2], readers[1::2]
-    strangers = testbed.popular_author.follower_ids[: 2 * HIDDEN]
+    strangers = testbed.popular_author.follower_ids[: 2 * HIDDEN_USER_COUNT]
     testbed.defer(Block.objects.all().delete)
     testbed.defer(Mute.objects.all().delete)
-    Block.objects.bulk_create(Block(**row) for row in _rows(hiding, strangers[:HIDDEN]))
-    Mute.objects.bulk_create(Mute(**row) for row in _rows(hiding, strangers[HIDDEN:]))
+    Block.objects.bulk_create(Block(**row) for row in _rows(hiding, strangers[:HIDDEN_USER_COUNT]))
+    Mute.objects.bulk_create(Mute(**row) for row in _rows(hiding, strangers[HIDDEN_USER_COUNT:]))
     base_url, _ = testbed.web(threads=4)
     return Comparison(
         ours=prepare_load(testbed, base_url, *read_feeds(testbed, base_url, hiding)),
-        limit=prepare_load(testbed, base_url, *read_feeds(testbed, base_url, others)),
+        baseline=prepare_load(testbed, base_url, *read_feeds(testbed, base_url, others)),
     )
 
 
-def prepare_pictures(testbed: Testbed) -> Comparison:
+def prepare_media(testbed: Testbed) -> Comparison:
     """Compares two feeds that differ only in media: avatars, and an image in every third tweet."""
     plain, rich = (
-        User.objects.get(id=HeavyReader.make(name, followed=PAGE, tweets=3 * PAGE).user_id)
+        User.objects.get(
+            id=HeavyReader.make(name, followed=PAGE_SIZE, tweets=3 * PAGE_SIZE).user_id
+        )
         for name in ("textual", "graphic")
     )
     for author in User.objects.filter(username__startswith="graphic-"):
-        User.objects.filter(id=author.id).update(avatar=_picture(author.id))
-    for id in newest_entries(rich.id, PAGE)[::3]:
-        Tweet.objects.filter(id=id).update(media=_picture(id))
+        User.objects.filter(id=author.id).update(avatar=_attachment_json(author.id))
+    for id in newest_entries(rich.id, PAGE_SIZE)[::3]:
+        Tweet.objects.filter(id=id).update(media=_attachment_json(id))
     base_url, _ = testbed.web(threads=4)
     pages, bodies = read_feeds(testbed, base_url, [rich])
     if b"blurhash" not in bodies[0]:
         raise CheckFailed("the feed shows no pictures")
     return Comparison(
         ours=prepare_load(testbed, base_url, pages, bodies),
-        limit=prepare_load(testbed, base_url, *read_feeds(testbed, base_url, [plain])),
+        baseline=prepare_load(testbed, base_url, *read_feeds(testbed, base_url, [plain])),
     )
 
 
@@ -88,13 +90,15 @@ def read_feeds(
 ) -> tuple[list[bytes], list[bytes]]:
     """Returns each reader's request and response body, after checking it against the database."""
     connection = testbed.connect(base_url)
-    pages = [request("GET", f"/feed?limit={PAGE}", headers=bearer(token(user))) for user in readers]
+    pages = [
+        request("GET", f"/feed?limit={PAGE_SIZE}", headers=bearer(token(user))) for user in readers
+    ]
     bodies = []
     for user, page in zip(readers, pages, strict=True):
-        connection.ask_for_json(page)  # builds the timeline if it is missing
-        response = connection.ask(page)
+        connection.fetch_json(page)  # builds the timeline if it is missing
+        response = connection.fetch(page)
         tweet_ids = [int(tweet["id"]) for tweet in json.loads(response.body).get("tweets", [])]
-        if tweet_ids != newest_entries(user.id, PAGE):
+        if tweet_ids != newest_entries(user.id, PAGE_SIZE):
             raise CheckFailed(f"the feed of {user} differs from the database")
         bodies.append(response.body)
     return pages, bodies
@@ -107,13 +111,13 @@ def prepare_load(
     load = testbed.load(base_url)
 
     def measure() -> Sample:
-        watch = testbed.start_watch()
-        return watch.stop(load.run(requests, _SECONDS, expect_bodies(bodies)))
+        watch = testbed.start_stopwatch()
+        return watch.stop(load.run(requests, _ROUND_SECONDS, expect_bodies(bodies)))
 
     return measure
 
 
-def _picture(id: int) -> str:
+def _attachment_json(id: int) -> str:
     """Returns attachment metadata of the usual length. A feed reads no files."""
     url = f"/media/files/{id}-{id:032x}.jpg"
     attachment = media.Attachment(
@@ -139,9 +143,9 @@ ROWS = [
     Row(
         name="feed",
         quantity="feed page of 20, signed in, one process",
-        limit="a bare view that joins the same page from fragments in Redis",
+        baseline="a bare view that joins the same page from fragments in Redis",
         unit="pages/s",
-        sense=Sense.SHARE,
+        criterion=Criterion.MIN_RATIO,
         gate=0.44,
         goal=0.88,
         prepare=prepare_feed,
@@ -150,9 +154,9 @@ ROWS = [
     Row(
         name="feed_grpc",
         quantity="feed page of 20 through gRPC services",
-        limit="a plain view with one empty gRPC call",
+        baseline="a plain view with one empty gRPC call",
         unit="pages/s",
-        sense=Sense.SHARE,
+        criterion=Criterion.MIN_RATIO,
         gate=0.70,
         goal=1.0,
         prepare=prepare_feed_grpc,
@@ -160,10 +164,10 @@ ROWS = [
     ),
     Row(
         name="hiding",
-        quantity=f"feed page of 20 for readers who block {HIDDEN} people and mute {HIDDEN}",
-        limit="the same for others",
+        quantity=f"feed page of 20 for readers who block {HIDDEN_USER_COUNT} people and mute {HIDDEN_USER_COUNT}",
+        baseline="the same for others",
         unit="pages/s",
-        sense=Sense.SHARE,
+        criterion=Criterion.MIN_RATIO,
         gate=0.90,
         goal=1.0,
         prepare=prepare_hiding,
@@ -172,12 +176,12 @@ ROWS = [
     Row(
         name="pictures",
         quantity="feed page of 20 with avatars, and a picture in every third tweet",
-        limit="the same without",
+        baseline="the same without",
         unit="pages/s",
-        sense=Sense.SHARE,
+        criterion=Criterion.MIN_RATIO,
         gate=0.95,
         goal=1.0,
-        prepare=prepare_pictures,
+        prepare=prepare_media,
         rounds=31,
     ),
 ]

@@ -1,16 +1,16 @@
 """See `benchmarks.growth`."""
 
 from benchmarks.growth import comparing
-from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.samples import Sample
 from benchmarks.testbed import Testbed
 
-PEOPLE = 5000  # on the smaller site
+USER_COUNT = 5000  # on the smaller site
 GOAL = 1.5
 
 
 def prepare(testbed: Testbed) -> Comparison:
-    growths = comparing.compare(PEOPLE)
+    growths = comparing.compare(USER_COUNT)
     misses = [f"\n  {growth}" for growth in growths if growth.ratio > GOAL]
     return Comparison(
         ours=lambda: Sample(growths[0].ratio),
@@ -22,7 +22,7 @@ ROW = Row(
     name="growth",
     quantity="cost of the worst route or handler on a site of ten times the size",
     unit="times",
-    sense=Sense.WITHIN,
+    criterion=Criterion.MAX_VALUE,
     gate=comparing.GATE,
     goal=GOAL,
     prepare=prepare,

@@ -7,9 +7,9 @@ from django.test import RequestFactory
 
 from accounts.models import User
 from benchmarks.datasets import token
-from benchmarks.harness import Comparison, Row, Sense
-from benchmarks.http_load import Answer, bearer, expect_bodies, request
-from benchmarks.rows.feed import PAGE, READERS
+from benchmarks.harness import Comparison, Criterion, Row
+from benchmarks.http_load import Response, bearer, expect_bodies, request
+from benchmarks.rows.feed import PAGE_SIZE, READER_COUNT
 from benchmarks.samples import CheckFailed, Measure
 from benchmarks.testbed import Testbed
 from common.live import presence
@@ -17,50 +17,50 @@ from web.visitors import sign_in
 
 
 def prepare(testbed: Testbed) -> Comparison:
-    readers = testbed.social_graph.readers(READERS)
+    readers = testbed.social_graph.readers(READER_COUNT)
     testbed.defer(testbed.social_graph.make_replies())
     base_url, process = testbed.web(threads=4)
-    path = f"/feed?view=conversations&limit={PAGE}"
+    path = f"/feed?view=conversations&limit={PAGE_SIZE}"
     feeds = [request("GET", path, headers=bearer(token(user))) for user in readers]
     pages = [request("GET", "/home", headers={"Cookie": cookies_of(user)}) for user in readers]
     connection = testbed.connect(base_url)
-    bodies = [connection.ask(feed).body for feed in feeds]
+    bodies = [connection.fetch(feed).body for feed in feeds]
     ids_by_reader = [
         [tweet["id"].encode() for tweet in json.loads(body)["tweets"]] for body in bodies
     ]
-    if max(map(len, ids_by_reader)) <= PAGE:
+    if max(map(len, ids_by_reader)) <= PAGE_SIZE:
         raise CheckFailed("no reader has a full page with a reply")
     for page, ids in zip(pages, ids_by_reader, strict=True):
-        if re.findall(rb'data-id="(\d+)"', connection.ask(page).body) != ids:
+        if re.findall(rb'data-id="(\d+)"', connection.fetch(page).body) != ids:
             raise CheckFailed("a home page differs from its feed")
     first_markers = [b'data-id="%b"' % ids[0] for ids in ids_by_reader]
 
-    def check(index: int, response: Answer) -> None:
+    def check(index: int, response: Response) -> None:
         if response.status != 200 or first_markers[index] not in response.body:
             raise CheckFailed(f"unexpected page with status {response.status}")
 
     measure = partial(testbed.time_requests, connection)
     return Comparison(
         ours=lambda: measure(pages, check),
-        limit=lambda: measure(feeds, expect_bodies(bodies)),
+        baseline=lambda: measure(feeds, expect_bodies(bodies)),
         pid=process.pid,
     )
 
 
 def prepare_conversations(testbed: Testbed) -> Comparison:
-    readers = [bearer(token(user)) for user in testbed.social_graph.readers(READERS)]
+    readers = [bearer(token(user)) for user in testbed.social_graph.readers(READER_COUNT)]
     testbed.defer(testbed.social_graph.make_replies())
     base_url, process = testbed.web(threads=4)
     connection = testbed.connect(base_url)
 
     def timed(path: str) -> Measure:
         feeds = [request("GET", path, headers=headers) for headers in readers]
-        check = expect_bodies([connection.ask(feed).body for feed in feeds])
+        check = expect_bodies([connection.fetch(feed).body for feed in feeds])
         return partial(testbed.time_requests, connection, feeds, check)
 
     return Comparison(
-        ours=timed(f"/feed?view=conversations&limit={PAGE}"),
-        limit=timed(f"/feed?limit={PAGE}"),
+        ours=timed(f"/feed?view=conversations&limit={PAGE_SIZE}"),
+        baseline=timed(f"/feed?limit={PAGE_SIZE}"),
         pid=process.pid,
     )
 
@@ -78,9 +78,9 @@ ROWS = [
     Row(
         name="home",
         quantity="home page in a browser, signed in, p50",
-        limit="the same tweets as JSON, from the same process",
+        baseline="the same tweets as JSON, from the same process",
         unit="ms",
-        sense=Sense.SIZE,
+        criterion=Criterion.MAX_RATIO,
         gate=3.0,
         goal=2.0,
         prepare=prepare,
@@ -89,9 +89,9 @@ ROWS = [
     Row(
         name="conversations",
         quantity="feed as conversations, p50",
-        limit="the plain feed, from the same process",
+        baseline="the plain feed, from the same process",
         unit="ms",
-        sense=Sense.SIZE,
+        criterion=Criterion.MAX_RATIO,
         gate=3.0,
         goal=2.0,
         prepare=prepare_conversations,

@@ -4,7 +4,7 @@ from functools import partial
 from django.conf import settings
 
 from benchmarks import events
-from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.http_load import request
 from benchmarks.rows.search import count_indexed, elasticsearch_index, record_requests
 from benchmarks.samples import CheckFailed, Sample
@@ -33,19 +33,19 @@ def prepare(testbed: Testbed) -> Comparison:
 
     def send() -> None:
         for bulk_request in requests:
-            elasticsearch.ask_for_json(bulk_request)
+            elasticsearch.fetch_json(bulk_request)
 
     def rate(work: Callable[[], None]) -> Sample:
         index().clear()
         WORKER.process(deliveries[:1])  # creates the index
-        watch = testbed.start_watch(ELASTICSEARCH, POSTGRES, REDIS, here=True)
+        watch = testbed.start_stopwatch(ELASTICSEARCH, POSTGRES, REDIS, here=True)
         work()
         sample = watch.stop(len(deliveries))
         if (indexed_count := count_indexed()) != len(deliveries):
             raise CheckFailed(f"{indexed_count} documents of {len(deliveries)} tweets")
         return sample
 
-    return Comparison(ours=lambda: rate(handle), limit=lambda: rate(send))
+    return Comparison(ours=lambda: rate(handle), baseline=lambda: rate(send))
 
 
 def _raw_requests(batches: Sequence[Sequence[Delivery]]) -> list[bytes]:
@@ -65,9 +65,9 @@ def _raw_requests(batches: Sequence[Sequence[Delivery]]) -> list[bytes]:
 ROW = Row(
     name="indexing",
     quantity="tweets through the search worker's handler into the index",
-    limit="the same bulk requests to Elasticsearch directly",
+    baseline="the same bulk requests to Elasticsearch directly",
     unit="tweets/s",
-    sense=Sense.SHARE,
+    criterion=Criterion.MIN_RATIO,
     gate=0.30,
     goal=0.70,
     prepare=prepare,

@@ -5,7 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 from itertools import chain
 
 from benchmarks.datasets import token, write_tweets
-from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.http_load import Connection, bearer, request
 from benchmarks.rows.post import THREADS, WORKERS
 from benchmarks.samples import CheckFailed, Sample
@@ -13,27 +13,29 @@ from benchmarks.testbed import Testbed
 from tweets import selectors
 from tweets.models import Like, Tweet
 
-LIKES = 600  # each by a different user
-A_SECOND = 200
+LIKES_PER_ROUND = 600  # each by a different user
+LIKES_PER_SECOND = 200
 _CLIENTS = 16
 
 
 def prepare(testbed: Testbed) -> Comparison:
-    author, *users = testbed.social_graph.readers(LIKES + 1)
+    author, *users = testbed.social_graph.readers(LIKES_PER_ROUND + 1)
     headers = [bearer(token(user)) for user in users]
     base_url, process = testbed.web(workers=WORKERS, threads=THREADS)
 
     def ours() -> Sample:
         [tweet] = write_tweets([author.id])
         path = f"/tweet/{tweet.id}/like"
-        latencies = _waits(base_url, [request("POST", path, headers=header) for header in headers])
+        latencies = _measure_latencies(
+            base_url, [request("POST", path, headers=header) for header in headers]
+        )
         _check(tweet)
         return Sample(statistics.quantiles(latencies, n=100)[-1] * 1000)
 
     return Comparison(ours=ours, pid=process.pid)
 
 
-def _waits(base_url: str, likes: Sequence[bytes]) -> list[float]:
+def _measure_latencies(base_url: str, likes: Sequence[bytes]) -> list[float]:
     """Each like has a fixed start time. Its latency counts from that time, even if it starts
     late.
     """
@@ -43,9 +45,9 @@ def _waits(base_url: str, likes: Sequence[bytes]) -> list[float]:
         connection = Connection(base_url)
         latencies = []
         for number in range(first, len(likes), _CLIENTS):
-            due = started_at + number / A_SECOND
+            due = started_at + number / LIKES_PER_SECOND
             time.sleep(max(0.0, due - time.perf_counter()))
-            connection.ask_for_json(likes[number])
+            connection.fetch_json(likes[number])
             latencies.append(time.perf_counter() - due)
         connection.close()
         return latencies
@@ -58,15 +60,15 @@ def _check(tweet: Tweet) -> None:
     """Compares the counter with the rows, as `reconcile_counters` does."""
     tweet.refresh_from_db()
     rows = Like.objects.filter(tweet=tweet).count()
-    if selectors.counter_drift([tweet]) or rows != LIKES:
-        raise CheckFailed(f"{LIKES} likes left {rows} rows and count {tweet.num_likes}")
+    if selectors.counter_drift([tweet]) or rows != LIKES_PER_ROUND:
+        raise CheckFailed(f"{LIKES_PER_ROUND} likes left {rows} rows and count {tweet.num_likes}")
 
 
 ROW = Row(
     name="likes",
     quantity="a like, at 200 a second of one tweet, p99",
     unit="ms",
-    sense=Sense.WITHIN,
+    criterion=Criterion.MAX_VALUE,
     gate=100,
     goal=50,
     prepare=prepare,

@@ -10,7 +10,7 @@ from PIL import ExifTags, Image, ImageOps
 
 from benchmarks.cpu import list_tree
 from benchmarks.datasets import token, write_users
-from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.http_load import Connection, bearer, request
 from benchmarks.samples import CheckFailed, Sample
 from benchmarks.server_pids import POSTGRES
@@ -19,9 +19,9 @@ from common.media_limits import MEGABYTE, PREVIEW_SIDE
 from media.models import Media
 from media.processing.images import QUALITY, fitted
 
-PHOTO = (4032, 3024)
+PHOTO_SIZE = (4032, 3024)
 UPLOAD_MEGABYTES = 200
-_PHOTOS_A_ROUND = 3
+_PHOTOS_PER_ROUND = 3
 
 
 def prepare_images(testbed: Testbed) -> Comparison:
@@ -32,23 +32,23 @@ def prepare_images(testbed: Testbed) -> Comparison:
 
     def ours() -> Sample:
         connection = testbed.connect(base_url)
-        watch = testbed.start_watch(POSTGRES)
-        for _ in range(_PHOTOS_A_ROUND):
-            media = connection.ask_for_json(upload)["media"]
-            if (media["height"], media["width"]) != PHOTO:
+        watch = testbed.start_stopwatch(POSTGRES)
+        for _ in range(_PHOTOS_PER_ROUND):
+            media = connection.fetch_json(upload)["media"]
+            if (media["height"], media["width"]) != PHOTO_SIZE:
                 raise CheckFailed("the photo is not upright")
-        return watch.stop(_PHOTOS_A_ROUND)
+        return watch.stop(_PHOTOS_PER_ROUND)
 
     def baseline() -> Sample:
-        watch = testbed.start_watch(here=True)
-        for _ in range(_PHOTOS_A_ROUND):
+        watch = testbed.start_stopwatch(here=True)
+        for _ in range(_PHOTOS_PER_ROUND):
             image = ImageOps.exif_transpose(Image.open(io.BytesIO(photo)))
             image.save(folder / "file.jpg", quality=QUALITY)
             small = image.resize(fitted(image.size, PREVIEW_SIDE), reducing_gap=2)
             small.save(folder / "preview.jpg", quality=QUALITY)
-        return watch.stop(_PHOTOS_A_ROUND)
+        return watch.stop(_PHOTOS_PER_ROUND)
 
-    return Comparison(ours=ours, limit=baseline, pid=pid)
+    return Comparison(ours=ours, baseline=baseline, pid=pid)
 
 
 def prepare_memory(testbed: Testbed) -> Comparison:
@@ -89,17 +89,17 @@ def _upload(token: str, file: bytes) -> bytes:
 
 def _send_video(connection: Connection, upload: bytes) -> None:
     connection.socket.settimeout(60)
-    response = connection.ask(upload)
+    response = connection.fetch(upload)
     if response.status != 202:
         raise CheckFailed(f"status {response.status}: {response.body[:200]!r}")
 
 
 def _photo() -> bytes:
     """Returns a portrait JPEG. Its noise makes it a few megabytes, like a phone's photo."""
-    bands = [Image.effect_noise(fitted(PHOTO, 1000), 30) for _ in "RGB"]
+    bands = [Image.effect_noise(fitted(PHOTO_SIZE, 1000), 30) for _ in "RGB"]
     exif, file = Image.Exif(), io.BytesIO()
     exif[ExifTags.Base.Orientation] = 6
-    Image.merge("RGB", bands).resize(PHOTO).save(file, "JPEG", quality=85, exif=exif)
+    Image.merge("RGB", bands).resize(PHOTO_SIZE).save(file, "JPEG", quality=85, exif=exif)
     return file.getvalue()
 
 
@@ -121,9 +121,9 @@ ROWS = [
     Row(
         name="media",
         quantity="POST /media with photos of 12 megapixels, one at a time",
-        limit="Pillow alone: decode, turn, encode, preview",
+        baseline="Pillow alone: decode, turn, encode, preview",
         unit="images/s",
-        sense=Sense.SHARE,
+        criterion=Criterion.MIN_RATIO,
         gate=0.70,
         goal=0.90,
         prepare=prepare_images,
@@ -132,7 +132,7 @@ ROWS = [
         name="upload",
         quantity=f"peak memory that an upload of {UPLOAD_MEGABYTES} MB adds",
         unit="MB",
-        sense=Sense.WITHIN,
+        criterion=Criterion.MAX_VALUE,
         gate=32,
         goal=16,
         prepare=prepare_memory,

@@ -21,7 +21,7 @@ from zlib import crc32
 
 from django.utils import timezone
 
-from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.samples import Sample
 from benchmarks.testbed import Testbed
 from search.index import Document, Position, index, this_hour
@@ -30,10 +30,10 @@ from search.resolving import resolve
 
 DEPTH = 10
 _FOLDER = Path(__file__).parents[1] / "judged"
-_OLDEST_MINUTES = 3 * 24 * 60
+_MAX_AGE_MINUTES = 3 * 24 * 60
 
 
-class Judged(NamedTuple):
+class JudgedQuery(NamedTuple):
     query: str
     grades: Mapping[int, int]  # by the id of a document
 
@@ -51,10 +51,10 @@ def prepare(folder: Path, testbed: Testbed) -> Comparison:
             f"{name} {mean(map(ndcg, queries)):.2f}" for name, queries in languages.items()
         )
 
-    return Comparison(ours=ours, limit=lambda: Sample(1.0), describe=describe)
+    return Comparison(ours=ours, baseline=lambda: Sample(1.0), describe=describe)
 
 
-def index_texts(folder: Path) -> dict[str, list[Judged]]:
+def index_texts(folder: Path) -> dict[str, list[JudgedQuery]]:
     """Writes the texts of all languages to one index. Returns the queries by language."""
     languages = {}
     for path in sorted(folder.glob("*.toml")):
@@ -62,7 +62,7 @@ def index_texts(folder: Path) -> dict[str, list[Judged]]:
         documents = {number: _document(text) for number, text in data["texts"].items()}
         index().write(documents.values())
         languages[path.stem] = [
-            Judged(
+            JudgedQuery(
                 query, {documents[number].id: grade for number, grade in entry["grades"].items()}
             )
             for query, entry in data["queries"].items()
@@ -71,7 +71,7 @@ def index_texts(folder: Path) -> dict[str, list[Judged]]:
     return languages
 
 
-def ndcg(judged: Judged) -> float:
+def ndcg(judged: JudgedQuery) -> float:
     """Searches as the page does: partial matches follow if no text has all words."""
     query = resolve(judged.query, viewer_id=1)
     search = partial(index().search, position=Position(hour=this_hour()), limit=DEPTH)
@@ -87,16 +87,16 @@ def _dcg(grades: Iterable[int]) -> float:
 def _document(text: str) -> Document:
     """Derives the id and age from a hash, so that the order in the file breaks no tie."""
     id = crc32(text.encode())
-    age = timedelta(minutes=id % _OLDEST_MINUTES)
+    age = timedelta(minutes=id % _MAX_AGE_MINUTES)
     return Document(id=id, user_id=1, content=text, created_at=timezone.now() - age)
 
 
 _TUNED = Row(
     name="ndcg",
     quantity="ranking of model-labelled queries in six languages",
-    limit="the best order",
+    baseline="the best order",
     unit="nDCG@10",
-    sense=Sense.SHARE,
+    criterion=Criterion.MIN_RATIO,
     gate=0.80,
     goal=0.92,
     prepare=partial(prepare, _FOLDER),

@@ -7,7 +7,7 @@ from django.utils import timezone
 from benchmarks import events
 from benchmarks.cpu import Meter, is_process
 from benchmarks.datasets import write_tweets
-from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.samples import CheckFailed, Sample
 from benchmarks.stopwatch import Stopwatch
 from benchmarks.testbed import Testbed
@@ -47,7 +47,7 @@ def prepare(testbed: Testbed) -> Comparison:
 
     statements = _statements(tweet, user_ids)
     meter = _meter_connection()
-    return Comparison(ours=lambda: rate(handle), limit=lambda: rate(insert))
+    return Comparison(ours=lambda: rate(handle), baseline=lambda: rate(insert))
 
 
 def _meter_connection() -> Meter | None:
@@ -82,9 +82,9 @@ def _statements(tweet: Tweet, user_ids: Sequence[int]) -> list[str]:
 ROW = Row(
     name="notify",
     quantity="likes of one tweet through the worker's handler into notifications",
-    limit="the bare INSERTs",
+    baseline="the bare INSERTs",
     unit="likes/s",
-    sense=Sense.SHARE,
+    criterion=Criterion.MIN_RATIO,
     gate=0.25,
     goal=0.50,
     prepare=prepare,

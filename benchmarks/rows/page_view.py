@@ -11,9 +11,9 @@ from collections.abc import Callable, Sequence
 from websockets.sync.client import connect
 from websockets.typing import Subprotocol
 
-from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.http_load import expect_ok, request
-from benchmarks.rows.feed import READERS
+from benchmarks.rows.feed import READER_COUNT
 from benchmarks.rows.home import cookies_of
 from benchmarks.samples import Sample
 from benchmarks.server_pids import POSTGRES, REDIS
@@ -21,17 +21,17 @@ from benchmarks.testbed import Testbed
 
 
 def prepare(testbed: Testbed) -> Comparison:
-    cookies = [cookies_of(user) for user in testbed.social_graph.readers(READERS)]
+    cookies = [cookies_of(user) for user in testbed.social_graph.readers(READER_COUNT)]
     testbed.defer(testbed.social_graph.make_replies())
     base_url, process = testbed.web({"RABBITMQ_URL": ""}, threads=4)
     connection = testbed.connect(base_url)
 
     def load(path: str, cookie: str) -> None:
-        expect_ok(0, connection.ask(request("GET", path, headers={"Cookie": cookie})))
+        expect_ok(0, connection.fetch(request("GET", path, headers={"Cookie": cookie})))
 
     def get_ticket(cookie: str) -> str:
         headers = {"Cookie": cookie, "HX-Request": "true", "Content-Length": "0"}
-        return str(connection.ask_for_json(request("POST", "/ticket", headers=headers))["ticket"])
+        return str(connection.fetch_json(request("POST", "/ticket", headers=headers))["ticket"])
 
     def view(cookie: str) -> None:
         load("/home", cookie)
@@ -47,7 +47,7 @@ def prepare(testbed: Testbed) -> Comparison:
 
     return Comparison(
         ours=lambda: _measure(testbed, view, cookies),
-        limit=lambda: _measure(testbed, lambda cookie: load("/home", cookie), cookies),
+        baseline=lambda: _measure(testbed, lambda cookie: load("/home", cookie), cookies),
         pid=process.pid,
         describe=describe,
     )
@@ -62,7 +62,7 @@ def _listen(base_url: str, ticket: str) -> None:
 
 
 def _measure(testbed: Testbed, work: Callable[[str], None], cookies: Sequence[str]) -> Sample:
-    watch = testbed.start_watch(POSTGRES, REDIS)
+    watch = testbed.start_stopwatch(POSTGRES, REDIS)
     for cookie in cookies:
         work(cookie)
     return watch.stop_for_cpu(len(cookies))
@@ -71,9 +71,9 @@ def _measure(testbed: Testbed, work: Callable[[str], None], cookies: Sequence[st
 ROW = Row(
     name="page_view",
     quantity="CPU of all requests for a later view of the home page",
-    limit="the page's own request",
+    baseline="the page's own request",
     unit="ms",
-    sense=Sense.SIZE,
+    criterion=Criterion.MAX_RATIO,
     gate=1.6,
     goal=1.2,
     prepare=prepare,

@@ -1,28 +1,30 @@
 from benchmarks import bare_tweets
 from benchmarks.datasets import token
-from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.http_load import Load, expect_ok, post_request
 from benchmarks.samples import CheckFailed, Sample
 from benchmarks.server_pids import POSTGRES, REDIS
-from benchmarks.testbed import LIMIT_SETTINGS, Testbed
+from benchmarks.testbed import BASELINE_SETTINGS, Testbed
 from common.ids import new_id
 
-AUTHORS = 100
-CLIENTS = 32
-_SECONDS = 1
+AUTHOR_COUNT = 100
+CLIENT_COUNT = 32
+_ROUND_SECONDS = 1
 # Suits two cores.
 WORKERS = 2
 THREADS = 4
 
 
 def prepare(testbed: Testbed) -> Comparison:
-    authors = testbed.social_graph.readers(AUTHORS)
+    authors = testbed.social_graph.readers(AUTHOR_COUNT)
     posts = list(map(post_request, map(token, authors), testbed.social_graph.contents))
     delete_posts_afterwards(testbed)
     bare_tweets.make_tables(testbed, authors)
     base_url, process = testbed.web(workers=WORKERS, threads=THREADS)
-    bare_url, _ = testbed.web(module=LIMIT_SETTINGS, workers=WORKERS, threads=THREADS)
-    load, bare_load = (testbed.load(target, connections=CLIENTS) for target in (base_url, bare_url))
+    bare_url, _ = testbed.web(module=BASELINE_SETTINGS, workers=WORKERS, threads=THREADS)
+    load, bare_load = (
+        testbed.load(target, connections=CLIENT_COUNT) for target in (base_url, bare_url)
+    )
     cursor = testbed.sql()
 
     def count(table: str) -> int:
@@ -31,8 +33,8 @@ def prepare(testbed: Testbed) -> Comparison:
 
     def measure(load: Load, *tables: str) -> Sample:
         before = {table: count(table) for table in tables}
-        watch = testbed.start_watch(POSTGRES, REDIS)
-        response_count = load.run(posts, _SECONDS, expect_ok)
+        watch = testbed.start_stopwatch(POSTGRES, REDIS)
+        response_count = load.run(posts, _ROUND_SECONDS, expect_ok)
         sample = watch.stop(response_count)
         for table in tables:
             if (rows := count(table) - before[table]) != response_count:
@@ -41,7 +43,7 @@ def prepare(testbed: Testbed) -> Comparison:
 
     return Comparison(
         ours=lambda: measure(load, "tweets_tweet", "messaging_outboxevent"),
-        limit=lambda: measure(bare_load, "bare_tweet", "bare_event"),
+        baseline=lambda: measure(bare_load, "bare_tweet", "bare_event"),
         pid=process.pid,
     )
 
@@ -55,9 +57,9 @@ def delete_posts_afterwards(testbed: Testbed) -> None:
 ROW = Row(
     name="post",
     quantity="POST /tweet, durable, event included",
-    limit="a bare view that reads the author from Redis and inserts both rows",
+    baseline="a bare view that reads the author from Redis and inserts both rows",
     unit="tweets/s",
-    sense=Sense.SHARE,
+    criterion=Criterion.MIN_RATIO,
     gate=0.36,
     goal=0.72,
     prepare=prepare,

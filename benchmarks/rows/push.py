@@ -17,7 +17,7 @@ from yarl import URL
 
 from benchmarks import push_server
 from benchmarks.cpu import read_trees
-from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.push_server import PushServer
 from benchmarks.samples import CheckFailed, Sample, wait_until
 from benchmarks.server_pids import POSTGRES, REDIS
@@ -32,8 +32,8 @@ from notifications.services.push_keys import get_private_key
 from notifications.services.push_queue import find_devices, queue_pushes
 from notifications.services.push_sender import Sender
 
-DEVICES = 2000
-_AT_ONCE = 100
+DEVICE_COUNT = 2000
+_BASELINE_CONCURRENCY = 100
 _PAYLOAD = b"x" * 290  # the mean size of our payloads
 _SIZE_TOLERANCE = 0.1
 
@@ -49,7 +49,7 @@ class _Target(NamedTuple):
 
 def prepare(testbed: Testbed) -> Comparison:
     server = testbed.enter(push_server.serving())
-    subscribers = Subscribers.make("pushed", [f"{server.urls[0]}/{n}" for n in range(DEVICES)])
+    subscribers = Subscribers.make("pushed", [f"{server.urls[0]}/{n}" for n in range(DEVICE_COUNT)])
     testbed.defer(subscribers.unsubscribe)
     execute("notifications", "ANALYZE", [])  # autovacuum would do it during the measurement
     with patch.dict(os.environ, SSL_CERT_FILE=str(server.pem_file)):  # noqa: TID251 OpenSSL reads it
@@ -70,12 +70,12 @@ def prepare(testbed: Testbed) -> Comparison:
     def rate(work: Callable[[], None]) -> Sample:
         """The server's CPU time is left out, because it would bring the ratio closer to 1."""
         before, server_seconds = server.count(), _read_cpu(server)
-        watch = testbed.start_watch(POSTGRES, REDIS, here=True)
+        watch = testbed.start_stopwatch(POSTGRES, REDIS, here=True)
         work()
-        sample = watch.stop(DEVICES)
-        server_micros = (_read_cpu(server) - server_seconds) / DEVICES * 1e6
+        sample = watch.stop(DEVICE_COUNT)
+        server_micros = (_read_cpu(server) - server_seconds) / DEVICE_COUNT * 1e6
         after = server.count()
-        if after.pushes - before.pushes != DEVICES:
+        if after.pushes - before.pushes != DEVICE_COUNT:
             raise CheckFailed("the server did not get one push for each device")
         sizes[work] = after.body_bytes - before.body_bytes
         cost = sample.cost and replace(sample.cost, micros=sample.cost.micros - server_micros)
@@ -85,15 +85,15 @@ def prepare(testbed: Testbed) -> Comparison:
         if abs(sizes[send_bare] / sizes[send] - 1) > _SIZE_TOLERANCE:
             raise CheckFailed(f"the limit sent {sizes[send_bare]} bytes, and we {sizes[send]}")
 
-    send_bare = _prepare_limit(testbed, server, subscribers.subscriptions)
-    return Comparison(ours=lambda: rate(send), limit=lambda: rate(send_bare), check=check)
+    send_bare = _prepare_baseline(testbed, server, subscribers.subscriptions)
+    return Comparison(ours=lambda: rate(send), baseline=lambda: rate(send_bare), check=check)
 
 
 def _read_cpu(server: PushServer) -> float:
     return read_trees({"server": server.pid})["server"]
 
 
-def _prepare_limit(
+def _prepare_baseline(
     testbed: Testbed, server: PushServer, subscriptions: Sequence[Subscription]
 ) -> Callable[[], None]:
     """One thread encrypts and sends, over connections that stay open."""
@@ -115,7 +115,9 @@ def _prepare_limit(
 
     async def send_all() -> None:
         remaining_targets = iter(targets)
-        await asyncio.gather(*(_send_each(session, remaining_targets) for _ in range(_AT_ONCE)))
+        await asyncio.gather(
+            *(_send_each(session, remaining_targets) for _ in range(_BASELINE_CONCURRENCY))
+        )
 
     loop = testbed.enter(closing(asyncio.new_event_loop()))
     session = loop.run_until_complete(open_session())
@@ -146,9 +148,9 @@ async def _send_each(session: aiohttp.ClientSession, targets: Iterator[_Target])
 ROW = Row(
     name="push",
     quantity="notifications of replies through the queue and the sender to a loopback server",
-    limit="bare encryption and aiohttp",
+    baseline="bare encryption and aiohttp",
     unit="pushes/s",
-    sense=Sense.SHARE,
+    criterion=Criterion.MIN_RATIO,
     gate=0.50,
     goal=0.80,
     prepare=prepare,

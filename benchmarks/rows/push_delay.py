@@ -12,9 +12,9 @@ from django.utils import timezone
 from accounts.models import User
 from benchmarks import push_server
 from benchmarks.datasets import token
-from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.http_load import bearer, request
-from benchmarks.push_server import HANGING, HOST, PushServer
+from benchmarks.push_server import HANGING_PATH, HOST, PushServer
 from benchmarks.samples import CheckFailed, Sample, wait_until
 from benchmarks.subscribers import REPLY, Subscribers
 from benchmarks.testbed import Testbed
@@ -29,7 +29,7 @@ from notifications.models import Push
 from notifications.services.push_queue import RETRIES
 from tweets.models import Tweet
 
-REPLIES = 20
+REPLIES_PER_ROUND = 20
 NUM_HANGING = 100  # endpoints, and as many pages
 _POLL_SECONDS = 0.02  # the server records the time of arrival, so polling adds nothing to it
 
@@ -44,7 +44,7 @@ def prepare_hanging(testbed: Testbed) -> Comparison:
     """The endpoints that hang have the same host as the endpoint that responds."""
     # The fetcher limits the requests to one port.
     server = testbed.enter(push_server.serving(NUM_HANGING // MOST_RUNNING["origin"]))
-    endpoints = [f"{server.urls[0]}{HANGING}{number}" for number in range(NUM_HANGING)]
+    endpoints = [f"{server.urls[0]}{HANGING_PATH}{number}" for number in range(NUM_HANGING)]
     subscribers = Subscribers.make("hanging", endpoints)
     testbed.defer(subscribers.unsubscribe)
     testbed.defer(LinkPreview.objects.all().delete)
@@ -75,7 +75,7 @@ def _start_replying(testbed: Testbed, server: PushServer, name: str) -> Callable
         headers=bearer(token(User.objects.get(id=key.actor_id))),
         body=json.dumps({"content": REPLY}).encode(),
     )
-    base_url, _ = testbed.web(testbed.network)
+    base_url, _ = testbed.web(testbed.grpc_environment)
     testbed.relay()
     _drop_earlier_events()
     testbed.worker("notifications", **_environment_for(server))
@@ -84,7 +84,7 @@ def _start_replying(testbed: Testbed, server: PushServer, name: str) -> Callable
     def reply() -> float:
         time.sleep(random.uniform(0, PUNCTUAL_SECONDS))  # so replies meet every part of a tick
         expected, started_at = server.count().pushes + 1, time.monotonic()
-        connection.ask_for_json(post)
+        connection.fetch_json(post)
         wait_until(
             lambda: server.count().pushes >= expected,
             problem="the reply was not pushed",
@@ -131,7 +131,7 @@ def _replace_ended_requests(server: PushServer, subscribers: Subscribers) -> Non
     fetching_ids = set(LinkPreview.objects.exclude(due_at=None).values_list("user_id", flat=True))
     LinkPreview.objects.bulk_create(
         LinkPreview(
-            url=f"https://{HOST}:{port}{HANGING}{subscription.id}",
+            url=f"https://{HOST}:{port}{HANGING_PATH}{subscription.id}",
             origin=f"{HOST}:{port}",
             user_id=subscription.user_id,
             asked_at=now,
@@ -143,7 +143,7 @@ def _replace_ended_requests(server: PushServer, subscribers: Subscribers) -> Non
 
 
 def _p95(reply: Callable[[], float]) -> Sample:
-    delays = [reply() for _ in range(REPLIES)]
+    delays = [reply() for _ in range(REPLIES_PER_ROUND)]
     return Sample(statistics.quantiles(delays, n=20, method="inclusive")[-1])
 
 
@@ -152,7 +152,7 @@ ROWS = [
         name="push_delay",
         quantity="reply → its push at a loopback server, p95",
         unit="ms",
-        sense=Sense.WITHIN,
+        criterion=Criterion.MAX_VALUE,
         gate=2000,
         goal=500,
         prepare=prepare_quiet,
@@ -162,7 +162,7 @@ ROWS = [
         name="push_hanging",
         quantity="reply → its push, p95, while 100 other endpoints and 100 linked pages hang",
         unit="ms",
-        sense=Sense.WITHIN,
+        criterion=Criterion.MAX_VALUE,
         gate=3000,
         goal=500,
         prepare=prepare_hanging,

@@ -3,7 +3,7 @@ from typing import Any
 from django.utils import timezone
 
 from benchmarks import amqp
-from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.samples import CheckFailed, Sample, wait_until
 from benchmarks.server_pids import POSTGRES, RABBITMQ
 from benchmarks.testbed import Testbed
@@ -13,7 +13,7 @@ from messaging.broker import EXCHANGE, broker
 from messaging.codec import encode
 from messaging.events import UserFollowed
 
-EVENTS = 6_000
+EVENTS_PER_ROUND = 6_000
 # Only one queue is bound to this event, which keeps the broker's share small.
 ROUTING_KEY = UserFollowed.routing_key
 
@@ -23,7 +23,7 @@ def prepare(testbed: Testbed) -> Comparison:
 
     def ours() -> Sample:
         broker().purge(WORKER.queue)
-        ids = new_ids(EVENTS)
+        ids = new_ids(EVENTS_PER_ROUND)
         with relay.paused():
             cursor.execute("DELETE FROM messaging_outboxevent")
             cursor.execute(
@@ -33,20 +33,20 @@ def prepare(testbed: Testbed) -> Comparison:
             )
             cursor.execute("ANALYZE messaging_outboxevent")
             cursor.execute("NOTIFY outbox")
-            watch = testbed.start_watch(POSTGRES, RABBITMQ)
+            watch = testbed.start_stopwatch(POSTGRES, RABBITMQ)
         _wait_until_published(cursor, ids[-1])
-        sample = watch.stop(EVENTS)
+        sample = watch.stop(EVENTS_PER_ROUND)
         _check_queue({str(id) for id in ids})
         return sample
 
     def baseline() -> Sample:
         broker().purge(WORKER.queue)
-        ids = [str(id) for id in new_ids(EVENTS)]
+        ids = [str(id) for id in new_ids(EVENTS_PER_ROUND)]
         body = _body().encode()
         messages = [(amqp.properties(id, ROUTING_KEY), body) for id in ids]
-        watch = testbed.start_watch(RABBITMQ, here=True)
+        watch = testbed.start_stopwatch(RABBITMQ, here=True)
         amqp.publish(EXCHANGE, ROUTING_KEY, messages)
-        sample = watch.stop(EVENTS)
+        sample = watch.stop(EVENTS_PER_ROUND)
         _check_queue(set(ids))
         return sample
 
@@ -56,7 +56,7 @@ def prepare(testbed: Testbed) -> Comparison:
             raise CheckFailed("events are left in the outbox")
         broker().purge(WORKER.queue)
 
-    return Comparison(ours=ours, limit=baseline, check=check, pid=relay.pid)
+    return Comparison(ours=ours, baseline=baseline, check=check, pid=relay.pid)
 
 
 def _body() -> str:
@@ -74,7 +74,7 @@ def _wait_until_published(cursor: Any, last_id: int) -> None:
 
 
 def _check_queue(expected: set[str]) -> None:
-    seen_ids = amqp.consume(WORKER.queue, EVENTS)
+    seen_ids = amqp.consume(WORKER.queue, EVENTS_PER_ROUND)
     if seen_ids != expected or broker().depth(WORKER.queue):
         raise CheckFailed("the queue does not hold each event once")
 
@@ -82,9 +82,9 @@ def _check_queue(expected: set[str]) -> None:
 ROW = Row(
     name="relay",
     quantity="outbox relay",
-    limit="pika, batches of 500 confirmed together",
+    baseline="pika, batches of 500 confirmed together",
     unit="events/s",
-    sense=Sense.SHARE,
+    criterion=Criterion.MIN_RATIO,
     gate=0.60,
     goal=0.90,
     prepare=prepare,

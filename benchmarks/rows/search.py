@@ -12,7 +12,7 @@ from elasticsearch import Elasticsearch
 
 from benchmarks import events
 from benchmarks.datasets import token
-from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.http_load import bearer, expect_ok, request
 from benchmarks.samples import CheckFailed
 from benchmarks.server_pids import ELASTICSEARCH, REDIS
@@ -26,9 +26,9 @@ from search.index import Position, index, this_hour
 from search.query import parse
 from tweets.models import Tweet
 
-LIMIT = 20
+PAGE_SIZE = 20
 # During its first thousands of searches, Java's compiler competes with the web process for a core.
-_WARMING_SECONDS = 30
+_WARM_UP_SECONDS = 30
 # Frequent words, rare words and phrases.
 QUERIES = [
     "the", "love", "happy", "great day", "new", "\"thank you\"", "coffee", "music", "sleep",
@@ -45,11 +45,11 @@ def prepare(testbed: Testbed) -> Comparison:
     base_url, process = testbed.web()
     web, elasticsearch = testbed.connect(base_url), testbed.connect(str(settings.ELASTICSEARCH_URL))
     our_requests = [
-        request("GET", f"/search?q={quote(q)}&limit={LIMIT}", headers=headers) for q in queries
+        request("GET", f"/search?q={quote(q)}&limit={PAGE_SIZE}", headers=headers) for q in queries
     ]
     with record_requests(elasticsearch_index().client) as requests:
         for text in queries:
-            index().search(parse(text), position=Position(hour=this_hour()), limit=LIMIT)
+            index().search(parse(text), position=Position(hour=this_hour()), limit=PAGE_SIZE)
     raw_requests = [
         request(method, target, body=orjson.dumps(body)) for method, target, body in requests
     ]
@@ -59,19 +59,19 @@ def prepare(testbed: Testbed) -> Comparison:
         )
 
     for text, our_request, raw_request in zip(queries, our_requests, raw_requests, strict=True):
-        tweet_ids = [tweet["id"] for tweet in web.ask_for_json(our_request)["results"]]
-        hits = elasticsearch.ask_for_json(raw_request).get("hits", {}).get("hits", [])
-        if not tweet_ids or tweet_ids != [hit["_id"] for hit in hits[:LIMIT]]:
+        tweet_ids = [tweet["id"] for tweet in web.fetch_json(our_request)["results"]]
+        hits = elasticsearch.fetch_json(raw_request).get("hits", {}).get("hits", [])
+        if not tweet_ids or tweet_ids != [hit["_id"] for hit in hits[:PAGE_SIZE]]:
             raise CheckFailed(f"the results for {text!r} differ from Elasticsearch's")
 
-    warm_at = time.monotonic() + _WARMING_SECONDS
+    warm_at = time.monotonic() + _WARM_UP_SECONDS
     while time.monotonic() < warm_at:  # uses both connections to keep them open
-        web.ask(our_requests[0])
+        web.fetch(our_requests[0])
         for raw_request in raw_requests:
-            elasticsearch.ask(raw_request)
+            elasticsearch.fetch(raw_request)
     return Comparison(
         ours=lambda: testbed.time_requests(web, our_requests, expect_ok, ELASTICSEARCH, REDIS),
-        limit=lambda: testbed.time_requests(
+        baseline=lambda: testbed.time_requests(
             elasticsearch, raw_requests, expect_ok, ELASTICSEARCH, REDIS
         ),
         pid=process.pid,
@@ -131,9 +131,9 @@ def record_requests(client: Elasticsearch) -> Iterator[list[tuple[str, str, Any]
 ROW = Row(
     name="search",
     quantity="search, p50",
-    limit="the same request to Elasticsearch directly",
+    baseline="the same request to Elasticsearch directly",
     unit="ms",
-    sense=Sense.ADDED,
+    criterion=Criterion.MAX_OVERHEAD,
     gate=5,
     goal=1.5,
     prepare=prepare,

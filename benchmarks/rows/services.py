@@ -4,7 +4,7 @@ import time
 
 from django.conf import settings
 
-from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.samples import CheckFailed, Sample
 from benchmarks.testbed import Testbed
 from deploy.local.errors import DeployError
@@ -45,7 +45,7 @@ ROW = Row(
     name="services",
     quantity="make services, everything installed",
     unit="s",
-    sense=Sense.WITHIN,
+    criterion=Criterion.MAX_VALUE,
     gate=40,
     goal=25,
     prepare=prepare,

@@ -4,12 +4,12 @@ import time
 from collections.abc import Iterator
 
 from benchmarks import timelines
-from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.samples import CheckFailed, Sample
 from benchmarks.testbed import Testbed
 from tweets import services
 
-SMALL = 20  # on an idle system
+SMALL_TWEETS_PER_ROUND = 20  # on an idle system
 _PAUSE_SECONDS = 0.1  # between two tweets of small authors
 _DEADLINE_SECONDS = 60.0
 
@@ -24,7 +24,7 @@ class Fanout:
         self._redis = testbed.redis
         self._million = million = testbed.million_followers
         self.last_id = million.before_id + million.size  # slices go in order of id
-        timelines.begin(self._redis, million.before_id, million.size)
+        timelines.create_short(self._redis, million.before_id, million.size)
         for followers in million.small.values():
             timelines.fill(self._redis, followers)
         testbed.relay()
@@ -35,7 +35,9 @@ class Fanout:
 
     def check_all(self, tweet_id: int) -> None:
         million = self._million
-        count = timelines.count_headed(self._redis, million.before_id, million.size, tweet_id)
+        count = timelines.count_starting_with(
+            self._redis, million.before_id, million.size, tweet_id
+        )
         if count != million.size:
             raise CheckFailed(f"the tweet for {million.size} reached {count}")
 
@@ -58,19 +60,19 @@ def prepare_small(testbed: Testbed) -> Comparison:
         large_id = fanout.post_to_all()
         started_at = time.monotonic()
         small_delays = []
-        while not timelines.is_headed(testbed.redis, fanout.last_id, large_id):
+        while not timelines.starts_with(testbed.redis, fanout.last_id, large_id):
             small_delays.append(next(delays))
             if time.monotonic() - started_at > _DEADLINE_SECONDS:
                 raise CheckFailed(f"the large tweet takes more than {_DEADLINE_SECONDS:.0f} s")
         fanout.check_all(large_id)
-        if len(small_delays) < SMALL:
+        if len(small_delays) < SMALL_TWEETS_PER_ROUND:
             raise CheckFailed(f"only {len(small_delays)} small tweets during the large one")
         return Sample(statistics.median(small_delays))
 
     def baseline() -> Sample:
-        return Sample(statistics.median(itertools.islice(delays, SMALL)))
+        return Sample(statistics.median(itertools.islice(delays, SMALL_TWEETS_PER_ROUND)))
 
-    return Comparison(ours=ours, limit=baseline)
+    return Comparison(ours=ours, baseline=baseline)
 
 
 def prepare_large(testbed: Testbed) -> Comparison:
@@ -95,9 +97,9 @@ ROWS = [
     Row(
         name="slices",
         quantity="small authors' tweets → timelines, p50, during one for 1,000,000",
-        limit="the same on an idle system",
+        baseline="the same on an idle system",
         unit="ms",
-        sense=Sense.SIZE,
+        criterion=Criterion.MAX_RATIO,
         gate=2.2,
         goal=1.5,
         prepare=prepare_small,
@@ -108,7 +110,7 @@ ROWS = [
         name="million",
         quantity="a tweet → the last of 1,000,000 timelines, one worker",
         unit="s",
-        sense=Sense.WITHIN,
+        criterion=Criterion.MAX_VALUE,
         gate=None,
         goal=None,
         prepare=prepare_large,

@@ -8,15 +8,15 @@ from django.conf import settings
 
 from accounts.models import User
 from benchmarks.datasets import token
-from benchmarks.harness import Comparison, Row, Sense
+from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.rows.delivery import start_posting
 from benchmarks.samples import Sample
 from benchmarks.sockets import Sockets
 from benchmarks.testbed import Testbed
 
-SOCKETS = 500
-IDLE_SOCKETS = 5000
-TWEETS = 20  # the slowest tweet counts
+SOCKET_COUNT = 500
+IDLE_SOCKET_COUNT = 5000
+TWEETS_PER_ROUND = 20  # the slowest tweet counts
 _CHANNEL = "benchmark"
 _EVENT_BYTES = 1500  # the size of a tweet's event
 
@@ -24,7 +24,7 @@ _EVENT_BYTES = 1500  # the size of a tweet's event
 def prepare_socket(testbed: Testbed) -> Comparison:
     """Runs all processes, otherwise idle. Each socket belongs to a different follower."""
     author = User.objects.get(id=testbed.popular_author.author_id)
-    tokens = _tokens(testbed, SOCKETS)
+    tokens = _tokens(testbed, SOCKET_COUNT)
     numbers = itertools.count(1)
     live, _ = testbed.live()
     _, post = start_posting(testbed, author, worker="feed")
@@ -36,16 +36,16 @@ def prepare_socket(testbed: Testbed) -> Comparison:
         testbed.redis.publish(_CHANNEL, text.ljust(_EVENT_BYTES))
 
     def slowest(readers: Sockets, send: Callable[[str], object]) -> Sample:
-        texts = [f"Snow number {next(numbers)}." for _ in range(TWEETS)]
+        texts = [f"Snow number {next(numbers)}." for _ in range(TWEETS_PER_ROUND)]
         return Sample(max(readers.milliseconds_until_all_have(text, send) for text in texts))
 
     return Comparison(
-        ours=lambda: slowest(readers, post), limit=lambda: slowest(bare_readers, publish)
+        ours=lambda: slowest(readers, post), baseline=lambda: slowest(bare_readers, publish)
     )
 
 
 def prepare_idle_sockets(testbed: Testbed) -> Comparison:
-    tokens = _tokens(testbed, IDLE_SOCKETS)
+    tokens = _tokens(testbed, IDLE_SOCKET_COUNT)
     base_url, process = testbed.live()
     testbed.enter(closing(Sockets(base_url, tokens, greeting='"subscribed"')))
     return Comparison(ours=lambda: Sample(process.read_memory() / 1e6))
@@ -72,9 +72,9 @@ ROWS = [
     Row(
         name="socket",
         quantity="tweet → the last of 500 WebSockets, slowest of 20",
-        limit="PUBLISH in Redis, sent to 500 bare sockets",
+        baseline="PUBLISH in Redis, sent to 500 bare sockets",
         unit="ms",
-        sense=Sense.WITHIN,
+        criterion=Criterion.MAX_VALUE,
         gate=200,
         goal=100,
         prepare=prepare_socket,
@@ -84,7 +84,7 @@ ROWS = [
         name="idle_sockets",
         quantity="memory of a live process with 5,000 idle WebSockets",
         unit="MB",
-        sense=Sense.WITHIN,
+        criterion=Criterion.MAX_VALUE,
         gate=1200,
         goal=500,
         prepare=prepare_idle_sockets,

@@ -20,71 +20,82 @@ from collections.abc import Mapping
 from accounts.models import User
 from benchmarks import bare_tweets, cpu, server_pids
 from benchmarks.datasets import token, write_users
-from benchmarks.harness import Comparison, Row, Sense
-from benchmarks.http_load import Answer, expect_ok, post_request
+from benchmarks.harness import Comparison, Criterion, Row
+from benchmarks.http_load import Response, expect_ok, post_request
 from benchmarks.rows.feed import read_feeds
-from benchmarks.rows.post import AUTHORS, CLIENTS, THREADS, WORKERS, delete_posts_afterwards
+from benchmarks.rows.post import (
+    AUTHOR_COUNT,
+    CLIENT_COUNT,
+    THREADS,
+    WORKERS,
+    delete_posts_afterwards,
+)
 from benchmarks.rows.search import count_indexed
 from benchmarks.samples import CheckFailed, NotReady, Sample, wait_until
 from benchmarks.server_pids import POSTGRES, RABBITMQ, REDIS
-from benchmarks.testbed import LIMIT_SETTINGS, Testbed
+from benchmarks.testbed import BASELINE_SETTINGS, Testbed
 from messaging.models import OutboxEvent
 from messaging.relay import GATHER_SECONDS
 from search.index import index
 from tweets.models import Tweet
 
-_SECONDS = 2
+_ROUND_SECONDS = 2
 # The relay's batches are timed, so a slower machine has smaller batches and pays more for each
 # tweet. The baseline's batches take as long, and shrink in the same way.
-_BATCHES = round(_SECONDS / GATHER_SECONDS)
+_BATCH_COUNT = round(_ROUND_SECONDS / GATHER_SECONDS)
 _CONTENT = "The first snow of the year lies on the hills."
 
 # The tweets of a round, by author.
-Posted = Mapping[int, list[int]]
+TweetIdsByAuthor = Mapping[int, list[int]]
 # The milliseconds of each round, by process.
-Split = defaultdict[str, list[float]]
+CpuByProcess = defaultdict[str, list[float]]
 
 
 def prepare(testbed: Testbed) -> Comparison:
-    authors = write_users("unfollowed", AUTHORS)
+    authors = write_users("unfollowed", AUTHOR_COUNT)
     index().clear()
     testbed.defer(index().clear)
     delete_posts_afterwards(testbed)
     bare_tweets.make_tables(testbed, authors)
     bare_tweets.make_queues()
-    ours_split, baseline_split = Split(list), Split(list)
-    base_url, web = testbed.web(testbed.network, workers=WORKERS, threads=THREADS)
+    ours_split, baseline_split = CpuByProcess(list), CpuByProcess(list)
+    base_url, web = testbed.web(testbed.grpc_environment, workers=WORKERS, threads=THREADS)
     processes = {"web": web} | {f"{n} gRPC": p for n, p in testbed.grpc_servers.items()}
     processes["relay"] = testbed.relay()
     for service in ("feed", "tweets", "search"):
         processes[f"{service} worker"] = testbed.worker(service)
     servers = _find_servers()
     pids = {name: process.pid for name, process in processes.items()} | servers
-    bare_url, bare_web = testbed.web(module=LIMIT_SETTINGS, workers=WORKERS, threads=THREADS)
+    bare_url, bare_web = testbed.web(module=BASELINE_SETTINGS, workers=WORKERS, threads=THREADS)
     read_feeds(testbed, base_url, authors)  # builds the timelines, so that fan-out pushes onto them
-    load, bare_load = (testbed.load(target, connections=CLIENTS) for target in (base_url, bare_url))
+    load, bare_load = (
+        testbed.load(target, connections=CLIENT_COUNT) for target in (base_url, bare_url)
+    )
     posts = [post_request(token(author), _CONTENT) for author in authors]
     sql = testbed.sql()
 
     def ours() -> Sample:
         posted: dict[int, list[int]] = {author.id: [] for author in authors}
 
-        def note_id(number: int, response: Answer) -> None:
+        def note_id(number: int, response: Response) -> None:
             expect_ok(number, response)
             tweet_id = int(json.loads(response.body)["tweet"]["id"])
             posted[authors[number].id].append(tweet_id)
 
         before = cpu.read_trees(pids)
-        tweets = load.run(posts, _SECONDS, note_id)
+        tweets = load.run(posts, _ROUND_SECONDS, note_id)
         _wait_for_all(testbed, posted)
         return _sample(before, cpu.read_trees(pids), tweets, ours_split)
 
     def baseline() -> Sample:
         bare_pids = {"web": bare_web.pid} | servers
         before = cpu.read_trees(bare_pids)
-        tweets = bare_load.run(posts, _SECONDS, expect_ok)
+        tweets = bare_load.run(posts, _ROUND_SECONDS, expect_ok)
         before["workers"] = time.process_time()
-        if bare_tweets.handle_events(sql, testbed.redis, batch=tweets // _BATCHES + 1) != tweets:
+        if (
+            bare_tweets.handle_events(sql, testbed.redis, batch_size=tweets // _BATCH_COUNT + 1)
+            != tweets
+        ):
             raise CheckFailed("the bare view did not write an event for each tweet")
         after = {"workers": time.process_time()} | cpu.read_trees(bare_pids)
         return _sample(before, after, tweets, baseline_split)
@@ -92,10 +103,12 @@ def prepare(testbed: Testbed) -> Comparison:
     def describe() -> str:
         return f"{_describe(ours_split)}; limit: {_describe(baseline_split)}"
 
-    return Comparison(ours=ours, limit=baseline, pid=web.pid, describe=describe)
+    return Comparison(ours=ours, baseline=baseline, pid=web.pid, describe=describe)
 
 
-def _sample(before: dict[str, float], after: dict[str, float], tweets: int, split: Split) -> Sample:
+def _sample(
+    before: dict[str, float], after: dict[str, float], tweets: int, split: CpuByProcess
+) -> Sample:
     """Returns the milliseconds of CPU for a tweet, from the seconds by process."""
     by_name = {name: (after[name] - before[name]) * 1000 / tweets for name in before}
     for name, milliseconds in by_name.items():
@@ -112,7 +125,7 @@ def _find_servers() -> dict[str, int]:
     return {name: pids[command] for name, command in commands.items()}
 
 
-def _wait_for_all(testbed: Testbed, posted: Posted) -> None:
+def _wait_for_all(testbed: Testbed, posted: TweetIdsByAuthor) -> None:
     """Looks for the last tweet first, which costs the servers least."""
     ids = {author: set(tweets) for author, tweets in posted.items()}
     last_author = max(posted, key=lambda author: max(posted[author], default=0))
@@ -134,7 +147,7 @@ def _wait_for_all(testbed: Testbed, posted: Posted) -> None:
         wait_until(is_done, problem="the tweets were not handled", poll_seconds=0.02)
 
 
-def _describe(split: Split) -> str:
+def _describe(split: CpuByProcess) -> str:
     """Formats the medians of the rounds, the warm-up included, the largest first."""
     medians = {name: statistics.median(values) for name, values in split.items()}
     ordered = sorted(medians.items(), key=lambda pair: -pair[1])
@@ -144,9 +157,9 @@ def _describe(split: Split) -> str:
 ROW = Row(
     name="tweet_cpu",
     quantity="CPU of all processes for one tweet with all that follows it",
-    limit="the same for a bare view and the bare statements, messages and commands",
+    baseline="the same for a bare view and the bare statements, messages and commands",
     unit="ms/tweet",
-    sense=Sense.SIZE,
+    criterion=Criterion.MAX_RATIO,
     gate=3.0,
     goal=1.4,
     prepare=prepare,

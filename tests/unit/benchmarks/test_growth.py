@@ -18,7 +18,7 @@ def test_every_route_has_a_case() -> None:
 @pytest.mark.skipif(not is_real(), reason="only PostgreSQL counts its buffers")
 def test_ten_times_the_rows_take_at_most_three_times_the_buffers() -> None:
     """The pages of so small a site are not all full, so small costs may grow further."""
-    found = [one for one in comparing.compare(1000, few_buffers=1500) if not one.is_cpu]
+    found = [one for one in comparing.compare(1000, min_buffers=1500) if not one.is_cpu]
 
     grown = [str(one) for one in found if one.ratio > comparing.GATE]
     assert not grown, "\n".join(grown)

@@ -43,7 +43,7 @@ def test_an_answer_is_read_in_any_number_of_packets(parts: list[bytes]):
     with server(*parts) as address:
         connection = Connection(address)
         for _ in range(2):
-            answer = connection.ask(request("GET", "/"))
+            answer = connection.fetch(request("GET", "/"))
             assert (answer.status, answer.body) == (200, b"hello")
         connection.close()
 

@@ -3,7 +3,7 @@ from contextlib import closing
 
 import pytest
 
-from benchmarks.push_server import HANGING, PushServer, serving
+from benchmarks.push_server import HANGING_PATH, PushServer, serving
 from common.outgoing import Client, Post
 from deploy.local.conditions import wait_until
 
@@ -25,7 +25,7 @@ def test_it_counts_the_pushes_that_it_accepts(server: PushServer) -> None:
 
 def test_a_request_hangs_until_its_client_leaves(server: PushServer) -> None:
     with closing(Client(may_connect=server.is_at)) as client:
-        client.post_all([Post(f"{server.urls[0]}{HANGING}device", b"snow", {})])
+        client.post_all([Post(f"{server.urls[0]}{HANGING_PATH}device", b"snow", {})])
         wait_until(lambda: server.count().hanging_pushes == 1)
 
     wait_until(lambda: server.count().hanging_pushes == 0)
