@@ -17,7 +17,7 @@ from common.http.serializers import (
     StrictSerializer,
     TextField,
 )
-from common.ids import PATTERN
+from common.ids import ID_PATTERN
 from grpc_services.clients.filters import CONTEXTS, MAX_FILTERS, Action
 from hydration.shapes import COUNT, FLAG, ID, TEXT, TIME, Field, Kind, ShapeSerializer
 
@@ -109,7 +109,7 @@ class ListChangesBody(StrictSerializer):
 
 class ListsQuery(PageQuery):
     member_id = serializers.RegexField(
-        f"^{PATTERN}$",
+        f"^{ID_PATTERN}$",
         required=False,
         error_messages={"invalid": "is not an id"},
         help_text="only the lists with this user",
@@ -118,7 +118,7 @@ class ListsQuery(PageQuery):
 
 class MembersQuery(OwnPeopleQuery):
     among = serializers.RegexField(
-        f"^{PATTERN}(,{PATTERN}){{0,{MAX_LIMIT - 1}}}$",
+        f"^{ID_PATTERN}(,{ID_PATTERN}){{0,{MAX_LIMIT - 1}}}$",
         required=False,
         error_messages={"invalid": f"must be up to {MAX_LIMIT} ids, separated by commas"},
         help_text="only these users: ids, separated by commas",

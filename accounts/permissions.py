@@ -5,7 +5,7 @@ from typing import Protocol
 
 from common.errors import Forbidden, Invalid, Malformed, Unauthenticated, no_such
 from common.permissions import Decision, Rule, may_moderate
-from common.suspension import SUSPENDED
+from common.suspension import SUSPENDED_MESSAGE
 
 # Actions that the admin offers to staff, by model. Staff need Django's permission for it, too.
 STAFF_MAY: Mapping[str, Container[str]] = {
@@ -54,7 +54,7 @@ def reset_password(*, has_trusted_email: bool, is_unused: bool) -> Decision:
 @Rule
 def log_in(account: Account) -> Decision:
     """Decides whether a user who gave the correct password may log in."""
-    return account.is_active or Unauthenticated(SUSPENDED)
+    return account.is_active or Unauthenticated(SUSPENDED_MESSAGE)
 
 
 @Rule

@@ -13,8 +13,8 @@ from django.core.files.storage import default_storage
 from common import uploads
 from common.ids import parse_id
 from common.media_limits import MEGABYTE
-from common.stored_files import Part
-from common.uploads import reaching_storage
+from common.stored_files import RangeStream
+from common.uploads import storage_access
 
 FOLDER = "archives"
 CHUNK_BYTES = 4 * MEGABYTE
@@ -29,7 +29,7 @@ def _chunk_key(job_id: int, run: int, offset: int) -> str:
 
 
 def temporary_file() -> IO[bytes]:
-    with reaching_storage():
+    with storage_access():
         return uploads.temporary_file()
 
 
@@ -44,7 +44,7 @@ class ChunkWriter:
     def write(self, data: bytes) -> int:
         rest = memoryview(data)
         while rest and not self._chunk.closed:
-            with reaching_storage():
+            with storage_access():
                 written = self._chunk.write(rest[: CHUNK_BYTES - self.size % CHUNK_BYTES])
             self.size += written
             rest = rest[written:]
@@ -64,7 +64,7 @@ class ChunkWriter:
 
     def _store(self) -> None:
         key = _chunk_key(self._job_id, self._run, self.size - 1)
-        with reaching_storage(), self._chunk:
+        with storage_access(), self._chunk:
             default_storage.save(key, File(self._chunk))
         self._chunk = temporary_file()
 
@@ -88,11 +88,11 @@ class ChunkReader:
     def close(self) -> None:
         self._chunk.close()
 
-    def _open(self) -> Part:
+    def _open(self) -> RangeStream:
         chunk_range = range(self._remaining.start % CHUNK_BYTES, CHUNK_BYTES)[
             : len(self._remaining)
         ]
-        return Part(_chunk_key(self._job_id, self._run, self._remaining.start), chunk_range)
+        return RangeStream(_chunk_key(self._job_id, self._run, self._remaining.start), chunk_range)
 
 
 def is_complete(job_id: int, run: int, size: int) -> bool:
@@ -112,7 +112,7 @@ def list_keys(job_id: int) -> list[str]:
 
 
 def delete(key: str) -> None:
-    with reaching_storage():
+    with storage_access():
         default_storage.delete(key)
 
 
@@ -122,6 +122,6 @@ def delete_folder(job_id: int) -> None:
 
 
 def _list(folder: str) -> tuple[list[str], list[str]]:
-    with suppress(FileNotFoundError), reaching_storage():
+    with suppress(FileNotFoundError), storage_access():
         return default_storage.listdir(folder)
     return [], []

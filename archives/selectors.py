@@ -6,7 +6,7 @@ from django.utils import timezone
 from archives import permissions
 from archives.models import UNFINISHED_STATES, Job, Kind, Problem, State
 from common.errors import no_such
-from common.http.pagination import Page, cut
+from common.http.pagination import Page, cut_page
 
 NEEDS_FILES = Q(state__in=UNFINISHED_STATES) | Q(kind=Kind.EXPORT, state=State.DONE)
 
@@ -38,9 +38,9 @@ def list_jobs(*, user_id: int, kind: str | None, cursor: int | None, limit: int)
         jobs = jobs.filter(kind=kind)
     if cursor is not None:
         jobs = jobs.filter(id__lt=cursor)
-    return cut(list(jobs[: limit + 1]), limit, lambda job: job.id)
+    return cut_page(list(jobs[: limit + 1]), limit, lambda job: job.id)
 
 
 def list_problems(job: Job, *, cursor: int | None, limit: int) -> Page[Problem]:
     problems = job.problems.filter(id__gt=cursor or 0).order_by("id")
-    return cut(list(problems[: limit + 1]), limit, lambda problem: problem.id)
+    return cut_page(list(problems[: limit + 1]), limit, lambda problem: problem.id)

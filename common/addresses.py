@@ -3,7 +3,7 @@
 import ipaddress
 import re
 
-_HOST = re.compile(r"\[(?P<bracketed>[^\]]*)\](:\d+)?|(?P<plain>[^:\[\]]*)(:\d+)?")
+_HOST_PATTERN = re.compile(r"\[(?P<bracketed>[^\]]*)\](:\d+)?|(?P<plain>[^:\[\]]*)(:\d+)?")
 
 
 def is_loopback(target: str) -> bool:
@@ -21,7 +21,7 @@ def is_loopback(target: str) -> bool:
 
 
 def _is_loopback_address(address: str) -> bool:
-    match = _HOST.fullmatch(address.strip())
+    match = _HOST_PATTERN.fullmatch(address.strip())
     host = match and (match["bracketed"] or match["plain"])
     if not host:
         return False

@@ -135,7 +135,7 @@ def _receive_upload(view: Callable[..., HttpResponse]) -> Callable[..., HttpResp
     return multipart.takes_files(receive, max_bytes=MEGABYTE)
 
 
-def show_time(moment: datetime) -> str:
+def format_admin_time(moment: datetime) -> str:
     """Formats a time that a method returns. On a row's page, Django formats only fields."""
     return date_format(localtime(moment), "DATETIME_FORMAT")
 

@@ -4,7 +4,7 @@ import random
 from collections.abc import Iterator
 
 
-def waits(first: float = 0.2, most: float = 5.0) -> Iterator[float]:
+def waits(first: float = 0.2, maximum: float = 5.0) -> Iterator[float]:
     """Yields the seconds to wait between attempts, doubling up to `maximum`.
 
     Jitter shortens each wait by up to half.
@@ -12,4 +12,4 @@ def waits(first: float = 0.2, most: float = 5.0) -> Iterator[float]:
     wait = first
     while True:
         yield wait * random.uniform(0.5, 1.0)  # noqa: S311 not a secret
-        wait = min(wait * 2, most)
+        wait = min(wait * 2, maximum)

@@ -1,8 +1,8 @@
 """Circuit breakers for servers that hang.
 
 A server that is down refuses at once. A server that hangs would cost each request its whole
-deadline, and finally block every thread. After `FAILURES` missed deadlines in a row, calls fail at
-once for `PAUSE_SECONDS`. Then one caller tries again, while other calls still fail.
+deadline, and finally block every thread. After `FAILURE_THRESHOLD` missed deadlines in a row, calls
+fail at once for `PAUSE_SECONDS`. Then one caller tries again, while other calls still fail.
 
 The package is `circuitbreaker`, because pybreaker holds a lock during a call, on which threads
 would queue.
@@ -16,7 +16,7 @@ from circuitbreaker import STATE_CLOSED, STATE_OPEN, CircuitBreaker  # type: ign
 
 from common.errors import Unavailable
 
-FAILURES = 3
+FAILURE_THRESHOLD = 3
 PAUSE_SECONDS = 3
 
 Predicate = Callable[[type[BaseException], BaseException], bool]
@@ -27,8 +27,8 @@ class Breaker:
 
     def __init__(self, name: str, is_timeout: Predicate) -> None:
         self._name = name
-        self._circuit = CircuitBreaker(FAILURES, PAUSE_SECONDS, is_timeout, name)
-        self._trying = threading.Lock()
+        self._circuit = CircuitBreaker(FAILURE_THRESHOLD, PAUSE_SECONDS, is_timeout, name)
+        self._trial_lock = threading.Lock()
 
     @contextmanager
     def guard(self) -> Iterator[None]:
@@ -38,7 +38,7 @@ class Breaker:
             with self._circuit:
                 yield
             return
-        if state == STATE_OPEN or not self._trying.acquire(blocking=False):
+        if state == STATE_OPEN or not self._trial_lock.acquire(blocking=False):
             raise Unavailable(
                 f"{self._name} does not answer; next attempt within {PAUSE_SECONDS} s"
             )
@@ -46,7 +46,7 @@ class Breaker:
             with self._circuit:
                 yield
         finally:
-            self._trying.release()
+            self._trial_lock.release()
 
     def reset(self) -> None:
         self._circuit.reset()

@@ -7,8 +7,8 @@ from django.core.cache import caches
 
 T = TypeVar("T")
 
-_SECONDS = 60
-_KEPT_SECONDS = 3600  # how long an unused result stays cached
+_REFRESH_SECONDS = 60
+_TTL_SECONDS = 3600  # how long an unused result stays cached
 
 
 def once_a_minute(name: str, calculate: Callable[[], T]) -> T:
@@ -19,16 +19,16 @@ def once_a_minute(name: str, calculate: Callable[[], T]) -> T:
     """
     shared_cache = caches["default"]
     cached_result: T | None = shared_cache.get(name)
-    if not shared_cache.add(f"{name}:fresh", 1, _SECONDS):
+    if not shared_cache.add(f"{name}:fresh", 1, _REFRESH_SECONDS):
         if cached_result is not None:
             return cached_result
-        return cast(T, caches["process"].get_or_set(name, calculate, _SECONDS))
+        return cast(T, caches["process"].get_or_set(name, calculate, _REFRESH_SECONDS))
     result = calculate()
-    shared_cache.set(name, result, _KEPT_SECONDS)
+    shared_cache.set(name, result, _TTL_SECONDS)
     return result
 
 
-def forget(name: str) -> None:
+def invalidate_result(name: str) -> None:
     """Makes the next request calculate the result again.
 
     A calculation that is in progress, or an outage of Redis, may keep the old result for a minute.

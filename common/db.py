@@ -19,8 +19,8 @@ from common.ids import new_id
 
 T = TypeVar("T")
 
-_MAX_IDS = 5
-PRUNE_ROWS = 5000  # in rows
+_MAX_ID_ATTEMPTS = 5
+PRUNE_BATCH_SIZE = 5000  # in rows
 
 # The services whose databases hold the tables of Django's own apps.
 _DJANGO_APPS = {
@@ -124,7 +124,7 @@ def with_new_id(write: Callable[[int], T], *, model: type[Model] | tuple[type[Mo
         for model_class in (model if isinstance(model, tuple) else (model,))
     ]
     keys = [name for table in tables for name in (f"{table}_pkey", f"{table}.id")]
-    for _ in range(_MAX_IDS - 1):
+    for _ in range(_MAX_ID_ATTEMPTS - 1):
         try:
             return write(new_id())
         except IntegrityError as error:
@@ -138,7 +138,7 @@ def prune(expired_rows: QuerySet[Any], *, by: str) -> int:
 
     A row that is renewed meanwhile remains. Rows that another process deletes first do not count.
     """
-    keys = list(expired_rows.order_by(by).values_list("pk", flat=True)[:PRUNE_ROWS])
+    keys = list(expired_rows.order_by(by).values_list("pk", flat=True)[:PRUNE_BATCH_SIZE])
     _, deleted_counts = expired_rows.filter(pk__in=keys).delete()
     return deleted_counts.get(expired_rows.model._meta.label, 0)
 

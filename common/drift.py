@@ -16,7 +16,7 @@ class Drift:
 
 
 def find_drift(
-    owner: str, rows: Iterable[Model], counted: Mapping[str, Mapping[int, int]]
+    owner: str, rows: Iterable[Model], actual_counts: Mapping[str, Mapping[int, int]]
 ) -> list[Drift]:
     """Returns the counters whose stored value is wrong.
 
@@ -25,6 +25,6 @@ def find_drift(
     counters = [
         Drift(owner, row.pk, counter, getattr(row, counter), counts.get(row.pk, 0))
         for row in rows
-        for counter, counts in counted.items()
+        for counter, counts in actual_counts.items()
     ]
     return [drift for drift in counters if drift.stored != drift.counted]

@@ -11,9 +11,9 @@ from weakref import WeakKeyDictionary
 _names: WeakKeyDictionary[Hashable, str] = WeakKeyDictionary()
 
 
-def register(name: str, part: Hashable) -> None:
+def register(name: str, backend: Hashable) -> None:
     """Records the backend. Registering the same object again has no effect."""
-    _names[part] = name
+    _names[backend] = name
 
 
 def count(name: str) -> int:

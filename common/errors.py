@@ -99,7 +99,7 @@ class NodeDown(redis.exceptions.ConnectionError):
     """A node of a Redis Cluster is down, while other nodes respond."""
 
 
-class NodeRefuses(NodeDown, redis.exceptions.ReadOnlyError):
+class NodeReadOnly(NodeDown, redis.exceptions.ReadOnlyError):
     """A node of a Redis Cluster takes no writes, for example because it is full."""
 
 

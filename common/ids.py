@@ -23,14 +23,14 @@ MAX_ID = 2**63 - 1
 STATUS_ID_OFFSET = 2 * 10**18
 
 # The decimal form. Such a number may still exceed `MAX_ID`.
-PATTERN = r"[1-9][0-9]{0,18}"
+ID_PATTERN = r"[1-9][0-9]{0,18}"
 
 # A username of digits only has at most this many. A longer number in a URL is an id.
 MAX_USERNAME_DIGITS = 15
 
-_ID = re.compile(PATTERN)
+_ID_REGEX = re.compile(ID_PATTERN)
 _lock = threading.Lock()
-_last = 0
+_last_id = 0
 
 
 def new_id(*, after: int = 0) -> int:
@@ -38,23 +38,23 @@ def new_id(*, after: int = 0) -> int:
 
     An `after` from a machine whose clock is ahead raises this id only, not later ids.
     """
-    global _last
+    global _last_id
     with _lock:
-        _last = _after_last()
-        return _last if _last > after else _next(after)
+        _last_id = _id_after_last()
+        return _last_id if _last_id > after else _next(after)
 
 
-def _after_last() -> int:
+def _id_after_last() -> int:
     now_ms = time.time_ns() // 1_000_000
-    candidate = ((now_ms - EPOCH_MS) << RANDOM_BITS) | _draw(RANDOM_BITS)
-    return candidate if candidate > _last else _next(_last)
+    candidate = ((now_ms - EPOCH_MS) << RANDOM_BITS) | _random_bits(RANDOM_BITS)
+    return candidate if candidate > _last_id else _next(_last_id)
 
 
 def _next(id: int) -> int:
-    return id + 1 + _draw(_STEP_BITS)
+    return id + 1 + _random_bits(_STEP_BITS)
 
 
-def _draw(bits: int) -> int:
+def _random_bits(bits: int) -> int:
     """Uses `random`, as ids are not secret. The system's generator releases the GIL at each
     call.
     """
@@ -63,14 +63,14 @@ def _draw(bits: int) -> int:
 
 def new_ids(count: int) -> list[int]:
     """Returns new ids in ascending order."""
-    global _last
+    global _last_id
     if count < 1:
         return []
     with _lock:
-        ids = [_after_last()]
+        ids = [_id_after_last()]
         for _ in range(count - 1):
             ids.append(_next(ids[-1]))
-        _last = ids[-1]
+        _last_id = ids[-1]
     return ids
 
 
@@ -112,7 +112,7 @@ def parse_id(text: str | bytes) -> int | None:
     """Returns the id in `text`, or None. An id has one form, so "007" and "+5" are not ids."""
     if isinstance(text, bytes):
         text = text.decode("ascii", errors="replace")
-    if not _ID.fullmatch(text):
+    if not _ID_REGEX.fullmatch(text):
         return None
     number = int(text)
     return number if number <= MAX_ID else None

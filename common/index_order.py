@@ -20,7 +20,7 @@ from common.queries import Param
 Rows = TypeVar("Rows", bound=QuerySet[Any])
 
 
-class _Is(Lookup):
+class _EqualsAsRange(Lookup):
     """Equality. SQLite keeps the plain form: after a range, it would not seek to a cursor."""
 
     def as_sql(self, compiler: Any, connection: Any) -> tuple[str, tuple[Any, ...]]:
@@ -37,7 +37,7 @@ def by_index(rows: Rows, column: str, value: int | str | Param, order: tuple[str
     `order` has the column and the key, as an index has them or both reversed.
     """
     expression = value if isinstance(value, Param) else Value(value)
-    return rows.filter(_Is(F(column), expression)).order_by(*order)
+    return rows.filter(_EqualsAsRange(F(column), expression)).order_by(*order)
 
 
 def newest_of(rows: Rows, column: str, value: int | str | Param) -> Rows:

@@ -27,7 +27,7 @@ class AddIndexOnline(AddIndex):
             return
         table, name = model._meta.db_table, str(self.index.name)
         if connection.vendor != "postgresql":
-            if name not in _names(connection, table):
+            if name not in _index_names(connection, table):
                 schema_editor.add_index(model, self.index)
             return
         if _is_valid(connection, name) is False:
@@ -48,7 +48,7 @@ class RemoveIndexIfExists(RemoveIndex):
     ) -> None:
         connection = schema_editor.connection
         table = from_state.apps.get_model(app_label, self.model_name)._meta.db_table
-        if self.name in _names(connection, table):
+        if self.name in _index_names(connection, table):
             super().database_forwards(app_label, schema_editor, from_state, to_state)
 
 
@@ -67,7 +67,7 @@ class RemoveIndexOnline(RemoveIndexIfExists):
             super().database_forwards(app_label, schema_editor, from_state, to_state)
 
 
-def _names(connection: BaseDatabaseWrapper, table: str) -> set[str]:
+def _index_names(connection: BaseDatabaseWrapper, table: str) -> set[str]:
     """Returns the names of the table's indexes, and on PostgreSQL also of its constraints."""
     with connection.cursor() as cursor:
         if connection.vendor == "sqlite":  # Django would parse the table's SQL, which is slow

@@ -22,9 +22,9 @@ def lease(
     *,
     service: str,
     limit: int,
-    lasts: timedelta,
+    duration: timedelta,
     running: Collection[Row],
-    most_of: Mapping[str, int],
+    max_per_value: Mapping[str, int],
 ) -> list[Row]:
     """Leases and returns the rows that have been due longest.
 
@@ -32,9 +32,9 @@ def lease(
     it.
     """
     now = timezone.now()
-    counts = Counter((column, getattr(row, column)) for row in running for column in most_of)
+    counts = Counter((column, getattr(row, column)) for row in running for column in max_per_value)
     due_rows = rows.filter(due_at__lte=now).order_by("due_at", "pk")
-    for column, maximum in most_of.items():
+    for column, maximum in max_per_value.items():
         full_values = [
             value for (name, value), count in counts.items() if name == column and count >= maximum
         ]
@@ -46,9 +46,9 @@ def lease(
     leased_rows = []
     with atomic(service):
         for row in due_rows.select_for_update(skip_locked=True)[:limit]:
-            values = [(column, getattr(row, column)) for column in most_of]
-            if all(counts[value] < most_of[value[0]] for value in values):
+            values = [(column, getattr(row, column)) for column in max_per_value]
+            if all(counts[value] < max_per_value[value[0]] for value in values):
                 counts.update(values)
                 leased_rows.append(row)
-        rows.filter(pk__in=[row.pk for row in leased_rows]).update(due_at=now + lasts)
+        rows.filter(pk__in=[row.pk for row in leased_rows]).update(due_at=now + duration)
     return leased_rows

@@ -28,9 +28,9 @@ from django.db.migrations.recorder import MigrationRecorder
 from common.db import aliases
 from common.errors import OUTAGES
 
-BREAKING = "_breaking_"
+BREAKING_MARKER = "_breaking_"
 
-_checked: set[str] = set()
+_checked_aliases: set[str] = set()
 
 
 def install() -> None:
@@ -51,11 +51,11 @@ def check_databases() -> None:
 
 
 def _check(connection: BaseDatabaseWrapper, **_: Any) -> None:
-    if connection.alias in _checked:
+    if connection.alias in _checked_aliases:
         return
-    migration = _find_newer(connection)
+    migration = _find_newer_migration(connection)
     if migration is None:
-        _checked.add(connection.alias)
+        _checked_aliases.add(connection.alias)
         return
     connection.close()
     raise CommandError(
@@ -64,16 +64,18 @@ def _check(connection: BaseDatabaseWrapper, **_: Any) -> None:
     )
 
 
-def _find_newer(connection: BaseDatabaseWrapper) -> str | None:
+def _find_newer_migration(connection: BaseDatabaseWrapper) -> str | None:
     """Returns the first migration for which this code refuses the database."""
     is_shared = connection.vendor != "sqlite"
     for label, name in sorted(MigrationRecorder(connection).applied_migrations()):
-        if (BREAKING in name or not is_shared) and _number(name) > _newest(label):
+        if (BREAKING_MARKER in name or not is_shared) and _migration_number(
+            name
+        ) > _newest_migration_number(label):
             return f"{label}.{name}"
     return None
 
 
-def _newest(label: str) -> float:
+def _newest_migration_number(label: str) -> float:
     """Returns the number of the app's newest migration, or infinity if this code lacks the app.
 
     Only the files' names are read: importing the migrations takes as long as Django's start.
@@ -83,8 +85,10 @@ def _newest(label: str) -> float:
     module, _ = MigrationLoader.migrations_module(label)
     spec = find_spec(module) if module else None
     folders = spec.submodule_search_locations if spec else None
-    return max((_number(migration.name) for migration in iter_modules(folders or [])), default=0)
+    return max(
+        (_migration_number(migration.name) for migration in iter_modules(folders or [])), default=0
+    )
 
 
-def _number(name: str) -> int:
+def _migration_number(name: str) -> int:
     return int(name[:4]) if name[:4].isdecimal() else 0

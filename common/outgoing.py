@@ -27,9 +27,9 @@ from common import public_addresses
 
 T = TypeVar("T")
 
-SECONDS = 10.0  # for the whole exchange
+TIMEOUT_SECONDS = 10.0  # for the whole exchange
 MAX_REDIRECTS = 5
-_REDIRECTS = (301, 302, 303, 307, 308)
+_REDIRECT_STATUSES = (301, 302, 303, 307, 308)
 _CHUNK_BYTES = 65_536
 _MAX_HEADERS = 256
 _MAX_HEADER_BYTES = 65_536
@@ -66,7 +66,7 @@ class Download(NamedTuple):
     urls: list[str]  # the requested URL and its redirects, in ASCII
     media_type: str
     charset: str  # from the header Content-Type, or empty
-    is_cut: bool
+    is_truncated: bool
 
 
 class _Denied(OSError):
@@ -123,7 +123,7 @@ class Client:
         self,
         *,
         may_connect: Callable[[str, int], bool] = public_addresses.may_connect,
-        seconds: float = SECONDS,
+        seconds: float = TIMEOUT_SECONDS,
     ) -> None:
         self._may_connect, self._seconds = may_connect, seconds
         self._loop = asyncio.new_event_loop()
@@ -200,13 +200,13 @@ class Client:
         futures: list[Future[T]] = [Future() for _ in exchanges]
 
         async def run_all() -> None:
-            await asyncio.gather(*map(self._settle, futures, exchanges))
+            await asyncio.gather(*map(self._resolve_future, futures, exchanges))
 
         if exchanges:
             asyncio.run_coroutine_threadsafe(run_all(), self._loop)
         return futures
 
-    async def _settle(self, future: Future[T], exchange: Coroutine[Any, Any, T]) -> None:
+    async def _resolve_future(self, future: Future[T], exchange: Coroutine[Any, Any, T]) -> None:
         try:
             future.set_result(await self._guard(exchange))
         except Exception as error:
@@ -227,7 +227,7 @@ class Client:
 
     async def _post(self, url: str, body: bytes, headers: Mapping[str, str]) -> Response:
         async with self._session.post(
-            _check(URL(url, encoded=True)),
+            _check_url(URL(url, encoded=True)),
             data=body,
             headers=headers,
             allow_redirects=False,
@@ -246,15 +246,15 @@ class Client:
         url, urls = _parse_url(text), []
         for _ in range(1 + max_redirects):
             urls.append(str(url))
-            request = self._session.get(_check(url), headers=headers, allow_redirects=False)
+            request = self._session.get(_check_url(url), headers=headers, allow_redirects=False)
             async with request as response:
                 _check_parsed_headers(response)
-                if response.status in _REDIRECTS and "Location" in response.headers:
+                if response.status in _REDIRECT_STATUSES and "Location" in response.headers:
                     url = _join(url, _parse_url(response.headers["Location"]))
                     continue
                 if response.status != 200:
                     raise Failed(f"status {response.status}")
-                media_type, charset = _read_type(response)
+                media_type, charset = _read_content_type(response)
                 limits = [max_bytes[type] for type in max_bytes if fnmatchcase(media_type, type)]
                 if not limits:
                     raise Failed("it has another media type")
@@ -293,7 +293,7 @@ def _check_parsed_headers(response: aiohttp.ClientResponse) -> None:
             raise Failed(f"its {name} is too long")
 
 
-def _read_type(response: aiohttp.ClientResponse) -> tuple[str, str]:
+def _read_content_type(response: aiohttp.ClientResponse) -> tuple[str, str]:
     """Returns the media type and charset. Python's parser raises various errors for a bad
     header.
     """
@@ -314,7 +314,7 @@ async def _save(response: aiohttp.ClientResponse, file: Path, max_bytes: int) ->
     return False
 
 
-def _check(url: URL) -> URL:
+def _check_url(url: URL) -> URL:
     if url.scheme not in ("http", "https") or "@" in url.raw_authority:
         raise Refused("the URL has credentials, or is not one of the web")
     return url

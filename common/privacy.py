@@ -10,6 +10,6 @@ from django.conf import settings
 from common.errors import Unavailable
 
 
-def check_known_everywhere() -> None:
+def require_privacy_enabled() -> None:
     if not settings.PRIVACY:
         raise Unavailable("the system is being upgraded: try again later")

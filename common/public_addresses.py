@@ -10,7 +10,7 @@ from django.conf import settings
 
 _WEB_PORTS = (80, 443)
 _GLOBAL_IPV6 = ip_network("2000::/3")
-_SPECIAL = tuple(
+_SPECIAL_NETWORKS = tuple(
     ip_network(text)
     for text in (
         "0.0.0.0/8",  # this host
@@ -39,7 +39,7 @@ _SPECIAL = tuple(
 def is_public(address: IPv4Address | IPv6Address) -> bool:
     if address.version == 6 and address not in _GLOBAL_IPV6:
         return False
-    return not any(address in network for network in _SPECIAL)
+    return not any(address in network for network in _SPECIAL_NETWORKS)
 
 
 def may_connect(ip: str, port: int) -> bool:

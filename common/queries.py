@@ -22,10 +22,10 @@ from common.db import alias
 
 Row = TypeVar("Row", bound=Model)
 
-_ANY = re.compile(r"= ANY\((%\(\w+\)s)\)")
+_ANY_PATTERN = re.compile(r"= ANY\((%\(\w+\)s)\)")
 
 
-class Frequent(str):
+class FrequentStatement(str):
     """Marks a statement for `common.postgresql.prepared`."""
 
     __slots__ = ()
@@ -48,7 +48,7 @@ def to_sql(rows: QuerySet[Any, Any]) -> str:
     The other values become a part of the text, so that the plan can use partial indexes.
     """
     sql, values = rows.query.get_compiler(rows.db).as_sql()
-    return str(sql).replace("%%", "%%%%") % tuple(map(_write, values))
+    return str(sql).replace("%%", "%%%%") % tuple(map(_to_sql_literal, values))
 
 
 def fetch(service: str, statement: str, **values: int | str | list[int]) -> list[tuple[Any, ...]]:
@@ -59,7 +59,7 @@ def fetch(service: str, statement: str, **values: int | str | list[int]) -> list
     connection = connections[alias(service)]
     with connection.cursor() as cursor:
         if connection.vendor == "postgresql":
-            cursor.execute(_mark(statement), values)
+            cursor.execute(_mark_frequent(statement), values)
             rows: list[tuple[Any, ...]] = cursor.fetchall() if cursor.description else []
             return rows
         lists = {name: str(value) for name, value in values.items() if isinstance(value, list)}
@@ -81,13 +81,13 @@ def _select_row(model: type[Model]) -> tuple[str, list[str]]:
     return to_sql(model._default_manager.filter(pk=Param("key")).values_list(*columns)), columns
 
 
-_mark = lru_cache(256)(Frequent)
+_mark_frequent = lru_cache(256)(FrequentStatement)
 
 
 @lru_cache(256)
 def _for_sqlite(statement: str) -> str:
     """Rewrites the statement for SQLite, which has no arrays and gets lists as JSON."""
-    statement = _ANY.sub(r"IN (SELECT unnest(\1))", statement)
+    statement = _ANY_PATTERN.sub(r"IN (SELECT unnest(\1))", statement)
     return statement.replace("SELECT unnest(", "SELECT value FROM json_each(")
 
 
@@ -95,7 +95,7 @@ def _with_zone(value: object) -> object:
     return value.replace(tzinfo=UTC) if isinstance(value, datetime) else value
 
 
-def _write(value: object) -> str:
+def _to_sql_literal(value: object) -> str:
     if isinstance(value, Param):
         return f"%({value.name})s"
     if isinstance(value, str):

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-_PERIODS = {"s": 1, "sec": 1, "min": 60, "hour": 3600, "day": 86400}
+_PERIOD_SECONDS = {"s": 1, "sec": 1, "min": 60, "hour": 3600, "day": 86400}
 
 
 @dataclass(frozen=True, slots=True)
@@ -14,6 +14,6 @@ class Rate:
     def parse(cls, text: str) -> "Rate":
         """Reads `"30/min"`. Raises `ValueError` for any other form."""
         tokens, _, period = text.partition("/")
-        if not tokens.isdecimal() or int(tokens) < 1 or period not in _PERIODS:
+        if not tokens.isdecimal() or int(tokens) < 1 or period not in _PERIOD_SECONDS:
             raise ValueError(f"{text!r} is not a rate: write 30/min, with s, min, hour or day")
-        return cls(int(tokens), _PERIODS[period])
+        return cls(int(tokens), _PERIOD_SECONDS[period])

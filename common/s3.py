@@ -15,7 +15,7 @@ log = logging.getLogger(__name__)
 
 # Raw uploads, imports and exports. A photo still has its location there, so a versioned bucket must
 # not keep them after their deletion. Old versions of processed files are the operator's choice.
-TEMPORARY = ("uploads/", "archives/")
+TEMPORARY_PREFIXES = ("uploads/", "archives/")
 _MAX_VERSIONS = 10_000  # per call of `erase_versions`
 
 
@@ -41,9 +41,9 @@ class Storage(S3Storage):  # type: ignore[misc]
         """The client that all threads share. `connection` would make a session per thread."""
         return self.bucket.meta.client
 
-    def stream(self, key: str, part: range | None = None) -> Any:
+    def stream(self, key: str, byte_range: range | None = None) -> Any:
         """Streams the object, or a range of it, with one request. Raises `FileNotFoundError`."""
-        range_option = {"Range": f"bytes={part[0]}-{part[-1]}"} if part else {}
+        range_option = {"Range": f"bytes={byte_range[0]}-{byte_range[-1]}"} if byte_range else {}
         try:
             return self.client.get_object(Bucket=self.bucket_name, Key=key, **range_option)["Body"]
         except ClientError as error:
@@ -52,7 +52,7 @@ class Storage(S3Storage):  # type: ignore[misc]
             raise
 
     def delete(self, name: str) -> None:
-        if self.hide(name) and name.startswith(TEMPORARY):
+        if self.hide(name) and name.startswith(TEMPORARY_PREFIXES):
             try:
                 self.erase_versions(name)
             except ClientError as error:
@@ -92,7 +92,7 @@ class Storage(S3Storage):  # type: ignore[misc]
     def abort_uploads(self, begun_before: datetime) -> None:
         """Aborts the multipart uploads that killed processes left. No listing shows their parts."""
         listing = self.client.get_paginator("list_multipart_uploads")
-        for prefix in (*TEMPORARY, "files/"):
+        for prefix in (*TEMPORARY_PREFIXES, "files/"):
             for page in listing.paginate(Bucket=self.bucket_name, Prefix=prefix):
                 for upload in page.get("Uploads", ()):
                     if upload.get("Initiated", begun_before) < begun_before:
@@ -109,7 +109,7 @@ class Storage(S3Storage):  # type: ignore[misc]
         except ClientError as error:
             log.info("unfinished multipart uploads stay: %s", error)
         try:
-            for prefix in TEMPORARY:
+            for prefix in TEMPORARY_PREFIXES:
                 self.erase_versions(prefix)
         except ClientError as error:
             log.info("old versions of uploads stay, if the bucket has any: %s", error)

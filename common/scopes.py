@@ -22,7 +22,7 @@ SUBJECTS = {
 }
 DEFAULT = "read"
 
-_OF_FOLLOW = ("follows", "blocks", "mutes")
+_FOLLOW_SUBJECTS = ("follows", "blocks", "mutes")
 
 
 def is_scope(text: str) -> bool:
@@ -36,10 +36,10 @@ def is_scope(text: str) -> bool:
     return kind == "admin" or (kind in ("read", "write") and subject in SUBJECTS)
 
 
-def covers(granted_scopes: Collection[str], needed: str) -> bool:
-    kind, _, subject = needed.rpartition(":")
-    if needed in granted_scopes or kind in granted_scopes:
+def covers(granted_scopes: Collection[str], required_scope: str) -> bool:
+    kind, _, subject = required_scope.rpartition(":")
+    if required_scope in granted_scopes or kind in granted_scopes:
         return True
-    if needed == "profile":
+    if required_scope == "profile":
         return covers(granted_scopes, "read:accounts")
-    return "follow" in granted_scopes and kind in ("read", "write") and subject in _OF_FOLLOW
+    return "follow" in granted_scopes and kind in ("read", "write") and subject in _FOLLOW_SUBJECTS

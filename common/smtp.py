@@ -82,13 +82,13 @@ class EmailBackend(smtp.EmailBackend):
 
     def send_messages(self, email_messages: Sequence[EmailMessage]) -> int:
         for message in email_messages:
-            message.extra_headers.setdefault("Message-ID", make_msgid(domain=_name_site()))
+            message.extra_headers.setdefault("Message-ID", make_msgid(domain=_smtp_hostname()))
             # RFC 3834: no out-of-office replies
             message.extra_headers.setdefault("Auto-Submitted", "auto-generated")
         return super().send_messages(email_messages)
 
     def _connect(self) -> None:
-        arguments, timeout = (self.host, self.port, _name_site()), self.timeout or 10
+        arguments, timeout = (self.host, self.port, _smtp_hostname()), self.timeout or 10
         if self.use_ssl:
             self.connection = _PatientSMTPS(*arguments, timeout=timeout, context=self.ssl_context)
         else:
@@ -120,7 +120,7 @@ class EmailBackend(smtp.EmailBackend):
         self.connection = None
 
 
-def _name_site() -> str:
+def _smtp_hostname() -> str:
     """Returns the site's host in SMTP's syntax. Servers distrust names such as `localhost`."""
     host = urlsplit(settings.SITE_URL).hostname or "localhost"
     try:

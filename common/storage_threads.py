@@ -13,19 +13,19 @@ from common.observability.metrics import STORAGE_FAILURES
 
 _WAIT_SECONDS = 1.0  # below the 2 s that load balancers give a probe
 
-_turns: Semaphore | None = None  # None where files have threads of their own
+_slots: Semaphore | None = None  # None where files have threads of their own
 _is_stalled = Event()
 
 
 def leave_one_free(threads: int) -> None:
-    global _turns
-    _turns = Semaphore(max(threads - 1, 1))
+    global _slots
+    _slots = Semaphore(max(threads - 1, 1))
 
 
 @contextmanager
-def taking_turn() -> Iterator[None]:
+def storage_slot() -> Iterator[None]:
     """Wraps a call to the storage. Raises `Unavailable`. Blocks must not be nested."""
-    slots = _turns
+    slots = _slots
     if slots is None:
         yield
         return

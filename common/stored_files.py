@@ -11,37 +11,37 @@ from typing import Any, BinaryIO
 from django.core.files.storage import FileSystemStorage, default_storage
 
 from common.media_limits import MEGABYTE
-from common.uploads import reaching_storage
+from common.uploads import storage_access
 
 
-class Part:
+class RangeStream:
     """A byte range of a stored file, as a stream. Raises `FileNotFoundError`."""
 
-    def __init__(self, key: str, part: range) -> None:
-        self._left = len(part)
-        with reaching_storage():
+    def __init__(self, key: str, byte_range: range) -> None:
+        self._remaining_bytes = len(byte_range)
+        with storage_access():
             storage: Any = default_storage
             if isinstance(storage, FileSystemStorage):
                 self._stream: Any = storage.open(key)
-                self._stream.seek(part.start)
+                self._stream.seek(byte_range.start)
             else:
-                self._stream = storage.stream(key, part)
+                self._stream = storage.stream(key, byte_range)
 
     def read(self, size: int) -> bytes:
-        block: bytes = self._stream.read(min(size, self._left))
-        self._left -= len(block)
+        block: bytes = self._stream.read(min(size, self._remaining_bytes))
+        self._remaining_bytes -= len(block)
         return block
 
     def close(self) -> None:
         self._stream.close()
 
 
-class _ByRanges(io.RawIOBase):
+class _SeekableFile(io.RawIOBase):
     """A stored file that requests a range from the storage for each read."""
 
     def __init__(self, key: str) -> None:
         self._key, self._position = key, 0
-        with reaching_storage():
+        with storage_access():
             self._size = default_storage.size(key)
 
     def readable(self) -> bool:
@@ -61,7 +61,7 @@ class _ByRanges(io.RawIOBase):
         byte_range = range(self._position, self._size)[: len(buffer)]
         if not byte_range:
             return 0
-        with closing(Part(self._key, byte_range)) as stream, reaching_storage():
+        with closing(RangeStream(self._key, byte_range)) as stream, storage_access():
             block = stream.read(len(byte_range))
         buffer[: len(block)] = block
         self._position += len(block)
@@ -70,7 +70,7 @@ class _ByRanges(io.RawIOBase):
 
 def open_seekable(key: str) -> BinaryIO:
     """Opens a file that fetches only the bytes that are read. Raises `FileNotFoundError`."""
-    return io.BufferedReader(_ByRanges(key), MEGABYTE)
+    return io.BufferedReader(_SeekableFile(key), MEGABYTE)
 
 
 def move(key: str, new_key: str) -> None:
@@ -79,7 +79,7 @@ def move(key: str, new_key: str) -> None:
     Only processes of an earlier version leave a file to move in a bucket.
     """
     storage: Any = default_storage
-    with reaching_storage():
+    with storage_access():
         if isinstance(storage, FileSystemStorage):
             target = Path(storage.path(new_key))
             target.parent.mkdir(parents=True, exist_ok=True)

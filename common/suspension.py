@@ -10,8 +10,8 @@ from django.core import signing
 from common.errors import Unauthenticated
 
 # The error of a suspended account's log-in.
-SUSPENDED = "this account is suspended"
-VALID = timedelta(hours=1)
+SUSPENDED_MESSAGE = "this account is suspended"
+TOKEN_LIFETIME = timedelta(hours=1)
 _SALT = "suspension"
 
 
@@ -22,6 +22,6 @@ def issue_token(user_id: int) -> str:
 def read_token(token: str) -> int:
     """Returns the user's id. Raises `Unauthenticated`."""
     try:
-        return int(signing.loads(token, salt=_SALT, max_age=VALID))
+        return int(signing.loads(token, salt=_SALT, max_age=TOKEN_LIFETIME))
     except signing.BadSignature:
         raise Unauthenticated("the token is invalid or has expired; log in again") from None

@@ -37,16 +37,16 @@ from common.observability.metrics import STORAGE_FAILURES
 log = logging.getLogger(__name__)
 
 FOLDER = "uploads"
-KEY = re.compile(rf"{FOLDER}/[0-9a-f]{{32}}")
-ARCHIVE_KEY = re.compile(r"archives/(?P<job_id>[1-9][0-9]{0,18})/upload")
+KEY_PATTERN = re.compile(rf"{FOLDER}/[0-9a-f]{{32}}")
+ARCHIVE_KEY_PATTERN = re.compile(r"archives/(?P<job_id>[1-9][0-9]{0,18})/upload")
 
 _SPARE_BYTES = 2000 * MEGABYTE  # the database may be on the same disk
-_TIMEOUTS = ("ConnectTimeoutError", "ReadTimeoutError")  # raised by S3's client
-_breaker = Breaker("the storage", lambda kind, _: kind.__name__ in _TIMEOUTS)
+_TIMEOUT_ERRORS = ("ConnectTimeoutError", "ReadTimeoutError")  # raised by S3's client
+_breaker = Breaker("the storage", lambda kind, _: kind.__name__ in _TIMEOUT_ERRORS)
 
 
 # Uploads that are not in the bucket, because this process takes them itself.
-_at_hand: dict[str, "File[Any]"] = {}
+_in_process: dict[str, "File[Any]"] = {}
 
 
 @contextmanager
@@ -57,34 +57,34 @@ def stored(file: "File[Any]", *, is_archive: bool = False) -> Iterator[str]:
     key = f"archives/{new_id()}/upload" if is_final else f"{FOLDER}/{secrets.token_hex(16)}"
     try:
         if is_bucket and not is_archive and settings.UPLOADS_STAY_IN_PROCESS:
-            _at_hand[key] = file
+            _in_process[key] = file
         else:
             _save(key, file)
         yield key
     except Exception as error:
         is_refused = isinstance(error, ServiceError) and not isinstance(error, Unavailable)
         # After another error, a job may have the archive. The worker's sweep decides then.
-        if key not in _at_hand and (is_refused or not is_final):
-            with suppress(Unavailable), reaching_storage():
+        if key not in _in_process and (is_refused or not is_final):
+            with suppress(Unavailable), storage_access():
                 default_storage.delete(key)
         raise
     finally:
-        _at_hand.pop(key, None)
+        _in_process.pop(key, None)
 
 
-def find_at_hand(key: str) -> "File[Any] | None":
+def find_in_process(key: str) -> "File[Any] | None":
     """Returns the upload, if it is in this process and not in the storage."""
-    return _at_hand.get(key)
+    return _in_process.get(key)
 
 
-def keep(key: str) -> None:
+def ensure_stored(key: str) -> None:
     """Makes sure that the upload is in the storage, for another process."""
-    if (file := _at_hand.pop(key, None)) is not None:
+    if (file := _in_process.pop(key, None)) is not None:
         _save(key, file)
 
 
 def _save(key: str, file: "File[Any]") -> None:
-    with reaching_storage():
+    with storage_access():
         default_storage.save(key, File(file))  # without the client's name and type, which S3 keeps
 
 
@@ -105,10 +105,10 @@ def _temporary_folder() -> Path:
 
 
 @contextmanager
-def reaching_storage() -> Iterator[None]:
+def storage_access() -> Iterator[None]:
     """Raises `Unavailable` if the storage is full or down. A missing file keeps its own error."""
     try:
-        with storage_threads.taking_turn(), _breaker.guard():
+        with storage_threads.storage_slot(), _breaker.guard():
             yield
     except FileNotFoundError:
         raise

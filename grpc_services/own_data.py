@@ -7,7 +7,7 @@ from typing import Any
 import orjson
 from django.db.models import QuerySet
 
-from common.http.pagination import cut, format_cursor
+from common.http.pagination import cut_page, format_cursor
 from common.ids import parse_id
 from grpc_services.clients.own_data import Row
 from grpc_services.generated.own_data_pb2 import OwnDataReq, OwnDataRes
@@ -37,6 +37,6 @@ def answer_own_data(request: OwnDataReq, sources: Mapping[str, Source]) -> OwnDa
         return OwnDataRes(count=rows.values("pk")[:_MAX_COUNTED].count())
     rows = rows.filter(pk__gt=read_cursor("after_id", request.after_id) or 0)
     rows = rows if rows.ordered else rows.order_by("pk")
-    page = cut(list(rows[: source.page_size + 1]), source.page_size, lambda row: row.pk)
+    page = cut_page(list(rows[: source.page_size + 1]), source.page_size, lambda row: row.pk)
     rows_json = orjson.dumps(list(source.show(page.items)), option=orjson.OPT_UTC_Z)
     return OwnDataRes(rows=rows_json, next=format_cursor(page.next) or "")

@@ -98,7 +98,7 @@ async def _next_event(current_hub: Hub, subscriber: Subscriber) -> Event:
 def _obey(subscriber: Subscriber, message: bytes) -> tuple[Sequence[str], Collection[str]]:
     assert subscriber.client
     count_message(subscriber.viewer_id)
-    return subscriber.client.obey(message), _register(subscriber)
+    return subscriber.client.handle_message(message), _register(subscriber)
 
 
 def _register(subscriber: Subscriber) -> Collection[str]:

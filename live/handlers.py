@@ -27,7 +27,7 @@ from common.live.log import (
     TWEET,
     Record,
     append,
-    outages_reset_clients,
+    reset_clients_on_outage,
 )
 from common.text.tags import hashtags
 from grpc_services.clients import accounts, tweets
@@ -66,7 +66,7 @@ def _writing(find_records: _Find) -> Handler:
 
     @wraps(find_records)
     def handle(events: Sequence[Any]) -> None:
-        with outages_reset_clients():
+        with reset_clients_on_outage():
             if presence.is_anyone_connected():
                 append(find_records(events))
 
@@ -144,7 +144,7 @@ def count(
         TweetLiked | TweetUnliked | TweetReposted | PollVoted | PollEnded | PreviewChanged
     ],
 ) -> None:
-    with outages_reset_clients():
+    with reset_clients_on_outage():
         if presence.is_anyone_connected():
             counting.note_changed({event.tweet_id for event in events})
 

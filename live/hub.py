@@ -33,7 +33,7 @@ from common.live.log import (
     TICK_SECONDS,
     Record,
     append,
-    outages_reset_clients,
+    reset_clients_on_outage,
 )
 from common.observability.metrics import LIVE_CONNECTIONS, LIVE_LAG
 from live import reader
@@ -233,7 +233,7 @@ class Hub:
 
     async def _present(self, matches: Sequence[Matched]) -> list[tuple[Subscriber, Event]]:
         """Builds the events, and retries while a service that it needs is down."""
-        for pause in waits(most=2.0):
+        for pause in waits(maximum=2.0):
             try:
                 return await self.run(present, matches)
             except (Unavailable, *OUTAGES) as error:
@@ -336,7 +336,7 @@ def _find_ended(subscribers: Sequence[Subscriber]) -> list[Subscriber]:
 
 
 def _extend(subscribers: Sequence[Subscriber]) -> None:
-    with outages_reset_clients():
+    with reset_clients_on_outage():
         presence.extend(
             [
                 (subscriber.id, subscriber.viewer_id, set(subscriber.topics))
@@ -347,7 +347,7 @@ def _extend(subscribers: Sequence[Subscriber]) -> None:
 
 
 def _disconnect(subscriber: Subscriber) -> None:
-    with outages_reset_clients():
+    with reset_clients_on_outage():
         presence.disconnect(subscriber.id, user_id=subscriber.viewer_id)
 
 

@@ -46,7 +46,7 @@ def follow(stop: threading.Event) -> Iterator[Batch]:
     The first batches have all retained records. It waits during an outage of Redis.
     """
     position = START
-    pauses = waits(most=1.0)
+    pauses = waits(maximum=1.0)
     while not stop.is_set():
         try:
             with nodes().find(keys.LOG).connection() as connection:
@@ -54,7 +54,7 @@ def follow(stop: threading.Event) -> Iterator[Batch]:
                 while not stop.is_set() and (batch := _read(connection, position)):
                     if batch.records:
                         position = batch.records[-1][0]
-                    pauses = waits(most=1.0)
+                    pauses = waits(maximum=1.0)
                     loop_health.mark(LOOP, up=True)
                     yield batch
         except (*OUTAGES, redis.ResponseError) as error:

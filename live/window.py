@@ -4,7 +4,7 @@ from bisect import bisect_right
 from collections.abc import Sequence
 from dataclasses import replace
 
-from common.live.log import DELETED, KEPT_SECONDS, NOTIFICATION, TWEET, Record
+from common.live.log import DELETED, NOTIFICATION, RETENTION_SECONDS, TWEET, Record
 from live.positions import START, Position
 
 Logged = tuple[Position, Record]
@@ -67,7 +67,7 @@ class Window:
         return remainder
 
     def _drop_old(self) -> None:
-        cutoff_ms = self.position.ms - KEPT_SECONDS * 1000
+        cutoff_ms = self.position.ms - RETENTION_SECONDS * 1000
         if not self._logged or self._logged[0][0].ms >= cutoff_ms - _SLACK_MS:
             return
         expired_count = bisect_right(self._logged, Position(cutoff_ms, 0), key=_position)

@@ -19,8 +19,8 @@ from django.http import HttpRequest, HttpResponse
 
 from common import errors
 from common.http import multipart
-from common.http.exceptions import CHALLENGE, RETRY_AFTER_SECONDS, STATUS
-from common.http.headers import add_own_headers
+from common.http.exceptions import AUTH_CHALLENGE, RETRY_AFTER_SECONDS, STATUS
+from common.http.headers import add_trusted_headers
 from common.http.json import JSON
 from common.http.throttling import client_address
 from grpc_services.people import acting, noting_verdicts
@@ -136,7 +136,9 @@ def make_view(endpoints: Mapping[str, Endpoint]) -> Callable[..., HttpResponse]:
             except (errors.ServiceError, *errors.OUTAGES) as error:
                 response = show_error(error)
         if verdicts:
-            add_own_headers(response, min(verdicts, key=lambda verdict: verdict.left).headers())
+            add_trusted_headers(
+                response, min(verdicts, key=lambda verdict: verdict.remaining).headers()
+            )
         return response
 
     has_files = any(endpoint.takes_files for endpoint in endpoints.values())
@@ -170,7 +172,7 @@ def show_error(error: Exception) -> HttpResponse:
     if status in (429, 503):
         headers["Retry-After"] = str(getattr(error, "retry_after", RETRY_AFTER_SECONDS))
     if status == 401:
-        headers["WWW-Authenticate"] = CHALLENGE
+        headers["WWW-Authenticate"] = AUTH_CHALLENGE
     details = error.details if isinstance(error, Refusal) else {}
     return _respond({"error": message, **details}, status, headers)
 

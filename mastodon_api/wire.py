@@ -10,7 +10,7 @@ from functools import lru_cache
 import orjson
 from django.http import HttpResponse, HttpResponseBase
 
-from common.http.headers import add_own_headers
+from common.http.headers import add_trusted_headers
 from common.times import format_time, from_ms
 
 # The consent page, /oauth/authorize, is left out: other sites must never read it.
@@ -45,7 +45,7 @@ def finish(response: HttpResponseBase) -> None:
             "X-RateLimit-Remaining": headers["RateLimit-Remaining"],
             "X-RateLimit-Reset": _show_second(full_at),
         }
-        add_own_headers(response, rate)
+        add_trusted_headers(response, rate)
     if isinstance(response, HttpResponse) and response.content.startswith(_OUR_ERROR):
         response.content = orjson.dumps(
             {"error": orjson.loads(response.content)["error"]["message"]}

@@ -10,7 +10,7 @@ from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.urls import URLPattern, path, reverse
 from django.utils.html import format_html
 
-from common.admin import is_granted, show_time
+from common.admin import format_admin_time, is_granted
 from common.errors import NotFound, Unavailable
 from common.ids import created_at, parse_id
 from common.index_order import by_index
@@ -61,7 +61,7 @@ class MediaAdmin(ContentAdmin):
 
     @admin.display
     def uploaded_at(self, media: Media) -> str:
-        return show_time(created_at(media.id))
+        return format_admin_time(created_at(media.id))
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Media]:
         """Leaves out the images of link previews, which staff remove in the list of tweets."""

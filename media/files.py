@@ -14,7 +14,7 @@ from django.core.files import File
 from django.core.files.storage import FileSystemStorage, default_storage
 from django.utils import timezone
 
-from common.uploads import find_at_hand, reaching_storage
+from common.uploads import find_in_process, storage_access
 
 FOLDER = "files"
 _SUBFOLDERS = 1021  # keeps each listing short
@@ -26,20 +26,20 @@ def new_key(media_id: int, suffix: str) -> str:
 
 
 def save(key: str, content: IO[bytes]) -> str:
-    with reaching_storage():
+    with storage_access():
         return default_storage.save(key, File(content))
 
 
 def fetch(key: str, folder: Path) -> Path:
     """Returns the file's local path, or that of a copy in `folder`. Raises `FileNotFoundError`."""
     storage: Any = default_storage
-    with reaching_storage():
+    with storage_access():
         if isinstance(storage, FileSystemStorage):
             with storage.open(key):
                 return Path(storage.path(key))
         path = folder / "upload"
         with path.open("wb") as copy:
-            if (file := find_at_hand(key)) is not None:
+            if (file := find_in_process(key)) is not None:
                 copy.writelines(file.chunks())
             else:
                 with closing(storage.stream(key)) as body:
@@ -53,7 +53,7 @@ def digest_of(path: Path) -> str:
 
 
 def delete(keys: Iterable[str]) -> None:
-    with reaching_storage():
+    with storage_access():
         for key in filter(None, keys):
             default_storage.delete(key)
 
@@ -62,18 +62,18 @@ def sweep_bucket(upload_age: timedelta) -> None:
     """Deletes old versions of uploads, and unfinished multipart uploads of this age."""
     storage: Any = default_storage
     if not isinstance(storage, FileSystemStorage):
-        with reaching_storage():
+        with storage_access():
             storage.sweep(timezone.now() - upload_age)
 
 
 def exists(key: str) -> bool:
-    with reaching_storage():
+    with storage_access():
         return default_storage.exists(key)
 
 
 def find_size(key: str) -> int | None:
     """Returns the file's size, or None if it does not exist."""
-    with reaching_storage():
+    with storage_access():
         try:
             return default_storage.size(key)
         except FileNotFoundError:
@@ -82,7 +82,7 @@ def find_size(key: str) -> int | None:
 
 def is_older(key: str, age: timedelta) -> bool:
     try:
-        with reaching_storage():
+        with storage_access():
             return default_storage.exists(key) and (
                 default_storage.get_modified_time(key) < timezone.now() - age
             )
@@ -93,7 +93,7 @@ def is_older(key: str, age: timedelta) -> bool:
 def iter_keys(folder: str) -> Iterator[str]:
     """Yields the keys of all files in the folder and below it."""
     try:
-        with reaching_storage():
+        with storage_access():
             folders, names = default_storage.listdir(folder)
     except FileNotFoundError:
         return
@@ -105,7 +105,7 @@ def iter_keys(folder: str) -> Iterator[str]:
 @contextmanager
 def work_folder() -> Iterator[Path]:
     """Yields a temporary folder on this machine, for the results of a decoder."""
-    with reaching_storage():
+    with storage_access():
         folder = tempfile.TemporaryDirectory(prefix=_WORK_PREFIX, ignore_cleanup_errors=True)
     with folder as name:
         yield Path(name)

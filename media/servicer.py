@@ -46,7 +46,7 @@ class MediaServicer(Base):
     def ImportUpload(
         self, request: pb.ImportUploadReq, context: grpc.ServicerContext
     ) -> pb.ImportUploadRes:
-        if not uploads.KEY.fullmatch(request.upload_key):
+        if not uploads.KEY_PATTERN.fullmatch(request.upload_key):
             raise Invalid("upload_key: must be the key of an upload")
         check_size("alt", request.alt, MAX_ALT_LENGTH)
         if not (abs(request.focus_x) <= 1 and abs(request.focus_y) <= 1):

@@ -9,7 +9,7 @@ from rest_framework.permissions import AllowAny
 
 from common.http.ranges import send_file
 from common.http.views import PlainView
-from common.stored_files import Part
+from common.stored_files import RangeStream
 from media import selectors
 from media.models import Media
 from media.processing import CONTENT_TYPES
@@ -40,7 +40,7 @@ def send(request: HttpRequest, media: Media, key: str) -> HttpResponseBase:
     etag = f'"{media.id}-{size}"'  # a file never changes
     return send_file(
         request,
-        partial(Part, key),
+        partial(RangeStream, key),
         size=size,
         etag=etag,
         content_type=CONTENT_TYPES[PurePosixPath(key).suffix],

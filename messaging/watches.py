@@ -20,7 +20,7 @@ from django.db import close_old_connections, connections
 from django.db.models import DateTimeField, Expression, QuerySet
 from django.utils import timezone
 
-from common.queries import Frequent
+from common.queries import FrequentStatement
 
 SECONDS = 2.0
 PUNCTUAL_SECONDS = 0.5
@@ -132,7 +132,7 @@ def _join(watches: Iterable[Watch]) -> str:
 
 
 @lru_cache(32)
-def _build_frequent(watches: tuple[Watch, ...], using: str) -> Frequent:
+def _build_frequent(watches: tuple[Watch, ...], using: str) -> FrequentStatement:
     """Builds a statement whose only parameter is the time, so its plan can use partial indexes."""
     with connections[using].cursor() as cursor:
         literals = [
@@ -142,7 +142,7 @@ def _build_frequent(watches: tuple[Watch, ...], using: str) -> Frequent:
             for watch in watches
             for value in watch.values
         ]
-    return Frequent(_join(watches).replace("%%", "%%%%") % tuple(literals))
+    return FrequentStatement(_join(watches).replace("%%", "%%%%") % tuple(literals))
 
 
 _groups: dict[tuple[str, float], _Group] = {}

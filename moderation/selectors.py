@@ -7,7 +7,7 @@ from typing import Any
 
 from django.db.models import Count, F, Max, Q, QuerySet
 
-from common.http.pagination import Page, cut
+from common.http.pagination import Page, cut_page
 from common.ids import MAX_ID, created_at
 from grpc_services.clients.own_data import Row
 from grpc_services.own_data import Source, each
@@ -51,7 +51,7 @@ def told_to(user_id: int) -> QuerySet[Action]:
 
 def list_actions(user_id: int, *, cursor: int | None, limit: int) -> Page[Action]:
     rows = told_to(user_id).filter(id__lt=cursor or MAX_ID).order_by("-id")
-    return cut(list(rows[: limit + 1]), limit, lambda action: action.id)
+    return cut_page(list(rows[: limit + 1]), limit, lambda action: action.id)
 
 
 def list_evidence(user_id: int, *, limit: int) -> list[Evidence]:
@@ -69,7 +69,7 @@ def list_evidence(user_id: int, *, limit: int) -> list[Evidence]:
 def list_reports(reporter_id: int, *, cursor: int | None, limit: int) -> Page[Report]:
     """Returns the user's own reports, newest first, with their cases."""
     rows = Report.objects.filter(reporter_id=reporter_id, id__lt=cursor or MAX_ID).order_by("-id")
-    return cut(list(rows.select_related("case")[: limit + 1]), limit, lambda report: report.id)
+    return cut_page(list(rows.select_related("case")[: limit + 1]), limit, lambda report: report.id)
 
 
 def count_waiting(*, except_id: int | None) -> tuple[int, int]:

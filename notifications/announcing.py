@@ -16,14 +16,14 @@ from common.live.log import (
     UNREAD,
     Record,
     append,
-    outages_reset_clients,
+    reset_clients_on_outage,
 )
 from notifications.expected import Key
 from notifications.models import State
 from notifications.selectors import find_groups, find_rows
 
 # A repeated message announces its notifications again. Live processes skip the duplicate if
-# they got the first record within `common.live.log.KEPT_SECONDS`.
+# they got the first record within `common.live.log.RETENTION_SECONDS`.
 _NEW_SECONDS = 300
 # A recipient who gets more than this at once reloads the list instead.
 _MOST = 50
@@ -31,7 +31,7 @@ _MOST = 50
 
 def announce(keys: Collection[Key]) -> None:
     """Announces the new notifications among these, and their recipients' unread counts."""
-    with outages_reset_clients():
+    with reset_clients_on_outage():
         if connected_ids := presence.find_connected({key.user_id for key in keys}):
             connected_keys = [key for key in keys if key.user_id in connected_ids]
             append([*_find_new(connected_keys), _unread(connected_ids)])
@@ -39,7 +39,7 @@ def announce(keys: Collection[Key]) -> None:
 
 def announce_unread(user_ids: Collection[int]) -> None:
     """Announces how many notifications these users have not read."""
-    with outages_reset_clients():
+    with reset_clients_on_outage():
         if connected_ids := presence.find_connected(user_ids):
             append([_unread(connected_ids)])
 

@@ -5,8 +5,8 @@ from functools import lru_cache
 
 import orjson
 
-from common.http.filling import Bounds, Find, fill_page
-from common.http.pagination import Page, show_cursors
+from common.http.filling import Bounds, FindRows, fill_page
+from common.http.pagination import Page, serialize_cursors
 from common.ids import created_at
 from common.times import format_time
 from hydration.assembly import HydratedTweet
@@ -27,7 +27,7 @@ _ABOUT_A_REPORT = {"kind": "moderation", "about": "report"}
 
 
 def read_page(
-    user_id: int, find: Find[Item], *, bounds: Bounds, limit: int, is_brief: bool = False
+    user_id: int, find: FindRows[Item], *, bounds: Bounds, limit: int, is_brief: bool = False
 ) -> Page[bytes]:
     """Returns the JSON of the next items. A page is short only at the end of the list.
 
@@ -46,11 +46,11 @@ def read_page(
         yield from [json_by_id.get(item.id) for item in items]
 
     find_uncleared = Bounds(lowest=positions.cleared_up_to).apply(find)
-    return fill_page(find_uncleared, serialize, bounds=bounds, limit=limit, most=_MOST)
+    return fill_page(find_uncleared, serialize, bounds=bounds, limit=limit, max_rows=_MOST)
 
 
 def show_page(page: Page[bytes]) -> bytes:
-    return JoinedList("notifications", page.items, orjson.dumps(show_cursors(page)))
+    return JoinedList("notifications", page.items, orjson.dumps(serialize_cursors(page)))
 
 
 def show_to_recipients(ids: Collection[int], *, is_brief: bool = False) -> dict[int, bytes]:

@@ -75,7 +75,7 @@ def read_page(user_id: int, *, bounds: Bounds, limit: int) -> Page[Json]:
         lambda rows: _show(rows, user_id),
         bounds=bounds,
         limit=limit,
-        most=_MOST,
+        max_rows=_MOST,
     )
 
 

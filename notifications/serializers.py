@@ -7,7 +7,7 @@ from rest_framework import serializers
 
 from common.http.pagination import BoundedQuery, NumberField, PageQuery, previous_field
 from common.http.serializers import IdField, ListField, OptionField, StrictSerializer, TextField
-from common.ids import PATTERN
+from common.ids import ID_PATTERN
 from hydration.shapes import TweetSerializer, UserSerializer
 from notifications import models
 
@@ -58,7 +58,7 @@ class MessagesQuery(serializers.Serializer[Any]):
 class ListQuery(GroupedQuery, MessagesQuery, BoundedQuery):
     kinds = KindsField(required=False, default="")
     actor_id = serializers.RegexField(
-        f"^{PATTERN}$",
+        f"^{ID_PATTERN}$",
         required=False,
         error_messages={"invalid": "is not an id"},
         help_text="only those by this user",

@@ -216,15 +216,15 @@ def rates(settings: Settings, empty_redis: None) -> Iterator[Rates]:
     def limit(**rates: str) -> None:
         settings.RATES = dict.fromkeys(settings.RATES) | rates
         rate_of.cache_clear()
-        local_tokens.forget()
+        local_tokens.reset()
 
     yield limit
     rate_of.cache_clear()
-    local_tokens.forget()
+    local_tokens.reset()
     token_buckets.reset()
 
 
 @pytest.fixture
 def empty_redis() -> None:
     claims.empty_redis(redis_client())
-    revocations.forget()
+    revocations.reset()

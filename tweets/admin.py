@@ -14,7 +14,7 @@ from django.http import HttpRequest
 from django.utils import timezone
 from django.utils.html import format_html, format_html_join
 
-from common.admin import MAX_ROWS, LargeTableAdmin, show_time
+from common.admin import MAX_ROWS, LargeTableAdmin, format_admin_time
 from common.errors import Unavailable
 from common.ids import first_id_at, parse_id
 from common.index_order import newest_of
@@ -160,7 +160,7 @@ class TweetAdmin(ContentAdmin):
 
     @admin.display
     def posted(self, tweet: Tweet) -> str:
-        return show_time(tweet.created_at)
+        return format_admin_time(tweet.created_at)
 
     # Short column headings leave room for the content.
     @admin.display

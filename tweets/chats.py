@@ -42,7 +42,7 @@ def list_chats(viewer_id: int, *, bounds: Bounds, limit: int) -> Page[Json]:
         lambda rows: [chat if chat.is_listed else None for chat in _read(rows, viewer_id)],
         bounds=bounds,
         limit=limit,
-        most=_MOST,
+        max_rows=_MOST,
     )
     return Page(_show(page.items, viewer_id), page.next, page.previous)
 

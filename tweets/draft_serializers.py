@@ -6,7 +6,7 @@ from rest_framework import serializers
 
 from common.http.pagination import PageQuery
 from common.http.serializers import IdField, ListField, OptionField, StrictSerializer, TextField
-from common.text.length import MAX_CHARACTERS, MAX_PARTS
+from common.text.length import MAX_CHARACTERS, MAX_THREAD_POSTS
 from common.times import format_time, parse_time
 from grpc_services.clients.tweets import Visibility
 from hydration.shapes import AttachmentSerializer, TweetSerializer
@@ -52,7 +52,7 @@ def _parts(*, required: bool) -> ListField:
         child=PartBody(),
         required=required,
         min_length=1,
-        max_length=MAX_PARTS,
+        max_length=MAX_THREAD_POSTS,
         error_messages={"required": "is required", "min_length": "must not be empty"},
         help_text=_PARTS,
     )

@@ -6,7 +6,7 @@ from dataclasses import replace
 import orjson
 
 from common.errors import no_such
-from common.http.pagination import Page, format_cursor, show_cursors
+from common.http.pagination import Page, format_cursor, serialize_cursors
 from grpc_services.clients.tweets import Tweet
 from hydration import shapes
 from hydration.assembly import HydratedTweet
@@ -47,7 +47,7 @@ def show_posted(ids: Sequence[int], *, viewer_id: int) -> bytes:
 def show_page(page: Page[bytes], **extra_fields: bytes) -> bytes:
     """Returns a page of tweets as JSON. The values of `extra_fields` must be JSON already."""
     fields = {name: orjson.Fragment(json) for name, json in extra_fields.items()}
-    return JoinedList("tweets", page.items, orjson.dumps(show_cursors(page) | fields))
+    return JoinedList("tweets", page.items, orjson.dumps(serialize_cursors(page) | fields))
 
 
 def show_own_page(page: TweetPage, **extra_fields: bytes) -> bytes:

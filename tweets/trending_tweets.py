@@ -14,7 +14,7 @@ import orjson
 from django.db import connections
 from django.utils import timezone
 
-from common.caching import forget, once_a_minute
+from common.caching import invalidate_result, once_a_minute
 from common.db import alias, execute
 from common.errors import Unavailable
 from common.http.pagination import MAX_LIMIT
@@ -75,7 +75,7 @@ def find(key: int | None, limit: int) -> list[Listed]:
 
 
 def invalidate() -> None:
-    forget(_KEY)
+    invalidate_result(_KEY)
 
 
 def calculate() -> list[int]:

@@ -14,7 +14,7 @@ from typing import NamedTuple
 from django.db import connections
 from django.utils import timezone
 
-from common.caching import forget, once_a_minute
+from common.caching import invalidate_result, once_a_minute
 from common.db import alias
 from common.errors import Unavailable
 from common.ids import first_id_at
@@ -75,7 +75,7 @@ def read() -> dict[str, Trend]:
 
 
 def invalidate() -> None:
-    forget(_KEY)
+    invalidate_result(_KEY)
 
 
 def _calculate_named() -> dict[str, Trend]:

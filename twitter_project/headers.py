@@ -6,7 +6,7 @@ from typing import Any
 
 from django.http import HttpRequest, HttpResponseBase
 
-from common.http.headers import add_own_headers
+from common.http.headers import add_trusted_headers
 from twitter_project.routes import Decorator, View
 
 API_HEADERS = {
@@ -60,6 +60,6 @@ def add_headers(request: HttpRequest, response: HttpResponseBase) -> None:
     match = request.resolver_match
     extra_headers = getattr(match.func, "route_headers", None) if match else None
     headers = {**API_HEADERS, **extra_headers} if extra_headers else API_HEADERS
-    add_own_headers(response, headers)
+    add_trusted_headers(response, headers)
     if request.is_secure():  # over plain HTTP browsers ignore it and log an error
         response.setdefault("Cross-Origin-Opener-Policy", "same-origin")

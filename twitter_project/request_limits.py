@@ -4,14 +4,14 @@ from django.conf import settings
 from django.http import HttpRequest, HttpResponseBase, JsonResponse
 
 from common.http.exceptions import RETRY_AFTER_SECONDS, error_body
-from common.http.throttling import Verdict, client_address, count_address
+from common.http.throttling import Verdict, client_address, count_ip_address
 from twitter_project import errors, request_bodies
 from twitter_project.routes import Handler
 
 
 def limit(request: HttpRequest, answer: Handler) -> HttpResponseBase:
     """Makes the cheapest check first, and reports the rate in `RateLimit-*` headers."""
-    verdict = count_address("address", client_address(request))
+    verdict = count_ip_address("address", client_address(request))
     if verdict and verdict.wait:
         response: HttpResponseBase = _too_many(verdict)
     else:

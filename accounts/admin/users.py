@@ -18,7 +18,7 @@ from accounts import permissions, services
 from accounts.admin.user_form import CUSTOM_FIELD_ROWS, PROFILE_FIELDS, UserForm
 from accounts.models import Follow, User, UserQuerySet
 from accounts.profiles import load_fields
-from common.admin import LargeTableAdmin, show_time
+from common.admin import LargeTableAdmin, format_admin_time
 from common.errors import ServiceError
 from common.ids import find_named_id
 
@@ -104,7 +104,7 @@ class UserAdmin(LargeTableAdmin):
 
     @admin.display
     def joined(self, user: User) -> str:
-        return show_time(user.created_at)
+        return format_admin_time(user.created_at)
 
     @admin.display
     def custom_fields(self, user: User) -> str:

@@ -32,7 +32,8 @@ class Revocation(models.Model):
     Processes read the revocations from Redis, which can lose them: see `services.revocations`.
     """
 
-    # the member of the Redis set, built by `of_user` or `of_family` in `common.http.revocation`
+    # the member of the Redis set, built by `user_member` or `family_member` in
+    # `common.http.revocation`
     member = models.CharField(primary_key=True, max_length=64)
     # the last of the tokens has expired by then: the row can be deleted
     expires_at = models.DateTimeField(db_index=True)

@@ -7,7 +7,7 @@ from django.db.models import Count, Q
 from accounts import models
 from accounts.selectors.follows import Side
 from common.drift import Drift, find_drift
-from common.http.pagination import Page, cut
+from common.http.pagination import Page, cut_page
 
 
 def find_follow_drift(*, after_id: int = 0, limit: int = 1000) -> Page[Drift]:
@@ -17,7 +17,7 @@ def find_follow_drift(*, after_id: int = 0, limit: int = 1000) -> Page[Drift]:
     like drift: `services.repair_follow_counters` rechecks under a lock.
     """
     users = models.User.objects.filter(id__gt=after_id).order_by("id")
-    page = cut(list(users[: limit + 1]), limit, key=lambda user: user.id)
+    page = cut_page(list(users[: limit + 1]), limit, key=lambda user: user.id)
     return Page(follow_drift(page.items), page.next)
 
 

@@ -7,7 +7,7 @@ from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from accounts import models, permissions
-from common.http.pagination import Page, cut
+from common.http.pagination import Page, cut_page
 from common.ids import MAX_ID
 from grpc_services.clients.filters import Action, Filter
 
@@ -39,7 +39,9 @@ def get_filter(filter_id: int, *, user_id: int) -> models.Filter:
 def list_filters(user_id: int, *, cursor: int | None, limit: int) -> Page[Filter]:
     """Returns a page of the user's unexpired filters, newest first."""
     rows = _unexpired_filters().filter(user_id=user_id, id__lt=cursor or MAX_ID).order_by("-id")
-    return cut(list(map(as_filter, rows[: limit + 1])), limit, key=lambda muted_word: muted_word.id)
+    return cut_page(
+        list(map(as_filter, rows[: limit + 1])), limit, key=lambda muted_word: muted_word.id
+    )
 
 
 def list_filter_groups(user_id: int) -> list[Group]:

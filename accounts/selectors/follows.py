@@ -11,7 +11,7 @@ from django.db.models import Min, Q, QuerySet
 from accounts import models
 from accounts.selectors.people import Person, get_people, without_blocked
 from common.db import alias, execute, execute_with_values
-from common.http.pagination import Page, cut
+from common.http.pagination import Page, cut_page
 from common.ids import MAX_ID
 from common.index_order import newest_of
 from common.queries import fetch
@@ -69,13 +69,15 @@ def get_follows(
         is_public = Q((f"{side.removesuffix('_id')}__hides_follows", False))
         rows = rows.filter(is_public | Q((side, viewer_id or 0)))
     values = rows.values("id", "follower_id", "following_id", "created_at")
-    return cut([Follow(**row) for row in values[: limit + 1]], limit, key=lambda follow: follow.id)
+    return cut_page(
+        [Follow(**row) for row in values[: limit + 1]], limit, key=lambda follow: follow.id
+    )
 
 
 def list_ids(user_id: int, *, side: Side, cursor: int | None, limit: int) -> Page[int]:
     """Works like `get_follows`, but returns only the user ids, which is faster."""
     rows = _select(user_id, side, None, cursor).values_list("id", side)
-    page = cut(list(rows[: limit + 1]), limit, key=lambda row: row[0])
+    page = cut_page(list(rows[: limit + 1]), limit, key=lambda row: row[0])
     return Page([id for _, id in page.items], page.next)
 
 
@@ -142,7 +144,7 @@ def get_follower_ids(
     followers_by_user = _read_follower_ids(user_ids, after_id=after_id, limit=limit + 1)
     is_cut_off = sum(map(len, followers_by_user.values())) > limit
     incomplete_id = max(followers_by_user) if is_cut_off else MAX_ID + 1
-    page = cut(followers_by_user.get(user_id, []), limit, key=lambda id: id)
+    page = cut_page(followers_by_user.get(user_id, []), limit, key=lambda id: id)
     return page, {
         id: followers_by_user.get(id, []) for id in sorted(user_ids) if user_id < id < incomplete_id
     }
@@ -192,7 +194,7 @@ def get_tag_follower_ids(
     if among is not None:
         rows = rows.filter(user_id__in=among)
     follows = rows.order_by("user_id").values_list("user_id").annotate(Min("id"))
-    return cut(list(follows[: limit + 1]), limit, key=lambda follow: follow[0])
+    return cut_page(list(follows[: limit + 1]), limit, key=lambda follow: follow[0])
 
 
 def find_followed_tags(tags: Collection[str]) -> list[str]:

@@ -7,7 +7,7 @@ from django.db.models import Count, QuerySet
 from accounts import permissions
 from accounts.models import ListMember, PeopleList
 from accounts.selectors.people import Person, list_side
-from common.http.pagination import Page, cut
+from common.http.pagination import Page, cut_page
 from common.ids import MAX_ID
 
 
@@ -27,7 +27,7 @@ def list_lists(
     if member_id is not None:
         memberships = ListMember.objects.filter(user_id=user_id, target_id=member_id)
         rows = rows.filter(id__in=memberships.values("list_id"))
-    return cut(list(rows.order_by("-id")[: limit + 1]), limit, key=lambda row: row.id)
+    return cut_page(list(rows.order_by("-id")[: limit + 1]), limit, key=lambda row: row.id)
 
 
 def count_members(list_ids: Collection[int]) -> dict[int, int]:

@@ -16,7 +16,7 @@ from accounts.models import Block, FollowRequest, Mute, Note
 from accounts.selectors.relations import get_relations
 from accounts.selectors.users import find_hidden, find_suspended, get_accounts, get_user, get_users
 from common.errors import NotFound
-from common.http.pagination import Page, cut
+from common.http.pagination import Page, cut_page
 from common.ids import created_at
 from common.index_order import newest_of
 from common.queries import fetch
@@ -199,7 +199,7 @@ def list_side(
     if cursor is not None:
         rows = rows.filter(id__lt=cursor)
     pairs = rows.order_by("-id").values_list("id", f"{side}_id")[: limit + 1]
-    page = cut(list(pairs), limit, key=lambda pair: pair[0])
+    page = cut_page(list(pairs), limit, key=lambda pair: pair[0])
     ids = [id for _, id in page.items]
     people = get_people(ids, viewer_id=viewer_id, with_suspended=with_suspended)
     return Page([people[id] for id in ids if id in people], page.next)

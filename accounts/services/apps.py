@@ -18,7 +18,7 @@ from accounts.services.revocations import revoke
 from common import scopes
 from common.db import atomic, prune, with_new_id
 from common.errors import Invalid, Unauthenticated
-from common.http.revocation import of_family
+from common.http.revocation import family_member
 from common.ids import first_id_at
 
 # The limit on a user's tokens, and on an app's own. A new token replaces the least recently used.
@@ -136,7 +136,7 @@ def _revoke_grants(grants: QuerySet[Grant]) -> None:
     Grant.objects.filter(id__in=[grant.id for grant in rows]).delete()
     for grant in rows:
         if grant.user_id:
-            revoke(of_family(grant.family))
+            revoke(family_member(grant.family))
 
 
 def _is_redirect_uri(text: str) -> bool:

@@ -14,7 +14,7 @@ from accounts.mail_delivery import Outcome
 from accounts.models import QueuedMail, ResetRequest
 from common.db import prune
 from common.errors import TooMany
-from common.http.throttling import count_address, count_owner
+from common.http.throttling import count_ip_address, count_owner
 from messaging import periodic
 
 # A mail that could not be sent for this long is dropped.
@@ -32,7 +32,7 @@ Queued = TypeVar("Queued", QueuedMail, ResetRequest)
 def check_mail_rate(*, email: str, username: str, ip_address: str) -> None:
     """Raises `TooMany` if the client, the account or the recipient has had too many mails."""
     for count, scope, owner in (
-        (count_address, "confirm", ip_address),
+        (count_ip_address, "confirm", ip_address),
         (count_owner, "confirm_account", username.lower()),
         (count_owner, "confirm_account", email.lower()),
     ):

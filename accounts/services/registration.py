@@ -16,7 +16,7 @@ from accounts.services.mailing import check_mail_rate, queue_mail
 from accounts.services.sessions import Session
 from common.db import atomic, prune, violated, with_new_id
 from common.errors import Conflict, Invalid, NotFound, TooMany
-from common.http.throttling import count_address
+from common.http.throttling import count_ip_address
 from common.ids import created_at
 from messaging import outbox
 from messaging.events import UserRegistered
@@ -98,7 +98,7 @@ def _create_application(
 ) -> None:
     if not reason:
         raise Invalid.of_field("reason", "must say why you want to join")
-    verdict = count_address("application", ip_address)
+    verdict = count_ip_address("application", ip_address)
     if verdict and verdict.wait:
         raise TooMany("too many applications; try again later", retry_after=verdict.wait)
     password_hash = passwords.encode(password)

@@ -27,7 +27,7 @@ log = logging.getLogger(__name__)
 def revoke(member: str) -> None:
     """Revokes access tokens when the open transaction of accounts commits.
 
-    `member` is `of_user` or `of_family` of `common.http.revocation`.
+    `member` is `user_member` or `family_member` of `common.http.revocation`.
     """
     expires_at = revocation.expiry()
     Revocation.objects.bulk_create(
@@ -50,7 +50,7 @@ def end_all_sessions(user: User, *changed_fields: str) -> None:
     """Ends all sessions of a user whose row is locked. Saves the named fields with the epoch."""
     user.session_epoch += 1
     user.save(update_fields=[*changed_fields, "session_epoch"])
-    revoke(revocation.of_user(user.id, before_epoch=user.session_epoch))
+    revoke(revocation.user_member(user.id, before_epoch=user.session_epoch))
 
 
 def end_sessions_of_users(users: Iterable[User]) -> None:
@@ -68,7 +68,7 @@ def end_sessions_of_everybody() -> None:
     seconds = int((timezone.now() - EPOCH).total_seconds())
     with atomic("accounts"):
         User.objects.update(session_epoch=Greatest(F("session_epoch") + 1, seconds))
-        revoke(revocation.of_everybody())
+        revoke(revocation.everybody_member())
 
 
 @periodic.when(lambda now: Revocation.objects.filter(expires_at__gt=now).order_by("expires_at"))

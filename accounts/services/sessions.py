@@ -19,7 +19,7 @@ from accounts.usernames import placeholder_email
 from common import suspension
 from common.db import atomic, prune, violated
 from common.errors import NotFound, Unauthenticated
-from common.http.revocation import of_family
+from common.http.revocation import family_member
 from common.permissions import Rule
 
 log = logging.getLogger(__name__)
@@ -131,7 +131,7 @@ def _end_session(claims: RefreshClaims) -> None:
     ]
     with atomic("accounts"):
         SpentRefresh.objects.bulk_create(spent_rows, ignore_conflicts=True)
-        revoke(of_family(claims.family))
+        revoke(family_member(claims.family))
 
 
 def change_password(*, user_id: int, password: str, new_password: str, ip_address: str) -> None:

@@ -14,8 +14,8 @@ from accounts.services.revocations import revoke
 from accounts.services.sessions import check_own_password
 from common.db import atomic
 from common.errors import NotFound
-from common.http.revocation import of_user
-from common.privacy import check_known_everywhere
+from common.http.revocation import user_member
+from common.privacy import require_privacy_enabled
 from hydration.invalidate import Change, drop_after_commit, withhold_user
 from messaging import outbox
 from messaging.events import UserDeleted, UserUpdated
@@ -47,7 +47,7 @@ def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Pr
         check_profile(**cast(Profile, new_values))
         if "locked" in changed_names:
             if changes["locked"]:
-                check_known_everywhere()
+                require_privacy_enabled()
                 withhold_user(user_id)  # it decides who may see the next tweet
             columns["unlocking"] = not changes["locked"]
         if changed_names:
@@ -86,5 +86,5 @@ def delete_user(*, user_id: int) -> None:
         Alert.objects.filter(user_id=user_id).delete()
         withdraw_invitations(user)
         outbox.publish(UserDeleted(id=user_id, at=timezone.now()), service="accounts")
-        revoke(of_user(user_id))
+        revoke(user_member(user_id))
         drop_after_commit("accounts", Change(users=[user_id]))

@@ -53,7 +53,7 @@ def start_import(
     A key in the folder of a job gives the job its id.
     """
     job = _new_job(user_id, Kind.IMPORT, key)
-    if is_final := uploads.ARCHIVE_KEY.fullmatch(upload):
+    if is_final := uploads.ARCHIVE_KEY_PATTERN.fullmatch(upload):
         job.id = int(is_final["job_id"])
         if Job.objects.filter(id=job.id).exists():  # the call was repeated
             return selectors.get_own_job(job.id, user_id=user_id)

@@ -20,7 +20,7 @@ from common.http.revocation import revocations
 from common.ids import parse_id
 
 # Each process caches verified tokens, which take about 1 kB each.
-_MAX_CACHED = 10_000
+_MAX_CACHED_TOKENS = 10_000
 
 
 @dataclass(frozen=True, slots=True)
@@ -92,7 +92,7 @@ def read_token(raw_token: bytes) -> Session:
     return session
 
 
-@lru_cache(_MAX_CACHED)
+@lru_cache(_MAX_CACHED_TOKENS)
 def _verify(raw_token: bytes) -> Session:
     """Verifies the signature. It is memoized, because that costs as much as a cached page."""
     try:

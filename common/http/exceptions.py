@@ -28,11 +28,11 @@ STATUS: dict[type[errors.ServiceError], int] = {
 }
 
 RETRY_AFTER_SECONDS = 1
-CHALLENGE = 'Bearer realm="api"'
-_IS_DOWN = "a part of the system is down: try again later"
+AUTH_CHALLENGE = 'Bearer realm="api"'
+_OUTAGE_MESSAGE = "a part of the system is down: try again later"
 
 # Django raises these for a request that it refuses or can't read.
-_UNREADABLE = (SuspiciousOperation, BadRequest, MultiPartParserError, UnreadablePostError)
+_BAD_REQUEST_ERRORS = (SuspiciousOperation, BadRequest, MultiPartParserError, UnreadablePostError)
 
 # DRF's codes for input of a wrong shape, which is a 400. Other codes mean a refused value: 422.
 _MALFORMED_CODES = {"required", "null", "wrong_type", "unknown", "out_of_range", "not_a_list"}
@@ -48,7 +48,7 @@ def handle(error: Exception, context: Mapping[str, Any]) -> Response:
     """Serves as DRF's `EXCEPTION_HANDLER`. Logs unexpected errors and responds to them with 500."""
     if isinstance(error, errors.OUTAGES):
         log.warning("a dependency is down: %s", error)
-        error = errors.Unavailable(_IS_DOWN)
+        error = errors.Unavailable(_OUTAGE_MESSAGE)
     error = to_service_error(error)
     if isinstance(error, errors.ServiceError):
         return _service_response(error)
@@ -63,13 +63,13 @@ def handle(error: Exception, context: Mapping[str, Any]) -> Response:
 def to_service_error(error: Exception) -> Exception:
     """Converts DRF's validation errors and simplejwt's token errors to `common.errors`."""
     if isinstance(error, exceptions.ValidationError):
-        return _refused_body(error)
+        return _convert_validation_error(error)
     if isinstance(error, AuthenticationFailed):
         return errors.Unauthenticated("the token is invalid or has expired: log in again")
     return error
 
 
-def _refused_body(error: exceptions.ValidationError) -> errors.ServiceError:
+def _convert_validation_error(error: exceptions.ValidationError) -> errors.ServiceError:
     details: Any = error.get_full_details()
     if not isinstance(details, dict):
         return errors.Malformed("the request is malformed")
@@ -106,7 +106,7 @@ def _service_response(error: errors.ServiceError) -> Response:
     if isinstance(error, errors.TooMany):
         response["Retry-After"] = str(error.retry_after)
     if isinstance(error, errors.Unauthenticated):
-        response["WWW-Authenticate"] = CHALLENGE
+        response["WWW-Authenticate"] = AUTH_CHALLENGE
     return response
 
 
@@ -116,12 +116,12 @@ def _to_drf(error: Exception) -> Exception:
         return exceptions.NotFound("not found")
     if isinstance(error, PermissionDenied):
         return exceptions.PermissionDenied("not allowed")
-    if isinstance(error, _UNREADABLE):
+    if isinstance(error, _BAD_REQUEST_ERRORS):
         return exceptions.ParseError("the request is malformed")
     return error
 
 
-_CODES = {
+_CODE_BY_STATUS = {
     400: "bad_request",
     401: "not_authenticated",
     403: "forbidden",
@@ -137,10 +137,11 @@ def _api_response(error: exceptions.APIException) -> Response:
     wait: int | None = getattr(error, "wait", None)  # whole seconds
     message = f"too many requests: try again in {wait} seconds" if wait else str(error.detail)
     response = Response(
-        error_body(_CODES.get(error.status_code, "error"), message), status=error.status_code
+        error_body(_CODE_BY_STATUS.get(error.status_code, "error"), message),
+        status=error.status_code,
     )
     if response.status_code == status.HTTP_401_UNAUTHORIZED:
-        response["WWW-Authenticate"] = CHALLENGE
+        response["WWW-Authenticate"] = AUTH_CHALLENGE
     if wait:
         response["Retry-After"] = str(wait)
     return response
@@ -161,7 +162,7 @@ def forbidden(request: HttpRequest) -> JsonResponse:
 def server_error(request: HttpRequest) -> JsonResponse:
     """Responds to an error that a view did not handle, for example in the admin."""
     if isinstance(sys.exception(), (errors.Unavailable, *errors.OUTAGES)):
-        body = error_body(errors.Unavailable.code, _IS_DOWN)
+        body = error_body(errors.Unavailable.code, _OUTAGE_MESSAGE)
         return JsonResponse(body, status=503, headers={"Retry-After": str(RETRY_AFTER_SECONDS)})
     return JsonResponse(
         error_body("internal", "internal server error: try again later"), status=500

@@ -22,22 +22,22 @@ class Keyed(Protocol):
 Row = TypeVar("Row", bound=Keyed)
 Item = TypeVar("Item")
 # Finds a list's rows after a key, or its first ones, up to a limit.
-Find: TypeAlias = Callable[[int | None, int], Sequence[Row]]
+FindRows: TypeAlias = Callable[[int | None, int], Sequence[Row]]
 
 # A page that is still short after this many queries has a cursor, too.
-ROUNDS = 8
+MAX_QUERIES = 8
 # The fewest rows that a step of `read_upwards` asks for. Most clients are less far behind.
-_STEP = 100
+_MIN_STEP_ROWS = 100
 
 
-class Lower(TypedDict, total=False):
+class LowerBoundsQuery(TypedDict, total=False):
     """The arguments of `common.http.pagination.LowerBounds`."""
 
     since: str | None
     after: str | None
 
 
-class BoundsQuery(Lower, total=False):
+class BoundsQuery(LowerBoundsQuery, total=False):
     cursor: str | None
 
 
@@ -65,7 +65,7 @@ class Bounds:
         """The key after which reading begins."""
         return self.lowest if self.is_upwards else self.cursor
 
-    def apply(self, find: Find[Row]) -> Find[Row]:
+    def apply(self, find: FindRows[Row]) -> FindRows[Row]:
         """Wraps `find` so that it returns the rows within the bounds, in reading order."""
         if self.is_upwards:
             return lambda key, limit: read_upwards(find, key or 0, self.cursor or MAX_ID, limit)
@@ -84,12 +84,12 @@ class Bounds:
 
 
 def fill_page(
-    find: Find[Row],
+    find: FindRows[Row],
     to_items: Callable[[Sequence[Row]], Iterable[Item | None]],
     *,
     bounds: Bounds,
     limit: int,
-    most: int,
+    max_rows: int,
 ) -> Page[Item]:
     """Reads until the page is full, with at most `max_rows` rows per query.
 
@@ -99,7 +99,7 @@ def fill_page(
     find = bounds.apply(find)
     keyed_items: list[tuple[int, Item]] = []
     last_key, row_limit = bounds.start, limit + 1
-    for round in range(ROUNDS):
+    for round in range(MAX_QUERIES):
         rows = find(last_key, row_limit)
         items = iter(to_items(rows))
         for row in rows:
@@ -116,18 +116,18 @@ def fill_page(
             return bounds.make_page(keyed_items, None)
         # A full page needs to know only whether there is more.
         missing_count = limit - len(keyed_items)
-        row_limit = min((missing_count + 1) * 2 * 4**round, most) if missing_count else 1
+        row_limit = min((missing_count + 1) * 2 * 4**round, max_rows) if missing_count else 1
     return bounds.make_page(keyed_items, last_key)
 
 
-def read_upwards(find: Find[Row], lowest: int, highest: int, limit: int) -> list[Row]:
+def read_upwards(find: FindRows[Row], lowest: int, highest: int, limit: int) -> list[Row]:
     """Returns the first rows between two keys in ascending order, using a descending query.
 
     One query is enough if it reaches down to `lowest`. Otherwise the next one begins where the
     rows' density suggests, and each later one halves the range. So the number of queries grows
     with the logarithm of the rows between the keys, and is under 70.
     """
-    size = max(2 * limit, _STEP)
+    size = max(2 * limit, _MIN_STEP_ROWS)
     ascending_rows: list[Row] = []
     start = ceiling = highest
     while len(ascending_rows) < limit:

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from django.http import HttpResponseBase
 
 
-def add_own_headers(response: HttpResponseBase, headers: Mapping[str, str]) -> None:
+def add_trusted_headers(response: HttpResponseBase, headers: Mapping[str, str]) -> None:
     """Adds the headers without validation. Keeps any header that the response already has."""
     header_store: dict[str, tuple[str, str]] = vars(response.headers)["_store"]
     for header in headers.items():

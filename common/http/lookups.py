@@ -7,7 +7,7 @@ from django.core.validators import RegexValidator
 from rest_framework import serializers
 
 from common.http.pagination import MAX_LIMIT
-from common.ids import PATTERN, parse_id
+from common.ids import ID_PATTERN, parse_id
 
 
 class CommaListField(serializers.CharField):
@@ -16,11 +16,11 @@ class CommaListField(serializers.CharField):
     default_error_messages = {"required": "is required", "blank": "must not be empty"}  # noqa: RUF012
 
     def __init__(
-        self, item_pattern: str, noun: str, *, most: int = MAX_LIMIT, **kwargs: Any
+        self, item_pattern: str, noun: str, *, max_items: int = MAX_LIMIT, **kwargs: Any
     ) -> None:
         super().__init__(trim_whitespace=False, **kwargs)
-        pattern = f"^{item_pattern}(,{item_pattern}){{0,{most - 1}}}$"
-        self._message = f"must be 1 to {most} {noun}, separated by commas"
+        pattern = f"^{item_pattern}(,{item_pattern}){{0,{max_items - 1}}}$"
+        self._message = f"must be 1 to {max_items} {noun}, separated by commas"
         self.validators.append(RegexValidator(re.compile(pattern), self._message))
 
     def to_internal_value(self, data: Any) -> str:
@@ -31,7 +31,7 @@ class CommaListField(serializers.CharField):
 
 class IdsField(CommaListField):
     def __init__(self, **kwargs: Any) -> None:
-        super().__init__(PATTERN, "ids", **kwargs)
+        super().__init__(ID_PATTERN, "ids", **kwargs)
 
 
 def read_ids(ids: str) -> list[int]:

@@ -34,18 +34,18 @@ MULTIPART = "multipart/form-data"
 # These keys in the WSGI environment flag a multipart POST to a marked route, and a chunked body.
 IS_UPLOAD = "microblog.is_upload"
 LENGTH_IS_UNKNOWN = "microblog.body_length_is_unknown"
-_FIELD_BYTES = limits.MEGABYTE  # a form's size without its files
+_MAX_FIELD_BYTES = limits.MEGABYTE  # a form's size without its files
 # The largest body with images or a video. A larger body is an archive.
-MAX_BYTES = limits.MAX_VIDEO_BYTES + _FIELD_BYTES
+MAX_BYTES = limits.MAX_VIDEO_BYTES + _MAX_FIELD_BYTES
 
 _lock = Lock()
 _senders: list[int] = []  # a user id for each upload that this process is receiving
-_archives: dict[int, int] = {}  # the size of each arriving archive, by sender
+_archive_bytes: dict[int, int] = {}  # the size of each arriving archive, by sender
 
 
 def takes_files(view: View, max_bytes: int = limits.MAX_VIDEO_BYTES) -> View:
     """Marks a view as accepting uploads. A page's view then finds the files in `request.FILES`."""
-    vars(view)["max_body_bytes"] = max_bytes + _FIELD_BYTES
+    vars(view)["max_body_bytes"] = max_bytes + _MAX_FIELD_BYTES
     return view
 
 
@@ -75,7 +75,11 @@ class FileField(TextField):
         self.max_bytes, self.is_archive = max_bytes, is_archive
 
     def to_internal_value(self, data: Any) -> str:
-        patterns = (uploads.KEY, uploads.ARCHIVE_KEY) if self.is_archive else (uploads.KEY,)
+        patterns = (
+            (uploads.KEY_PATTERN, uploads.ARCHIVE_KEY_PATTERN)
+            if self.is_archive
+            else (uploads.KEY_PATTERN,)
+        )
         if not (isinstance(data, str) and any(pattern.fullmatch(data) for pattern in patterns)):
             self.fail("wrong_type")
         return data
@@ -90,16 +94,18 @@ def receiving(request: HttpRequest, sender_id: int | None) -> Iterator[None]:
     """
     is_unread = is_large(request.META)
     request.META.pop(IS_UPLOAD, None)  # error pages run the middleware of pages again
-    _fill(request, QueryDict(), MultiValueDict())  # keeps error pages from reading a refused body
+    _set_form_data(
+        request, QueryDict(), MultiValueDict()
+    )  # keeps error pages from reading a refused body
     if not is_unread:
         _parse(request)
-        with _admitted(sender_id) if request.FILES else nullcontext():
+        with _upload_slot(sender_id) if request.FILES else nullcontext():
             yield
         return
-    size, max_bytes = _promised_bytes(request), find_max_bytes(request.path_info)
+    size, max_bytes = _declared_length(request), find_max_bytes(request.path_info)
     if size > max_bytes:
         raise _too_large(max_bytes)
-    with _admitted(sender_id) as sender, _room_for(size, sender):
+    with _upload_slot(sender_id) as sender, _reserve_archive_space(size, sender):
         _parse(request)
         yield
 
@@ -126,7 +132,7 @@ def read_leading_fields(request: HttpRequest) -> QueryDict:
 
 
 @contextmanager
-def _admitted(sender_id: int | None) -> Iterator[int]:
+def _upload_slot(sender_id: int | None) -> Iterator[int]:
     if sender_id is None:
         raise Unauthenticated("an upload needs an account: log in first")
     with _lock:
@@ -145,7 +151,7 @@ def _admitted(sender_id: int | None) -> Iterator[int]:
 
 
 @contextmanager
-def _room_for(size: int, sender_id: int) -> Iterator[None]:
+def _reserve_archive_space(size: int, sender_id: int) -> Iterator[None]:
     """Limits the archives that arrive at once.
 
     They take hours, and must neither fill the disk nor take all threads from other uploads.
@@ -154,12 +160,12 @@ def _room_for(size: int, sender_id: int) -> Iterator[None]:
         yield
         return
     with _lock:
-        if sender_id in _archives or len(_archives) >= limits.MAX_ARRIVING_ARCHIVES:
+        if sender_id in _archive_bytes or len(_archive_bytes) >= limits.MAX_ARRIVING_ARCHIVES:
             raise TooMany("another large file is arriving: try again later", retry_after=60)
-        _archives[sender_id] = size
-        needed_bytes = 2 * sum(_archives.values())  # each is copied into the storage
+        _archive_bytes[sender_id] = size
+        needed_bytes = 2 * sum(_archive_bytes.values())  # each is copied into the storage
     try:
-        with uploads.reaching_storage():
+        with uploads.storage_access():
             has_room = uploads.has_room(needed_bytes)
         if not has_room:
             UPLOADS_REFUSED.inc()
@@ -167,32 +173,32 @@ def _room_for(size: int, sender_id: int) -> Iterator[None]:
         yield
     finally:
         with _lock:
-            del _archives[sender_id]
+            del _archive_bytes[sender_id]
 
 
-def _promised_bytes(request: HttpRequest) -> int:
+def _declared_length(request: HttpRequest) -> int:
     """Returns the Content-Length, or 0 for a chunked body."""
     return 0 if LENGTH_IS_UNKNOWN in request.META else int(request.META.get("CONTENT_LENGTH") or 0)
 
 
 def _parse(request: HttpRequest) -> None:
     body: Any = _CheckedBody(request)
-    parser = MultiPartParser(request.META, body, [_ToNamelessFiles()], "utf-8")
+    parser = MultiPartParser(request.META, body, [_UnnamedFileHandler()], "utf-8")
     try:
-        _fill(request, *parser.parse())
+        _set_form_data(request, *parser.parse())
     except OSError as error:
         raise uploads.report_failure(error) from error
     except TooManyFilesSent:
         raise Invalid(f"a form has at most {settings.DATA_UPLOAD_MAX_NUMBER_FILES} files") from None
 
 
-def _fill(request: Any, fields: QueryDict, files: "MultiValueDict[str, Any]") -> None:
+def _set_form_data(request: Any, fields: QueryDict, files: "MultiValueDict[str, Any]") -> None:
     """Sets the request's fields and files. Django closes the files with the response."""
     request.POST, request._files = fields, files
 
 
 def _too_large(max_bytes: int, subject: str = "an upload") -> Invalid:
-    megabytes = (max_bytes - _FIELD_BYTES) // limits.MEGABYTE
+    megabytes = (max_bytes - _MAX_FIELD_BYTES) // limits.MEGABYTE
     return Invalid.of_field("file", f"is too large: {subject} has at most {megabytes:,} MB")
 
 
@@ -204,8 +210,8 @@ class _CheckedBody:
 
     def __init__(self, request: HttpRequest) -> None:
         self._request = request
-        self._promised = _promised_bytes(request)
-        self._received = 0
+        self._declared_bytes = _declared_length(request)
+        self._received_bytes = 0
         self._grace_ends = time.monotonic() + limits.UPLOAD_GRACE_SECONDS
 
     def read(self, size: int) -> bytes:
@@ -213,20 +219,20 @@ class _CheckedBody:
             chunk = self._request.read(size)
         except UnreadablePostError:
             raise Malformed("the upload was interrupted: try again") from None
-        self._received += len(chunk)
-        if self._received > max(self._promised, MAX_BYTES):
+        self._received_bytes += len(chunk)
+        if self._received_bytes > max(self._declared_bytes, MAX_BYTES):
             if find_max_bytes(self._request.path_info) > MAX_BYTES:
                 raise _too_large(MAX_BYTES, "an upload without a Content-Length")
             raise _too_large(MAX_BYTES)
-        if not chunk and self._received < self._promised:
+        if not chunk and self._received_bytes < self._declared_bytes:
             raise Malformed("the upload was interrupted: try again")
-        allowed_seconds = self._received / limits.MIN_UPLOAD_BYTES_PER_SECOND
+        allowed_seconds = self._received_bytes / limits.MIN_UPLOAD_BYTES_PER_SECOND
         if time.monotonic() > self._grace_ends + allowed_seconds:
             raise Malformed("the upload is too slow: try again on a better connection")
         return chunk
 
 
-class _ToNamelessFiles(FileUploadHandler):
+class _UnnamedFileHandler(FileUploadHandler):
     """Writes uploads to unnamed temporary files.
 
     Django's own temporary files outlive a killed process, and may hold a photo's GPS position.
@@ -234,7 +240,7 @@ class _ToNamelessFiles(FileUploadHandler):
 
     def new_file(self, *args: Any, **kwargs: Any) -> None:
         super().new_file(*args, **kwargs)
-        self.file = uploads.temporary_file()  # see `_fill`
+        self.file = uploads.temporary_file()  # see `_set_form_data`
 
     def receive_data_chunk(self, raw_data: bytes, start: int) -> None:
         self.file.write(raw_data)

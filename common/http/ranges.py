@@ -13,7 +13,7 @@ from common.errors import no_such
 # the next range later.
 MAX_PLAYER_BYTES = 2 * 1024 * 1024
 _BLOCK_BYTES = 64 * 1024
-_RANGE = re.compile(r"bytes=([0-9]{0,18})-([0-9]{0,18})")
+_RANGE_PATTERN = re.compile(r"bytes=([0-9]{0,18})-([0-9]{0,18})")
 
 
 def send_file(
@@ -61,7 +61,7 @@ def _find_range(request: HttpRequest, size: int) -> range | None:
 
     Returns None unless the request has exactly one valid range.
     """
-    match = _RANGE.fullmatch(request.headers.get("Range", ""))
+    match = _RANGE_PATTERN.fullmatch(request.headers.get("Range", ""))
     if match is None:
         return None
     first, last = match.groups()

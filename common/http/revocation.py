@@ -32,22 +32,22 @@ _EVERYBODY = "everybody"
 REFRESH_SECONDS = 1.0
 # Threads use a set up to this age while another thread reloads it. A read times out sooner, so a
 # server that hangs stops only the first requests of a process.
-_USABLE_SECONDS = 10.0
+_MAX_STALE_SECONDS = 10.0
 
 log = logging.getLogger(__name__)
 
 
-def of_user(user_id: int, *, before_epoch: int = EVERY_EPOCH) -> str:
+def user_member(user_id: int, *, before_epoch: int = EVERY_EPOCH) -> str:
     """Returns the member that revokes the user's access tokens of earlier epochs."""
     return f"{user_id}:{before_epoch}"
 
 
-def of_family(family: str) -> str:
+def family_member(family: str) -> str:
     """Returns the member that revokes the access tokens of one session."""
     return f"{_FAMILY}:{family}"
 
 
-def of_everybody() -> str:
+def everybody_member() -> str:
     """Returns the member that revokes all access tokens issued before this second.
 
     It identifies them by their expiry.
@@ -95,7 +95,7 @@ class _Revocations:
         `family` is None for tokens of older versions. `expires_at` is 0 if it is unknown.
         """
         age = self._age()
-        if age > REFRESH_SECONDS and self._lock.acquire(blocking=age > _USABLE_SECONDS):
+        if age > REFRESH_SECONDS and self._lock.acquire(blocking=age > _MAX_STALE_SECONDS):
             try:
                 if self._age() > REFRESH_SECONDS:
                     self._refresh()
@@ -107,7 +107,7 @@ class _Revocations:
             or 0 < expires_at < self._first_valid_expiry
         )
 
-    def forget(self) -> None:
+    def reset(self) -> None:
         """Restores the state of a new process. Tests use it."""
         self._read_at = float("-inf")
         self._first_valid_epoch = {}

@@ -81,16 +81,20 @@ ERRORS: dict[int, tuple[str, dict[str, Any]]] = {
 }
 
 # Statuses of every call with a body.
-BODY = (400, 413, 415)
+BODY_STATUSES = (400, 413, 415)
 
 # Statuses of every call.
-_ANY = (414, 429)
-_HEAD = OpenApiResponse(description="The URL and the headers are too long. The answer has no body.")
+_COMMON_STATUSES = (414, 429)
+_HEADERS_TOO_LARGE = OpenApiResponse(
+    description="The URL and the headers are too long. The answer has no body."
+)
 
 
 def errors(*statuses: int) -> dict[int, OpenApiResponse]:
     """Returns the responses with these statuses, for `extend_schema(responses=…)`."""
-    return {status: _response(status) for status in sorted({*statuses, *_ANY})} | {431: _HEAD}
+    return {status: _response(status) for status in sorted({*statuses, *_COMMON_STATUSES})} | {
+        431: _HEADERS_TOO_LARGE
+    }
 
 
 def _response(status: int) -> OpenApiResponse:
@@ -142,7 +146,7 @@ class Schema(AutoSchema):
         return operation
 
 
-class Strict(OpenApiSerializerExtension):  # type: ignore[no-untyped-call]
+class StrictSerializerExtension(OpenApiSerializerExtension):  # type: ignore[no-untyped-call]
     """Describes that unknown fields are refused, and `needs_one_of`."""
 
     target_class = "common.http.serializers.StrictSerializer"

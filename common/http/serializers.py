@@ -161,19 +161,20 @@ def read_body(
 ) -> dict[str, Any]:
     """Returns the validated fields of the request's body. Raises DRF's `ValidationError`."""
     return validate(
-        serializer_class, _read_plain(request) if isinstance(request, HttpRequest) else request.data
+        serializer_class,
+        _parse_plain_request(request) if isinstance(request, HttpRequest) else request.data,
     )
 
 
 def validate(serializer_class: type[StrictSerializer], data: Any) -> dict[str, Any]:
-    serializer, names = _short_reader(serializer_class)
+    serializer, names = _get_minimal_serializer(serializer_class)
     if not isinstance(data, dict) or not names.issuperset(data):
-        serializer = _reader(serializer_class)
+        serializer = _get_serializer(serializer_class)
     fields: dict[str, Any] = serializer.run_validation(data)
     return fields
 
 
-def _read_plain(request: HttpRequest) -> Any:
+def _parse_plain_request(request: HttpRequest) -> Any:
     """Returns the `data` of DRF's request, for a `PlainView`.
 
     Most clients send this media type and a body, and need no negotiation of a parser: making DRF's
@@ -185,13 +186,13 @@ def _read_plain(request: HttpRequest) -> Any:
 
 
 @cache
-def _reader(serializer_class: type[StrictSerializer]) -> StrictSerializer:
+def _get_serializer(serializer_class: type[StrictSerializer]) -> StrictSerializer:
     """Returns a shared instance, because creating a serializer costs more than validating."""
     return serializer_class()
 
 
 @cache
-def _short_reader(
+def _get_minimal_serializer(
     serializer_class: type[StrictSerializer],
 ) -> tuple[StrictSerializer, frozenset[str]]:
     """Returns a serializer without the optional fields, and the names of its remaining fields.

@@ -35,7 +35,7 @@ from common.redis.buckets import Bucket, give_back, take
 
 # The size of a batch: at most this many tokens, and at most a twentieth of the bucket, so that
 # several processes get a fair share.
-_MAX_BATCH = 100
+_MAX_BATCH_SIZE = 100
 _BATCHES_IN_BUCKET = 20
 # A process holds the tokens of at most this many owners, at about 500 bytes each.
 _MAX_OWNERS = 10_000
@@ -43,21 +43,21 @@ _MAX_OWNERS = 10_000
 # The rate of a /48 network is that of this many addresses.
 _ADDRESSES_IN_NETWORK = 10
 
-_READS = frozenset({"GET", "HEAD", "OPTIONS"})
+_READ_METHODS = frozenset({"GET", "HEAD", "OPTIONS"})
 
 
 class Verdict(NamedTuple):
     """The result of counting one request."""
 
     rate: Rate
-    left: int
+    remaining: int
     full_in: int  # seconds, rounded up
     wait: int  # seconds, rounded up; 0 if the request may pass
 
     def headers(self) -> Mapping[str, str]:
         headers = {
             "RateLimit-Limit": str(self.rate.tokens),
-            "RateLimit-Remaining": str(self.left),
+            "RateLimit-Remaining": str(self.remaining),
             "RateLimit-Reset": str(self.full_in),
             "RateLimit-Policy": f"{self.rate.tokens};w={self.rate.seconds}",
         }
@@ -91,21 +91,21 @@ class LocalTokens:
             batch = self._find(scope, owner)
             if batch.tokens and now < batch.expire_at:
                 batch.tokens -= 1
-                return _judge(batch, rate, now)
+                return _make_verdict(batch, rate, now)
             if now < batch.wait_until:
-                return _judge(batch, rate, now)
+                return _make_verdict(batch, rate, now)
         withdrawal = take([Bucket(scope, owner, rate)], _batch_size(rate))
         with self._lock:
             if now >= batch.expire_at:
                 batch.tokens = 0
-            batch.in_bucket, batch.full_at = withdrawal.left[0], now + withdrawal.full_in[0]
+            batch.in_bucket, batch.full_at = withdrawal.remaining[0], now + withdrawal.full_in[0]
             if withdrawal.tokens:
                 batch.tokens += withdrawal.tokens - 1
                 batch.expire_at = now + rate.seconds
                 batch.wait_until = 0.0
             else:
                 batch.wait_until = now + withdrawal.wait
-            return _judge(batch, rate, now)
+            return _make_verdict(batch, rate, now)
 
     def refund(self, scope: str, owner: str, rate: Rate, tokens: int) -> None:
         """Returns spent tokens to the bucket, where every process can take them."""
@@ -114,7 +114,7 @@ class LocalTokens:
             with self._lock:
                 self._find(scope, owner).wait_until = 0.0
 
-    def forget(self) -> None:
+    def reset(self) -> None:
         """Restores the state of a new process. Tests use it."""
         self._owners.clear()
 
@@ -130,15 +130,15 @@ class LocalTokens:
 
 
 def _batch_size(rate: Rate) -> int:
-    return max(1, min(_MAX_BATCH, rate.tokens // _BATCHES_IN_BUCKET))
+    return max(1, min(_MAX_BATCH_SIZE, rate.tokens // _BATCHES_IN_BUCKET))
 
 
-def _judge(batch: _OwnerTokens, rate: Rate, now: float) -> Verdict:
-    full_in, wait = _whole(batch.full_at - now), _whole(batch.wait_until - now)
+def _make_verdict(batch: _OwnerTokens, rate: Rate, now: float) -> Verdict:
+    full_in, wait = _round_up(batch.full_at - now), _round_up(batch.wait_until - now)
     return Verdict(rate, batch.in_bucket + batch.tokens, full_in, wait)
 
 
-def _whole(seconds: float) -> int:
+def _round_up(seconds: float) -> int:
     """Rounds up, ignoring the floating-point error of adding and subtracting `now`."""
     return max(0, math.ceil(round(seconds, 6)))
 
@@ -159,7 +159,7 @@ def count_owner(scope: str, owner: str) -> Verdict | None:
     return None if rate is None else local_tokens.spend(scope, owner, rate)
 
 
-def count_several(scope: str, owner: str, item_count: int, *, field: str) -> None:
+def count_items(scope: str, owner: str, item_count: int, *, field: str) -> None:
     """Spends a token for each item of a request's `field`, or spends none and raises `TooMany`."""
     rate = rate_of(scope)
     if rate is None:
@@ -169,17 +169,17 @@ def count_several(scope: str, owner: str, item_count: int, *, field: str) -> Non
     for spent_count in range(item_count):
         if local_tokens.spend(scope, owner, rate).wait:
             local_tokens.refund(scope, owner, rate, spent_count)
-            wait = _whole((item_count - spent_count) * rate.seconds / rate.tokens)
+            wait = _round_up((item_count - spent_count) * rate.seconds / rate.tokens)
             raise TooMany(f"too many requests: try again in {wait} seconds", retry_after=wait)
 
 
-def count_address(scope: str, address: str) -> Verdict | None:
+def count_ip_address(scope: str, ip_address: str) -> Verdict | None:
     """Counts a request by its IP address and /48 network. Returns None if there is no limit."""
     rate = rate_of(scope)
     if rate is None:
         return None
-    verdict = local_tokens.spend(scope, address, rate)
-    network = surrounding_network(address)
+    verdict = local_tokens.spend(scope, ip_address, rate)
+    network = surrounding_network(ip_address)
     if network is None or verdict.wait:
         return verdict
     network_verdict = local_tokens.spend(scope, network, network_rate(rate))
@@ -199,11 +199,11 @@ def client_address(request: HttpRequest | Request) -> str:
         hops = forwarded.split(",")
         # some proxies add the port
         ip_address = without_port(hops[-min(proxies, len(hops))].strip())
-    return counted_address(ip_address)
+    return normalize_ip_address(ip_address)
 
 
 @lru_cache(4096)
-def counted_address(ip_address: str) -> str:
+def normalize_ip_address(ip_address: str) -> str:
     """Returns an IPv4 address, or the /64 network of an IPv6 address. It is idempotent."""
     try:
         parsed = ipaddress.ip_address(ip_address.removesuffix("/64"))
@@ -217,15 +217,15 @@ def counted_address(ip_address: str) -> str:
 
 
 @lru_cache(4096)
-def surrounding_network(address: str) -> str | None:
+def surrounding_network(ip_address: str) -> str | None:
     """Returns the /48 network around a /64 network of `client_address`, or None for IPv4.
 
     A /48 holds 65,536 /64 networks. Some sites get a whole /48 and some providers put many
     customers into one, so `network_rate` limits it separately.
     """
-    if address.startswith("?") or not address.endswith("/64"):
+    if ip_address.startswith("?") or not ip_address.endswith("/64"):
         return None
-    return _ipv6_network(int(ipaddress.IPv6Network(address).network_address), 48)
+    return _ipv6_network(int(ipaddress.IPv6Network(ip_address).network_address), 48)
 
 
 def network_rate(rate: Rate) -> Rate:
@@ -246,12 +246,12 @@ class Throttle(BaseThrottle):
     def allow_request(self, request: Request, view: Any) -> bool:
         method = request.method or ""
         rates: Mapping[str, str] = getattr(view, "rates", {})
-        scope = rates.get(method) or ("read" if method in _READS else "write")
+        scope = rates.get(method) or ("read" if method in _READ_METHODS else "write")
         if rate_of(scope) is None:
             return True
         owner = _find_owner(request, view)
         if owner is None:
-            self._verdict = count_address(scope, client_address(request))
+            self._verdict = count_ip_address(scope, client_address(request))
         else:
             self._verdict = count_owner(scope, owner)
         view.verdict = self._verdict

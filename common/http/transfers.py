@@ -8,7 +8,7 @@ from common.media_limits import MAX_ARRIVING
 
 _transfers = Semaphore(MAX_ARRIVING)
 _waiters: Semaphore | None = None
-_refused = Semaphore(1)  # for reading the first bytes of a refused upload
+_refused_uploads = Semaphore(1)  # for reading the first bytes of a refused upload
 
 
 def share_threads(count: int, waiters: Semaphore) -> None:
@@ -36,12 +36,12 @@ def end() -> None:
 @contextmanager
 def reading_refused() -> Iterator[bool]:
     """Yields whether this thread may wait for the beginning of a refused upload."""
-    may_wait = _acquire(_refused)
+    may_wait = _acquire(_refused_uploads)
     try:
         yield may_wait
     finally:
         if may_wait:
-            _release(_refused)
+            _release(_refused_uploads)
 
 
 def _acquire(slots: Semaphore) -> bool:

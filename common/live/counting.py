@@ -9,18 +9,18 @@ from collections.abc import Collection
 from common.live import keys
 from common.redis.scripts import Script, read_script
 
-_KEPT_SECONDS = 60
+_RETENTION_SECONDS = 60
 
-_COUNT = Script(read_script("common.live/count"))
-_CHANGED = Script(read_script("common.live/changed"))
+_COUNT_SCRIPT = Script(read_script("common.live/count"))
+_CHANGED_SCRIPT = Script(read_script("common.live/changed"))
 
 
 def note_changed(tweet_ids: Collection[int]) -> None:
     if tweet_ids:
-        _COUNT(keys=[keys.COUNTED], args=[_KEPT_SECONDS, *tweet_ids])
+        _COUNT_SCRIPT(keys=[keys.COUNTED], args=[_RETENTION_SECONDS, *tweet_ids])
 
 
 def read_changed(since_ms: int) -> tuple[set[int], int]:
     """Returns the ids of the tweets changed since `since_ms`, and the next call's `since_ms`."""
-    now_ms, tweet_ids = _CHANGED(keys=[keys.COUNTED], args=[since_ms])
+    now_ms, tweet_ids = _CHANGED_SCRIPT(keys=[keys.COUNTED], args=[since_ms])
     return set(map(int, tweet_ids)), int(now_ms)

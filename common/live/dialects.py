@@ -29,7 +29,7 @@ class Client(Protocol):
     is_websocket: bool  # False for server-sent events
     subprotocol: str | None  # confirmed in the WebSocket handshake
 
-    def obey(self, message: bytes) -> Sequence[str]:
+    def handle_message(self, message: bytes) -> Sequence[str]:
         """Handles a message of the client. Returns the frames that respond to it."""
 
     def find_topics(self) -> Collection[str]:

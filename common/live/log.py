@@ -48,15 +48,15 @@ NOTHING_LOST = 1
 
 # Each live process appends a record at least this often.
 TICK_SECONDS = 30
-KEPT_SECONDS = 390
-MOST_RECORDS = 20_000
+RETENTION_SECONDS = 390
+MAX_RECORDS = 20_000
 # An unused log expires after this time.
 EXPIRY_SECONDS = 24 * 3600
 # A record names at most this many users, with 8 bytes for each.
 MAX_USERS = 1000
-_BATCH = 100  # records
+_BATCH_SIZE = 100  # records
 
-_APPEND = Script(read_script("common.live/append"))
+_APPEND_SCRIPT = Script(read_script("common.live/append"))
 
 log = logging.getLogger(__name__)
 
@@ -78,39 +78,39 @@ class Record:
 
 
 # Whether this process failed to append a record, and has not begun a new epoch since.
-_has_lost = False
+_has_lost_records = False
 
 
 @contextmanager
-def outages_reset_clients() -> Iterator[None]:
+def reset_clients_on_outage() -> Iterator[None]:
     """Suppresses outages in the block. Clients load their pages again when Redis is back.
 
     So an outage of Redis delays no handler, and no record is lost silently.
     """
-    global _has_lost
-    if _has_lost:
+    global _has_lost_records
+    if _has_lost_records:
         with suppress(*OUTAGES):  # then the next block begins the epoch
             _append([], is_new_epoch=True)
-            _has_lost = False
+            _has_lost_records = False
     try:
         yield
     except OUTAGES as error:
-        if not _has_lost:
+        if not _has_lost_records:
             log.warning("live updates are lost until Redis answers: %s", error)
-        _has_lost = True
+        _has_lost_records = True
 
 
 def append(records: Iterable[Record]) -> None:
-    for batch in batched(_split(records), _BATCH):
+    for batch in batched(_split(records), _BATCH_SIZE):
         _append(batch)
 
 
 def _append(records: Sequence[Record], *, is_new_epoch: bool = False) -> None:
     fields = [field for record in records for field in _encode(record)]
-    _APPEND(
+    _APPEND_SCRIPT(
         keys=[keys.LOG, keys.STATE, keys.appended(secrets.token_hex(8))],
         args=[
-            new_epoch(), int(is_new_epoch), KEPT_SECONDS, MOST_RECORDS, EXPIRY_SECONDS, *fields,
+            new_epoch(), int(is_new_epoch), RETENTION_SECONDS, MAX_RECORDS, EXPIRY_SECONDS, *fields,
         ],
     )  # fmt: skip
 

@@ -9,7 +9,7 @@ from collections.abc import Collection
 from typing import Any
 
 from common.live import keys
-from common.live.log import EXPIRY_SECONDS, KEPT_SECONDS, new_epoch
+from common.live.log import EXPIRY_SECONDS, RETENTION_SECONDS, new_epoch
 from common.redis.commands import run, run_all
 from common.redis.scripts import Script, read_script
 
@@ -17,17 +17,17 @@ MAX_CONNECTIONS = 20  # per user, across all live processes
 # A connection expires after this time unless it is extended, because its process may die.
 CONNECTION_SECONDS = 90
 # Subscriptions outlast their connection for as long as records are kept: see `live.window`.
-SUBSCRIPTION_SECONDS = KEPT_SECONDS
+SUBSCRIPTION_SECONDS = RETENTION_SECONDS
 # For more users than this, it takes less time to read everyone who is connected.
-MAX_ASKED = 1000
+MAX_LOOKUP_USERS = 1000
 
-_CONNECT = Script(read_script("common.live/connect"))
-_EXPECT = Script(read_script("common.live/expect"))
+_CONNECT_SCRIPT = Script(read_script("common.live/connect"))
+_EXPECT_SCRIPT = Script(read_script("common.live/expect"))
 
 
 def connect(connection: str, *, user_id: int, topics: Collection[str] = ()) -> bool:
     """Registers a connection or extends it. Returns False if the user has too many."""
-    return bool(_CONNECT(*_registration(connection, user_id, topics)))
+    return bool(_CONNECT_SCRIPT(*_connect_arguments(connection, user_id, topics)))
 
 
 def expect(user_id: int) -> str:
@@ -36,7 +36,7 @@ def expect(user_id: int) -> str:
     Returns the id with which its client resumes, so that it misses nothing of `home` and
     `notifications` meanwhile.
     """
-    epoch, ms = _EXPECT(
+    epoch, ms = _EXPECT_SCRIPT(
         keys=[keys.CONNECTED, keys.STATE],
         args=[user_id, SUBSCRIPTION_SECONDS, new_epoch(), EXPIRY_SECONDS],
     )
@@ -45,10 +45,12 @@ def expect(user_id: int) -> str:
 
 def extend(connections: Collection[tuple[str, int, Collection[str]]]) -> None:
     """Works like `connect` for many connections, each with its user and topics."""
-    run_all([_CONNECT.command(*_registration(*connection)) for connection in connections])
+    run_all(
+        [_CONNECT_SCRIPT.command(*_connect_arguments(*connection)) for connection in connections]
+    )
 
 
-def _registration(connection: str, user_id: int, topics: Collection[str]) -> Any:
+def _connect_arguments(connection: str, user_id: int, topics: Collection[str]) -> Any:
     key_names = [keys.CONNECTED, keys.SUBSCRIBED, keys.connections(user_id)]
     return key_names, [
         connection, MAX_CONNECTIONS, CONNECTION_SECONDS, SUBSCRIPTION_SECONDS, user_id, *topics,

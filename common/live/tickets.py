@@ -14,7 +14,7 @@ from common.http.authentication import Session, Viewer, read_token
 from common.live import keys
 from common.redis.commands import run
 
-SECONDS = 60
+LIFETIME_SECONDS = 60
 
 # The separator is a dot, because a ticket is sent in the header Sec-WebSocket-Protocol, which
 # allows no colon.
@@ -31,11 +31,11 @@ def issue(access_token: str) -> str:
 def redeem(ticket: str) -> Session:
     """Returns the ticket's session. Raises `InvalidToken` if it is forged, expired or used."""
     try:
-        claims: Any = _signer.unsign_object(ticket, max_age=SECONDS)
+        claims: Any = _signer.unsign_object(ticket, max_age=LIFETIME_SECONDS)
     except BadSignature:
         raise InvalidToken("the ticket is not valid or has expired") from None
     nonce, user_id, username, epoch, family = claims
-    if not run("SET", keys.redeemed(nonce), "", "NX", "EX", 2 * SECONDS):
+    if not run("SET", keys.redeemed(nonce), "", "NX", "EX", 2 * LIFETIME_SECONDS):
         raise InvalidToken("the ticket was used")
     session = Session(Viewer(id=user_id, username=username), epoch, family, 0)
     if session.has_ended:

@@ -16,7 +16,7 @@ from common.observability import tracing
 REQUEST_ID_HEADER = "x-request-id"
 
 # Each pattern comes with a plain substring that is searched first, which is much faster.
-_SECRETS = [
+_SECRET_PATTERNS = [
     ("://", re.compile(r"(://[^\s:/@]*):[^\s@/]+@"), r"\1:***@"),  # the password in a URL
     # an e-mail address, with any that follow it without a separator
     ("@", re.compile(r"(?<![\w.+%-])[\w.+%-]+@[\w-]+\.[\w.+%@-]*[\w-]"), "***@***"),
@@ -42,7 +42,7 @@ class LoggedRequest:
     user_id: int | None = None  # the user on whose behalf a gateway calls
 
 
-_current: ContextVar[LoggedRequest | None] = ContextVar("logged_request", default=None)
+_current_request: ContextVar[LoggedRequest | None] = ContextVar("logged_request", default=None)
 
 
 class log_context:
@@ -54,26 +54,26 @@ class log_context:
         self._request = LoggedRequest(id, request)
 
     def __enter__(self) -> None:
-        self._token = _current.set(self._request)
+        self._token = _current_request.set(self._request)
 
     def __exit__(self, *_: object) -> None:
-        _current.reset(self._token)
+        _current_request.reset(self._token)
 
 
 def request_id() -> str | None:
-    logged_request = _current.get()
+    logged_request = _current_request.get()
     return logged_request.id if logged_request else None
 
 
 def log_user(user_id: int | None) -> None:
     """Adds the user for whom a gateway calls to the further lines of the request."""
-    if logged_request := _current.get():
+    if logged_request := _current_request.get():
         logged_request.user_id = user_id
 
 
 def redact(text: str) -> str:
     """Replaces secrets, which the text of an exception may contain."""
-    for hint, pattern, replacement in _SECRETS:
+    for hint, pattern, replacement in _SECRET_PATTERNS:
         if hint in text:
             text = pattern.sub(replacement, text)
     return text
@@ -83,7 +83,7 @@ class Context(logging.Filter):
     """Adds the request, user and trace to each record."""
 
     def filter(self, record: logging.LogRecord) -> bool:
-        logged_request = _current.get()
+        logged_request = _current_request.get()
         record.request_id = (logged_request and logged_request.id) or None
         record.user_id = _user_id(logged_request) if logged_request else None
         record.trace_id = tracing.trace_id()

@@ -17,26 +17,41 @@ if TYPE_CHECKING or settings.MONITOR_LISTEN:
 else:
     from common.observability.no_metrics import Counter, Gauge, Histogram
 
-_QUICK = (0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0)
-_LAG = (0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, 30.0, 60.0, 300.0, 1800.0)
+_LATENCY_BUCKETS = (
+    0.0005,
+    0.001,
+    0.0025,
+    0.005,
+    0.01,
+    0.025,
+    0.05,
+    0.1,
+    0.25,
+    0.5,
+    1.0,
+    2.5,
+    5.0,
+    10.0,
+)
+_LAG_BUCKETS = (0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, 30.0, 60.0, 300.0, 1800.0)
 
 HTTP_REQUESTS = Histogram(
     "microblog_http_request_seconds",
     "Seconds of HTTP requests, by URL pattern",
     ["method", "route", "status"],
-    buckets=_QUICK,
+    buckets=_LATENCY_BUCKETS,
 )
 RPC_CALLS = Histogram(
     "microblog_rpc_client_seconds",
     "Seconds of gRPC calls to other services, with the network",
     ["service", "method", "code"],
-    buckets=_QUICK,
+    buckets=_LATENCY_BUCKETS,
 )
-RPC_ANSWERS = Histogram(
+RPC_RESPONSES = Histogram(
     "microblog_rpc_server_seconds",
     "Seconds of gRPC calls that this server answered",
     ["service", "method", "code"],
-    buckets=_QUICK,
+    buckets=_LATENCY_BUCKETS,
 )
 
 UPLOADED_BYTES = Counter("microblog_uploaded_bytes_total", "Bytes that uploads brought")
@@ -74,7 +89,7 @@ FRAGMENTS_MISSED = Counter(
 FEED_REBUILDS = Histogram(
     "microblog_feed_rebuild_seconds",
     "Seconds of building a timeline from the databases",
-    buckets=_QUICK,
+    buckets=_LATENCY_BUCKETS,
 )
 FANOUT_DELIVERIES = Counter(
     "microblog_fanout_deliveries_total", "Entries that the fan-out pushed to timelines"
@@ -82,15 +97,17 @@ FANOUT_DELIVERIES = Counter(
 FANOUT_LAG = Histogram(
     "microblog_fanout_lag_seconds",
     "Seconds from an entry's creation until a slice of its author's followers has it",
-    buckets=_LAG,
+    buckets=_LAG_BUCKETS,
 )
 INDEX_LAG = Histogram(
     "microblog_index_lag_seconds",
     "Seconds from a tweet's creation until it is in the index",
-    buckets=_LAG,
+    buckets=_LAG_BUCKETS,
 )
 POLL_END_LAG = Histogram(
-    "microblog_poll_end_lag_seconds", "Seconds from a poll's time until it is ended", buckets=_LAG
+    "microblog_poll_end_lag_seconds",
+    "Seconds from a poll's time until it is ended",
+    buckets=_LAG_BUCKETS,
 )
 SCHEDULED_OVERDUE = Gauge(
     "microblog_scheduled_overdue_seconds",
@@ -100,13 +117,13 @@ SCHEDULED_OVERDUE = Gauge(
 NOTIFICATION_LAG = Histogram(
     "microblog_notification_lag_seconds",
     "Seconds from a tweet's creation until those whom it concerns are notified",
-    buckets=_LAG,
+    buckets=_LAG_BUCKETS,
 )
 PUSHES = Counter("microblog_pushes_total", "Attempts to push a notification", ["result"])
 PUSH_LAG = Histogram(
     "microblog_push_lag_seconds",
     "Seconds from a notification until a push service has accepted it",
-    buckets=_LAG,
+    buckets=_LAG_BUCKETS,
 )
 LINK_FETCHES = Counter(
     "microblog_link_fetches_total", "Links whose page was wanted for a preview", ["result"]
@@ -120,7 +137,7 @@ LIVE_CONNECTIONS = Gauge(
 LIVE_LAG = Histogram(
     "microblog_live_lag_seconds",
     "Seconds from a record in the log of live updates until its events wait for their clients",
-    buckets=_LAG,
+    buckets=_LAG_BUCKETS,
 )
 LIVE_ENDED = Counter(
     "microblog_live_ended_total",
@@ -154,7 +171,7 @@ HANDLER_SECONDS = Histogram(
     "microblog_handler_seconds",
     "Seconds of handling a batch of messages of one type",
     ["queue", "type"],
-    buckets=_QUICK,
+    buckets=_LATENCY_BUCKETS,
 )
 MODERATION_WAIT = Gauge(
     "microblog_moderation_wait_seconds",
@@ -182,5 +199,5 @@ def rpc_calls(service: str, method: str, code: str) -> Histogram:
 
 
 @lru_cache(1024)
-def rpc_answers(service: str, method: str, code: str) -> Histogram:
-    return RPC_ANSWERS.labels(service, method, code)
+def rpc_responses(service: str, method: str, code: str) -> Histogram:
+    return RPC_RESPONSES.labels(service, method, code)

@@ -24,12 +24,12 @@ from django.utils.module_loading import import_string
 if TYPE_CHECKING:
     from prometheus_client import CollectorRegistry
 
-Ready = Callable[[], Mapping[str, bool]]
+ReadinessCheck = Callable[[], Mapping[str, bool]]
 
 log = logging.getLogger(__name__)
 
 
-def start(ready: Ready, *collectors: str) -> str | None:
+def start(ready: ReadinessCheck, *collectors: str) -> str | None:
     """Serves the monitoring port from a thread, if `MONITOR_LISTEN` is set. Returns its URL.
 
     `ready` maps the name of each backend that this process needs to whether it is up. `collectors`
@@ -60,7 +60,7 @@ def start(ready: Ready, *collectors: str) -> str | None:
     registry = _registry()
     for path in collectors:
         registry.register(import_string(path)())
-    application = partial(_answer, make_wsgi_app(registry), ready)
+    application = partial(_handle_request, make_wsgi_app(registry), ready)
     try:
         server = make_server(host, port, application, Server, QuietHandler)
     except OSError as error:
@@ -102,9 +102,9 @@ def _registry() -> "CollectorRegistry":
     return registry
 
 
-def _answer(
+def _handle_request(
     metrics: Callable[..., Iterable[bytes]],
-    ready: Ready,
+    ready: ReadinessCheck,
     environ: dict[str, Any],
     start_response: Callable[..., Any],
 ) -> Iterable[bytes]:
@@ -115,7 +115,7 @@ def _answer(
     return [orjson.dumps(content)]
 
 
-def _report(path: str, ready: Ready) -> tuple[str, dict[str, Any]]:
+def _report(path: str, ready: ReadinessCheck) -> tuple[str, dict[str, Any]]:
     if path == "/health":
         return "200 OK", {"status": "ok"}
     if path != "/ready":

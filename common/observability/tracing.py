@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from opentelemetry.trace import Tracer
 
 _tracer: "Tracer | None" = None
-_OFF: AbstractContextManager[Any] = nullcontext()
+_NO_SPAN: AbstractContextManager[Any] = nullcontext()
 
 HEADER = "traceparent"
 
@@ -50,7 +50,7 @@ def span(
 ) -> AbstractContextManager[Any]:
     """Opens a span for the block. Its parent is the open span, or the traceparent `parent`."""
     if _tracer is None:
-        return _OFF
+        return _NO_SPAN
     return _tracer.start_as_current_span(name, context=_context(parent), kind=_kind(kind))
 
 
@@ -60,7 +60,7 @@ def batch(name: str, parents: Sequence[str | None]) -> AbstractContextManager[An
     It is in the trace of the first message. Each other trace gets a span that links to it.
     """
     if _tracer is None or not any(parents):
-        return _OFF
+        return _NO_SPAN
     return _batch(_tracer, name, [parent for parent in parents if parent])
 
 

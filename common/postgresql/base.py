@@ -34,14 +34,14 @@ from common.breakers import Breaker
 from common.errors import Unavailable
 from common.postgresql import deadlines, prepared, waiting
 from common.postgresql.schema import SchemaEditor
-from common.queries import Frequent
+from common.queries import FrequentStatement
 
 # This is well below the idle timeouts of firewalls and load balancers.
 IDLE_SECONDS = 30.0
 # This is shorter than a failover, which takes Patroni at least 20 seconds.
 SEVERAL_HOSTS_IDLE_SECONDS = 10.0
 # A standby reports every ten seconds. Only a role with pg_read_all_stats sees when it last did.
-_LACKS_STANDBY = """
+_LACKS_STANDBY_SQL = """
 SELECT current_setting('synchronous_standby_names') <> '' AND NOT EXISTS (
     SELECT FROM pg_stat_replication WHERE coalesce(reply_time, now()) > now() - interval '12 s'
 )
@@ -58,13 +58,13 @@ _primaries: dict[Server, Server] = {}  # the last known primary of each list of 
 @cache
 def breaker(host: str, port: str) -> Breaker:
     """Returns the circuit breaker of one server, for all its databases."""
-    return Breaker("PostgreSQL", lambda kind, _: issubclass(kind, waiting.NoAnswer))
+    return Breaker("PostgreSQL", lambda kind, _: issubclass(kind, waiting.NoResponse))
 
 
 class _Operations(DatabaseOperations):
     def last_executed_query(self, cursor: Any, sql: str, params: Any) -> Any:
         """Debug logs and tests get a prepared statement's text instead of its name."""
-        if isinstance(sql, Frequent) and not cursor.closed:
+        if isinstance(sql, FrequentStatement) and not cursor.closed:
             return cursor.mogrify(sql, params).decode()
         return super().last_executed_query(cursor, sql, params)
 
@@ -75,7 +75,7 @@ class DatabaseWrapper(base.DatabaseWrapper):
     health_check_enabled: bool
     health_check_done: bool
     checked_at = float("-inf")  # the time of the last health check
-    _configured: Server
+    _configured_servers: Server
     _server: Server  # the open connection's server
 
     def get_new_connection(self, conn_params: Mapping[str, Any]) -> Any:
@@ -92,7 +92,7 @@ class DatabaseWrapper(base.DatabaseWrapper):
         if previous_primary not in (None, server):
             log.warning("the PostgreSQL primary is now %s:%s", *server)
         _primaries[configured_servers] = self._server = server
-        self._configured = configured_servers
+        self._configured_servers = configured_servers
         return connection
 
     def _connect_to_primary(
@@ -121,14 +121,14 @@ class DatabaseWrapper(base.DatabaseWrapper):
             with breaker(*server).guard(), deadlines.while_connecting():
                 connection = super().get_new_connection(params)
                 if waiting.hung_recently():  # a pooler accepts connections while its server hangs
-                    _check(connection)
+                    _ping(connection)
         except Unavailable as error:
             raise psycopg2.OperationalError(error.message) from None
         return connection
 
     @cached_property
     def wrap_database_errors(self) -> DatabaseErrorWrapper:
-        return _Errors(self)
+        return _ErrorWrapper(self)
 
     def close_if_health_check_failed(self) -> None:
         """Django calls this before the first statement of each request."""
@@ -136,11 +136,11 @@ class DatabaseWrapper(base.DatabaseWrapper):
             return
         now = time.monotonic()
         idle_seconds = now - self.checked_at
-        has_several_hosts = self._configured != self._server
-        if _primaries[self._configured] != self._server:
+        has_several_hosts = self._configured_servers != self._server
+        if _primaries[self._configured_servers] != self._server:
             self.close()
         elif has_several_hosts and idle_seconds >= SEVERAL_HOSTS_IDLE_SECONDS:
-            if self._may_be_deposed():
+            if self._may_be_former_primary():
                 self.close()
         elif idle_seconds >= IDLE_SECONDS or not self.is_silent():
             with deadlines.while_connecting():
@@ -148,7 +148,7 @@ class DatabaseWrapper(base.DatabaseWrapper):
         self.health_check_done = True
         self.checked_at = now
 
-    def _may_be_deposed(self) -> bool:
+    def _may_be_former_primary(self) -> bool:
         """Returns whether the server lacks its standby, or the connection is dead."""
         try:
             return _lacks_standby(self.connection)
@@ -165,7 +165,7 @@ class DatabaseWrapper(base.DatabaseWrapper):
         return not socket.poll(0)
 
 
-class _Errors(DatabaseErrorWrapper):
+class _ErrorWrapper(DatabaseErrorWrapper):
     """Treats a read-only server as an outage, and closes the connection to it."""
 
     def __init__(self, wrapper: DatabaseWrapper) -> None:
@@ -198,13 +198,13 @@ def _first_line(error: Exception) -> str:
 def _lacks_standby(driver: Any) -> bool:
     with deadlines.while_connecting():
         with driver.cursor() as cursor:
-            cursor.execute(_LACKS_STANDBY)
+            cursor.execute(_LACKS_STANDBY_SQL)
             [is_lacking] = cursor.fetchone()
         driver.rollback()
     return bool(is_lacking)
 
 
-def _check(driver: Any) -> None:
+def _ping(driver: Any) -> None:
     with driver.cursor() as cursor:
         cursor.execute("SELECT 1")
     driver.rollback()

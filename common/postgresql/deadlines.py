@@ -12,29 +12,29 @@ _CONNECT_SECONDS = 5.0
 # This applies in a process with a deadline, where other requests may wait for the thread.
 _SERVER_CONNECT_SECONDS = 2.0
 
-_of_process: float | None = None
-_of_block: ContextVar[float | None] = ContextVar("deadline", default=None)
+_process_deadline: float | None = None
+_block_deadline: ContextVar[float | None] = ContextVar("deadline", default=None)
 
 
 def set_for_process(seconds: float | None) -> None:
     """Sets the deadline of every statement of this process. None removes it."""
-    global _of_process
-    _of_process = seconds
+    global _process_deadline
+    _process_deadline = seconds
 
 
 def seconds() -> float | None:
     """Returns the deadline of a statement, or None."""
-    return _of_block.get() or _of_process
+    return _block_deadline.get() or _process_deadline
 
 
 @contextmanager
 def while_connecting() -> Iterator[None]:
     """Sets the deadline for opening or checking a connection."""
     limit = _CONNECT_SECONDS
-    if _of_process is not None:
-        limit = min(_of_process, _SERVER_CONNECT_SECONDS)
-    token = _of_block.set(limit)
+    if _process_deadline is not None:
+        limit = min(_process_deadline, _SERVER_CONNECT_SECONDS)
+    token = _block_deadline.set(limit)
     try:
         yield
     finally:
-        _of_block.reset(token)
+        _block_deadline.reset(token)

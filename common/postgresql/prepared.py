@@ -11,17 +11,17 @@ from typing import Any
 
 from psycopg2 import errors, extensions
 
-from common.queries import Frequent
+from common.queries import FrequentStatement
 
 # This limit is per connection. Further statements are sent whole.
 MAX_STATEMENTS = 100
 
-_TABLE = re.compile(r'FROM "?([a-z]+_[a-z]+)')
-_TYPES = {int: "bigint", str: "text", list: "bigint[]"}
+_TABLE_PATTERN = re.compile(r'FROM "?([a-z]+_[a-z]+)')
+_SQL_TYPES = {int: "bigint", str: "text", list: "bigint[]"}
 # By default, PostgreSQL would go on planning each run of a statement whose limit is a parameter.
 # Without knowing the limit, it expects a tenth of all rows, for which it might compile the
 # statement or start parallel workers. Either takes far longer than reading a page.
-_PREPARE = """
+_PREPARE_SQL = """
 SET plan_cache_mode = force_generic_plan; SET jit = off; SET max_parallel_workers_per_gather = 0;
 PREPARE {name} ({types}) AS {statement}
 """
@@ -38,7 +38,7 @@ class Cursor(extensions.cursor):
     connection: Connection
 
     def execute(self, query: Any, vars: Any = None) -> None:
-        if type(query) is not Frequent:
+        if type(query) is not FrequentStatement:
             return super().execute(query, vars)
         connection = self.connection
         try:
@@ -62,11 +62,11 @@ class Cursor(extensions.cursor):
         if not connection.may_prepare or len(connection.prepared) >= MAX_STATEMENTS:
             return statement
 
-        table = _TABLE.search(statement)  # `pg_stat_activity` shows only the name
+        table = _TABLE_PATTERN.search(statement)  # `pg_stat_activity` shows only the name
         name = f"{table[1] if table else 'read'}_{sha256(statement.encode()).hexdigest()[:16]}"
         numbered_sql = statement % {key: f"${number}" for number, key in enumerate(values, 1)}
-        types = ", ".join(_TYPES[type(value)] for value in values.values())
-        super().execute(_PREPARE.format(name=name, types=types, statement=numbered_sql))
+        types = ", ".join(_SQL_TYPES[type(value)] for value in values.values())
+        super().execute(_PREPARE_SQL.format(name=name, types=types, statement=numbered_sql))
         arguments = ", ".join(f"%({key})s" for key in values)
         connection.prepared[statement] = f"EXECUTE {name} ({arguments})"
         return connection.prepared[statement]

@@ -11,19 +11,19 @@ LOCK_MILLISECONDS = 500
 
 _QUOTED_NAME = re.compile(r'"\w+"')
 # Selects the existing tables among the names, and the tables of the indexes among them.
-_TABLES = """
+_TABLES_SQL = """
     SELECT DISTINCT coalesce(indrelid, oid)::regclass::text
     FROM pg_class LEFT JOIN pg_index ON indexrelid = oid
     WHERE oid IN (SELECT to_regclass(unnest(%s::text[]))) AND relkind IN ('r', 'i')
 """
 # PostgreSQL cancels autovacuum for a session that has waited for deadlock_timeout.
-_OUTWAIT_AUTOVACUUM = """
+_OUTWAIT_AUTOVACUUM_SQL = """
     SELECT set_config('lock_timeout', (setting::int + 4000)::text, true)
     FROM pg_settings WHERE name = 'deadlock_timeout'
 """
 
 # Maps each database alias to the names that this process's last migration used, if it has failed.
-_names_of_failed: dict[str, set[str]] = {}
+_failed_migration_names: dict[str, set[str]] = {}
 
 
 class SchemaEditor(DatabaseSchemaEditor):
@@ -35,11 +35,11 @@ class SchemaEditor(DatabaseSchemaEditor):
     and its next attempt locks all its tables at the start.
     """
 
-    _locked: set[str]
+    _locked_tables: set[str]
 
     def __enter__(self) -> Self:
         super().__enter__()
-        self._locked = set()
+        self._locked_tables = set()
         if self.atomic_migration:
             super().execute(f"SET LOCAL lock_timeout = {LOCK_MILLISECONDS}")
         return self
@@ -47,7 +47,7 @@ class SchemaEditor(DatabaseSchemaEditor):
     def __exit__(self, exc_type: Any, exc_value: Any, traceback: Any) -> None:
         super().__exit__(exc_type, exc_value, traceback)
         if exc_type is None:
-            _names_of_failed.pop(self.connection.alias, None)
+            _failed_migration_names.pop(self.connection.alias, None)
 
     def execute(self, sql: Any, params: Any = ()) -> None:
         if self.atomic_migration and self.connection.in_atomic_block and not self.collect_sql:
@@ -55,17 +55,17 @@ class SchemaEditor(DatabaseSchemaEditor):
         super().execute(sql, params)
 
     def _lock_out_autovacuum(self, statement: str) -> None:
-        names = _names_of_failed.setdefault(self.connection.alias, set())
+        names = _failed_migration_names.setdefault(self.connection.alias, set())
         names.update(_QUOTED_NAME.findall(statement))
         with self.connection.cursor() as cursor:
-            cursor.execute(_TABLES, [list(names)])
-            tables = {table for (table,) in cursor} - self._locked
+            cursor.execute(_TABLES_SQL, [list(names)])
+            tables = {table for (table,) in cursor} - self._locked_tables
             if not tables:
                 return
             lock = f"LOCK TABLE {', '.join(sorted(tables))} IN SHARE UPDATE EXCLUSIVE MODE"
-            if self._locked:
+            if self._locked_tables:
                 cursor.execute(f"{lock} NOWAIT")
             else:
-                cursor.execute(_OUTWAIT_AUTOVACUUM)
+                cursor.execute(_OUTWAIT_AUTOVACUUM_SQL)
                 cursor.execute(f"{lock}; SET LOCAL lock_timeout = {LOCK_MILLISECONDS}")
-        self._locked |= tables
+        self._locked_tables |= tables

@@ -61,19 +61,19 @@ def insert_together(service: str, *rows: Row, counted: Increment | None = None) 
     the database generates.
     """
     connection = connections[alias(service)]
-    inserts = [_insert(row.model, tuple(row.values)) for row in rows]
+    inserts = [_build_insert(row.model, tuple(row.values)) for row in rows]
     values = [
         _adapt([*row.values.values(), *(default() for default in insert.defaults)], connection)
         for row, insert in zip(rows, inserts, strict=True)
     ]
-    increment = _increment(counted) if counted else None
+    increment = _build_increment(counted) if counted else None
     if connection.vendor != "postgresql":
         statements = [
             _Statement(insert.sql, row_values)
             for insert, row_values in zip(inserts, values, strict=True)
         ]
         with atomic(service):
-            return _run_in_turn(statements, increment, connection)
+            return _run_sequentially(statements, increment, connection)
     statement = _combine(inserts, values, increment)
     # Inside a transaction, a savepoint keeps the transaction usable after an error.
     savepoint = atomic(service) if connection.in_atomic_block else nullcontext()
@@ -110,7 +110,7 @@ def _join(inserts: tuple[str, ...], increment: str | None = None) -> str:
     return f"{sql} RETURNING (SELECT value FROM counted)" if increment else sql  # noqa: S608 our names
 
 
-def _run_in_turn(
+def _run_sequentially(
     inserts: Sequence[_Statement], increment: _Statement | None, connection: BaseDatabaseWrapper
 ) -> int | None:
     result = len(inserts)
@@ -127,7 +127,7 @@ def _run_in_turn(
 
 
 @cache
-def _insert(model: type[Model], columns: tuple[str, ...]) -> _Insert:
+def _build_insert(model: type[Model], columns: tuple[str, ...]) -> _Insert:
     """Builds the INSERT, without the columns that the database fills with a default, id or null."""
     defaults = {
         str(field.column): field.get_default
@@ -153,17 +153,17 @@ def _adapt(values: Sequence[Any], connection: BaseDatabaseWrapper) -> list[Any]:
     return [adapt(value) if isinstance(value, datetime) else value for value in values]
 
 
-def _increment(counted: Increment) -> _Statement:
+def _build_increment(counted: Increment) -> _Statement:
     if counted.raised is None:
-        return _Statement(_update(counted.model, counted.counter), [counted.id])
+        return _Statement(_build_update_sql(counted.model, counted.counter), [counted.id])
     rising_column, value = counted.raised
     return _Statement(
-        _update(counted.model, counted.counter, rising_column), [value, counted.id, value]
+        _build_update_sql(counted.model, counted.counter, rising_column), [value, counted.id, value]
     )
 
 
 @cache
-def _update(model: type[Model], counter: str, rising_column: str | None = None) -> str:
+def _build_update_sql(model: type[Model], counter: str, rising_column: str | None = None) -> str:
     counter = _quoted(counter)
     changes, condition = f"{counter} = {counter} + 1", f"{_quoted(str(model._meta.pk.column))} = %s"
     if rising_column is not None:

@@ -20,7 +20,7 @@ _hung_at = float("-inf")  # the time of the last missed deadline
 _RECENT_SECONDS = 60.0
 
 
-class NoAnswer(psycopg2.OperationalError):
+class NoResponse(psycopg2.OperationalError):
     """A missed deadline. The statement may have run; its connection is closed."""
 
 
@@ -51,7 +51,7 @@ def _wait(connection: Any) -> None:
 def _give_up(seconds: float | None) -> None:
     global _hung_at
     _hung_at = time.monotonic()
-    raise NoAnswer(f"PostgreSQL did not answer within {seconds:g} s")
+    raise NoResponse(f"PostgreSQL did not answer within {seconds:g} s")
 
 
 def install() -> None:

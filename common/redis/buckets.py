@@ -29,10 +29,10 @@ from common.redis.scripts import Script, read_script
 # The pause before Redis is tried again after an outage: each try of a hung server takes seconds.
 RETRY_SECONDS = 5.0
 # A process keeps at most this many buckets in memory, at about 300 bytes each.
-MAX_LOCAL = 50_000
-_NEARLY = 0.001  # a tolerance, because calculations with times are not exact
+MAX_LOCAL_BUCKETS = 50_000
+_TOKEN_EPSILON = 0.001  # a tolerance, because calculations with times are not exact
 # If it runs twice because a connection broke, it takes or returns one batch too many.
-_TAKE = Script(read_script("common.redis/take_tokens"))
+_TAKE_SCRIPT = Script(read_script("common.redis/take_tokens"))
 
 log = logging.getLogger(__name__)
 
@@ -49,10 +49,10 @@ class Bucket:
 
 
 @dataclass(frozen=True, slots=True)
-class Taken:
+class Withdrawal:
     tokens: int
     wait: float  # seconds until the next token, if none was taken
-    left: tuple[int, ...]  # the tokens in each bucket
+    remaining: tuple[int, ...]  # the tokens in each bucket
     full_in: tuple[float, ...]  # the seconds until each bucket is full
 
 
@@ -62,7 +62,7 @@ class _Change:
 
     tokens: int  # positive if taken, negative if given back
     wait: float
-    left: int
+    remaining: int
     full_in: float
 
 
@@ -71,15 +71,15 @@ class TokenBuckets:
 
     def __init__(self) -> None:
         self._local = LocalBuckets()
-        self._redis_from = float("-inf")
+        self._retry_redis_at = float("-inf")
 
-    def take(self, buckets: Sequence[Bucket], most: int = 1) -> Taken:
-        """Takes up to `most` tokens, the same number from each bucket.
+    def take(self, buckets: Sequence[Bucket], max_tokens: int = 1) -> Withdrawal:
+        """Takes up to `max_tokens` tokens, the same number from each bucket.
 
         Costs a round trip for each bucket. A process that dies in between, or loses Redis, may
-        leave the first buckets `most` tokens short until they have filled up.
+        leave the first buckets `max_tokens` tokens short until they have filled up.
         """
-        tokens = most
+        tokens = max_tokens
         changes = []
         for bucket in buckets:
             changes.append(self._change(bucket, tokens))  # asks for the wait if tokens is 0
@@ -87,10 +87,10 @@ class TokenBuckets:
         for index, change in enumerate(changes):
             if change.tokens > tokens:
                 changes[index] = self._change(buckets[index], tokens - change.tokens)
-        return Taken(
+        return Withdrawal(
             tokens,
             max(change.wait for change in changes),
-            tuple(change.left for change in changes),
+            tuple(change.remaining for change in changes),
             tuple(change.full_in for change in changes),
         )
 
@@ -101,22 +101,22 @@ class TokenBuckets:
     def reset(self, *, local_for: float = 0.0) -> None:
         """Restores the state of a new process, which skips Redis for `local_for` seconds."""
         self._local = LocalBuckets()
-        self._redis_from = time.monotonic() + local_for
+        self._retry_redis_at = time.monotonic() + local_for
 
     def _change(self, bucket: Bucket, tokens: int) -> _Change:
-        if time.monotonic() >= self._redis_from:
+        if time.monotonic() >= self._retry_redis_at:
             try:
                 return _change_in_redis(bucket, tokens)
             # a ResponseError counts too, because Redis may refuse to write for lack of memory
             except (*OUTAGES, redis.exceptions.ResponseError) as error:
                 log.warning("rate limits are counted per process: %s", error)
-                self._redis_from = time.monotonic() + RETRY_SECONDS
+                self._retry_redis_at = time.monotonic() + RETRY_SECONDS
         return self._local.change(bucket, tokens)
 
 
 def _change_in_redis(bucket: Bucket, tokens: int) -> _Change:
     rate = bucket.rate
-    tokens_taken, wait, remaining, full_in = _TAKE(
+    tokens_taken, wait, remaining, full_in = _TAKE_SCRIPT(
         keys=[bucket.key], args=[tokens, rate.tokens, rate.seconds * 1_000_000]
     )
     return _Change(tokens_taken, wait / 1e6, remaining, full_in / 1e6)
@@ -132,9 +132,9 @@ class LocalBuckets:
     def __len__(self) -> int:
         return len(self._full_at)
 
-    def change(self, bucket: Bucket, most: int) -> _Change:
+    def change(self, bucket: Bucket, max_tokens: int) -> _Change:
         with self._lock:
-            return self._change(bucket, most, time.monotonic())
+            return self._change(bucket, max_tokens, time.monotonic())
 
     def _change(self, bucket: Bucket, max_tokens: int, now: float) -> _Change:
         key, rate = bucket.key, bucket.rate
@@ -145,7 +145,7 @@ class LocalBuckets:
         full_in = max(full_in + tokens * seconds_per_token, 0.0)
         self._full_at[key] = now + full_in
         self._full_at.move_to_end(key)
-        while len(self._full_at) > MAX_LOCAL:
+        while len(self._full_at) > MAX_LOCAL_BUCKETS:
             self._full_at.popitem(last=False)
         return _Change(tokens, wait, _tokens_left(rate, full_in), full_in)
 
@@ -157,7 +157,7 @@ def digest(text: str) -> str:
 
 
 def _tokens_left(rate: Rate, full_in: float) -> int:
-    return floor((rate.seconds - full_in) * rate.tokens / rate.seconds + _NEARLY)
+    return floor((rate.seconds - full_in) * rate.tokens / rate.seconds + _TOKEN_EPSILON)
 
 
 token_buckets = TokenBuckets()

@@ -18,25 +18,25 @@ _PREFIX = "microblog_redis_cluster"
 log = logging.getLogger(__name__)
 
 
-def _ok() -> GaugeMetricFamily:
+def _ok_gauge() -> GaugeMetricFamily:
     return GaugeMetricFamily(f"{_PREFIX}_ok", "Whether a node answers and reaches most masters")
 
 
-def _nodes() -> GaugeMetricFamily:
+def _nodes_gauge() -> GaugeMetricFamily:
     return GaugeMetricFamily(f"{_PREFIX}_nodes", "Nodes", labels=["role", "state"])
 
 
-def _unserved() -> GaugeMetricFamily:
+def _unserved_slots_gauge() -> GaugeMetricFamily:
     return GaugeMetricFamily(f"{_PREFIX}_unserved_slots", "Slots whose keys are refused")
 
 
-def _alone() -> GaugeMetricFamily:
+def _unreplicated_masters_gauge() -> GaugeMetricFamily:
     return GaugeMetricFamily(
         f"{_PREFIX}_masters_without_replica", "Masters with slots that no replica can take over"
     )
 
 
-def _lag() -> GaugeMetricFamily:
+def _lag_gauge() -> GaugeMetricFamily:
     return GaugeMetricFamily(
         f"{_PREFIX}_replica_lag_bytes",
         "Bytes of writes that a replica has not acknowledged",
@@ -48,10 +48,16 @@ class ClusterMetrics(Collector):
     """Collects the metrics. If no node responds, it reports only `ok`, which is 0."""
 
     def describe(self) -> Iterable[GaugeMetricFamily]:
-        return [_ok(), _nodes(), _unserved(), _alone(), _lag()]
+        return [
+            _ok_gauge(),
+            _nodes_gauge(),
+            _unserved_slots_gauge(),
+            _unreplicated_masters_gauge(),
+            _lag_gauge(),
+        ]
 
     def collect(self) -> Iterator[GaugeMetricFamily]:
-        ok = _ok()
+        ok = _ok_gauge()
         try:
             state = read_state(settings.REDIS_NODES, timeout=_TIMEOUT_SECONDS)
         except (redis.ConnectionError, redis.TimeoutError) as error:
@@ -65,7 +71,12 @@ class ClusterMetrics(Collector):
 
 
 def _measure(state: ClusterState) -> Iterator[GaugeMetricFamily]:
-    nodes, unserved_slots, unreplicated_masters, lag = _nodes(), _unserved(), _alone(), _lag()
+    nodes, unserved_slots, unreplicated_masters, lag = (
+        _nodes_gauge(),
+        _unserved_slots_gauge(),
+        _unreplicated_masters_gauge(),
+        _lag_gauge(),
+    )
     counts = Counter((node.is_master, node.is_up) for node in state.nodes)
     for is_master in (True, False):
         for is_up in (True, False):

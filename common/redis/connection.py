@@ -15,8 +15,8 @@ from common.errors import Unavailable
 # Replies of a server that takes no writes for now: its disk is full, its replicas are gone, it is a
 # replica itself, or a script is running. Inside a script, Redis 6 puts its own words before the
 # code. redis-py recognises some of the codes, and only as the first word.
-_REFUSALS = re.compile(r"(^|-)(MISCONF|NOREPLICAS|MASTERDOWN|BUSY|READONLY|OOM|LOADING)\b")
-_RECEIVED_AT_ONCE = 64 * 1024
+_REFUSAL_PATTERN = re.compile(r"(^|-)(MISCONF|NOREPLICAS|MASTERDOWN|BUSY|READONLY|OOM|LOADING)\b")
+_RECEIVE_BUFFER_BYTES = 64 * 1024
 
 
 @cache
@@ -27,12 +27,12 @@ def breaker(host: str, port: int) -> Breaker:
 
 def is_refusal(error: redis.ResponseError) -> bool:
     """Returns whether the server takes no writes for now, which counts as an outage."""
-    return bool(_REFUSALS.search(str(error)))
+    return bool(_REFUSAL_PATTERN.search(str(error)))
 
 
 class Connection(redis.Connection):
-    opened: socket
-    replies: hiredis.Reader
+    raw_socket: socket
+    reply_reader: hiredis.Reader
 
     def connect_check_health(self, *args: Any, **kwargs: Any) -> None:
         """Connects through the breaker. A hung server may accept a connection and never reply."""
@@ -46,9 +46,9 @@ class Connection(redis.Connection):
 
     def _connect(self) -> socket:
         """Keeps the socket for `receive`. The base class leaves this method to subclasses."""
-        self.opened = super()._connect()  # type: ignore[no-untyped-call]
-        self.replies = hiredis.Reader(replyError=redis.ResponseError)
-        return self.opened
+        self.raw_socket = super()._connect()  # type: ignore[no-untyped-call]
+        self.reply_reader = hiredis.Reader(replyError=redis.ResponseError)
+        return self.raw_socket
 
     def receive(self, count: int) -> list[Any]:
         """Returns the next replies. An error is a `redis.ResponseError` with its code in its text.
@@ -59,14 +59,14 @@ class Connection(redis.Connection):
         replies: list[Any] = []
         try:
             while len(replies) < count:
-                reply = self.replies.gets()
+                reply = self.reply_reader.gets()
                 if reply is not False:
                     replies.append(reply)
                     continue
-                data = self.opened.recv(_RECEIVED_AT_ONCE)
+                data = self.raw_socket.recv(_RECEIVE_BUFFER_BYTES)
                 if not data:
                     raise redis.ConnectionError("Redis closed the connection")
-                self.replies.feed(data)
+                self.reply_reader.feed(data)
         except TimeoutError:
             timeout_error = redis.TimeoutError(f"no answer from Redis at {self.host}:{self.port}")
             with suppress(redis.TimeoutError, Unavailable), breaker(self.host, self.port).guard():
@@ -77,7 +77,9 @@ class Connection(redis.Connection):
         return replies
 
     def read_response(self, *args: Any, **kwargs: Any) -> Any:
-        """Raises `ReadOnlyError`, which counts as an outage, for every reply in `_REFUSALS`."""
+        """Raises `ReadOnlyError`, which counts as an outage, for every reply in
+        `_REFUSAL_PATTERN`.
+        """
         try:
             return super().read_response(*args, **kwargs)
         except redis.ResponseError as error:

@@ -19,10 +19,10 @@ Command = tuple[Value, ...]
 
 # This many commands are sent to a node at once. Two such windows are in flight: Python packs one
 # while Redis works on the other.
-WINDOW = 1000
+WINDOW_SIZE = 1000
 
 # Types of replies that are not errors.
-_SIMPLE = frozenset({int, bytes, list, type(None)})
+_SUCCESS_TYPES = frozenset({int, bytes, list, type(None)})
 
 
 @dataclass(slots=True)
@@ -40,7 +40,7 @@ class Lane:
     """The pipeline to one node. It groups batches into windows, and keeps two windows in flight."""
 
     def __init__(self, node: Node, stack: ExitStack) -> None:
-        self.troubled: list[tuple[Batch, list[Any]]] = []  # batches with commands to retry
+        self.failed_batches: list[tuple[Batch, list[Any]]] = []  # batches with commands to retry
         self._unsent: list[Batch] = []
         self._num_unsent = 0
         self._sent: deque[list[Batch]] = deque()
@@ -56,7 +56,7 @@ class Lane:
     def add(self, batch: Batch) -> Iterator[tuple[Batch, list[Any]]]:
         self._unsent.append(batch)
         self._num_unsent += len(batch.positions)
-        if self._num_unsent >= WINDOW:
+        if self._num_unsent >= WINDOW_SIZE:
             self.send()
             while len(self._sent) > 1:
                 yield from self._receive()
@@ -85,10 +85,10 @@ class Lane:
             size = len(batch.positions)
             batch_replies = replies[start : start + size] if replies else [self._failure] * size
             start += size
-            if not _SIMPLE.issuperset(map(type, batch_replies)) and any(
+            if not _SUCCESS_TYPES.issuperset(map(type, batch_replies)) and any(
                 map(classify, batch_replies)
             ):
-                self.troubled.append((batch, batch_replies))
+                self.failed_batches.append((batch, batch_replies))
             else:
                 yield batch, batch_replies
 

@@ -51,7 +51,7 @@ def pack(*command: Value) -> bytes:
 
 
 # The placeholder node for unassigned slots.
-NOWHERE = Node("nowhere", None, {})
+NO_NODE = Node("nowhere", None, {})
 
 
 class _Connections(threading.local):
@@ -81,7 +81,7 @@ class NodeConnection:
         self.was_in_use = False  # it has received a reply since it was opened
         # Both flags cover the time since `common.redis.replication` last waited
         self.has_written = self.has_closed_after_writing = False
-        if node is NOWHERE:
+        if node is NO_NODE:
             raise redis.ConnectionError("no node of the Redis Cluster has the slot")
         # RESP 2, because RESP 3 mixes other messages with the replies
         self._connection = node.connection_class(**{**node.options, "protocol": 2})
@@ -171,24 +171,24 @@ class Cluster:
         self._lock = threading.Lock()
         self._slots: Sequence[Node] = ()
         self._masters: Sequence[Node] = ()
-        self._answered_by: list[str] = []  # asked first, which avoids nodes that hang
+        self._last_responder: list[str] = []  # asked first, which avoids nodes that hang
         self._read_at = float("-inf")
 
     def find(self, name: str) -> Node:
-        return self._table()[key_slot(name.encode())]
+        return self._slot_table()[key_slot(name.encode())]
 
     def at(self, address: str) -> Node:
         return next((node for node in self.all() if node.address == address), self._node(address))
 
     def group(self, names: Sequence[str]) -> dict[Node, Sequence[int]]:
         groups: dict[Node, list[int]] = {}
-        slots = self._table()
+        slots = self._slot_table()
         for position, name in enumerate(names):
             groups.setdefault(slots[key_slot(name.encode())], []).append(position)
         return dict(groups)
 
     def all(self) -> Sequence[Node]:
-        self._table()
+        self._slot_table()
         return self._masters
 
     def refresh(
@@ -198,20 +198,20 @@ class Cluster:
             if time.monotonic() - self._read_at < after_seconds:
                 return
             if is_contradicted:
-                self._answered_by = []
-            slots = self._read()
-            self._masters = [node for node in dict.fromkeys(slots) if node is not NOWHERE]
+                self._last_responder = []
+            slots = self._read_slots()
+            self._masters = [node for node in dict.fromkeys(slots) if node is not NO_NODE]
             self._slots = slots
             self._read_at = time.monotonic()
 
-    def _table(self) -> Sequence[Node]:
+    def _slot_table(self) -> Sequence[Node]:
         if not self._slots:
             self.refresh()
         return self._slots
 
-    def _read(self) -> list[Node]:
+    def _read_slots(self) -> list[Node]:
         """Asks one node after another. Raises `redis.ConnectionError` if none responds."""
-        addresses = [*self._answered_by, *(node.address for node in self._masters)]
+        addresses = [*self._last_responder, *(node.address for node in self._masters)]
         options = settings.CACHES["default"]["OPTIONS"]
         addresses += map(_address, options["NODES"])  # their names may have new addresses
         for address in dict.fromkeys(addresses):
@@ -223,14 +223,14 @@ class Cluster:
                 continue
             # a node that left the cluster knows no slots
             if ranges and not isinstance(ranges, redis.ResponseError):
-                self._answered_by = [address]
-                return self._parse(ranges, asked=address)
+                self._last_responder = [address]
+                return self._parse(ranges, source_address=address)
         raise redis.ConnectionError("no node of the Redis Cluster answers")
 
-    def _parse(self, ranges: Sequence[Any], *, asked: str) -> list[Node]:
-        slots: list[Node] = [NOWHERE] * REDIS_CLUSTER_HASH_SLOTS
+    def _parse(self, ranges: Sequence[Any], *, source_address: str) -> list[Node]:
+        slots: list[Node] = [NO_NODE] * REDIS_CLUSTER_HASH_SLOTS
         for first, last, master, *replicas in ranges:
-            host = master[0].decode() if master[0] else asked.rpartition(":")[0]
+            host = master[0].decode() if master[0] else source_address.rpartition(":")[0]
             node = self._node(f"{host}:{master[1]}", has_replica=bool(replicas))
             slots[first : last + 1] = [node] * (last + 1 - first)
         return slots
@@ -249,16 +249,16 @@ def _address(url: str) -> str:
 Nodes = OneServer | Cluster
 
 _nodes: dict[Any, Nodes] = {}
-_creation = threading.Lock()
-_kept = threading.local()
+_creation_lock = threading.Lock()
+_thread_state = threading.local()
 
 
 def nodes() -> Nodes:
     """Returns the nodes that the settings name."""
     cache = caches["default"]
-    if getattr(_kept, "cache", None) is not cache:
-        _kept.nodes, _kept.cache = _find_nodes(), cache
-    cached_nodes: Nodes = _kept.nodes
+    if getattr(_thread_state, "cache", None) is not cache:
+        _thread_state.nodes, _thread_state.cache = _find_nodes(), cache
+    cached_nodes: Nodes = _thread_state.nodes
     return cached_nodes
 
 
@@ -267,7 +267,7 @@ def _find_nodes() -> Nodes:
     key = client if isinstance(client, RedisCluster) else client.connection_pool
     client_nodes = _nodes.get(key)
     if client_nodes is None:
-        with _creation:
+        with _creation_lock:
             nodes_class = Cluster if isinstance(client, RedisCluster) else OneServer
             client_nodes = _nodes.setdefault(key, nodes_class(client))
     return client_nodes

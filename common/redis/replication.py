@@ -9,9 +9,9 @@ import redis
 from common.errors import NodeDown
 from common.redis.nodes import NodeConnection, nodes, pack, thread_connections
 
-_SECONDS = 1.0
+_WAIT_SECONDS = 1.0
 # A replica that has come back is noticed within this time.
-_KNOWN_SECONDS = 10.0
+_NODE_REFRESH_SECONDS = 10.0
 
 
 def wait() -> None:
@@ -22,13 +22,13 @@ def wait() -> None:
     """
     if not any(connection.has_written for connection in thread_connections()):
         return
-    nodes().refresh(after_seconds=_KNOWN_SECONDS)
+    nodes().refresh(after_seconds=_NODE_REFRESH_SECONDS)
     writers = [
         connection
         for connection in thread_connections()
         if connection.has_written and _has_replica(connection)
     ]
-    waiters = [connection for connection in writers if _ask(connection)]
+    waiters = [connection for connection in writers if _send_wait(connection)]
     for connection in thread_connections():
         connection.has_written = connection.has_closed_after_writing = False
     replicated_ids = {id(connection) for connection in waiters if _is_replicated(connection)}
@@ -49,12 +49,12 @@ def _has_replica(connection: NodeConnection) -> bool:
     return has_replica_by_node.get(connection.node, connection.node.has_replica)
 
 
-def _ask(connection: NodeConnection) -> bool:
+def _send_wait(connection: NodeConnection) -> bool:
     """Sends WAIT and returns whether it could. WAIT covers only the same connection's writes."""
     if connection.has_closed_after_writing:
         return False
     try:
-        connection.send(pack("WAIT", 1, int(_SECONDS * 1000)))
+        connection.send(pack("WAIT", 1, int(_WAIT_SECONDS * 1000)))
     except (redis.ConnectionError, redis.TimeoutError):
         return False
     return True

@@ -8,7 +8,7 @@ import redis
 from common.redis.connection import is_refusal
 
 
-class Trouble(Enum):
+class Failure(Enum):
     """Why a command has no final reply."""
 
     LOST = auto()  # the connection broke, or the node did not reply in time
@@ -22,15 +22,15 @@ class Trouble(Enum):
 
 
 # After these failures a retry may succeed at once, on the same node or where the error points.
-REPEATABLE = frozenset({Trouble.MOVED, Trouble.ASK, Trouble.TRYAGAIN, Trouble.NOSCRIPT})
+RETRYABLE_FAILURES = frozenset({Failure.MOVED, Failure.ASK, Failure.TRYAGAIN, Failure.NOSCRIPT})
 
 
-def classify(reply: Any) -> Trouble | None:
+def classify(reply: Any) -> Failure | None:
     """Returns the kind of failure, or None for a final reply, which may be an error."""
     if not isinstance(reply, Exception):
         return None
     if not isinstance(reply, redis.ResponseError):
-        return Trouble.LOST
+        return Failure.LOST
     if is_refusal(reply):
-        return Trouble.REFUSED
-    return Trouble.__members__.get(str(reply).partition(" ")[0])
+        return Failure.REFUSED
+    return Failure.__members__.get(str(reply).partition(" ")[0])

@@ -27,7 +27,7 @@ _FOLDS = """
     σ ς  е ё  ا أإآٱ  ه ةۀ  ي ىی  ك ک
 """  # noqa: RUF001
 _PAIRS = _FOLDS.split()
-_TABLE = {
+_FOLD_BY_LETTER = {
     letter: fold.lower()
     for fold, letters in zip(_PAIRS[::2], _PAIRS[1::2], strict=True)
     for letter in letters
@@ -36,7 +36,7 @@ _CIRCLED = range(0x24D0, 0x24EA)
 _FULL_WIDTH = range(0xFF01, 0xFF5F)
 _GREEK = range(0x370, 0x400)
 
-_HALF_WIDTH = re.compile("[\uff61-\uffdc]+")  # half-width katakana and Korean
+_HALF_WIDTH_PATTERN = re.compile("[\uff61-\uffdc]+")  # half-width katakana and Korean
 _INVISIBLE = (
     "\u00ad"  # the soft hyphen
     "\u034f\u061c\u180e\u200b\u200c\u200e\u200f\u202a-\u202e\u2060-\u206f\ufeff"
@@ -48,7 +48,7 @@ _MARKS = (
     "\u0610-\u061a\u0640\u064b-\u065f\u0670\u06d6-\u06dc\u06df-\u06e4\u06e7\u06e8\u06ea-\u06ed"
 )
 _MIDDLE_DOTS = "·\u0387\u2027"  # as in Catalan "il·lusió"
-_DROPPED = re.compile(
+_DROPPED_PATTERN = re.compile(
     f"[{_INVISIBLE}{_MARKS}{_MIDDLE_DOTS}]"
     rf"|(?!\A)[\U0001f3fb-\U0001f3ff]"  # skin tones
     rf"|\A\u200d|\u200d(?!{PICTOGRAPH})"  # joiners outside emoji
@@ -59,14 +59,14 @@ def fold(text: str) -> str:
     """Returns the text in lower case, without accents and invisible characters. It may be empty."""
     if text.isascii():
         return text.lower()
-    text = _HALF_WIDTH.sub(lambda match: unicodedata.normalize("NFKC", match[0]), text)
-    return "".join(map(_fold, _DROPPED.sub("", text)))
+    text = _HALF_WIDTH_PATTERN.sub(lambda match: unicodedata.normalize("NFKC", match[0]), text)
+    return "".join(map(_fold_character, _DROPPED_PATTERN.sub("", text)))
 
 
 @lru_cache(maxsize=10_000)
-def _fold(character: str) -> str:
+def _fold_character(character: str) -> str:
     character = character.lower()
-    if replacement := _TABLE.get(character):
+    if replacement := _FOLD_BY_LETTER.get(character):
         return replacement
     code = ord(character[0])
     is_styled = code in _CIRCLED or code in _FULL_WIDTH

@@ -11,26 +11,30 @@ from common.text.spans import Span, drop_starting_in
 MAX_LENGTH = 280
 
 _SIGN = re.compile("[#＃]")  # noqa: RUF001 a sign of East Asian keyboards
-_SPECIAL = frozenset("_\u200c\u200d\ua67e\u05be\u05f3\u05f4～〜\u309b\u309c゠・〃\u0f0b\u0f0c·")  # noqa: RUF001
-_VARIATIONS = "\ufe0e\ufe0f"  # they select the style of the emoji before them
+_SPECIAL_CHARACTERS = frozenset(
+    "_\u200c\u200d\ua67e\u05be\u05f3\u05f4～〜\u309b\u309c゠・〃\u0f0b\u0f0c·"
+)  # noqa: RUF001
+_VARIATION_SELECTORS = "\ufe0e\ufe0f"  # they select the style of the emoji before them
 _KEYCAP = "\ufe0f\u20e3"
 
 # A URL with a path and any scheme and host, which need not be a link.
-_ADDRESS = re.compile(r"(?<!\w)\w+://[^\s/?#]+[/?]")
+_URL_WITH_PATH = re.compile(r"(?<!\w)\w+://[^\s/?#]+[/?]")
 _HAS_PATH = re.compile(r"(?:\w+://)?[^/?]+[/?]")
 # The rest of a URL after a letter that twitter-text allows in no path: a fragment may follow.
-_REST = re.compile(r"[\w\-.~:/?#\[\]@!$&*+,;=%]*")
+_URL_TAIL = re.compile(r"[\w\-.~:/?#\[\]@!$&*+,;=%]*")
 
 
 def find_hashtags(text: str) -> list[Span]:
     """Returns the span of each hashtag, including its sign."""
-    hashtags = [span for sign in _SIGN.finditer(text) if (span := _read(text, sign.start()))]
-    return list(drop_starting_in(hashtags, find_addresses(text))) if hashtags else []
+    hashtags = [
+        span for sign in _SIGN.finditer(text) if (span := _read_hashtag(text, sign.start()))
+    ]
+    return list(drop_starting_in(hashtags, find_urls_with_path(text))) if hashtags else []
 
 
-def _read(text: str, sign: int) -> Span | None:
+def _read_hashtag(text: str, sign: int) -> Span | None:
     before = text[sign - 1 : sign]
-    if before == "&" or (_is_allowed(before) and before not in _VARIATIONS):
+    if before == "&" or (_is_allowed(before) and before not in _VARIATION_SELECTORS):
         return None
     start = end = sign + 1
     while end < len(text) and _is_allowed(text[end]):
@@ -48,20 +52,20 @@ def _is_allowed(character: str) -> bool:
     if not character:
         return False
     category = unicodedata.category(character)
-    return category[0] in "LM" or category == "Nd" or character in _SPECIAL
+    return category[0] in "LM" or category == "Nd" or character in _SPECIAL_CHARACTERS
 
 
-def find_addresses(text: str) -> list[Span]:
+def find_urls_with_path(text: str) -> list[Span]:
     """Returns the spans of the URLs that have a path, including their fragments, in order."""
     if "/" not in text and "?" not in text:  # saves the search for links
         return []
-    spans = [match.span() for match in _ADDRESS.finditer(text)]
+    spans = [match.span() for match in _URL_WITH_PATH.finditer(text)]
     spans += [
         (start, end) for start, end in find_urls(text) if _HAS_PATH.match(text, start, end + 1)
     ]
     urls: list[Span] = []
     for start, end in sorted(spans):
         if not urls or end > urls[-1][1]:
-            rest = _REST.match(text, end)
+            rest = _URL_TAIL.match(text, end)
             urls.append((start, rest.end() if rest else end))
     return urls

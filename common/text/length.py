@@ -13,13 +13,13 @@ from common.text.normalizing import to_normal_form
 _LINK_WEIGHT = 23
 _EMOJI_WEIGHT = 2
 # All other characters weigh 2.
-_LIGHT = re.compile("[\0-\u10ff\u2000-\u200d\u2010-\u201f\u2032-\u2037]")
+_SINGLE_WEIGHT_PATTERN = re.compile("[\0-\u10ff\u2000-\u200d\u2010-\u201f\u2032-\u2037]")
 
 # The longest content that is parsed. 140 of the longest emoji (11 code points each) fit, and so
 # does a URL of some 3,700 characters.
 MAX_CHARACTERS = 4000
 # A thread that is posted in one request has at most this many tweets.
-MAX_PARTS = 25
+MAX_THREAD_POSTS = 25
 
 # Most tweets are ASCII without a match: they have neither links nor emoji, and each character
 # counts 1.
@@ -41,5 +41,5 @@ def measure(content: str) -> int:
 
 def _measure_words(text: str) -> int:
     rest, emoji_count = emoji.SEQUENCE.subn("", text)
-    single_weight_count = len(_LIGHT.findall(rest))
+    single_weight_count = len(_SINGLE_WEIGHT_PATTERN.findall(rest))
     return _EMOJI_WEIGHT * emoji_count + single_weight_count + 2 * (len(rest) - single_weight_count)

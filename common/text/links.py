@@ -30,7 +30,7 @@ _LETTER = f"[^{_SEPARATOR}._-]"
 
 _RUN = re.compile(f"[^{_SEPARATOR}]+")
 # A domain may begin after a Japanese character, but not inside an English word.
-_START = re.compile(rf"(?<![a-z0-9@＠$#＃{_INVALID}]){_LETTER}", re.IGNORECASE)  # noqa: RUF001
+_DOMAIN_START = re.compile(rf"(?<![a-z0-9@＠$#＃{_INVALID}]){_LETTER}", re.IGNORECASE)  # noqa: RUF001
 _DOT = re.compile(r"\.")
 _LATIN_LABELS = re.compile(rf"(?:[-a-z0-9{ACCENTED}]+\.)+", re.IGNORECASE)
 _NOT_CONTINUED = "(?![-+@0-9a-z])"
@@ -43,7 +43,7 @@ _PROTOCOL = re.compile(
     rf"(?<![a-z0-9@＠$#＃{_INVALID}])https?://\Z",  # noqa: RUF001
     re.IGNORECASE,
 )
-_LONGEST_PROTOCOL = len("https://")
+_MAX_PROTOCOL_LENGTH = len("https://")
 
 # A path holds pairs of parentheses, with one more pair in each. A path and a query end in no
 # punctuation, and a path ends in a pair only if that follows a letter or another pair.
@@ -58,10 +58,10 @@ _AFTER_DOMAIN = re.compile(rf"(?::[0-9]+)?(?P<path>{_PATH})?(?:{_QUERY})?", re.I
 
 # A t.co short link ends after its slug and its query.
 _SHORT_LINK = re.compile(rf"https?://t\.co/(?P<slug>[a-z0-9]+)(?:{_QUERY})?", re.IGNORECASE)
-_MAX_SLUG = 40
+_MAX_SLUG_LENGTH = 40
 
-_MAX_DOMAIN = 253  # RFC 1035
-_MAX_URL = 4096
+_MAX_DOMAIN_LENGTH = 253  # RFC 1035
+_MAX_URL_LENGTH = 4096
 
 _LABEL = "[a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?"
 _ANY_HOST = re.compile(
@@ -71,7 +71,7 @@ _ANY_HOST = re.compile(
 )
 _PORT_OR_PATH = re.compile(r"/|:[0-9]{1,5}(?![\w@])")  # not the password of `user:pw@host`
 # Top-level domains that are reserved or customary for private networks.
-_PRIVATE = frozenset(
+_PRIVATE_TOP_LEVELS = frozenset(
     {"corp", "example", "home", "internal", "intranet", "lan", "local", "localdomain", "localhost"}
     | {"private", "test"}
 )
@@ -93,15 +93,15 @@ def _find_private_urls(text: str) -> Iterator[Span]:
     position = 0
     while match := _ANY_HOST.search(text, position):
         position = match.end()
-        if _is_private(match["host"], has_more=bool(_PORT_OR_PATH.match(text, position))):
+        if _is_private(match["host"], has_port_or_path=bool(_PORT_OR_PATH.match(text, position))):
             rest = _AFTER_DOMAIN.match(text, position)
             assert rest is not None  # each of its parts is optional
             position = rest.end()
-            if position - match.start() <= _MAX_URL:
+            if position - match.start() <= _MAX_URL_LENGTH:
                 yield match.start(), position
 
 
-def _is_private(host: str, *, has_more: bool) -> bool:
+def _is_private(host: str, *, has_port_or_path: bool) -> bool:
     """Returns whether the host is an IP address or a name in a private network.
 
     Any name outside the public top-level domains counts if a port or a path follows it.
@@ -113,7 +113,7 @@ def _is_private(host: str, *, has_more: bool) -> bool:
         except ValueError:
             return False
     is_public = "." in host and _match_top_level(last_label, 0) == len(last_label)
-    return last_label in _PRIVATE or (has_more and not is_public)
+    return last_label in _PRIVATE_TOP_LEVELS or (has_port_or_path and not is_public)
 
 
 def find_links(text: str) -> list[Span]:
@@ -131,7 +131,7 @@ def find_links(text: str) -> list[Span]:
             start, end = domain
             protocol = None
             if start == run.start:
-                earliest = max(start - _LONGEST_PROTOCOL, position + 1 if position else 0)
+                earliest = max(start - _MAX_PROTOCOL_LENGTH, position + 1 if position else 0)
                 protocol = _PROTOCOL.search(text, earliest, start)
             rest = _AFTER_DOMAIN.match(text, end)
             assert rest is not None  # each of its parts is optional
@@ -149,14 +149,14 @@ def _is_valid(domain: str, protocol: re.Match[str] | None, length: int) -> bool:
 
     `length` excludes the protocol, which twitter-text counts twice.
     """
-    if len(domain) > _MAX_DOMAIN:
+    if len(domain) > _MAX_DOMAIN_LENGTH:
         return False
     try:
         encoded = domain.encode("idna")
     except UnicodeError:
         return False
-    length += 2 * len(protocol[0]) if protocol else _LONGEST_PROTOCOL
-    return length + len(encoded) - len(domain) <= _MAX_URL
+    length += 2 * len(protocol[0]) if protocol else _MAX_PROTOCOL_LENGTH
+    return length + len(encoded) - len(domain) <= _MAX_URL_LENGTH
 
 
 def _find_short_link(text: str, start: int, end: int) -> list[Span]:
@@ -164,7 +164,7 @@ def _find_short_link(text: str, start: int, end: int) -> list[Span]:
     short_link = _SHORT_LINK.match(text, start, end)
     if short_link is None:
         return [(start, end)]
-    return [short_link.span()] if len(short_link["slug"]) <= _MAX_SLUG else []
+    return [short_link.span()] if len(short_link["slug"]) <= _MAX_SLUG_LENGTH else []
 
 
 def _find_bare_links(text: str, domain: Span, rest: re.Match[str]) -> list[Span]:
@@ -221,7 +221,7 @@ class _Run:
 
     def _find_start(self, low: int, dot: int) -> int | None:
         # At the start of a text, twitter-text tries the second character before the first.
-        match = (low == 0 and _START.match(self._text, 1, dot)) or _START.search(
+        match = (low == 0 and _DOMAIN_START.match(self._text, 1, dot)) or _DOMAIN_START.search(
             self._text, low, dot
         )
         return match.start() if match else None

@@ -35,8 +35,8 @@ _ACCENTED = re.compile(f"[{ACCENTED}]")
 _JOINERS = ".-+~\u2010\u2011\u2012\u2013\u2212\ufe63\uff0d\uff0e"
 # So may any punctuation before the end of a handle's name, as in "@o'brien@example.com".
 _IN_HANDLE = rf"(?P<in_handle>[^\w\s,.{_SIGNS}-](?=[^\s,{_SIGNS}]{{0,64}}\w{_SIGN}))"
-_UNUSUAL = re.compile(rf"{_IN_HANDLE}|[^\x00-\x7f]|[+~]|[.-](?={_SIGN})")
-_IN_ADDRESS = re.compile("(?<=[a-z0-9])", _FLAGS)
+_SPECIAL_CHARACTER = re.compile(rf"{_IN_HANDLE}|[^\x00-\x7f]|[+~]|[.-](?={_SIGN})")
+_IN_EMAIL = re.compile("(?<=[a-z0-9])", _FLAGS)
 
 
 class AtWord(NamedTuple):
@@ -67,12 +67,12 @@ def find_at_words(text: str, *, is_restricted: bool, with_attached: bool = False
     """
     if not any(sign in text for sign in _SIGNS):
         return []
-    scanned_text = _UNUSUAL.sub(_find_stand_in, text) if is_restricted else text
+    scanned_text = _SPECIAL_CHARACTER.sub(_find_ascii_substitute, text) if is_restricted else text
     words = {
         match.span(): _read_word(text, match)
         for match in _WORD.finditer(scanned_text)
         if _may_start(text, match.start(), is_restricted=is_restricted)
-        or (with_attached and not _IN_ADDRESS.match(text, match.start()))
+        or (with_attached and not _IN_EMAIL.match(text, match.start()))
     }
     return [words[span] for span in drop_starting_in(words, find_urls(text))] if words else []
 
@@ -86,7 +86,7 @@ def find_mentions(text: str) -> list[Span]:
     ]
 
 
-def _find_stand_in(match: re.Match[str]) -> str:
+def _find_ascii_substitute(match: re.Match[str]) -> str:
     """Returns the ASCII character that has the same role in `_WORD`, or the character itself."""
     character, category = match[0], unicodedata.category(match[0])
     if character in _JOINERS or category == "Cf":  # format characters are invisible

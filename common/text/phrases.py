@@ -7,13 +7,13 @@ from functools import lru_cache
 from common.text.contractions import OTHER_WORDS
 from common.text.emoji import SEQUENCE
 from common.text.folding import fold
-from common.text.hashtags import find_addresses
+from common.text.hashtags import find_urls_with_path
 from common.text.links import find_urls
 from common.text.normalizing import to_normal_form
 
 _JOINER = "\u200d"  # within an emoji
 # Scripts without spaces between all words, by the beginning of their characters' names.
-_UNSPACED = (
+_UNSPACED_SCRIPTS = (
     "CJK", "IDEOGRAPHIC", "HIRAGANA", "KATAKANA", "HANGUL",
     "THAI", "LAO", "KHMER", "MYANMAR", "TIBETAN",
 )  # fmt: skip
@@ -46,7 +46,7 @@ def contains(text: str, phrase: str, *, whole_word: bool) -> bool:
     In the text, the phrase may appear with hyphens, without them, or as a hashtag. Other
     punctuation is never skipped, so "andor" is not in "and/or".
     """
-    if _squeeze(phrase) not in _squeeze(text):  # the usual case
+    if _remove_separators(phrase) not in _remove_separators(text):  # the usual case
         return False
     if _occurs(text, phrase, whole_word) or _occurs_joined(text, phrase):
         return True
@@ -56,7 +56,7 @@ def contains(text: str, phrase: str, *, whole_word: bool) -> bool:
 
 
 @lru_cache(4096)
-def _squeeze(text: str) -> str:
+def _remove_separators(text: str) -> str:
     """Maps all spellings of a text to one. It is memoized, as a page repeats texts and phrases."""
     return text.translate(_SEPARATORS)
 
@@ -84,7 +84,7 @@ def _occurs(text: str, phrase: str, whole_word: bool) -> bool:
     start = text.find(phrase)
     anchors = _find_anchors(text) if start >= 0 and phrase.startswith("#") else ()
     while start >= 0:
-        is_whole = _is_edge(text, start) and _is_edge(text, start + len(phrase))
+        is_whole = _is_word_boundary(text, start) and _is_word_boundary(text, start + len(phrase))
         if (is_whole or not whole_word) and start not in anchors:
             return True
         start = text.find(phrase, start + 1)
@@ -94,13 +94,13 @@ def _occurs(text: str, phrase: str, whole_word: bool) -> bool:
 @lru_cache(256)
 def _find_anchors(text: str) -> frozenset[int]:
     """Returns the positions of `#` in URLs, or directly after them, as in "example.com#top"."""
-    spans = [*find_addresses(text), *((end, end + 1) for _, end in find_urls(text))]
+    spans = [*find_urls_with_path(text), *((end, end + 1) for _, end in find_urls(text))]
     return frozenset(
         position for span in spans for position in range(*span) if text.startswith("#", position)
     )
 
 
-def _is_edge(text: str, position: int) -> bool:
+def _is_word_boundary(text: str, position: int) -> bool:
     """Returns whether a word may begin or end before this character."""
     if position in (0, len(text)):
         return True
@@ -110,6 +110,6 @@ def _is_edge(text: str, position: int) -> bool:
 
 @lru_cache(10_000)
 def _continues_word(character: str) -> bool:
-    if unicodedata.name(character, "").startswith(_UNSPACED):
+    if unicodedata.name(character, "").startswith(_UNSPACED_SCRIPTS):
         return False
     return character == "_" or unicodedata.category(character)[0] in "LMN"

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from common.ids import parse_id
 
-_URL = re.compile(
+_TWEET_URL = re.compile(
     r"(?:https?://)?(?P<host>[^/\s\"]+)/(?:@[\w.-]+|t)/(?P<id>[0-9]{10,19})/?(?:[?#]\S*)?",
     re.IGNORECASE | re.ASCII,
 )
@@ -27,7 +27,7 @@ class TweetUrl(NamedTuple):
 
 def parse_tweet_url(text: str) -> TweetUrl | None:
     """Parses a tweet's URL on any host, because a site may have several names."""
-    match = _URL.fullmatch(text)
+    match = _TWEET_URL.fullmatch(text)
     if match is None or (tweet_id := parse_id(match["id"].lstrip("0"))) is None:
         return None
     return TweetUrl(match["host"].lower(), tweet_id)

@@ -78,9 +78,9 @@ class Fetcher:
             waiting_previews.annotate(user_at_origin=_USER_AT_ORIGIN),
             service="media",
             limit=min(_BATCH, MAX_RUNNING - len(running_previews)),
-            lasts=LEASE,
+            duration=LEASE,
             running=running_previews,
-            most_of=MOST_RUNNING,
+            max_per_value=MOST_RUNNING,
         )
         if leased_previews:
             ids = [preview.id for preview in leased_previews]

@@ -134,7 +134,7 @@ class Reading:
             preview.url = url
 
     def _keep_picture(self, download: outgoing.Download) -> None:
-        if download.is_cut:
+        if download.is_truncated:
             raise outgoing.Failed("it is too long")
         self._preview.picture_id = _store_picture(self._file, self._folder)
 

@@ -55,12 +55,12 @@ def upload(
             result = _process(source, folder, purpose, box)
             new_media.kind = result.kind
             if isinstance(result, processing.Pending):
-                uploads.keep(upload_key)
+                uploads.ensure_stored(upload_key)
                 new_media.upload_key, new_media.file_bytes = upload_key, source.stat().st_size
             else:
                 new_media.file_bytes = result.file.stat().st_size
             media = _create(new_media, result, key)
-    if media.upload_key != upload_key and uploads.find_at_hand(upload_key) is None:
+    if media.upload_key != upload_key and uploads.find_in_process(upload_key) is None:
         with suppress(Unavailable):  # then the worker deletes it
             files.delete([upload_key])
     return media

@@ -15,8 +15,8 @@ from django.utils.module_loading import import_string
 
 from common.db import alias, aliases
 from common.observability.metrics import SITE_MISMATCHES
-from common.stored_files import Part
-from common.uploads import reaching_storage
+from common.stored_files import RangeStream
+from common.uploads import storage_access
 from messaging.pairing import databases
 from messaging.pairing.rules import Mismatch, Sample, is_evident
 
@@ -33,10 +33,10 @@ _refused: tuple[tuple[str, str | None, str], float] | None = None
 
 def read_id() -> str | None:
     try:
-        file = Part(KEY, range(_MAX_BYTES))
+        file = RangeStream(KEY, range(_MAX_BYTES))
     except FileNotFoundError:
         return None
-    with reaching_storage():
+    with storage_access():
         try:
             return file.read(_MAX_BYTES).decode(errors="replace").strip()
         finally:
@@ -89,7 +89,7 @@ def is_of_another_site() -> bool:
 def adopt() -> None:
     """Writes the id of media's database, whole or not at all."""
     content = f"{databases.get_site('media').id}\n"
-    with reaching_storage():
+    with storage_access():
         if not isinstance(default_storage, FileSystemStorage):
             default_storage.save(KEY, ContentFile(content.encode()))
             return

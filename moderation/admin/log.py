@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.utils.html import format_html
 from django.utils.text import Truncator
 
-from common.admin import LargeTableAdmin, show_time
+from common.admin import LargeTableAdmin, format_admin_time
 from common.ids import find_named_id
 from moderation import permissions
 from moderation.admin.forms import moderator_of
@@ -25,7 +25,7 @@ class LogAdmin(LargeTableAdmin):
 
     @admin.display
     def time(self, entry: LogEntry) -> str:
-        return show_time(entry.created_at)
+        return format_admin_time(entry.created_at)
 
     @admin.display
     def account(self, entry: LogEntry) -> str:

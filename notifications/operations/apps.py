@@ -5,7 +5,7 @@ from functools import partial
 from typing import Literal, Unpack
 
 from common.errors import no_such
-from common.http.filling import Bounds, Find, Lower
+from common.http.filling import Bounds, FindRows, LowerBoundsQuery
 from common.http.pagination import DEFAULT_LIMIT, Page
 from common.ids import require_id
 from grpc_services.clients.notifications import Kind
@@ -28,7 +28,7 @@ def list_for_app(
     limit: int = DEFAULT_LIMIT,
     actor_id: str | None = None,
     with_held: Literal["true", "false"] = "false",
-    **lower: Unpack[Lower],
+    **lower: Unpack[LowerBoundsQuery],
 ) -> bytes:
     read = lists.list_with_held if with_held == "true" else lists.list_items
     find = partial(read, caller.viewer_id, _select(kinds, grouped, actor_id))
@@ -102,7 +102,7 @@ def _select(kinds: str, grouped: str, actor_id: str | None = None) -> lists.Sele
 
 
 def _show_page(
-    user_id: int, find: Find[lists.Item], bounds: Bounds, limit: int, *, is_brief: bool = False
+    user_id: int, find: FindRows[lists.Item], bounds: Bounds, limit: int, *, is_brief: bool = False
 ) -> bytes:
     id_bounds = Bounds(
         bounds.cursor and app_ids.first_id_from(user_id, bounds.cursor),

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from functools import partial
 from typing import Literal, Unpack, cast
 
-from common.http.filling import Bounds, Lower
+from common.http.filling import Bounds, LowerBoundsQuery
 from common.http.pagination import DEFAULT_LIMIT
 from common.ids import MAX_ID, require_id
 from grpc_services.clients.notifications import Kind, Unread
@@ -43,7 +43,7 @@ def list_notifications(
     messages: Literal["true", "false"] = "true",
     actor_id: str | None = None,
     held: Literal["true", "false"] = "false",
-    **lower: Unpack[Lower],
+    **lower: Unpack[LowerBoundsQuery],
 ) -> bytes:
     """My notifications.
 

@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from typing import Unpack
 
 from common.errors import no_such
-from common.http.filling import Bounds, Lower
-from common.http.pagination import DEFAULT_LIMIT, BoundedQuery, show_cursors
+from common.http.filling import Bounds, LowerBoundsQuery
+from common.http.pagination import DEFAULT_LIMIT, BoundedQuery, serialize_cursors
 from common.ids import require_id
 from hydration.shapes import TWEET_EXAMPLE, USER_EXAMPLE, Json
 from notifications import policy, requests, services
@@ -66,7 +66,10 @@ def change_policy(caller: SignedIn, /, **verdicts: Verdict | None) -> Json:
     response_example={"requests": [_REQUEST], "next": None},
 )
 def list_requests(
-    caller: SignedIn, cursor: str | None = None, limit: int = DEFAULT_LIMIT, **lower: Unpack[Lower]
+    caller: SignedIn,
+    cursor: str | None = None,
+    limit: int = DEFAULT_LIMIT,
+    **lower: Unpack[LowerBoundsQuery],
 ) -> Json:
     """The users whose notifications my policy holds.
 
@@ -74,7 +77,7 @@ def list_requests(
     """
     bounds = Bounds.read(cursor=cursor, **lower)
     page = requests.read_page(caller.viewer_id, bounds=bounds, limit=limit)
-    return {"requests": page.items, **show_cursors(page)}
+    return {"requests": page.items, **serialize_cursors(page)}
 
 
 @operation(

@@ -116,9 +116,9 @@ def lease_pushes(limit: int, *, running: Collection[Push] = ()) -> list[Push]:
         Push.objects.all(),
         service="notifications",
         limit=limit,
-        lasts=LEASE,
+        duration=LEASE,
         running=running,
-        most_of=MOST_RUNNING,
+        max_per_value=MOST_RUNNING,
     )
 
 

@@ -15,7 +15,7 @@ from django.db.migrations.operations.base import Operation
 
 from common.constraints import AddCheckForNewRows
 from common.indexes import AddIndexOnline, RemoveIndexOnline
-from common.newer_databases import BREAKING
+from common.newer_databases import BREAKING_MARKER
 
 APPS = {
     "accounts",
@@ -81,7 +81,7 @@ def test_migrations_after_the_first_only_add() -> None:
     harmful = [
         f"{app}.{name}: {operation.describe()}"
         for (app, name), migration in loader.disk_migrations.items()
-        if app in APPS and not migration.initial and BREAKING not in name
+        if app in APPS and not migration.initial and BREAKING_MARKER not in name
         for operation in migration.operations
         if not is_harmless(operation) and not is_of_new_table(operation, migration)
         if not is_of_new_column(operation, migration)

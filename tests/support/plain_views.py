@@ -86,7 +86,7 @@ class Served:
         return plain
 
     def _ask_all(self, prefix: str, calls: Sequence[Call]) -> list[Answer]:
-        local_tokens.forget()
+        local_tokens.reset()
         for key in redis_client().scan_iter("rate:*"):
             redis_client().delete(key)
         return [self.ask(prefix, call) for call in calls]

@@ -6,12 +6,12 @@ from typing import Unpack
 import orjson
 
 from common.errors import Invalid
-from common.http.filling import Bounds, Lower
+from common.http.filling import Bounds, LowerBoundsQuery
 from common.http.lookups import read_ids
 from common.http.pagination import (
     DEFAULT_LIMIT,
     BoundedQuery,
-    show_cursors,
+    serialize_cursors,
 )
 from common.ids import MAX_ID, require_id
 from grpc_services.words import MAX_RECIPIENTS
@@ -43,7 +43,10 @@ _ONE_CHAT = {"conversation": _CHAT | {"unreachable_ids": [], "followed_ids": []}
     response_example={"conversations": [_CHAT], "next": None},
 )
 def list_conversations(
-    caller: SignedIn, cursor: Cursor = None, limit: int = DEFAULT_LIMIT, **lower: Unpack[Lower]
+    caller: SignedIn,
+    cursor: Cursor = None,
+    limit: int = DEFAULT_LIMIT,
+    **lower: Unpack[LowerBoundsQuery],
 ) -> Json:
     """My conversations.
 
@@ -53,7 +56,7 @@ def list_conversations(
     page = chats.list_chats(
         caller.viewer_id, bounds=Bounds.read(cursor=cursor, **lower), limit=limit
     )
-    return {"conversations": page.items, **show_cursors(page)}
+    return {"conversations": page.items, **serialize_cursors(page)}
 
 
 @operation(

@@ -7,7 +7,7 @@ import orjson
 from django.db.models import Q
 
 from common.errors import no_such
-from common.http.filling import BoundsQuery, Lower
+from common.http.filling import BoundsQuery, LowerBoundsQuery
 from common.http.lookups import read_ids
 from common.http.pagination import DEFAULT_LIMIT, BoundedQuery, Page
 from common.ids import created_at
@@ -41,7 +41,7 @@ def list_bookmarks(
     folder: str | None = None,
     cursor: Cursor = None,
     limit: int = DEFAULT_LIMIT,
-    **lower: Unpack[Lower],
+    **lower: Unpack[LowerBoundsQuery],
 ) -> bytes:
     """My bookmarks.
 
@@ -63,7 +63,10 @@ def list_bookmarks(
     response_example=examples.own_page(TWEET_EXAMPLE | {"liked": True}),
 )
 def list_liked(
-    caller: SignedIn, cursor: Cursor = None, limit: int = DEFAULT_LIMIT, **lower: Unpack[Lower]
+    caller: SignedIn,
+    cursor: Cursor = None,
+    limit: int = DEFAULT_LIMIT,
+    **lower: Unpack[LowerBoundsQuery],
 ) -> bytes:
     """The tweets that I like.
 
@@ -90,7 +93,7 @@ def list_of_user(
     only: profiles.Only | None = None,
     without: str = "",
     all_of: str = "",
-    **lower: Unpack[Lower],
+    **lower: Unpack[LowerBoundsQuery],
 ) -> bytes:
     """A user's tweets.
 
@@ -179,7 +182,7 @@ def list_of_hashtag(
     any_of: str = "",
     all_of: str = "",
     none_of: str = "",
-    **lower: Unpack[Lower],
+    **lower: Unpack[LowerBoundsQuery],
 ) -> bytes:
     """The tweets with a hashtag.
 
@@ -301,7 +304,7 @@ def list_public(
     limit: int = DEFAULT_LIMIT,
     only: str = "",
     threads: str = "false",
-    **lower: Unpack[Lower],
+    **lower: Unpack[LowerBoundsQuery],
 ) -> bytes:
     """The newest tweets of all.
 

@@ -5,7 +5,7 @@ from collections.abc import Collection
 from django.db.models import QuerySet
 
 from common.errors import no_such
-from common.http.pagination import Page, cut
+from common.http.pagination import Page, cut_page
 from common.ids import MAX_ID
 from tweets import permissions
 from tweets.models import Draft, DraftMedia
@@ -45,4 +45,4 @@ def find_drafted_media(media_ids: Collection[int]) -> list[int]:
 
 
 def _page(rows: QuerySet[Draft], limit: int) -> Page[Draft]:
-    return cut(list(rows[: limit + 1]), limit, lambda draft: draft.position)
+    return cut_page(list(rows[: limit + 1]), limit, lambda draft: draft.position)

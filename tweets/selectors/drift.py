@@ -8,7 +8,7 @@ from django.db.models import Count, QuerySet
 
 from common.db import alias
 from common.drift import Drift, find_drift
-from common.http.pagination import Page, cut
+from common.http.pagination import Page, cut_page
 from grpc_services.clients.tweets import MENTIONED
 from tweets.entities import find_tags
 from tweets.models import Like, Tweet, TweetTag
@@ -44,7 +44,7 @@ def find_counter_drift(*, after_id: int = 0, limit: int = 1000) -> Page[Drift]:
     queries looks like drift; `services.repair_counters` rechecks under a lock.
     """
     tweets = Tweet.objects.tweets().filter(id__gt=after_id).order_by("id")
-    page = cut(list(tweets[: limit + 1]), limit, key=lambda tweet: tweet.id)
+    page = cut_page(list(tweets[: limit + 1]), limit, key=lambda tweet: tweet.id)
     return Page(counter_drift(page.items), page.next)
 
 

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from django.db.models import Count, Q
 
-from common.http.pagination import Page, cut
+from common.http.pagination import Page, cut_page
 from grpc_services.clients import polls
 from grpc_services.clients.polls import Poll
 from grpc_services.clients.tweets import Marked
@@ -36,7 +36,7 @@ def list_voter_ids(
     of_round = Q(round__lt=poll.round) if were_reset else Q(round=poll.round)
     votes = Vote.objects.filter(of_round, tweet_id=tweet_id, user_id__gt=after_id or 0)
     ids = votes.order_by("user_id").values_list("user_id", flat=True)
-    return cut(list(ids[: limit + 1]), limit, key=lambda id: id)
+    return cut_page(list(ids[: limit + 1]), limit, key=lambda id: id)
 
 
 def find_voters_of_reset(tweet_id: int, *, among: Collection[int]) -> list[int]:

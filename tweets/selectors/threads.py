@@ -6,7 +6,7 @@ from typing import Literal, NamedTuple
 from django.db.models import Q
 
 from common.errors import no_such
-from common.http.pagination import Page, cut
+from common.http.pagination import Page, cut_page
 from common.ids import MAX_ID
 from common.index_order import newest_of
 from common.queries import fetch
@@ -157,7 +157,7 @@ def list_involved_ids(tweet_id: int, *, before_id: int | None, limit: int) -> Pa
     ):
         older_entries = entries.filter(id__lt=before_id or MAX_ID)
         rows.update(older_entries.values_list("id", "user_id")[: limit + 1])
-    page = cut(sorted(rows, reverse=True), limit, key=lambda entry: entry[0])
+    page = cut_page(sorted(rows, reverse=True), limit, key=lambda entry: entry[0])
     return Page([user_id for _, user_id in page.items], page.next)
 
 

@@ -56,7 +56,7 @@ _Claimed = Mapping[int, media.Attachment]
 def import_tweets(tweets: Sequence[ImportedTweet], *, user_id: int) -> Imported:
     """Writes the new tweets in one transaction. They must be ordered oldest first."""
     if any(tweet.visibility != PUBLIC for tweet in tweets):
-        privacy.check_known_everywhere()
+        privacy.require_privacy_enabled()
     media_by_key = {tweet.key: _claim(tweet, user_id) for tweet in tweets if tweet.media_ids}
     for spread in _SPREADS:
         try:

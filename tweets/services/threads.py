@@ -10,7 +10,7 @@ from django.db import IntegrityError
 from common.db import atomic, violated, with_new_id
 from common.errors import Forbidden, Invalid, NotFound
 from common.handles import find_whole_names
-from common.http.throttling import count_several
+from common.http.throttling import count_items
 from common.ids import new_id, require_id
 from grpc_services.clients.tweets import MENTIONED, PUBLIC, Visibility
 from grpc_services.clients.tweets import Tweet as TweetRecord
@@ -61,7 +61,7 @@ def post_thread(
 
 def count_parts(user_id: int, posts: Sequence[Json]) -> None:
     """Counts each post against the rate limit for tweets."""
-    count_several("tweet", str(user_id), len(posts), field="parts")
+    count_items("tweet", str(user_id), len(posts), field="parts")
 
 
 def prepare(

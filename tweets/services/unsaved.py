@@ -90,7 +90,7 @@ def complete(
     if widest != PUBLIC:
         visibility = narrowest(visibility, widest)
     if visibility != PUBLIC:
-        privacy.check_known_everywhere()
+        privacy.require_privacy_enabled()
     mention_text = "" if tweet.addressed_ids else tweet.content
     mentions = resolve_mentions(mention_text, author_id=user_id, visibility=visibility)
     entities = entities_of(tweet.content, mentions)

@@ -13,7 +13,7 @@ from django.core.management.base import CommandError
 from django.db.migrations.loader import MigrationLoader
 from django.utils import timezone
 
-from common.newer_databases import BREAKING
+from common.newer_databases import BREAKING_MARKER
 from messaging.pairing import storage
 from messaging.pairing.rules import Mismatch
 from upkeep.backups import folder as folders
@@ -244,7 +244,9 @@ def _describe(
             migrations=[
                 name
                 for name in list_migrations(snapshots[alias])
-                if name in known_migrations or database.vendor == "sqlite" or BREAKING in name
+                if name in known_migrations
+                or database.vendor == "sqlite"
+                or BREAKING_MARKER in name
             ],
         )
         for alias, database in databases.items()

@@ -9,7 +9,7 @@ from django.conf import settings
 
 from archives.files import FOLDER as ARCHIVES
 from common.uploads import FOLDER as UPLOADS
-from common.uploads import reaching_storage
+from common.uploads import storage_access
 from media import files
 from upkeep.backups import copying
 from upkeep.backups.databases import Commit
@@ -86,7 +86,7 @@ def _copy(file: Path, target: Path, digest: str) -> None:
 def _upload(backup: Path, advance: Advance) -> None:
     for key, entry in _iter_files(backup):
         file = backup / entry.name
-        with reaching_storage():
+        with storage_access():
             is_there = files.find_size(key) == file.stat().st_size
         if not is_there:
             with file.open("rb") as source:

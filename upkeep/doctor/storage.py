@@ -32,7 +32,7 @@ def check_storage() -> Iterator[Finding]:
         return
     place = f"the bucket {settings.S3_BUCKET}" if settings.S3_BUCKET else str(settings.MEDIA_ROOT)
     try:
-        with uploads.reaching_storage():
+        with uploads.storage_access():
             key = f"{uploads.FOLDER}/{secrets.token_hex(16)}"
             default_storage.delete(default_storage.save(key, ContentFile(b"doctor")))
     except Unavailable as error:

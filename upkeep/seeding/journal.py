@@ -13,7 +13,7 @@ import orjson
 from django.core.files.storage import default_storage
 
 from common.ids import new_id
-from common.uploads import reaching_storage
+from common.uploads import storage_access
 from media import files
 from media.services.pruning import find_named
 from messaging.pairing import storage
@@ -44,7 +44,7 @@ def recorded(user_ids: Collection[int], file_keys: Collection[str]) -> Iterator[
 
 def _read(key: str) -> _Journal:
     """Reads a journal. A truncated journal counts as empty: its seeding wrote nothing else."""
-    with reaching_storage(), default_storage.open(key) as file, suppress(orjson.JSONDecodeError):
+    with storage_access(), default_storage.open(key) as file, suppress(orjson.JSONDecodeError):
         return _Journal(**orjson.loads(file.read()))
     return _Journal(user_ids=[], file_keys=[])
 

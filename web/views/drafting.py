@@ -14,7 +14,7 @@ from django.shortcuts import redirect
 
 from common.errors import Invalid, NotFound, ServiceError, Unauthenticated
 from common.http.multipart import takes_files
-from common.text.length import MAX_PARTS
+from common.text.length import MAX_THREAD_POSTS
 from hydration.shapes import Json
 from media import operations as media
 from tweets import operations as tweets
@@ -198,8 +198,8 @@ def _show(
         "opened": opened,
         "before": before,
         "after": after,
-        "is_full": len(before + after) + 1 >= MAX_PARTS,
-        "autosave": f"{draft['id']}-{_read_place(form, MAX_PARTS)}-{opened}",
+        "is_full": len(before + after) + 1 >= MAX_THREAD_POSTS,
+        "autosave": f"{draft['id']}-{_read_place(form, MAX_THREAD_POSTS)}-{opened}",
     }
     if index:
         context["label"] = "Continue your thread"

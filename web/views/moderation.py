@@ -199,7 +199,7 @@ def enter_suspended(request: Request, *, email: str, password: str) -> HttpRespo
     response.set_cookie(
         _COOKIE,
         token,
-        max_age=suspension.VALID,
+        max_age=suspension.TOKEN_LIFETIME,
         path=_SUSPENDED,
         httponly=True,
         samesite="Lax",

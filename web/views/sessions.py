@@ -12,7 +12,7 @@ from django.shortcuts import redirect
 from accounts import operations as accounts
 from common.errors import ServiceError, Unavailable
 from common.http.throttling import client_address
-from common.suspension import SUSPENDED
+from common.suspension import SUSPENDED_MESSAGE
 from grpc_services.people import acting
 from grpc_services.words import USERNAME
 from hydration.shapes import Json
@@ -107,7 +107,7 @@ def _enter(
     try:
         session = operation(**values)
     except ServiceError as error:
-        if error.message == SUSPENDED:
+        if error.message == SUSPENDED_MESSAGE:
             return enter_suspended(request, email=values["email"], password=values["password"])
         values["password"] = ""
         return show(request, template, status=422, errors=problems(error), **context, **values)

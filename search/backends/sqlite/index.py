@@ -7,7 +7,7 @@ from pathlib import Path
 
 from common import embedded_parts
 from common.batches import batched
-from common.http.pagination import Page, cut
+from common.http.pagination import Page, cut_page
 from common.times import from_ms
 from search import analysis
 from search.backends.sqlite.database import Database
@@ -105,7 +105,7 @@ class SqliteIndex:
                 )
                 for id, content, created_ms in rows
             ]
-        return cut(documents, limit, lambda document: document.id)
+        return cut_page(documents, limit, lambda document: document.id)
 
     def refresh(self) -> None:
         pass  # a transaction sees all that was committed before it

@@ -327,7 +327,7 @@ def answers(table: list[Row], ask: Callable[[str, str, str], Any]) -> list[Row]:
 def revoke() -> None:
     """Ends the sessions of suspended users: hooks on commit don't run in a test's transaction."""
     services.restore_revocations()
-    revocations.forget()
+    revocations.reset()
 
 
 def test_the_api_answers_as_the_table_says(scenario: Scenario) -> None:

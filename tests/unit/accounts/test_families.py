@@ -30,13 +30,13 @@ def without_family(user: User, kind: str) -> str:
 
 
 def assert_works(api: APIClient, pair: dict[str, str]) -> None:
-    revocations.forget()
+    revocations.reset()
     assert hello(pair["token"]).status_code == 200
     assert refresh(api, pair["refresh"]).status_code == 200
 
 
 def assert_ended(api: APIClient, pair: dict[str, str]) -> None:
-    revocations.forget()
+    revocations.reset()
     assert_refused(hello(pair["token"]), 401)
     assert_refused(refresh(api, pair["refresh"]), 401)
 
@@ -88,7 +88,7 @@ def test_later_reuse_of_a_spent_token_ends_only_its_session(
 def test_a_log_out_ends_the_access_token_too(api: APIClient, alice: User) -> None:
     ended, other = log_in(api).json(), log_in(api).json()
     log_out(api, ended["refresh"])
-    revocations.forget()
+    revocations.reset()
     assert_refused(hello(ended["token"]), 401)
     assert_works(api, other)
 

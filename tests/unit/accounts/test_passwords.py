@@ -83,7 +83,7 @@ def change(request: pytest.FixtureRequest, root: User, monkeypatch: pytest.Monke
 def test_a_changed_password_ends_all_sessions(api: APIClient, root: User, change: Change) -> None:
     session, other = log_in(api, root.email).json(), signed_in(root)
     assert change(NEW) == ""
-    revocations.forget()
+    revocations.reset()
     assert_refused(hello(session["token"]), 401)
     assert_refused(refresh(api, session["refresh"]), 401)
     assert other.get("/admin/").status_code == 302

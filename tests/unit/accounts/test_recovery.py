@@ -83,7 +83,7 @@ def test_all_sessions_and_links_of_a_user_end_together(
     link, session, bobs = make_link(alice), log_in(api).json(), log_in(api, bob.email).json()
 
     ENDINGS[ending](sign_in(alice), alice)
-    revocations.forget()
+    revocations.reset()
 
     assert_refused(hello(session["token"]), 401)
     assert_refused(refresh(api, session["refresh"]), 401)

@@ -11,7 +11,7 @@ from rest_framework.test import APIClient
 from accounts import selectors, services
 from accounts.models import Revocation, SpentRefresh, User
 from common.db import alias, atomic
-from common.http.revocation import KEY, of_user, revocations
+from common.http.revocation import KEY, revocations, user_member
 from common.redis.client import redis_client
 from deploy.local import claims
 from tests.support.responses import assert_refused
@@ -24,7 +24,7 @@ LONG_AGO = timezone.now() - timedelta(hours=1)
 
 
 def is_accepted(session: Session) -> bool:
-    revocations.forget()
+    revocations.reset()
     answer = hello(session["token"])
     if answer.status_code == 200:
         return True
@@ -106,7 +106,7 @@ def test_restoring_changes_nothing_in_a_complete_redis(alice: User) -> None:
 
 def test_all_unexpired_revocations_are_read_in_batches(db: None) -> None:
     later = timezone.now() + timedelta(minutes=5)
-    members = {of_user(number) for number in range(1, 8)}
+    members = {user_member(number) for number in range(1, 8)}
     Revocation.objects.bulk_create(Revocation(member=m, expires_at=later) for m in members)
     Revocation.objects.create(member="5:1", expires_at=LONG_AGO)
 
@@ -122,4 +122,6 @@ def test_revocations_are_kept_until_they_expire(alice: User) -> None:
 
     assert services.prune_revocations() == 1
 
-    assert [row.member for row in Revocation.objects.all()] == [of_user(alice.id, before_epoch=1)]
+    assert [row.member for row in Revocation.objects.all()] == [
+        user_member(alice.id, before_epoch=1)
+    ]

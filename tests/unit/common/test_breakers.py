@@ -31,7 +31,7 @@ def refuses(breaker: Breaker) -> bool:
 
 
 def miss_deadlines(breaker: Breaker) -> None:
-    for _ in range(breakers.FAILURES):
+    for _ in range(breakers.FAILURE_THRESHOLD):
         fail(breaker, TimeoutError())
 
 

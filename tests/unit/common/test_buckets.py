@@ -41,7 +41,7 @@ def bucket(rate: str = "3/hour", owner: str = ALICE, scope: str = "read") -> Buc
 @pytest.mark.usefixtures("with_and_without_redis")
 def test_taking_a_token_leaves_one_less(rate: str) -> None:
     tokens = Rate.parse(rate).tokens
-    left = [take([bucket(rate)]).left[0] for _ in range(min(3, tokens))]
+    left = [take([bucket(rate)]).remaining[0] for _ in range(min(3, tokens))]
     # at a high rate, a token may have come back in between
     assert all(tokens - n - 1 <= now <= tokens - n for n, now in enumerate(left))
 
@@ -50,7 +50,7 @@ def test_taking_a_token_leaves_one_less(rate: str) -> None:
 def test_an_empty_bucket_names_the_wait_for_the_next_token() -> None:
     assert [take([bucket()]).tokens for _ in range(4)] == [1, 1, 1, 0]
     taken = take([bucket()])
-    assert (taken.tokens, taken.left) == (0, (0,))
+    assert (taken.tokens, taken.remaining) == (0, (0,))
     assert 1190 < taken.wait <= 1200
     assert 3590 < taken.full_in[0] <= 3600
 
@@ -62,7 +62,7 @@ def test_a_bucket_fills_up_evenly() -> None:
     while not (taken := take([bucket("20/s")])).tokens:
         assert 0 < taken.wait <= 0.05
         waited.wait(taken.wait)
-    assert taken.left == (0,)
+    assert taken.remaining == (0,)
 
 
 @pytest.mark.usefixtures("with_and_without_redis")
@@ -85,7 +85,7 @@ def test_tokens_come_from_all_buckets_or_from_none() -> None:
     small, large = bucket("1/hour", scope="small"), bucket("5/hour", scope="large")
     assert take([large, small]).tokens == 1
     refused = take([large, small])
-    assert (refused.tokens, refused.left) == (0, (4, 0))
+    assert (refused.tokens, refused.remaining) == (0, (4, 0))
     assert refused.wait > 3500
 
 
@@ -94,9 +94,9 @@ def test_the_bucket_with_the_fewest_tokens_decides() -> None:
     sizes = {"first": 5, "middle": 2, "last": 4}
     several = [bucket(f"{size}/hour", scope=scope) for scope, size in sizes.items()]
     taken = take(several, 3)
-    assert (taken.tokens, taken.wait, taken.left) == (2, 0.0, (3, 0, 2))
+    assert (taken.tokens, taken.wait, taken.remaining) == (2, 0.0, (3, 0, 2))
     give_back(several, 2)
-    assert take(several, 1).left == (4, 1, 3)
+    assert take(several, 1).remaining == (4, 1, 3)
 
 
 @pytest.mark.usefixtures("with_and_without_redis")
@@ -115,7 +115,7 @@ def test_concurrent_takers_of_several_buckets_never_take_too_many() -> None:
         takers = [several if n % 2 else alone for n in range(120)]
         taken = list(pool.map(lambda buckets: take(buckets).tokens, takers))
     assert sum(taken) == 40  # of the last one
-    assert take(several[:1]).left[0] == 40 - sum(taken[1::2]) - 1
+    assert take(several[:1]).remaining[0] == 40 - sum(taken[1::2]) - 1
 
 
 @pytest.mark.usefixtures("with_and_without_redis")
@@ -147,7 +147,7 @@ def test_buckets_in_redis_and_in_a_process_answer_the_same(changes: Changes) -> 
                 give_back(some, -tokens)
             else:
                 answer = take(some, tokens)
-                taken.append((answer.tokens, answer.left, round(answer.wait / 60)))
+                taken.append((answer.tokens, answer.remaining, round(answer.wait / 60)))
         return taken
 
     token_buckets.reset(local_for=3600.0)
@@ -193,7 +193,7 @@ def test_a_key_of_another_type_makes_the_process_count_locally(empty_redis: None
 
 
 def test_a_process_keeps_a_limited_number_of_buckets(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(buckets, "MAX_LOCAL", 2)
+    monkeypatch.setattr(buckets, "MAX_LOCAL_BUCKETS", 2)
     local = LocalBuckets()
     for name in ("alice", "bob", "carol"):
         local.change(bucket(owner=name), 1)

@@ -10,7 +10,7 @@ from typing import NoReturn
 import pytest
 from django.db import OperationalError, connections
 
-from common.breakers import FAILURES
+from common.breakers import FAILURE_THRESHOLD
 from common.postgresql import deadlines, waiting
 from common.postgresql.base import DatabaseWrapper, breaker
 from tests.support.proxy import Proxy
@@ -85,7 +85,7 @@ def test_a_server_that_keeps_hanging_fails_at_once(
 ) -> None:
     deadlines.set_for_process(DEADLINE_SECONDS)
     proxy.stall()
-    for _ in range(1 + FAILURES):
+    for _ in range(1 + FAILURE_THRESHOLD):
         fail(connection)
 
     assert sum(fail(connection, "next attempt within") for _ in range(10)) < DEADLINE_SECONDS
@@ -95,7 +95,7 @@ def test_a_hung_server_behind_a_pooler_fails_at_once(
     connection: DatabaseWrapper, proxy: Proxy
 ) -> None:
     deadlines.set_for_process(DEADLINE_SECONDS)
-    for _ in range(1 + FAILURES):
+    for _ in range(1 + FAILURE_THRESHOLD):
         proxy.stall(after=b"SELECT 1")
         fail(connection)
         proxy.resume()

@@ -33,7 +33,7 @@ class Table:
             lambda rows: [row.key if row.key % 3 else None for row in rows],
             bounds=bounds,
             limit=limit,
-            most=50,
+            max_rows=50,
         )
 
 

@@ -25,7 +25,7 @@ def newer(request: pytest.FixtureRequest, transactional_db: None) -> Iterator[st
 @pytest.fixture
 def new_process(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
     with monkeypatch.context() as patch:
-        patch.setattr(newer_databases, "_checked", set())
+        patch.setattr(newer_databases, "_checked_aliases", set())
         yield
 
 

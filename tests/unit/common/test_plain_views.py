@@ -105,8 +105,8 @@ def served(settings: Settings, bob: User, empty_redis: None) -> Iterator[Served]
         signal.disconnect(close_old_connections)
     valid = tokens.issue(bob)
     end = timezone.now() - timedelta(hours=1)
-    revocation.write({revocation.of_family("revoked"): revocation.expiry()})
-    revocations.forget()
+    revocation.write({revocation.family_member("revoked"): revocation.expiry()})
+    revocations.reset()
     yield Served(
         {
             "valid": f"Bearer {valid.token}",

@@ -4,7 +4,7 @@ from functools import partial
 import redis
 
 from common.http import revocation
-from common.http.revocation import KEY, of_family, of_user, revocations
+from common.http.revocation import KEY, family_member, revocations, user_member
 from common.redis.client import redis_client
 from tests.support.races import at_once
 
@@ -14,41 +14,41 @@ def revoke(member: str) -> None:
 
 
 def test_tokens_of_earlier_epochs_are_revoked():
-    revoke(of_user(5, before_epoch=3))
+    revoke(user_member(5, before_epoch=3))
     assert revocations.is_revoked(5, 2)
     assert not revocations.is_revoked(5, 3)
     assert not revocations.is_revoked(6, 0)
 
 
 def test_the_highest_epoch_counts():
-    revoke(of_user(5, before_epoch=3))
-    revoke(of_user(5, before_epoch=2))
+    revoke(user_member(5, before_epoch=3))
+    revoke(user_member(5, before_epoch=2))
     assert revocations.is_revoked(5, 2)
 
 
 def test_revocations_are_read_at_most_once_a_second():
     assert not revocations.is_revoked(5, 0)
-    revoke(of_user(5))
+    revoke(user_member(5))
     assert not revocations.is_revoked(5, 0)
-    revocations.forget()
+    revocations.reset()
     assert revocations.is_revoked(5, 0)
 
 
 def test_all_threads_of_a_new_process_wait_for_the_revocations():
-    revocation.write(dict.fromkeys(map(of_user, range(1, 5_000)), revocation.expiry()))
-    revocations.forget()
+    revocation.write(dict.fromkeys(map(user_member, range(1, 5_000)), revocation.expiry()))
+    revocations.reset()
     assert all(at_once([partial(revocations.is_revoked, 5, 0)] * 8))
 
 
 def test_expired_revocations_are_ignored_and_removed():
     redis_client().zadd(KEY, {"5:9": time.time() - 1})
     assert not revocations.is_revoked(5, 0)
-    revoke(of_user(6))
+    revoke(user_member(6))
     assert redis_client().zcard(KEY) == 1
 
 
 def test_the_last_known_revocations_apply_while_redis_is_down(monkeypatch):
-    revoke(of_user(5))
+    revoke(user_member(5))
     assert revocations.is_revoked(5, 0)
 
     def down() -> None:
@@ -64,26 +64,26 @@ def test_unreadable_values_revoke_nothing():
     assert not revocations.is_revoked(5, 0)
     redis_client().delete(KEY)
     redis_client().zadd(KEY, {"junk": time.time() + 100})
-    revocations.forget()
+    revocations.reset()
     assert not revocations.is_revoked(5, 0)
 
 
 def test_revoking_a_family_keeps_the_users_other_sessions():
-    revoke(of_family("f1"))
+    revoke(family_member("f1"))
     assert revocations.is_revoked(5, 0, "f1")
     assert not revocations.is_revoked(5, 0, "f2")
     assert not revocations.is_revoked(5, 0)
 
 
 def test_a_family_and_an_epoch_can_both_be_revoked():
-    revoke(of_family("f1"))
-    revoke(of_user(5, before_epoch=3))
+    revoke(family_member("f1"))
+    revoke(user_member(5, before_epoch=3))
     assert revocations.is_revoked(5, 3, "f1")
     assert revocations.is_revoked(5, 2, "f2")
 
 
 def test_it_finds_the_members_that_redis_lacks():
-    members = [of_user(5), of_user(5, before_epoch=3), of_family("f1")]
+    members = [user_member(5), user_member(5, before_epoch=3), family_member("f1")]
     assert revocation.find_missing([]) == []
     assert revocation.find_missing(members) == members
     revoke(members[1])
@@ -92,6 +92,6 @@ def test_it_finds_the_members_that_redis_lacks():
 
 def test_all_tokens_that_were_issued_before_a_restore_are_revoked():
     expiry_of_a_new_token = int(time.time()) + 15 * 60
-    revoke(revocation.of_everybody())
+    revoke(revocation.everybody_member())
     assert revocations.is_revoked(5, 0, "f1", expiry_of_a_new_token - 1)
     assert not revocations.is_revoked(5, 0, "f2", int(time.time()) + 15 * 60)

@@ -8,7 +8,7 @@ import pytest
 from django.core.management import call_command
 from django.test import Client
 
-from common.http.schema import BODY
+from common.http.schema import BODY_STATUSES
 from tests.support.commands import run
 from tests.unit.access import permission_table
 
@@ -111,7 +111,7 @@ def test_every_operation_lists_the_errors_that_its_parameters_imply(schema: dict
         if call.get("security") and {} not in call["security"]:
             expected.add("401")
         if "requestBody" in call:
-            expected |= {str(status) for status in BODY}
+            expected |= {str(status) for status in BODY_STATUSES}
         places = {parameter["in"] for parameter in call.get("parameters", [])}
         if "query" in places:
             expected.add("400")

@@ -13,7 +13,7 @@ from django.urls import reverse
 from archives.serializers import EXPORT_PATH
 from common import storage_threads
 from common.errors import Unavailable
-from common.uploads import reaching_storage
+from common.uploads import storage_access
 from media.names import ROUTE
 from tests.support.settings import read_settings
 from twitter_project.threaded_wsgi import MAX_WAITING_FILES, ThreadedWSGI
@@ -64,16 +64,16 @@ def test_a_page_is_answered_while_files_wait(find_path: Callable[[], str]) -> No
 def test_the_last_thread_of_a_wsgi_server_does_not_use_the_storage(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(storage_threads, "_turns", None)  # undoes the next lines afterwards
+    monkeypatch.setattr(storage_threads, "_slots", None)  # undoes the next lines afterwards
     monkeypatch.setattr(storage_threads, "_WAIT_SECONDS", 0)
     storage_threads.leave_one_free(3)
     with ExitStack() as waiting:
         for _ in range(2):
-            waiting.enter_context(reaching_storage())
-        with pytest.raises(Unavailable), reaching_storage():
+            waiting.enter_context(storage_access())
+        with pytest.raises(Unavailable), storage_access():
             pass
 
-    with reaching_storage():
+    with storage_access():
         pass
 
 

@@ -64,7 +64,7 @@ def test_messages_count_as_reads(process: LiveProcess, alice: User, rates: objec
     event = client.next()
 
     assert (event["event"], event["data"]["code"]) == ("error", "too_many_requests")
-    throttling.local_tokens.forget()
+    throttling.local_tokens.reset()
 
 
 def test_a_late_wish_to_resume_leads_to_a_reset(process: LiveProcess, alice: User) -> None:

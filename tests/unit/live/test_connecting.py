@@ -61,7 +61,7 @@ def test_a_ticket_expires_and_cannot_be_forged(
     forged = f"{ticket[:-1]}{'A' if ticket[-1] != 'A' else 'B'}"
     assert with_ticket(process, transport, forged).status == 401
 
-    monkeypatch.setattr(tickets, "SECONDS", -1)
+    monkeypatch.setattr(tickets, "LIFETIME_SECONDS", -1)
     assert with_ticket(process, transport, ticket).status == 401
 
 

@@ -9,7 +9,7 @@ import pytest
 
 from common.errors import OUTAGES
 from common.live import keys, log
-from common.live.log import HOME, TWEET, Record, append, outages_reset_clients
+from common.live.log import HOME, TWEET, Record, append, reset_clients_on_outage
 from common.redis.client import redis_client
 from deploy.local import claims
 from deploy.local.conditions import wait_until
@@ -19,10 +19,10 @@ from live import reader
 def test_a_new_epoch_may_find_old_records_only() -> None:
     """As after a long outage of Redis."""
     redis_client().xadd(keys.LOG, {"event": "tweet"}, id="1-0")
-    with outages_reset_clients():
+    with reset_clients_on_outage():
         raise OUTAGES[0]
 
-    with outages_reset_clients():
+    with reset_clients_on_outage():
         append([Record(event=TWEET, subject_id=7, topics=(HOME,))])
 
     [(_, fields)] = redis_client().xrange(keys.LOG)

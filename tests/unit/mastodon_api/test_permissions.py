@@ -87,7 +87,7 @@ def test_a_revoked_token_is_refused(
 ) -> None:
     with django_capture_on_commit_callbacks(execute=True):
         services.revoke_app_token(scenario.app.token)
-    revocations.forget()
+    revocations.reset()
 
     found = {row: scenario.ask(scenario.app, row).status_code for row in SCOPES}
 

@@ -45,7 +45,7 @@ def publish_by(publish, monkeypatch):
 def test_the_relay_publishes_between_two_batches_of_pruning(
     transactional_db, monkeypatch, empty_queues
 ):
-    monkeypatch.setattr(db, "PRUNE_ROWS", 10)
+    monkeypatch.setattr(db, "PRUNE_BATCH_SIZE", 10)
     monkeypatch.setattr(relay, "PRUNE_BATCH_SECONDS", 0.01)
     monkeypatch.setattr(relay, "TIMER_SECONDS", 0.01)
     publish_all(50)
@@ -66,7 +66,7 @@ def test_the_relay_publishes_between_two_batches_of_pruning(
 
 
 def test_pruning_does_not_pause_after_a_full_batch(transactional_db, monkeypatch, empty_queues):
-    monkeypatch.setattr(db, "PRUNE_ROWS", relay.FULL_PRUNE_BATCH)
+    monkeypatch.setattr(db, "PRUNE_BATCH_SIZE", relay.FULL_PRUNE_BATCH)
     monkeypatch.setattr(relay, "PRUNE_BATCH_SECONDS", 60.0)
     monkeypatch.setattr(relay, "TIMER_SECONDS", 60.0)
     publish_all(relay.FULL_PRUNE_BATCH + 1)

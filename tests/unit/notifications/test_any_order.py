@@ -62,7 +62,7 @@ class Scenario:
 
     def __init__(self) -> None:
         claims.empty_redis(redis_client())
-        revocations.forget()
+        revocations.reset()
         for model in (
             *(Notification, Group, Inbox, OutboxEvent, Like, Tweet),
             *(Follow, FollowRequest, Block, Mute, User),

@@ -58,7 +58,7 @@ class Scenario:
 
     def __init__(self) -> None:
         claims.empty_redis(redis_client())
-        revocations.forget()
+        revocations.reset()
         index().clear()
         for model in (OutboxEvent, Like, Tweet, TweetCount, User):
             model.objects.all().delete()

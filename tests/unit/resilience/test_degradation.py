@@ -97,7 +97,7 @@ def _forget() -> None:
     search_index.index.cache_clear()
     connection.breaker.cache_clear()
     elasticsearch.BREAKER.reset()
-    revocation.revocations.forget()
+    revocation.revocations.reset()
     probes.forget()
     breaker.cache_clear()
 
@@ -260,10 +260,10 @@ def test_requests_stop_waiting_for_a_part_that_hangs(
     point(part, silent_port)
     ask = ask_for[asked]
     started = time.monotonic()
-    for _ in range(breakers.FAILURES):
+    for _ in range(breakers.FAILURE_THRESHOLD):
         answer = ask()
         assert answer.status_code == 503
-    assert time.monotonic() - started < breakers.FAILURES * 3 * DEADLINE_SECONDS
+    assert time.monotonic() - started < breakers.FAILURE_THRESHOLD * 3 * DEADLINE_SECONDS
 
     started = time.monotonic()
     answers = [ask() for _ in range(10)]

@@ -161,7 +161,7 @@ def test_a_session_that_ended_elsewhere_leads_to_log_in(
 ) -> None:
     reader, writer = visit(alice), visit(alice)
     services.set_password(user_id=alice.id, new_password="other1234")
-    revocations.forget()  # another process would read them within seconds
+    revocations.reset()  # another process would read them within seconds
 
     read = reader.get("/bookmarks")
     sent = writer.post("/compose", {"content": "Half a thought"})
@@ -216,7 +216,7 @@ def test_log_out_everywhere_ends_the_sessions_of_other_browsers(
 
     assert here.post("/settings/sessions")["Location"] == "/login"
 
-    revocations.forget()
+    revocations.reset()
     assert not is_signed_in(here)
     log_in = there.get("/home", follow=True)
     assert log_in.redirect_chain == [("/login?next=/home", 302)]
@@ -235,6 +235,6 @@ def test_the_own_avatar_is_shown_after_the_session_ended_elsewhere(
     client = visit(alice)
     with django_capture_on_commit_callbacks(execute=True):
         visit(alice).post("/settings/sessions")
-    revocations.forget()
+    revocations.reset()
 
     assert client.get("/avatars/me")["Location"] == drawn_avatar_of(alice.id)
