@@ -35,7 +35,7 @@ from deploy.local.readiness import (
     grpc_address,
     wait_for_relay,
     wait_for_worker,
-    web_address,
+    web_url,
 )
 from messaging.broker import broker
 from messaging.worker import workers
@@ -183,13 +183,13 @@ class Testbed:
             DJANGO_SETTINGS_MODULE=module,
             **environment,
         )
-        return web_address(process), process
+        return web_url(process), process
 
     def live(self) -> tuple[str, Process]:
         """Starts `manage.py run_live_server`, and returns its URL and process."""
         port = f"--port={ports.find_free()}"
         process = self._start_in_scope("run_live_server", port, **self.grpc_environment)
-        return web_address(process), process
+        return web_url(process), process
 
     def relay(self) -> Process:
         process = self._start_in_scope("run_outbox_relay")

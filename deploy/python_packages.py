@@ -16,13 +16,13 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 # The development environment pins uv, with its hashes.
-PINS = Path(__file__).resolve().parents[1] / "requirements/dev.txt"
+PINS_FILE = Path(__file__).resolve().parents[1] / "requirements/dev.txt"
 _PINNED_ONLY = ("--no-deps", "--require-hashes")
 _PIP = (sys.executable, "-m", "pip", "--disable-pip-version-check")
 # uv reads none of pip's settings. These name a mirror of PyPI and how to reach it.
 _UV_VARIABLES = {"index-url": "UV_DEFAULT_INDEX", "cert": "SSL_CERT_FILE", "proxy": "HTTPS_PROXY"}
 # Lines of uv that list single packages a second time.
-_REPETITIONS = (" + ", " - ", " Downloaded ")
+_REDUNDANT_LINE_PREFIXES = (" + ", " - ", " Downloaded ")
 
 
 def main() -> int:
@@ -57,8 +57,8 @@ def install(requirements: Path) -> int:
 
 def _provide_uv() -> bool:
     """Returns whether the pinned version of uv is installed."""
-    pin = re.search(r"^uv==(\S+)(?:.*\\\n)+.*\n", PINS.read_text(), re.MULTILINE)
-    assert pin, f"{PINS} does not pin uv"
+    pin = re.search(r"^uv==(\S+)(?:.*\\\n)+.*\n", PINS_FILE.read_text(), re.MULTILINE)
+    assert pin, f"{PINS_FILE} does not pin uv"
     if any(installed.version == pin[1] for installed in metadata.distributions(name="uv")):
         return True
     print("installing uv, which installs the other packages ...", flush=True)
@@ -80,7 +80,7 @@ def _install_with_uv(requirements: Path, variables: dict[str, str]) -> bool:
     environment = variables | dict(os.environ)
     with subprocess.Popen(command, env=environment, stderr=subprocess.PIPE, text=True) as process:
         for line in process.stderr or ():
-            if not line.startswith(_REPETITIONS):
+            if not line.startswith(_REDUNDANT_LINE_PREFIXES):
                 print(f"  {line.strip()}", flush=True)
     return process.returncode == 0
 

@@ -23,7 +23,7 @@ TOOL_FOLDERS = tuple(
 # A test with one of these markers gets the marker `system`, too.
 SYSTEM_MARKERS = ("slow", "demo")
 # `make test-system` runs the tests with these markers on embedded backends.
-ON_EMBEDDED = "embedded or demo"
+EMBEDDED_MARKERS = "embedded or demo"
 
 
 class Run(Enum):
@@ -46,7 +46,7 @@ def plan(run: Run, *, has_servers: bool = True) -> dict[str, list[str]]:
         embedded.append("--full")
     elif has_servers:
         real += ["-m", "system", *_ignore("browser", "chaos")]
-        embedded += ["-m", ON_EMBEDDED, *_ignore("chaos", "e2e", "integration", "stack")]
+        embedded += ["-m", EMBEDDED_MARKERS, *_ignore("chaos", "e2e", "integration", "stack")]
     else:
         embedded += ["-m", "system"]
     return {REAL: real, EMBEDDED: embedded} if has_servers else {EMBEDDED: embedded}

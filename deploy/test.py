@@ -19,7 +19,7 @@ from deploy.local.interrupts import Interrupted, raise_on_interrupts
 from deploy.results import Results, summarise
 from deploy.runs import EMBEDDED, ROOT, Collection, Run, collecting, plan
 from deploy.services import lifecycle, programs
-from deploy.services.needs import FURTHER, OF_LONG_TESTS, OF_SERVERS
+from deploy.services.needs import EXTRA_PROGRAMS, LONG_TEST_PROGRAMS, SERVER_PROGRAMS
 
 PYTEST = [
     *(sys.executable, "-m", "pytest", "--tb=short", "-rN"),
@@ -30,10 +30,10 @@ COVERAGE = [sys.executable, "-m", "coverage"]
 _WITH_BYTE_CODE = {"PYTHONDONTWRITEBYTECODE": ""}
 # The programs that each run needs beside the four servers. tests/chaos starts servers of its own,
 # so the full run needs their programs even where Docker runs the four.
-_FURTHER_PROGRAMS = {
+_PROGRAMS_BY_RUN = {
     Run.QUICK: (),
-    Run.SYSTEM: FURTHER,
-    Run.FULL: (*FURTHER, *OF_LONG_TESTS, *OF_SERVERS, *programs.CLIENTS),
+    Run.SYSTEM: EXTRA_PROGRAMS,
+    Run.FULL: (*EXTRA_PROGRAMS, *LONG_TEST_PROGRAMS, *SERVER_PROGRAMS, *programs.CLIENTS),
 }
 
 
@@ -88,7 +88,7 @@ def _parse_arguments() -> argparse.Namespace:
 def _start_servers(stack: ExitStack, selected_run: Run) -> str | None:
     """Runs the servers until `stack` closes. If they are unavailable, returns the reason."""
     try:
-        stack.enter_context(lifecycle.running(_FURTHER_PROGRAMS[selected_run]))
+        stack.enter_context(lifecycle.running(_PROGRAMS_BY_RUN[selected_run]))
     except ServersUnavailable as error:
         if programs.is_ci():
             raise
@@ -136,7 +136,7 @@ def test(
             if has_coverage:
                 command += ["--cov", "--cov-report="]
                 environment["COVERAGE_FILE"] = f"{folder}/.coverage.{number}"
-            status = run(command, environment, meanwhile=try_to_stop if name == EMBEDDED else None)
+            status = run(command, environment, on_start=try_to_stop if name == EMBEDDED else None)
             results[name] = Results.read(file, status=status)
         if EMBEDDED not in runs:
             try_to_stop()
@@ -150,17 +150,17 @@ def run(
     command: Sequence[str],
     environment: Mapping[str, str] | None = None,
     *,
-    meanwhile: Callable[[], None] | None = None,
+    on_start: Callable[[], None] | None = None,
 ) -> int:
     """Runs the command in its own session, so that an interrupt reaches it once, from here.
 
-    Calls `meanwhile` when the command has started.
+    Calls `on_start` when the command has started.
     """
     environment = {**os.environ, **_WITH_BYTE_CODE, **(environment or {})}
     process = subprocess.Popen(command, cwd=ROOT, env=environment, start_new_session=True)
     try:
-        if meanwhile:
-            meanwhile()
+        if on_start:
+            on_start()
         return process.wait()
     except BaseException:
         while process.poll() is None:

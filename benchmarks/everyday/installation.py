@@ -13,7 +13,7 @@ from benchmarks.samples import NotReady, wait_until
 from deploy.local import claims, conditions, ports
 from deploy.local.errors import DeployError
 from deploy.local.processes import Process, Processes, ProcessFailed
-from deploy.local.readiness import web_address
+from deploy.local.readiness import web_url
 from twitter_project.installing.variables import PRODUCTION
 
 _COMMAND_SECONDS = 300
@@ -52,7 +52,7 @@ def install(database_url: str, redis_url: str) -> Iterator[Installation]:
         _run(processes, "collectstatic", "--no-input")
         _run(processes, "migrate_databases")
         server = processes.start("serve", "--migrate", "--threads=8", f"--port={ports.find_free()}")
-        url = web_address(server)
+        url = web_url(server)
         connection = stack.enter_context(closing(psycopg2.connect(database_url)))
         connection.autocommit = True
         yield Installation(url, server, connection.cursor())
@@ -62,7 +62,7 @@ def _run(processes: Processes, *arguments: str) -> None:
     process = processes.start(*arguments)
     conditions.wait_until(lambda: not process.is_running, _COMMAND_SECONDS)
     if process.wait():
-        raise ProcessFailed(process.describe_end())
+        raise ProcessFailed(process.describe_exit())
 
 
 def list_variables(database_url: str, redis_url: str, data_folder: Path) -> dict[str, str]:

@@ -152,7 +152,7 @@ def _running(environment: Mapping[str, str], cursor: Any) -> Iterator[str]:
 
             def is_ready() -> bool:
                 consumers = channel.queue_declare(_QUEUE, passive=True).method.consumer_count
-                return consumers > 0 and ports.accepts(port)
+                return consumers > 0 and ports.accepts_connections(port)
 
             wait_until(is_ready, problem="the Celery worker did not start")
         yield f"http://127.0.0.1:{port}"

@@ -47,17 +47,17 @@ def main() -> int:
         elif options.command == "stop":
             lifecycle.stop()
         else:
-            _become_manage(options.host, options.words)
+            _exec_manage(options.host, options.words)
     except FAILURES as error:
         return report_failure("hosts", error)
     return 0
 
 
-def _become_manage(number: int, arguments: list[str]) -> None:
+def _exec_manage(number: int, arguments: list[str]) -> None:
     lifecycle.require_root()
     if not lifecycle.is_running():
         raise DeployError("the hosts are not running: start them with `make hosts`")
-    machines.become_manage(HOSTS[number - 1], *arguments)
+    machines.exec_manage(HOSTS[number - 1], *arguments)
 
 
 if __name__ == "__main__":

@@ -7,12 +7,12 @@ import secrets
 from pathlib import Path
 
 from deploy.hosts.filling import REDIS_PORTS, fill_all, write_private
-from deploy.hosts.network import FOLDER, HOSTS, OUTSIDE
+from deploy.hosts.network import CLIENT_NAMESPACE, FOLDER, HOSTS
 from twitter_project.settings.local_keys import keys
 
-S3_URL = f"http://{OUTSIDE.address}:8333"
+S3_URL = f"http://{CLIENT_NAMESPACE.address}:8333"
 BUCKET = "microblog"
-_SECRETS = (
+_SECRET_NAMES = (
     *("POSTGRES_PASSWORD", "DATABASE_PASSWORD", "REDIS_PASSWORD", "RABBITMQ_PASSWORD"),
     *("ERLANG_COOKIE", "GRPC_TOKEN", "S3_SECRET_KEY"),
 )
@@ -21,13 +21,15 @@ _SECRETS_FILE = FOLDER / "secrets.json"
 
 def write_all(files: Path) -> None:
     """Makes the secrets, and writes each host's copy of the files into its folder `etc`."""
-    write_private(_SECRETS_FILE, json.dumps({name: secrets.token_hex(24) for name in _SECRETS}))
+    write_private(
+        _SECRETS_FILE, json.dumps({name: secrets.token_hex(24) for name in _SECRET_NAMES})
+    )
     addresses = {f"HOST_{number}": host.address for number, host in enumerate(HOSTS, 1)}
     for host in HOSTS:
         texts = fill_all({"HOST": host.address, **addresses, **read_secrets()}, files)
-        texts["site.env"] += _describe_test_site()
+        texts["site.env"] += _format_test_site_env()
         # The tests read the database from outside the three hosts.
-        rule = f"pg_hba:\n    - host all all {OUTSIDE.address}/32 scram-sha-256\n"
+        rule = f"pg_hba:\n    - host all all {CLIENT_NAMESPACE.address}/32 scram-sha-256\n"
         texts["patroni.yml"] = texts["patroni.yml"].replace("pg_hba:\n", rule)
         # Redis enters its folder before it reads its options, so no option can replace that.
         for name in (f"redis-{port}.conf" for port in REDIS_PORTS):
@@ -48,7 +50,7 @@ def read_pairs(file: Path, separator: str = "=") -> dict[str, str]:
     return {name: value for name, _, value in (line.partition(separator) for line in lines)}
 
 
-def _describe_test_site() -> str:
+def _format_test_site_env() -> str:
     """Returns the lines that an operator's .env has already."""
     site_keys = keys(FOLDER / "keys.json")
     variables = {

@@ -13,21 +13,21 @@ from pathlib import Path
 
 from deploy.local.errors import DeployError
 
-FILES = Path(__file__).parent / "files"
+TEMPLATE_DIR = Path(__file__).parent / "files"
 REDIS_PORTS = (6379, 6380)
-_SHARED_PROXY = Path(__file__).parents[1] / "stack/haproxy.cfg"
-_PROXY_ADMIN = "8100"  # the port of HAProxy's statistics, on loopback
-_COMMENT_OR_PLACEHOLDER = re.compile(r"^#.*|\$\{(\w+)\}", re.MULTILINE)
+_SHARED_PROXY_CONFIG = Path(__file__).parents[1] / "stack/haproxy.cfg"
+_PROXY_ADMIN_PORT = "8100"  # the port of HAProxy's statistics, on loopback
+_COMMENT_OR_PLACEHOLDER_PATTERN = re.compile(r"^#.*|\$\{(\w+)\}", re.MULTILINE)
 # Values are inserted into URLs, YAML, SQL and shell commands without being escaped.
-_VALUE = re.compile(r"[A-Za-z0-9._-]+")
+_VALUE_PATTERN = re.compile(r"[A-Za-z0-9._-]+")
 
 
-def fill_all(values: Mapping[str, str], files: Path = FILES) -> dict[str, str]:
+def fill_all(values: Mapping[str, str], files: Path = TEMPLATE_DIR) -> dict[str, str]:
     """Returns the text of each file of one host, by its name."""
     texts = {file.name: file.read_text() for file in files.iterdir() if file.is_file()}
-    texts["haproxy.cfg"] = f"{_SHARED_PROXY.read_text()}\n{texts['haproxy.cfg']}"
+    texts["haproxy.cfg"] = f"{_SHARED_PROXY_CONFIG.read_text()}\n{texts['haproxy.cfg']}"
     redis = texts.pop("redis.conf")
-    values = {**values, "PROXY_ADMIN": _PROXY_ADMIN}
+    values = {**values, "PROXY_ADMIN": _PROXY_ADMIN_PORT}
     filled_texts = {name: _fill(text, values) for name, text in texts.items()}
     for port in REDIS_PORTS:
         filled_texts[f"redis-{port}.conf"] = _fill(redis, {**values, "REDIS_PORT": str(port)})
@@ -43,11 +43,11 @@ def _fill(text: str, values: Mapping[str, str]) -> str:
     def replace(match: re.Match[str]) -> str:
         if (name := match[1]) is None:
             return match[0]
-        if not _VALUE.fullmatch(values.get(name, "")):
+        if not _VALUE_PATTERN.fullmatch(values.get(name, "")):
             raise DeployError(f"{name}: must be set, to letters, digits, dots and hyphens")
         return values[name]
 
-    return _COMMENT_OR_PLACEHOLDER.sub(replace, text)
+    return _COMMENT_OR_PLACEHOLDER_PATTERN.sub(replace, text)
 
 
 def main() -> None:

@@ -24,7 +24,7 @@ from deploy.stack.lifecycle import print_line
 START_SECONDS = 300
 
 
-def form() -> None:
+def form_cluster() -> None:
     print_line("starting the servers ...")
     machines.start_storage()
     for host in HOSTS:
@@ -32,7 +32,9 @@ def form() -> None:
     health.wait_for([health.check_redis_servers], START_SECONDS)
     _create_redis_cluster()
     # A queue gets its members when it is declared, so all nodes must have joined by then.
-    health.wait_for([check for check in health.WHOLE if check != health.check_site], START_SECONDS)
+    health.wait_for(
+        [check for check in health.ALL_CHECKS if check != health.check_site], START_SECONDS
+    )
     wait_until(_create_bucket, START_SECONDS)
 
     print_line("preparing the database ...")
@@ -46,10 +48,10 @@ def form() -> None:
         machines.start_site(host)
     health.wait_for([health.check_site], START_SECONDS)
     _manage(HOSTS[0], "rebuild_search")
-    health.wait_for(health.WHOLE, START_SECONDS)
+    health.wait_for(health.ALL_CHECKS, START_SECONDS)
 
 
-def describe_database(name: str) -> str:
+def database_url(name: str) -> str:
     """Returns a database's URL on the primary, for the user of that name, without a password."""
     hosts = ",".join(host.address for host in HOSTS)
     return f"postgres://{name}@{hosts}/{name}?target_session_attrs=read-write&connect_timeout=5"
@@ -58,7 +60,7 @@ def describe_database(name: str) -> str:
 def _create_database() -> None:
     options = ("-v", "ON_ERROR_STOP=1", "-f", HOSTS[0].folder / "etc/database.sql")
     password = read_secrets()["POSTGRES_PASSWORD"]
-    commands.run(programs.get("psql"), *options, describe_database("postgres"), PGPASSWORD=password)
+    commands.run(programs.get("psql"), *options, database_url("postgres"), PGPASSWORD=password)
 
 
 def _create_redis_cluster() -> None:
@@ -91,7 +93,7 @@ def _manage(host: Host, *arguments: str) -> None:
 
 if __name__ == "__main__":
     try:
-        form()
+        form_cluster()
     except (DeployError, TimeoutError) as error:
         sys.exit(f"hosts: {error}")
     except KeyboardInterrupt:

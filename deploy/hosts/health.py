@@ -36,7 +36,7 @@ def wait_for(checks: Iterable[Check], seconds: float) -> None:
 
 def check_postgresql(host: Host) -> str:
     members = read_members(host)
-    roles = sorted(member["role"] for member in members if member["state"] in _RUNNING)
+    roles = sorted(member["role"] for member in members if member["state"] in _RUNNING_STATES)
     expected_roles = ["leader", "replica", "sync_standby"]
     if not _get(f"http://{host.address}:8008/config").get("synchronous_mode"):
         expected_roles = ["leader", "replica", "replica"]
@@ -44,11 +44,11 @@ def check_postgresql(host: Host) -> str:
     return "" if roles == expected_roles and is_current else f"the members are {members}"
 
 
-_RUNNING = ("running", "streaming")
+_RUNNING_STATES = ("running", "streaming")
 
 
 def check_rabbitmq(host: Host) -> str:
-    ask = partial(ask_rabbitmq, host)
+    ask = partial(query_rabbitmq, host)
     nodes = ask("nodes?columns=name,running,partitions")
     if sum(node["running"] and not node.get("partitions") for node in nodes) != len(HOSTS):
         return f"the nodes are {nodes}"
@@ -67,20 +67,20 @@ def check_elasticsearch(host: Host) -> str:
 
 def check_redis_servers(host: Host) -> str:
     for port in REDIS_PORTS:
-        _ask_redis(host, port, "PING")
+        _query_redis(host, port, "PING")
     return ""
 
 
 def check_redis(host: Host) -> str:
-    master, replica = (_ask_redis(host, port, "INFO", "replication") for port in REDIS_PORTS)
+    master, replica = (_query_redis(host, port, "INFO", "replication") for port in REDIS_PORTS)
     if master["role"] != "master" or replica.get("master_link_status") != "up":
         return "the host lacks its master or its replica"
     # A link counts as up for a minute after its last packet. `lag` is the seconds since then.
     if master.get("slave0", {}).get("lag") not in (0, 1):
         return "the master's replica is behind"
     for port in REDIS_PORTS:
-        nodes = _ask_redis(host, port, "CLUSTER NODES").values()
-        is_ok = _ask_redis(host, port, "CLUSTER INFO")["cluster_state"] == "ok"
+        nodes = _query_redis(host, port, "CLUSTER NODES").values()
+        is_ok = _query_redis(host, port, "CLUSTER INFO")["cluster_state"] == "ok"
         if not is_ok or any("fail" in node["flags"] for node in nodes):
             return f"the node on port {port} sees a failure"
     return ""
@@ -95,7 +95,7 @@ def check_site(host: Host) -> str:
     return ""
 
 
-WHOLE = (check_postgresql, check_rabbitmq, check_elasticsearch, check_redis, check_site)
+ALL_CHECKS = (check_postgresql, check_rabbitmq, check_elasticsearch, check_redis, check_site)
 
 
 def read_members(host: Host) -> list[dict[str, Any]]:
@@ -104,7 +104,7 @@ def read_members(host: Host) -> list[dict[str, Any]]:
     return members
 
 
-def ask_rabbitmq(host: Host, path: str) -> Any:
+def query_rabbitmq(host: Host, path: str) -> Any:
     url = f"amqp://microblog:{read_secrets()['RABBITMQ_PASSWORD']}@{host.address}"
     return rabbitmq_management.manage(url, "GET", path, timeout=_TIMEOUT_SECONDS)
 
@@ -124,7 +124,7 @@ def _get(url: str) -> Any:
     return _client.get(url).raise_for_status().json()
 
 
-def _ask_redis(host: Host, port: int, *command: str) -> Any:
+def _query_redis(host: Host, port: int, *command: str) -> Any:
     with redis.Redis(
         host.address,
         port,

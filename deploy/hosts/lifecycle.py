@@ -13,8 +13,8 @@ from contextlib import suppress
 from pathlib import Path
 
 from deploy.hosts import configuration, network, topology
-from deploy.hosts.filling import FILES
-from deploy.hosts.network import FOLDER, HOSTS, NAMESPACES, OUTSIDE
+from deploy.hosts.filling import TEMPLATE_DIR
+from deploy.hosts.network import CLIENT_NAMESPACE, FOLDER, HOSTS, NAMESPACES
 from deploy.local.errors import DeployError
 from deploy.local.interrupts import Interrupted, delayed_interrupts
 from deploy.local.processes import ROOT
@@ -22,8 +22,8 @@ from deploy.services import lifecycle as services
 from deploy.stack.lifecycle import print_line
 
 # This file is written first and deleted last: the namespaces are ours only while it exists.
-_OWNER = FOLDER / "clone"
-_KEPT_LOGS = ROOT / ".services/log/hosts"
+_OWNER_FILE = FOLDER / "clone"
+_SAVED_LOGS_DIR = ROOT / ".services/log/hosts"
 _FINISH_SECONDS = 60
 
 
@@ -31,23 +31,25 @@ def start(files: Path | None) -> None:
     """Starts the hosts. A failure leaves nothing behind except a copy of the logs."""
     require_root()
     if FOLDER.exists():
-        _require_ours()
+        _require_ownership()
         raise DeployError(f"{FOLDER} exists: remove the hosts with `make hosts-stop`")
     if existing_names := _list_existing():
         raise DeployError(_describe_foreign(existing_names))
-    files = files or FILES
-    if missing := sorted(set(os.listdir(FILES)) - set(os.listdir(files))):
+    files = files or TEMPLATE_DIR
+    if missing := sorted(set(os.listdir(TEMPLATE_DIR)) - set(os.listdir(files))):
         raise DeployError(f"{files} lacks {', '.join(missing)}")
-    services.install(topology.NEEDED, optional=())
+    services.install(topology.REQUIRED_PROGRAMS, optional=())
     started_at = time.monotonic()
     os.umask(0o022)  # PostgreSQL's user must be able to enter the folders
     FOLDER.mkdir()
     try:
-        _OWNER.write_text(str(ROOT))
+        _OWNER_FILE.write_text(str(ROOT))
         configuration.write_all(files)
         network.create()
         if _run_inside([sys.executable, "-m", "deploy.hosts.forming"]) != 0:
-            raise DeployError(f"the hosts did not start; a copy of their logs is in {_KEPT_LOGS}")
+            raise DeployError(
+                f"the hosts did not start; a copy of their logs is in {_SAVED_LOGS_DIR}"
+            )
         (FOLDER / "ready").touch()
     except BaseException:
         _remove()
@@ -63,9 +65,9 @@ def stop() -> None:
             raise DeployError(_describe_foreign(existing_names))
         print_line("the hosts are not running")
         return
-    _require_ours()
+    _require_ownership()
     _remove()
-    print_line(f"removed the hosts; a copy of their logs is in {_KEPT_LOGS}")
+    print_line(f"removed the hosts; a copy of their logs is in {_SAVED_LOGS_DIR}")
 
 
 def run(command: Sequence[str], files: Path | None) -> int:
@@ -84,7 +86,7 @@ def run(command: Sequence[str], files: Path | None) -> int:
 
 def is_running() -> bool:
     if FOLDER.exists():
-        _require_ours()
+        _require_ownership()
     return (FOLDER / "ready").exists() and all(namespace.exists for namespace in NAMESPACES)
 
 
@@ -93,12 +95,12 @@ def require_root() -> None:
         raise DeployError("the hosts are network namespaces, so they need Linux and root")
 
 
-def _require_ours() -> None:
+def _require_ownership() -> None:
     """Raises unless the hosts belong to this clone, or to a clone that no longer exists."""
-    if not _OWNER.exists():
+    if not _OWNER_FILE.exists():
         if any(FOLDER.iterdir()):
             raise DeployError(f"{FOLDER} was not made by `make hosts`: move it away")
-    elif (owner := Path(_OWNER.read_text())) != ROOT and (owner / "manage.py").exists():
+    elif (owner := Path(_OWNER_FILE.read_text())) != ROOT and (owner / "manage.py").exists():
         raise DeployError(f"the hosts belong to the clone in {owner}: use its commands")
 
 
@@ -122,7 +124,7 @@ def _run_inside(command: Sequence[str]) -> int:
     environment = {
         name: value for name, value in os.environ.items() if not name.lower().endswith("_proxy")
     }
-    child = subprocess.Popen(OUTSIDE.enter(*command), cwd=ROOT, env=environment)
+    child = subprocess.Popen(CLIENT_NAMESPACE.enter(*command), cwd=ROOT, env=environment)
     try:
         return child.wait()
     except Interrupted as interrupt:
@@ -137,11 +139,11 @@ def _run_inside(command: Sequence[str]) -> int:
 
 def _remove() -> None:
     with delayed_interrupts():
-        if _OWNER.exists():
+        if _OWNER_FILE.exists():
             network.remove()
-        shutil.rmtree(_KEPT_LOGS, ignore_errors=True)
+        shutil.rmtree(_SAVED_LOGS_DIR, ignore_errors=True)
         for logs in (file.parent for file in FOLDER.glob("*/*/log/supervisord.log")):
-            shutil.copytree(logs, _KEPT_LOGS / logs.parent.relative_to(FOLDER))
+            shutil.copytree(logs, _SAVED_LOGS_DIR / logs.parent.relative_to(FOLDER))
         for namespace in NAMESPACES:
             shutil.rmtree(namespace.folder, ignore_errors=True)
         shutil.rmtree(FOLDER)

@@ -9,18 +9,25 @@ from collections.abc import Sequence
 from typing import NoReturn
 
 from deploy.hosts import topology
-from deploy.hosts.network import OUTSIDE, Host, Namespace
+from deploy.hosts.network import CLIENT_NAMESPACE, Host, Namespace
 from deploy.local.processes import ROOT
 from deploy.services.launching import BASE_ENVIRONMENT
 from deploy.stack.supervision import Supervisor
 from deploy.stack.topology import Program
 
 # PostgreSQL's shared memory would outlive a host that is killed.
-_OWN_MEMORY = ("unshare", "--ipc", "sh", "-c", 'mount -t tmpfs tmpfs /dev/shm && exec "$@"', "sh")
+_PRIVATE_SHM_WRAPPER = (
+    "unshare",
+    "--ipc",
+    "sh",
+    "-c",
+    'mount -t tmpfs tmpfs /dev/shm && exec "$@"',
+    "sh",
+)
 
 
 def start_storage() -> None:
-    _supervise(OUTSIDE, "servers", [topology.describe_storage()])
+    _supervise(CLIENT_NAMESPACE, "servers", [topology.prepare_storage()])
 
 
 def start_servers(host: Host) -> None:
@@ -47,7 +54,7 @@ def list_site_pids(host: Host) -> dict[str, int]:
     return Supervisor(host.folder / "site").pids()
 
 
-def become_manage(host: Host, *arguments: str) -> NoReturn:
+def exec_manage(host: Host, *arguments: str) -> NoReturn:
     """Replaces this process with manage.py on the host."""
     command = _make_manage_command(host, *arguments)
     os.execve(command[0], command, topology.make_environment(host))
@@ -73,4 +80,6 @@ def _supervise(namespace: Namespace, name: str, programs: Sequence[Program]) -> 
     folder = namespace.folder / name
     folder.mkdir(mode=0o700, exist_ok=True)
     environments = {program.name: BASE_ENVIRONMENT | program.environment for program in programs}
-    Supervisor(folder).start_daemon(programs, environments, through=namespace.enter(*_OWN_MEMORY))
+    Supervisor(folder).start_daemon(
+        programs, environments, through=namespace.enter(*_PRIVATE_SHM_WRAPPER)
+    )

@@ -19,7 +19,7 @@ from deploy.local.errors import DeployError
 from deploy.services import programs
 
 FOLDER = Path("/var/lib/microblog-hosts")
-_END_SECONDS = 30
+_KILL_TIMEOUT_SECONDS = 30
 
 
 @dataclass(frozen=True)
@@ -42,7 +42,7 @@ class Namespace:
     def list_pids(self) -> list[int]:
         return [int(pid) for pid in _ip("netns", "pids", self.name).split()]
 
-    def send(self, number: signal.Signals) -> bool:
+    def send_signal(self, number: signal.Signals) -> bool:
         """Signals all processes, including any that start meanwhile. Returns False if none
         exist.
         """
@@ -55,9 +55,9 @@ class Namespace:
         return bool(signalled_pids)
 
     def end_processes(self) -> None:
-        self.send(signal.SIGSTOP)  # keeps supervisors from restarting their children
+        self.send_signal(signal.SIGSTOP)  # keeps supervisors from restarting their children
         try:
-            wait_until(lambda: not self.send(signal.SIGKILL), _END_SECONDS)
+            wait_until(lambda: not self.send_signal(signal.SIGKILL), _KILL_TIMEOUT_SECONDS)
         except TimeoutError:
             raise DeployError(f"the processes of {self.name} do not end") from None
 
@@ -66,10 +66,10 @@ class Namespace:
 class Host(Namespace):
     def unplug(self) -> None:
         """Takes the link down. This closes no connection, so the peers are not notified."""
-        _ip("-n", OUTSIDE.name, "link", "set", self.name, "down")
+        _ip("-n", CLIENT_NAMESPACE.name, "link", "set", self.name, "down")
 
     def plug_in(self) -> None:
-        _ip("-n", OUTSIDE.name, "link", "set", self.name, "up")
+        _ip("-n", CLIENT_NAMESPACE.name, "link", "set", self.name, "up")
 
     def cut_off(self) -> None:
         """Drops all packets between this host and the other two. Clients still reach it."""
@@ -86,23 +86,34 @@ class Host(Namespace):
         commands.run(*self.enter(programs.get("nft"), "flush", "ruleset"))
 
 
-OUTSIDE = Namespace("microblog-net", "10.42.0.1")
+CLIENT_NAMESPACE = Namespace("microblog-net", "10.42.0.1")
 HOSTS = tuple(Host(f"microblog-{number}", f"10.42.0.1{number}") for number in (1, 2, 3))
-NAMESPACES = (*HOSTS, OUTSIDE)
+NAMESPACES = (*HOSTS, CLIENT_NAMESPACE)
 # The manual requires this setting. It applies to the namespace in which this runs.
-_RESERVE_PORTS = "echo 50051-50053 > /proc/sys/net/ipv4/ip_local_reserved_ports"
+_RESERVE_PORTS_COMMAND = "echo 50051-50053 > /proc/sys/net/ipv4/ip_local_reserved_ports"
 
 
 def create() -> None:
     for namespace in NAMESPACES:
         _ip("netns", "add", namespace.name)
         _ip("-n", namespace.name, "link", "set", "lo", "up")
-    _ip("-n", OUTSIDE.name, "link", "add", "eth0", "type", "bridge")
+    _ip("-n", CLIENT_NAMESPACE.name, "link", "add", "eth0", "type", "bridge")
     for host in HOSTS:
         peer = ("peer", "name", "eth0", "netns", host.name)
-        _ip("-n", OUTSIDE.name, "link", "add", host.name, "master", "eth0", "type", "veth", *peer)
+        _ip(
+            "-n",
+            CLIENT_NAMESPACE.name,
+            "link",
+            "add",
+            host.name,
+            "master",
+            "eth0",
+            "type",
+            "veth",
+            *peer,
+        )
         host.plug_in()
-        subprocess.run(host.enter("sh", "-c", _RESERVE_PORTS), check=True)
+        subprocess.run(host.enter("sh", "-c", _RESERVE_PORTS_COMMAND), check=True)
     for namespace in NAMESPACES:
         _ip("-n", namespace.name, "address", "add", f"{namespace.address}/24", "dev", "eth0")
         _ip("-n", namespace.name, "link", "set", "eth0", "up")

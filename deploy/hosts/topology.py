@@ -10,11 +10,11 @@ from pathlib import Path
 
 from deploy.hosts.configuration import BUCKET, read_pairs, read_secrets
 from deploy.hosts.filling import REDIS_PORTS, write_private
-from deploy.hosts.network import OUTSIDE, Host
+from deploy.hosts.network import CLIENT_NAMESPACE, Host
 from deploy.services import launching, programs, seaweedfs
 from deploy.stack.topology import Program
 
-NEEDED = (
+REQUIRED_PROGRAMS = (
     *("ip", "nft", "postgres", "patroni", "etcd", "rabbitmq4", "epmd4"),
     *("java", "elasticsearch", "redis-server", "redis-cli", "haproxy", "weed"),
 )
@@ -32,17 +32,17 @@ def list_servers(host: Host) -> list[Program]:
         "CERTIFICATES": _make_folder(host, "certificates"),
     }
     return [
-        Program("etcd", _words("etcd"), etcd),
+        Program("etcd", _command("etcd"), etcd),
         _patroni(host),
-        Program("epmd", _words("epmd4")),
+        Program("epmd", _command("epmd4")),
         _rabbitmq(host),
         _elasticsearch(host),
         *(
-            Program(f"redis_{port}", _words("redis-server", etc / f"redis-{port}.conf"))
+            Program(f"redis_{port}", _command("redis-server", etc / f"redis-{port}.conf"))
             for port in REDIS_PORTS
         ),
         Program("redis_failback", ["sh", str(etc / "redis-failback.sh")], {"PATH": path}),
-        Program("proxy", _words("haproxy", "-W", "-db", "-f", etc / "haproxy.cfg"), proxy),
+        Program("proxy", _command("haproxy", "-W", "-db", "-f", etc / "haproxy.cfg"), proxy),
     ]
 
 
@@ -66,18 +66,18 @@ def make_environment(host: Host) -> dict[str, str]:
     }
 
 
-def describe_storage() -> Program:
+def prepare_storage() -> Program:
     """Returns the S3 server's program, and creates its folder."""
     credentials = [{"accessKey": BUCKET, "secretKey": read_secrets()["S3_SECRET_KEY"]}]
     identity = {"name": BUCKET, "credentials": credentials, "actions": ["Admin", "Read", "Write"]}
-    OUTSIDE.folder.mkdir()
-    write_private(OUTSIDE.folder / "s3.json", json.dumps({"identities": [identity]}))
+    CLIENT_NAMESPACE.folder.mkdir()
+    write_private(CLIENT_NAMESPACE.folder / "s3.json", json.dumps({"identities": [identity]}))
     # Its sockets in /tmp would replace those of another SeaweedFS. The program may be in /tmp, too.
     script = 'exec 3<"$0" && mount -t tmpfs tmpfs /tmp && exec /dev/fd/3 "$@"'
-    own_tmp = ["env", "-C", str(OUTSIDE.folder), "unshare", "--mount", "sh", "-c", script]
+    own_tmp = ["env", "-C", str(CLIENT_NAMESPACE.folder), "unshare", "--mount", "sh", "-c", script]
     # With the default port, version 4.18 connects to itself twice and then keeps a core busy.
-    options = [*seaweedfs.list_options(OUTSIDE.address), "-master.port.grpc=19334"]
-    return Program("s3", [*own_tmp, *_words("weed", *options)])
+    options = [*seaweedfs.list_options(CLIENT_NAMESPACE.address), "-master.port.grpc=19334"]
+    return Program("s3", [*own_tmp, *_command("weed", *options)])
 
 
 def _patroni(host: Host) -> Program:
@@ -93,18 +93,18 @@ def _patroni(host: Host) -> Program:
         "PATRONI_POSTGRESQL_DATA_DIR": f"{folder}/data",
         "PATRONI_POSTGRESQL_BIN_DIR": str(programs.get("postgres").parent),
     }
-    return Program("patroni", ["env", "-C", folder, *user, *_words("patroni", file)], environment)
+    return Program("patroni", ["env", "-C", folder, *user, *_command("patroni", file)], environment)
 
 
 def _rabbitmq(host: Host) -> Program:
     folder, etc = Path(_make_folder(host, "rabbitmq")), host.folder / "etc"
     write_private(folder / ".erlang.cookie", read_secrets()["ERLANG_COOKIE"])
     (folder / "enabled_plugins").write_text("[rabbitmq_management].\n")
-    environment = launching.keep_rabbitmq_in(folder) | {
+    environment = launching.make_rabbitmq_environment(folder) | {
         "RABBITMQ_CONF_ENV_FILE": str(etc / "rabbitmq-env.conf"),
         "RABBITMQ_CONFIG_FILE": str(etc / "rabbitmq.conf"),
     }
-    return Program("rabbitmq", _words("rabbitmq4"), environment)
+    return Program("rabbitmq", _command("rabbitmq4"), environment)
 
 
 def _elasticsearch(host: Host) -> Program:
@@ -115,7 +115,7 @@ def _elasticsearch(host: Host) -> Program:
     return Program("elasticsearch", command)
 
 
-def _words(program: str, *arguments: str | Path) -> list[str]:
+def _command(program: str, *arguments: str | Path) -> list[str]:
     return [str(programs.get(program)), *map(str, arguments)]
 
 

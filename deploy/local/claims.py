@@ -30,7 +30,7 @@ from messaging.broker import list_queues
 MARK = "microblog_tests"
 
 _LOOPBACK_NAMES = ("127.0.0.1", "localhost")
-_EMPTY_DATABASE = "DROP SCHEMA public CASCADE; CREATE SCHEMA public"
+_EMPTY_DATABASE_SQL = "DROP SCHEMA public CASCADE; CREATE SCHEMA public"
 _ERRORS = (psycopg2.Error, redis.RedisError, AMQPError, ApiError, httpx.HTTPError)
 
 
@@ -61,15 +61,15 @@ def claim(stores: Sequence[Store], *, are_reserved: bool = False) -> Iterator[No
     this clone started those servers, their stores need no mark.
     """
     for store in stores:
-        with _explained(store):
+        with _explain_errors(store):
             if not (are_reserved and _is_on_own_server(store)) and not store.is_free():
                 raise DeployError(
-                    f"{_locate(store)} holds data that this run would delete: "
+                    f"{_describe_location(store)} holds data that this run would delete: "
                     "name an empty one, or unset the variable to use `make services`"
                 )
     with ExitStack() as stack:
         for store in stores:
-            with _explained(store):
+            with _explain_errors(store):
                 store.mark()
             stack.callback(store.release)
         yield
@@ -84,17 +84,17 @@ def _address(store: Store) -> str:
     return urlsplit(store.url).netloc.rpartition("@")[2]
 
 
-def _locate(store: Store) -> str:
+def _describe_location(store: Store) -> str:
     return f"{store.describe()} at {_address(store)}"
 
 
 @contextmanager
-def _explained(store: Store) -> Iterator[None]:
+def _explain_errors(store: Store) -> Iterator[None]:
     try:
         yield
     except _ERRORS as error:
         reason = " ".join(str(error).split()) or type(error).__name__
-        raise DeployError(f"{_locate(store)} can't be used: {reason}") from error
+        raise DeployError(f"{_describe_location(store)} can't be used: {reason}") from error
 
 
 @dataclass(frozen=True)
@@ -125,13 +125,13 @@ class Database:
     def mark(self) -> None:
         if not self._exists():
             self._run_on_server("CREATE DATABASE {}")
-        self._run(f"CREATE SCHEMA IF NOT EXISTS {MARK}; {_EMPTY_DATABASE}")
+        self._run(f"CREATE SCHEMA IF NOT EXISTS {MARK}; {_EMPTY_DATABASE_SQL}")
 
     def release(self) -> None:
         if self.is_temporary:
             self._run_on_server("DROP DATABASE {} WITH (FORCE)")
         else:
-            self._run(f"{_EMPTY_DATABASE}; DROP SCHEMA IF EXISTS {MARK}")
+            self._run(f"{_EMPTY_DATABASE_SQL}; DROP SCHEMA IF EXISTS {MARK}")
 
     def _exists(self) -> bool:
         query = "SELECT FROM pg_database WHERE datname = %s"
@@ -231,19 +231,19 @@ class Queues:
 
 def _purge_queues(connection: pika.BlockingConnection) -> None:
     for name in list_queues():
-        with _unless_missing(connection) as channel:
+        with _ignore_missing_queue(connection) as channel:
             channel.queue_purge(name)
 
 
 def _find_queue(connection: pika.BlockingConnection, name: str) -> Any:
     """Returns the queue's message and consumer counts, or None if it is missing."""
-    with _unless_missing(connection) as channel:
+    with _ignore_missing_queue(connection) as channel:
         return channel.queue_declare(name, passive=True).method
     return None
 
 
 @contextmanager
-def _unless_missing(connection: pika.BlockingConnection) -> Iterator[BlockingChannel]:
+def _ignore_missing_queue(connection: pika.BlockingConnection) -> Iterator[BlockingChannel]:
     """Yields a new channel, because RabbitMQ closes a channel that names a missing queue."""
     with suppress(ChannelClosedByBroker), connection.channel() as channel:
         yield channel

@@ -11,7 +11,7 @@ from pathlib import Path
 from deploy.local.errors import DeployError
 
 LOOPBACK = "127.0.0.1"
-LISTEN = "0A"  # a state in /proc/net/tcp
+LISTEN_STATE = "0A"  # a state in /proc/net/tcp
 BLOCK_SIZE = 100
 # These lie below the ephemeral ports, which the kernel may give to any process at any moment.
 _BLOCKS = range(20_000, 25_000, BLOCK_SIZE)
@@ -53,7 +53,7 @@ def find_free() -> int:
     raise DeployError(f"no port from {_BLOCKS.start} to {_BLOCKS.stop - 1} is free")
 
 
-def accepts(port: int) -> bool:
+def accepts_connections(port: int) -> bool:
     with socket.socket() as client:
         client.settimeout(1)
         return client.connect_ex((LOOPBACK, port)) == 0
@@ -75,7 +75,7 @@ def _listening_inodes(port: int) -> set[str]:
         with suppress(OSError):
             for line in table.read_text().splitlines()[1:]:
                 fields = line.split()
-                if fields[3] == LISTEN and int(fields[1].rpartition(":")[2], 16) == port:
+                if fields[3] == LISTEN_STATE and int(fields[1].rpartition(":")[2], 16) == port:
                     inodes.add(fields[9])
     return inodes
 

@@ -9,7 +9,7 @@ import grpc
 from grpc_health.v1 import health_pb2, health_pb2_grpc
 
 
-def answers(url: str) -> bool:
+def responds(url: str) -> bool:
     """Returns whether a plain HTTP GET succeeds. It loads no certificates, so polling is cheap."""
     parts = urlsplit(url)
     with closing(HTTPConnection(parts.netloc, timeout=5)) as connection:

@@ -20,7 +20,7 @@ ROOT = Path(__file__).resolve().parents[2]
 # Imports take seconds, and several processes start at once on a machine with two cores.
 _START_SECONDS = 180.0
 _STOP_SECONDS = 20.0
-_LAST_CHARACTERS = 4000
+_LOG_TAIL_LENGTH = 4000
 
 
 class ProcessFailed(Exception):
@@ -63,9 +63,9 @@ class Process:
         match = re.search(pattern, self._log.read_text(errors="replace"))
         return match[1] if match else None
 
-    def describe_end(self) -> str:
+    def describe_exit(self) -> str:
         """Returns the exit code and the end of the log."""
-        output = self._log.read_text(errors="replace")[-_LAST_CHARACTERS:]
+        output = self._log.read_text(errors="replace")[-_LOG_TAIL_LENGTH:]
         return f"`manage.py {self.name}` ended with {self._process.returncode}:\n{output}"
 
     def wait_until(self, find: Callable[[], Any]) -> Any:
@@ -140,13 +140,13 @@ class Processes:
     def __init__(self, folder: Path, **defaults: str) -> None:
         self._folder = folder
         self._defaults = defaults
-        self._started = 0
+        self._start_count = 0
         self._running: list[Process] = []
-        self._read: dict[Path, int] = {}
+        self._log_offsets: dict[Path, int] = {}
 
     def start(self, *arguments: str, **environment: str) -> Process:
-        self._started += 1
-        log = self._folder / f"{self._started:02}-{'-'.join(arguments[:2])}.log"
+        self._start_count += 1
+        log = self._folder / f"{self._start_count:02}-{'-'.join(arguments[:2])}.log"
         process = Process(log, *arguments, **{**self._defaults, **environment})
         self._running.append(process)
         return process
@@ -166,9 +166,9 @@ class Processes:
         parts = []
         for log in sorted(self._folder.iterdir()):
             with log.open("rb") as file:
-                file.seek(self._read.get(log, 0))
+                file.seek(self._log_offsets.get(log, 0))
                 text = file.read().decode(errors="replace")
-                self._read[log] = file.tell()
+                self._log_offsets[log] = file.tell()
             if text:
                 parts.append(f"--- {log.name}\n{text}")
         return "\n".join(parts)

@@ -9,7 +9,7 @@ import pika
 
 _PORT_OFFSET = 10_000  # the management port minus the AMQP port
 # The requests use no TLS. Without this, each would first load all authorities' certificates.
-_NO_AUTHORITIES = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+_EMPTY_SSL_CONTEXT = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
 
 
 def manage(
@@ -27,7 +27,7 @@ def manage(
         auth=(unquote(login.username or "guest"), unquote(login.password or "guest")),
         timeout=timeout,
         trust_env=False,
-        verify=_NO_AUTHORITIES,
+        verify=_EMPTY_SSL_CONTEXT,
     )
     if (method, response.status_code) == ("DELETE", httpx.codes.NOT_FOUND):
         return None

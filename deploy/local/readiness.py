@@ -13,7 +13,7 @@ from pika.exceptions import AMQPError, ProbableAccessDeniedError
 
 from common.db import alias
 from common.ids import new_id
-from deploy.local.probes import answers, is_serving
+from deploy.local.probes import is_serving, responds
 from deploy.local.processes import Process
 from grpc_services.servers import NAMES
 from messaging.worker import workers
@@ -68,14 +68,14 @@ def grpc_address(server: Process, service: str) -> str:
     return address
 
 
-def web_address(server: Process) -> str:
+def web_url(server: Process) -> str:
     """Returns the URL of a `runserver` or `serve` process, once it responds."""
     url: str = server.wait_until(lambda: server.find_in_log(r"(http://127\.0\.0\.1:\d+)/"))
-    server.wait_until(lambda: answers(f"{url}/health"))
+    server.wait_until(lambda: responds(f"{url}/health"))
     return url
 
 
-def monitor_address(process: Process) -> str:
+def monitor_url(process: Process) -> str:
     """Returns the URL at which the process serves its health and metrics."""
     url: str = process.wait_until(lambda: process.find_in_log(r"metrics on (http://\S+)"))
     return url

@@ -15,7 +15,7 @@ from deploy.local.errors import DeployError
 from deploy.local.interrupts import delayed_interrupts
 
 PROC = Path("/proc")
-ENDED = ("Z", "X")  # states of a process: zombie and dead
+ENDED_STATES = ("Z", "X")  # states of a process: zombie and dead
 
 
 @dataclass(frozen=True)
@@ -56,17 +56,17 @@ class Process:
 def identify(pid: int) -> str | None:
     """Returns a value that tells processes with the same pid apart, or None if it has ended."""
     state, start = _read_state_and_start(pid)
-    return start if state and state not in ENDED else None
+    return start if state and state not in ENDED_STATES else None
 
 
 def is_zombie(pid: int) -> bool:
-    return _read_state_and_start(pid)[0] in ENDED
+    return _read_state_and_start(pid)[0] in ENDED_STATES
 
 
 def _read_state_and_start(pid: int) -> tuple[str, str]:
     """Returns the process's state and start time. Both are empty if it does not exist."""
     if not (PROC / "self/stat").exists():
-        return _ask_ps(pid)
+        return _read_from_ps(pid)
     try:
         fields = (PROC / f"{pid}/stat").read_text().rpartition(")")[2].split()
     except (FileNotFoundError, ProcessLookupError):
@@ -76,7 +76,7 @@ def _read_state_and_start(pid: int) -> tuple[str, str]:
     return fields[0], f"{boot}:{started_at_tick}"
 
 
-def _ask_ps(pid: int) -> tuple[str, str]:
+def _read_from_ps(pid: int) -> tuple[str, str]:
     """Uses `ps` where /proc is missing, as on macOS. The time format is the same in every shell."""
     result = subprocess.run(
         ["ps", "-o", "stat=", "-o", "lstart=", "-p", str(pid)],

@@ -25,9 +25,9 @@ from deploy.local.errors import DeployError
 from deploy.services import programs
 from deploy.services.launching import BASE_ENVIRONMENT
 
-SLOTS = 16_384
+SLOT_COUNT = 16_384
 _START_SECONDS = 60.0
-_TRIES = 3  # another process may take a port after it was found free
+_MAX_START_ATTEMPTS = 3  # another process may take a port after it was found free
 
 
 @dataclass(frozen=True)
@@ -112,7 +112,7 @@ class Node:
 
     def wait_until_ready(self) -> bool:
         """Returns False if the process ended while starting, for example on a taken port."""
-        wait_until(lambda: not self.is_running or self._answers(), _START_SECONDS)
+        wait_until(lambda: not self.is_running or self._responds(), _START_SECONDS)
         if self.is_running:
             self.id = self.run("CLUSTER MYID")
         return self.is_running
@@ -127,14 +127,14 @@ class Node:
             self._process.kill()
             self._process.wait()
 
-    def describe_end(self) -> str:
+    def describe_exit(self) -> str:
         return f"redis-server on port {self.port} ended:\n{self._log.read_text()[-2000:]}"
 
     @property
     def _log(self) -> Path:
         return self._folder / "redis.log"
 
-    def _answers(self) -> bool:
+    def _responds(self) -> bool:
         with suppress(redis.ConnectionError):
             return bool(self.run("PING"))
         return False
@@ -165,7 +165,7 @@ class RedisClusterServers:
             *("--repl-diskless-sync-delay", "0"),  # replicas are in sync at once
         ]
         self._folder = Path(tempfile.mkdtemp(prefix="microblog-cluster-"))
-        self._made = 0
+        self._node_count = 0
         self._size = masters * (1 + replicas)
         self.nodes: list[Node] = []
 
@@ -226,7 +226,7 @@ class RedisClusterServers:
         """Starts a node that was killed. If a replica took over, the node becomes its replica."""
         node.start()
         if not node.wait_until_ready():
-            raise DeployError(node.describe_end())
+            raise DeployError(node.describe_exit())
 
     def add_master(self) -> Node:
         """Adds a new master without slots."""
@@ -279,7 +279,7 @@ class RedisClusterServers:
         return all(view == views[0] for view in views) and owners <= addresses <= set(views[0])
 
     def _form(self) -> None:
-        self.nodes = [self._make() for _ in range(self._size)]
+        self.nodes = [self._make_node() for _ in range(self._size)]
         self._start(self.nodes)
         self._manage(
             *("create", *(node.address for node in self.nodes)),
@@ -287,25 +287,25 @@ class RedisClusterServers:
         )
         self.wait_healthy()
 
-    def _make(self) -> Node:
-        self._made += 1
-        return Node(self._folder / str(self._made), self._options, self._security)
+    def _make_node(self) -> Node:
+        self._node_count += 1
+        return Node(self._folder / str(self._node_count), self._options, self._security)
 
     def _start(self, nodes: list[Node]) -> None:
         """Starts the nodes in parallel. A node whose port is taken is replaced in `nodes`."""
         for node in nodes:
             node.start()
         for index, node in enumerate(nodes):
-            for _ in range(_TRIES):
+            for _ in range(_MAX_START_ATTEMPTS):
                 if nodes[index].wait_until_ready():
                     break
-                nodes[index] = self._make()
+                nodes[index] = self._make_node()
                 nodes[index].start()
             else:
-                raise DeployError(node.describe_end())
+                raise DeployError(node.describe_exit())
 
     def _add(self, *options: str) -> Node:
-        new_nodes = [self._make()]
+        new_nodes = [self._make_node()]
         existing_address = self._any_running().address
         self._start(new_nodes)
         self.nodes += new_nodes
@@ -351,7 +351,7 @@ def _is_serving(node: Node) -> bool:
     replication: dict[str, Any] = node.run("INFO", "replication")
     return (
         information["cluster_state"] == "ok"
-        and int(information["cluster_slots_ok"]) == SLOTS
+        and int(information["cluster_slots_ok"]) == SLOT_COUNT
         and replication.get("master_link_status", "up") == "up"
     )
 

@@ -9,18 +9,20 @@ from pathlib import Path
 
 from deploy.services import install_log, programs, unpacking
 
-_PINNED = Path(__file__).with_name("clients")
+_PINS_DIR = Path(__file__).with_name("clients")
 _PIP = (sys.executable, "-m", "pip")
-_EXACTLY = ("--no-deps", "--require-hashes", "--requirement")
+_PINNED_OPTIONS = ("--no-deps", "--require-hashes", "--requirement")
 
 
 def download_from_pypi(name: str) -> None:
     """Downloads a client's source and tests into `source/`, and its dependencies into `lib/`."""
-    with unpacking.making(programs.get_folder(name)) as staging_dir:
-        dependencies, source = _PINNED / f"{name}-lib.txt", _PINNED / f"{name}.txt"
-        install_log.run(*_PIP, "install", "--target", staging_dir / "lib", *_EXACTLY, dependencies)
+    with unpacking.atomic_folder(programs.get_folder(name)) as staging_dir:
+        dependencies, source = _PINS_DIR / f"{name}-lib.txt", _PINS_DIR / f"{name}.txt"
         install_log.run(
-            *_PIP, "download", "--no-binary", name, "--dest", staging_dir, *_EXACTLY, source
+            *_PIP, "install", "--target", staging_dir / "lib", *_PINNED_OPTIONS, dependencies
+        )
+        install_log.run(
+            *_PIP, "download", "--no-binary", name, "--dest", staging_dir, *_PINNED_OPTIONS, source
         )
         [file] = staging_dir.glob(f"{name}-*.tar.gz")
         with tarfile.open(file) as archive:
@@ -29,7 +31,7 @@ def download_from_pypi(name: str) -> None:
 
 
 def download_from_npm(package: str) -> None:
-    with unpacking.making(programs.get_folder(package)) as staging_dir:
+    with unpacking.atomic_folder(programs.get_folder(package)) as staging_dir:
         for name in ("package.json", "package-lock.json"):
-            shutil.copy(_PINNED / package / name, staging_dir)
+            shutil.copy(_PINS_DIR / package / name, staging_dir)
         install_log.run(programs.get("npm"), "ci", "--ignore-scripts", "--prefix", staging_dir)

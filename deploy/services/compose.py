@@ -50,7 +50,7 @@ class Compose:
         """Stops the named containers, or all by default. Keeps them and their data."""
         self._run("stop", *services)
 
-    def show_status(self) -> None:
+    def print_status(self) -> None:
         self._run("ps", "--all")
         if self.list_running() != self._list("config", "--services"):
             raise DeployError("not all containers are running")

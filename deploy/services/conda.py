@@ -31,6 +31,6 @@ def download_program(download: str, *, package: str, program: str) -> None:
     with TemporaryDirectory(prefix="microblog-conda-") as temporary:
         prefix = Path(temporary, "environment")
         create(prefix, package)
-        with unpacking.making(programs.get_folder(download)) as folder:
+        with unpacking.atomic_folder(programs.get_folder(download)) as folder:
             (folder / "bin").mkdir()
             shutil.copy(prefix / "bin" / program, folder / "bin" / name)

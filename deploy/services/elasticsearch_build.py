@@ -8,7 +8,7 @@ from tempfile import TemporaryDirectory
 from deploy.services import programs
 from deploy.services.install_log import run
 from deploy.services.programs import ELASTICSEARCH_SOURCES as SOURCES
-from deploy.services.unpacking import making
+from deploy.services.unpacking import atomic_folder
 
 TOOLS = ("javac", "mvn")
 
@@ -17,7 +17,7 @@ def build() -> None:
     """Arranges the jars as the distribution does, and compiles the launcher and the plugin."""
     jdk, mvn = programs.get("javac").parents[1], programs.get("mvn")
     with (
-        making(programs.get_elasticsearch_home()) as staging_dir,
+        atomic_folder(programs.get_elasticsearch_home()) as staging_dir,
         TemporaryDirectory() as temporary,
     ):
         modules = shutil.ignore_patterns("token-filters", "transport-netty4")

@@ -63,17 +63,19 @@ class Step:
     run: Callable[[], None]
 
 
-def can_have(name: str) -> bool:
+def is_obtainable(name: str) -> bool:
     """Returns whether the program is there, or `install` can try to get it."""
     if programs.find(name) is not None:
         return True
     if name == "elasticsearch":
-        return all(map(can_have, elasticsearch_build.TOOLS))
+        return all(map(is_obtainable, elasticsearch_build.TOOLS))
     if name in programs.CLIENTS:
         return name in programs.FROM_PYPI or programs.find("npm") is not None
-    if programs.DOWNLOAD_OF.get(name) in programs.FROM_CONDA:
+    if programs.DOWNLOAD_BY_PROGRAM.get(name) in programs.FROM_CONDA:
         return conda.find_installer() is not None
-    return name in programs.DOWNLOAD_OF and packages.is_offered(programs.DOWNLOAD_OF[name])
+    return name in programs.DOWNLOAD_BY_PROGRAM and packages.is_offered(
+        programs.DOWNLOAD_BY_PROGRAM[name]
+    )
 
 
 def install(names: Sequence[str], other_steps: Iterable[Step] = ()) -> dict[str, str]:
@@ -85,14 +87,14 @@ def install(names: Sequence[str], other_steps: Iterable[Step] = ()) -> dict[str,
     other_steps = list(other_steps)
     with TemporaryDirectory(prefix="microblog-apt-") as folder:
         steps = [*other_steps, *_plan(names, packages.Apt(Path(folder)))]
-        if steps and not _is_agreed(steps):
+        if steps and not _confirm(steps):
             failures = {step.name: "you declined the download" for step in steps}
         else:
             failures = _run(steps)
     problems = {}
     for name in names:
         if programs.find(name) is None:
-            step = programs.DOWNLOAD_OF.get(name, name)
+            step = programs.DOWNLOAD_BY_PROGRAM.get(name, name)
             failure = failures.get(step)
             problems[name] = f"{step}: {failure}" if failure else programs.describe_missing(name)
     for step in (other.name for other in other_steps if other.name in failures):
@@ -117,7 +119,7 @@ def _plan(names: Sequence[str], apt: packages.Apt) -> list[Step]:
         else:
             unpacking.unpack(name, apt.fetch(name))
 
-    missing = [name for name in names if programs.find(name) is None and can_have(name)]
+    missing = [name for name in names if programs.find(name) is None and is_obtainable(name)]
     builds = []
     if "elasticsearch" in missing:
         missing += [tool for tool in elasticsearch_build.TOOLS if programs.find(tool) is None]
@@ -132,7 +134,7 @@ def _plan(names: Sequence[str], apt: packages.Apt) -> list[Step]:
     ] + builds
 
 
-def _is_agreed(steps: Sequence[Step]) -> bool:
+def _confirm(steps: Sequence[Step]) -> bool:
     print("These programs are missing and will be downloaded:")
     for step in steps:
         print(f"  {step.name:<20} {step.megabytes:>5} MB  into {step.place}")

@@ -16,7 +16,7 @@ BASE_ENVIRONMENT = {
 }
 
 
-def keep_rabbitmq_in(folder: Path, erlang_options: str = "") -> dict[str, str]:
+def make_rabbitmq_environment(folder: Path, erlang_options: str = "") -> dict[str, str]:
     """Returns the variables with which RabbitMQ reads and writes none of the system's files."""
     return {
         "HOME": str(folder),  # for the Erlang cookie

@@ -17,7 +17,13 @@ from deploy.local.recorded import Process, find_recorded, spawn
 from deploy.services import installation, programs
 from deploy.services.compose import Compose, is_docker_available
 from deploy.services.launching import BASE_ENVIRONMENT
-from deploy.services.needs import FURTHER, OF_LONG_TESTS, OF_SERVERS, SERVICES, Service
+from deploy.services.needs import (
+    EXTRA_PROGRAMS,
+    LONG_TEST_PROGRAMS,
+    SERVER_PROGRAMS,
+    SERVICES,
+    Service,
+)
 from deploy.services.servers import Server, list_servers
 
 CLONE = Path(__file__).resolve().parents[2]
@@ -50,7 +56,7 @@ def _locked() -> Iterator[None]:
 
 
 @contextmanager
-def _undoing() -> Iterator[ExitStack]:
+def _cleanup_stack() -> Iterator[ExitStack]:
     """Yields an ExitStack whose callbacks cannot be interrupted."""
     undo = ExitStack()
     try:
@@ -61,14 +67,14 @@ def _undoing() -> Iterator[ExitStack]:
 
 
 @contextmanager
-def running(extra_programs: Sequence[str] = FURTHER) -> Iterator[None]:
+def running(extra_programs: Sequence[str] = EXTRA_PROGRAMS) -> Iterator[None]:
     """Runs the servers during the block, and afterwards stops those that it started.
 
     Skips each server whose variable points elsewhere. Also installs `extra_programs`.
     Raises ServersUnavailable if the servers are unavailable.
     """
     services = [service for service in SERVICES if not service.is_replaced]
-    with _undoing() as undo:
+    with _cleanup_stack() as undo:
         with _locked():
             required = extra_programs if programs.is_ci() else ()
             _start(services, undo, required=required, optional=extra_programs, is_brief=True)
@@ -88,20 +94,21 @@ def is_started_here(port: int) -> bool:
 def start() -> None:
     """Starts the servers, except any whose port is taken and whose variable points elsewhere."""
     services = [s for s in SERVICES if not (s.is_replaced and ports.is_taken(s.port))]
-    with _locked(), _undoing() as undo:
-        _start(services, undo, optional=FURTHER)
+    with _locked(), _cleanup_stack() as undo:
+        _start(services, undo, optional=EXTRA_PROGRAMS)
         undo.pop_all()
 
 
 def start_with(required: Sequence[str]) -> None:
     """Starts all four servers, and gets these programs in place of those of the tests."""
-    with _locked(), _undoing() as undo:
+    with _locked(), _cleanup_stack() as undo:
         _start(SERVICES, undo, required=required)
         undo.pop_all()
 
 
 def install(
-    required: Sequence[str] = OF_SERVERS, optional: Sequence[str] = (*FURTHER, *OF_LONG_TESTS)
+    required: Sequence[str] = SERVER_PROGRAMS,
+    optional: Sequence[str] = (*EXTRA_PROGRAMS, *LONG_TEST_PROGRAMS),
 ) -> None:
     """Installs programs. By default these are all that tests start, including the servers."""
     with _locked():
@@ -129,7 +136,7 @@ def _start(
         server_requirements = [name for service in services for name in service.programs]
         names = [*server_requirements, *required, *optional]
         if missing_names := [
-            name for name in server_requirements if not installation.can_have(name)
+            name for name in server_requirements if not installation.is_obtainable(name)
         ]:
             raise _explain_unavailable(f"no Docker, no apt, and no {', '.join(missing_names)}")
         _refuse_taken_ports([s for s in _list_servers(services) if _find(s) is None])
@@ -267,7 +274,7 @@ def _stop(servers: list[Server]) -> None:
 @_locked()
 def status() -> None:
     if DOCKER_MARKER.exists():
-        CONTAINERS.show_status()
+        CONTAINERS.print_status()
         return
     servers = [server for server in _list_servers(SERVICES) if not server.is_helper]
     down = []

@@ -6,7 +6,7 @@ import os
 from dataclasses import dataclass
 
 from deploy.local import ports
-from deploy.services.servers import OF_TESTS
+from deploy.services.servers import TEST_PORTS
 
 
 @dataclass(frozen=True)
@@ -33,21 +33,21 @@ class Service:
 
 
 SERVICES = (
-    Service("postgres", "DATABASE_URL", OF_TESTS.postgres, ("postgres",), 450),
-    Service("redis", "REDIS_URL", OF_TESTS.redis, ("redis-server",), 120),
-    Service("rabbitmq", "RABBITMQ_URL", OF_TESTS.rabbitmq, ("rabbitmq-server", "epmd"), 250),
+    Service("postgres", "DATABASE_URL", TEST_PORTS.postgres, ("postgres",), 450),
+    Service("redis", "REDIS_URL", TEST_PORTS.redis, ("redis-server",), 120),
+    Service("rabbitmq", "RABBITMQ_URL", TEST_PORTS.rabbitmq, ("rabbitmq-server", "epmd"), 250),
     Service(
         "elasticsearch",
         "ELASTICSEARCH_URL",
-        OF_TESTS.elasticsearch,
+        TEST_PORTS.elasticsearch,
         ("java", "elasticsearch"),
         1450,
     ),
 )
-OF_SERVERS = tuple(name for service in SERVICES for name in service.programs)
+SERVER_PROGRAMS = tuple(name for service in SERVICES for name in service.programs)
 # Tests start these programs themselves, including a PostgreSQL and a Redis that they may damage.
-FURTHER = (
+EXTRA_PROGRAMS = (
     *("postgres", "redis-server", "redis-cli", "haproxy", "caddy", "pgbouncer"),
     *("promtool", "chromium", "fonts", "curl", "openssl", "ps"),
 )
-OF_LONG_TESTS = ("new-caddy", "nginx", "systemd-analyze", "weed", "whole-chromium")
+LONG_TEST_PROGRAMS = ("new-caddy", "nginx", "systemd-analyze", "weed", "whole-chromium")

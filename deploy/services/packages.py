@@ -40,7 +40,7 @@ _CHOICES = {
     "patroni": ["python3-etcd python3-psycopg2 python3-psutil python3-dateutil python3-yaml"],
 }
 # The C library must be that of the system's loader, and Maven runs on the JDK that was found.
-_LEFT_OUT = re.compile(r"libc6|openjdk-.*")
+_EXCLUDED_PATTERN = re.compile(r"libc6|openjdk-.*")
 
 # The system's hooks would refresh or clean the system's own caches.
 _CONFIGURATION = """\
@@ -97,7 +97,9 @@ class Apt:
                 if download == "promtool":  # only Prometheus's web pages need the dependencies
                     return choice
                 dependencies = re.findall(r"^Inst (\S+)", plan, re.MULTILINE)
-                return sorted({*choice, *(n for n in dependencies if not _LEFT_OUT.fullmatch(n))})
+                return sorted(
+                    {*choice, *(n for n in dependencies if not _EXCLUDED_PATTERN.fullmatch(n))}
+                )
         raise DeployError(f"apt finds no package, or has no network: see {install_log.LOG}")
 
     def _run(self, *arguments: str, folder: Path | None = None) -> str:

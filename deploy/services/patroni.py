@@ -12,21 +12,21 @@ from pathlib import Path
 
 from deploy.services import install_log, programs, unpacking
 
-_PINNED = Path(__file__).with_name("patroni.txt")
-_PACKAGES = "root/usr/lib/python3/dist-packages"
+_PINS_FILE = Path(__file__).with_name("patroni.txt")
+_PACKAGES_DIR = "root/usr/lib/python3/dist-packages"
 
 
 def download(libraries: Iterable[Path]) -> None:
     """Installs Patroni for the system's Python, since PostgreSQL's user can't read a clone's."""
     folder = programs.get_folder("patroni")
-    with unpacking.making(folder) as staging_dir:
+    with unpacking.atomic_folder(folder) as staging_dir:
         for package in libraries:
             install_log.run("dpkg-deb", "--extract", package, staging_dir / "root")
         install_log.run(
             *(sys.executable, "-m", "pip", "install", "--no-deps", "--require-hashes"),
-            *("--requirement", _PINNED, "--target", staging_dir / _PACKAGES),
+            *("--requirement", _PINS_FILE, "--target", staging_dir / _PACKAGES_DIR),
         )
-        path = shlex.quote(str(folder / _PACKAGES))
+        path = shlex.quote(str(folder / _PACKAGES_DIR))
         (staging_dir / "bin").mkdir()
         wrapper = staging_dir / "bin/patroni"
         wrapper.write_text(f'#!/bin/sh\nPYTHONPATH={path} exec /usr/bin/python3 -m patroni "$@"\n')

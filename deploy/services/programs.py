@@ -59,7 +59,7 @@ FROM_NPM = ("megalodon", "http_ece")
 FROM_PYPI = ("toot", "mastodon_py")
 CLIENTS = (*FROM_PYPI, *FROM_NPM)
 FROM_CONDA = ("seaweedfs", "rabbitmq4", "new-caddy")
-DOWNLOAD_OF = {name: download for download, names in DOWNLOADS.items() for name in names}
+DOWNLOAD_BY_PROGRAM = {name: download for download, names in DOWNLOADS.items() for name in names}
 
 _ONLY_FOR_HOSTS = ("ip", "nft", "etcd")
 _SYSTEM_FOLDERS = ("/usr/local/sbin", "/usr/sbin")  # not on an ordinary user's PATH in Debian
@@ -71,8 +71,8 @@ def find(name: str) -> Path | None:
     For `elasticsearch` and CLIENTS the path is a folder, and for `fonts` it is a FONTCONFIG_FILE.
     """
     path = _FINDERS.get(name, _find_on_path)(name)
-    if path is None and name in DOWNLOAD_OF:
-        return _first([get_folder(DOWNLOAD_OF[name]) / "bin" / name])
+    if path is None and name in DOWNLOAD_BY_PROGRAM:
+        return _first_existing([get_folder(DOWNLOAD_BY_PROGRAM[name]) / "bin" / name])
     return path
 
 
@@ -96,7 +96,7 @@ def describe_missing(name: str) -> str:
         return f"weed is missing: put SeaweedFS on PATH, or install micromamba and run {command}"
     if name == "new-caddy":
         return f"a current Caddy is missing: install micromamba and run {command}"
-    if DOWNLOAD_OF.get(name) == "rabbitmq4":
+    if DOWNLOAD_BY_PROGRAM.get(name) == "rabbitmq4":
         return "RabbitMQ 4 is missing: install micromamba, with which `make hosts` downloads it"
     if name == "patroni":
         return "patroni is missing: `make hosts` downloads it"
@@ -105,7 +105,7 @@ def describe_missing(name: str) -> str:
         return f"{name} is missing: `make test-clients` downloads it{needs}"
     if name in _ONLY_FOR_HOSTS:
         command = "`make hosts`"
-    download = f", or on Debian and Ubuntu run {command}" if name in DOWNLOAD_OF else ""
+    download = f", or on Debian and Ubuntu run {command}" if name in DOWNLOAD_BY_PROGRAM else ""
     if name == "fonts":
         return f"the fonts DejaVu and Noto Color Emoji are missing: install them{download}"
     return f"{name} is missing: install it on PATH{download}"
@@ -158,7 +158,7 @@ def get_elasticsearch_home() -> Path:
     return get_cache() / f"elasticsearch-8.11.0-{digest.hexdigest()[:12]}"
 
 
-def _first(paths: Iterable[Path | None]) -> Path | None:
+def _first_existing(paths: Iterable[Path | None]) -> Path | None:
     return next((path for path in paths if path is not None and os.path.exists(path)), None)
 
 
@@ -178,14 +178,14 @@ def _find_postgres_tool(name: str) -> Path | None:
     initdb = _find_on_path("initdb")
     folders = [initdb.resolve().parent] if initdb else []
     folders += _newest_first(Path("/usr/lib/postgresql"), "*/bin")
-    return _first(folder / name for folder in folders if (folder / "postgres").exists())
+    return _first_existing(folder / name for folder in folders if (folder / "postgres").exists())
 
 
 def _find_rabbitmq_tool(name: str) -> Path | None:
     path = _find_on_path(name)
     if path is None or path.parent.resolve() in (Path("/usr/sbin"), Path("/usr/bin")):
         # A distribution's script in these folders would switch to RabbitMQ's own user.
-        return _first([Path("/usr/lib/rabbitmq/bin") / name])
+        return _first_existing([Path("/usr/lib/rabbitmq/bin") / name])
     return path
 
 
@@ -194,7 +194,7 @@ def _find_jdk_tool(name: str) -> Path | None:
     homes = [Path(home) for home in (os.environ.get("JAVA_HOME"),) if home]
     homes += [javac.resolve().parent.parent for javac in (_find_on_path("javac"),) if javac]
     homes += sorted(Path("/usr/lib/jvm").glob("*"))
-    return _first(
+    return _first_existing(
         home / "bin" / name
         for home in homes
         if _read_jdk_version(home) in JDK_VERSIONS and (home / "bin/javac").exists()
@@ -226,7 +226,7 @@ def _find_chromium(name: str) -> Path | None:
         Path(f"/Applications/{app}.app/Contents/MacOS/{app}")
         for app in ("Chromium", "Google Chrome")
     ]
-    return _first(candidates)
+    return _first_existing(candidates)
 
 
 def _find_fonts(_: str) -> Path | None:
@@ -234,16 +234,16 @@ def _find_fonts(_: str) -> Path | None:
         return Path(os.devnull)  # macOS has fonts of its own, and no fontconfig
     fonts = Path("/usr/share/fonts")
     has_both = all(any(fonts.rglob(name)) for name in ("DejaVuSans.ttf", "Noto*Emoji*.ttf"))
-    return _first([Path("/etc/fonts/fonts.conf")]) if has_both else None
+    return _first_existing([Path("/etc/fonts/fonts.conf")]) if has_both else None
 
 
 _FINDERS: dict[str, Callable[[str], Path | None]] = {
     **dict.fromkeys(POSTGRES_TOOLS, _find_postgres_tool),
     **dict.fromkeys(("rabbitmq-server", "rabbitmqctl"), _find_rabbitmq_tool),
     **dict.fromkeys(DOWNLOADS["jdk"], _find_jdk_tool),
-    "elasticsearch": lambda _: _first([get_elasticsearch_home()]),
+    "elasticsearch": lambda _: _first_existing([get_elasticsearch_home()]),
     "patroni": lambda _: None,  # the system's version may be too old
-    **dict.fromkeys(CLIENTS, lambda name: _first([get_folder(name)])),
+    **dict.fromkeys(CLIENTS, lambda name: _first_existing([get_folder(name)])),
     **dict.fromkeys(BROWSERS, _find_chromium),
     "fonts": _find_fonts,
 }

@@ -20,7 +20,7 @@ def download() -> None:
     shutil.rmtree(prefix, ignore_errors=True)  # left by an interrupted download
     conda.create(prefix, "rabbitmq-server=4.2")
     erlang = shlex.quote(str(prefix / "lib/erlang/bin"))
-    with unpacking.making(folder / "bin") as staging_dir:
+    with unpacking.atomic_folder(folder / "bin") as staging_dir:
         for name, path in _PROGRAMS.items():
             program = shlex.quote(str(prefix / path))
             (staging_dir / name).write_text(f'#!/bin/sh\nPATH={erlang}:$PATH exec {program} "$@"\n')

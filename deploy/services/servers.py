@@ -27,7 +27,11 @@ from deploy.local import ports
 from deploy.local.errors import DeployError
 from deploy.local.recorded import is_zombie
 from deploy.services import programs
-from deploy.services.launching import BASE_ENVIRONMENT, keep_rabbitmq_in, make_elasticsearch_command
+from deploy.services.launching import (
+    BASE_ENVIRONMENT,
+    make_elasticsearch_command,
+    make_rabbitmq_environment,
+)
 
 
 @dataclass(frozen=True)
@@ -44,7 +48,7 @@ class Ports:
     elasticsearch_transport: int = 9301
 
 
-OF_TESTS = Ports()
+TEST_PORTS = Ports()
 
 USER = PASSWORD = "test"
 DATABASE = "test_db"
@@ -66,18 +70,18 @@ class Server:
 
 
 def list_servers(
-    data: Path, *, clone: Path, at: Ports = OF_TESTS, is_brief: bool = False
+    data: Path, *, clone: Path, server_ports: Ports = TEST_PORTS, is_brief: bool = False
 ) -> list[Server]:
     """Returns the servers in start order: the slowest first, but epmd before RabbitMQ.
 
     `is_brief` tunes them for one test run, not for a benchmark.
     """
     return [
-        _epmd(data, at),
-        _rabbitmq(data, at),
-        _elasticsearch(data, at, is_brief=is_brief),
-        _redis(data, at),
-        _postgres(data, at, clone=clone),
+        _epmd(data, server_ports),
+        _rabbitmq(data, server_ports),
+        _elasticsearch(data, server_ports, is_brief=is_brief),
+        _redis(data, server_ports),
+        _postgres(data, server_ports, clone=clone),
     ]
 
 
@@ -87,8 +91,14 @@ def _epmd(data: Path, server_ports: Ports) -> Server:
         name="epmd",
         ports=(server_ports.epmd,),
         prepare=lambda: _make_folder(folder),
-        command=lambda: [_get("epmd"), "-port", str(server_ports.epmd), "-address", ports.LOOPBACK],
-        is_ready=lambda: ports.accepts(server_ports.epmd),
+        command=lambda: [
+            _program_path("epmd"),
+            "-port",
+            str(server_ports.epmd),
+            "-address",
+            ports.LOOPBACK,
+        ],
+        is_ready=lambda: ports.accepts_connections(server_ports.epmd),
         folder=folder,
         is_helper=True,
     )
@@ -100,7 +110,7 @@ def _rabbitmq(data: Path, server_ports: Ports) -> Server:
     def prepare() -> None:
         # If epmd were not up, Erlang would start one that nothing stops.
         deadline = time.monotonic() + 5
-        while not ports.accepts(server_ports.epmd):
+        while not ports.accepts_connections(server_ports.epmd):
             if time.monotonic() > deadline:
                 raise DeployError(f"epmd does not start: see {data / 'log' / 'epmd.log'}")
             time.sleep(0.02)
@@ -118,7 +128,7 @@ def _rabbitmq(data: Path, server_ports: Ports) -> Server:
     def is_ready() -> bool:
         # One request checks three things: the API responds, `test` can log in, AMQP listens.
         credentials = base64.b64encode(f"{USER}:{PASSWORD}".encode()).decode()
-        return _answers_ok(
+        return _responds_ok(
             server_ports.rabbitmq_management,
             f"/api/health/checks/port-listener/{server_ports.rabbitmq}",
             headers={"Authorization": f"Basic {credentials}"},
@@ -132,11 +142,11 @@ def _rabbitmq(data: Path, server_ports: Ports) -> Server:
             server_ports.rabbitmq_distribution,
         ),
         prepare=prepare,
-        command=lambda: [_get("rabbitmq-server")],
+        command=lambda: [_program_path("rabbitmq-server")],
         is_ready=is_ready,
         folder=folder,
         environment={
-            **keep_rabbitmq_in(folder, "-kernel inet_dist_use_interface {127,0,0,1}"),
+            **make_rabbitmq_environment(folder, "-kernel inet_dist_use_interface {127,0,0,1}"),
             "RABBITMQ_NODENAME": "microblog-test@localhost",
             "RABBITMQ_DIST_PORT": str(server_ports.rabbitmq_distribution),
             "ERL_EPMD_ADDRESS": ports.LOOPBACK,
@@ -167,7 +177,7 @@ def _elasticsearch(data: Path, server_ports: Ports, *, is_brief: bool) -> Server
         command=lambda: make_elasticsearch_command(
             folder, settings, megabytes=512, is_brief=is_brief
         ),
-        is_ready=lambda: _answers_ok(
+        is_ready=lambda: _responds_ok(
             server_ports.elasticsearch, "/_cluster/health?wait_for_status=yellow&timeout=1s"
         ),
         folder=folder,
@@ -198,7 +208,7 @@ def _redis(data: Path, server_ports: Ports) -> Server:
         ports=(server_ports.redis,),
         prepare=lambda: _make_folder(folder),
         command=lambda: [
-            _get("redis-server"),
+            _program_path("redis-server"),
             *(word for option in options.items() for word in option),
         ],
         is_ready=is_ready,
@@ -217,7 +227,9 @@ def _postgres(data: Path, server_ports: Ports, *, clone: Path) -> Server:
 
     def cluster() -> Path:
         """Returns this version's data folder. PostgreSQL can't read another version's files."""
-        version = subprocess.check_output([_get("postgres"), "-V"], env=BASE_ENVIRONMENT, text=True)
+        version = subprocess.check_output(
+            [_program_path("postgres"), "-V"], env=BASE_ENVIRONMENT, text=True
+        )
         return folder / f"data-{re.findall('[0-9]+', version)[0]}"
 
     def prepare() -> None:
@@ -236,10 +248,18 @@ def _postgres(data: Path, server_ports: Ports, *, clone: Path) -> Server:
         password.write_text(PASSWORD)
         password.chmod(0o644)
         # `test` owns the cluster and so is a superuser, like POSTGRES_USER in the official image.
-        initdb = [_get("initdb"), "-D", str(unfinished), "-U", USER, "--pwfile", str(password)]
+        initdb = [
+            _program_path("initdb"),
+            "-D",
+            str(unfinished),
+            "-U",
+            USER,
+            "--pwfile",
+            str(password),
+        ]
         # The password is no secret. With SCRAM, hashing it would cost more than most connections.
         run([*initdb, "--auth=md5", "--encoding=UTF8", "--no-sync"])
-        single = [_get("postgres"), "--single", "-D", str(unfinished), "postgres"]
+        single = [_program_path("postgres"), "--single", "-D", str(unfinished), "postgres"]
         run(single, f"CREATE DATABASE {DATABASE}\n")
         unfinished.rename(cluster())
 
@@ -272,7 +292,7 @@ def _postgres(data: Path, server_ports: Ports, *, clone: Path) -> Server:
     def is_ready() -> bool:
         url = f"postgresql://{USER}:{PASSWORD}@{ports.LOOPBACK}:{server_ports.postgres}/{DATABASE}"
         result = subprocess.run(
-            [_get("psql"), "-qtA", "-c", "select 1", f"{url}?connect_timeout=2"],
+            [_program_path("psql"), "-qtA", "-c", "select 1", f"{url}?connect_timeout=2"],
             cwd="/",
             env=BASE_ENVIRONMENT,
             stdin=subprocess.DEVNULL,
@@ -295,7 +315,7 @@ def _postgres(data: Path, server_ports: Ports, *, clone: Path) -> Server:
         ports=(server_ports.postgres,),
         prepare=prepare,
         command=lambda: [
-            *(_get("postgres"), "-D", str(cluster())),
+            *(_program_path("postgres"), "-D", str(cluster())),
             *(word for name, value in options.items() for word in ("-c", f"{name}={value}")),
         ],
         is_ready=is_ready,
@@ -306,7 +326,7 @@ def _postgres(data: Path, server_ports: Ports, *, clone: Path) -> Server:
     )
 
 
-def _get(program: str) -> str:
+def _program_path(program: str) -> str:
     return str(programs.get(program))
 
 
@@ -343,7 +363,7 @@ def _is_reachable_by_all(folder: Path) -> bool:
     return all(step.stat().st_mode & 0o001 for step in (folder, *folder.parents) if step.exists())
 
 
-def _answers_ok(port: int, path: str, *, headers: dict[str, str] | None = None) -> bool:
+def _responds_ok(port: int, path: str, *, headers: dict[str, str] | None = None) -> bool:
     # urllib would send even loopback requests through a proxy named in the environment.
     connection = http.client.HTTPConnection(ports.LOOPBACK, port, timeout=2)
     try:

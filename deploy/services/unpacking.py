@@ -30,7 +30,7 @@ _FILE_NAMES = {"chromium": "chromium-headless-shell", "whole-chromium": "chromiu
 
 
 @contextmanager
-def making(folder: Path) -> Iterator[Path]:
+def atomic_folder(folder: Path) -> Iterator[Path]:
     """Yields an empty staging folder, and then renames it to `folder` atomically."""
     umask = os.umask(0o022)  # PostgreSQL's user must be able to read it
     try:
@@ -50,7 +50,7 @@ def making(folder: Path) -> Iterator[Path]:
 
 def unpack(download: str, packages: Iterable[Path]) -> None:
     folder = programs.get_folder(download)
-    with making(folder) as staging_dir:
+    with atomic_folder(folder) as staging_dir:
         root = staging_dir / "root"
         for package in packages:
             install_log.run("dpkg-deb", "--extract", package, root)
@@ -62,7 +62,7 @@ def unpack(download: str, packages: Iterable[Path]) -> None:
 
         (staging_dir / "bin").mkdir()
         for name in programs.DOWNLOADS[download]:
-            write = _configure_fonts if name == "fonts" else _wrap
+            write = _configure_fonts if name == "fonts" else _write_wrapper
             write(staging_dir / "bin" / name, root, final_root=folder / "root")
 
 
@@ -83,7 +83,7 @@ def _relocate(root: Path) -> None:
         link.symlink_to(os.path.relpath(unpacked, link.parent) if is_unpacked else target)
 
 
-def _wrap(wrapper: Path, root: Path, *, final_root: Path) -> None:
+def _write_wrapper(wrapper: Path, root: Path, *, final_root: Path) -> None:
     def find(*patterns: str) -> list[Path]:
         paths = (path for pattern in patterns for path in sorted(root.glob(pattern)))
         return [final_root / path.relative_to(root) for path in paths]

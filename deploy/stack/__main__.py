@@ -33,7 +33,7 @@ def main() -> int:
         if options.command == "start":
             stack.start(
                 topology=options.topology,
-                chosen=choose_ports(options.port, options.grpc_port),
+                stack_ports=choose_ports(options.port, options.grpc_port),
                 has_rate_limits=not options.no_rate_limits,
                 has_background=not options.no_workers,
                 has_demo=not options.no_demo,
@@ -47,7 +47,7 @@ def main() -> int:
             {
                 "stop": stack.stop,
                 "status": stack.status,
-                "logs": stack.show_logs,
+                "logs": stack.follow_logs,
                 "forget": stack.forget,
             }[options.command]()
     except FAILURES as error:

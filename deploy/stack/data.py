@@ -14,7 +14,7 @@ from deploy.local import ports
 from deploy.local.errors import DeployError
 from deploy.local.rabbitmq_management import manage
 from deploy.services import servers
-from deploy.stack.environment import RABBITMQ, SERVERS, redis_url
+from deploy.stack.environment import RABBITMQ_URL, SERVER_PORTS, redis_url
 from deploy.stack.topology import TOPOLOGIES, name_databases
 
 
@@ -25,7 +25,7 @@ def create(stack: str, databases: Collection[str]) -> None:
         existing = {name for (name,) in cursor.fetchall()}
         for name in sorted(set(databases) - existing):
             cursor.execute(f'CREATE DATABASE "{name}"')
-    _ask_rabbitmq("PUT", f"vhosts/{stack}")
+    _call_rabbitmq("PUT", f"vhosts/{stack}")
 
 
 def drop(stack: str, redis_db: int) -> None:
@@ -36,14 +36,14 @@ def drop(stack: str, redis_db: int) -> None:
     with _postgres() as cursor:
         for name in sorted(databases):
             cursor.execute(f'DROP DATABASE IF EXISTS "{name}" WITH (FORCE)')
-    _ask_rabbitmq("DELETE", f"vhosts/{stack}")
+    _call_rabbitmq("DELETE", f"vhosts/{stack}")
     index = f"{stack}-tweets"
-    indexes_json = _ask_elasticsearch(
+    indexes_json = _call_elasticsearch(
         "GET", f"/{index},{index}-*?allow_no_indices=true&ignore_unavailable=true"
     )
     for index_name in json.loads(indexes_json):
-        _ask_elasticsearch("DELETE", f"/{index_name}")
-    _ask_elasticsearch("DELETE", f"/_index_template/{index}")
+        _call_elasticsearch("DELETE", f"/{index_name}")
+    _call_elasticsearch("DELETE", f"/_index_template/{index}")
     with redis.Redis.from_url(redis_url(redis_db)) as client:
         client.flushdb()
 
@@ -53,7 +53,7 @@ def _postgres() -> Iterator[psycopg2.extensions.cursor]:
     try:
         connection = psycopg2.connect(
             host=ports.LOOPBACK,
-            port=SERVERS.postgres,
+            port=SERVER_PORTS.postgres,
             user=servers.USER,
             password=servers.PASSWORD,
             dbname=servers.DATABASE,
@@ -65,15 +65,15 @@ def _postgres() -> Iterator[psycopg2.extensions.cursor]:
         yield cursor
 
 
-def _ask_rabbitmq(method: str, path: str) -> None:
-    with _explained("RabbitMQ"):
-        manage(RABBITMQ, method, path)
+def _call_rabbitmq(method: str, path: str) -> None:
+    with _explain_errors("RabbitMQ"):
+        manage(RABBITMQ_URL, method, path)
 
 
-def _ask_elasticsearch(method: str, path: str) -> bytes:
+def _call_elasticsearch(method: str, path: str) -> bytes:
     """Deleting something that is missing is not an error."""
-    url = f"http://{ports.LOOPBACK}:{SERVERS.elasticsearch}{path}"
-    with _explained("Elasticsearch"):
+    url = f"http://{ports.LOOPBACK}:{SERVER_PORTS.elasticsearch}{path}"
+    with _explain_errors("Elasticsearch"):
         response = httpx.request(method, url, timeout=30, trust_env=False)
         if (method, response.status_code) != ("DELETE", httpx.codes.NOT_FOUND):
             response.raise_for_status()
@@ -81,7 +81,7 @@ def _ask_elasticsearch(method: str, path: str) -> bytes:
 
 
 @contextmanager
-def _explained(server: str) -> Iterator[None]:
+def _explain_errors(server: str) -> Iterator[None]:
     try:
         yield
     except httpx.HTTPError as error:

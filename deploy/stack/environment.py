@@ -16,10 +16,10 @@ from deploy.services import servers
 from deploy.stack.topology import grpc_target, name_databases
 from twitter_project.settings.local_keys import keys
 
-SERVERS = servers.OF_TESTS
-RABBITMQ = f"amqp://{servers.USER}:{servers.PASSWORD}@{ports.LOOPBACK}:{SERVERS.rabbitmq}"
+SERVER_PORTS = servers.TEST_PORTS
+RABBITMQ_URL = f"amqp://{servers.USER}:{servers.PASSWORD}@{ports.LOOPBACK}:{SERVER_PORTS.rabbitmq}"
 # A machine that is busy with other work needs longer deadlines.
-_INHERITED = ("DATABASE_DEADLINE_SECONDS", "GRPC_DEADLINE_SECONDS")
+_INHERITED_VARIABLES = ("DATABASE_DEADLINE_SECONDS", "GRPC_DEADLINE_SECONDS")
 
 
 @dataclass(frozen=True)
@@ -43,8 +43,8 @@ def make_environment(options: Options, stack_ports: dict[str, int]) -> dict[str,
         "ENV_FILE": "",  # this clone's `.env` may be that of a real site
         "DATA_DIR": str(options.folder),
         "REDIS_URL": redis_url(options.redis_db),
-        "RABBITMQ_URL": f"{RABBITMQ}/{options.name}",
-        "ELASTICSEARCH_URL": f"http://{host}:{SERVERS.elasticsearch}",
+        "RABBITMQ_URL": f"{RABBITMQ_URL}/{options.name}",
+        "ELASTICSEARCH_URL": f"http://{host}:{SERVER_PORTS.elasticsearch}",
         "ELASTICSEARCH_INDEX": f"{options.name}-tweets",
         "SECRET_KEY": secrets["secret_key"],
         "JWT_SIGNING_KEY": secrets["signing_key"],
@@ -58,7 +58,7 @@ def make_environment(options: Options, stack_ports: dict[str, int]) -> dict[str,
         "PROXY_HEADERS": "forwarded",
         "RATE_LIMITS": "true" if options.has_rate_limits else "false",
     }
-    environment |= {name: os.environ[name] for name in _INHERITED if name in os.environ}
+    environment |= {name: os.environ[name] for name in _INHERITED_VARIABLES if name in os.environ}
     if options.email_url:
         environment |= {"EMAIL_URL": options.email_url, "EMAIL_FROM": "microblog@localhost"}
     databases = name_databases(options.topology, options.name)
@@ -74,9 +74,9 @@ def make_environment(options: Options, stack_ports: dict[str, int]) -> dict[str,
 
 
 def database_url(name: str) -> str:
-    user, port = f"{servers.USER}:{servers.PASSWORD}", SERVERS.postgres
+    user, port = f"{servers.USER}:{servers.PASSWORD}", SERVER_PORTS.postgres
     return f"postgres://{user}@{ports.LOOPBACK}:{port}/{name}"
 
 
 def redis_url(database: int) -> str:
-    return f"redis://{ports.LOOPBACK}:{SERVERS.redis}/{database}"
+    return f"redis://{ports.LOOPBACK}:{SERVER_PORTS.redis}/{database}"

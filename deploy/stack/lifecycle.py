@@ -27,7 +27,7 @@ from deploy.stack.environment import Options, make_environment
 from deploy.stack.readiness import readiness_check
 from deploy.stack.supervision import Supervisor
 from deploy.stack.topology import (
-    PORTS_OF_KEPT,
+    PERSISTENT_PROGRAM_PORTS,
     Program,
     list_programs,
     name_databases,
@@ -38,7 +38,7 @@ STOP_SECONDS = 60
 # A gRPC client reconnects to a restarted server within 2 s; the other copy restarts only then.
 RECONNECT_SECONDS = 3.0
 # A rolling restart replaces this many kinds of program at the same time.
-KINDS_AT_A_TIME = 3
+MAX_PARALLEL_RESTARTS = 3
 
 
 class Stack:
@@ -54,7 +54,7 @@ class Stack:
         self,
         *,
         topology: str,
-        chosen: dict[str, int],
+        stack_ports: dict[str, int],
         has_rate_limits: bool,
         has_background: bool,
         has_demo: bool,
@@ -69,7 +69,7 @@ class Stack:
         write_record(os.getpid(), self.record)
         with ExitStack() as stack:
             stack.callback(self.record.unlink)
-            _refuse_taken_ports(chosen)
+            _refuse_taken_ports(stack_ports)
             required_programs = [
                 "haproxy",
                 "pgbouncer",
@@ -87,19 +87,19 @@ class Stack:
                 has_rate_limits=has_rate_limits,
                 email_url=email_url,
             )
-            direct_env = make_environment(options, chosen)
+            direct_env = make_environment(options, stack_ports)
             if on_cluster:
                 direct_env["REDIS_URL"] = stack.enter_context(RedisClusterServers()).url
             self._prepare(topology, direct_env, has_demo=has_demo)
-            pooled_env = pgbouncer.through_pgbouncer(direct_env, chosen["PGBOUNCER"])
-            pgbouncer.configure(self.folder, chosen["PGBOUNCER"])
-            self._keep_state(pooled_env, chosen)
+            pooled_env = pgbouncer.through_pgbouncer(direct_env, stack_ports["PGBOUNCER"])
+            pgbouncer.configure(self.folder, stack_ports["PGBOUNCER"])
+            self._save_state(pooled_env, stack_ports)
             programs = [
                 program
-                for program in list_programs(topology, chosen, str(self.folder))
+                for program in list_programs(topology, stack_ports, str(self.folder))
                 if has_background or not program.is_background
             ]
-            self._supervise(programs, direct_env, pooled_env, chosen)
+            self._supervise(programs, direct_env, pooled_env, stack_ports)
 
     def _prepare(self, topology: str, environment: dict[str, str], *, has_demo: bool) -> None:
         databases = set(name_databases(topology, self.name).values())
@@ -110,7 +110,7 @@ class Stack:
         if has_demo:
             _manage("seed_demo", environment, "--if-new", "--verbosity", "0")
 
-    def _keep_state(self, environment: dict[str, str], stack_ports: dict[str, int]) -> None:
+    def _save_state(self, environment: dict[str, str], stack_ports: dict[str, int]) -> None:
         """Saves the state for other commands. The file is private because it holds secrets."""
         self._state.touch(mode=0o600)
         self._state.write_text(json.dumps({"environment": environment, "ports": stack_ports}))
@@ -161,7 +161,7 @@ class Stack:
             print_line("it is not running")
             return
         while process := self._find():
-            _end(process)
+            _terminate(process)
         print_line("stopped")
 
     def restart(self, names: Sequence[str]) -> None:
@@ -171,7 +171,9 @@ class Stack:
         """
         self._require_running()
         all_names = sorted(self.supervisor.states())  # includes programs that fail to start
-        selected_names = names or [name for name in all_names if name not in PORTS_OF_KEPT]
+        selected_names = names or [
+            name for name in all_names if name not in PERSISTENT_PROGRAM_PORTS
+        ]
         if unknown := set(selected_names) - set(all_names):
             raise DeployError(f"no such program: {', '.join(sorted(unknown))}")
         kinds: dict[str, list[str]] = {}
@@ -179,7 +181,7 @@ class Stack:
             kinds.setdefault(name.rstrip("_0123456789"), []).append(name)
         servers = [group for kind, group in kinds.items() if kind.endswith("_grpc")]
         others = [group for kind, group in kinds.items() if not kind.endswith("_grpc")]
-        with ThreadPoolExecutor(KINDS_AT_A_TIME) as pool:
+        with ThreadPoolExecutor(MAX_PARALLEL_RESTARTS) as pool:
             try:
                 for wave in (servers, others):
                     for _ in pool.map(self._restart_each, wave):
@@ -224,7 +226,7 @@ class Stack:
         for name, state in self.supervisor.states().items():
             print_line(f"{name:<18} {state}")
 
-    def show_logs(self) -> None:
+    def follow_logs(self) -> None:
         logs = sorted(str(path) for path in self.supervisor.logs.glob("*.log"))
         if not logs:
             raise DeployError("there are no logs: start it with `make stack`")
@@ -245,7 +247,7 @@ class Stack:
             raise DeployError("it is not running: start it with `make stack`")
 
 
-def _end(process: Process) -> None:
+def _terminate(process: Process) -> None:
     process.send(signal.SIGTERM)
     try:
         wait_until(lambda: not process.is_alive(), STOP_SECONDS)

@@ -10,7 +10,7 @@ from deploy.services import servers
 
 POOL_SIZE = 5  # connections per database
 
-_POSTGRES = servers.OF_TESTS.postgres
+_POSTGRES_PORT = servers.TEST_PORTS.postgres
 
 
 def configure(folder: Path, port: int) -> None:
@@ -36,7 +36,7 @@ def configure(folder: Path, port: int) -> None:
     if os.geteuid() == 0:  # it refuses to run as root
         options["user"] = "nobody"
     settings = "\n".join(f"{name} = {value}" for name, value in options.items())
-    server = f"* = host={ports.LOOPBACK} port={_POSTGRES}"
+    server = f"* = host={ports.LOOPBACK} port={_POSTGRES_PORT}"
 
     users.touch(mode=0o600)
     users.write_text(f'"{servers.USER}" "{servers.PASSWORD}"\n')
@@ -46,7 +46,7 @@ def configure(folder: Path, port: int) -> None:
 def through_pgbouncer(environment: dict[str, str], port: int) -> dict[str, str]:
     """Returns the environment with PgBouncer's port in the database URLs."""
     return environment | {
-        name: url.replace(f":{_POSTGRES}/", f":{port}/")
+        name: url.replace(f":{_POSTGRES_PORT}/", f":{port}/")
         for name, url in environment.items()
         if name.endswith("DATABASE_URL")
     }

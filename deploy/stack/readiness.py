@@ -9,7 +9,7 @@ from contextlib import suppress
 
 from deploy.local import ports
 from deploy.local.probes import is_serving
-from deploy.stack.topology import PORTS_OF_KEPT
+from deploy.stack.topology import PERSISTENT_PROGRAM_PORTS
 
 
 def readiness_check(name: str, stack_ports: dict[str, int]) -> Callable[[], bool]:
@@ -20,8 +20,8 @@ def readiness_check(name: str, stack_ports: dict[str, int]) -> Callable[[], bool
         return lambda: _is_up(name, stack_ports["PROXY_ADMIN"])
     if "_grpc_" in name:
         return lambda: is_serving(f"{ports.LOOPBACK}:{stack_ports[name.upper()]}")
-    if name in PORTS_OF_KEPT:
-        return lambda: ports.accepts(stack_ports[PORTS_OF_KEPT[name]])
+    if name in PERSISTENT_PROGRAM_PORTS:
+        return lambda: ports.accepts_connections(stack_ports[PERSISTENT_PROGRAM_PORTS[name]])
     return lambda: True
 
 

@@ -30,10 +30,10 @@ from deploy.stack.topology import PGBOUNCER, Program
 # A web process drains for 2 s and a gRPC server gives calls 10 s.
 _STOP_SECONDS = 25
 _STARTED_SECONDS = 10
-_LONGEST_SOCKET_PATH = 107
+_MAX_SOCKET_PATH_LENGTH = 107
 
 # supervisord stops the groups one after the other, the highest priority first.
-_GROUPS = {"database": 1, "system": 2}
+_GROUP_PRIORITIES = {"database": 1, "system": 2}
 
 
 class Supervisor:
@@ -73,7 +73,7 @@ class Supervisor:
         options: Sequence[str] = (),
     ) -> subprocess.Popen[bytes]:
         # supervisord first binds the path with its pid at the end.
-        if len(os.fsencode(f"{self._socket}.{os.getpid()}")) > _LONGEST_SOCKET_PATH:
+        if len(os.fsencode(f"{self._socket}.{os.getpid()}")) > _MAX_SOCKET_PATH_LENGTH:
             raise DeployError(f"{self._socket} is too long for a socket: use a shorter path")
         self.logs.mkdir(exist_ok=True)
         self._write_programs(programs, environments)
@@ -131,7 +131,7 @@ class Supervisor:
         config["rpcinterface:supervisor"] = {
             "supervisor.rpcinterface_factory": "supervisor.rpcinterface:make_main_rpcinterface"
         }
-        for group, priority in _GROUPS.items():
+        for group, priority in _GROUP_PRIORITIES.items():
             if members := [name for name in names if _group_of(name) == group]:
                 config[f"group:{group}"] = {
                     "programs": ",".join(members),

@@ -12,23 +12,23 @@ from deploy.services import programs
 
 SERVICES = ("accounts", "tweets", "feed", "search", "notifications", "media")
 # These run in the processes of notifications and of media.
-_GUESTS = ("moderation", "archives")
+_HOSTED_SERVICES = ("moderation", "archives")
 TOPOLOGIES = ("one", "services", "databases")
 
 PGBOUNCER = "pgbouncer"
 # A rolling restart leaves these running. The values are the names of their ports.
-PORTS_OF_KEPT = {"proxy": "PORT", PGBOUNCER: "PGBOUNCER"}
+PERSISTENT_PROGRAM_PORTS = {"proxy": "PORT", PGBOUNCER: "PGBOUNCER"}
 
 # The gRPC servers by the name of their programs: the services that they serve, and their offset
 # from the first gRPC port.
-_GRPC = {
+_GRPC_SERVERS = {
     "accounts": (["accounts"], 0),
     "tweets": (["tweets"], 1),
     "notifications": (["notifications", "media"], 2),
     "feed": (["feed", "search"], 3),
 }
 _COPIES = (1, 2)
-_DRAIN = ("--drain", "2")
+_DRAIN_OPTIONS = ("--drain", "2")
 _WEB_PORTS = [
     f"{program}_{copy}"
     for program in (
@@ -70,7 +70,7 @@ def choose_ports(first: int, first_grpc: int) -> dict[str, int]:
     ports = {"PORT": first, "PROXY_ADMIN": first + 100, "PGBOUNCER": first + 99}
     ports |= {name: first + 101 + index for index, name in enumerate(_WEB_PORTS)}
     for copy in _COPIES:
-        for name, (_, offset) in _GRPC.items():
+        for name, (_, offset) in _GRPC_SERVERS.items():
             ports[f"{name.upper()}_GRPC_{copy}"] = first_grpc + 10 * (copy - 1) + offset
     return ports
 
@@ -80,13 +80,13 @@ def name_databases(topology: str, stack: str) -> dict[str, str]:
     is_per_service = topology == "databases"
     return {
         service: f"{stack}_{service}" if is_per_service else stack
-        for service in (*SERVICES, *_GUESTS)
+        for service in (*SERVICES, *_HOSTED_SERVICES)
     }
 
 
 def list_programs(topology: str, ports: dict[str, int], folder: str) -> list[Program]:
     is_split = topology != "one"
-    web_servers = _split_webs(ports) if is_split else _whole_webs(ports)
+    web_servers = _split_web_servers(ports) if is_split else _combined_web_servers(ports)
     return [
         Program("proxy", _haproxy("services" if is_split else "one")),
         Program(PGBOUNCER, [str(programs.get("pgbouncer")), f"{folder}/pgbouncer.ini"]),
@@ -94,7 +94,7 @@ def list_programs(topology: str, ports: dict[str, int], folder: str) -> list[Pro
         *_live_servers(ports),
         *_media_servers(ports),
         *_grpc_servers(ports, is_split=is_split),
-        *_background(is_split=is_split),
+        *_background_programs(is_split=is_split),
     ]
 
 
@@ -104,22 +104,26 @@ def _haproxy(layout: str) -> list[str]:
     return [str(programs.get("haproxy")), "-W", "-db", *options]
 
 
-def _whole_webs(ports: dict[str, int]) -> Iterator[Program]:
+def _combined_web_servers(ports: dict[str, int]) -> Iterator[Program]:
     """Yields two web processes that each serve all services."""
     for copy in _COPIES:
-        yield Program(f"web_{copy}", _manage("serve", "--port", str(ports[f"WEB_{copy}"]), *_DRAIN))
+        yield Program(
+            f"web_{copy}", _manage("serve", "--port", str(ports[f"WEB_{copy}"]), *_DRAIN_OPTIONS)
+        )
 
 
 def _live_servers(ports: dict[str, int]) -> Iterator[Program]:
     for copy in _COPIES:
-        command = _manage("run_live_server", "--port", str(ports[f"LIVE_{copy}"]), *_DRAIN)
+        command = _manage("run_live_server", "--port", str(ports[f"LIVE_{copy}"]), *_DRAIN_OPTIONS)
         yield Program(f"live_{copy}", command, {"SERVICES": "live"})
 
 
 def _media_servers(ports: dict[str, int]) -> Iterator[Program]:
     """Yields the media servers. They also handle the pages' upload forms, without an RPC."""
     for copy in _COPIES:
-        command = _manage("run_media_server", "--port", str(ports[f"WEB_MEDIA_{copy}"]), *_DRAIN)
+        command = _manage(
+            "run_media_server", "--port", str(ports[f"WEB_MEDIA_{copy}"]), *_DRAIN_OPTIONS
+        )
         yield Program(f"web_media_{copy}", command, {"SERVICES": "media,web", "MEDIA_GRPC": ""})
 
 
@@ -128,7 +132,7 @@ def grpc_target(name: str, ports: dict[str, int]) -> str:
     return f"ipv4:{','.join(addresses)}"
 
 
-def _split_webs(ports: dict[str, int]) -> Iterator[Program]:
+def _split_web_servers(ports: dict[str, int]) -> Iterator[Program]:
     """Yields web processes for each service. `pages` serves the schema, admin and gateways."""
     pages_environment = {
         "FEED_GRPC": grpc_target("feed", ports),
@@ -139,7 +143,7 @@ def _split_webs(ports: dict[str, int]) -> Iterator[Program]:
             continue
         for copy in _COPIES:
             name = f"web_{service}_{copy}"
-            command = _manage("serve", "--port", str(ports[name.upper()]), *_DRAIN)
+            command = _manage("serve", "--port", str(ports[name.upper()]), *_DRAIN_OPTIONS)
             yield Program(
                 name, command, pages_environment if service == "pages" else {"SERVICES": service}
             )
@@ -147,7 +151,7 @@ def _split_webs(ports: dict[str, int]) -> Iterator[Program]:
 
 def _grpc_servers(ports: dict[str, int], *, is_split: bool) -> Iterator[Program]:
     """Web processes that serve all services call feed and search without a server."""
-    for kind, (services, _) in _GRPC.items():
+    for kind, (services, _) in _GRPC_SERVERS.items():
         if kind == "feed" and not is_split:
             continue
         for copy in _COPIES:
@@ -157,7 +161,7 @@ def _grpc_servers(ports: dict[str, int], *, is_split: bool) -> Iterator[Program]
             yield Program(name, command, {"SERVICES": ",".join(services)} if is_split else {})
 
 
-def _background(*, is_split: bool) -> Iterator[Program]:
+def _background_programs(*, is_split: bool) -> Iterator[Program]:
     yield Program("relay", _manage("run_outbox_relay"))
     workers = {
         "tweets_worker": "tweets",

@@ -89,7 +89,7 @@ def test_pgbouncer_is_refused(tmp_path: Path) -> None:
         command = [need("pgbouncer"), folder / "pgbouncer.ini"]
         pooler = stack.enter_context(subprocess.Popen(command, stderr=subprocess.DEVNULL))
         stack.callback(pooler.kill)
-        wait_until(lambda: ports.accepts(port))
+        wait_until(lambda: ports.accepts_connections(port))
         pooled = pgbouncer.through_pgbouncer({"DATABASE_URL": settings.DATABASE_URL}, port)
 
         error = Installation(tmp_path, **pooled).fail("backup", tmp_path / "backups")

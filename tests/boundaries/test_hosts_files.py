@@ -95,7 +95,7 @@ def test_postgresql_acknowledges_no_write_without_a_standby(filled: Path) -> Non
 @pytest.fixture
 def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     monkeypatch.setattr(lifecycle, "FOLDER", tmp_path)
-    monkeypatch.setattr(lifecycle, "_OWNER", tmp_path / "clone")
+    monkeypatch.setattr(lifecycle, "_OWNER_FILE", tmp_path / "clone")
     return tmp_path
 
 

@@ -15,7 +15,7 @@ import pytest
 
 from deploy.local import ports
 from deploy.local.conditions import wait_until
-from deploy.local.probes import answers
+from deploy.local.probes import responds
 from tests.support.commands import ROOT
 from tests.support.pages_with_files import load_files
 from tests.support.programs import need
@@ -98,7 +98,7 @@ def test_the_images_user_serves_pages_with_all_their_files(image: Path, settings
     ) as server:
         try:
             address = f"http://127.0.0.1:{port}"
-            wait_until(lambda: server.poll() is not None or answers(f"{address}/health"), 180)
+            wait_until(lambda: server.poll() is not None or responds(f"{address}/health"), 180)
             with httpx.Client(base_url=address, timeout=60) as client:
                 pages = [load_files(client, path) for path in ("/login", "/admin/login/", "/docs")]
         finally:

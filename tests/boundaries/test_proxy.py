@@ -15,7 +15,7 @@ from websocket import create_connection as connect
 
 from deploy.local import ports
 from deploy.local.conditions import wait_until
-from deploy.local.probes import answers
+from deploy.local.probes import responds
 from tests.support.commands import ROOT
 from tests.support.programs import need
 from tests.support.serving import Server, start
@@ -85,7 +85,7 @@ def run_haproxy(layout: str, variables: dict[str, str]) -> Iterator[int]:
         )
         stack.callback(process.wait)
         stack.callback(process.kill)
-        wait_until(lambda: answers(f"http://127.0.0.1:{port}/health"))
+        wait_until(lambda: responds(f"http://127.0.0.1:{port}/health"))
         yield port
 
 

@@ -17,7 +17,7 @@ from django.core.management import CommandError, call_command
 from pytest_django import Settings
 
 from deploy.local.conditions import wait_until
-from deploy.local.probes import answers
+from deploy.local.probes import responds
 from tests.support.commands import run
 from tests.support.serving import Server, start
 from upkeep import embedded_database
@@ -119,8 +119,8 @@ def test_ready_and_doctor_see_a_dead_letter(served: Server) -> None:
 
 @pytest.mark.slow
 def test_static_files_are_served(served: Server) -> None:
-    assert answers(f"{served.address}/static/web/base.css")
-    assert answers(f"{served.address}/static/admin/css/base.css")
+    assert responds(f"{served.address}/static/web/base.css")
+    assert responds(f"{served.address}/static/admin/css/base.css")
 
 
 @pytest.mark.slow

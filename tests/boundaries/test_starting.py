@@ -46,7 +46,7 @@ def try_start(clone: Path, folder: Path) -> str:
             wait_until(is_in_feed, seconds=60)
             return str(client.get("/ready").json()["status"])
     except TimeoutError:
-        return server.process.describe_end()
+        return server.process.describe_exit()
     finally:
         server.process.terminate()
         server.process.wait()

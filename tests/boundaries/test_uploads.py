@@ -19,7 +19,7 @@ from common import media_limits as limits
 from common.http.multipart import MAX_BYTES
 from deploy.local import ports
 from deploy.local.conditions import wait_until
-from deploy.local.probes import answers
+from deploy.local.probes import responds
 from tests.boundaries.test_proxy import proxy_to
 from tests.support.archive_samples import x_file, x_tweet
 from tests.support.commands import ROOT
@@ -187,7 +187,7 @@ def wsgi_address(tmp_path: Path) -> Iterator[str]:
     environment = EMBEDDED | {"DATA_DIR": str(tmp_path), "MONITOR_LISTEN": "", "RATE_LIMITS": "off"}
     with subprocess.Popen(command, cwd=ROOT, env=environment) as process:
         try:
-            wait_until(lambda: answers(f"http://127.0.0.1:{port}/health"), 120)
+            wait_until(lambda: responds(f"http://127.0.0.1:{port}/health"), 120)
             yield f"http://127.0.0.1:{port}"
         finally:
             process.terminate()

@@ -7,7 +7,7 @@ from playwright.sync_api import Locator, WebSocket, expect
 
 from deploy.local import ports
 from deploy.local.conditions import wait_until
-from deploy.local.probes import answers
+from deploy.local.probes import responds
 from deploy.local.processes import Process, Processes
 from tests.support.browsing import OpenBrowser, Visitor
 from tests.support.system import System
@@ -214,7 +214,7 @@ def test_a_page_shows_once_what_it_missed_while_its_server_was_dead(
 
     def start() -> Process:
         server = processes.start("run_live_server", "--port", str(port), **system.environment)
-        server.wait_until(lambda: answers(f"{address}/health"))
+        server.wait_until(lambda: responds(f"{address}/health"))
         return server
 
     server = start()

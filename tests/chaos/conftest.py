@@ -56,7 +56,7 @@ def deployment(request: pytest.FixtureRequest, outside: Outside) -> Iterator[Dep
         folder.chmod(0o755)  # PostgreSQL's own user reads below it
         (folder / "log").mkdir()
         server_ports = Ports(*(ports.find_free() for _ in range(8)))
-        servers = list_servers(folder, clone=folder, at=server_ports, is_brief=True)
+        servers = list_servers(folder, clone=folder, server_ports=server_ports, is_brief=True)
         cluster = None
         if request.config.getoption("chaos_redis") == "cluster":
             servers = [server for server in servers if server.name != "redis"]

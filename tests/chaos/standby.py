@@ -60,7 +60,9 @@ def standby_of(deployment: Deployment) -> Iterator[Standby]:
     folder.mkdir()
     server_ports = Ports(postgres=deployment.standby_port)
     [server] = [
-        s for s in list_servers(folder, clone=folder, at=server_ports) if s.name == "postgres"
+        s
+        for s in list_servers(folder, clone=folder, server_ports=server_ports)
+        if s.name == "postgres"
     ]
     _copy(deployment, server)
     standby = Standby(

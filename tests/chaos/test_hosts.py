@@ -76,7 +76,7 @@ def test_the_site_survives_the_loss_of_any_host(
         pytest.fail(f"FAULTS must be some of: {' '.join(FAULTS)}", pytrace=False)
     say(capsys, f"chaos: three hosts, seed {chaos.seed}")
     draw, site, stop = random.Random(chaos.seed), ThreeHosts(tmp_path), threading.Event()
-    health.wait_for(health.WHOLE, RETURN_SECONDS)
+    health.wait_for(health.ALL_CHECKS, RETURN_SECONDS)
     word = f"Chaos {unique_word()}"  # the hosts may have the tweets of an earlier run
     people = [
         Person(number, name, site, stop, word=word, seed=chaos.seed)
@@ -174,7 +174,7 @@ def _lose(host: Host, kind: str, site: ThreeHosts, probes: Probes, set_up: SetUp
         site.route_to(list(HOSTS))
         with probes.run(webs) as meanwhile:
             # Twice, because a cluster that has just healed may still restart a node.
-            health.wait_for([*health.WHOLE, *health.WHOLE], RETURN_SECONDS)
+            health.wait_for([*health.ALL_CHECKS, *health.ALL_CHECKS], RETURN_SECONDS)
             whole_after = time.monotonic() - returned_at
     finally:
         secrets.end()

@@ -10,7 +10,7 @@ import httpx
 
 from deploy.hosts import health, machines
 from deploy.hosts.configuration import read_secrets
-from deploy.hosts.forming import describe_database
+from deploy.hosts.forming import database_url
 from deploy.hosts.network import HOSTS, Host
 from tests.chaos.site import Site
 
@@ -23,7 +23,9 @@ class Fault(NamedTuple):
 
 FAULTS = {
     "kill": Fault(machines.kill, machines.boot),
-    "freeze": Fault(lambda host: host.send(signal.SIGSTOP), lambda host: host.send(signal.SIGCONT)),
+    "freeze": Fault(
+        lambda host: host.send_signal(signal.SIGSTOP), lambda host: host.send_signal(signal.SIGCONT)
+    ),
     "cut": Fault(Host.cut_off, Host.reconnect, is_reachable=True),
 }
 
@@ -38,13 +40,13 @@ class ThreeHosts(Site):
 
     @property
     def postgres_url(self) -> str:
-        return f"{describe_database('microblog')}&password={read_secrets()['DATABASE_PASSWORD']}"
+        return f"{database_url('microblog')}&password={read_secrets()['DATABASE_PASSWORD']}"
 
     def manage(self, *arguments: str) -> subprocess.CompletedProcess[str]:
         return machines.manage(HOSTS[0], *arguments)
 
     def list_queues(self) -> list[dict[str, Any]]:
-        return list(health.ask_rabbitmq(HOSTS[0], "queues?columns=name,messages"))
+        return list(health.query_rabbitmq(HOSTS[0], "queues?columns=name,messages"))
 
     def route_to(self, hosts: list[Host]) -> None:
         """Stands in for a load balancer. The list keeps its length, because threads read it."""
@@ -61,7 +63,7 @@ def describe_roles(host: Host) -> str:
         member["role"] for member in health.read_members(host) if member["host"] == host.address
     ]
     roles = {"leader": ["primary"], "sync_standby": ["synchronous standby"]}.get(role, [])
-    queues = health.ask_rabbitmq(host, "queues?columns=leader")
+    queues = health.query_rabbitmq(host, "queues?columns=leader")
     if count := sum(queue.get("leader") == f"rabbit@{host.address}" for queue in queues):
         roles.append(f"leader of {count} {'queue' if count == 1 else 'queues'}")
     if httpx.get(f"{web_of(host)}:9200/_cat/master?h=ip").text.strip() == host.address:

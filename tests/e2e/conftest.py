@@ -7,7 +7,7 @@ import httpx
 import pytest
 
 from deploy.local.processes import Processes
-from deploy.local.readiness import wait_for_worker, web_address
+from deploy.local.readiness import wait_for_worker, web_url
 from tests.support.clients import index, timelines  # noqa: F401 fixtures
 from tests.support.system import RUNSERVER, System, process_logs, processes, system  # noqa: F401
 
@@ -34,7 +34,7 @@ def webs(system: System, processes: Processes) -> Iterator[Webs]:
     ]
     for name, worker in workers.items():
         wait_for_worker(worker, name)
-    yield Webs(*map(web_address, servers))
+    yield Webs(*map(web_url, servers))
     processes.stop(*servers, *workers.values())
 
 

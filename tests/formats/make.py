@@ -21,7 +21,7 @@ from pathlib import Path
 
 from deploy.local import ports
 from deploy.local.conditions import wait_until
-from deploy.local.probes import answers
+from deploy.local.probes import responds
 from tests.formats import apps_4, moderating_4, reading, reading_4, writing, writing_3, writing_4
 from tests.formats.credentials import Credentials
 from tests.formats.loopback import Servers, run_servers
@@ -63,7 +63,7 @@ class Checkout:
         server = self.run("serve", "--port", str(port), "--migrate", "--no-seed", **variables)
         address = f"http://127.0.0.1:{port}"
         try:
-            wait_until(lambda: answers(f"{address}/health"), 180, poll_seconds=0.1)
+            wait_until(lambda: responds(f"{address}/health"), 180, poll_seconds=0.1)
             yield address
             time.sleep(_SECONDS_FOR_WORKERS)
         finally:

@@ -61,4 +61,4 @@ def test_a_migration_ends_autovacuum_without_stopping_requests(
     finally:
         migration.kill()
 
-    assert (stalls, migration.wait()) == (set(), 0), migration.describe_end()
+    assert (stalls, migration.wait()) == (set(), 0), migration.describe_exit()

@@ -52,5 +52,5 @@ def test_a_migration_lets_requests_pass_and_continues_after_a_kill(
             second = migrate("second")
 
         wait_until(lambda: not second.is_running, 180)
-        assert second.wait() == 0, second.describe_end()
+        assert second.wait() == 0, second.describe_exit()
         assert postgresql.read_schema(url) == postgresql.read_schema(settings.DATABASE_URL)

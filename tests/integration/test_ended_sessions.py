@@ -12,7 +12,7 @@ from common.http.revocation import KEY
 from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.local.processes import Processes
-from deploy.local.readiness import web_address
+from deploy.local.readiness import web_url
 from deploy.services import lifecycle, programs
 from tests.support.conditions import eventually
 from tests.support.factories import PASSWORD
@@ -35,7 +35,7 @@ class OwnRedis(Part):
 
     def start(self) -> None:
         super().start()
-        wait_until(lambda: ports.accepts(self.port))
+        wait_until(lambda: ports.accepts_connections(self.port))
 
     def knows_revocations(self) -> bool:
         with redis.Redis(port=self.port) as client:
@@ -60,7 +60,7 @@ async def http(
     environment = {**system.environment, "REDIS_URL": f"redis://127.0.0.1:{own_redis.port}/0"}
     web = processes.start(*RUNSERVER, **environment)
     relay = processes.start("run_outbox_relay", **environment)
-    async with httpx.AsyncClient(base_url=web_address(web), timeout=30) as client:
+    async with httpx.AsyncClient(base_url=web_url(web), timeout=30) as client:
         yield client
     processes.stop(web)
     processes.stop(relay)

@@ -10,7 +10,7 @@ import pytest
 from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.local.processes import Process
-from deploy.local.readiness import monitor_address
+from deploy.local.readiness import monitor_url
 from tests.support.metrics import Metrics
 from tests.support.people import Member, post_tweet
 from tests.support.system import ENVIRONMENT, System
@@ -39,7 +39,7 @@ def test_the_metrics_of_two_web_processes_are_summed(web: tuple[Process, str]) -
     for _ in range(40):  # one connection each, so that both processes serve some
         assert httpx.get(f"{address}/users/nobody").status_code == 404
 
-    monitor = monitor_address(server)
+    monitor = monitor_url(server)
     count = Metrics(monitor)(
         "microblog_http_request_seconds_count", route="/users/<str:name>", status="404"
     )
@@ -53,8 +53,8 @@ def test_the_metrics_of_two_web_processes_are_summed(web: tuple[Process, str]) -
 async def test_each_process_counts_its_part_of_a_tweets_path(
     system: System, http: httpx.AsyncClient, alice: Member, tweets_worker: Process
 ) -> None:
-    relay, worker = monitor_address(system.relay), monitor_address(tweets_worker)
-    accounts = monitor_address(system.accounts_server)
+    relay, worker = monitor_url(system.relay), monitor_url(tweets_worker)
+    accounts = monitor_url(system.accounts_server)
     handled = {"queue": "tweet_counters", "type": "tweet.created"}
     increments = {"method": "IncrementTweets", "code": "OK"}
     published_before = Metrics(relay)("microblog_outbox_published_total")
@@ -82,7 +82,7 @@ def test_relay_worker_and_grpc_server_report_readiness(
         tweets_worker: {"tweet_counters"},
         system.accounts_server: {"database", "server"},
     }.items():
-        monitor = monitor_address(process)
+        monitor = monitor_url(process)
         process.wait_until(partial(is_ready, monitor))
         assert set(httpx.get(f"{monitor}/ready").json()["parts"]) == parts
         assert httpx.get(f"{monitor}/health").json() == {"status": "ok"}
@@ -98,7 +98,7 @@ def test_a_worker_without_its_broker_is_alive_and_not_ready(tmp_path: Path) -> N
         tmp_path / "worker.log", "run_tweets_worker", **ENVIRONMENT, RABBITMQ_URL=closed
     )
     try:
-        monitor = monitor_address(worker)
+        monitor = monitor_url(worker)
         worker.wait_until(lambda: worker.find_in_log("(RabbitMQ is down)"))
 
         answer = httpx.get(f"{monitor}/ready")

@@ -14,7 +14,7 @@ import pytest
 from common.http.revocation import KEY as REVOKED
 from deploy.local.conditions import wait_until
 from deploy.local.processes import Process, Processes
-from deploy.local.readiness import grpc_address, wait_for_relay, wait_for_worker, web_address
+from deploy.local.readiness import grpc_address, wait_for_relay, wait_for_worker, web_url
 from deploy.local.redis_cluster import RedisClusterServers
 from feed import keys
 from tests.chaos.load import Person
@@ -127,7 +127,7 @@ def environment(cluster: RedisClusterServers, processes: Processes) -> Iterator[
 @pytest.fixture
 def web(environment: dict[str, str], processes: Processes) -> Iterator[str]:
     server: Process = processes.start(*RUNSERVER, **environment)
-    yield web_address(server)
+    yield web_url(server)
     processes.stop(server)
 
 
@@ -215,7 +215,7 @@ def test_a_cluster_fails_over_grows_and_shrinks_under_load(
         "audit", "--wait", "20", "--only", "timelines", "--only", "cache", **environment
     )
     wait_until(lambda: not audit.is_running, 120)  # it may wait for 20 s itself
-    assert audit.wait() == 0, audit.describe_end()
+    assert audit.wait() == 0, audit.describe_exit()
     ids = [author.id, *watches, *(poster.id for poster in posters)]
     wait_until(lambda: not find_wrong_counts(accounts_db, tweets_db, ids), 30)
     for client in itertools.chain([author, left, second], readers, posters):

@@ -14,7 +14,7 @@ import pytest
 
 from deploy.local import claims
 from deploy.local.conditions import wait_until
-from deploy.local.probes import answers
+from deploy.local.probes import responds
 from deploy.stack import lifecycle
 from deploy.stack.environment import redis_url
 from tests.support.commands import ROOT
@@ -127,7 +127,7 @@ def _started(
     finally:
         process.send_signal(signal.SIGINT)
         assert process.wait(60) == 0, log.read_text()
-        assert not answers(f"http://127.0.0.1:{port}/health")
+        assert not responds(f"http://127.0.0.1:{port}/health")
         assert "SIGKILL" not in log.read_text()
 
 

@@ -18,7 +18,7 @@ from pathlib import Path
 
 from deploy.local import ports
 from deploy.local.conditions import wait_until
-from deploy.local.probes import answers
+from deploy.local.probes import responds
 from deploy.services.servers import PASSWORD, USER, Ports, list_servers
 from tests.support.commands import ROOT
 from tests.support.parts import server_part
@@ -138,7 +138,7 @@ class OneServer:
         with subprocess.Popen(words, cwd=self.home, env=environment) as process:
             try:
                 health = f"http://127.0.0.1:{self.port}/health"
-                wait_until(lambda: process.poll() is not None or answers(health), _SECONDS)
+                wait_until(lambda: process.poll() is not None or responds(health), _SECONDS)
                 assert process.poll() is None
                 yield
             finally:
@@ -161,7 +161,9 @@ def one_server() -> Iterator[OneServer]:
         folder.chmod(0o755)  # for PostgreSQL's user
         server_ports = Ports(postgres=ports.find_free(), redis=ports.find_free())
         [postgres] = [
-            s for s in list_servers(folder, clone=folder, at=server_ports) if s.name == "postgres"
+            s
+            for s in list_servers(folder, clone=folder, server_ports=server_ports)
+            if s.name == "postgres"
         ]
         component = server_part(postgres, folder)
         stack.callback(component.end)
@@ -176,7 +178,9 @@ def one_server() -> Iterator[OneServer]:
         stack.callback(redis.kill)
 
         _publish_working_tree(folder / "repository")
-        wait_until(lambda: postgres.is_ready() and ports.accepts(server_ports.redis), _SECONDS)
+        wait_until(
+            lambda: postgres.is_ready() and ports.accepts_connections(server_ports.redis), _SECONDS
+        )
         server = OneServer(folder, server_ports)
         stack.callback(server.stop)
         yield server

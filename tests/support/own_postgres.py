@@ -23,7 +23,7 @@ def run_postgres(*settings: str) -> Iterator[int]:
     server_ports = Ports(postgres=ports.find_free())
     [server] = [
         candidate
-        for candidate in list_servers(folder, clone=folder, at=server_ports)
+        for candidate in list_servers(folder, clone=folder, server_ports=server_ports)
         if candidate.name == "postgres"
     ]
     options = [word for setting in settings for word in ("-c", setting)]

@@ -55,7 +55,7 @@ class Part:
             if self._ended_at is None:
                 self._ended_at = time.monotonic()
                 if not self._is_killed and isinstance(self._running, Process):
-                    self.unexpected_exits.append(self._running.describe_end())
+                    self.unexpected_exits.append(self._running.describe_exit())
             elif time.monotonic() - self._ended_at > seconds:
                 self.start()
 

@@ -20,7 +20,7 @@ def own_redis(tmp_path: Path) -> Iterator[redis.Redis]:
     options = ["--bind", "127.0.0.1", "--port", str(port), "--dir", str(tmp_path), "--save", ""]
     process = subprocess.Popen([need("redis-server"), *options], stdout=subprocess.DEVNULL)
     try:
-        wait_until(lambda: ports.accepts(port))
+        wait_until(lambda: ports.accepts_connections(port))
         with with_redis(f"redis://127.0.0.1:{port}/0"), redis.Redis(port=port) as client:
             yield client
     finally:

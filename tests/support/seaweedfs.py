@@ -79,5 +79,5 @@ def _answers(port: int) -> bool:
     from botocore.exceptions import BotoCoreError, ClientError
 
     with suppress(BotoCoreError, ClientError):
-        return ports.accepts(port) and bool(connect(port).list_buckets())
+        return ports.accepts_connections(port) and bool(connect(port).list_buckets())
     return False

@@ -7,14 +7,14 @@ from typing import Any
 import pytest
 from django.conf import settings
 
-from deploy.runs import ON_EMBEDDED, QUICK_FOLDERS, ROOT, SYSTEM_MARKERS, TOOL_FOLDERS
+from deploy.runs import EMBEDDED_MARKERS, QUICK_FOLDERS, ROOT, SYSTEM_MARKERS, TOOL_FOLDERS
 from tests.support.choice_of_parts import REAL_MARKS
 
 _UNIT = ROOT / "tests/unit"
 _QUICK = tuple(f"{ROOT}/tests/{folder}/" for folder in QUICK_FOLDERS)
 _TOOLS = tuple(f"{ROOT}/tests/{folder}/" for folder in TOOL_FOLDERS)
 # The markers by which a unit test matches each expression of `make test-system`.
-_MARKERS_OF = {"system": ("system", *SYSTEM_MARKERS), ON_EMBEDDED: ("embedded", "demo")}
+_MARKERS_OF = {"system": ("system", *SYSTEM_MARKERS), EMBEDDED_MARKERS: ("embedded", "demo")}
 
 NEED_SERVERS = "the real servers (`make services`, --ds settings.test)"
 # How many tests were left out, by what they need.

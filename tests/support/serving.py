@@ -6,9 +6,9 @@ from pathlib import Path
 from typing import Self
 
 from deploy.local import ports
-from deploy.local.probes import answers
+from deploy.local.probes import responds
 from deploy.local.processes import Process
-from deploy.local.readiness import monitor_address
+from deploy.local.readiness import monitor_url
 
 # Embedded backends, whatever the tests use.
 EMBEDDED = {
@@ -39,10 +39,10 @@ class Server:
     @property
     def monitor(self) -> str:
         """The URL of its metrics."""
-        return monitor_address(self.process)
+        return monitor_url(self.process)
 
     def wait_until_it_answers(self) -> None:
-        self.process.wait_until(lambda: answers(f"{self.address}/health"))
+        self.process.wait_until(lambda: responds(f"{self.address}/health"))
 
     def __enter__(self) -> Self:
         """Waits until the server responds. It is stopped at the end of the block."""

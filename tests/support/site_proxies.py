@@ -106,7 +106,7 @@ def _run(command: Sequence[object], port: int, environment: Mapping[str, str]) -
     words = list(map(str, command))
     with subprocess.Popen(words, env=environment, stdin=subprocess.DEVNULL) as process:
         try:
-            wait_until(lambda: process.poll() is not None or ports.accepts(port), 60)
+            wait_until(lambda: process.poll() is not None or ports.accepts_connections(port), 60)
             assert process.poll() is None
             yield
         finally:

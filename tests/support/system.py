@@ -16,7 +16,7 @@ from django.db import connections
 from pytest_django import DjangoDbBlocker
 
 from deploy.local.processes import Process, Processes
-from deploy.local.readiness import grpc_address, wait_for_relay, web_address
+from deploy.local.readiness import grpc_address, wait_for_relay, web_url
 from search.index import index
 
 APPLICATION = "twitter-live-test"  # the processes' application_name in PostgreSQL
@@ -82,7 +82,7 @@ def system(processes: Processes) -> System:
     tweets_grpc = grpc_address(tweets, "tweets")
     web = processes.start(*RUNSERVER, USERS_GRPC=users_grpc, TWEETS_GRPC=tweets_grpc)
     wait_for_relay(relay)
-    return System(web_address(web), users_grpc, tweets_grpc, accounts, tweets, relay)
+    return System(web_url(web), users_grpc, tweets_grpc, accounts, tweets, relay)
 
 
 @pytest.fixture(autouse=True)

@@ -65,7 +65,8 @@ def serving() -> Iterator[Servers]:
 
         server_ports = Ports(postgres=ports.find_free(), redis=ports.find_free())
         servers = {
-            server.name: server for server in list_servers(folder, clone=folder, at=server_ports)
+            server.name: server
+            for server in list_servers(folder, clone=folder, server_ports=server_ports)
         }
         for server in (
             _postgres(servers["postgres"], certificate, key),
@@ -85,7 +86,7 @@ def serving() -> Iterator[Servers]:
             stack.callback(proxy.close)
             tls_ports[name] = proxy.port
         wait_until(servers["postgres"].is_ready)
-        wait_until(lambda: ports.accepts(server_ports.redis))
+        wait_until(lambda: ports.accepts_connections(server_ports.redis))
         yield Servers(tls_ports, authority.file, Authority(folder, "other").file)
 
 

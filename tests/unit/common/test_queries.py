@@ -115,7 +115,7 @@ def test_nothing_is_left_in_the_sessions_of_a_pooler(db: None) -> None:
         command = [need("pgbouncer"), folder / "pgbouncer.ini"]
         pooler = stack.enter_context(subprocess.Popen(command, stderr=subprocess.DEVNULL))
         stack.callback(pooler.kill)
-        wait_until(lambda: ports.accepts(port))
+        wait_until(lambda: ports.accepts_connections(port))
         pooled = DatabaseWrapper(settings.DATABASES["default"] | {"PORT": port})
         cursor = stack.enter_context(closing(pooled)).cursor()
 

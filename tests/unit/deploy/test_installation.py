@@ -132,9 +132,9 @@ def test_a_program_that_is_there_is_not_installed(
 def test_the_first_of_two_clones_that_unpack_at_once_wins(tmp_path: Path) -> None:
     folder = tmp_path / "program"
 
-    with unpacking.making(folder) as slower:
+    with unpacking.atomic_folder(folder) as slower:
         (slower / "slower").touch()
-        with unpacking.making(folder) as faster:
+        with unpacking.atomic_folder(folder) as faster:
             (faster / "faster").touch()
             assert not folder.exists()
 

@@ -16,7 +16,7 @@ def add_program(path: Path) -> Path:
 
 @pytest.mark.parametrize("name", ["haproxy", "pgbouncer", "rabbitmq-server", "chromium"])
 def test_a_program_on_path_comes_before_the_systems_and_the_caches(tools: Path, name: str) -> None:
-    add_program(programs.get_folder(programs.DOWNLOAD_OF[name]) / "bin" / name)
+    add_program(programs.get_folder(programs.DOWNLOAD_BY_PROGRAM[name]) / "bin" / name)
     on_path = add_program(tools / name)
 
     assert programs.find(name) == on_path

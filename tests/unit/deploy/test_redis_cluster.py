@@ -5,7 +5,7 @@ from redis.cluster import ClusterNode, RedisCluster
 
 from deploy.local import ports
 from deploy.local.conditions import wait_until
-from deploy.local.redis_cluster import SLOTS, RedisClusterServers
+from deploy.local.redis_cluster import SLOT_COUNT, RedisClusterServers
 from tests.support.redis_cluster import make_cluster
 
 pytestmark = [pytest.mark.real, pytest.mark.slow, pytest.mark.long]
@@ -30,7 +30,7 @@ def client(servers: RedisClusterServers) -> Iterator[RedisCluster]:
 def test_a_cluster_serves_all_slots_with_one_replica_each(servers: RedisClusterServers) -> None:
     masters = servers.masters()
 
-    assert sum(map(servers.count_slots, masters)) == SLOTS
+    assert sum(map(servers.count_slots, masters)) == SLOT_COUNT
     assert [len(servers.replicas_of(master)) for master in masters] == [1, 1, 1]
 
 
@@ -64,7 +64,7 @@ def test_slots_move_with_their_keys_to_a_new_master_and_back(
     assert has_all(client)
 
     servers.remove_node(added)
-    assert sum(map(servers.count_slots, servers.masters())) == SLOTS
+    assert sum(map(servers.count_slots, servers.masters())) == SLOT_COUNT
     assert servers.count_slots(first) == before
     assert has_all(client)
 
