@@ -11,7 +11,7 @@ from functools import partial
 from typing import NamedTuple
 
 from feed.reading_order import Conversation, arrange
-from feed.timeline import MOST_ENTRIES, ROUNDS, Part, read_below
+from feed.timeline import MAX_ENTRIES_PER_ROUND, MAX_ROUNDS, Chunk, read_below
 from hydration.assembly import HydratedTweet
 from hydration.filters import apply_filters
 from hydration.messages import is_message
@@ -19,11 +19,11 @@ from hydration.read import load
 from hydration.replies import continues_thread, find_reply, is_in_timelines, is_side_talk
 
 # A cursor names at most this many tweets: 2 kB, half of the request line that gunicorn takes.
-MOST_REMEMBERED = 100
+MAX_CURSOR_IDS = 100
 # A page ends early with this many tweets, so that an endless conversation makes no endless page.
-_MOST_TWEETS = 300
+_MAX_TWEETS = 300
 # A page spends at most this many reads on earlier posts. Each goes one post up in all threads.
-_MOST_CLIMBS = 25
+_MAX_ANCESTOR_READS = 25
 
 
 class Cursor(NamedTuple):
@@ -53,7 +53,7 @@ def read_conversations(viewer_id: int, *, cursor: Cursor, limit: int) -> Convers
 
 
 def fill_conversations(
-    read: Callable[[int, int], Part],
+    read: Callable[[int, int], Chunk],
     viewer_id: int,
     *,
     cursor: Cursor,
@@ -68,7 +68,7 @@ def fill_conversations(
     before_id: int | None = cursor.before_id
     count = 0
     read_size = limit + limit // 2  # usually enough for one round
-    for _ in range(ROUNDS):
+    for _ in range(MAX_ROUNDS):
         assert before_id is not None
         skeleton, tweets = read(before_id, read_size)
         if refused_id := page.fill(tweets):
@@ -79,7 +79,7 @@ def fill_conversations(
         before_id = skeleton.cursor
         if before_id is None or page.size == limit:
             break
-        read_size = min(count, MOST_ENTRIES)
+        read_size = min(count, MAX_ENTRIES_PER_ROUND)
     next_cursor = None if before_id is None else page.cursor_at(before_id)
     return ConversationsPage(count, arrange(page.tweets), next_cursor)
 
@@ -98,23 +98,25 @@ class _Page:
         self._member_ids = set(member_ids)
         self._shown_ids = set(shown_ids)
         self._limit = limit
-        self._known: dict[int, HydratedTweet | None] = {}  # by entry; None is hidden or deleted
-        self._climbs = 0
+        self._loaded_tweets: dict[
+            int, HydratedTweet | None
+        ] = {}  # by entry; None is hidden or deleted
+        self._ancestor_reads = 0
         self.tweets: dict[int, HydratedTweet] = {}  # by id
         # The first tweet of each conversation, and the id of its parent, which may yet join it.
-        self._firsts: dict[int, int | None] = {}
+        self._roots: dict[int, int | None] = {}
 
     @property
     def size(self) -> int:
         """The number of conversations."""
-        return len(self._firsts)
+        return len(self._roots)
 
     def fill(self, tweets: Sequence[HydratedTweet]) -> int | None:
         """Adds the entries, newest first. Returns the id of the first entry that does not fit."""
         entries = [
             tweet for tweet in tweets if _is_shown(tweet) and tweet.tweet_id not in self._shown_ids
         ]
-        self._known.update({tweet.entry_id: tweet for tweet in entries})
+        self._loaded_tweets.update({tweet.entry_id: tweet for tweet in entries})
         self._read_parents(entries)
         entries = [tweet for tweet in entries if not self._is_side_talk(tweet)]
         self._read_threads(entries)
@@ -128,7 +130,7 @@ class _Page:
         still.
         """
         older_ids = [id for id in (*self._shown_ids, *self.tweets) if id < before_id]
-        return Cursor(before_id, sorted(older_ids, reverse=True)[:MOST_REMEMBERED])
+        return Cursor(before_id, sorted(older_ids, reverse=True)[:MAX_CURSOR_IDS])
 
     def _is_side_talk(self, tweet: HydratedTweet) -> bool:
         reply, parent = find_reply(tweet), self._find_parent(tweet)
@@ -139,14 +141,14 @@ class _Page:
     def _add(self, chain: Sequence[HydratedTweet]) -> bool:
         """Adds a chain of tweets, each a reply to the next. Returns whether there was room."""
         new_tweets = {tweet.tweet_id: tweet for tweet in chain if tweet.tweet_id not in self.tweets}
-        roots = {id: parent for id, parent in self._firsts.items() if parent not in new_tweets}
+        roots = {id: parent for id, parent in self._roots.items() if parent not in new_tweets}
         reply = find_reply(chain[-1])
         parent_id = reply.parent_id if reply else None
         if parent_id not in self.tweets:
             roots[chain[-1].tweet_id] = parent_id
-        if len(roots) > self._limit or len(self.tweets) >= _MOST_TWEETS:
+        if len(roots) > self._limit or len(self.tweets) >= _MAX_TWEETS:
             return False
-        self._firsts = roots
+        self._roots = roots
         self.tweets |= new_tweets
         return True
 
@@ -155,29 +157,31 @@ class _Page:
         chain = [entry]
         while (parent := self._find_parent(chain[-1])) and parent.tweet_id not in self._shown_ids:
             chain.append(parent)
-            if not continues_thread(parent) or len(chain) == _MOST_TWEETS:
+            if not continues_thread(parent) or len(chain) == _MAX_TWEETS:
                 break
         return chain
 
     def _find_parent(self, tweet: HydratedTweet) -> HydratedTweet | None:
         reply = find_reply(tweet)
-        return self._known.get(reply.parent_id) if reply else None
+        return self._loaded_tweets.get(reply.parent_id) if reply else None
 
     def _read_threads(self, entries: Sequence[HydratedTweet]) -> None:
         top_tweets = {tweet for tweet in entries if find_reply(tweet)}
-        while top_tweets and self._climbs < _MOST_CLIMBS:
+        while top_tweets and self._ancestor_reads < _MAX_ANCESTOR_READS:
             top_tweets = set(
                 filter(continues_thread, (self._with_context(tweet)[-1] for tweet in top_tweets))
             )
             if not self._read_parents(top_tweets):
                 return
-            self._climbs += 1
+            self._ancestor_reads += 1
 
     def _read_parents(self, tweets: Collection[HydratedTweet]) -> bool:
         """Loads the tweets' parents. Returns whether any parent was not loaded before."""
-        ids = {reply.parent_id for reply in map(find_reply, tweets) if reply} - self._known.keys()
-        self._known.update(dict.fromkeys(ids))
+        ids = {
+            reply.parent_id for reply in map(find_reply, tweets) if reply
+        } - self._loaded_tweets.keys()
+        self._loaded_tweets.update(dict.fromkeys(ids))
         parents = load(list(ids), viewer_id=self._viewer_id)
         parents = apply_filters(parents, "home", viewer_id=self._viewer_id)
-        self._known.update({tweet.entry_id: tweet for tweet in parents if _is_shown(tweet)})
+        self._loaded_tweets.update({tweet.entry_id: tweet for tweet in parents if _is_shown(tweet)})
         return bool(ids)

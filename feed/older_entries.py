@@ -16,7 +16,7 @@ from feed import expected, keys
 from grpc_services.clients.tweets import MAX_ENTRIES
 from hydration.leases import fill, take_lease
 
-SECONDS = 600
+CACHE_SECONDS = 600
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,8 +28,8 @@ class _Block:
 
 def entries_below(viewer_id: int, before_id: int, limit: int) -> list[int]:
     """Returns the newest `limit` entries of the user's feed that are older than `before_id`."""
-    cached_ids = _take(_find(viewer_id), before_id, limit)
-    return _read(viewer_id, before_id).entries[:limit] if cached_ids is None else cached_ids
+    cached_ids = _take_from_block(_find_cached_block(viewer_id), before_id, limit)
+    return _read_block(viewer_id, before_id).entries[:limit] if cached_ids is None else cached_ids
 
 
 def make_probe(viewer_id: int) -> Callable[[int, int], list[int]]:
@@ -37,14 +37,16 @@ def make_probe(viewer_id: int) -> Callable[[int, int], list[int]]:
     sources = cache(partial(expected.sources_of, viewer_id))
 
     def probe(before_id: int, limit: int) -> list[int]:
-        if (cached_ids := _take(_find(viewer_id), before_id, limit)) is not None:
+        if (
+            cached_ids := _take_from_block(_find_cached_block(viewer_id), before_id, limit)
+        ) is not None:
             return cached_ids
         return expected.newest_entries(sources(), before_id=before_id, limit=limit)
 
     return probe
 
 
-def _take(block: _Block | None, before_id: int, limit: int) -> list[int] | None:
+def _take_from_block(block: _Block | None, before_id: int, limit: int) -> list[int] | None:
     """Returns the requested entries, or None unless the block has all of them."""
     if block is None or before_id > block.before_id:
         return None
@@ -52,7 +54,7 @@ def _take(block: _Block | None, before_id: int, limit: int) -> list[int] | None:
     return older_ids[:limit] if len(older_ids) >= limit or block.is_last else None
 
 
-def _find(viewer_id: int) -> _Block | None:
+def _find_cached_block(viewer_id: int) -> _Block | None:
     """Returns the cached block, or None for a missing key, a lease or another format."""
     try:
         blob = run("GET", keys.older(viewer_id))
@@ -62,7 +64,7 @@ def _find(viewer_id: int) -> _Block | None:
     return _Block(before_id, bool(is_last), entries)
 
 
-def _read(viewer_id: int, before_id: int) -> _Block:
+def _read_block(viewer_id: int, before_id: int) -> _Block:
     name = keys.older(viewer_id)
     lease = take_lease([name])
     entries = expected.newest_entries(
@@ -70,5 +72,5 @@ def _read(viewer_id: int, before_id: int) -> _Block:
     )
     block = _Block(before_id, len(entries) < MAX_ENTRIES, entries)
     blob = " ".join(map(str, [block.before_id, int(block.is_last), *block.entries])).encode()
-    fill(lease, {name: blob}, seconds=SECONDS)
+    fill(lease, {name: blob}, seconds=CACHE_SECONDS)
     return block

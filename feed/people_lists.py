@@ -6,7 +6,7 @@ from functools import partial
 from common.http.filling import Bounds
 from feed.conversations import ConversationsPage, Cursor, fill_conversations
 from feed.pages import Skeleton
-from feed.timeline import FeedPage, Part, fill_page, hydrate
+from feed.timeline import Chunk, FeedPage, fill_page, hydrate
 from grpc_services.clients import lists, tweets
 from hydration.messages import is_message
 from hydration.read import load_people
@@ -15,7 +15,7 @@ from hydration.read import load_people
 def read_list(list_id: int, *, viewer_id: int, bounds: Bounds, limit: int) -> FeedPage:
     """Raises `NotFound` unless the list is the viewer's."""
     member_ids = lists.get_member_ids(list_id=list_id, user_id=viewer_id)
-    return fill_page(partial(_read_part, viewer_id, member_ids, bounds), bounds, limit=limit)
+    return fill_page(partial(_read_chunk, viewer_id, member_ids, bounds), bounds, limit=limit)
 
 
 def read_list_conversations(
@@ -23,16 +23,16 @@ def read_list_conversations(
 ) -> ConversationsPage:
     """Raises `NotFound` unless the list is the viewer's."""
     member_ids = lists.get_member_ids(list_id=list_id, user_id=viewer_id)
-    read = partial(_read_part, viewer_id, member_ids, Bounds())
+    read = partial(_read_chunk, viewer_id, member_ids, Bounds())
     return fill_conversations(read, viewer_id, cursor=cursor, limit=limit, member_ids=member_ids)
 
 
-def _read_part(
+def _read_chunk(
     viewer_id: int, member_ids: Sequence[int], bounds: Bounds, key: int, limit: int
-) -> Part:
-    def find(before_id: int | None, asked: int) -> Sequence[tweets.Entry]:
+) -> Chunk:
+    def find(before_id: int | None, count: int) -> Sequence[tweets.Entry]:
         return tweets.get_author_tweets(
-            member_ids, viewer_id=viewer_id, before_id=before_id, limit=asked
+            member_ids, viewer_id=viewer_id, before_id=before_id, limit=count
         )
 
     entries = bounds.apply(find)(key, limit + 1)

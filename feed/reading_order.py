@@ -7,9 +7,9 @@ from typing import NamedTuple, TypeAlias
 from hydration.assembly import HydratedTweet
 from hydration.replies import continues_thread, find_reply
 
-_Answers: TypeAlias = Mapping[int, Sequence[HydratedTweet]]  # by the id of their parent
+_Replies: TypeAlias = Mapping[int, Sequence[HydratedTweet]]  # by the id of their parent
 # A long thread shows its first post and this many of its last posts.
-_LAST_PARTS = 2
+_LAST_POSTS = 2
 
 
 class Conversation(NamedTuple):
@@ -39,7 +39,7 @@ def arrange(tweets: Mapping[int, HydratedTweet]) -> list[Conversation]:
     )
 
 
-def _in_order(root: HydratedTweet, replies: _Answers) -> list[HydratedTweet]:
+def _in_order(root: HydratedTweet, replies: _Replies) -> list[HydratedTweet]:
     """Orders a tree so that replies follow their tweet: the author's own first, then the oldest."""
     ordered_tweets, stack = [], [root]
     while stack:
@@ -49,7 +49,7 @@ def _in_order(root: HydratedTweet, replies: _Answers) -> list[HydratedTweet]:
     return ordered_tweets
 
 
-def _shorten(ordered_tweets: Sequence[HydratedTweet], replies: _Answers) -> Conversation:
+def _shorten(ordered_tweets: Sequence[HydratedTweet], replies: _Replies) -> Conversation:
     """Leaves out the middle of long threads, except for posts that were replied to or reposted."""
     is_continued = [
         tweet.tweet_id in replies and continues_thread(next_tweet)
@@ -57,7 +57,7 @@ def _shorten(ordered_tweets: Sequence[HydratedTweet], replies: _Answers) -> Conv
     ]
     visible_tweets, gaps_after = [ordered_tweets[0]], []
     for position, tweet in enumerate(ordered_tweets[1:]):
-        is_middle = sum(is_continued[position : position + 1 + _LAST_PARTS]) > _LAST_PARTS
+        is_middle = sum(is_continued[position : position + 1 + _LAST_POSTS]) > _LAST_POSTS
         if not is_middle or len(replies[tweet.tweet_id]) > 1 or tweet.entry_id != tweet.tweet_id:
             visible_tweets.append(tweet)
         elif visible_tweets[-1].tweet_id not in gaps_after:

@@ -11,10 +11,10 @@ SLACK = 64
 # A list expires this long after it was last read.
 IDLE_SECONDS = int(timedelta(days=30).total_seconds())
 
-_SHARED = f"local SLACK = {SLACK}\n{read_script('feed/lists')}"
+_SHARED_SOURCE = f"local SLACK = {SLACK}\n{read_script('feed/lists')}"
 
 
 @cache
 def script(name: str, *libraries: str) -> Script:
     """Returns the script, prefixed by the code that it may use: `SLACK`, lists.lua, libraries."""
-    return Script("".join([_SHARED, *libraries, read_script(f"feed/{name}")]))
+    return Script("".join([_SHARED_SOURCE, *libraries, read_script(f"feed/{name}")]))

@@ -12,17 +12,17 @@ from typing import NamedTuple, TypeAlias
 from common.http.filling import Bounds
 from common.ids import MAX_ID
 from feed import older_entries
-from feed.pages import Skeleton, read_part
+from feed.pages import Skeleton, read_skeleton
 from hydration.assembly import HydratedTweet
 from hydration.filters import apply_filters
 from hydration.read import complete, load
 
 # A page by cursor is filled up after the rules have removed tweets, in this many rounds at most,
 # each of this many entries. A page that is still short has a cursor, too.
-ROUNDS = 10
-MOST_ENTRIES = 300
+MAX_ROUNDS = 10
+MAX_ENTRIES_PER_ROUND = 300
 
-Part: TypeAlias = tuple[Skeleton, list[HydratedTweet]]  # entries, and their tweets
+Chunk: TypeAlias = tuple[Skeleton, list[HydratedTweet]]  # entries, and their tweets
 
 
 @dataclass(slots=True)
@@ -39,7 +39,7 @@ class _Id(NamedTuple):
 
 def read_first_page(viewer_id: int, *, limit: int) -> FeedPage:
     """Returns the page at offset 0. If muted words hide some tweets, it is filled by cursor."""
-    skeleton = read_part(viewer_id, limit=limit)
+    skeleton = read_skeleton(viewer_id, limit=limit)
     hydrated_tweets = _load(skeleton, viewer_id)
     unmuted_tweets = apply_filters(hydrated_tweets, "home", viewer_id=viewer_id)
     if len(unmuted_tweets) < len(hydrated_tweets) and skeleton.has_more:
@@ -49,7 +49,7 @@ def read_first_page(viewer_id: int, *, limit: int) -> FeedPage:
 
 def read_by_offset(viewer_id: int, *, offset: int, limit: int) -> FeedPage:
     """Returns the list at these positions. Deleted and hidden tweets make the page shorter."""
-    skeleton = read_part(viewer_id, offset=offset, limit=limit)
+    skeleton = read_skeleton(viewer_id, offset=offset, limit=limit)
     visible_tweets = rules(hydrate(skeleton, viewer_id), set())
     return FeedPage(len(skeleton.entries), present(visible_tweets), skeleton.cursor)
 
@@ -65,24 +65,24 @@ def read_between(viewer_id: int, bounds: Bounds, *, limit: int) -> FeedPage:
 
     probe = older_entries.make_probe(viewer_id)
 
-    def find(key: int | None, asked: int) -> list[_Id]:
-        entries = _join_older(viewer_id, key or MAX_ID, asked, probe).entries
+    def find(key: int | None, read_size: int) -> list[_Id]:
+        entries = _join_older(viewer_id, key or MAX_ID, read_size, probe).entries
         return [_Id(entry) for entry in entries if isinstance(entry, int)]
 
-    def read(key: int, asked: int) -> Part:
-        ids = [row.key for row in bounds.apply(find)(key, asked + 1)]
-        skeleton = Skeleton(ids[:asked], has_more=len(ids) > asked)
+    def read(key: int, read_size: int) -> Chunk:
+        ids = [row.key for row in bounds.apply(find)(key, read_size + 1)]
+        skeleton = Skeleton(ids[:read_size], has_more=len(ids) > read_size)
         return skeleton, hydrate(skeleton, viewer_id)
 
     return fill_page(read, bounds, limit=limit)
 
 
-def read_below(viewer_id: int, before_id: int, limit: int) -> Part:
+def read_below(viewer_id: int, before_id: int, limit: int) -> Chunk:
     skeleton = skeleton_below(viewer_id, before_id, limit)
     return skeleton, hydrate(skeleton, viewer_id)
 
 
-def fill_page(read: Callable[[int, int], Part], bounds: Bounds, *, limit: int) -> FeedPage:
+def fill_page(read: Callable[[int, int], Chunk], bounds: Bounds, *, limit: int) -> FeedPage:
     """Reads until the page is full.
 
     `read` takes an id, and the number of entries to read after it within the bounds.
@@ -93,7 +93,7 @@ def fill_page(read: Callable[[int, int], Part], bounds: Bounds, *, limit: int) -
     seen_ids: set[int] = set()
     tweets: list[tuple[int, bytes]] = []
     count, read_size = 0, limit
-    for _ in range(ROUNDS):
+    for _ in range(MAX_ROUNDS):
         assert last_id is not None
         skeleton, hydrated_tweets = read(last_id, read_size)
         visible_tweets = rules(hydrated_tweets, seen_ids)[: limit - len(tweets)]
@@ -105,7 +105,7 @@ def fill_page(read: Callable[[int, int], Part], bounds: Bounds, *, limit: int) -
         if last_id is None or not missing_count:
             break
         # enough if the rules remove as many as so far
-        read_size = min(missing_count * count // max(len(tweets), 1) + 1, MOST_ENTRIES)
+        read_size = min(missing_count * count // max(len(tweets), 1) + 1, MAX_ENTRIES_PER_ROUND)
     page = bounds.make_page(tweets, last_id)
     return FeedPage(count, list(page.items), page.next, page.previous)
 
@@ -118,7 +118,7 @@ def skeleton_below(viewer_id: int, before_id: int, limit: int) -> Skeleton:
 def _join_older(
     viewer_id: int, before_id: int, limit: int, read_older: Callable[[int, int], list[int]]
 ) -> Skeleton:
-    skeleton = read_part(
+    skeleton = read_skeleton(
         viewer_id, before_id=None if before_id == MAX_ID else before_id, limit=limit
     )
     if len(skeleton.entries) == limit or not skeleton.has_more:

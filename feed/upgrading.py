@@ -13,8 +13,8 @@ from feed import writes
 from feed.announcing import announce_changed
 from feed.fanout import slices
 
-_PULLED = "pulled"
-_FIRST_DROP = "dropped:{pulled}"  # holds the first drop's time, in the hash's slot
+_PULLED_KEY = "pulled"
+_FIRST_DROP_KEY = "dropped:{pulled}"  # holds the first drop's time, in the hash's slot
 # Old workers may run beside new workers for this long, and still push nothing of these authors.
 OVERLAP_SECONDS = 3600
 
@@ -25,27 +25,27 @@ def drop_incomplete_timelines() -> None:
     Their next readers build them. It is idempotent: workers may run it at once, or die in the
     middle.
     """
-    fields = run("HKEYS", _PULLED)
+    fields = run("HKEYS", _PULLED_KEY)
     if not fields:
         return
-    first_drop = run("GET", _FIRST_DROP)
+    first_drop = run("GET", _FIRST_DROP_KEY)
     if first_drop and time.time() < float(first_drop) + OVERLAP_SECONDS:
         return
     for field in fields:
         if field.isdigit():  # the hash also has the field `version`
-            _forget_followers(int(field))
+            _drop_follower_timelines(int(field))
     if first_drop:
         _delete_old_keys()
     else:
-        run("SET", _FIRST_DROP, time.time(), "NX")
+        run("SET", _FIRST_DROP_KEY, time.time(), "NX")
 
 
-def _forget_followers(author_id: int) -> None:
-    writes.forget(author_id)
+def _drop_follower_timelines(author_id: int) -> None:
+    writes.drop_timeline(author_id)
     after_id: int | None = 0
     while after_id is not None:
         page = slices.followers(author_id, after_id=after_id)
-        writes.forget_all(page.items)
+        writes.drop_timelines(page.items)
         announce_changed(page.items)
         after_id = page.next
 
@@ -54,4 +54,4 @@ def _delete_old_keys() -> None:
     for pattern in ("authored:*", "pulls:*"):
         for names in batched(redis_client().scan_iter(match=pattern, count=1000), 1000):
             run_all([("UNLINK", name) for name in names])
-    run("UNLINK", _PULLED, _FIRST_DROP)
+    run("UNLINK", _PULLED_KEY, _FIRST_DROP_KEY)

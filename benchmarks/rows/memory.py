@@ -20,7 +20,7 @@ def prepare(testbed: Testbed) -> Comparison:
         """Builds the timelines, then pushes entries until they are trimmed."""
         old = new_ids(timelines.TRIMMED_LENGTH)[::-1]
         for user_id in user_ids:
-            writes.forget(user_id)
+            writes.drop_timeline(user_id)
             marker = rebuilding.start_building(user_id)
             if marker is None:
                 raise CheckFailed("Redis refused to build a timeline")

@@ -96,14 +96,14 @@ def apply_edits(changed_tags: Mapping[int, Collection[str]]) -> None:
         pending_tags = {id: pending_tags[id] for id in applied_edits}
 
 
-def forget_mentioned(author_id: int) -> None:
+def drop_recipient_timelines(author_id: int) -> None:
     """Drops the timelines that have the author's direct messages."""
     follower_entries = expected.entries_of(author_id)
     message_ids = set(expected.entries_of(author_id, viewer_id=author_id)).difference(
         follower_entries
     )
     mentioned_ids = {id for tweet in tweets.get_tweets(message_ids) for id in tweet.recipient_ids}
-    writes.forget_all(list(mentioned_ids))
+    writes.drop_timelines(list(mentioned_ids))
 
 
 def _apply_edit(tweet: Tweet, changed_tags: Collection[str]) -> None:

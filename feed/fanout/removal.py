@@ -26,7 +26,7 @@ from messaging.outbox import publish_alone
 FIRST_FOLLOWERS = 200
 SLICE_FOLLOWERS = 2000
 # A call of the script with this many entries blocks Redis for less than a millisecond.
-_ENTRIES = 200
+_ENTRIES_PER_CALL = 200
 
 
 def remove_entries(events: Sequence[TweetDeleted] | Sequence[TweetUnreposted]) -> None:
@@ -93,7 +93,7 @@ def remove_slices(events: Sequence[EntryRemovalSliced]) -> None:
             continue
         page = _followers(group[0])
         user_ids = reads.materialised(page.items)
-        for ids in batched(entry_ids, _ENTRIES):
+        for ids in batched(entry_ids, _ENTRIES_PER_CALL):
             writes.remove([Delivery(None, ids, user_ids)])
             if page.next is not None:
                 next_slices.append(replace(group[0], ids=tuple(ids), after_id=page.next))

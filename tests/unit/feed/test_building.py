@@ -41,7 +41,7 @@ def test_two_concurrent_builds_make_one_list():
 
 def test_an_older_build_does_not_finish_a_newer_one():
     older = begin(BOB)
-    writes.forget(BOB)
+    writes.drop_timeline(BOB)
     newer = begin(BOB)
     rebuilding.finish_building(BOB, older, [20], is_complete=True)
     assert reads.read(BOB) is None

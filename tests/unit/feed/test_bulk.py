@@ -93,7 +93,7 @@ def test_a_deleted_accounts_tweets_need_no_pass(writer: Person, fans: list[Perso
 def test_many_follows_leave_the_builds_for_later(
     writer: Person, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(handlers, "MOST_BUILDS", 1)
+    monkeypatch.setattr(handlers, "MAX_BUILDS", 1)
     tweet_id = writer.post()
     people = [Person(user) for user in UserFactory.create_batch(2)]
     for fan in people:
@@ -106,7 +106,7 @@ def test_many_follows_leave_the_builds_for_later(
 
 def test_a_few_follows_of_one_user_leave_the_build_for_later(writer: Person) -> None:
     """An import of follows may arrive in small batches, each of which drops the timeline."""
-    authors = [Person(user) for user in UserFactory.create_batch(handlers.MOST_MERGES + 1)]
+    authors = [Person(user) for user in UserFactory.create_batch(handlers.MAX_MERGES + 1)]
     tweet_id = authors[0].post()
     deliver_all()
     for author in authors:

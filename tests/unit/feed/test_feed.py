@@ -87,7 +87,7 @@ class TestManyFollowers:
 
     @pytest.fixture
     def followers(self, writer, monkeypatch) -> list[Person]:
-        monkeypatch.setattr("feed.fanout.slices.SIZE", 2)
+        monkeypatch.setattr("feed.fanout.slices.SLICE_SIZE", 2)
         people = [Person(UserFactory.create()) for _ in range(5)]
         for person in people:
             person.follow(writer)
@@ -114,7 +114,7 @@ class TestManyFollowers:
         accounts_services.suspend(user_id=writer.id)
         drain()
         for person in followers:
-            writes.forget(person.id)
+            writes.drop_timeline(person.id)
             assert person.feed_ids() == []
         accounts_services.restore(user_id=writer.id)
         restored = pending()
@@ -286,7 +286,7 @@ class TestDeletionAndSuspension:
         accounts_services.suspend(user_id=writer.id)
         deliver_all()
         assert follower.feed_ids() == []
-        writes.forget(follower.id)
+        writes.drop_timeline(follower.id)
         assert follower.feed_ids() == []  # the rebuilt timeline lacks the suspended author
         accounts_services.restore(user_id=writer.id)
         deliver_all()

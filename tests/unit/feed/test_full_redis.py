@@ -70,7 +70,7 @@ def test_a_page_that_is_not_cached_can_be_read(entries, follower, full):
 
 
 def test_a_page_without_a_timeline_can_be_read_and_is_not_stored(entries, follower, full):
-    writes.forget(follower.id)
+    writes.drop_timeline(follower.id)
     check_pages(follower, entries)
     assert not reads.materialised([follower.id])
 
@@ -89,7 +89,7 @@ def refusing() -> Iterator[None]:
 def test_a_redis_that_refuses_all_writes_counts_as_down(
     entries: list[int], writer: Person, follower: Person
 ) -> None:
-    writes.forget(follower.id)
+    writes.drop_timeline(follower.id)
     tweet = writer.post()
     with refusing():
         check_pages(follower, [tweet, *entries])
@@ -103,7 +103,7 @@ def test_a_redis_that_refuses_all_writes_counts_as_down(
 def test_failed_retries_publish_the_next_slice_once(
     writer: Person, follower: Person, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("feed.fanout.slices.SIZE", 1)
+    monkeypatch.setattr("feed.fanout.slices.SLICE_SIZE", 1)
     for person in (follower, Person(UserFactory.create())):
         person.follow(writer)
     deliver_all()

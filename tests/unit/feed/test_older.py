@@ -72,7 +72,7 @@ def test_tweets_with_several_followed_hashtags_do_not_end_the_feed(outsider, fol
         follower.follow_tag(tag)
     tagged = [outsider.post("#cats #pets #art") for _ in range(9)][::-1]
     deliver_all()
-    writes.forget(follower.id)
+    writes.drop_timeline(follower.id)
     assert follower.feed_entries(limit=PAGE) == tagged
 
 
@@ -86,7 +86,7 @@ def test_a_restored_authors_tweets_return(writer, follower, tweets):
     own = [follower.post() for _ in range(9)][::-1]
     accounts_services.suspend(user_id=writer.id)
     deliver_all()
-    writes.forget(follower.id)
+    writes.drop_timeline(follower.id)
     assert page_at(follower, own[6]) == own[7:]
     accounts_services.restore(user_id=writer.id)
     deliver_all()
@@ -108,7 +108,7 @@ def test_a_block_read_before_a_follow_is_not_cached(
         deliver_all()
         return found
 
-    writes.forget(follower.id)
+    writes.drop_timeline(follower.id)
     follower.feed()
     monkeypatch.setattr("feed.expected.newest_entries", ask_and_follow)
     assert page_at(follower, mine[-1]) == tweets[:3]
@@ -138,4 +138,4 @@ def test_junk_counts_as_not_cached(follower, tweets, junk):
 def test_a_value_of_another_type_is_replaced(follower, tweets):
     redis_client().rpush(keys.older(follower.id), 1)
     assert page_at(follower, tweets[5]) == tweets[6:9]
-    assert 0 < redis_client().ttl(keys.older(follower.id)) <= older_entries.SECONDS
+    assert 0 < redis_client().ttl(keys.older(follower.id)) <= older_entries.CACHE_SECONDS

@@ -30,7 +30,7 @@ class TestPages:
 
     def test_the_largest_offset_is_read_by_the_script(self, follower):
         redis_client().rpush(keys.timeline(follower.id), "12", "11", "0")
-        part = pages.find_part(follower.id, offset=MAX_OFFSET, limit=20)
+        part = pages.find_skeleton(follower.id, offset=MAX_OFFSET, limit=20)
         assert part is not None
         assert (part.entries, part.has_more) == ([], False)
 
@@ -132,7 +132,7 @@ class TestPages:
     ):
         settings.FEED_SHOWN = 5
         tweets = [writer.post() for _ in range(12)][::-1]
-        writes.forget(follower.id)
+        writes.drop_timeline(follower.id)
         assert follower.feed_entries(limit=4) == tweets
         timeline = reads.read(follower.id)
         assert timeline is not None
@@ -148,7 +148,7 @@ class TestPages:
         for _ in range(6):
             writer.post()
             outsider.post()
-        writes.forget(follower.id)
+        writes.drop_timeline(follower.id)
         follower.feed()
         follower.unfollow(outsider)
         deliver_all()
@@ -168,7 +168,7 @@ class TestPages:
             tweets.append(writer.post())
             outsider.post()
         deliver_all()
-        writes.forget(follower.id)
+        writes.drop_timeline(follower.id)
         follower.feed()
         follower.unfollow(outsider)
         deliver_all()
@@ -180,7 +180,7 @@ class TestPages:
         settings.FEED_SHOWN = 6
         tweets = [writer.post() for _ in range(12)]
         deliver_all()
-        writes.forget(follower.id)
+        writes.drop_timeline(follower.id)
         follower.feed()
         for _ in range(4):
             writer.delete(tweets.pop())

@@ -32,27 +32,27 @@ class TestReading:
         put(BOB, 50, -7)
         assert reads.read(BOB) is None
         assert reads.peek(BOB) is None
-        assert pages.find_part(BOB, limit=10) is None
+        assert pages.find_skeleton(BOB, limit=10) is None
 
     def test_a_list_with_many_duplicates_is_built_again(self):
         put(BOB, *range(2000, 1800, -1), *range(2000, 1800, -1), *range(1800, 1400, -1))
-        assert pages.find_part(BOB, offset=750, limit=10) is None
+        assert pages.find_skeleton(BOB, offset=750, limit=10) is None
         assert not reads.materialised([BOB])
 
     def test_a_page_sorts_the_list_before_it_cuts_it(self, settings):
         settings.FEED_SHOWN = 10
         put(BOB, *range(20, 11, -1), 10, 11, 9)
-        page = pages.find_part(BOB, before_id=14, limit=5)
+        page = pages.find_skeleton(BOB, before_id=14, limit=5)
         assert page
         assert page.entries == [13, 12, 11]
         put(CAROL, *range(20, 11, -1), 10, 11, 9)
-        page = pages.find_part(CAROL, offset=7, limit=5)
+        page = pages.find_skeleton(CAROL, offset=7, limit=5)
         assert page
         assert page.entries == [13, 12, 11]
 
     def test_reading_makes_the_list_expire_a_month_later(self):
         put(BOB, 5, 0)
-        pages.read_part(BOB, limit=1)
+        pages.read_skeleton(BOB, limit=1)
         assert redis_client().ttl(keys.timeline(BOB)) > 29 * 24 * 3600
 
 
@@ -79,7 +79,7 @@ def test_the_script_finds_each_page_by_cursor_and_by_offset(length: int, sentine
     put(BOB, *ids, *sentinel)
     for start in range(0, length, 7):
         for where in ({"offset": start}, {"before_id": ids[start] + 1}):
-            page = pages.find_part(BOB, limit=7, **where)
+            page = pages.find_skeleton(BOB, limit=7, **where)
             assert page
             assert page.entries == ids[start : start + 7]
             assert page.has_more == (start + 7 < length or not sentinel)

@@ -171,7 +171,7 @@ class TestMentions:
         deliver_all()
         services.suspend(user_id=writer.id)
         deliver_all()
-        writes.forget(follower.id)
+        writes.drop_timeline(follower.id)
         expect_feed(follower)
         services.restore(user_id=writer.id)
         deliver_all()

@@ -26,7 +26,7 @@ def post_without_pushing(author: Person) -> int:
 
 
 def test_all_followers_get_the_tweets_that_were_not_pushed(writer, follower, outsider, monkeypatch):
-    monkeypatch.setattr("feed.fanout.slices.SIZE", 1)
+    monkeypatch.setattr("feed.fanout.slices.SLICE_SIZE", 1)
     follower.follow(writer)
     outsider.follow(writer)
     deliver_all()
