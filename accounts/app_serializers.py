@@ -18,7 +18,7 @@ from common.http.serializers import (
     TextField,
 )
 from grpc_services.clients.calls import MAX_IDS
-from grpc_services.words import WIDEST_FIRST
+from grpc_services.words import VISIBILITIES
 from hydration.shapes import ID, TEXT, TEXTS, TIME, Field, ShapeSerializer
 
 ALLOWED_APP = (
@@ -76,7 +76,7 @@ class RegisterByAppBody(RegisterBody, AppTokenBody):
 
 
 class PreferencesBody(StrictSerializer):
-    visibility = OptionField(WIDEST_FIRST, required=False)
+    visibility = OptionField(VISIBILITIES, required=False)
     sensitive = FlagField(required=False)
     language = LanguageField(required=False, allow_blank=True)
     discoverable = FlagField(required=False)

@@ -24,7 +24,7 @@ from common.http.serializers import (
 )
 from common.ids import MAX_USERNAME_DIGITS
 from grpc_services.clients.accounts import ProfileField
-from grpc_services.words import USERNAME, MessagesFrom
+from grpc_services.words import USERNAME_PATTERN, MessagesFrom
 from hydration.shapes import (
     ID,
     TIME,
@@ -311,7 +311,10 @@ class FoundUsersAnswer(serializers.Serializer[Any]):
 class UserLookupQuery(serializers.Serializer[Any]):
     ids = IdsField(required=False, help_text="up to 100, separated by commas")
     usernames = CommaListField(
-        USERNAME, "usernames", required=False, help_text="up to 100 in any case, between commas"
+        USERNAME_PATTERN,
+        "usernames",
+        required=False,
+        help_text="up to 100 in any case, between commas",
     )
 
 

@@ -19,21 +19,21 @@ from common.observability import tracing
 from common.observability.logs import REQUEST_ID_HEADER, request_id
 from common.observability.metrics import rpc_calls
 from grpc_services import credentials
-from grpc_services.errors import DOWN, Status, find_code, to_status
-from grpc_services.servers import MAX_MESSAGE_BYTES, RETRIED, add_servicers, split_path
+from grpc_services.errors import DOWN_CODES, Status, find_code, to_status
+from grpc_services.servers import MAX_MESSAGE_BYTES, RETRIED_METHODS, add_servicers, split_path
 
 _SERVICE_CONFIG = {
     # If a target has several addresses, calls survive the loss of a server.
     "loadBalancingConfig": [{"round_robin": {}}],
     "methodConfig": [
         {
-            "name": RETRIED,
+            "name": RETRIED_METHODS,
             "retryPolicy": {
                 "maxAttempts": 3,
                 "initialBackoff": "0.05s",
                 "maxBackoff": "0.5s",
                 "backoffMultiplier": 3,
-                "retryableStatusCodes": [code.name for code in DOWN],
+                "retryableStatusCodes": [code.name for code in DOWN_CODES],
             },
         }
     ],
@@ -149,17 +149,19 @@ def channel(service: str) -> grpc.Channel:
     options = {name.lower(): value for name, value in settings.GRPC_CHANNELS[service].items()}
     new_channel: grpc.Channel = import_string(options.pop("backend"))(service, **options)
     return (
-        cast(grpc.Channel, _Instrumented(new_channel)) if settings.INSTRUMENT_CALLS else new_channel
+        cast(grpc.Channel, _InstrumentedChannel(new_channel))
+        if settings.INSTRUMENT_CALLS
+        else new_channel
     )
 
 
-def _metadata() -> list[tuple[str, str]]:
+def _tracing_metadata() -> list[tuple[str, str]]:
     """Returns the ids of the request and the trace that a call belongs to."""
     pairs = ((REQUEST_ID_HEADER, request_id()), (tracing.HEADER, tracing.traceparent()))
     return [(key, value) for key, value in pairs if value]
 
 
-class _Instrumented:
+class _InstrumentedChannel:
     """A channel of either kind that measures its calls and passes on the trace."""
 
     def __init__(self, channel: Any) -> None:
@@ -176,7 +178,9 @@ class _Instrumented:
             request: Any, timeout: float | None = None, metadata: Any = None, invoke: Any = send
         ) -> Any:
             with measured(service, method):
-                return invoke(request, timeout=timeout, metadata=[*(metadata or ()), *_metadata()])
+                return invoke(
+                    request, timeout=timeout, metadata=[*(metadata or ()), *_tracing_metadata()]
+                )
 
         if hasattr(send, "with_call"):  # only a channel over the network has trailers
             vars(call)["with_call"] = partial(call, invoke=send.with_call)

@@ -6,7 +6,7 @@ from django.core.cache import caches
 from grpc_services import permissions
 from grpc_services.clients import enforcement
 
-_REMEMBERED_SECONDS = 24 * 3600
+_CACHE_SECONDS = 24 * 3600
 
 
 def check_may_post(user_id: int) -> None:
@@ -16,4 +16,4 @@ def check_may_post(user_id: int) -> None:
         return
     standing = enforcement.get_standings([user_id]).get(user_id)
     permissions.post.check(is_confirmed=standing is not None and not standing.is_unconfirmed)
-    caches["process"].set(key, True, _REMEMBERED_SECONDS)
+    caches["process"].set(key, True, _CACHE_SECONDS)

@@ -25,18 +25,18 @@ _RENEW_SECONDS = 30
 _ALGORITHM = "HS256"
 
 # These methods need no token: load balancers and Kubernetes check health, and have no key.
-OPEN = "/grpc.health.v1.Health/"
+PUBLIC_METHOD_PREFIX = "/grpc.health.v1.Health/"
 
 Metadata = tuple[tuple[str, str | bytes], ...]
 
 
-class Exposed(ImproperlyConfigured):
+class ExposedServer(ImproperlyConfigured):
     """A server without credentials would be reachable from other machines."""
 
 
 def check_exposure(address: str) -> None:
     if not (settings.GRPC_TLS or settings.GRPC_TOKEN_KEYS or is_loopback(address)):
-        raise Exposed(
+        raise ExposedServer(
             f"{address} is not on loopback: set GRPC_TOKEN_KEYS, or GRPC_TLS_CA, "
             "GRPC_TLS_CERTIFICATE and GRPC_TLS_KEY"
         )

@@ -33,10 +33,10 @@ _BY_CODE = {error.code: error for error in _STATUS}
 _TRAILER = "error-bin"
 
 # The server is up but can't respond in time.
-_OVERLOADED = {grpc.StatusCode.DEADLINE_EXCEEDED, grpc.StatusCode.RESOURCE_EXHAUSTED}
+_OVERLOADED_CODES = {grpc.StatusCode.DEADLINE_EXCEEDED, grpc.StatusCode.RESOURCE_EXHAUSTED}
 
 # We never cancel calls, so CANCELLED means that the server is shutting down.
-DOWN = (grpc.StatusCode.UNAVAILABLE, grpc.StatusCode.CANCELLED)
+DOWN_CODES = (grpc.StatusCode.UNAVAILABLE, grpc.StatusCode.CANCELLED)
 
 
 class Status(NamedTuple):
@@ -66,11 +66,11 @@ def find_code(error: Exception) -> grpc.StatusCode:
 def raise_translated(error: grpc.RpcError, service: str) -> NoReturn:
     """Raises the error of `common.errors` that the server raised."""
     status, details = error.code(), error.details()
-    if status in DOWN:
+    if status in DOWN_CODES:
         raise errors.Unavailable(f"{service} is down") from error
     if service_error := _decode(error.trailing_metadata() or (), details or status.name):
         raise service_error from error
-    if status in _OVERLOADED:
+    if status in _OVERLOADED_CODES:
         raise errors.Unavailable(f"{service} does not answer in time") from error
     if status is grpc.StatusCode.UNAUTHENTICATED:
         # the token of this process was refused, so the user can't fix it by signing in again

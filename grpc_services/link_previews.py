@@ -89,7 +89,7 @@ def list_links(text: str) -> tuple[str, ...]:
     tried.
     """
     urls = dict.fromkeys(_with_scheme(text[start:end]) for start, end in find_urls(text))
-    return tuple(url for url in urls if len(url) <= _MAX_URL_LENGTH and _is_foreign(url))[
+    return tuple(url for url in urls if len(url) <= _MAX_URL_LENGTH and _is_external(url))[
         :MAX_LINKS
     ]
 
@@ -99,14 +99,14 @@ def _with_scheme(url: str) -> str:
     return url if url.lower().startswith(("http://", "https://")) else f"http://{url}"
 
 
-def _is_foreign(url: str) -> bool:
+def _is_external(url: str) -> bool:
     try:
-        return _find_place(url) != _find_place(settings.SITE_URL)
+        return _host_and_port(url) != _host_and_port(settings.SITE_URL)
     except ValueError:
         return False
 
 
-def _find_place(url: str) -> tuple[str, int | None]:
+def _host_and_port(url: str) -> tuple[str, int | None]:
     """Treats ports 80 and 443 as the same port, because one redirects to the other."""
     parts = urlsplit(url)
     return (parts.hostname or "").removesuffix("."), None if parts.port in (80, 443) else parts.port

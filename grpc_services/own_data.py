@@ -14,29 +14,29 @@ from grpc_services.generated.own_data_pb2 import OwnDataReq, OwnDataRes
 from grpc_services.requests import read_cursor, read_option
 
 # The count only scales a progress bar, and must not miss the call's deadline.
-_MAX_COUNTED = 100_000
+_MAX_COUNT = 100_000
 
 
 @dataclass(frozen=True)
 class Source:
     # Returns the rows for a user id. If the queryset is ordered, it must be by primary key.
     select: Callable[[int], QuerySet[Any]]
-    show: Callable[[Sequence[Any]], Iterable[Row]]  # serializes a page of rows
+    serialize: Callable[[Sequence[Any]], Iterable[Row]]  # serializes a page of rows
     page_size: int = 500
 
 
-def each(serialize_row: Callable[[Any], Row]) -> Callable[[Sequence[Any]], Iterable[Row]]:
+def per_row(serialize_row: Callable[[Any], Row]) -> Callable[[Sequence[Any]], Iterable[Row]]:
     """Turns a row's serializer into a page's serializer, for rows that need no further query."""
     return lambda rows: map(serialize_row, rows)
 
 
-def answer_own_data(request: OwnDataReq, sources: Mapping[str, Source]) -> OwnDataRes:
+def serve_own_data(request: OwnDataReq, sources: Mapping[str, Source]) -> OwnDataRes:
     source = sources[read_option("part", request.part, sources)]
     rows = source.select(parse_id(request.user_id) or 0)
     if request.count_only:
-        return OwnDataRes(count=rows.values("pk")[:_MAX_COUNTED].count())
+        return OwnDataRes(count=rows.values("pk")[:_MAX_COUNT].count())
     rows = rows.filter(pk__gt=read_cursor("after_id", request.after_id) or 0)
     rows = rows if rows.ordered else rows.order_by("pk")
     page = cut_page(list(rows[: source.page_size + 1]), source.page_size, lambda row: row.pk)
-    rows_json = orjson.dumps(list(source.show(page.items)), option=orjson.OPT_UTC_Z)
+    rows_json = orjson.dumps(list(source.serialize(page.items)), option=orjson.OPT_UTC_Z)
     return OwnDataRes(rows=rows_json, next=format_cursor(page.next) or "")

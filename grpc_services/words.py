@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from typing import Any, Literal, get_args
 
 # Every username matches it. Accounts has the exact rule.
-USERNAME = r"[A-Za-z0-9_.-]{1,30}"
+USERNAME_PATTERN = r"[A-Za-z0-9_.-]{1,30}"
 MAX_LISTS = 50  # per user
 MAX_FEATURED_TAGS = 10
 MIN_POLL_OPTIONS = 2
@@ -31,12 +31,12 @@ PUBLIC: Visibility = "public"
 UNLISTED: Visibility = "unlisted"
 FOLLOWERS: Visibility = "followers"
 MENTIONED: Visibility = "mentioned"
-WIDEST_FIRST: tuple[Visibility, ...] = get_args(Visibility)
+VISIBILITIES: tuple[Visibility, ...] = get_args(Visibility)
 
 
 def narrowest(*visibilities: str) -> Visibility:
     """Returns the narrowest of the visibilities. Skips empty strings, and defaults to public."""
-    return next((level for level in reversed(WIDEST_FIRST) if level in visibilities), PUBLIC)
+    return next((level for level in reversed(VISIBILITIES) if level in visibilities), PUBLIC)
 
 
 # Somebody mentions, replies to or quotes the recipient; likes or reposts a tweet of the recipient;

@@ -9,7 +9,7 @@ from collections.abc import Collection, Mapping
 from common.batches import batched
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.accounts import Pair, Relation
-from grpc_services.clients.tweets import Marked, Marks
+from grpc_services.clients.tweets import MarkKey, Marks
 from hydration.assembly import HydratedTweet, Parts
 from hydration.codec import Entry, mark_of
 from hydration.polls import Ballot
@@ -41,7 +41,7 @@ def _load(viewers: Mapping[int, Collection[int]]) -> dict[tuple[int, int], Hydra
     pairs = list(shared_data.pairs(list(viewers)))
     marks = tweets.find_marks(
         {
-            Marked(tweet_id, viewer_id)
+            MarkKey(tweet_id, viewer_id)
             for id, _, tweet in pairs
             for tweet_id in _with_quoted(tweet)
             for viewer_id in viewers[id]
@@ -64,7 +64,7 @@ def _load(viewers: Mapping[int, Collection[int]]) -> dict[tuple[int, int], Hydra
             viewer_relations = relations.get(viewer_id, {})
             memo_key: object = viewer_id
             if not is_personal and viewer_id not in user_ids:
-                mark_keys = (Marked(tweet_id, viewer_id) for tweet_id in _with_quoted(tweet))
+                mark_keys = (MarkKey(tweet_id, viewer_id) for tweet_id in _with_quoted(tweet))
                 memo_key = (*map(marks.get, mark_keys), *map(viewer_relations.get, user_ids))
             if (result := memo.get(memo_key)) is None:
                 page = Parts(
@@ -81,13 +81,13 @@ def _with_quoted(tweet: Entry) -> tuple[int, ...]:
     return (tweet.tweet_id,) if tweet.quote_of is None else (tweet.tweet_id, tweet.quote_of)
 
 
-def _add_marks(page: Parts, tweet: Entry, viewer_id: int, marks: Mapping[Marked, Marks]) -> None:
+def _add_marks(page: Parts, tweet: Entry, viewer_id: int, marks: Mapping[MarkKey, Marks]) -> None:
     for tweet_id in _with_quoted(tweet):
-        viewer_marks = marks.get(Marked(tweet_id, viewer_id))
+        viewer_marks = marks.get(MarkKey(tweet_id, viewer_id))
         page.marks[tweet_id] = mark_of(viewer_marks) if viewer_marks else _UNMARKED
     for entry in page.with_polls(tweet):
         assert entry.poll
-        choices = marks.get(Marked(entry.tweet_id, viewer_id), _NO_MARKS).choices
+        choices = marks.get(MarkKey(entry.tweet_id, viewer_id), _NO_MARKS).choices
         page.ballots[entry.tweet_id] = Ballot(entry.poll.round, entry.user_id == viewer_id, choices)
 
 

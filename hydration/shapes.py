@@ -218,7 +218,7 @@ class FocalPointSerializer(ShapeSerializer):
     )
 
 
-class AttachmentSerializer(ShapeSerializer):  # describes `Attachment.show`
+class AttachmentSerializer(ShapeSerializer):  # describes `Attachment.serialize`
     shape = (
         Field("id", ID),
         Field("kind", TEXT, help_text="image, video, or gif: a video without sound that loops"),

@@ -207,7 +207,7 @@ def _find_side_talk(matches: Sequence[Matched], tweets: Tweets) -> set[tuple[int
 
 def _load_notifications(matches: Sequence[Matched]) -> dict[int, bytes]:
     ids = [record.subject_id for _, record, _ in matches if record.event == NOTIFICATION]
-    return notifications.show_notifications(ids)
+    return notifications.serialize_notifications(ids)
 
 
 def _count_unread(matches: Sequence[Matched]) -> dict[tuple[EventId, Subscriber], bytes]:

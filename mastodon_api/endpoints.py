@@ -23,7 +23,7 @@ from common.http.exceptions import AUTH_CHALLENGE, RETRY_AFTER_SECONDS, STATUS
 from common.http.headers import add_trusted_headers
 from common.http.json import JSON
 from common.http.throttling import client_address
-from grpc_services.people import acting, noting_verdicts
+from grpc_services.people import acting, collect_verdicts
 from mastodon_api.params import Params, read_params, read_query
 from mastodon_api.sessions import AppSession, open_session
 
@@ -125,7 +125,7 @@ def make_view(endpoints: Mapping[str, Endpoint]) -> Callable[..., HttpResponse]:
         if request.method == "OPTIONS":
             return _respond({}, headers=PREFLIGHT)
         endpoint = find_endpoint(endpoints, request.method or "")
-        with noting_verdicts() as verdicts:
+        with collect_verdicts() as verdicts:
             try:
                 if endpoint is None:
                     raise errors.NotFound("this server has no such endpoint")

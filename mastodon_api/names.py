@@ -5,7 +5,7 @@ import re
 from common.errors import no_such
 from common.handles import is_own_host
 from common.ids import find_named_id
-from grpc_services.words import USERNAME
+from grpc_services.words import USERNAME_PATTERN
 
 
 def find_username(handle: str, site: str) -> str | None:
@@ -13,7 +13,9 @@ def find_username(handle: str, site: str) -> str | None:
     name, _, host = handle.strip().removeprefix("@").partition("@")
     is_ours = not host or is_own_host(host, site)
     return (
-        name if is_ours and re.fullmatch(USERNAME, name) and find_named_id(name) is None else None
+        name
+        if is_ours and re.fullmatch(USERNAME_PATTERN, name) and find_named_id(name) is None
+        else None
     )
 
 

@@ -15,7 +15,7 @@ from accounts import operations as accounts
 from common import scopes
 from common.errors import Forbidden, Unauthenticated
 from common.http.authentication import read_token
-from grpc_services.people import acting, count
+from grpc_services.people import acting, check_rate_limit
 from hydration.shapes import Json
 
 _TOKEN = re.compile(r"[A-Za-z0-9_-]{43}")
@@ -50,7 +50,7 @@ def open_session(token: str, *, address: str) -> AppSession:
     try:
         return _find_session(token, address)
     except Unauthenticated:
-        count("read", None, address)
+        check_rate_limit("read", None, address)
         raise
 
 

@@ -23,7 +23,7 @@ _PHOTO = Attachment(
     blurhash="00Ew7V",
     alt="A heron in the snow",
 )
-_EXAMPLE = {"media": _PHOTO.show() | {"state": "ready", "error": None}}
+_EXAMPLE = {"media": _PHOTO.serialize() | {"state": "ready", "error": None}}
 _PREVIEW = LinkPreview(url="https://example.org/trains", host="example.org", title="Night trains")
 _WAITING = {"kind": "video", "state": "processing", "url": None, "preview_url": None}
 
@@ -124,7 +124,7 @@ def preview_link(caller: SignedIn, content: str) -> Json:
 
 
 def _show(media: Media) -> Json:
-    attachment = selectors.attachment_of(media).show()
+    attachment = selectors.attachment_of(media).serialize()
     if media.state != State.READY:
         attachment |= {"url": None, "preview_url": None}
     return {"media": attachment | {"state": str(media.state), "error": media.error or None}}

@@ -10,10 +10,10 @@ from common.errors import no_such
 from common.index_order import by_index
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.media import Attachment
-from grpc_services.clients.own_data import Row, show_picture
+from grpc_services.clients.own_data import Row, serialize_attachment
 from grpc_services.clients.versions import get_earlier_media
 from grpc_services.link_previews import LinkPreview
-from grpc_services.own_data import Source, each
+from grpc_services.own_data import Source, per_row
 from media import names, permissions
 from media.models import LinkUse, Media, State
 
@@ -104,14 +104,14 @@ def show_preview(use: LinkUse, image: Attachment | None) -> LinkPreview:
 
 def _show_own(media: Media) -> Row:
     """Adds `key`, by which the export reads the file. The export keeps it out of the archive."""
-    return {"key": media.file_key, **show_picture(attachment_of(media))}
+    return {"key": media.file_key, **serialize_attachment(attachment_of(media))}
 
 
 def _select_own(user_id: int) -> QuerySet[Media]:
     return by_index(Media.objects.filter(state=State.READY), "user_id", user_id, ("user_id", "id"))
 
 
-OWN_DATA = {"media": Source(_select_own, each(_show_own))}
+OWN_DATA = {"media": Source(_select_own, per_row(_show_own))}
 
 
 def find_uses(rows: Collection[Media]) -> dict[int, Use]:

@@ -14,7 +14,7 @@ from grpc_services.clients.media import dump
 from grpc_services.generated import media_service_pb2 as pb
 from grpc_services.generated.media_service_pb2_grpc import MediaServicer as Base
 from grpc_services.generated.own_data_pb2 import OwnDataReq, OwnDataRes
-from grpc_services.own_data import answer_own_data
+from grpc_services.own_data import serve_own_data
 from grpc_services.requests import check_size, read_ids, read_option
 from grpc_services.words import Visibility
 from media import selectors
@@ -57,7 +57,7 @@ class MediaServicer(Base):
         return UPLOAD.to_proto(Upload(media.id, is_image=media.kind == "image", is_ready=is_ready))
 
     def GetOwnData(self, request: OwnDataReq, context: grpc.ServicerContext) -> OwnDataRes:
-        return answer_own_data(request, OWN_DATA)
+        return serve_own_data(request, OWN_DATA)
 
     def GetAttachments(
         self, request: pb.GetAttachmentsReq, context: grpc.ServicerContext

@@ -10,7 +10,7 @@ from django.db.models import Count, F, Max, Q, QuerySet
 from common.http.pagination import Page, cut_page
 from common.ids import MAX_ID, created_at
 from grpc_services.clients.own_data import Row
-from grpc_services.own_data import Source, each
+from grpc_services.own_data import Source, per_row
 from hydration.shapes import show
 from moderation.models import Action, Case, Kind, Report, ReportedMedia, Snapshot
 from moderation.serializers import ACTION, REPORT
@@ -97,8 +97,8 @@ def _show_report(report: Report) -> Row:
 OWN_DATA = {
     "reports": Source(
         lambda id: Report.objects.filter(reporter_id=id).prefetch_related("snapshots"),
-        each(_show_report),
+        per_row(_show_report),
         page_size=20,
     ),
-    "moderation": Source(told_to, each(lambda action: show(ACTION, action)), page_size=50),
+    "moderation": Source(told_to, per_row(lambda action: show(ACTION, action)), page_size=50),
 }

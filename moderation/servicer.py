@@ -6,7 +6,7 @@ from common.ids import parse_id
 from grpc_services.generated import moderation_service_pb2 as pb
 from grpc_services.generated.moderation_service_pb2_grpc import ModerationServicer as Base
 from grpc_services.generated.own_data_pb2 import OwnDataReq, OwnDataRes
-from grpc_services.own_data import answer_own_data
+from grpc_services.own_data import serve_own_data
 from grpc_services.requests import read_ids
 from moderation import selectors
 
@@ -25,4 +25,4 @@ class ModerationServicer(Base):
         return pb.CountWaitingRes(num_reported=reported, num_appeals=appeals)
 
     def GetOwnData(self, request: OwnDataReq, context: grpc.ServicerContext) -> OwnDataRes:
-        return answer_own_data(request, selectors.OWN_DATA)
+        return serve_own_data(request, selectors.OWN_DATA)

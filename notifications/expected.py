@@ -8,7 +8,7 @@ from common.ids import first_id_at
 from grpc_services.clients import accounts, drafts, tweets
 from grpc_services.clients.accounts import Pair, Relation
 from grpc_services.clients.notifications import Kind
-from grpc_services.clients.tweets import Marked, Reaction, ReactionKind, ThreadMute, Tweet
+from grpc_services.clients.tweets import MarkKey, Reaction, ReactionKind, ThreadMute, Tweet
 from hydration.audiences import load_for_viewers
 from hydration.filters import find_filters
 from hydration.visibility import People, audience_of
@@ -192,7 +192,7 @@ def _find_polls(keys: Collection[Key], tweets_by_id: Mapping[int, Tweet]) -> Ite
     """Yields the keys of an ended poll's voters, and of its author, who is the actor."""
     ended_ids = {id for id, tweet in tweets_by_id.items() if tweet.poll and tweet.poll.ended}
     candidates = {
-        Marked(key.subject_id, key.user_id): key
+        MarkKey(key.subject_id, key.user_id): key
         for key in keys
         if key.kind == "poll" and key.subject_id in ended_ids
     }

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from grpc_services.clients import accounts
 from grpc_services.clients.own_data import Row
-from grpc_services.own_data import Source, each
+from grpc_services.own_data import Source, per_row
 from notifications.models import AcceptedSender, Policy, Subscription
 
 
@@ -27,9 +27,11 @@ def _show_senders(senders: Sequence[AcceptedSender]) -> Iterator[Row]:
 
 
 OWN_DATA = {
-    "push_devices": Source(lambda id: Subscription.objects.filter(user_id=id), each(_show_device)),
+    "push_devices": Source(
+        lambda id: Subscription.objects.filter(user_id=id), per_row(_show_device)
+    ),
     "notification_policy": Source(
-        lambda id: Policy.objects.filter(user_id=id), each(lambda policy: policy.verdicts)
+        lambda id: Policy.objects.filter(user_id=id), per_row(lambda policy: policy.verdicts)
     ),
     "accepted_senders": Source(lambda id: AcceptedSender.objects.filter(user_id=id), _show_senders),
 }

@@ -5,7 +5,7 @@ import grpc
 from grpc_services.generated import notification_service_pb2 as pb
 from grpc_services.generated.notification_service_pb2_grpc import NotificationServicer as Base
 from grpc_services.generated.own_data_pb2 import OwnDataReq, OwnDataRes
-from grpc_services.own_data import answer_own_data
+from grpc_services.own_data import serve_own_data
 from grpc_services.requests import read_ids
 from notifications import selectors
 from notifications.own_data import OWN_DATA
@@ -40,4 +40,4 @@ class NotificationServicer(Base):
         return pb.FindAddressedRes(user_ids=map(str, user_ids))
 
     def GetOwnData(self, request: OwnDataReq, context: grpc.ServicerContext) -> OwnDataRes:
-        return answer_own_data(request, OWN_DATA)
+        return serve_own_data(request, OWN_DATA)

@@ -15,7 +15,7 @@ from common.http.throttling import Verdict
 from common.rates import Rate
 from grpc_services.channels import channel
 from grpc_services.clients import calls
-from grpc_services.people import find_verdicts, person_metadata
+from grpc_services.people import caller_metadata, find_verdicts
 
 # A call with this metadata key gets the rate limit's verdict in a trailer of the same name.
 VERDICT = "rate-verdict-bin"
@@ -29,7 +29,7 @@ def call(
     service: str, kind: str, name: str, arguments: dict[str, Any], extra_seconds: float = 0.0
 ) -> bytes:
     method: Any = channel(service).unary_unary(f"/{service}.{kind}/{name}", orjson.dumps, None)
-    metadata = person_metadata()
+    metadata = caller_metadata()
     if (verdicts := find_verdicts()) is not None:
         method, metadata = partial(_call_for_verdict, method, verdicts), (*metadata, (VERDICT, b""))
     response: bytes = calls.call(method, arguments, service, metadata, extra_seconds=extra_seconds)

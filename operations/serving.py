@@ -7,7 +7,7 @@ import grpc
 import orjson
 from google.protobuf.message import DecodeError
 
-from grpc_services.people import noting_verdicts
+from grpc_services.people import collect_verdicts
 from operations.declaring import Json, Operation, operations_of
 from operations.remote import VERDICT, dump_verdict
 
@@ -29,7 +29,7 @@ def add_operations(service: str, server: Any) -> None:
 def respond(operation: Operation[Any], arguments: Json, context: Any) -> bytes:
     """Returns the JSON of the response to a gRPC call. It is empty for a 204."""
     metadata = dict(context.invocation_metadata())
-    with noting_verdicts() as verdicts:
+    with collect_verdicts() as verdicts:
         try:
             body = operation.respond(metadata, arguments)
         finally:

@@ -7,7 +7,7 @@ from collections.abc import Callable, Collection, Sequence
 from common.backoff import waits
 from common.errors import Unavailable
 from grpc_services.clients import accounts, tweets
-from grpc_services.clients.accounts import Hidden
+from grpc_services.clients.accounts import HiddenUsers
 from grpc_services.clients.calls import MAX_IDS
 from grpc_services.clients.tweets import PUBLIC, Tweet
 from grpc_services.other_texts import list_other_texts
@@ -102,7 +102,7 @@ def read_documents(tweet_ids: Collection[int]) -> list[Document]:
     return _documents(tweets.get_tweets(tweet_ids), hidden, hidden.as_of_us)
 
 
-def _documents(page: Sequence[Tweet], hidden: Hidden, version: int) -> list[Document]:
+def _documents(page: Sequence[Tweet], hidden: HiddenUsers, version: int) -> list[Document]:
     return [
         Document(
             id=tweet.id,

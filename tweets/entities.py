@@ -80,7 +80,7 @@ def resolve_mentions(
     candidates = _find_candidates(content, is_restricted=visibility not in (PUBLIC, UNLISTED))
     if not candidates:
         return ()
-    owners = accounts.find_owners(_names_in(candidates))
+    owners = accounts.find_username_owners(_names_in(candidates))
     people = load_people({user.id for user in owners.values() if user}, viewer_id=author_id)
     targets: dict[str, _Link] = {
         name: (user.id, user.username) if user and people.may_see(None, author_id=user.id) else None
@@ -103,7 +103,7 @@ def resolve_late(tweets: Collection[Tweet]) -> dict[int, tuple[Mention, ...]]:
         tweet.id: _find_candidates(tweet.content, is_restricted=False) for tweet in tweets
     }
     names = {tweet.id: _names_in(candidates[tweet.id]) for tweet in tweets}
-    owners = accounts.find_owners(set().union(*names.values()))
+    owners = accounts.find_username_owners(set().union(*names.values()))
     named_users = {
         tweet: [user for name in names[tweet.id] if (user := owners.get(name))] for tweet in tweets
     }

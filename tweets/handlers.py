@@ -123,7 +123,7 @@ def drop_marks(events: Sequence[MarksChanged]) -> None:
 def refresh_pictures(events: Sequence[MediaChanged]) -> None:
     """Refreshes the media of tweets, and also profile images, because accounts has no worker."""
     services.refresh_media({id for event in events if event.purpose == "tweet" for id in event.ids})
-    accounts.refresh_pictures({event.user_id for event in events if event.purpose != "tweet"})
+    accounts.refresh_profile_images({event.user_id for event in events if event.purpose != "tweet"})
 
 
 def _remove(user_ids: Sequence[int]) -> None:

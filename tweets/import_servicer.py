@@ -12,7 +12,7 @@ from common.http.serializers import validate
 from common.ids import require_id
 from common.times import from_ms
 from grpc_services.attributes import Attributes, attributes_of
-from grpc_services.clients.imports import KNOWN, MAX_LINES, ImportedTweet
+from grpc_services.clients.imports import KNOWN_TWEET, MAX_LINES, ImportedTweet
 from grpc_services.generated import tweet_service_pb2 as pb
 from grpc_services.mapping import Mapper
 from grpc_services.requests import check_size, read_ids, read_option
@@ -47,7 +47,7 @@ class ImportServicer:
         return pb.FindImportedRes(
             keys=list(ids_by_key),
             without_pictures=[tweet.key for tweet in known_tweets if not tweet.media_ids],
-            tweets=map(KNOWN.to_proto, known_tweets),
+            tweets=map(KNOWN_TWEET.to_proto, known_tweets),
         )
 
     def ImportBookmarks(

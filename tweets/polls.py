@@ -8,7 +8,7 @@ from typing import Required, TypedDict
 from django.utils import timezone
 
 from common.errors import Conflict, Invalid
-from grpc_services.clients.polls import USUAL_SECONDS, Poll
+from grpc_services.clients.polls import DEFAULT_SECONDS, Poll
 
 
 class AskedPoll(TypedDict, total=False):
@@ -24,7 +24,7 @@ def start_poll(request: AskedPoll) -> Poll:
     return Poll(
         options=tuple(request["options"]),
         votes=(0,) * len(request["options"]),
-        expires_at=_after(request.get("expires_in", USUAL_SECONDS)),
+        expires_at=_after(request.get("expires_in", DEFAULT_SECONDS)),
         multiple=request.get("multiple", False),
         hide_totals=request.get("hide_totals", False),
     )

@@ -7,7 +7,7 @@ from accounts import operations as accounts
 from common.batches import batched
 from common.errors import TooMany, Unauthenticated, Unavailable
 from common.http.pagination import MAX_LIMIT
-from grpc_services.words import USERNAME
+from grpc_services.words import USERNAME_PATTERN
 from hydration.shapes import Json
 from tweets import operations as tweets
 
@@ -23,7 +23,7 @@ def find_users(ids: Iterable[str]) -> dict[str, Json]:
 
 def get_users_named(names: Iterable[str]) -> dict[str, Json]:
     """Returns the users that the visitor may see, by lower-case username."""
-    valid_names = (name for name in names if re.fullmatch(USERNAME, name))
+    valid_names = (name for name in names if re.fullmatch(USERNAME_PATTERN, name))
     responses = [accounts.look_up_users(usernames=batch) for batch in _join(valid_names)]
     return {user["username"].lower(): user for response in responses for user in response["users"]}
 

@@ -28,8 +28,8 @@ from accounts.models import (
 from accounts.selectors.apps import select_grants
 from common.ids import created_at
 from grpc_services.clients import media
-from grpc_services.clients.own_data import Row, show_picture
-from grpc_services.own_data import Source, each
+from grpc_services.clients.own_data import Row, serialize_attachment
+from grpc_services.own_data import Source, per_row
 
 _PROFILE_FIELDS = (
     *("username", "email", "display_name", "bio", "website", "location"),
@@ -44,7 +44,7 @@ def _serialize_profile(user: User) -> Row:
         "id": str(user.id),
         **{name: getattr(user, name) for name in _PROFILE_FIELDS},
         "fields": [{"name": name, "value": value} for name, value in custom_fields],
-        **{name: image and show_picture(image) for name, image in images.items()},
+        **{name: image and serialize_attachment(image) for name, image in images.items()},
     }
 
 
@@ -65,7 +65,7 @@ def _relation_source(
     rows = model.objects.select_related(other_side).only(f"{other_side}__username", *columns)
     if other_side == "follower":
         rows = rows.filter(follower__suspended_at=None)
-    return Source(lambda id: rows.filter(**{own_side: id}), each(serialize))
+    return Source(lambda id: rows.filter(**{own_side: id}), per_row(serialize))
 
 
 def _serialize_lists(lists: Sequence[PeopleList]) -> Iterator[Row]:
@@ -116,16 +116,16 @@ def _serialize_filter_groups(groups: Sequence[FilterGroup]) -> Iterator[Row]:
 
 OWN_DATA = {
     "app_settings": Source(
-        lambda id: Preferences.objects.filter(user_id=id), each(_serialize_preferences)
+        lambda id: Preferences.objects.filter(user_id=id), per_row(_serialize_preferences)
     ),
     "muted_word_groups": Source(
         lambda id: FilterGroup.objects.filter(user_id=id), _serialize_filter_groups
     ),
     "featured_hashtags": Source(
-        lambda id: FeaturedTag.objects.filter(user_id=id), each(lambda row: {"tag": row.name})
+        lambda id: FeaturedTag.objects.filter(user_id=id), per_row(lambda row: {"tag": row.name})
     ),
-    "apps": Source(select_grants, each(_serialize_grant)),
-    "profile": Source(lambda id: User.objects.filter(id=id), each(_serialize_profile)),
+    "apps": Source(select_grants, per_row(_serialize_grant)),
+    "profile": Source(lambda id: User.objects.filter(id=id), per_row(_serialize_profile)),
     "following": _relation_source(Follow, own_side="follower", other_side="following"),
     "followers": _relation_source(Follow, own_side="following", other_side="follower"),
     "follow_requests": _relation_source(FollowRequest),
@@ -135,9 +135,9 @@ OWN_DATA = {
     "lists": Source(
         lambda id: PeopleList.objects.filter(user_id=id), _serialize_lists, page_size=10
     ),
-    "muted_words": Source(lambda id: Filter.objects.filter(user_id=id), each(_serialize_filter)),
+    "muted_words": Source(lambda id: Filter.objects.filter(user_id=id), per_row(_serialize_filter)),
     "hashtags": Source(
         lambda id: TagFollow.objects.filter(user_id=id),
-        each(lambda follow: {"tag": follow.name or follow.tag}),
+        per_row(lambda follow: {"tag": follow.name or follow.tag}),
     ),
 }

@@ -14,7 +14,7 @@ from common.ids import find_named_id
 from common.queries import fetch, find_row
 from common.single_rows import execute_frequent
 from grpc_services.clients import media
-from grpc_services.clients.accounts import Hidden, User
+from grpc_services.clients.accounts import HiddenUsers, User
 
 # The columns that everyone may see have the names of the fields of `User`.
 _PUBLIC_COLUMNS = tuple(field.name for field in fields(User))
@@ -163,7 +163,7 @@ def find_suspended(name: str) -> models.User | None:
     return next((row for row in rows if not row.is_active), None)
 
 
-def find_hidden(user_ids: Collection[int], *, with_limited: bool = False) -> Hidden:
+def find_hidden(user_ids: Collection[int], *, with_limited: bool = False) -> HiddenUsers:
     """Returns the ids of suspended or deleted users. `with_limited` adds limited users.
 
     Reads the time before the users. A result that predates a change then has a time before the
@@ -174,4 +174,4 @@ def find_hidden(user_ids: Collection[int], *, with_limited: bool = False) -> Hid
     rows = execute_frequent(
         "accounts", _HIDDEN_SQL.format(is_visible=is_visible), [(id,) for id in user_ids]
     )
-    return Hidden(user_ids=frozenset(id for (id,) in rows), as_of_us=as_of_us)
+    return HiddenUsers(user_ids=frozenset(id for (id,) in rows), as_of_us=as_of_us)

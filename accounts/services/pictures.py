@@ -30,7 +30,7 @@ def refresh_profile_images(user_ids: Collection[int]) -> None:
     with atomic("accounts"):
         users = User.objects.only(*PROFILE_IMAGES).lock(*user_ids).values()
         for user in users:
-            user.avatar = media.dump(media.refreshed(media.load(user.avatar), current))
-            user.header = media.dump(media.refreshed(media.load(user.header), current))
+            user.avatar = media.dump(media.refresh_copies(media.load(user.avatar), current))
+            user.header = media.dump(media.refresh_copies(media.load(user.header), current))
         User.objects.bulk_update(users, PROFILE_IMAGES)
     drop(Change(users=user_ids))

@@ -50,7 +50,7 @@ def add_bookmarks(lines: Sequence[ListEntry], user_id: int, outcome: Outcome) ->
         else:
             outcome.report(line, _OTHER_SITE_MESSAGE)
     bookmarks = [
-        imports.Bookmarked(
+        imports.ImportedBookmark(
             str(own_tweets[line.name].id) if line.name in own_tweets else line.name, line.folder
         )
         for line in local_lines

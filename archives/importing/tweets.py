@@ -13,9 +13,9 @@ from common.text.storable import storable
 from grpc_services.attributes import attributes_of
 from grpc_services.clients import imports
 from grpc_services.clients.accounts import User
-from grpc_services.clients.imports import MAX_CONTENT, ImportedTweet, KnownTweet
+from grpc_services.clients.imports import MAX_CONTENT_LENGTH, ImportedTweet, KnownTweet
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC
-from grpc_services.words import WIDEST_FIRST
+from grpc_services.words import VISIBILITIES
 
 _DELETED_MESSAGE = (
     "you deleted this tweet after the export; to restore it, choose that and import again"
@@ -73,7 +73,7 @@ def apply(
             )
         else:
             # The response says whether it was deleted.
-            posts.append(replace(post, content=post.content[:MAX_CONTENT]))
+            posts.append(replace(post, content=post.content[:MAX_CONTENT_LENGTH]))
             lacks_media = tweet.attachments and existing and not existing.media_ids
             sent_tweets.append((tweet, [_UNCHANGED_MESSAGE] if lacks_media else []))
     if not is_ready:
@@ -123,10 +123,10 @@ def _as_post(tweet: Tweet, visibility: str) -> ImportedTweet:
         content=storable(tweet.text).strip(),
         visibility=visibility,
         parent_key=tweet.parent_key,
-        parent_url=tweet.parent_url and storable(tweet.parent_url)[:MAX_CONTENT],
-        parent_name=storable(tweet.parent_name)[:MAX_CONTENT],
+        parent_url=tweet.parent_url and storable(tweet.parent_url)[:MAX_CONTENT_LENGTH],
+        parent_name=storable(tweet.parent_name)[:MAX_CONTENT_LENGTH],
         quote_key=tweet.quote_key,
-        quote_url=storable(tweet.quote_url)[:MAX_CONTENT],
+        quote_url=storable(tweet.quote_url)[:MAX_CONTENT_LENGTH],
         is_pinned=tweet.is_pinned,
         **_storable_attributes(tweet),
     )
@@ -135,7 +135,7 @@ def _as_post(tweet: Tweet, visibility: str) -> ImportedTweet:
 def _with_links(post: ImportedTweet, tweet: Tweet, media: _Media) -> ImportedTweet:
     """Appends links to the quoted tweet and, if an attachment is lost, to the original."""
     is_lost = MISSING_MEDIA_MESSAGE in tweet.losses or set(media.losses) - {_MEDIA_REMOVED_MESSAGE}
-    links = [storable(tweet.url)[:MAX_CONTENT] if is_lost else "", post.quote_url]
+    links = [storable(tweet.url)[:MAX_CONTENT_LENGTH] if is_lost else "", post.quote_url]
     content = " ".join([post.content, *(link for link in links if link not in post.content)])
     return replace(post, content=content.strip())
 
@@ -148,7 +148,7 @@ def _storable_attributes(tweet: Tweet) -> dict[str, Any]:
 
 
 def _is_wider(visibility: str, other: str) -> bool:
-    return WIDEST_FIRST.index(visibility) < WIDEST_FIRST.index(other)
+    return VISIBILITIES.index(visibility) < VISIBILITIES.index(other)
 
 
 def _narrowest_visibility(archived: str | None, chosen: str | None, user: User) -> str:
@@ -158,9 +158,9 @@ def _narrowest_visibility(archived: str | None, chosen: str | None, user: User) 
     """
     chosen = chosen or (PUBLIC if archived and not user.locked else FOLLOWERS)
     candidates = [
-        name if name in WIDEST_FIRST else MENTIONED for name in (archived or chosen, chosen)
+        name if name in VISIBILITIES else MENTIONED for name in (archived or chosen, chosen)
     ]
-    return max(candidates, key=WIDEST_FIRST.index)
+    return max(candidates, key=VISIBILITIES.index)
 
 
 def _split_into_thread(
@@ -168,9 +168,12 @@ def _split_into_thread(
 ) -> Iterator[ImportedTweet]:
     """Yields the tweet, and replies for any text and media that do not fit into it."""
     post, rest, number = replace(tweet, media_ids=groups[0] if groups else ()), tweet.content, 1
-    while len(rest) > MAX_CONTENT:
-        space = max(rest.rfind(separator, MAX_CONTENT // 2, MAX_CONTENT) for separator in " \n")
-        end = space if space > 0 else MAX_CONTENT
+    while len(rest) > MAX_CONTENT_LENGTH:
+        space = max(
+            rest.rfind(separator, MAX_CONTENT_LENGTH // 2, MAX_CONTENT_LENGTH)
+            for separator in " \n"
+        )
+        end = space if space > 0 else MAX_CONTENT_LENGTH
         yield replace(post, content=rest[:end].rstrip())
         rest, number = rest[end:].lstrip(), number + 1
         post = _reply_to(post, f"{tweet.key}+{number}")

@@ -10,7 +10,7 @@ decide whether an upload is in use, so a crash at any step needs no repair.
    `user.updated`: `tweets.get_tweets_by_media(media_ids)` returns the tweets with their
    `Tweet.media`, and `accounts.get_users` returns `User.avatar` and `User.header`. A holder
    releases an upload by dropping its copy; there is no call for it.
-4. After `media.changed` the holder calls `get_attachments`, locks its row, stores `refreshed`, and
+4. After `media.changed` the holder calls `get_attachments`, locks its row, stores `refresh_copies`, and
    invalidates its cache.
 5. The earlier versions of a tweet hold the uploads that edits have removed. They store only ids,
    and media asks about them with `versions.get_earlier_media`. Tweets calls `keep_for_history`
@@ -51,7 +51,7 @@ class Attachment:
     focus_y: float = 0.0  # from -1 (bottom) to 1 (top)
     duration: float | None = None  # seconds; None for an image
 
-    def show(self) -> dict[str, Any]:
+    def serialize(self) -> dict[str, Any]:
         """Returns the API's JSON."""
         return {
             "id": str(self.id),
@@ -101,7 +101,7 @@ def get_attachments(ids: Collection[int]) -> dict[int, Attachment | None]:
     return {id: attachments.get(id) for id in ids}
 
 
-def refreshed(
+def refresh_copies(
     copies: Iterable[Attachment], current: Mapping[int, Attachment | None]
 ) -> tuple[Attachment, ...]:
     """Returns the copies updated from `current`, the result of `get_attachments`.

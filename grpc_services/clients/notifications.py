@@ -34,7 +34,7 @@ def get_unread(user_ids: Collection[int]) -> dict[int, Unread]:
     return dict.fromkeys(user_ids, Unread()) | unread
 
 
-def show_notifications(ids: Collection[int]) -> dict[int, bytes]:
+def serialize_notifications(ids: Collection[int]) -> dict[int, bytes]:
     """Returns each notification as the API's JSON for its recipient. Omits hidden ones."""
     responses = call_batches(
         stub().ShowNotifications,

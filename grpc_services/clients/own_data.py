@@ -25,26 +25,28 @@ _CLIENTS = {
 }
 
 
-def check_password(*, user_id: int, password: str, address: str) -> None:
+def check_password(*, user_id: int, password: str, ip_address: str) -> None:
     """Raises `Forbidden` for a wrong password, and `TooMany` after several failures."""
-    request = CheckPasswordReq(user_id=str(user_id), password=password, address=address)
+    request = CheckPasswordReq(user_id=str(user_id), password=password, address=ip_address)
     call(accounts.stub().CheckPassword, request, accounts.SERVICE)
 
 
-def count(service: str, part: str, *, user_id: int) -> int:
+def count(service: str, section: str, *, user_id: int) -> int:
     """Counts the user's rows in a section, up to 100,000."""
-    return _ask(service, OwnDataReq(user_id=str(user_id), part=part, count_only=True)).count
+    return _get_own_data(
+        service, OwnDataReq(user_id=str(user_id), part=section, count_only=True)
+    ).count
 
 
-def get_page(service: str, part: str, *, user_id: int, after_id: int | None = None) -> Page[Row]:
+def get_page(service: str, section: str, *, user_id: int, after_id: int | None = None) -> Page[Row]:
     """Returns a page of rows, oldest first. A page may be empty even if more pages follow."""
-    request = OwnDataReq(user_id=str(user_id), part=part, after_id=str(after_id or ""))
-    response = _ask(service, request)
+    request = OwnDataReq(user_id=str(user_id), part=section, after_id=str(after_id or ""))
+    response = _get_own_data(service, request)
     return Page(orjson.loads(response.rows), parse_id(response.next))
 
 
 def find_file_keys(attachments: Iterable[Row]) -> dict[str, str]:
-    """Returns the storage keys by id for results of `show_picture`.
+    """Returns the storage keys by id for results of `serialize_attachment`.
 
     Removed and hidden uploads are left out.
     """
@@ -62,7 +64,7 @@ def path_of(attachment: media.Attachment) -> str:
     return f"media/{attachment.id}.{attachment.url.rpartition('.')[2]}"
 
 
-def show_picture(attachment: media.Attachment) -> Row:
+def serialize_attachment(attachment: media.Attachment) -> Row:
     return {
         "id": str(attachment.id),
         "path": path_of(attachment),
@@ -72,6 +74,6 @@ def show_picture(attachment: media.Attachment) -> Row:
     }
 
 
-def _ask(service: str, request: OwnDataReq) -> OwnDataRes:
+def _get_own_data(service: str, request: OwnDataReq) -> OwnDataRes:
     response: OwnDataRes = call(_CLIENTS[service].stub().GetOwnData, request, service)
     return response

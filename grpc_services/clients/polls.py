@@ -8,7 +8,7 @@ import orjson
 from grpc_services import words
 
 MAX_OPTION_LENGTH = words.MAX_POLL_OPTION_LENGTH
-USUAL_SECONDS = 24 * 3600
+DEFAULT_SECONDS = 24 * 3600
 MAX_SECONDS = words.MAX_POLL_SECONDS
 
 

@@ -7,7 +7,14 @@ from accounts import operations as accounts
 from common.errors import Forbidden, Invalid, no_such
 from common.handles import drop_own_host, find_whole_names
 from common.text.mentions import find_at_words
-from grpc_services.words import FOLLOWERS, MAX_RECIPIENTS, MENTIONED, PUBLIC, USERNAME, narrowest
+from grpc_services.words import (
+    FOLLOWERS,
+    MAX_RECIPIENTS,
+    MENTIONED,
+    PUBLIC,
+    USERNAME_PATTERN,
+    narrowest,
+)
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, Refusal, endpoint
 from mastodon_api.entities.accounts import OUR_VISIBILITIES
@@ -237,7 +244,7 @@ def _check_reachable(names: set[str]) -> None:
     """A user who blocks the author looks like one who does not exist."""
     if len(names) > MAX_RECIPIENTS + 1:
         raise Invalid.of_field("status", f"must mention {MAX_RECIPIENTS} users at most")
-    valid_names = ",".join(name for name in names if re.fullmatch(USERNAME, name))
+    valid_names = ",".join(name for name in names if re.fullmatch(USERNAME_PATTERN, name))
     users = accounts.look_up_users(usernames=valid_names)["users"] if valid_names else []
     if unknown := names - {user["username"].lower() for user in users}:
         raise Invalid.of_field("status", f"@{min(unknown)} cannot get a message from you")

@@ -264,7 +264,9 @@ def _show(rows: Sequence[Draft]) -> list[Json]:
             "widest_visibility": draft.ceiling,
             "recipient_ids": draft.recipient_ids and list(map(str, draft.recipient_ids)),
             "media": [
-                attachment.show() for id in draft.media_ids if (attachment := attachments.get(id))
+                attachment.serialize()
+                for id in draft.media_ids
+                if (attachment := attachments.get(id))
             ],
             "scheduled_at": format_time(draft.scheduled_at) if draft.scheduled_at else None,
             "failure": draft.failure or None,

@@ -7,7 +7,7 @@ from django.db.models import BigIntegerField, QuerySet, Value
 
 from grpc_services.attributes import attributes_of
 from grpc_services.clients import accounts
-from grpc_services.clients.own_data import Row, show_picture
+from grpc_services.clients.own_data import Row, serialize_attachment
 from hydration.polls import NO_BALLOT, find_ballot, show_poll
 from tweets.models import ChatMember, ChatMute, ChatTweet
 from tweets.selectors.chats import find_written
@@ -42,7 +42,7 @@ def show_received(rows: Sequence[Any]) -> Iterator[Row]:
             **attributes_of(message),
             "created_at": message.created_at,
             "edited_at": message.edited_at,
-            "media": [show_picture(attachment) for attachment in message.media],
+            "media": [serialize_attachment(attachment) for attachment in message.media],
             "poll": message.poll and show_poll(message.poll, ballot),
         }
 

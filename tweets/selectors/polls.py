@@ -9,18 +9,18 @@ from django.db.models import Count, Q
 from common.http.pagination import Page, cut_page
 from grpc_services.clients import polls
 from grpc_services.clients.polls import Poll
-from grpc_services.clients.tweets import Marked
+from grpc_services.clients.tweets import MarkKey
 from tweets.models import Tweet, Vote
 from tweets.polls import is_over
 
 
 def find_choices(
     polls_by_tweet: Mapping[int, Poll], user_ids: Collection[int]
-) -> dict[Marked, tuple[int, ...]]:
+) -> dict[MarkKey, tuple[int, ...]]:
     """Returns the options that these users chose in the polls."""
     votes = Vote.objects.filter(tweet_id__in=list(polls_by_tweet), user_id__in=user_ids)
     return {
-        Marked(vote.tweet_id, vote.user_id): tuple(map(int, vote.choices))
+        MarkKey(vote.tweet_id, vote.user_id): tuple(map(int, vote.choices))
         for vote in votes
         if vote.round == polls_by_tweet[vote.tweet_id].round
     }

@@ -9,7 +9,7 @@ from common.errors import no_such
 from common.queries import fetch
 from grpc_services import link_previews, recipients
 from grpc_services.clients import media, polls
-from grpc_services.clients.tweets import Marked, Marks
+from grpc_services.clients.tweets import MarkKey, Marks
 from grpc_services.clients.tweets import Tweet as TweetRecord
 from hydration.read import check_visible, is_visible
 from tweets.entities import entities_of, load_mentions
@@ -83,7 +83,7 @@ def list_tweets(*, after_id: int | None = None, limit: int) -> list[TweetRecord]
     return [row.tweet for row in _read(_AFTER, None, after_id=after_id or 0, limit=limit)]
 
 
-def find_marks(pairs: Collection[Marked]) -> dict[Marked, Marks]:
+def find_marks(pairs: Collection[MarkKey]) -> dict[MarkKey, Marks]:
     """Returns the marks of each pair that has a mark or a vote, in one query, or two with polls."""
     rows = execute_with_values("tweets", _MARKED, pairs)
     stored_polls = {tweet_id: poll for tweet_id, _, poll, *_ in rows}
@@ -92,12 +92,12 @@ def find_marks(pairs: Collection[Marked]) -> dict[Marked, Marks]:
         find_choices(polls_by_tweet, {pair.user_id for pair in pairs}) if polls_by_tweet else {}
     )
     return {
-        Marked(tweet_id, user_id): Marks(
-            choices=choices.get(Marked(tweet_id, user_id), ()),
+        MarkKey(tweet_id, user_id): Marks(
+            choices=choices.get(MarkKey(tweet_id, user_id), ()),
             **dict(zip(_MARKS, map(bool, flags), strict=True)),
         )
         for tweet_id, user_id, _, *flags in rows
-        if any(flags) or Marked(tweet_id, user_id) in choices
+        if any(flags) or MarkKey(tweet_id, user_id) in choices
     }
 
 

@@ -42,7 +42,7 @@ def _refresh(tweet_ids: Collection[int], media_ids: Collection[int]) -> None:
             if changes := find_new_descriptions(tweet, current):
                 write_edit(tweet, changes)
             copies = media.load(tweet.media)
-            new_copies = media.refreshed(copies, current)
+            new_copies = media.refresh_copies(copies, current)
             tweet.media = media.dump(new_copies)
             if len(new_copies) < len(copies):
                 amended_ids.append(tweet.id)

@@ -13,7 +13,7 @@ from django.db.models import F
 from django.utils import timezone
 
 from grpc_services.clients import media
-from grpc_services.clients.imports import MAX_CONTENT, ImportedTweet
+from grpc_services.clients.imports import MAX_CONTENT_LENGTH, ImportedTweet
 from tweets.entities import find_tags
 from tweets.models import Gap, ThreadMute, Tweet, TweetMedia
 from tweets.services.editing import keep_version
@@ -100,7 +100,7 @@ def _complete_text(row: Tweet, content: str, *, may_lose_link: bool) -> None:
             and _LINKS.fullmatch(row.content, len(content))
         )
     )
-    if is_better and content != row.content and len(content) <= MAX_CONTENT:
+    if is_better and content != row.content and len(content) <= MAX_CONTENT_LENGTH:
         row.content = content
         replace_tags({row.id: find_tags(content, row.visibility)})
 

@@ -24,7 +24,7 @@ from common.text.storable import storable
 from grpc_services import recipients
 from grpc_services.attributes import attributes_of
 from grpc_services.clients import media
-from grpc_services.clients.imports import MAX_CONTENT, Imported, ImportedTweet
+from grpc_services.clients.imports import MAX_CONTENT_LENGTH, ImportedTweet, ImportResult
 from grpc_services.clients.tweets import MENTIONED, PUBLIC
 from hydration.invalidate import Change, drop_after_commit
 from messaging.events import TweetImported, TweetsAmended
@@ -53,7 +53,7 @@ _COUNTERS = ("num_replies", "last_reply_id", "num_quotes")
 _Claimed = Mapping[int, media.Attachment]
 
 
-def import_tweets(tweets: Sequence[ImportedTweet], *, user_id: int) -> Imported:
+def import_tweets(tweets: Sequence[ImportedTweet], *, user_id: int) -> ImportResult:
     """Writes the new tweets in one transaction. They must be ordered oldest first."""
     if any(tweet.visibility != PUBLIC for tweet in tweets):
         privacy.require_privacy_enabled()
@@ -83,7 +83,7 @@ def _claim(tweet: ImportedTweet, user_id: int) -> _Claimed:
 
 def _write(
     tweets: Sequence[ImportedTweet], media_by_key: Mapping[str, _Claimed], user_id: int, spread: int
-) -> Imported:
+) -> ImportResult:
     keys = {
         key
         for tweet in tweets
@@ -100,7 +100,7 @@ def _write(
     number = last_origin.number if last_origin else 0
     previous = Tweet.objects.filter(id=last_origin.id).first() if last_origin else None
 
-    result = Imported({}, set())
+    result = ImportResult({}, set())
     origins: list[Origin] = []
     repaired_rows: list[Tweet] = []
     for tweet in tweets:
@@ -197,8 +197,8 @@ def _find_refusal(
         return f"the date is before {OLDEST.year} or in the future"
     if copies is None:
         return "a picture of this tweet was removed, or another tweet has it"
-    if len(tweet.content) > MAX_CONTENT:
-        return f"the text is longer than {MAX_CONTENT:,} characters"
+    if len(tweet.content) > MAX_CONTENT_LENGTH:
+        return f"the text is longer than {MAX_CONTENT_LENGTH:,} characters"
     if not copies and (not tweet.content or is_invisible(tweet.content)):
         return "this tweet has neither text nor picture"
     return ""

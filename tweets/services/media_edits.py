@@ -33,7 +33,7 @@ def read_attachments(tweet: TweetRecord, media_ids: Sequence[int] | None) -> Cur
 def find_new_descriptions(tweet: Tweet, current: Current) -> dict[str, object]:
     """Returns the new value of the column `media`, if a description has changed."""
     copies = media.load(tweet.media)
-    new_copies = media.refreshed(copies, current)
+    new_copies = media.refresh_copies(copies, current)
     old_alts = {copy.id: copy.alt for copy in copies}
     is_changed = any(copy.alt != old_alts[copy.id] for copy in new_copies)
     return {"media": media.dump(new_copies)} if is_changed else {}
@@ -44,7 +44,7 @@ def change_media(tweet: Tweet, ids: Sequence[int] | None, current: Current) -> d
     copies = media.load(tweet.media)
     if ids is None or list(ids) == [copy.id for copy in copies]:
         return find_new_descriptions(tweet, current)
-    by_id = {**current, **{copy.id: copy for copy in media.refreshed(copies, current)}}
+    by_id = {**current, **{copy.id: copy for copy in media.refresh_copies(copies, current)}}
     attachments = [attachment for id in ids if (attachment := by_id.get(id))]
     if len(attachments) < len(ids):  # another request has just changed the tweet
         raise Invalid.of_field("media_ids", "has an upload that was just removed; try again")

@@ -18,7 +18,7 @@ from common.http.throttling import client_address
 from common.ids import EPOCH, created_at
 from common.times import format_time
 from grpc_services.people import acting
-from grpc_services.words import USERNAME
+from grpc_services.words import USERNAME_PATTERN
 from hydration.shapes import Json
 from moderation import operations as moderation
 from tweets import operations as tweets
@@ -57,7 +57,7 @@ def choose(request: Request) -> HttpResponse:
     """Asks for a username, because a block hides the profile and its menu."""
     value = request.GET.get("username", "")
     name = value.strip().removeprefix("@")
-    if re.fullmatch(USERNAME, name):
+    if re.fullmatch(USERNAME_PATTERN, name):
         return redirect(f"/@{name}/report")
     return show(request, "report_whom.html", typed=value)
 

@@ -14,7 +14,7 @@ from common.errors import ServiceError, Unavailable
 from common.http.throttling import client_address
 from common.suspension import SUSPENDED_MESSAGE
 from grpc_services.people import acting
-from grpc_services.words import USERNAME
+from grpc_services.words import USERNAME_PATTERN
 from hydration.shapes import Json
 from web.pages import back, page, problems, show
 from web.views.apps import keeps_opener
@@ -130,7 +130,7 @@ def _is_new_applicant(user: Json) -> bool:
 def _read_purpose(request: Request) -> dict[str, str]:
     """Returns the page that comes `next`, and the person to `follow`, if the request names them."""
     values = {name: request.POST.get(name) or request.GET.get(name) for name in ("next", "follow")}
-    if not re.fullmatch(USERNAME, values["follow"] or ""):
+    if not re.fullmatch(USERNAME_PATTERN, values["follow"] or ""):
         del values["follow"]
     return {name: value for name, value in values.items() if value}
 

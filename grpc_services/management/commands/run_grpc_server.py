@@ -9,7 +9,7 @@ from common.command_options import MAX_PORT, has_port
 from common.newer_databases import check_databases
 from common.observability import monitor
 from common.postgresql import deadlines
-from grpc_services.servers import NAMES, Server
+from grpc_services.servers import GRPC_SERVICE_NAMES, Server
 from messaging.worker_command import stop_on_signals
 
 
@@ -51,7 +51,7 @@ class Command(BaseCommand):
             raise CommandError(f"can't listen on {address}: check that it is free{tls}") from None
         server.start()
         monitor.start(lambda: {**server.ready(), "server": not stop.is_set()})
-        names = ", ".join(name for service in services for name in NAMES[service])
+        names = ", ".join(name for service in services for name in GRPC_SERVICE_NAMES[service])
         self.stdout.write(f"serving {names} on {address} (port {server.port})")
         self.stdout.flush()
         stop.wait()

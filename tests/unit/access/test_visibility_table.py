@@ -15,7 +15,7 @@ from accounts.models import Block, FollowRequest, ListMember, Mute, PeopleList, 
 from common.chat_ids import chat_id_of
 from common.ids import MAX_ID, new_id
 from grpc_services.clients import tweets as rpcs
-from grpc_services.clients.tweets import Marked, Visibility
+from grpc_services.clients.tweets import MarkKey, Visibility
 from search.index import index
 from search.rebuild import rebuild
 from tests.support.drafts import refer_to
@@ -358,7 +358,7 @@ def take_back(scenario: Scenario, row: str, api: APIClient, tweets: Sequence[Twe
         is_hidden = answer.content == of_unknown.content and answer.status_code == 200
         signs.append("." if is_hidden else sign(answer, tweet))
     if api is scenario.signed_in:
-        assert rpcs.find_marks([Marked(tweet.id, scenario.viewer.id) for tweet in tweets]) == {}
+        assert rpcs.find_marks([MarkKey(tweet.id, scenario.viewer.id) for tweet in tweets]) == {}
     return signs
 
 

@@ -22,7 +22,7 @@ from grpc_services.clients import accounts
 from grpc_services.clients.calls import call
 from grpc_services.generated import user_service_pb2 as pb
 from grpc_services.generated.user_service_pb2_grpc import UserStub
-from grpc_services.servers import NAMES, Server
+from grpc_services.servers import GRPC_SERVICE_NAMES, Server
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -172,7 +172,7 @@ def test_an_rpc_that_an_older_server_lacks_is_an_outage():
 
 def test_a_server_reports_its_health_and_its_services(server):
     with grpc.insecure_channel(f"127.0.0.1:{server.port}") as channel:
-        request = health_pb2.HealthCheckRequest(service=NAMES["accounts"][0])
+        request = health_pb2.HealthCheckRequest(service=GRPC_SERVICE_NAMES["accounts"][0])
         answer = health_pb2_grpc.HealthStub(channel).Check(request)
         assert answer.status == health_pb2.HealthCheckResponse.SERVING
 

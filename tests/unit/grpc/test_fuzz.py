@@ -19,15 +19,15 @@ from accounts.models import User
 from grpc_services.channels import Context, InProcessChannel
 from grpc_services.clients.calls import MAX_IDS
 from grpc_services.errors import to_status
-from grpc_services.people import acting, person_metadata
-from grpc_services.servers import NAMES, Server
+from grpc_services.people import acting, caller_metadata
+from grpc_services.servers import GRPC_SERVICE_NAMES, Server
 from tests.support.factories import FollowFactory, TweetFactory
 
 pytestmark = pytest.mark.slow
 
 METHODS: dict[str, tuple[str, MethodDescriptor]] = {
     f"{name}/{method.name}": (service, method)
-    for service, names in NAMES.items()
+    for service, names in GRPC_SERVICE_NAMES.items()
     for name in names
     for method in descriptor_pool.Default().FindServiceByName(name).methods
 }
@@ -183,13 +183,13 @@ def answer(handler: Any, body: bytes, name: str) -> tuple[grpc.StatusCode, str]:
     except DecodeError:  # see the next test
         return grpc.StatusCode.INVALID_ARGUMENT, ""
     try:
-        handler.response_serializer(handler.unary_unary(request, Context(person_metadata())))
+        handler.response_serializer(handler.unary_unary(request, Context(caller_metadata())))
     except Exception as error:
         return to_status(error, name)[:2]
     return grpc.StatusCode.OK, ""
 
 
-@pytest.mark.parametrize("service", NAMES)
+@pytest.mark.parametrize("service", GRPC_SERVICE_NAMES)
 @pytest.mark.parametrize("body", [b"\xff", b"\x0a\x7f", b"\x0a\x01\xff"], ids=repr)
 def test_bytes_that_are_not_a_message_are_an_invalid_argument(
     transactional_db: None, service: str, body: bytes

@@ -38,14 +38,14 @@ def test_show_notifications_leaves_hidden_ones_out(alice: User, bob: User) -> No
     notify(alice, "follow", 0, 1, actor_id=bob.id)
     notify(alice, "like", 50, 2, actor_id=bob.id)  # of a tweet that is gone
     notify(alice, "follow_request", bob.id, 3, State.HIDDEN, actor_id=bob.id)
-    shown = notifications.show_notifications([1, 2, 3, 4])
+    shown = notifications.serialize_notifications([1, 2, 3, 4])
     assert list(shown) == [1]
     assert json.loads(shown[1])["actors"][0]["username"] == "bob"
-    assert notifications.show_notifications([]) == {}
+    assert notifications.serialize_notifications([]) == {}
 
 
 def test_the_client_takes_lists_of_any_length(alice: User, bob: User) -> None:
     Inbox.objects.create(user_id=alice.id, num_unread=3)
     notify(alice, "follow", 0, 1002, actor_id=bob.id)
     assert notifications.get_unread([*range(1, 1002), alice.id])[alice.id].total == 3
-    assert list(notifications.show_notifications(range(1, 1003))) == [1002]
+    assert list(notifications.serialize_notifications(range(1, 1003))) == [1002]

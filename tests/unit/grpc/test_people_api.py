@@ -14,8 +14,8 @@ from grpc_services.channels import channel
 from grpc_services.clients import calls
 from grpc_services.generated import people_api_pb2 as pb
 from grpc_services.generated import people_api_pb2_grpc as people_api
-from grpc_services.people import acting, person_metadata
-from grpc_services.servers import NAMES, Server
+from grpc_services.people import acting, caller_metadata
+from grpc_services.servers import GRPC_SERVICE_NAMES, Server
 from tests.support.factories import PASSWORD
 
 SERVICES = ("accounts", "tweets", "feed", "search", "notifications")
@@ -23,7 +23,7 @@ RPCS = [
     f"{service.full_name}/{method.name}"
     for service in (
         descriptor_pool.Default().FindServiceByName(name)
-        for names in NAMES.values()
+        for names in GRPC_SERVICE_NAMES.values()
         for name in names
         if name.startswith("people_api.")
     )
@@ -34,7 +34,7 @@ pytestmark = pytest.mark.usefixtures("transport", "empty_redis")
 
 
 def ask(method: Any, request: Any) -> Any:
-    json = calls.call(method, request, "people", person_metadata()).json
+    json = calls.call(method, request, "people", caller_metadata()).json
     return orjson.loads(json) if json else None
 
 
@@ -77,14 +77,14 @@ def test_a_person_signs_up_posts_and_reads(bob: User) -> None:
 def test_every_rpc_is_answered_by_an_operation(alice: User, rpc: str) -> None:
     """An empty request is refused or answered, but is never an internal error."""
     service, _, method = rpc.partition("/")
-    owner = next(owner for owner, names in NAMES.items() if service in names)
+    owner = next(owner for owner, names in GRPC_SERVICE_NAMES.items() if service in names)
     described = descriptor_pool.Default().FindServiceByName(service).methods_by_name[method]
     stub = getattr(people_api, f"{service.partition('.')[2]}Stub")(channel(owner))
     with acting(token=issue(alice).token, address="192.0.2.7"):
         request = getattr(pb, described.input_type.name)()
         code = grpc.StatusCode.OK
         try:
-            getattr(stub, method)(request, timeout=10, metadata=person_metadata())
+            getattr(stub, method)(request, timeout=10, metadata=caller_metadata())
         except grpc.RpcError as error:
             code = error.code()
     assert code not in (grpc.StatusCode.INTERNAL, grpc.StatusCode.UNIMPLEMENTED)
@@ -94,7 +94,7 @@ def test_every_rpc_refuses_callers_without_a_service_token(
     transactional_db: None, settings: Any
 ) -> None:
     settings.GRPC_TOKEN_KEYS = ["k" * 32]
-    server = Server(*NAMES, address="127.0.0.1:0")
+    server = Server(*GRPC_SERVICE_NAMES, address="127.0.0.1:0")
     server.start()
     with grpc.insecure_channel(f"127.0.0.1:{server.port}") as connected:
         for rpc in [*RPCS, "tweets.Writes/post", "accounts.Reads/get_account"]:

@@ -16,7 +16,7 @@ from grpc_services.clients.tweets import (
     Entities,
     Entry,
     Hashtag,
-    Marked,
+    MarkKey,
     Marks,
     Mention,
     ReactionKind,
@@ -250,7 +250,7 @@ def test_find_marks_returns_those_that_get_tweets_returns(alice: User, bob: User
     like(tweet, bob)
     repost(answer, bob)
     ThreadMute.objects.create(id=new_id(), tweet_id=tweet.id, user_id=bob.id)
-    pairs = [Marked(row.id, user.id) for row in (tweet, answer) for user in (alice, bob)]
+    pairs = [MarkKey(row.id, user.id) for row in (tweet, answer) for user in (alice, bob)]
 
     assert tweets.find_marks(pairs) == {
         pairs[1]: Marks(liked=True, muted=True),
@@ -313,7 +313,7 @@ def test_the_client_takes_lists_of_any_length(alice: User, bob: User) -> None:
     entries = tweets.get_author_tweets([bob.id, *others, alice.id])
     assert [entry.id for entry in entries] == [second.id, first.id]
     pairs = [(id, alice.id) for id in ids]
-    assert tweets.find_marks([Marked(*pair) for pair in pairs]).keys() == {(first.id, alice.id)}
+    assert tweets.find_marks([MarkKey(*pair) for pair in pairs]).keys() == {(first.id, alice.id)}
     assert tweets.find_undone("like", pairs) == set(pairs[1:])
     assert tweets.find_thread_mutes([tweets.ThreadMute(*pair) for pair in pairs]) == set()
     assert tweets.find_involved_ids(first.id, among=others, before_id=new_id()) == set()

@@ -9,7 +9,7 @@ import pytest
 
 from common.ids import created_at, new_ids
 from grpc_services.recipients import dump
-from grpc_services.words import FOLLOWERS, MENTIONED, WIDEST_FIRST
+from grpc_services.words import FOLLOWERS, MENTIONED, VISIBILITIES
 from tweets.models import ChatTweet, Tweet
 from tweets.recipients import chat_of, recipients_of
 from tweets.selectors import listings, profiles, timelines
@@ -33,7 +33,7 @@ def rows(db: None) -> list[Tweet]:
         if draw.random() < 0.1:
             row.repost_of_id = id - 1
             continue
-        row.visibility = draw.choice(WIDEST_FIRST)
+        row.visibility = draw.choice(VISIBILITIES)
         row.media = draw.choice(["", "", "[]"])
         if row.visibility == MENTIONED and draw.random() < 0.5:
             row.recipients = dump(draw.choice([[other], []]))

@@ -239,6 +239,6 @@ def test_an_export_has_the_media_of_each_version(author: Person) -> None:
     _, picture = post_and_remove(author)
     source = OWN_DATA["tweets"]
 
-    [row] = source.show(list(source.select(author.id)))
+    [row] = source.serialize(list(source.select(author.id)))
 
     assert (row["media"], [one["id"] for one in row["versions"][0]["media"]]) == ([], [picture])
