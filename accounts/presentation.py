@@ -6,14 +6,17 @@ from accounts.serializers import FOLLOW
 from accounts.tokens import TokenPair
 from common.http.pagination import Page, format_cursor
 from grpc_services.clients.accounts import Follow
-from hydration.shapes import Json, show, show_author, show_user
+from hydration.shapes import Json, serialize_author, serialize_shape, serialize_user
 
 _MAX_NAMED_FRIENDS = 3  # per suggestion
 
 
 def serialize_account(row: User) -> Json:
     """Returns the account as its owner sees it."""
-    data = show_user(as_public_user(row)) | {"email": row.email, "messages_from": row.messages_from}
+    data = serialize_user(as_public_user(row)) | {
+        "email": row.email,
+        "messages_from": row.messages_from,
+    }
     return data | {"moderator": True} if row.is_moderator else data
 
 
@@ -30,7 +33,7 @@ def serialize_tokens(tokens: TokenPair) -> dict[str, str]:
 
 
 def serialize_person(person: Person) -> Json:
-    data = show_user(person.user, relation=person.relation)
+    data = serialize_user(person.user, relation=person.relation)
     if person.note is not None:
         data["relation"]["note"] = person.note
         if person.relation and person.relation.muting:
@@ -47,7 +50,7 @@ def serialize_people(page: Page[Person]) -> Json:
 def serialize_suggestion(suggestion: Suggestion) -> Json:
     return {
         "user": serialize_person(suggestion.person),
-        "friends": list(map(show_author, suggestion.friends[:_MAX_NAMED_FRIENDS])),
+        "friends": list(map(serialize_author, suggestion.friends[:_MAX_NAMED_FRIENDS])),
         "num_friends": len(suggestion.friends),
     }
 
@@ -57,7 +60,7 @@ def serialize_tag(tag: str, *, following: bool = True) -> Json:
 
 
 def serialize_follow(follow: Follow) -> Json:
-    return show(FOLLOW, follow)
+    return serialize_shape(FOLLOW, follow)
 
 
 def serialize_users(page: Page[ListedFollow]) -> Json:

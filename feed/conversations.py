@@ -16,7 +16,7 @@ from hydration.assembly import HydratedTweet
 from hydration.filters import apply_filters
 from hydration.messages import is_message
 from hydration.read import load
-from hydration.replies import continues_thread, find_reply, is_in_timelines, is_side_talk
+from hydration.replies import continues_thread, find_reply, is_in_timelines, is_unrelated_reply
 
 # A cursor names at most this many tweets: 2 kB, half of the request line that gunicorn takes.
 MAX_CURSOR_IDS = 100
@@ -136,7 +136,7 @@ class _Page:
         reply, parent = find_reply(tweet), self._find_parent(tweet)
         if reply and parent and reply.parent_user_id in self._member_ids:
             return False
-        return is_side_talk(tweet, parent, viewer_id=self._viewer_id)
+        return is_unrelated_reply(tweet, parent, viewer_id=self._viewer_id)
 
     def _add(self, chain: Sequence[HydratedTweet]) -> bool:
         """Adds a chain of tweets, each a reply to the next. Returns whether there was room."""

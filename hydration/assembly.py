@@ -19,12 +19,12 @@ from hydration.codec import (
     decode_user,
     split_mark,
 )
-from hydration.mentions import find_mentioned, without_gone
-from hydration.polls import NO_BALLOT, Ballot, show_poll
+from hydration.mentions import find_mentioned, strip_gone_mentions
+from hydration.polls import NO_BALLOT, Ballot, serialize_poll
 from hydration.visibility import People
 
 # A process memoizes this many assembled tweets. Each takes about 3 kB with its cached values.
-MEMOIZED = 8192
+MEMO_SIZE = 8192
 
 
 class HydratedTweet(NamedTuple):
@@ -41,7 +41,7 @@ class HydratedTweet(NamedTuple):
 
 
 @dataclass(slots=True)
-class Parts:
+class PageData:
     """The data loaded for a page. A value of None does not exist; an unknown value has no key."""
 
     people: People
@@ -71,7 +71,7 @@ class Parts:
             if quoted := self.entries.get(tweet.quote_of):
                 decode_user(users, quoted.user_id, cached.quoted_author)
         if cached.relations:
-            self._add_relations(self.people_of(entry, tweet), cached.relations)
+            self._add_relations(self.user_ids_of(entry, tweet), cached.relations)
 
     def _add_mark(self, tweet_id: int, value: bytes) -> None:
         mark, ballot = split_mark(value)
@@ -108,7 +108,7 @@ class Parts:
         """Returns the tweet and the one that it quotes, if they have a poll."""
         return [entry for entry in (tweet, self._find_quoted(tweet)) if entry and entry.poll]
 
-    def is_personal(self, tweet: Entry) -> bool:
+    def depends_on_viewer(self, tweet: Entry) -> bool:
         """Returns whether the tweet or its quoted tweet has a poll, or is not for everyone."""
         return any(
             entry and (entry.poll or entry.audience) for entry in (tweet, self._find_quoted(tweet))
@@ -132,7 +132,7 @@ class Parts:
             ):
                 yield entry_id, entry, tweet
 
-    def people_of(self, entry: Entry, tweet: Entry) -> list[int]:
+    def user_ids_of(self, entry: Entry, tweet: Entry) -> list[int]:
         """Returns the author, the reposter, and the author of a quoted tweet."""
         user_ids = [tweet.user_id] if entry is tweet else [tweet.user_id, entry.user_id]
         if quoted := self._find_quoted(tweet):
@@ -147,22 +147,22 @@ class Parts:
         """Builds the tweet's JSON. Users who are unknown, because accounts is down, are null."""
         people = self.people
         mark = MARK_JSON[self.marks[tweet.tweet_id]]
-        json = b'%b,"author":%b%b' % (self._with_poll(tweet), people.show(tweet.user_id), mark)
+        json = b'%b,"author":%b%b' % (self._with_poll(tweet), people.json_of(tweet.user_id), mark)
         if tweet.quote_of is not None:
-            json += b',"quoted":%b' % self._show_quoted(tweet)
-        if tweet.audience and (ids := tweet.shown_recipient_ids) is not None:
+            json += b',"quoted":%b' % self._serialize_quoted(tweet)
+        if tweet.audience and (ids := tweet.message_recipient_ids) is not None:
             json += b',"recipients":[%b]' % b",".join(filter(None, map(people.users.get, ids)))
         reposter_id = None
         if entry is not tweet:
             reposter_id = entry.user_id
-            reposter_json = people.show(reposter_id)
+            reposter_json = people.json_of(reposter_id)
             json += b',"entry_id":"%d","reposted_by":%b' % (entry_id, reposter_json)
         is_listed = people.is_listed(entry.user_id)
         return HydratedTweet(
             entry_id,
             tweet.tweet_id,
             people.may_see(tweet.audience, author_id=tweet.user_id, reposter_id=reposter_id),
-            people.left_out_until(self.people_of(entry, tweet)) if is_listed else math.inf,
+            people.left_out_until(self.user_ids_of(entry, tweet)) if is_listed else math.inf,
             json + b"}",
             people.follows(tweet.user_id),
             is_listed,
@@ -170,10 +170,10 @@ class Parts:
         )
 
     def _with_poll(self, tweet: Entry) -> bytes:
-        json = without_gone(tweet.json, self.people)
+        json = strip_gone_mentions(tweet.json, self.people)
         if tweet.poll is None:
             return json + b',"poll":null'
-        poll = show_poll(tweet.poll, self._find_ballot(tweet) or NO_BALLOT)
+        poll = serialize_poll(tweet.poll, self._find_ballot(tweet) or NO_BALLOT)
         return b'%b,"poll":%b' % (json, orjson.dumps(poll))
 
     def _find_ballot(self, tweet: Entry) -> Ballot | None:
@@ -184,17 +184,17 @@ class Parts:
     def _find_quoted(self, tweet: Entry) -> Entry | None:
         return None if tweet.quote_of is None else self.entries.get(tweet.quote_of)
 
-    def _show_quoted(self, tweet: Entry) -> bytes:
+    def _serialize_quoted(self, tweet: Entry) -> bytes:
         """Serializes only one level: if the quoted tweet is a quote, it has only `quote_of`."""
         quoted = self._find_quoted(tweet)
         if quoted is None or not self.people.may_see(quoted.audience, author_id=quoted.user_id):
             return b"null"
-        author = self.people.show(quoted.user_id)
+        author = self.people.json_of(quoted.user_id)
         mark = MARK_JSON[self.marks.get(quoted.tweet_id, ANONYMOUS)]  # unknown while tweets is down
         return b'%b,"author":%b%b}' % (self._with_poll(quoted), author, mark)
 
 
-@lru_cache(MEMOIZED)
+@lru_cache(MEMO_SIZE)
 def assemble_cached(entry_id: int, row: Row) -> HydratedTweet | None:
     """Returns the tweet, or None if a value is not cached or the entry does not exist.
 
@@ -202,7 +202,7 @@ def assemble_cached(entry_id: int, row: Row) -> HydratedTweet | None:
     their authors. The row of a tweet that is not for everyone names the viewer.
     """
     cached = CachedEntry._make(row)
-    page = Parts(People())
+    page = PageData(People())
     page.add(entry_id, cached)
     if cached.author is None or not page.has_tweet(entry_id):
         return None
@@ -214,8 +214,8 @@ def assemble_cached(entry_id: int, row: Row) -> HydratedTweet | None:
             return None  # the viewer may be the author, which the row does not say
         if entry is not tweet and not page.people.may_list_reposts(entry.user_id):
             return None  # the viewer may be the author or the reposter
-        if page.lacking_marks(tweet) or tweet.shown_recipient_ids:
+        if page.lacking_marks(tweet) or tweet.message_recipient_ids:
             return None
-        if page.has_quoted(tweet) and known_ids.issuperset(page.people_of(entry, tweet)):
+        if page.has_quoted(tweet) and known_ids.issuperset(page.user_ids_of(entry, tweet)):
             return page.assemble(entry_id, entry, tweet)
     return None

@@ -10,17 +10,17 @@ from common.batches import batched
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.accounts import Pair, Relation
 from grpc_services.clients.tweets import MarkKey, Marks
-from hydration.assembly import HydratedTweet, Parts
+from hydration.assembly import HydratedTweet, PageData
 from hydration.codec import Entry, mark_of
 from hydration.polls import Ballot
-from hydration.read import read_parts
+from hydration.read import read_shared_data
 from hydration.visibility import People
 
 # The fields of a relation that the visibility rules need.
 _FACTS = ("following", "blocking", "blocked_by", "muting", "filtering")
 _NO_MARKS = Marks()
 _UNMARKED = mark_of(_NO_MARKS)
-_BATCH = 300  # entries that are read at once
+_BATCH_SIZE = 300  # entries that are read at once
 
 
 def load_for_viewers(
@@ -31,13 +31,13 @@ def load_for_viewers(
     `viewers` has the viewers of each entry. Entries that do not exist are left out.
     """
     results: dict[tuple[int, int], HydratedTweet] = {}
-    for entry_ids in batched(viewers, _BATCH):
+    for entry_ids in batched(viewers, _BATCH_SIZE):
         results |= _load({id: viewers[id] for id in entry_ids})
     return results
 
 
 def _load(viewers: Mapping[int, Collection[int]]) -> dict[tuple[int, int], HydratedTweet]:
-    shared_data = read_parts(list(viewers))
+    shared_data = read_shared_data(list(viewers))
     pairs = list(shared_data.pairs(list(viewers)))
     marks = tweets.find_marks(
         {
@@ -51,14 +51,17 @@ def _load(viewers: Mapping[int, Collection[int]]) -> dict[tuple[int, int], Hydra
         {
             (viewer_id, user_id)
             for id, entry, tweet in pairs
-            for user_id in shared_data.people_of(entry, tweet)
+            for user_id in shared_data.user_ids_of(entry, tweet)
             for viewer_id in viewers[id]
             if user_id != viewer_id
         }
     )
     results = {}
     for id, entry, tweet in pairs:
-        user_ids, is_personal = shared_data.people_of(entry, tweet), shared_data.is_personal(tweet)
+        user_ids, is_personal = (
+            shared_data.user_ids_of(entry, tweet),
+            shared_data.depends_on_viewer(tweet),
+        )
         memo: dict[object, HydratedTweet] = {}  # most viewers have the same marks and relations
         for viewer_id in viewers[id]:
             viewer_relations = relations.get(viewer_id, {})
@@ -67,7 +70,7 @@ def _load(viewers: Mapping[int, Collection[int]]) -> dict[tuple[int, int], Hydra
                 mark_keys = (MarkKey(tweet_id, viewer_id) for tweet_id in _with_quoted(tweet))
                 memo_key = (*map(marks.get, mark_keys), *map(viewer_relations.get, user_ids))
             if (result := memo.get(memo_key)) is None:
-                page = Parts(
+                page = PageData(
                     People(viewer_id, shared_data.people.users, viewer_relations),
                     shared_data.entries,
                 )
@@ -81,7 +84,9 @@ def _with_quoted(tweet: Entry) -> tuple[int, ...]:
     return (tweet.tweet_id,) if tweet.quote_of is None else (tweet.tweet_id, tweet.quote_of)
 
 
-def _add_marks(page: Parts, tweet: Entry, viewer_id: int, marks: Mapping[MarkKey, Marks]) -> None:
+def _add_marks(
+    page: PageData, tweet: Entry, viewer_id: int, marks: Mapping[MarkKey, Marks]
+) -> None:
     for tweet_id in _with_quoted(tweet):
         viewer_marks = marks.get(MarkKey(tweet_id, viewer_id))
         page.marks[tweet_id] = mark_of(viewer_marks) if viewer_marks else _UNMARKED

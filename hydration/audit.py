@@ -33,15 +33,15 @@ from hydration.codec import (
 from hydration.filter_codec import decode_words, filters_key, words_of
 from hydration.polls import find_ballot
 
-_SCANNED = 500
+_SCAN_BATCH_SIZE = 500
 _KINDS = ("tweet", "user", "marks", "relations", "filters")
 
 
 def iter_cached() -> Iterator[list[str]]:
     """Yields the names of all cached keys, in batches of some hundred. A name may occur twice."""
     for kind in _KINDS:
-        names = redis_client().scan_iter(match=f"{kind}.{VERSION}:*", count=_SCANNED)
-        for batch in batched(names, _SCANNED):
+        names = redis_client().scan_iter(match=f"{kind}.{VERSION}:*", count=_SCAN_BATCH_SIZE)
+        for batch in batched(names, _SCAN_BATCH_SIZE):
             yield [name.decode() for name in batch if _owner(name.decode())]
 
 

@@ -38,7 +38,7 @@ from grpc_services.clients.accounts import Relation, User
 from grpc_services.clients.polls import Poll
 from grpc_services.clients.tweets import MENTIONED, Marks, Tweet
 from hydration.polls import Ballot
-from hydration.shapes import MARKS, show_address, show_author, show_facts
+from hydration.shapes import MARKS, serialize_author, serialize_facts, serialize_recipients
 from hydration.visibility import Audience, audience_of
 
 VERSION = 2
@@ -54,8 +54,8 @@ MARK_JSON = {ANONYMOUS: b""} | {
     )
     for digits in product((0, 1), repeat=len(MARKS))
 }
-_BALLOT = re.compile(rb"([0-9]{1,9})/(a?)([0-9]*)")
-_RELATION = re.compile(rb"-|(f)?(?:(b)|(m)([0-9]{1,11})?)?(w)?")
+_BALLOT_PATTERN = re.compile(rb"([0-9]{1,9})/(a?)([0-9]*)")
+_RELATION_PATTERN = re.compile(rb"-|(f)?(?:(b)|(m)([0-9]{1,11})?)?(w)?")
 
 
 class CachedEntry(NamedTuple):
@@ -92,7 +92,7 @@ class Entry(NamedTuple):
     poll: Poll | None = None
 
     @property
-    def shown_recipient_ids(self) -> Collection[int] | None:
+    def message_recipient_ids(self) -> Collection[int] | None:
         """The recipients of a direct message, or None for any other tweet."""
         audience = self.audience
         return None if audience is None or audience.includes_followers else audience.recipient_ids
@@ -121,9 +121,9 @@ def relations_key(viewer_id: int) -> str:
 
 def original_of(tweet: Tweet) -> Entry:
     """Returns the tweet's own entry, also if `tweet` was read by the id of a repost."""
-    facts = show_facts(tweet)
+    facts = serialize_facts(tweet)
     if tweet.visibility == MENTIONED:
-        facts |= show_address(tweet)
+        facts |= serialize_recipients(tweet)
     json = orjson.dumps(facts)[:-1]
     return Entry(tweet.user_id, tweet.id, json, tweet.quote_of, audience_of(tweet), poll=tweet.poll)
 
@@ -135,7 +135,7 @@ def entry_of(tweet: Tweet) -> Entry:
 
 
 def author_json(user: User) -> bytes:
-    return orjson.dumps(show_author(user))
+    return orjson.dumps(serialize_author(user))
 
 
 def mark_of(tweet: Tweet | Marks) -> bytes:
@@ -152,7 +152,7 @@ def split_mark(value: bytes | None) -> tuple[bytes | None, Ballot | None]:
     mark, _, rest = (value or b"").partition(b"/")
     if mark not in MARK_JSON:
         return None, None
-    if rest and (match := _BALLOT.fullmatch(rest)):
+    if rest and (match := _BALLOT_PATTERN.fullmatch(rest)):
         return mark, Ballot(int(match[1]), bool(match[2]), tuple(map(int, match[3].decode())))
     return mark, None
 
@@ -189,7 +189,7 @@ def encode_relation(relation: Relation) -> bytes:
 @lru_cache(4096)
 def decode_relation(code: bytes) -> Relation | None:
     """Decodes a cached relation. Returns None for a lease or junk."""
-    match = _RELATION.fullmatch(code) if code else None
+    match = _RELATION_PATTERN.fullmatch(code) if code else None
     if match is None:
         return None
     follows, blocked, muted, until, filtering = match.groups()

@@ -126,13 +126,13 @@ def _read_texts(json: bytes) -> list[tuple[str, str]]:
     """
     tweet = orjson.loads(json)
     return [
-        (data["user_id"], "\n".join(map(normalise, _parts_of(data))))
+        (data["user_id"], "\n".join(map(normalise, _iter_texts(data))))
         for data in (tweet, tweet.get("quoted"))
         if data
     ]
 
 
-def _parts_of(tweet: Json) -> Iterator[str]:
+def _iter_texts(tweet: Json) -> Iterator[str]:
     """Yields a tweet's texts. Older cached tweets and the search index lack some fields."""
     yield tweet["content"]
     yield tweet["content_warning"] or ""

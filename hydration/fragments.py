@@ -26,15 +26,15 @@ from hydration.codec import (
 from hydration.mentions import find_mentioned
 
 # Defines `cached`, for other packages' scripts, whose results go to `hydration.read.complete`.
-LIBRARY = (
+LUA_LIBRARY = (
     f"local VERSION, ANONYMOUS = '.{VERSION}:', '{ANONYMOUS.decode()}'\n"
     f"{read_script('hydration/cached')}"
 )
-_LOAD = Script(f"{LIBRARY}return cached({{unpack(ARGV, 2)}}, ARGV[1])")
-_PEOPLE = Script(read_script("hydration/people"))  # one command costs less than a pipeline
-_MAX_IN_SCRIPT = 5000  # Lua unpacks up to 8,000 values
-_TWEET = re.compile(rb"T(\d+)\|(\d*)\|([^|]*)\|")
-_REPOST = re.compile(rb"R(\d+)\|(\d+)")
+_LOAD_SCRIPT = Script(f"{LUA_LIBRARY}return cached({{unpack(ARGV, 2)}}, ARGV[1])")
+_PEOPLE_SCRIPT = Script(read_script("hydration/people"))  # one command costs less than a pipeline
+_MAX_SCRIPT_ARGUMENTS = 5000  # Lua unpacks up to 8,000 values
+_TWEET_PATTERN = re.compile(rb"T(\d+)\|(\d*)\|([^|]*)\|")
+_REPOST_PATTERN = re.compile(rb"R(\d+)\|(\d+)")
 
 
 def fetch(entry_ids: Sequence[int], *, viewer_id: int | None) -> CachedValues:
@@ -44,8 +44,8 @@ def fetch(entry_ids: Sequence[int], *, viewer_id: int | None) -> CachedValues:
     node responds.
     """
     if settings.REDIS_IS_CLUSTER:
-        return _Levels(viewer_id).fetch(entry_ids) if entry_ids else []
-    values: CachedValues = _LOAD(
+        return _ClusterFetcher(viewer_id).fetch(entry_ids) if entry_ids else []
+    values: CachedValues = _LOAD_SCRIPT(
         keys=[marks_key(viewer_id or 0)], args=[viewer_id or "", *entry_ids]
     )
     return values
@@ -56,9 +56,11 @@ def fetch_people(
 ) -> tuple[list[bytes | None], list[bytes | None]]:
     """Returns the cached values of users, and of the viewer's relations to others."""
     names = list(map(user_key, user_ids))
-    is_small = 0 < len(names) <= _MAX_IN_SCRIPT and 0 < len(related_ids) <= _MAX_IN_SCRIPT
+    is_small = (
+        0 < len(names) <= _MAX_SCRIPT_ARGUMENTS and 0 < len(related_ids) <= _MAX_SCRIPT_ARGUMENTS
+    )
     if viewer_id is not None and is_small and not settings.REDIS_IS_CLUSTER:
-        values, codes = _PEOPLE([relations_key(viewer_id), *names], related_ids)
+        values, codes = _PEOPLE_SCRIPT([relations_key(viewer_id), *names], related_ids)
     else:
         commands: list[Command] = [("GET", name) for name in names]
         if viewer_id is not None and related_ids:
@@ -68,7 +70,7 @@ def fetch_people(
     return values, codes or [None] * len(related_ids)
 
 
-class _Levels:
+class _ClusterFetcher:
     """Fetches values from a Redis Cluster, following their references one level at a time."""
 
     def __init__(self, viewer_id: int | None) -> None:
@@ -122,13 +124,13 @@ class _Levels:
 
     def _repost(self, entry_id: int) -> tuple[int, int | None]:
         """Returns the tweet that an entry shows, and the reposter."""
-        match = _REPOST.match(self._values.get(tweet_key(entry_id)) or b"")
+        match = _REPOST_PATTERN.match(self._values.get(tweet_key(entry_id)) or b"")
         return (int(match[1]), int(match[2])) if match else (entry_id, None)
 
     def _tweet(self, tweet_id: int | None) -> tuple[int | None, int | None, bool]:
         """Returns the author, the quoted tweet, and whether the tweet is not for everyone."""
         value = self._values.get(tweet_key(tweet_id)) if tweet_id else None
-        match = _TWEET.match(value or b"")
+        match = _TWEET_PATTERN.match(value or b"")
         if match is None:
             return None, None, False
         return int(match[1]), int(match[2]) if match[2] else None, bool(match[3])

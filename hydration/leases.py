@@ -19,33 +19,38 @@ from common.redis.commands import run_all
 from common.redis.lanes import Command
 from common.redis.scripts import Script, read_script
 
-SECONDS = 3600  # the lifetime of a cached value, and of a hash with all its fields
+CACHE_SECONDS = 3600  # the lifetime of a cached value, and of a hash with all its fields
 MAX_FIELDS = 2000  # per hash, such as the marks of one viewer
 _LEASE_SECONDS = 10
 
-_LEASE = Script(read_script("hydration/lease"))
-_LEASE_FIELDS = Script(read_script("hydration/lease_fields"))
-_FILL = Script(read_script("hydration/fill"))
-_FILL_FIELDS = Script(read_script("hydration/fill_fields"))
+_LEASE_SCRIPT = Script(read_script("hydration/lease"))
+_LEASE_FIELDS_SCRIPT = Script(read_script("hydration/lease_fields"))
+_FILL_SCRIPT = Script(read_script("hydration/fill"))
+_FILL_FIELDS_SCRIPT = Script(read_script("hydration/fill_fields"))
 
 log = logging.getLogger(__name__)
 
 
-class Hash(NamedTuple):
+class HashFields(NamedTuple):
     """The key of a Redis hash, and the ids that name some of its fields."""
 
     name: str
     ids: Collection[int]
 
 
-def take_lease(keys: Iterable[str], hashes: Iterable[Hash] = ()) -> bytes | None:
+def take_lease(keys: Iterable[str], hashes: Iterable[HashFields] = ()) -> bytes | None:
     """Takes a lease on the keys that have none, and on the fields of the hashes.
 
     Returns None if Redis refuses it or is down.
     """
     lease = b"L" + secrets.token_hex(8).encode()
-    commands: list[Command] = [_LEASE.command([key], [lease, _LEASE_SECONDS]) for key in keys]
-    commands += [_LEASE_FIELDS.command([hash.name], [lease, SECONDS, *hash.ids]) for hash in hashes]
+    commands: list[Command] = [
+        _LEASE_SCRIPT.command([key], [lease, _LEASE_SECONDS]) for key in keys
+    ]
+    commands += [
+        _LEASE_FIELDS_SCRIPT.command([hash.name], [lease, CACHE_SECONDS, *hash.ids])
+        for hash in hashes
+    ]
     try:
         run_all(commands, is_partial=True)
     except OUTAGES as error:  # out of memory, or down
@@ -59,15 +64,17 @@ def fill(
     values: Mapping[str, bytes],
     hashes: Mapping[str, Mapping[int, bytes]] | None = None,
     *,
-    seconds: int = SECONDS,
+    seconds: int = CACHE_SECONDS,
 ) -> None:
     """Caches the values and the hash fields on which the lease is still held."""
     if lease is None:
         return
-    commands = [_FILL.command([key], [lease, seconds, value]) for key, value in values.items()]
+    commands = [
+        _FILL_SCRIPT.command([key], [lease, seconds, value]) for key, value in values.items()
+    ]
     for name, fields in (hashes or {}).items():
         if fields:
             pairs = [part for pair in fields.items() for part in pair]
-            commands.append(_FILL_FIELDS.command([name], [lease, MAX_FIELDS, *pairs]))
+            commands.append(_FILL_FIELDS_SCRIPT.command([name], [lease, MAX_FIELDS, *pairs]))
     with suppress(*OUTAGES):
         run_all(commands)

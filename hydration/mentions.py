@@ -14,14 +14,14 @@ from hydration.visibility import People
 
 # This cannot match inside a JSON string, whose quotation marks are escaped. scripts/cached.lua has
 # the same pattern.
-_MENTION = re.compile(rb'\{"user_id":"(\d+)"')
+_MENTION_PATTERN = re.compile(rb'\{"user_id":"(\d+)"')
 
 
 def find_mentioned(fragment: bytes) -> list[int]:
-    return list(map(int, _MENTION.findall(fragment)))
+    return list(map(int, _MENTION_PATTERN.findall(fragment)))
 
 
-def without_gone(fragment: bytes, people: People) -> bytes:
+def strip_gone_mentions(fragment: bytes, people: People) -> bytes:
     """Removes mentions of suspended and deleted users from JSON without its closing brace."""
     if not any(map(people.is_gone, find_mentioned(fragment))):
         return fragment
@@ -31,7 +31,7 @@ def without_gone(fragment: bytes, people: People) -> bytes:
     return orjson.dumps(facts)[:-1]
 
 
-def keep_current(entities: Entities, people: People) -> Entities:
-    """Does for entities what `without_gone` does for JSON."""
+def without_gone_mentions(entities: Entities, people: People) -> Entities:
+    """Does for entities what `strip_gone_mentions` does for JSON."""
     mentions = (mention for mention in entities.mentions if not people.is_gone(mention.user_id))
     return replace(entities, mentions=tuple(mentions))

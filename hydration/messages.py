@@ -5,7 +5,7 @@ from hydration.shapes import Json
 
 # This cannot match inside a JSON string, whose quotation marks are escaped, or in a quoted tweet,
 # because nobody can quote a direct message.
-_IN_CHAT = b',"conversation_id":"'
+_CHAT_MARKER = b',"conversation_id":"'
 
 
 def is_in_chat(tweet: Json) -> bool:
@@ -15,4 +15,4 @@ def is_in_chat(tweet: Json) -> bool:
 
 def is_message(tweet: HydratedTweet) -> bool:
     """Works like `is_in_chat`, without parsing the JSON."""
-    return _IN_CHAT in tweet.json
+    return _CHAT_MARKER in tweet.json

@@ -1,4 +1,4 @@
-"""Decides who sees the results of a poll. All output of polls goes through `show_poll`."""
+"""Decides who sees the results of a poll. All output of polls goes through `serialize_poll`."""
 
 from collections.abc import Sequence
 from typing import Any, NamedTuple
@@ -32,7 +32,7 @@ def may_see_results(poll: Poll, ballot: Ballot) -> bool:
     return not poll.hide_totals and (ballot.is_author or bool(ballot.choices))
 
 
-def show_poll(poll: Poll, ballot: Ballot = NO_BALLOT) -> dict[str, Any]:
+def serialize_poll(poll: Poll, ballot: Ballot = NO_BALLOT) -> dict[str, Any]:
     """Returns the API's JSON, which `hydration.shapes.PollSerializer` describes."""
     has_results = may_see_results(poll, ballot)
     return {

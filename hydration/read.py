@@ -15,7 +15,7 @@ from common.observability.metrics import FRAGMENTS_MISSED, FRAGMENTS_READ
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.tweets import Tweet
 from hydration import fragments
-from hydration.assembly import HydratedTweet, Parts, assemble_cached
+from hydration.assembly import HydratedTweet, PageData, assemble_cached
 from hydration.codec import (
     ANONYMOUS,
     CachedEntry,
@@ -36,7 +36,7 @@ from hydration.codec import (
     user_key,
     with_ballot,
 )
-from hydration.leases import Hash, fill, take_lease
+from hydration.leases import HashFields, fill, take_lease
 from hydration.polls import find_ballot
 from hydration.visibility import NO_RELATION, People, audience_of
 
@@ -82,11 +82,11 @@ def complete(
         return cast(list[HydratedTweet], results)
     reader = _Reader(viewer_id, get_tweets=get_tweets)
     for entry_id, row in zip(entry_ids, rows, strict=True):
-        reader.parts.add(entry_id, CachedEntry._make(row))
+        reader.page.add(entry_id, CachedEntry._make(row))
     return reader.read(entry_ids)
 
 
-def read_parts(entry_ids: Sequence[int]) -> Parts:
+def read_shared_data(entry_ids: Sequence[int]) -> PageData:
     """Returns the data that all viewers of the entries share: the tweets and their users.
 
     Raises `Unavailable` if tweets or accounts is down and a value isn't cached.
@@ -99,12 +99,12 @@ def read_parts(entry_ids: Sequence[int]) -> Parts:
         reader = _Reader(None, is_cacheable=False, needs_people=True)
     else:
         for entry_id, row in zip(entry_ids, rows, strict=True):
-            reader.parts.add(entry_id, CachedEntry._make(row))
+            reader.page.add(entry_id, CachedEntry._make(row))
     reader.read(entry_ids)
-    return reader.parts
+    return reader.page
 
 
-def show(
+def hydrate_tweets(
     records: Sequence[Tweet],
     *,
     viewer_id: int | None,
@@ -141,7 +141,7 @@ def load_people(
     """
     reader = _Reader(viewer_id, needs_people=needs_all)
     reader.read_people(user_ids)
-    return reader.parts.people
+    return reader.page.people
 
 
 class _Reader:
@@ -160,22 +160,22 @@ class _Reader:
         self._is_cacheable = is_cacheable  # False after Redis failed to respond
         self._needs_people = needs_people  # raise instead of returning null authors
         self._get_tweets = get_tweets or tweets.get_tweets
-        self.parts = Parts(people or People(viewer_id))
+        self.page = PageData(people or People(viewer_id))
         if viewer_id is not None:
-            self.parts.people.relations[viewer_id] = NO_RELATION
+            self.page.people.relations[viewer_id] = NO_RELATION
 
-    def add(self, found: Sequence[Tweet]) -> None:
+    def add(self, records: Sequence[Tweet]) -> None:
         """Adds tweets that were read from their table."""
-        for tweet in found:
-            self.parts.entries[tweet.id] = original_of(tweet)
-            self.parts.marks[tweet.id] = ANONYMOUS if self._viewer_id is None else mark_of(tweet)
+        for tweet in records:
+            self.page.entries[tweet.id] = original_of(tweet)
+            self.page.marks[tweet.id] = ANONYMOUS if self._viewer_id is None else mark_of(tweet)
             if ballot := find_ballot(tweet, self._viewer_id):
-                self.parts.ballots[tweet.id] = ballot
+                self.page.ballots[tweet.id] = ballot
             if tweet.reposted_by_id is not None:
-                self.parts.entries[tweet.entry_id] = entry_of(tweet)
+                self.page.entries[tweet.entry_id] = entry_of(tweet)
 
     def read(self, entry_ids: Sequence[int]) -> list[HydratedTweet]:
-        page = self.parts
+        page = self.page
         self._read_tweets([id for id in entry_ids if not page.has_tweet(id)])
         quotes = [tweet for _, _, tweet in page.pairs(entry_ids) if not page.has_quoted(tweet)]
         self._read_tweets({tweet.quote_of for tweet in quotes if tweet.quote_of})
@@ -183,8 +183,8 @@ class _Reader:
         if unmarked_ids := {id for _, _, tweet in pairs for id in page.lacking_marks(tweet)}:
             self._read_marks(unmarked_ids)
             pairs = list(page.pairs(entry_ids))
-        user_ids = {id for _, *pair in pairs for id in page.people_of(*pair)}
-        user_ids.update(id for *_, tweet in pairs for id in tweet.shown_recipient_ids or ())
+        user_ids = {id for _, *pair in pairs for id in page.user_ids_of(*pair)}
+        user_ids.update(id for *_, tweet in pairs for id in tweet.message_recipient_ids or ())
         self.read_people(user_ids, [id for *_, tweet in pairs for id in page.mentioned_in(tweet)])
         return [page.assemble(*pair) for pair in pairs]
 
@@ -192,14 +192,16 @@ class _Reader:
         if not missing_ids:
             return
         FRAGMENTS_MISSED.labels("tweet").inc(len(missing_ids))
-        entries = self.parts.entries
+        entries = self.page.entries
         # Originals are requested by their own ids, because the id of a deleted repost leads to no
         # original. So a requested id that the response lacks does not exist, and only requested ids
         # are cached.
         originals = [entry.tweet_id for id in missing_ids if (entry := entries.get(id))]
         requested_ids = list(dict.fromkeys([*missing_ids, *originals]))
         hashes = (
-            [] if self._viewer_id is None else [Hash(marks_key(self._viewer_id), requested_ids)]
+            []
+            if self._viewer_id is None
+            else [HashFields(marks_key(self._viewer_id), requested_ids)]
         )
         lease = take_lease(map(tweet_key, requested_ids), hashes) if self._is_cacheable else None
 
@@ -216,7 +218,7 @@ class _Reader:
 
     def _read_marks(self, tweet_ids: Collection[int]) -> None:
         """Caches only the viewer's marks. While tweets is down, polls look as before a vote."""
-        marks_hash = Hash(marks_key(self._viewer_id or 0), tweet_ids)
+        marks_hash = HashFields(marks_key(self._viewer_id or 0), tweet_ids)
         lease = take_lease((), [marks_hash]) if self._is_cacheable else None
         with suppress(Unavailable):
             records = self._get_tweets(tweet_ids, viewer_id=self._viewer_id)
@@ -226,12 +228,12 @@ class _Reader:
             )
 
     def _mark(self, tweet_id: int) -> bytes:
-        mark, ballot = self.parts.marks[tweet_id], self.parts.ballots.get(tweet_id)
+        mark, ballot = self.page.marks[tweet_id], self.page.ballots.get(tweet_id)
         return with_ballot(mark, ballot) if ballot else mark
 
     def read_people(self, user_ids: Collection[int], mentioned_ids: Collection[int] = ()) -> None:
         """Tries the cache first: an author may be cached even if the tweet was not."""
-        users, relations = self.parts.people.users, self.parts.people.relations
+        users, relations = self.page.people.users, self.page.people.relations
         unknown_ids = [id for id in dict.fromkeys([*user_ids, *mentioned_ids]) if id not in users]
         relation_ids = [id for id in user_ids if self._lacks_relation(id)]
         if (unknown_ids or relation_ids) and self._is_cacheable:
@@ -248,13 +250,13 @@ class _Reader:
                 for id, code in zip(relation_ids, codes, strict=True):
                     if relation := decode_relation(code or b""):
                         relations[id] = relation
-        self._call_users([id for id in unknown_ids if id not in users])
-        self._call_relations([id for id in relation_ids if id not in relations])
+        self._fetch_users([id for id in unknown_ids if id not in users])
+        self._fetch_relations([id for id in relation_ids if id not in relations])
 
     def _lacks_relation(self, user_id: int) -> bool:
-        return self._viewer_id is not None and user_id not in self.parts.people.relations
+        return self._viewer_id is not None and user_id not in self.page.people.relations
 
-    def _call_users(self, missing_ids: Sequence[int]) -> None:
+    def _fetch_users(self, missing_ids: Sequence[int]) -> None:
         if not missing_ids:
             return
         FRAGMENTS_MISSED.labels("user").inc(len(missing_ids))
@@ -268,15 +270,15 @@ class _Reader:
         values = {}
         for user_id in missing_ids:
             user = users.get(user_id)
-            json = self.parts.people.users[user_id] = author_json(user) if user else None
+            json = self.page.people.users[user_id] = author_json(user) if user else None
             values[user_key(user_id)] = encode_user(user_id, json)
         fill(lease, values)
 
-    def _call_relations(self, missing_ids: Sequence[int]) -> None:
+    def _fetch_relations(self, missing_ids: Sequence[int]) -> None:
         if not missing_ids or self._viewer_id is None:
             return
         FRAGMENTS_MISSED.labels("relation").inc(len(missing_ids))
-        relations_hash = Hash(relations_key(self._viewer_id), missing_ids)
+        relations_hash = HashFields(relations_key(self._viewer_id), missing_ids)
         lease = take_lease((), [relations_hash]) if self._is_cacheable else None
         try:
             relations = accounts.get_relations(viewer_id=self._viewer_id, user_ids=missing_ids)
@@ -284,7 +286,7 @@ class _Reader:
             if self._needs_people:
                 raise
             return  # see `hydration.visibility`
-        self.parts.people.relations.update(relations)
+        self.page.people.relations.update(relations)
         fill(
             lease,
             {},

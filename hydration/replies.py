@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 import orjson
 
-from hydration.assembly import MEMOIZED, HydratedTweet
+from hydration.assembly import MEMO_SIZE, HydratedTweet
 
 
 class Reply(NamedTuple):
@@ -15,7 +15,7 @@ class Reply(NamedTuple):
     continues_thread: bool  # the author replies to a tweet of their own
 
 
-@lru_cache(MEMOIZED)
+@lru_cache(MEMO_SIZE)
 def find_reply(tweet: HydratedTweet) -> Reply | None:
     """Returns the facts of a reply, or None for another tweet. It is memoized: it parses JSON."""
     facts = orjson.loads(tweet.json)
@@ -39,7 +39,9 @@ def is_in_timelines(tweet: HydratedTweet) -> bool:
     return tweet.is_visible and tweet.left_out_until <= time.time()
 
 
-def is_side_talk(tweet: HydratedTweet, parent: HydratedTweet | None, *, viewer_id: int) -> bool:
+def is_unrelated_reply(
+    tweet: HydratedTweet, parent: HydratedTweet | None, *, viewer_id: int
+) -> bool:
     """Returns whether the tweet replies to a hidden tweet, or to a user the viewer doesn't follow.
 
     Reposts, posts of an author's own thread and replies to the viewer never count.

@@ -52,7 +52,7 @@ class ShapeSerializer(serializers.Serializer[Any]):
         return {field.name: field.schema() for field in self.shape} | super().get_fields()
 
 
-def show(shape: Iterable[Field], source: object) -> Json:
+def serialize_shape(shape: Iterable[Field], source: object) -> Json:
     data = {}
     for field in shape:
         value, to_json = getattr(source, field.name), field.kind.to_json
@@ -76,14 +76,17 @@ FLAG = Kind(None, serializers.BooleanField)
 TIME = Kind(format_time, serializers.DateTimeField)
 DAY = Kind(date.isoformat, serializers.DateField)
 
-_PATH = "a path on this site; it may change"
-_IN_A_MESSAGE = "only with the visibility `mentioned`"
-_SIGNED_IN = "only for a signed-in viewer"
+_PATH_HELP = "a path on this site; it may change"
+_MESSAGE_HELP = "only with the visibility `mentioned`"
+_SIGNED_IN_HELP = "only for a signed-in viewer"
 
 
 def list_of(shape: tuple[Field, ...], serializer: type[ShapeSerializer]) -> Kind:
     """Returns the kind for a list of objects of this shape, which `serializer` describes."""
-    return Kind(lambda items: [show(shape, item) for item in items], partial(serializer, many=True))
+    return Kind(
+        lambda items: [serialize_shape(shape, item) for item in items],
+        partial(serializer, many=True),
+    )
 
 
 # Users
@@ -93,7 +96,7 @@ AUTHOR = (
     Field("username", TEXT, "alice"),
     Field("display_name", TEXT, "Alice"),
     Field("locked", FLAG, False, "approves followers"),
-    Field("avatar_url", TEXT, None, _PATH, is_nullable=True),
+    Field("avatar_url", TEXT, None, _PATH_HELP, is_nullable=True),
 )
 PROFILE_FIELD = (Field("name", TEXT, "pronouns"), Field("value", TEXT_OR_EMPTY, "she"))
 
@@ -104,7 +107,7 @@ class ProfileFieldSerializer(ShapeSerializer):
 
 USER = (
     *AUTHOR,
-    Field("header_url", TEXT, None, _PATH, is_nullable=True),
+    Field("header_url", TEXT, None, _PATH_HELP, is_nullable=True),
     Field("bio", TEXT_OR_EMPTY, "Bakes bread, reads maps."),
     Field("website", TEXT_OR_EMPTY, "https://example.com"),
     Field("location", TEXT_OR_EMPTY, "Reykjavik"),
@@ -118,8 +121,8 @@ USER = (
     Field("created_at", TIME, "2026-11-01T08:00:00.000Z"),
 )
 FOLLOWS = (
-    Field("following", FLAG, help_text=_SIGNED_IN, is_optional=True),
-    Field("followed_by", FLAG, help_text=_SIGNED_IN, is_optional=True),
+    Field("following", FLAG, help_text=_SIGNED_IN_HELP, is_optional=True),
+    Field("followed_by", FLAG, help_text=_SIGNED_IN_HELP, is_optional=True),
 )
 RELATION = (
     Field("following", FLAG, False, "you follow the user"),
@@ -154,7 +157,7 @@ class RelationSerializer(ShapeSerializer):
 
 class UserSerializer(ShapeSerializer):
     shape = (*USER, *FOLLOWS)
-    relation = RelationSerializer(required=False, help_text=_SIGNED_IN)
+    relation = RelationSerializer(required=False, help_text=_SIGNED_IN_HELP)
     email = serializers.EmailField(required=False, help_text="only for the user itself")
     messages_from = serializers.CharField(required=False, help_text="only for the user itself")
     moderator = serializers.BooleanField(required=False, help_text="only for a moderator itself")
@@ -163,15 +166,19 @@ class UserSerializer(ShapeSerializer):
     )
 
 
-def show_author(user: User) -> Json:
+def serialize_author(user: User) -> Json:
     """Puts `limited` last, where `hydration.visibility` looks for it."""
-    return show(AUTHOR, user) | ({"limited": True} if user.limited else {})
+    return serialize_shape(AUTHOR, user) | ({"limited": True} if user.limited else {})
 
 
-def show_user(user: User, *, relation: Relation | None = None) -> Json:
+def serialize_user(user: User, *, relation: Relation | None = None) -> Json:
     if relation is None:
-        return show(USER, user)
-    return show(USER, user) | show(FOLLOWS, relation) | {"relation": show(RELATION, relation)}
+        return serialize_shape(USER, user)
+    return (
+        serialize_shape(USER, user)
+        | serialize_shape(FOLLOWS, relation)
+        | {"relation": serialize_shape(RELATION, relation)}
+    )
 
 
 # Tweets
@@ -208,7 +215,7 @@ class EntitiesSerializer(ShapeSerializer):
     shape = ENTITIES
 
 
-ENTITIES_KIND = Kind(partial(show, ENTITIES), EntitiesSerializer)
+ENTITIES_KIND = Kind(partial(serialize_shape, ENTITIES), EntitiesSerializer)
 
 
 class FocalPointSerializer(ShapeSerializer):
@@ -222,7 +229,7 @@ class AttachmentSerializer(ShapeSerializer):  # describes `Attachment.serialize`
     shape = (
         Field("id", ID),
         Field("kind", TEXT, help_text="image, video, or gif: a video without sound that loops"),
-        Field("url", TEXT, help_text=_PATH),
+        Field("url", TEXT, help_text=_PATH_HELP),
         Field("preview_url", TEXT, help_text="a small image"),
         Field("width", COUNT),
         Field("height", COUNT),
@@ -244,7 +251,7 @@ LINK_PREVIEW = (
     Field("host", TEXT, help_text="of `url`"),
     Field("title", TEXT),
     Field("description", TEXT_OR_EMPTY),
-    Field("image_url", TEXT, help_text=_PATH, is_nullable=True),
+    Field("image_url", TEXT, help_text=_PATH_HELP, is_nullable=True),
     Field("width", COUNT, help_text="of the image, or 0"),
     Field("height", COUNT),
     Field("blurhash", TEXT_OR_EMPTY),
@@ -262,7 +269,7 @@ class PollOptionSerializer(ShapeSerializer):
     )
 
 
-class PollSerializer(ShapeSerializer):  # describes `hydration.polls.show_poll`
+class PollSerializer(ShapeSerializer):  # describes `hydration.polls.serialize_poll`
     shape = (
         Field("options", Kind(None, partial(PollOptionSerializer, many=True))),
         Field("num_voters", COUNT),
@@ -275,7 +282,9 @@ class PollSerializer(ShapeSerializer):  # describes `hydration.polls.show_poll`
     choices = serializers.ListField(child=serializers.IntegerField(), help_text="your vote")
 
 
-_ELSEWHERE = "only in an imported reply to a tweet of another site: its {}, or empty if unknown"
+_FOREIGN_PARENT_HELP = (
+    "only in an imported reply to a tweet of another site: its {}, or empty if unknown"
+)
 # The fields that are the same for every viewer, and do not depend on the author's account.
 FACTS = (
     Field("id", ID, "923456789012345678"),
@@ -290,8 +299,10 @@ FACTS = (
     Field("visibility", Kind(None, partial(serializers.ChoiceField, get_args(Visibility))), PUBLIC),
     Field("entities", ENTITIES_KIND, example(ENTITIES)),
     Field("parent_user_id", ID, None, "the parent's author", is_nullable=True),
-    Field("parent_url", TEXT_OR_EMPTY, None, _ELSEWHERE.format("URL"), is_nullable=True),
-    Field("parent_name", TEXT_OR_EMPTY, None, _ELSEWHERE.format("author"), is_nullable=True),
+    Field("parent_url", TEXT_OR_EMPTY, None, _FOREIGN_PARENT_HELP.format("URL"), is_nullable=True),
+    Field(
+        "parent_name", TEXT_OR_EMPTY, None, _FOREIGN_PARENT_HELP.format("author"), is_nullable=True
+    ),
     Field("quote_of", ID, None, "the quoted tweet", is_nullable=True),
     Field("num_quotes", COUNT, 0),
     Field("imported", FLAG, False, "from an archive, with the date that the archive gave"),
@@ -302,7 +313,9 @@ FACTS = (
     Field("media", ATTACHMENTS, []),
     Field(
         "link_preview",
-        Kind(lambda preview: show(LINK_PREVIEW, as_card(preview)), LinkPreviewSerializer),
+        Kind(
+            lambda preview: serialize_shape(LINK_PREVIEW, as_card(preview)), LinkPreviewSerializer
+        ),
         None,
         "of the first link; it comes a moment after the post",
         is_nullable=True,
@@ -311,10 +324,10 @@ FACTS = (
 # The facts that an author sets and can edit, by name.
 ATTRIBUTE_FIELDS = {fact.name: fact for fact in FACTS if fact.name in ATTRIBUTES}
 MARKS = tuple(
-    Field(name, FLAG, False, help_text=_SIGNED_IN, is_optional=True)
+    Field(name, FLAG, False, help_text=_SIGNED_IN_HELP, is_optional=True)
     for name in ("liked", "reposted", "bookmarked", "pinned", "muted")
 )
-_AUTHOR = Kind(show_author, AuthorSerializer)
+_AUTHOR = Kind(serialize_author, AuthorSerializer)
 QUOTED = (
     *FACTS,
     Field("poll", Kind(None, PollSerializer), None, is_nullable=True),
@@ -344,17 +357,17 @@ TWEET = (
     ),
     Field("entry_id", ID, help_text="only in a repost: its own id", is_optional=True),
     Field("reposted_by", _AUTHOR, is_nullable=True, is_optional=True),
-    Field("recipient_ids", TEXTS, help_text=_IN_A_MESSAGE, is_optional=True),
+    Field("recipient_ids", TEXTS, help_text=_MESSAGE_HELP, is_optional=True),
     Field(
         "recipients",
         list_of(AUTHOR, AuthorSerializer),
-        help_text=f"{_IN_A_MESSAGE}: its recipients, without suspended and deleted ones",
+        help_text=f"{_MESSAGE_HELP}: its recipients, without suspended and deleted ones",
         is_optional=True,
     ),
     Field(
         "conversation_id",
         ID,
-        help_text=f"{_IN_A_MESSAGE}; null if it has no recipients",
+        help_text=f"{_MESSAGE_HELP}; null if it has no recipients",
         is_nullable=True,
         is_optional=True,
     ),
@@ -367,11 +380,11 @@ class TweetSerializer(ShapeSerializer):
     shape: ClassVar[tuple[Field, ...]] = TWEET
 
 
-def show_facts(tweet: Tweet) -> Json:
-    return show(FACTS, tweet)
+def serialize_facts(tweet: Tweet) -> Json:
+    return serialize_shape(FACTS, tweet)
 
 
-def show_address(message: Tweet) -> Json:
+def serialize_recipients(message: Tweet) -> Json:
     """Returns the fields that only a direct message has."""
     chat_id = message.chat_id
     return {

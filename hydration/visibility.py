@@ -16,7 +16,7 @@ from grpc_services.clients.accounts import Relation
 from grpc_services.clients.tweets import FOLLOWERS, PUBLIC, UNLISTED, Tweet
 
 _UNKNOWN = b"null"
-_LIMITED = b',"limited":true}'  # the end of a limited author's JSON
+_LIMITED_SUFFIX = b',"limited":true}'  # the end of a limited author's JSON
 NO_RELATION = Relation()
 
 
@@ -75,7 +75,7 @@ class People:
         """Returns whether the viewer may see an author's tweet, by itself or as somebody's
         repost.
         """
-        if not self._may_meet(author_id):
+        if not self._may_see_user(author_id):
             return False
         if reposter_id is not None and not self._may_see_repost(reposter_id, author_id):
             return False
@@ -108,13 +108,13 @@ class People:
         return is_own or is_listed(self.is_limited(author_id), self._relation(author_id))
 
     def is_limited(self, user_id: int) -> bool:
-        return self.show(user_id).endswith(_LIMITED)
+        return self.json_of(user_id).endswith(_LIMITED_SUFFIX)
 
     def may_list_reposts(self, user_id: int) -> bool:
         """Shows the reposts of a locked or unknown account only to itself and its followers."""
         if user_id == self.viewer_id or self.follows(user_id):
             return True
-        user = orjson.loads(self.show(user_id))
+        user = orjson.loads(self.json_of(user_id))
         return user is not None and not user["locked"]
 
     def may_name_reposter(self, user_id: int, *, author_id: int) -> bool:
@@ -138,15 +138,15 @@ class People:
         """Returns whether the user is suspended or has no account."""
         return self.users.get(user_id, _UNKNOWN) is None
 
-    def show(self, user_id: int) -> bytes:
+    def json_of(self, user_id: int) -> bytes:
         """Returns an author's JSON, which is null for a user who is unknown or has no account."""
         return self.users.get(user_id) or _UNKNOWN
 
-    def _may_meet(self, user_id: int) -> bool:
+    def _may_see_user(self, user_id: int) -> bool:
         return not self.is_gone(user_id) and not self._relation(user_id).is_blocked
 
     def _may_see_repost(self, reposter_id: int, author_id: int) -> bool:
-        if not self._may_meet(reposter_id):
+        if not self._may_see_user(reposter_id):
             return False
         return reposter_id not in self.users or self.may_name_reposter(
             reposter_id, author_id=author_id

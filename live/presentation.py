@@ -32,8 +32,8 @@ from hydration.assembly import HydratedTweet
 from hydration.audiences import load_for_viewers
 from hydration.filters import NO_FILTERS, Filters, find_filters
 from hydration.messages import is_message
-from hydration.people import show_people_to
-from hydration.replies import find_reply, is_side_talk
+from hydration.people import serialize_people_for_viewers
+from hydration.replies import find_reply, is_unrelated_reply
 from hydration.shapes import Json
 from live.positions import EventId
 from live.subscriber import Event, Subscriber
@@ -199,7 +199,7 @@ def _find_side_talk(matches: Sequence[Matched], tweets: Tweets) -> set[tuple[int
     return message_keys | {
         (id, viewer_id)
         for (id, viewer_id), reply in replies.items()
-        if is_side_talk(
+        if is_unrelated_reply(
             tweets[id, viewer_id], parents.get((reply.parent_id, viewer_id)), viewer_id=viewer_id
         )
     }
@@ -233,7 +233,7 @@ def _show_unread(unread: notifications.Unread) -> bytes:
 
 def _load_asking(matches: Sequence[Matched]) -> dict[Pair, Json]:
     """Returns each follow requester as the requested user sees them."""
-    return show_people_to(
+    return serialize_people_for_viewers(
         {
             (subscriber.viewer_id, record.subject_id)
             for _, record, subscribers in matches

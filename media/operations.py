@@ -6,7 +6,7 @@ from common.ids import require_id
 from grpc_services.clients.media import Attachment
 from grpc_services.confirmed_email import check_may_post
 from grpc_services.link_previews import LinkPreview, as_card
-from hydration.shapes import LINK_PREVIEW, show
+from hydration.shapes import LINK_PREVIEW, serialize_shape
 from media import selectors
 from media import serializers as shapes
 from media.models import Media, State
@@ -106,7 +106,7 @@ def get_use(caller: SignedIn, media_id: str) -> Json:
     errors=[403],
     is_unfinished=lambda response: response["state"] == "waiting",
     request_example={"content": f"Worth reading: {_PREVIEW.url}"},
-    response_example={"state": "ready", "link_preview": show(LINK_PREVIEW, _PREVIEW)},
+    response_example={"state": "ready", "link_preview": serialize_shape(LINK_PREVIEW, _PREVIEW)},
     response_examples={"waiting": {"state": "waiting", "link_preview": None}},
 )
 def preview_link(caller: SignedIn, content: str) -> Json:
@@ -119,7 +119,7 @@ def preview_link(caller: SignedIn, content: str) -> Json:
     check_may_post(caller.viewer_id)
     preview = links.request_preview(content, user_id=caller.viewer_id)
     if isinstance(preview, LinkPreview):
-        return {"state": "ready", "link_preview": show(LINK_PREVIEW, as_card(preview))}
+        return {"state": "ready", "link_preview": serialize_shape(LINK_PREVIEW, as_card(preview))}
     return {"state": "waiting" if preview else "none", "link_preview": None}
 
 

@@ -6,7 +6,7 @@ from common.http.pagination import DEFAULT_LIMIT, PageQuery, format_cursor, read
 from common.idempotency import key_header
 from common.ids import require_id
 from common.suspension import read_token
-from hydration.shapes import AUTHOR_EXAMPLE, TWEET_EXAMPLE, Json, example, show
+from hydration.shapes import AUTHOR_EXAMPLE, TWEET_EXAMPLE, Json, example, serialize_shape
 from moderation import selectors
 from moderation import serializers as shapes
 from moderation.models import Reason
@@ -59,7 +59,7 @@ def report(
         text=text,
         idempotency_key=idempotency_key,
     )
-    return {"report": show(shapes.REPORT, row)}
+    return {"report": serialize_shape(shapes.REPORT, row)}
 
 
 @operation(
@@ -75,7 +75,7 @@ def list_reports(caller: SignedIn, cursor: str | None = None, limit: int = DEFAU
     The newest comes first. A report is deleted 30 days after moderators have handled it.
     """
     page = selectors.list_reports(caller.viewer_id, cursor=read_cursor(cursor), limit=limit)
-    reports = [show(shapes.OWN_REPORT, row) for row in page.items]
+    reports = [serialize_shape(shapes.OWN_REPORT, row) for row in page.items]
     return {"reports": reports, "next": format_cursor(page.next)}
 
 
@@ -140,11 +140,11 @@ def answer_action_suspended(caller: NoToken, action_id: str, token: str, text: s
 def _list(user_id: int, cursor: str | None, limit: int) -> Json:
     page = selectors.list_actions(user_id, cursor=read_cursor(cursor), limit=limit)
     return {
-        "actions": [show(shapes.ACTION, action) for action in page.items],
+        "actions": [serialize_shape(shapes.ACTION, action) for action in page.items],
         "next": format_cursor(page.next),
     }
 
 
 def _answer(user_id: int, action_id: str, text: str) -> Json:
     action = deciding.answer(user_id=user_id, action_id=require_id(action_id, "action"), text=text)
-    return {"action": show(shapes.ACTION, action)}
+    return {"action": serialize_shape(shapes.ACTION, action)}

@@ -11,7 +11,7 @@ from common.http.pagination import Page, cut_page
 from common.ids import MAX_ID, created_at
 from grpc_services.clients.own_data import Row
 from grpc_services.own_data import Source, per_row
-from hydration.shapes import show
+from hydration.shapes import serialize_shape
 from moderation.models import Action, Case, Kind, Report, ReportedMedia, Snapshot
 from moderation.serializers import ACTION, REPORT
 
@@ -88,7 +88,7 @@ def find_reported_media(media_ids: Collection[int]) -> set[int]:
 def _show_report(report: Report) -> Row:
     """Omits its outcome and its copies of texts, which are for moderators."""
     tweet_ids = [snapshot.tweet_id for snapshot in report.snapshots.all()]
-    return show(REPORT, report) | {
+    return serialize_shape(REPORT, report) | {
         "user_id": str(report.case_id),
         "tweet_ids": [str(id) for id in tweet_ids if id],
     }
@@ -100,5 +100,7 @@ OWN_DATA = {
         per_row(_show_report),
         page_size=20,
     ),
-    "moderation": Source(told_to, per_row(lambda action: show(ACTION, action)), page_size=50),
+    "moderation": Source(
+        told_to, per_row(lambda action: serialize_shape(ACTION, action)), page_size=50
+    ),
 }

@@ -12,7 +12,7 @@ from common.times import format_time
 from hydration.assembly import HydratedTweet
 from hydration.audiences import load_for_viewers
 from hydration.filters import apply_filters, find_filters
-from hydration.people import show_authors, show_people, show_people_to
+from hydration.people import serialize_authors, serialize_people, serialize_people_for_viewers
 from hydration.read import load
 from hydration.shapes import Json
 from notifications import lists, selectors
@@ -68,7 +68,9 @@ def show_to_recipients(ids: Collection[int], *, is_brief: bool = False) -> dict[
     filters = find_filters(tweets)
     brief_kinds = ADDRESSED if is_brief else ()
     others = [(user_id, item) for user_id, item in received if item.kind not in brief_kinds]
-    people = show_people_to({(user_id, id) for user_id, item in others for id in item.actor_ids})
+    people = serialize_people_for_viewers(
+        {(user_id, id) for user_id, item in others for id in item.actor_ids}
+    )
     read_up_to = selectors.find_read_up_to({user_id for user_id, _ in received})
     json_by_id = {}
     for user_id, item in received:
@@ -103,7 +105,7 @@ def _show(items: Sequence[Item], user_id: int, read_up_to: int, is_brief: bool) 
     entries = apply_filters(entries, "notifications", viewer_id=user_id, may_hide=False)
     tweets = {tweet.entry_id: tweet for tweet in entries}
     actor_ids = list(dict.fromkeys(id for item in items for id in item.actor_ids))
-    users = (show_authors if is_brief else show_people)(actor_ids, viewer_id=user_id)
+    users = (serialize_authors if is_brief else serialize_people)(actor_ids, viewer_id=user_id)
     people = {int(user["id"]): user for user in users}
     json_by_id = {}
     for item in items:

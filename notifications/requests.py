@@ -12,7 +12,7 @@ from common.ids import MAX_ID, created_at
 from common.queries import fetch
 from common.times import format_time
 from hydration.filters import apply_filters
-from hydration.people import show_people
+from hydration.people import serialize_people
 from hydration.read import load
 from hydration.shapes import Json
 from notifications.models import Request
@@ -93,7 +93,7 @@ def _list(user_id: int, key: int | None, limit: int) -> list[Listed]:
 
 def _show(rows: Sequence[Listed], user_id: int) -> list[Json | None]:
     """Returns each request's JSON, or None if the user may not see its actor."""
-    actors = show_people([row.actor_id for row in rows], viewer_id=user_id)
+    actors = serialize_people([row.actor_id for row in rows], viewer_id=user_id)
     people = {int(actor["id"]): actor for actor in actors}
     entries = load([row.tweet_id for row in rows if row.tweet_id], viewer_id=user_id)
     entries = apply_filters(entries, "notifications", viewer_id=user_id, may_hide=False)

@@ -197,7 +197,7 @@ def _as_tweet(hit: Hit, people: People) -> HydratedTweet:
         tweet_id=id,
         is_visible=people.may_see(None, author_id=user_id),
         left_out_until=people.left_out_until([user_id]),
-        json=b'%b,"author":%b}' % (orjson.dumps(facts)[:-1], people.show(user_id)),
+        json=b'%b,"author":%b}' % (orjson.dumps(facts)[:-1], people.json_of(user_id)),
         follows_author=people.follows(user_id),
         is_listed=people.is_listed(user_id),
         may_be_filtered=people.filters_words_of(user_id),

@@ -16,7 +16,7 @@ from common.http.filling import Bounds, fill_page
 from common.http.pagination import Page
 from grpc_services.clients.contacts import get_contacts
 from grpc_services.clients.tweets import ThreadMute
-from hydration.read import load_people, show
+from hydration.read import hydrate_tweets, load_people
 from hydration.shapes import Json
 from tweets import selectors
 from tweets.addressing import find_unreachable
@@ -63,7 +63,9 @@ def find_chat(user_ids: Collection[int], *, viewer_id: int) -> Json:
         [chat] = _read([membership], viewer_id)
     else:
         people = load_people(user_ids, viewer_id=viewer_id, needs_all=True)
-        users = [people.show(id) for id in sorted(user_ids) if people.may_see(None, author_id=id)]
+        users = [
+            people.json_of(id) for id in sorted(user_ids) if people.may_see(None, author_id=id)
+        ]
         chat = _Chat(chat_id, users, last_id=0, is_listed=False, is_unread=False)
     return _add_contacts(chat, user_ids, viewer_id)
 
@@ -101,7 +103,7 @@ def _with_people(rows: Sequence[ChatMember], viewer_id: int) -> Iterator[_Chat]:
     for row in rows:
         members = written_ids[row.chat_id]
         last_id = max([row.written_id, *(members[id] for id in members if id in unmuted_ids)])
-        users = [people.show(id) for id in members if id in visible_ids]
+        users = [people.json_of(id) for id in members if id in visible_ids]
         is_listed, is_unread = last_id > row.hidden_up_to, last_id > row.read_up_to
         yield _Chat(row.chat_id, users, last_id, is_listed, is_unread)
 
@@ -116,7 +118,7 @@ def _add_contacts(chat: _Chat, other_ids: Collection[int], viewer_id: int) -> Js
 
 def _show(viewer_chats: Sequence[_Chat], viewer_id: int) -> list[Json]:
     tweets = selectors.get_readable([chat.last_id for chat in viewer_chats], viewer_id=viewer_id)
-    hydrated = show(tweets, viewer_id=viewer_id, get_tweets=selectors.get_tweets)
+    hydrated = hydrate_tweets(tweets, viewer_id=viewer_id, get_tweets=selectors.get_tweets)
     last_tweets = {tweet.tweet_id: orjson.loads(tweet.json) for tweet in hydrated}
     muted_ids = chats.find_muted([chat.id for chat in viewer_chats], viewer_id)
     return [

@@ -11,8 +11,8 @@ from grpc_services.clients.tweets import Tweet
 from hydration import shapes
 from hydration.assembly import HydratedTweet
 from hydration.filters import apply_filters
-from hydration.mentions import keep_current
-from hydration.read import load_people, show
+from hydration.mentions import without_gone_mentions
+from hydration.read import hydrate_tweets, load_people
 from hydration.shapes import Json
 from hydration.visibility import People
 from operations.joined_lists import JoinedList
@@ -84,7 +84,9 @@ def show_versions(page: Page[Version]) -> Json:
     }
     people = load_people(mentioned_ids, viewer_id=None)
     versions = [
-        shapes.show(VERSION, replace(version, entities=keep_current(version.entities, people)))
+        shapes.serialize_shape(
+            VERSION, replace(version, entities=without_gone_mentions(version.entities, people))
+        )
         for version in page.items
     ]
     return {"versions": versions, "next": format_cursor(page.next)}
@@ -97,4 +99,6 @@ def join(jsons: Sequence[bytes]) -> bytes:
 def _show(
     tweets: Sequence[Tweet], viewer_id: int | None, people: People | None = None
 ) -> list[HydratedTweet]:
-    return show(tweets, viewer_id=viewer_id, get_tweets=selectors.get_tweets, people=people)
+    return hydrate_tweets(
+        tweets, viewer_id=viewer_id, get_tweets=selectors.get_tweets, people=people
+    )

@@ -10,7 +10,7 @@ from accounts.models import App, Grant
 from accounts.selectors.apps import digest_of
 from common.ids import created_at, require_id
 from common.scopes import DEFAULT
-from hydration.shapes import Json, example, show
+from hydration.shapes import Json, example, serialize_shape
 from operations.declaring import NoToken, SignedIn, operation
 
 
@@ -140,4 +140,4 @@ def _serialize_allowed_app(grants: list[Grant]) -> Json:
         allowed_at=created_at(min(grant.id for grant in grants)),
         used_at=max(grant.used_at for grant in grants),
     )
-    return show(shapes.ALLOWED_APP, allowed_app)
+    return serialize_shape(shapes.ALLOWED_APP, allowed_app)

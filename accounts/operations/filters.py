@@ -10,7 +10,7 @@ from common.http.pagination import DEFAULT_LIMIT, PageQuery, format_cursor, read
 from common.idempotency import key_header
 from common.ids import require_id
 from common.times import format_time
-from hydration.shapes import Json, example, show
+from hydration.shapes import Json, example, serialize_shape
 from operations.declaring import SignedIn, operation
 
 _FILTER_EXAMPLE = example(shapes.FILTER)
@@ -29,7 +29,7 @@ def list_filters(caller: SignedIn, cursor: str | None = None, limit: int = DEFAU
     The newest comes first. Expired words are left out.
     """
     page = selectors.list_filters(caller.viewer_id, cursor=read_cursor(cursor), limit=limit)
-    filters = [show(shapes.FILTER, muted_word) for muted_word in page.items]
+    filters = [serialize_shape(shapes.FILTER, muted_word) for muted_word in page.items]
     return {"filters": filters, "next": format_cursor(page.next)}
 
 
@@ -132,4 +132,4 @@ def _serialize_group(group: selectors.Group) -> Json:
 
 
 def _filter_response(row: Filter) -> Json:
-    return {"filter": show(shapes.FILTER, selectors.as_filter(row))}
+    return {"filter": serialize_shape(shapes.FILTER, selectors.as_filter(row))}

@@ -8,7 +8,7 @@ from common.text.tags import require_hashtag
 from common.times import format_time
 from grpc_services.clients.accounts import User
 from grpc_services.words import FOLLOWERS, PUBLIC, narrowest
-from hydration.shapes import Json, show_user
+from hydration.shapes import Json, serialize_user
 from operations.declaring import OptionalAuth, SignedIn, operation
 
 
@@ -21,7 +21,7 @@ def get_preferences(caller: SignedIn) -> Json:
 def get_account_with_preferences(caller: SignedIn) -> Json:
     user, preferences = selectors.get_own_settings(caller.viewer_id)
     return {
-        "user": show_user(user),
+        "user": serialize_user(user),
         "preferences": _serialize_preferences(user, preferences),
         "num_requests": selectors.count_requests(user.id) if user.locked else 0,
     }

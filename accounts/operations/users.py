@@ -10,7 +10,7 @@ from accounts.presentation import serialize_account, serialize_person
 from accounts.profiles import Profile
 from common.http.lookups import read_ids
 from hydration.read import load_people
-from hydration.shapes import AUTHOR_EXAMPLE, Json, show_user
+from hydration.shapes import AUTHOR_EXAMPLE, Json, serialize_user
 from operations.declaring import NoToken, OptionalAuth, SignedIn, operation
 
 
@@ -97,7 +97,7 @@ def look_up_users(caller: OptionalAuth, ids: str = "", usernames: str = "") -> b
     """
     user_ids = list(dict.fromkeys([*read_ids(ids), *_find_ids(usernames)]))
     people = load_people(user_ids, viewer_id=caller.viewer_id, needs_all=True)
-    fragments = (people.show(id) for id in user_ids if people.may_see(None, author_id=id))
+    fragments = (people.json_of(id) for id in user_ids if people.may_see(None, author_id=id))
     return b'{"users":[%b]}' % b",".join(fragments)
 
 
@@ -111,7 +111,7 @@ def look_up_profiles(caller: OptionalAuth, ids: list[str]) -> Json:
 @operation("GET", internal=True, scope="read", query=ProfilesQuery, is_counted=False)
 def get_public_profiles(caller: NoToken, ids: list[str]) -> Json:
     """Returns the profiles of another response's authors, as an anonymous visitor sees them."""
-    return {"users": list(map(show_user, selectors.get_users(list(map(int, ids))).values()))}
+    return {"users": list(map(serialize_user, selectors.get_users(list(map(int, ids))).values()))}
 
 
 @operation("GET", internal=True, scope="read")

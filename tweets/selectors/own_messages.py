@@ -8,7 +8,7 @@ from django.db.models import BigIntegerField, QuerySet, Value
 from grpc_services.attributes import attributes_of
 from grpc_services.clients import accounts
 from grpc_services.clients.own_data import Row, serialize_attachment
-from hydration.polls import NO_BALLOT, find_ballot, show_poll
+from hydration.polls import NO_BALLOT, find_ballot, serialize_poll
 from tweets.models import ChatMember, ChatMute, ChatTweet
 from tweets.selectors.chats import find_written
 from tweets.selectors.readable import get_readable
@@ -43,7 +43,7 @@ def show_received(rows: Sequence[Any]) -> Iterator[Row]:
             "created_at": message.created_at,
             "edited_at": message.edited_at,
             "media": [serialize_attachment(attachment) for attachment in message.media],
-            "poll": message.poll and show_poll(message.poll, ballot),
+            "poll": message.poll and serialize_poll(message.poll, ballot),
         }
 
 

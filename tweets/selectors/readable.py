@@ -12,7 +12,7 @@ from grpc_services.clients.contacts import get_contacts
 from grpc_services.clients.tweets import Tweet
 from hydration.assembly import HydratedTweet
 from hydration.messages import is_message
-from hydration.read import load_people, show
+from hydration.read import hydrate_tweets, load_people
 from hydration.visibility import audience_of
 from tweets.selectors.reading import get_tweets
 from tweets.selectors.versions import turn_back
@@ -49,7 +49,7 @@ def reveal_kept(tweets: Sequence[HydratedTweet], viewer_id: int | None) -> list[
     ids = [tweet.entry_id for tweet in tweets if not tweet.is_visible and is_message(tweet)]
     if not ids or viewer_id is None:
         return list(tweets)
-    messages = show(
+    messages = hydrate_tweets(
         get_readable(ids, viewer_id=viewer_id), viewer_id=viewer_id, get_tweets=get_tweets
     )
     messages_by_id = {tweet.entry_id: tweet._replace(is_visible=True) for tweet in messages}

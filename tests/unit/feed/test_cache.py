@@ -223,7 +223,7 @@ def test_every_cached_key_expires_even_if_its_reader_died(follower, tweet, monke
         load([tweet], viewer_id=follower.id)
     assert lifetimes().keys() == {tweet_key(tweet), marks_key(follower.id)}
     assert 0 < lifetimes()[tweet_key(tweet)] <= 10
-    assert 0 < lifetimes()[marks_key(follower.id)] <= leases.SECONDS
+    assert 0 < lifetimes()[marks_key(follower.id)] <= leases.CACHE_SECONDS
 
 
 def test_keys_of_entries_that_do_not_exist_expire(follower):

@@ -29,9 +29,9 @@ from hydration.shapes import (
     ShapeSerializer,
     TweetSerializer,
     UserSerializer,
-    show,
-    show_author,
-    show_facts,
+    serialize_author,
+    serialize_facts,
+    serialize_shape,
 )
 from tests.support.shown_tweets import WHEN, shown_tweet
 
@@ -85,7 +85,11 @@ def assembled(entry_id: int, row: CachedEntry) -> Any:
 
 
 def shown_json(shown: Tweet) -> dict[str, Any]:
-    return show_facts(shown) | {"poll": None, "author": show_author(ALICE)} | show(MARKS, shown)
+    return (
+        serialize_facts(shown)
+        | {"poll": None, "author": serialize_author(ALICE)}
+        | serialize_shape(MARKS, shown)
+    )
 
 
 def test_a_cached_tweet_has_the_json_of_its_shape() -> None:
@@ -101,7 +105,7 @@ def test_a_cached_repost_has_the_json_of_its_shape() -> None:
         reposter=encode_user(BOB.id, author_json(BOB)),
         relations=b"f|-",
     )
-    reposted = {"entry_id": "11", "reposted_by": show_author(BOB)}
+    reposted = {"entry_id": "11", "reposted_by": serialize_author(BOB)}
     assert assembled(11, row) == shown_json(shown) | reposted
 
 
@@ -114,7 +118,7 @@ def test_a_cached_quote_has_the_json_of_both_tweets() -> None:
         mark=b"%b|%b" % (mark_of(quote), mark_of(quoted)),
         relations=b"f|-",
     )
-    shown_quoted = shown_json(quoted) | {"author": show_author(BOB)}
+    shown_quoted = shown_json(quoted) | {"author": serialize_author(BOB)}
     assert assembled(10, row) == shown_json(quote) | {"quoted": shown_quoted}
     assert assembled(10, row._replace(relations=b"f|b"))["quoted"] is None
 
