@@ -13,7 +13,7 @@ from common.http.authentication import Session, TokenAuthentication, Viewer, rea
 from common.live import tickets
 
 PROTOCOL = "live"
-_TICKET = "Ticket "
+_TICKET_PREFIX = "Ticket "
 
 
 class LiveAuthentication(TokenAuthentication):
@@ -31,7 +31,7 @@ class LiveAuthentication(TokenAuthentication):
             if kind == "ticket":
                 return tickets.redeem(secret)
         header = request.META.get("HTTP_AUTHORIZATION", "")
-        if header.startswith(_TICKET):
-            return tickets.redeem(header.removeprefix(_TICKET))
+        if header.startswith(_TICKET_PREFIX):
+            return tickets.redeem(header.removeprefix(_TICKET_PREFIX))
         raw_token = self.get_raw_token(self.get_header(cast(Request, request)) or b"")
         return None if raw_token is None else read_token(raw_token)

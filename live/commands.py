@@ -16,7 +16,7 @@ from common.live import presence
 from hydration.read import load
 from live.positions import START, EventId, parse_event_id
 from live.subscriber import Subscriber
-from live.topics import MAX_WATCHED, check_number, parse_topics, tweet_of
+from live.topics import MAX_WATCHED, check_topic_count, parse_topics, tweet_of
 
 
 class CommandBody(StrictSerializer):
@@ -26,7 +26,7 @@ class CommandBody(StrictSerializer):
     resume = TextField(default=None)  # the id of the last event that the client has
 
 
-_BODY = CommandBody()
+_COMMAND_SERIALIZER = CommandBody()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -39,12 +39,12 @@ class Command:
 def apply_command(subscriber: Subscriber, content: bytes) -> Command:
     """Validates the message and registers its subscriptions. Runs in a thread."""
     count_message(subscriber.viewer_id)
-    body: Any = _BODY.run_validation(read_json(content))
+    body: Any = _COMMAND_SERIALIZER.run_validation(read_json(content))
     topics = set(subscriber.topics) - parse_topics(body["unsubscribe"])
     added_topics = parse_topics(body["subscribe"]) - topics
     _check_visible(added_topics, subscriber.viewer_id)
     topics |= added_topics
-    check_number(topics)
+    check_topic_count(topics)
     presence.connect(subscriber.id, user_id=subscriber.viewer_id, topics=topics)
     watched_ids = subscriber.watched if body["watch"] is None else parse_watched(body["watch"])
     return Command(topics=topics, watched=watched_ids, resume=read_last_id(body["resume"]))
@@ -60,7 +60,7 @@ def read_last_id(text: str | None) -> EventId | None:
     return None if text is None else parse_event_id(text) or EventId("", START)
 
 
-def show_error(error: Exception) -> bytes:
+def serialize_error(error: Exception) -> bytes:
     """Returns the error's JSON in the API's format."""
     return orjson.dumps(handle(error, {}).data["error"])
 

@@ -7,10 +7,10 @@ from channels.generic.websocket import AsyncWebsocketConsumer
 from django.conf import settings
 
 from live.authentication import PROTOCOL
-from live.commands import Command, apply_command, show_error
+from live.commands import Command, apply_command, serialize_error
 from live.hub import Hub, hub
 from live.positions import EventId
-from live.subscriber import TOO_SLOW, Ended, Event, Subscriber
+from live.subscriber import TOO_SLOW, ConnectionEnded, Event, Subscriber
 
 # Events begin after the client's first message, which may say where to resume, or after this time.
 START_SECONDS = 1.0
@@ -21,7 +21,7 @@ class LiveConsumer(AsyncWebsocketConsumer):
     subscriber: Subscriber
     hub: Hub
     timer: asyncio.TimerHandle | None = None
-    sending: asyncio.Task[None] | None = None
+    send_task: asyncio.Task[None] | None = None
 
     async def connect(self) -> None:
         """Accepts a client that the handshake (`live.views.LiveView`) has authenticated."""
@@ -46,13 +46,13 @@ class LiveConsumer(AsyncWebsocketConsumer):
         try:
             command = await self.hub.run(apply_command, self.subscriber, content)
         except Exception as error:
-            self.subscriber.put_now(Event("error", show_error(error)))
+            self.subscriber.put_now(Event("error", serialize_error(error)))
             self._start(None)
             return
-        self._obey(command)
+        self._apply(command)
 
-    def _obey(self, command: Command) -> None:
-        if self.sending is None:
+    def _apply(self, command: Command) -> None:
+        if self.send_task is None:
             self.subscriber.follow(command.topics, command.watched)
             self._start(command.resume)
             return
@@ -61,8 +61,8 @@ class LiveConsumer(AsyncWebsocketConsumer):
             self.hub.reset(self.subscriber)  # later events were sent: it is too late
 
     def _start(self, after: EventId | None) -> None:
-        if self.sending is None:
-            self.sending = asyncio.create_task(self._send_events(after))
+        if self.send_task is None:
+            self.send_task = asyncio.create_task(self._send_events(after))
 
     def _stop_timer(self) -> None:
         if self.timer is not None:
@@ -70,12 +70,12 @@ class LiveConsumer(AsyncWebsocketConsumer):
 
     async def disconnect(self, code: int) -> None:
         self._stop_timer()
-        if self.sending is not None:
-            self.sending.cancel()
+        if self.send_task is not None:
+            self.send_task.cancel()
         self.hub.leave(self.subscriber)
 
     async def read_frames(self) -> Sequence[str]:
-        """Waits for the next event. Raises `Ended`."""
+        """Waits for the next event. Raises `ConnectionEnded`."""
         return ((await self.subscriber.next()).text,)
 
     async def _send_events(self, after: EventId | None) -> None:
@@ -85,7 +85,7 @@ class LiveConsumer(AsyncWebsocketConsumer):
                 for frame in await self.read_frames():
                     async with asyncio.timeout(_STALLED_SECONDS):
                         await self.send(text_data=frame)
-        except Ended as error:
+        except ConnectionEnded as error:
             end = error
         except TimeoutError:
             end = TOO_SLOW

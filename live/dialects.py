@@ -17,7 +17,7 @@ from common.live.log import RESET
 from live.commands import count_message
 from live.consumers import LiveConsumer
 from live.hub import Hub, hub
-from live.subscriber import Ended, Event, Subscriber
+from live.subscriber import ConnectionEnded, Event, Subscriber
 from live.views import admit, check_streaming
 
 _REFRESH_SECONDS = 60  # how often a client's topics are read again
@@ -49,7 +49,7 @@ class DialectConsumer(LiveConsumer):
 
     async def handle(self, content: bytes) -> None:
         try:
-            frames, topics = await self.hub.run(_obey, self.subscriber, content)
+            frames, topics = await self.hub.run(_handle_message, self.subscriber, content)
         except (ServiceError, *OUTAGES):  # too many messages, or an outage
             self.subscriber.end(1013, "the message was not handled; connect again later")
             return
@@ -69,14 +69,14 @@ async def _stream(subscriber: Subscriber) -> AsyncIterator[bytes]:
             # A comment keeps the connection open, and shows the client that it is alive.
             if text := ":\n" if event.name in ("subscribed", "ping") else "".join(event.frames):
                 yield text.encode()
-    except Ended:
+    except ConnectionEnded:
         pass
     finally:
         current_hub.leave(subscriber)
 
 
 async def _next_event(current_hub: Hub, subscriber: Subscriber) -> Event:
-    """Waits for the next event, and refreshes the topics when due. Raises `Ended`.
+    """Waits for the next event, and refreshes the topics when due. Raises `ConnectionEnded`.
 
     The hub's pings wake an idle connection, too.
     """
@@ -88,14 +88,16 @@ async def _next_event(current_hub: Hub, subscriber: Subscriber) -> Event:
             current_hub.subscribe(subscriber, topics, ())
     event = await subscriber.next()
     if event.name == RESET:
-        raise Ended(1012, "updates were lost; connect again")
+        raise ConnectionEnded(1012, "updates were lost; connect again")
     return event
 
 
 # These run in threads.
 
 
-def _obey(subscriber: Subscriber, message: bytes) -> tuple[Sequence[str], Collection[str]]:
+def _handle_message(
+    subscriber: Subscriber, message: bytes
+) -> tuple[Sequence[str], Collection[str]]:
     assert subscriber.client
     count_message(subscriber.viewer_id)
     return subscriber.client.handle_message(message), _register(subscriber)

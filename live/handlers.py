@@ -55,13 +55,13 @@ from messaging.events import (
 )
 from messaging.worker import Handler, Worker
 
-_Find = Callable[[Any], Iterator[Record]]
+_FindRecords = Callable[[Any], Iterator[Record]]
 
 # A user who gets more follow requests at once loads the list again.
-_MOST_REQUESTS = 10
+_MAX_FOLLOW_REQUESTS = 10
 
 
-def _writing(find_records: _Find) -> Handler:
+def _appends_records(find_records: _FindRecords) -> Handler:
     """Turns a generator of records into a handler that appends them to the log."""
 
     @wraps(find_records)
@@ -76,11 +76,11 @@ def _writing(find_records: _Find) -> Handler:
 # Tweets
 
 
-@_writing
+@_appends_records
 def add_tweets(events: Sequence[TweetCreated]) -> Iterator[Record]:
     """Announces tweets to the clients that view public tweets, a hashtag, a thread or a list."""
-    _count_answered(events)
-    topics_by_id = {event.id: _lists_of(event, hashtags(event.content)) for event in events}
+    _note_replied_and_quoted(events)
+    topics_by_id = {event.id: _list_topics(event, hashtags(event.content)) for event in events}
     subscribed_topics = set(
         presence.find_subscribed(
             {topic for tweet_topics in topics_by_id.values() for topic in tweet_topics}
@@ -91,7 +91,7 @@ def add_tweets(events: Sequence[TweetCreated]) -> Iterator[Record]:
             yield Record(event=TWEET, subject_id=id, topics=record_topics)
 
 
-@_writing
+@_appends_records
 def edit_tweets(events: Sequence[TweetEdited]) -> Iterator[Record]:
     """Announces edits. Users who may no longer see the tweet get a deletion."""
     changed_tags: defaultdict[int, set[str]] = defaultdict(set)
@@ -108,38 +108,38 @@ def edit_tweets(events: Sequence[TweetEdited]) -> Iterator[Record]:
     )
     for tweet in edited_tweets:
         tags = tags_by_id[tweet.id]
-        topics = (*_lists_of(tweet, tags), *_pages_of(tweet.id))
+        topics = (*_list_topics(tweet, tags), *_tweet_topics(tweet.id))
         yield Record(event=EDITED, subject_id=tweet.id, topics=topics)
-        yield _at_home(EDITED, tweet.id, readers.of_tweet(tweet, tags))
-        if (allowed_ids := readers.allowed(tweet)) is not None:
+        yield _home_record(EDITED, tweet.id, readers.of_tweet(tweet, tags))
+        if (allowed_ids := readers.find_allowed(tweet)) is not None:
             excluded_ids = sorted(unmentioned_ids[tweet.id].difference(allowed_ids))
             yield Record(
                 event=DELETED, subject_id=tweet.id, topics=(HOME, *topics), user_ids=excluded_ids
             )
 
 
-@_writing
+@_appends_records
 def delete_tweets(events: Sequence[TweetDeleted]) -> Iterator[Record]:
-    _count_answered(events)
+    _note_replied_and_quoted(events)
     readers = _Readers(
         {event.user_id for event in events}, {tag for event in events for tag in event.tags}
     )
     for event in events:
-        topics = (*_lists_of(event, event.tags), *_pages_of(event.id))
-        users = readers.allowed(event)
+        topics = (*_list_topics(event, event.tags), *_tweet_topics(event.id))
+        users = readers.find_allowed(event)
         yield Record(event=DELETED, subject_id=event.id, topics=topics, user_ids=users)
-        yield _at_home(DELETED, event.id, readers.of_tweet(event, event.tags))
+        yield _home_record(DELETED, event.id, readers.of_tweet(event, event.tags))
 
 
-@_writing
+@_appends_records
 def delete_reposts(events: Sequence[TweetUnreposted]) -> Iterator[Record]:
     counting.note_changed({event.tweet_id for event in events})
     readers = _Readers({event.user_id for event in events})
     for event in events:
-        yield _at_home(DELETED, event.id, readers.of_author(event.user_id))
+        yield _home_record(DELETED, event.id, readers.of_author(event.user_id))
 
 
-def count(
+def note_count_changes(
     events: Sequence[
         TweetLiked | TweetUnliked | TweetReposted | PollVoted | PollEnded | PreviewChanged
     ],
@@ -149,14 +149,14 @@ def count(
             counting.note_changed({event.tweet_id for event in events})
 
 
-def _count_answered(events: Sequence[TweetCreated] | Sequence[TweetDeleted]) -> None:
+def _note_replied_and_quoted(events: Sequence[TweetCreated] | Sequence[TweetDeleted]) -> None:
     """Notes the tweets whose replies or quotes changed."""
     counting.note_changed(
         {id for event in events for id in (event.parent_id, event.quote_of) if id}
     )
 
 
-def _lists_of(tweet: Any, tags: Collection[str]) -> list[str]:
+def _list_topics(tweet: Any, tags: Collection[str]) -> list[str]:
     """Returns the topics of the lists that show the tweet. `tweet` may also be an event."""
     topics = []
     if tweet.visibility == tweets.PUBLIC:
@@ -172,11 +172,11 @@ def _lists_of(tweet: Any, tags: Collection[str]) -> list[str]:
     return topics
 
 
-def _at_home(event: str, entry_id: int, user_ids: Collection[int]) -> Record:
+def _home_record(event: str, entry_id: int, user_ids: Collection[int]) -> Record:
     return Record(event=event, subject_id=entry_id, topics=(HOME,), user_ids=sorted(user_ids))
 
 
-def _pages_of(tweet_id: int) -> tuple[str, str]:
+def _tweet_topics(tweet_id: int) -> tuple[str, str]:
     """Returns the topics of clients that show the tweet."""
     return f"tweet:{tweet_id}", f"watch:{tweet_id}"
 
@@ -213,7 +213,7 @@ class _Readers:
             )
         return user_ids
 
-    def allowed(self, tweet: tweets.Tweet | TweetDeleted) -> list[int] | None:
+    def find_allowed(self, tweet: tweets.Tweet | TweetDeleted) -> list[int] | None:
         """Returns the connected users who could see the tweet, or None if everyone could.
 
         Others must not learn from its deletion that it existed.
@@ -226,7 +226,7 @@ class _Readers:
 # People
 
 
-def _to_connected(find_records: _Find) -> _Find:
+def _only_connected(find_records: _FindRecords) -> _FindRecords:
     """Leaves out users who are not connected."""
 
     @wraps(find_records)
@@ -243,9 +243,9 @@ def _to_connected(find_records: _Find) -> _Find:
     return find
 
 
-@_writing
-@_to_connected
-def show_requests(
+@_appends_records
+@_only_connected
+def announce_follow_requests(
     events: Sequence[FollowRequested] | Sequence[FollowAccepted] | Sequence[FollowRefused],
 ) -> Iterator[Record]:
     """Announces requests, or a reset if there are many: unlocking an account may accept
@@ -255,8 +255,8 @@ def show_requests(
     for event in events:
         followers[event.following_id].append(event.follower_id)
     for user_id, follower_ids in followers.items():
-        if len(follower_ids) > _MOST_REQUESTS:
-            yield _reset([user_id], NOTIFICATIONS)
+        if len(follower_ids) > _MAX_FOLLOW_REQUESTS:
+            yield _reset_record([user_id], NOTIFICATIONS)
         else:
             for id in follower_ids:
                 yield Record(
@@ -264,43 +264,43 @@ def show_requests(
                 )
 
 
-@_writing
-@_to_connected
+@_appends_records
+@_only_connected
 def hide_people(events: Sequence[UserBlocked] | Sequence[UserMuted]) -> Iterator[Record]:
     """Hides blocked and muted users. A blocked user only gets a reset, which names nobody."""
     for event in events:
         if isinstance(event, UserMuted):
-            yield _hidden(event.muted_id, event.user_id, event=MUTED)
+            yield _hidden_record(event.muted_id, event.user_id, event=MUTED)
         else:
-            yield _hidden(event.blocked_id, event.user_id)
-            yield _reset([event.blocked_id])
+            yield _hidden_record(event.blocked_id, event.user_id)
+            yield _reset_record([event.blocked_id])
 
 
-def _hidden(person_id: int, viewer_id: int, *, event: str = HIDDEN) -> Record:
+def _hidden_record(person_id: int, viewer_id: int, *, event: str = HIDDEN) -> Record:
     return Record(event=event, subject_id=person_id, topics=(EVERYTHING,), user_ids=[viewer_id])
 
 
-@_writing
-@_to_connected
-def show_people_again(events: Sequence[UserUnblocked] | Sequence[UserUnmuted]) -> Iterator[Record]:
+@_appends_records
+@_only_connected
+def unhide_people(events: Sequence[UserUnblocked] | Sequence[UserUnmuted]) -> Iterator[Record]:
     for event in events:
         users = [event.user_id]
         if isinstance(event, UserUnblocked):
             users = sorted({event.user_id, event.blocked_id})
-        yield _reset(users)
+        yield _reset_record(users)
 
 
-@_writing
-@_to_connected
-def filter_again(events: Sequence[FiltersChanged]) -> Iterator[Record]:
-    yield _reset(sorted({event.user_id for event in events}))
+@_appends_records
+@_only_connected
+def reapply_filters(events: Sequence[FiltersChanged]) -> Iterator[Record]:
+    yield _reset_record(sorted({event.user_id for event in events}))
 
 
-def _reset(user_ids: Sequence[int], topic: str = EVERYTHING) -> Record:
+def _reset_record(user_ids: Sequence[int], topic: str = EVERYTHING) -> Record:
     return Record(event=RESET, subject_id=NOTHING_LOST, topics=(topic,), user_ids=user_ids)
 
 
-@_writing
+@_appends_records
 def hide_accounts(events: Sequence[UserSuspended] | Sequence[UserDeleted]) -> Iterator[Record]:
     for event in events:
         yield Record(event=HIDDEN, subject_id=event.id, topics=(EVERYTHING,))
@@ -310,21 +310,21 @@ HANDLERS: dict[str, Handler] = {
     "tweet.created": add_tweets,
     "tweet.edited": edit_tweets,
     "tweet.deleted": delete_tweets,
-    "tweet.liked": count,
-    "tweet.unliked": count,
-    "tweet.reposted": count,
-    "poll.voted": count,
-    "poll.ended": count,
-    "tweet.preview_changed": count,
+    "tweet.liked": note_count_changes,
+    "tweet.unliked": note_count_changes,
+    "tweet.reposted": note_count_changes,
+    "poll.voted": note_count_changes,
+    "poll.ended": note_count_changes,
+    "tweet.preview_changed": note_count_changes,
     "tweet.unreposted": delete_reposts,
-    "follow.requested": show_requests,
-    "follow.accepted": show_requests,
-    "follow.refused": show_requests,
+    "follow.requested": announce_follow_requests,
+    "follow.accepted": announce_follow_requests,
+    "follow.refused": announce_follow_requests,
     "user.blocked": hide_people,
-    "user.unblocked": show_people_again,
+    "user.unblocked": unhide_people,
     "user.muted": hide_people,
-    "user.unmuted": show_people_again,
-    "user.filters_changed": filter_again,
+    "user.unmuted": unhide_people,
+    "user.filters_changed": reapply_filters,
     "user.suspended": hide_accounts,
     "user.deleted": hide_accounts,
 }

@@ -38,10 +38,10 @@ from common.live.log import (
 from common.observability.metrics import LIVE_CONNECTIONS, LIVE_LAG
 from live import reader
 from live.positions import START, EventId, Position
-from live.presentation import Matched, merge_edits, present, present_counts
+from live.presentation import MatchedRecord, merge_edits, present, present_counts
 from live.reader import Batch
 from live.subscriber import MAX_MISSED, Event, Subscriber
-from live.window import Logged, Window
+from live.window import LoggedRecord, Window
 
 T = TypeVar("T")
 
@@ -49,7 +49,7 @@ PING_SECONDS = 15
 _THREADS = 4
 # A client that resumes gets the edits from this long before its last event again, because it may
 # lack edits that were held back.
-_EDITS_REPEATED_MS = 3000
+_EDIT_REPLAY_MS = 3000
 
 log = logging.getLogger(__name__)
 
@@ -58,10 +58,10 @@ class Hub:
     def __init__(self) -> None:
         self._window = Window()
         self._epoch = ""
-        self._delivered = EventId("", START)  # all subscribers have the events up to this id
+        self._delivered_id = EventId("", START)  # all subscribers have the events up to this id
         self._counted_at = 0  # the time up to which counts were read
-        self._edited: set[int] = set()  # tweets whose edits were sent in this second
-        self._held_edits: list[Matched] = []  # later edits of the same tweets
+        self._edited_ids: set[int] = set()  # tweets whose edits were sent in this second
+        self._held_edits: list[MatchedRecord] = []  # later edits of the same tweets
         self._subscribers: set[Subscriber] = set()
         self._by_topic: defaultdict[str, set[Subscriber]] = defaultdict(set)
         self._by_user: defaultdict[int, set[Subscriber]] = defaultdict(set)
@@ -73,7 +73,7 @@ class Hub:
     def start(self) -> None:
         loop = asyncio.get_running_loop()
         threading.Thread(target=self._follow, args=(loop,), name="live log", daemon=True).start()
-        every_second = (self._ping, self._end, self._count, self._send_edits)
+        every_second = (self._ping, self._end_connections, self._send_counts, self._send_edits)
         steps = dict.fromkeys(every_second, 1) | {self._extend: TICK_SECONDS}
         self._tasks = [asyncio.create_task(self._repeat(*step)) for step in steps.items()]
 
@@ -94,15 +94,15 @@ class Hub:
         position = EventId(self._epoch, self._window.position)
         self._add(subscriber)
         if after is None:
-            subscriber.release(_of_all_topics("subscribed", subscriber, position))
+            subscriber.release(_event_for_all_topics("subscribed", subscriber, position))
             return
         missed_matches = self._find_missed(subscriber, after)
         if missed_matches is None:
-            subscriber.release(_of_all_topics(RESET, subscriber, position))
+            subscriber.release(_event_for_all_topics(RESET, subscriber, position))
             return
         subscriber.last_id = after
         events = [event for _, event in await self._present(missed_matches)]
-        subscriber.release(*events, _of_all_topics("subscribed", subscriber, position))
+        subscriber.release(*events, _event_for_all_topics("subscribed", subscriber, position))
 
     def leave(self, subscriber: Subscriber) -> None:
         """Removes the subscriber. It is idempotent, and the subscriber need not have joined."""
@@ -110,21 +110,21 @@ class Hub:
         self._pool.submit(_disconnect, subscriber)
 
     def subscribe(
-        self, subscriber: Subscriber, topics: Collection[str], watched: Collection[int]
+        self, subscriber: Subscriber, topics: Collection[str], watched_ids: Collection[int]
     ) -> None:
         """Replaces the subscriptions. The events of new topics follow the confirmation."""
         is_new = topics != subscriber.topics
         has_joined = subscriber in self._subscribers  # and has not left
         self._remove(subscriber)
-        subscriber.follow(topics, watched)
+        subscriber.follow(topics, watched_ids)
         if has_joined:
             self._add(subscriber)
         if is_new:
-            subscriber.put(_of_all_topics("subscribed", subscriber))
+            subscriber.put(_event_for_all_topics("subscribed", subscriber))
 
     def reset(self, subscriber: Subscriber) -> None:
         """Makes the client load its pages again."""
-        subscriber.put(_of_all_topics(RESET, subscriber))
+        subscriber.put(_event_for_all_topics(RESET, subscriber))
 
     def _add(self, subscriber: Subscriber) -> None:
         self._subscribers.add(subscriber)
@@ -142,13 +142,15 @@ class Hub:
             _discard(self._by_topic, topic, subscriber)
         _discard(self._by_user, subscriber.viewer_id, subscriber)
 
-    def _find_missed(self, subscriber: Subscriber, after: EventId) -> Sequence[Matched] | None:
+    def _find_missed(
+        self, subscriber: Subscriber, after: EventId
+    ) -> Sequence[MatchedRecord] | None:
         """Returns the records since this event, or None if they can't be replayed."""
         if after.epoch != self._epoch or not self._window.can_replay(after.position):
             return None
-        since = Position(after.position.ms - _EDITS_REPEATED_MS, 0)
+        since = Position(after.position.ms - _EDIT_REPLAY_MS, 0)
         missed_matches = [
-            Matched(
+            MatchedRecord(
                 EventId(self._epoch, max(position, after.position)), record, {subscriber: topics}
             )
             for position, record in self._window.between(since, self._window.position)
@@ -167,13 +169,13 @@ class Hub:
             if self._stop.is_set():
                 return
             try:
-                asyncio.run_coroutine_threadsafe(self._take(batch), loop).result()
+                asyncio.run_coroutine_threadsafe(self._handle_batch(batch), loop).result()
             except (RuntimeError, CancelledError):  # the loop has ended
                 return
 
-    async def _take(self, batch: Batch) -> None:
+    async def _handle_batch(self, batch: Batch) -> None:
         if batch.epoch != self._epoch or batch.has_gap:
-            self._begin(batch.epoch)
+            self._begin_epoch(batch.epoch)
         new_records = self._window.add(batch.records, floor=batch.floor)
         matches = self._match(new_records) if self._is_ready.is_set() else []
         matches = self._hold_edits(matches)
@@ -182,22 +184,22 @@ class Hub:
                 subscriber.put(event)
             for id, *_ in matches:
                 LIVE_LAG.observe(max(time.time() - id.position.ms / 1000, 0.0))
-        self._delivered = EventId(self._epoch, self._window.position)
+        self._delivered_id = EventId(self._epoch, self._window.position)
         if batch.is_last:
             self._is_ready.set()
 
-    def _begin(self, epoch: str) -> None:
+    def _begin_epoch(self, epoch: str) -> None:
         """Begins an epoch. Records may be lost, so all clients load their pages again."""
         self._epoch = epoch
         self._window.clear()
-        self._delivered = EventId(epoch, self._window.position)
+        self._delivered_id = EventId(epoch, self._window.position)
         for subscriber in self._subscribers:
             if subscriber.is_held:  # send the reset after the events that `join` replays
                 self.reset(subscriber)
             else:
-                subscriber.put_now(_of_all_topics(RESET, subscriber, self._delivered))
+                subscriber.put_now(_event_for_all_topics(RESET, subscriber, self._delivered_id))
 
-    def _match(self, records: Sequence[Logged]) -> list[Matched]:
+    def _match(self, records: Sequence[LoggedRecord]) -> list[MatchedRecord]:
         matches = []
         for position, record in records:
             subscribers = {
@@ -206,18 +208,18 @@ class Hub:
                 if (topics := _topics_of(record, subscriber))
             }
             if subscribers:
-                matches.append(Matched(EventId(self._epoch, position), record, subscribers))
+                matches.append(MatchedRecord(EventId(self._epoch, position), record, subscribers))
         return matches
 
-    def _hold_edits(self, matches: Sequence[Matched]) -> list[Matched]:
+    def _hold_edits(self, matches: Sequence[MatchedRecord]) -> list[MatchedRecord]:
         """Leaves out edits of tweets whose previous edit was sent in this second."""
         due_matches = []
         for match in matches:
-            if match.record.event == EDITED and match.record.subject_id in self._edited:
+            if match.record.event == EDITED and match.record.subject_id in self._edited_ids:
                 self._held_edits.append(match)
             else:
                 due_matches.append(match)
-        self._edited.update(
+        self._edited_ids.update(
             match.record.subject_id for match in due_matches if match.record.event == EDITED
         )
         return merge_edits(due_matches)
@@ -231,7 +233,7 @@ class Hub:
             }
         return [subscriber for id in record.user_ids for subscriber in self._by_user.get(id, ())]
 
-    async def _present(self, matches: Sequence[Matched]) -> list[tuple[Subscriber, Event]]:
+    async def _present(self, matches: Sequence[MatchedRecord]) -> list[tuple[Subscriber, Event]]:
         """Builds the events, and retries while a service that it needs is down."""
         for pause in waits(maximum=2.0):
             try:
@@ -264,7 +266,7 @@ class Hub:
                 log.exception("live updates go on after an error")
             await asyncio.sleep(seconds)
 
-    async def _count(self) -> None:
+    async def _send_counts(self) -> None:
         """Sends the counts of watched tweets that changed."""
         if any(subscriber.watched for subscriber in self._subscribers):
             changed_ids, self._counted_at = await self.run(read_changed, self._counted_at)
@@ -277,7 +279,7 @@ class Hub:
                 watchers[id].add(subscriber)
         for subscriber, data in await self.run(present_counts, watchers):
             subscriber.put_now(
-                Event("counts", data, id=None if subscriber.is_held else self._delivered)
+                Event("counts", data, id=None if subscriber.is_held else self._delivered_id)
             )
         for id, subscribers in watchers.items():
             for subscriber in subscribers:
@@ -286,7 +288,7 @@ class Hub:
     async def _send_edits(self) -> None:
         """Sends one event with the current state of each tweet whose edits were held back."""
         held_edits, self._held_edits = self._held_edits, []
-        self._edited = {match.record.subject_id for match in held_edits}
+        self._edited_ids = {match.record.subject_id for match in held_edits}
         for subscriber, event in await self._present(merge_edits(held_edits)) if held_edits else ():
             subscriber.put(replace(event, id=None))
 
@@ -294,9 +296,9 @@ class Hub:
         now = time.monotonic()
         for subscriber in self._subscribers:
             if now - subscriber.put_at >= PING_SECONDS and not subscriber.is_held:
-                subscriber.put_now(Event("ping", id=self._delivered))
+                subscriber.put_now(Event("ping", id=self._delivered_id))
 
-    async def _end(self) -> None:
+    async def _end_connections(self) -> None:
         """Ends the connections of ended sessions, and all when the server stops."""
         if lifecycle.is_stopping():
             for subscriber in self._subscribers:
@@ -308,7 +310,7 @@ class Hub:
         await self.run(_extend, list(self._subscribers))
 
 
-def _of_all_topics(name: str, subscriber: Subscriber, id: EventId | None = None) -> Event:
+def _event_for_all_topics(name: str, subscriber: Subscriber, id: EventId | None = None) -> Event:
     return Event(name, topics=tuple(sorted(subscriber.topics)), id=id)
 
 

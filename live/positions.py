@@ -3,7 +3,7 @@
 import re
 from typing import NamedTuple, Self
 
-_ID = re.compile(r"([0-9a-f]{8})-([0-9]{1,15})-([0-9]{1,15})")
+_ID_PATTERN = re.compile(r"([0-9a-f]{8})-([0-9]{1,15})-([0-9]{1,15})")
 
 
 class Position(NamedTuple):
@@ -33,5 +33,5 @@ class EventId(NamedTuple):
 
 def parse_event_id(text: str) -> EventId | None:
     """Returns None if the text is not an event id."""
-    match = _ID.fullmatch(text)
+    match = _ID_PATTERN.fullmatch(text)
     return match and EventId(match[1], Position(int(match[2]), int(match[3])))

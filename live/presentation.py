@@ -49,10 +49,10 @@ _CONTEXTS: dict[str, Context] = {
     "author": "home",
     "tweet": "threads",
 }
-_COUNTS = ("num_likes", "num_replies", "num_reposts", "num_quotes")
+_COUNT_FIELDS = ("num_likes", "num_replies", "num_reposts", "num_quotes")
 
 
-class Matched(NamedTuple):
+class MatchedRecord(NamedTuple):
     """A record, and the subscribers whom it concerns with their topics."""
 
     id: EventId
@@ -60,9 +60,9 @@ class Matched(NamedTuple):
     subscribers: Mapping[Subscriber, Topics]
 
 
-def merge_edits(matches: Sequence[Matched]) -> list[Matched]:
+def merge_edits(matches: Sequence[MatchedRecord]) -> list[MatchedRecord]:
     """Keeps the last edit of each tweet, for the subscribers of all its edits."""
-    last_edits: dict[int, Matched] = {}
+    last_edits: dict[int, MatchedRecord] = {}
     for match in matches:
         if match.record.event == EDITED:
             subscribers = dict(match.subscribers)
@@ -80,7 +80,7 @@ def merge_edits(matches: Sequence[Matched]) -> list[Matched]:
     return merged_matches[::-1]
 
 
-def present(matches: Sequence[Matched]) -> list[tuple[Subscriber, Event]]:
+def present(matches: Sequence[MatchedRecord]) -> list[tuple[Subscriber, Event]]:
     """Returns the events in the records' order, for the subscribers who may see them.
 
     Takes a fixed number of calls to the services for all tweets.
@@ -90,7 +90,7 @@ def present(matches: Sequence[Matched]) -> list[tuple[Subscriber, Event]]:
     side_talk = _find_side_talk(matches, tweets)
     notification_json = _load_notifications(matches)
     unread_json = _count_unread(matches)
-    requesters = _load_asking(matches)
+    requesters = _load_follow_requesters(matches)
     events = []
     for id, record, subscribers in matches:
         shared_events: dict[tuple[bytes, Topics], Event] = {}  # equal events share their text
@@ -104,7 +104,7 @@ def present(matches: Sequence[Matched]) -> list[tuple[Subscriber, Event]]:
                     tweet, topics = _filter(
                         tweet, topics, viewer_filters, is_new=record.event == TWEET
                     )
-                data, topics = _show_tweet(tweet, topics)
+                data, topics = _serialize_tweet(tweet, topics)
                 if data and record.event == TWEET and HOME in topics and key in side_talk:
                     data = data[:-1] + b',"side_talk":true}'
             elif record.event == NOTIFICATION:
@@ -117,7 +117,7 @@ def present(matches: Sequence[Matched]) -> list[tuple[Subscriber, Event]]:
             elif record.event == RESET and record.subject_id == NOTHING_LOST and subscriber.client:
                 data = None  # a dialect cannot ask for a reload, and its later events are right
             else:
-                data = _show(record)
+                data = _serialize_record(record)
             if data is not None:
                 if (event := shared_events.get((data, topics))) is None:
                     event = shared_events[data, topics] = Event(record.event, data, topics, id)
@@ -156,17 +156,17 @@ def present_counts(
             tweet = tweets.get((id, subscriber.viewer_id))
             if tweet and tweet.is_visible:
                 if tweet.json not in texts:
-                    texts[tweet.json] = _show_counts(id, orjson.loads(tweet.json))
+                    texts[tweet.json] = _serialize_counts(id, orjson.loads(tweet.json))
                 payloads.append((subscriber, texts[tweet.json]))
     return payloads
 
 
-def _show_counts(id: int, tweet: Json) -> bytes:
-    names = (*_COUNTS, *filter(tweet.get, ("poll", "link_preview")))
+def _serialize_counts(id: int, tweet: Json) -> bytes:
+    names = (*_COUNT_FIELDS, *filter(tweet.get, ("poll", "link_preview")))
     return _dump(id=str(id), **{name: tweet[name] for name in names})
 
 
-def _load_tweets(matches: Sequence[Matched]) -> Tweets:
+def _load_tweets(matches: Sequence[MatchedRecord]) -> Tweets:
     viewers: dict[int, set[int]] = {}
     for _, record, subscribers in matches:
         if record.event in (TWEET, EDITED):
@@ -175,7 +175,7 @@ def _load_tweets(matches: Sequence[Matched]) -> Tweets:
     return load_for_viewers(viewers)
 
 
-def _find_side_talk(matches: Sequence[Matched], tweets: Tweets) -> set[tuple[int, int]]:
+def _find_side_talk(matches: Sequence[MatchedRecord], tweets: Tweets) -> set[tuple[int, int]]:
     """Returns the new timeline entries that the view `conversations` omits, with their viewers."""
     new_keys = {
         (record.subject_id, subscriber.viewer_id)
@@ -205,12 +205,12 @@ def _find_side_talk(matches: Sequence[Matched], tweets: Tweets) -> set[tuple[int
     }
 
 
-def _load_notifications(matches: Sequence[Matched]) -> dict[int, bytes]:
+def _load_notifications(matches: Sequence[MatchedRecord]) -> dict[int, bytes]:
     ids = [record.subject_id for _, record, _ in matches if record.event == NOTIFICATION]
     return notifications.serialize_notifications(ids)
 
 
-def _count_unread(matches: Sequence[Matched]) -> dict[tuple[EventId, Subscriber], bytes]:
+def _count_unread(matches: Sequence[MatchedRecord]) -> dict[tuple[EventId, Subscriber], bytes]:
     """Returns the counts of unread notifications, only for each subscriber's last event."""
     last_event_ids = {
         subscriber: id
@@ -220,18 +220,18 @@ def _count_unread(matches: Sequence[Matched]) -> dict[tuple[EventId, Subscriber]
     }
     numbers = notifications.get_unread({subscriber.viewer_id for subscriber in last_event_ids})
     return {
-        (id, subscriber): _show_unread(numbers[subscriber.viewer_id])
+        (id, subscriber): _serialize_unread(numbers[subscriber.viewer_id])
         for subscriber, id in last_event_ids.items()
     }
 
 
-def _show_unread(unread: notifications.Unread) -> bytes:
+def _serialize_unread(unread: notifications.Unread) -> bytes:
     if unread.messages:
         return _dump(unread=unread.total, messages=unread.messages)
     return _dump(unread=unread.total)
 
 
-def _load_asking(matches: Sequence[Matched]) -> dict[Pair, Json]:
+def _load_follow_requesters(matches: Sequence[MatchedRecord]) -> dict[Pair, Json]:
     """Returns each follow requester as the requested user sees them."""
     return serialize_people_for_viewers(
         {
@@ -257,7 +257,7 @@ def _filter(
     return filters.fold(tweet, *fold_contexts), tuple(remaining_contexts)
 
 
-def _show_tweet(tweet: HydratedTweet | None, topics: Topics) -> tuple[bytes | None, Topics]:
+def _serialize_tweet(tweet: HydratedTweet | None, topics: Topics) -> tuple[bytes | None, Topics]:
     """Returns the tweet's JSON and the topics that show it. The JSON is None if no topic does."""
     if tweet is None or not tweet.is_visible:
         return None, ()
@@ -270,7 +270,7 @@ def _is_timeline(topic: str) -> bool:
     return topic in (HOME, PUBLIC, THREADS) or topic.startswith(("tag:", "author:"))
 
 
-def _show(record: Record) -> bytes:
+def _serialize_record(record: Record) -> bytes:
     if record.event == DELETED:
         return _dump(id=str(record.subject_id))
     if record.event in (HIDDEN, MUTED):

@@ -18,13 +18,13 @@ from common.redis.scripts import Script, read_script
 from live.positions import START, Position
 from messaging import loop_health
 
-LOOP = "live_log"  # for `messaging.loop_health`
+LOOP_NAME = "live_log"  # for `messaging.loop_health`
 
 _BLOCK_MS = 1000
-_MOST = 1000  # records in a batch
+_BATCH_SIZE = 1000  # records in a batch
 
-_OPEN = Script(read_script("common.live/open"))
-_RUN = b"run_id:"
+_OPEN_SCRIPT = Script(read_script("common.live/open"))
+_RUN_ID_PREFIX = b"run_id:"
 
 log = logging.getLogger(__name__)
 
@@ -55,10 +55,10 @@ def follow(stop: threading.Event) -> Iterator[Batch]:
                     if batch.records:
                         position = batch.records[-1][0]
                     pauses = waits(maximum=1.0)
-                    loop_health.mark(LOOP, up=True)
+                    loop_health.mark(LOOP_NAME, up=True)
                     yield batch
         except (*OUTAGES, redis.ResponseError) as error:
-            loop_health.mark(LOOP, up=False)
+            loop_health.mark(LOOP_NAME, up=False)
             pause = next(pauses)
             log.warning("live updates wait for Redis, retrying in %.1f s: %s", pause, error)
             stop.wait(pause)
@@ -70,15 +70,18 @@ def _open(connection: NodeConnection) -> None:
     """Begins a new epoch if Redis has restarted. The embedded Redis has no id of its run."""
     info: Any = connection.run(pack("INFO", "server"))
     lines = info.splitlines() if isinstance(info, bytes) else []
-    run_id = next((line.removeprefix(_RUN) for line in lines if line.startswith(_RUN)), b"embedded")
-    _OPEN(keys=[keys.LOG, keys.STATE], args=[run_id, new_epoch(), EXPIRY_SECONDS])
+    run_id = next(
+        (line.removeprefix(_RUN_ID_PREFIX) for line in lines if line.startswith(_RUN_ID_PREFIX)),
+        b"embedded",
+    )
+    _OPEN_SCRIPT(keys=[keys.LOG, keys.STATE], args=[run_id, new_epoch(), EXPIRY_SECONDS])
 
 
 def _read(connection: NodeConnection, after: Position) -> Batch | None:
     """Returns the next batch, or None if the log must be opened again."""
     connection.send(
         pack(
-            "XREAD", "COUNT", _MOST, "BLOCK", _BLOCK_MS,
+            "XREAD", "COUNT", _BATCH_SIZE, "BLOCK", _BLOCK_MS,
             "STREAMS", keys.LOG, f"{after.ms}-{after.number}",
         )
         # The state comes second, because an epoch may begin while `XREAD` waits.
@@ -101,5 +104,5 @@ def _read(connection: NodeConnection, after: Position) -> Batch | None:
         ],
         floor=floor,
         has_gap=START < after < floor,
-        is_last=len(entries) < _MOST,
+        is_last=len(entries) < _BATCH_SIZE,
     )

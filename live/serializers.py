@@ -3,12 +3,12 @@ from typing import Any
 from rest_framework import serializers
 
 from common.http.serializers import TextField
-from live.topics import DEFAULT, MAX_WATCHED
+from live.topics import DEFAULT_TOPICS, MAX_WATCHED
 
 
 class EventsQuery(serializers.Serializer[Any]):
     subscribe = TextField(
-        default=",".join(DEFAULT),
+        default=",".join(DEFAULT_TOPICS),
         help_text="subscriptions with commas between: home, notifications, public, tag:NAME, "
         "tweet:ID",
     )

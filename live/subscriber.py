@@ -38,7 +38,7 @@ class Event:
         return f'{head[:-1].decode()},"data":{self.data.decode()}}}'
 
 
-class Ended(Exception):
+class ConnectionEnded(Exception):
     """The server ends the connection. `code` is the WebSocket close code."""
 
     def __init__(self, code: int, reason: str) -> None:
@@ -47,7 +47,7 @@ class Ended(Exception):
         self.reason = reason
 
 
-TOO_SLOW = Ended(4408, "the client reads too slowly; connect again and resume")
+TOO_SLOW = ConnectionEnded(4408, "the client reads too slowly; connect again and resume")
 
 
 class Subscriber:
@@ -55,7 +55,7 @@ class Subscriber:
         self,
         session: Session,
         topics: Collection[str],
-        watched: Collection[int] = (),
+        watched_ids: Collection[int] = (),
         *,
         client: Client | None = None,
     ) -> None:
@@ -67,12 +67,12 @@ class Subscriber:
         self.watched: Collection[int] = ()  # the tweets that it shows
         self.uncounted: set[int] = set()  # watched tweets whose counts it lacks
         self.interests: Collection[str] = ()  # the topics of records that concern it
-        self.follow(topics, watched)
+        self.follow(topics, watched_ids)
         self.last_id = EventId("", START)  # the id of the last event that was sent
-        self._waiting: deque[Event] = deque()
-        self._held: list[Event] | None = []  # buffers events while `join` replays
+        self._queue: deque[Event] = deque()
+        self._held_events: list[Event] | None = []  # buffers events while `join` replays
         self._arrived = asyncio.Event()
-        self._end: Ended | None = None
+        self._end: ConnectionEnded | None = None
         self.put_at = time.monotonic()
 
     def follow(self, topics: Collection[str], watched_ids: Collection[int]) -> None:
@@ -85,61 +85,61 @@ class Subscriber:
 
     @property
     def is_held(self) -> bool:
-        return self._held is not None
+        return self._held_events is not None
 
     @property
     def has_ended(self) -> bool:
         return self._end is not None
 
     async def next(self) -> Event:
-        """Waits for the next event. Raises `Ended`."""
-        while not self._waiting:
+        """Waits for the next event. Raises `ConnectionEnded`."""
+        while not self._queue:
             if self._end:
                 raise self._end
             self._arrived.clear()
             await self._arrived.wait()
-        event = self._waiting.popleft()
-        if event.id is None or self._has(event.id):
+        event = self._queue.popleft()
+        if event.id is None or self._was_sent(event.id):
             return replace(event, id=self.last_id)
         self.last_id = event.id
         return event
 
     def put(self, event: Event) -> None:
         """Queues an event of the log, unless another process has sent it to the client."""
-        if self._held is not None:
-            self._held.append(event)
-            self._limit(len(self._held))
-        elif event.id is None or not self._has(event.id):
+        if self._held_events is not None:
+            self._held_events.append(event)
+            self._end_if_full(len(self._held_events))
+        elif event.id is None or not self._was_sent(event.id):
             self.put_now(event)
 
     def put_now(self, event: Event) -> None:
         if self._end:
             return
-        self._waiting.append(event)
+        self._queue.append(event)
         self.put_at = time.monotonic()
         self._arrived.set()
-        self._limit(len(self._waiting))
+        self._end_if_full(len(self._queue))
 
     def release(self, *first_events: Event) -> None:
         """Queues these events, then those that were held."""
-        held_events, self._held = self._held or [], None
+        held_events, self._held_events = self._held_events or [], None
         for event in first_events:
             self.put_now(event)
         for event in held_events:
             self.put(event)
 
-    def _has(self, id: EventId) -> bool:
+    def _was_sent(self, id: EventId) -> bool:
         return id.epoch == self.last_id.epoch and id <= self.last_id
 
     def end(self, code: int, reason: str) -> None:
         """Ends the connection after the event that is being sent."""
         if self._end is None:
-            self._end = Ended(code, reason)
+            self._end = ConnectionEnded(code, reason)
             LIVE_ENDED.labels(str(code)).inc()
-        self._waiting.clear()
-        self._held = None
+        self._queue.clear()
+        self._held_events = None
         self._arrived.set()
 
-    def _limit(self, count: int) -> None:
+    def _end_if_full(self, count: int) -> None:
         if count > MAX_WAITING:
             self.end(TOO_SLOW.code, TOO_SLOW.reason)

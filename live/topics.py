@@ -10,8 +10,8 @@ from common.text.tags import require_hashtag
 # These limits are per connection.
 MAX_TOPICS = 100
 MAX_WATCHED = 100
-DEFAULT = (HOME, NOTIFICATIONS)
-_TWEET = "tweet:"
+DEFAULT_TOPICS = (HOME, NOTIFICATIONS)
+_TWEET_PREFIX = "tweet:"
 
 
 def parse_topics(names: Iterable[str]) -> set[str]:
@@ -19,14 +19,14 @@ def parse_topics(names: Iterable[str]) -> set[str]:
     return {_parse(name) for name in names}
 
 
-def check_number(topics: Collection[str]) -> None:
+def check_topic_count(topics: Collection[str]) -> None:
     if len(topics) > MAX_TOPICS:
         raise _invalid(f"must be {MAX_TOPICS} subscriptions at most")
 
 
 def tweet_of(topic: str) -> int | None:
     """Returns the tweet id of a `tweet:ID` topic, which carries that tweet's replies."""
-    return parse_id(topic.removeprefix(_TWEET)) if topic.startswith(_TWEET) else None
+    return parse_id(topic.removeprefix(_TWEET_PREFIX)) if topic.startswith(_TWEET_PREFIX) else None
 
 
 def _parse(name: str) -> str:

@@ -23,8 +23,8 @@ from live.commands import parse_watched, read_last_id
 from live.hub import hub
 from live.positions import EventId
 from live.serializers import EventsQuery
-from live.subscriber import Ended, Subscriber
-from live.topics import DEFAULT, MAX_WATCHED, check_number, parse_topics
+from live.subscriber import ConnectionEnded, Subscriber
+from live.topics import DEFAULT_TOPICS, MAX_WATCHED, check_topic_count, parse_topics
 
 logger = logging.getLogger(__name__)
 
@@ -41,11 +41,11 @@ class ConnectionView(APIView):
     authentication_classes = (LiveAuthentication,)
 
     def connect(
-        self, request: Request, topics: Collection[str], watched: Collection[int] = ()
+        self, request: Request, topics: Collection[str], watched_ids: Collection[int] = ()
     ) -> Subscriber:
         check_streaming(request._request)
         _check_origin(request)
-        subscriber = Subscriber(cast(Session, request.auth), topics, watched)
+        subscriber = Subscriber(cast(Session, request.auth), topics, watched_ids)
         admit(subscriber)
         return subscriber
 
@@ -57,7 +57,7 @@ class LiveView(ConnectionView):
     def get(self, request: Request) -> EventStream:
         if request.META.get("HTTP_UPGRADE", "").lower() != "websocket":
             raise Malformed("open a WebSocket, or use /live/events")
-        return EventStream(self.connect(request, DEFAULT))
+        return EventStream(self.connect(request, DEFAULT_TOPICS))
 
 
 class EventsView(ConnectionView):
@@ -78,7 +78,7 @@ class EventsView(ConnectionView):
     def get(self, request: Request) -> EventStream:
         query = read_query(EventsQuery, request)
         topics = parse_topics(query["subscribe"].split(","))
-        check_number(topics)
+        check_topic_count(topics)
         watched_ids = parse_watched(query["watch"].split(","))
         if len(watched_ids) > MAX_WATCHED:
             raise Malformed.of_field("watch", f"must be {MAX_WATCHED} tweets at most")
@@ -138,7 +138,7 @@ async def _stream(subscriber: Subscriber, after: EventId | None) -> AsyncIterato
         while True:
             event = await subscriber.next()
             yield f"id: {event.id}\nevent: {event.name}\ndata: {event.text}\n\n".encode()
-    except Ended:
+    except ConnectionEnded:
         pass
     finally:
         current_hub.leave(subscriber)

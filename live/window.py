@@ -7,59 +7,61 @@ from dataclasses import replace
 from common.live.log import DELETED, NOTIFICATION, RETENTION_SECONDS, TWEET, Record
 from live.positions import START, Position
 
-Logged = tuple[Position, Record]
+LoggedRecord = tuple[Position, Record]
 
 # A client that was away for longer loads its pages again. Subscriptions and records are kept for
 # longer than this, because positions are known and subscriptions extended every 30 s only.
-REPLAYED_SECONDS = 300
+MAX_REPLAY_SECONDS = 300
 # Expired records are dropped together, this long after the first has expired.
 _SLACK_MS = 30_000
 
 # These events happen once to their subject. Their messages may be delivered twice.
-_ONCE = (TWEET, DELETED, NOTIFICATION)
+_ONE_TIME_EVENTS = (TWEET, DELETED, NOTIFICATION)
 
 
 class Window:
     def __init__(self) -> None:
-        self._logged: list[Logged] = []
-        self._once: dict[tuple[str, int], list[Record]] = {}  # by event and subject
+        self._records: list[LoggedRecord] = []
+        self._one_time_records: dict[tuple[str, int], list[Record]] = {}  # by event and subject
         self._floor = START  # the window has all records above this
 
     @property
     def position(self) -> Position:
-        return self._logged[-1][0] if self._logged else self._floor
+        return self._records[-1][0] if self._records else self._floor
 
-    def add(self, records: Sequence[Logged], *, floor: Position = START) -> list[Logged]:
+    def add(
+        self, records: Sequence[LoggedRecord], *, floor: Position = START
+    ) -> list[LoggedRecord]:
         """Adds the records, and returns them without the recipients that duplicates have reached.
 
         `floor` is the log's floor. This process may have begun to read above it.
         """
         self._floor = max(self._floor, floor)
         new_records = [
-            (position, self._note(record) if record.event in _ONCE else record)
+            (position, self._deduplicate(record) if record.event in _ONE_TIME_EVENTS else record)
             for position, record in records
         ]
-        self._logged += new_records
+        self._records += new_records
         self._drop_old()
         return new_records
 
     def clear(self) -> None:
         """Forgets the records, because others between them are lost."""
         self._floor = self.position
-        self._logged.clear()
-        self._once.clear()
+        self._records.clear()
+        self._one_time_records.clear()
 
     def can_replay(self, after: Position) -> bool:
         age = self.position.ms - after.ms
-        return after >= self._floor and age <= REPLAYED_SECONDS * 1000
+        return after >= self._floor and age <= MAX_REPLAY_SECONDS * 1000
 
-    def between(self, after: Position, until: Position) -> list[Logged]:
-        first = bisect_right(self._logged, after, key=_position)
-        last = bisect_right(self._logged, until, key=_position)
-        return self._logged[first:last]
+    def between(self, after: Position, until: Position) -> list[LoggedRecord]:
+        first = bisect_right(self._records, after, key=_position)
+        last = bisect_right(self._records, until, key=_position)
+        return self._records[first:last]
 
-    def _note(self, record: Record) -> Record:
-        earlier_records = self._once.setdefault((record.event, record.subject_id), [])
+    def _deduplicate(self, record: Record) -> Record:
+        earlier_records = self._one_time_records.setdefault((record.event, record.subject_id), [])
         remainder = record
         for earlier_record in earlier_records:
             remainder = _without(remainder, earlier_record)
@@ -68,13 +70,13 @@ class Window:
 
     def _drop_old(self) -> None:
         cutoff_ms = self.position.ms - RETENTION_SECONDS * 1000
-        if not self._logged or self._logged[0][0].ms >= cutoff_ms - _SLACK_MS:
+        if not self._records or self._records[0][0].ms >= cutoff_ms - _SLACK_MS:
             return
-        expired_count = bisect_right(self._logged, Position(cutoff_ms, 0), key=_position)
-        self._floor = self._logged[expired_count - 1][0]
-        for _, record in self._logged[:expired_count]:
-            self._once.pop((record.event, record.subject_id), None)
-        del self._logged[:expired_count]
+        expired_count = bisect_right(self._records, Position(cutoff_ms, 0), key=_position)
+        self._floor = self._records[expired_count - 1][0]
+        for _, record in self._records[:expired_count]:
+            self._one_time_records.pop((record.event, record.subject_id), None)
+        del self._records[:expired_count]
 
 
 def _without(record: Record, earlier_record: Record) -> Record:
@@ -95,5 +97,5 @@ def _without(record: Record, earlier_record: Record) -> Record:
     )
 
 
-def _position(logged_record: Logged) -> Position:
+def _position(logged_record: LoggedRecord) -> Position:
     return logged_record[0]

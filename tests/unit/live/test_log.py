@@ -39,7 +39,7 @@ def empty_redis() -> None:
 
 def epoch_after_a_restart() -> str:
     """Opens the log as a reader does that finds another run of Redis."""
-    reader._OPEN(keys=[keys.LOG, keys.STATE], args=["another run", "restarted", 60])
+    reader._OPEN_SCRIPT(keys=[keys.LOG, keys.STATE], args=["another run", "restarted", 60])
     return redis_client().hget(keys.STATE, "epoch").decode()
 
 

@@ -10,7 +10,7 @@ from common.db import alias
 from common.http.authentication import Session, Viewer
 from common.live.log import FOLLOW_REQUEST, NOTIFICATIONS, Record
 from live.positions import START, EventId
-from live.presentation import Matched, present
+from live.presentation import MatchedRecord, present
 from live.subscriber import Subscriber
 from tests.support.factories import UserFactory
 
@@ -19,7 +19,7 @@ def test_many_requests_to_follow_cost_as_much_as_one(bob: User) -> None:
     session = Session(Viewer(id=bob.id, username="bob"), 0, None, 0)
     tabs = {Subscriber(session, [NOTIFICATIONS]): (NOTIFICATIONS,) for _ in range(2)}
     matched = [
-        Matched(
+        MatchedRecord(
             EventId("", START),
             Record(event=FOLLOW_REQUEST, subject_id=user.id, topics=(NOTIFICATIONS,)),
             tabs,

@@ -166,7 +166,7 @@ def test_a_reset_does_not_overtake_the_events_that_a_client_missed(
     async def return_while_an_epoch_begins() -> list[str]:
         [connected] = hub()._subscribers
         returned = Subscriber(connected.session, connected.topics)
-        await asyncio.gather(hub().join(returned, before), hub()._take(emptied))
+        await asyncio.gather(hub().join(returned, before), hub()._handle_batch(emptied))
         return [(await returned.next()).name for _ in range(3)]
 
     names = asyncio.run_coroutine_threadsafe(return_while_an_epoch_begins(), process.loop)
