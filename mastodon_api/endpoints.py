@@ -35,14 +35,14 @@ Function = TypeVar("Function", bound=Callable[..., object])
 ANY_SCOPE = ""
 
 _STATUS = STATUS | {errors.Malformed: 422, errors.Conflict: 422}
-_SAME_METHODS = {"HEAD": "GET", "PATCH": "PUT"}
-PREFLIGHT = {
+_METHOD_ALIASES = {"HEAD": "GET", "PATCH": "PUT"}
+PREFLIGHT_HEADERS = {
     "Access-Control-Allow-Methods": "GET, POST, PUT, PATCH, DELETE",
     "Access-Control-Allow-Headers": "Authorization, *",  # `*` does not cover `Authorization`
     "Access-Control-Max-Age": "7200",
 }
 # The fields in operations' errors that have another name here.
-_FIELDS = {
+_RENAMED_FIELDS = {
     "alt": "description",
     "bio": "note",
     "content": "status",
@@ -54,7 +54,7 @@ _FIELDS = {
 }
 
 
-class Refusal(errors.Invalid):
+class InvalidWithDetails(errors.Invalid):
     """A 422 whose response has further fields."""
 
     def __init__(self, message: str, **details: object) -> None:
@@ -73,7 +73,7 @@ class Call:
 
     @cached_property
     def site(self) -> str:
-        return site_of(self.request)
+        return site_url_of(self.request)
 
     @property
     def viewer_id(self) -> str | None:
@@ -115,7 +115,7 @@ def endpoint(
 
 
 def find_endpoint(endpoints: Mapping[str, Endpoint], method: str) -> Endpoint | None:
-    return endpoints.get(method) or endpoints.get(_SAME_METHODS.get(method, ""))
+    return endpoints.get(method) or endpoints.get(_METHOD_ALIASES.get(method, ""))
 
 
 def make_view(endpoints: Mapping[str, Endpoint]) -> Callable[..., HttpResponse]:
@@ -123,7 +123,7 @@ def make_view(endpoints: Mapping[str, Endpoint]) -> Callable[..., HttpResponse]:
 
     def view(request: HttpRequest, **path_arguments: str) -> HttpResponse:
         if request.method == "OPTIONS":
-            return _respond({}, headers=PREFLIGHT)
+            return _respond({}, headers=PREFLIGHT_HEADERS)
         endpoint = find_endpoint(endpoints, request.method or "")
         with collect_verdicts() as verdicts:
             try:
@@ -132,9 +132,9 @@ def make_view(endpoints: Mapping[str, Endpoint]) -> Callable[..., HttpResponse]:
                 response = _call(endpoint, request, path_arguments)
             except (errors.Malformed, errors.Invalid) as error:
                 is_oauth = request.path.startswith("/oauth/")
-                response = _show_oauth_error(error) if is_oauth else show_error(error)
+                response = _oauth_error_response(error) if is_oauth else error_response(error)
             except (errors.ServiceError, *errors.OUTAGES) as error:
-                response = show_error(error)
+                response = error_response(error)
         if verdicts:
             add_trusted_headers(
                 response, min(verdicts, key=lambda verdict: verdict.remaining).headers()
@@ -145,7 +145,7 @@ def make_view(endpoints: Mapping[str, Endpoint]) -> Callable[..., HttpResponse]:
     return multipart.takes_files(view) if has_files else view
 
 
-def site_of(request: HttpRequest) -> str:
+def site_url_of(request: HttpRequest) -> str:
     """Returns the scheme and host with which absolute URLs begin."""
     return settings.SITE_URL or f"{request.scheme}://{request.get_host()}"
 
@@ -162,36 +162,40 @@ def describe_error(error: Exception) -> tuple[int, str]:
         return 503, "a part of the system is down: try again later"
     name, colon, problem = error.message.partition(": ")
     name = name.removeprefix("parts[0].")
-    status = 422 if isinstance(error, Refusal) else _STATUS[type(error)]
-    return status, _FIELDS.get(name, name) + colon + problem
+    status = 422 if isinstance(error, InvalidWithDetails) else _STATUS[type(error)]
+    return status, _RENAMED_FIELDS.get(name, name) + colon + problem
 
 
-def show_error(error: Exception) -> HttpResponse:
+def error_response(error: Exception) -> HttpResponse:
     status, message = describe_error(error)
     headers = {}
     if status in (429, 503):
         headers["Retry-After"] = str(getattr(error, "retry_after", RETRY_AFTER_SECONDS))
     if status == 401:
         headers["WWW-Authenticate"] = AUTH_CHALLENGE
-    details = error.details if isinstance(error, Refusal) else {}
+    details = error.details if isinstance(error, InvalidWithDetails) else {}
     return _respond({"error": message, **details}, status, headers)
 
 
-def _show_oauth_error(error: errors.ServiceError) -> HttpResponse:
+def _oauth_error_response(error: errors.ServiceError) -> HttpResponse:
     """Returns the error in the format of RFC 6749, section 5.2."""
     return _respond({"error": "invalid_request", "error_description": error.message}, 400)
 
 
 def _call(endpoint: Endpoint, request: HttpRequest, path_arguments: dict[str, str]) -> HttpResponse:
     if request.content_type != multipart.MULTIPART:
-        return _run(endpoint, _sign_in(endpoint, request, read_params(request)), path_arguments)
+        return _run(
+            endpoint, _authenticate(endpoint, request, read_params(request)), path_arguments
+        )
     # The sender must be known before a large body is read. Its access token may expire meanwhile.
-    session = _sign_in(endpoint, request, read_query(request)).session
+    session = _authenticate(endpoint, request, read_query(request)).session
     with multipart.receiving(request, session.user_id if session else None):
-        return _run(endpoint, _sign_in(endpoint, request, read_params(request)), path_arguments)
+        return _run(
+            endpoint, _authenticate(endpoint, request, read_params(request)), path_arguments
+        )
 
 
-def _sign_in(endpoint: Endpoint, request: HttpRequest, params: Params) -> Call:
+def _authenticate(endpoint: Endpoint, request: HttpRequest, params: Params) -> Call:
     if endpoint.scope is None or (token := find_token(request, params)) is None:
         return Call(request, params, None, None)
     session = open_session(token, address=client_address(request))

@@ -19,13 +19,13 @@ def tweet_id_of(status_id: int) -> int:
     return status_id - STATUS_ID_OFFSET if status_id >= STATUS_ID_OFFSET else status_id
 
 
-class Bounds(NamedTuple):
+class BoundCodec(NamedTuple):
     """Translates between an app's `max_id`, `min_id` or `since_id` and an operation's cursor."""
 
-    read: Callable[[int], int]
-    show: Callable[[str], str]
+    decode: Callable[[int], int]
+    encode: Callable[[str], str]
 
 
-PLAIN_BOUNDS = Bounds(int, str)
+PLAIN_BOUNDS = BoundCodec(int, str)
 # Apps use the ids of statuses and the bounds of pages interchangeably.
-STATUS_BOUNDS = Bounds(tweet_id_of, status_id)
+STATUS_BOUNDS = BoundCodec(tweet_id_of, status_id)

@@ -10,49 +10,51 @@ from django.utils.encoding import escape_uri_path
 from common.ids import MAX_ID
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call
-from mastodon_api.entities.accounts import Account, show_account
+from mastodon_api.entities.accounts import Account, serialize_account
 from mastodon_api.entities.statuses import Status
-from mastodon_api.ids import PLAIN_BOUNDS, STATUS_BOUNDS, Bounds
-from mastodon_api.showing import show_raw_tweets
+from mastodon_api.ids import PLAIN_BOUNDS, STATUS_BOUNDS, BoundCodec
+from mastodon_api.showing import serialize_raw_tweets
 
-Read = Callable[..., Json]
+ListOperation = Callable[..., Json]
 
-_NOT_IN_LINKS = ("max_id", "since_id", "min_id", "access_token")
+_PARAMS_OMITTED_FROM_LINKS = ("max_id", "since_id", "min_id", "access_token")
 
 
-class ListsTweets(Protocol):
+class TweetListOperation(Protocol):
     def with_raw_items(self, key: str, /, **arguments: Any) -> Json: ...
 
 
-class Limits(NamedTuple):
-    usual: int
-    most: int
+class PageSizes(NamedTuple):
+    default: int
+    maximum: int
 
 
-STATUSES, OTHERS = Limits(20, 40), Limits(40, 80)
+STATUS_PAGE_SIZES, OTHER_PAGE_SIZES = PageSizes(20, 40), PageSizes(40, 80)
 
 
-def read_limit(call: Call, sizes: Limits) -> int:
-    return min(call.params.number("limit") or sizes.usual, sizes.most)
+def read_limit(call: Call, sizes: PageSizes) -> int:
+    return min(call.params.number("limit") or sizes.default, sizes.maximum)
 
 
-def read_statuses(call: Call, read: ListsTweets, **arguments: Any) -> list[Status]:
+def read_statuses(call: Call, read: TweetListOperation, **arguments: Any) -> list[Status]:
     read_raw = partial(read.with_raw_items, "tweets")
-    tweets: list[Any] = read_page(call, read_raw, "tweets", STATUSES, STATUS_BOUNDS, **arguments)
-    return show_raw_tweets(call, tweets)
+    tweets: list[Any] = read_page(
+        call, read_raw, "tweets", STATUS_PAGE_SIZES, STATUS_BOUNDS, **arguments
+    )
+    return serialize_raw_tweets(call, tweets)
 
 
-def read_accounts(call: Call, read: Read, **arguments: Any) -> list[Account]:
-    users = read_downwards(call, read, "users", OTHERS, **arguments)
-    return [show_account(user, call.site) for user in users]
+def read_accounts(call: Call, read: ListOperation, **arguments: Any) -> list[Account]:
+    users = read_older_page(call, read, "users", OTHER_PAGE_SIZES, **arguments)
+    return [serialize_account(user, call.site) for user in users]
 
 
 def read_page(
     call: Call,
-    read: Read,
+    read: ListOperation,
     key: str,
-    sizes: Limits,
-    bounds: Bounds = PLAIN_BOUNDS,
+    sizes: PageSizes,
+    bounds: BoundCodec = PLAIN_BOUNDS,
     **arguments: Any,
 ) -> list[Json]:
     """Returns a page of an operation that takes a `common.http.pagination.BoundedQuery`.
@@ -62,15 +64,15 @@ def read_page(
     # With any lower bound, the response has the cursor of the newer page.
     since, after = _read_bound(call, "since_id", bounds), _read_bound(call, "min_id", bounds)
     lower_bounds = {"since": str(since or 0), "after": None if after is None else str(after)}
-    return read_downwards(call, read, key, sizes, bounds, **lower_bounds, **arguments)
+    return read_older_page(call, read, key, sizes, bounds, **lower_bounds, **arguments)
 
 
-def read_downwards(
+def read_older_page(
     call: Call,
-    read: Read,
+    read: ListOperation,
     key: str,
-    sizes: Limits,
-    bounds: Bounds = PLAIN_BOUNDS,
+    sizes: PageSizes,
+    bounds: BoundCodec = PLAIN_BOUNDS,
     **arguments: Any,
 ) -> list[Json]:
     """Returns the items below `max_id`, and sets the `Link` header.
@@ -82,9 +84,9 @@ def read_downwards(
     page = read(cursor=cursor, limit=read_limit(call, sizes), **arguments)
     links = {("next", "max_id"): page["next"], ("prev", "min_id"): page.get("previous")}
     if any(links.values()):
-        url = _begin_url(call)
+        url = _link_prefix(call)
         call.headers["Link"] = ", ".join(
-            f'<{url}{name}={bounds.show(bound)}>; rel="{relation}"'
+            f'<{url}{name}={bounds.encode(bound)}>; rel="{relation}"'
             for (relation, name), bound in links.items()
             if bound
         )
@@ -92,16 +94,18 @@ def read_downwards(
     return items
 
 
-def _read_bound(call: Call, name: str, bounds: Bounds) -> int | None:
+def _read_bound(call: Call, name: str, bounds: BoundCodec) -> int | None:
     """`MAX_ID` stands for every larger number, too, and so stays above all items."""
     number = call.params.number(name)
-    return number if number is None or number == MAX_ID else bounds.read(number)
+    return number if number is None or number == MAX_ID else bounds.decode(number)
 
 
-def _begin_url(call: Call) -> str:
+def _link_prefix(call: Call) -> str:
     """Returns the request's URL without its bounds, ready for one more parameter."""
     pairs = call.request.META.get("QUERY_STRING", "").split("&")
-    query = "".join(f"{pair}&" for pair in pairs if pair and _name_of(pair) not in _NOT_IN_LINKS)
+    query = "".join(
+        f"{pair}&" for pair in pairs if pair and _name_of(pair) not in _PARAMS_OMITTED_FROM_LINKS
+    )
     return call.site + _escape(call.request.path, query)
 
 

@@ -22,8 +22,8 @@ T = TypeVar("T")
 
 _MAX_DEPTH = 4
 _MAX_PAIRS = 1000
-_NAME = re.compile(r"([^\[\]]+)((?:\[[^\[\]]*\])*)")
-_NUMBER = re.compile(r"([0-9]{1,30})(\.0*)?")
+_NAME_PATTERN = re.compile(r"([^\[\]]+)((?:\[[^\[\]]*\])*)")
+_NUMBER_PATTERN = re.compile(r"([0-9]{1,30})(\.0*)?")
 _FLAGS = dict.fromkeys(("true", "1", "on", "t"), True) | dict.fromkeys(
     ("false", "0", "off", "f"), False
 )
@@ -41,7 +41,7 @@ class Params:
 
     def has_list(self, name: str) -> bool:
         """Returns whether the parameter is a list of objects, or an empty list in JSON."""
-        return bool(self.parts(name)) or self._values.get(name) in ([], {})
+        return bool(self.nested_list(name)) or self._values.get(name) in ([], {})
 
     def clearable(self, name: str) -> str | None:
         """Returns the text even if it is empty. If the name is repeated, the last value counts."""
@@ -53,7 +53,7 @@ class Params:
 
     def required(self, name: str) -> str:
         if (text := self.text(name)) is None:
-            raise self.refuse(name, "is required")
+            raise self.error(name, "is required")
         return text
 
     def texts(self, name: str) -> list[str]:
@@ -64,7 +64,7 @@ class Params:
         if (text := self.text(name)) is None:
             return None
         if text.lower() not in _FLAGS:
-            raise self.refuse(name, "must be true or false")
+            raise self.error(name, "must be true or false")
         return _FLAGS[text.lower()]
 
     def number(self, name: str) -> int | None:
@@ -100,20 +100,20 @@ class Params:
         if (text := self.text(name)) is None:
             return None
         if text not in choices:
-            raise self.refuse(name, f"must be one of {', '.join(choices)}")
+            raise self.error(name, f"must be one of {', '.join(choices)}")
         return choices[text]
 
-    def part(self, name: str) -> "Params":
+    def nested(self, name: str) -> "Params":
         return Params(self._values.get(name), self._name(name))
 
-    def parts(self, name: str) -> list["Params"]:
+    def nested_list(self, name: str) -> list["Params"]:
         """Returns a list of objects. Ignores other values: one web app sends `undefined`."""
         items = [item for item in self._items(name) if isinstance(item, dict)]
         if any(item and all(isinstance(value, dict) for value in item.values()) for item in items):
-            raise self.refuse(name, "must be a list, or have whole numbers as its indexes")
+            raise self.error(name, "must be a list, or have whole numbers as its indexes")
         return [Params(item, f"{self._name(name)}[]") for item in items]
 
-    def refuse(self, name: str, problem: str) -> Malformed:
+    def error(self, name: str, problem: str) -> Malformed:
         return Malformed.of_field(self._name(name), problem)
 
     def _name(self, name: str) -> str:
@@ -137,15 +137,15 @@ class Params:
 
     def _as_text(self, name: str, value: object) -> str:
         if isinstance(value, dict | list):
-            raise self.refuse(name, "must be a plain value")
+            raise self.error(name, "must be a plain value")
         text = str(value).lower() if isinstance(value, bool) else str(value)
         if "\0" in text:
-            raise self.refuse(name, "must not contain null characters")
+            raise self.error(name, "must not contain null characters")
         return text
 
     def _as_number(self, name: str, text: str) -> int:
-        if (match := _NUMBER.fullmatch(text)) is None:
-            raise self.refuse(name, "must be a whole number, 0 or more")
+        if (match := _NUMBER_PATTERN.fullmatch(text)) is None:
+            raise self.error(name, "must be a whole number, 0 or more")
         return min(int(match[1]), MAX_ID)
 
 
@@ -157,7 +157,7 @@ def read_params(request: HttpRequest) -> Params:
     """Merges the query and the body, which wins. A multipart body must already be received."""
     values = _read_query(request)
     if request.content_type == MULTIPART:
-        values |= _nest(_in_turns(request.POST.lists()))
+        values |= _nest(_interleave(request.POST.lists()))
     elif request.content_type == JSON and request.body:
         values |= read_json(request.body)
     elif request.META.get("CONTENT_LENGTH"):
@@ -165,7 +165,7 @@ def read_params(request: HttpRequest) -> Params:
     return Params(values)
 
 
-def given(**values: Any) -> dict[str, Any]:
+def without_none(**values: Any) -> dict[str, Any]:
     """Returns the keyword arguments that are not None."""
     return {name: value for name, value in values.items() if value is not None}
 
@@ -193,7 +193,7 @@ def _read_form(encoded: bytes) -> list[tuple[str, str]]:
         raise Malformed(f"a request has {_MAX_PAIRS} parameters at most") from None
 
 
-def _in_turns(fields: Iterable[tuple[str, list[Any]]]) -> list[tuple[str, str]]:
+def _interleave(fields: Iterable[tuple[str, list[Any]]]) -> list[tuple[str, str]]:
     """Undoes Django's grouping by name: the n-th value of each name belongs to the n-th object."""
     numbered = [
         (index, name, value) for name, values in fields for index, value in enumerate(values)
@@ -205,7 +205,7 @@ def _nest(pairs: Iterable[tuple[str, str]]) -> dict[str, Any]:
     """Every plain value is in a list, because any name may be repeated."""
     root: dict[str, Any] = {}
     for name, value in pairs:
-        if match := _NAME.fullmatch(name):
+        if match := _NAME_PATTERN.fullmatch(name):
             path = [match[1], *(match[2][1:-1].split("][") if match[2] else ())]
             if len(path) > _MAX_DEPTH:
                 raise Malformed.of_field(match[1], f"is nested more than {_MAX_DEPTH} levels deep")

@@ -11,15 +11,15 @@ import orjson
 
 from hydration.shapes import Json
 from mastodon_api.entities.accounts import Account
-from mastodon_api.entities.notifications import show_notification
-from mastodon_api.entities.statuses import Setting, authors_of, show_status
+from mastodon_api.entities.notifications import serialize_notification
+from mastodon_api.entities.statuses import StatusContext, authors_of, serialize_status
 
 # The number of statuses that a process memoizes. Each takes about 3 kB with its tweet.
-_MEMOIZED = 4096
+_CACHE_SIZE = 4096
 # Surrounds an author. JSON never has this byte, because it escapes control characters.
-_GAP = b"\0"
+_GAP_MARKER = b"\0"
 # Stands for any viewer who is not an author of the tweet. Their marks are in the tweet's JSON.
-_OTHER_USER = "0"
+_OTHER_USER_ID = "0"
 
 
 class Template(NamedTuple):
@@ -38,23 +38,23 @@ class Template(NamedTuple):
 
 def find_template(tweet: bytes, site: str, viewer_id: str | None) -> Template | None:
     """Returns None if an author is unknown, or if the status would name the viewer's filters."""
-    template = _make_template(tweet, site, viewer_id and _OTHER_USER)
+    template = _make_template(tweet, site, viewer_id and _OTHER_USER_ID)
     if template and viewer_id in template.author_ids:
         return _make_template(tweet, site, viewer_id)
     return template
 
 
-@lru_cache(_MEMOIZED)
+@lru_cache(_CACHE_SIZE)
 def _make_template(json: bytes, site: str, viewer_id: str | None) -> Template | None:
     tweet = orjson.loads(json)
     authors = list(authors_of(tweet))
     if None in authors or "filtered" in tweet:
         return None
     gaps = _make_gaps(authors)
-    return _cut(show_status(tweet, Setting(site, viewer_id, gaps)), gaps)
+    return _split_at_gaps(serialize_status(tweet, StatusContext(site, viewer_id, gaps)), gaps)
 
 
-@lru_cache(_MEMOIZED // 2)
+@lru_cache(_CACHE_SIZE // 2)
 def find_notification_template(json: bytes, site: str, viewer_id: str | None) -> Template | None:
     """Returns None where `find_template` would for the notification's tweet."""
     item = orjson.loads(json)
@@ -63,17 +63,23 @@ def find_notification_template(json: bytes, site: str, viewer_id: str | None) ->
     if None in authors or "filtered" in tweet:
         return None
     gaps = _make_gaps([actor, *authors])
-    statuses = {tweet["id"]: show_status(tweet, Setting(site, viewer_id, gaps))} if tweet else {}
-    return _cut(show_notification(item, statuses, gaps[actor["id"]]), gaps)
+    statuses = (
+        {tweet["id"]: serialize_status(tweet, StatusContext(site, viewer_id, gaps))}
+        if tweet
+        else {}
+    )
+    return _split_at_gaps(serialize_notification(item, statuses, gaps[actor["id"]]), gaps)
 
 
 def _make_gaps(authors: Sequence[Json | None]) -> dict[str, Account]:
     return {
-        author["id"]: cast(Account, orjson.Fragment(_GAP + orjson.dumps(author) + _GAP))
+        author["id"]: cast(
+            Account, orjson.Fragment(_GAP_MARKER + orjson.dumps(author) + _GAP_MARKER)
+        )
         for author in filter(None, authors)
     }
 
 
-def _cut(entity: object, gaps: Mapping[str, Account]) -> Template:
-    start, *rest = orjson.dumps(entity).split(_GAP)
+def _split_at_gaps(entity: object, gaps: Mapping[str, Account]) -> Template:
+    start, *rest = orjson.dumps(entity).split(_GAP_MARKER)
     return Template(start, tuple(zip(rest[::2], rest[1::2], strict=True)), tuple(gaps))

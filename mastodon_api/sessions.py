@@ -18,11 +18,11 @@ from common.http.authentication import read_token
 from grpc_services.people import acting, check_rate_limit
 from hydration.shapes import Json
 
-_TOKEN = re.compile(r"[A-Za-z0-9_-]{43}")
-_REMEMBERED_SECONDS = 600  # an access token lasts 900
+_TOKEN_PATTERN = re.compile(r"[A-Za-z0-9_-]{43}")
+_CACHE_SECONDS = 600  # an access token lasts 900
 # No revocation is published for an app's own token.
-_REMEMBERED_SECONDS_WITHOUT_USER = 3
-_MOST_REMEMBERED = 10_000
+_CACHE_SECONDS_WITHOUT_USER = 3
+_CACHE_SIZE = 10_000
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,8 +60,8 @@ def forget_sessions() -> None:
 
 
 def _find_session(token: str, address: str) -> AppSession:
-    if not _TOKEN.fullmatch(token):
-        raise _invalid()
+    if not _TOKEN_PATTERN.fullmatch(token):
+        raise _invalid_token_error()
     key = sha256(token.encode()).digest()
     session, until = _sessions.get(key, (None, 0.0))
     if session and until > time.monotonic():
@@ -75,14 +75,14 @@ def _find_session(token: str, address: str) -> AppSession:
     try:
         user_id = response["token"] and read_token(response["token"].encode()).viewer.id
     except InvalidToken:  # revoked just now
-        raise _invalid() from None
+        raise _invalid_token_error() from None
     session = AppSession(response["token"], user_id, frozenset(response["scopes"]), response["app"])
-    seconds = _REMEMBERED_SECONDS if user_id else _REMEMBERED_SECONDS_WITHOUT_USER
-    if len(_sessions) >= _MOST_REMEMBERED:
+    seconds = _CACHE_SECONDS if user_id else _CACHE_SECONDS_WITHOUT_USER
+    if len(_sessions) >= _CACHE_SIZE:
         _sessions.clear()
     _sessions[key] = session, time.monotonic() + seconds
     return session
 
 
-def _invalid() -> Unauthenticated:
+def _invalid_token_error() -> Unauthenticated:
     return Unauthenticated("the access token is invalid: log in again")

@@ -13,17 +13,17 @@ from accounts import operations as accounts
 from common.batches import batched
 from common.errors import Unavailable, no_such
 from hydration.shapes import Json
-from mastodon_api.entities.accounts import Account, show_account
-from mastodon_api.entities.filters import Filter, show_filter
-from mastodon_api.entities.statuses import Setting, Status, authors_of, show_status
+from mastodon_api.entities.accounts import Account, serialize_account
+from mastodon_api.entities.filters import Filter, serialize_filter
+from mastodon_api.entities.statuses import Status, StatusContext, authors_of, serialize_status
 from mastodon_api.rendering import Template, find_template
 from tweets import operations as tweets
 
 # Counts and bios in statuses and notifications may be this old. A changed name, avatar or lock
 # appears at once, because each tweet comes with these.
-_FRESH_SECONDS = 60
-_MOST_KNOWN = 10_000
-_BATCH = 1000
+_CACHE_SECONDS = 60
+_CACHE_SIZE = 10_000
+_BATCH_SIZE = 1000
 
 
 class Viewer(Protocol):
@@ -40,21 +40,21 @@ class _Known(NamedTuple):
     until: float
 
 
-_known: dict[bytes, _Known] = {}  # by the JSON of the author
+_accounts: dict[bytes, _Known] = {}  # by the JSON of the author
 
 
-def show_statuses(viewer: Viewer, page: Sequence[Json]) -> list[Status]:
-    return show_raw_tweets(viewer, list(map(orjson.dumps, page)))
+def serialize_tweets(viewer: Viewer, page: Sequence[Json]) -> list[Status]:
+    return serialize_raw_tweets(viewer, list(map(orjson.dumps, page)))
 
 
-def show_raw_tweets(viewer: Viewer, page: Sequence[bytes]) -> list[Status]:
+def serialize_raw_tweets(viewer: Viewer, page: Sequence[bytes]) -> list[Status]:
     """Returns serialized statuses, which callers can only pass on."""
     site, viewer_id = viewer.site, viewer.viewer_id
     templates = [find_template(tweet, site, viewer_id) for tweet in page]
-    return fill_all(templates, site) or _translate(viewer, list(map(orjson.loads, page)))
+    return fill_templates(templates, site) or _translate(viewer, list(map(orjson.loads, page)))
 
 
-def fill_all(templates: list[Template | None], site: str) -> list[Any] | None:
+def fill_templates(templates: list[Template | None], site: str) -> list[Any] | None:
     """Returns None if a template is missing."""
     if None in templates:
         return None
@@ -65,7 +65,7 @@ def fill_all(templates: list[Template | None], site: str) -> list[Any] | None:
     return [orjson.Fragment(template.fill(account_json)) for template in complete_templates]
 
 
-def show_one(viewer: Viewer, tweet: Json | None) -> Status:
+def serialize_tweet(viewer: Viewer, tweet: Json | None) -> Status:
     """Raises `NotFound` for None, which operations return for a tweet that is hidden."""
     if tweet is None:
         raise no_such("status")
@@ -75,8 +75,8 @@ def show_one(viewer: Viewer, tweet: Json | None) -> Status:
 def _translate(viewer: Viewer, page: Sequence[Json]) -> list[Status]:
     authors = get_accounts((author for tweet in page for author in authors_of(tweet)), viewer.site)
     filters = list_filters() if any("filtered" in tweet for tweet in page) else ()
-    setting = Setting(viewer.site, viewer.viewer_id, authors, filters)
-    return [show_status(tweet, setting) for tweet in page]
+    setting = StatusContext(viewer.site, viewer.viewer_id, authors, filters)
+    return [serialize_status(tweet, setting) for tweet in page]
 
 
 def get_tweet(id: str) -> Json:
@@ -90,7 +90,7 @@ def get_tweet(id: str) -> Json:
 
 
 def list_filters() -> list[Filter]:
-    return list(map(show_filter, accounts.list_filter_groups()["groups"]))
+    return list(map(serialize_filter, accounts.list_filter_groups()["groups"]))
 
 
 def get_accounts(authors: Iterable[Json | None], site: str) -> dict[str, Account]:
@@ -110,7 +110,7 @@ def _read_accounts(authors: Iterable[bytes], site: str) -> dict[bytes, bytes]:
     missing: dict[bytes, str] = {}
     now = time.monotonic()
     for author in authors:
-        cached = _known.get(author)
+        cached = _accounts.get(author)
         if cached and cached.until > now and cached.site == site:
             account_json[author] = cached.account
         else:
@@ -118,24 +118,24 @@ def _read_accounts(authors: Iterable[bytes], site: str) -> dict[bytes, bytes]:
     if not missing:
         return account_json
 
-    if len(_known) > _MOST_KNOWN:
-        _known.clear()
+    if len(_accounts) > _CACHE_SIZE:
+        _accounts.clear()
     users = {
         user["id"]: user
-        for ids in batched(missing.values(), _BATCH)
+        for ids in batched(missing.values(), _BATCH_SIZE)
         for user in accounts.get_public_profiles(ids)["users"]
     }
     for author, id in missing.items():
         if id not in users:  # suspended or deleted just now
             raise _unknown_author()
-        account_json[author] = orjson.dumps(show_account(users[id], site))
-        _known[author] = _Known(account_json[author], site, now + _FRESH_SECONDS)
+        account_json[author] = orjson.dumps(serialize_account(users[id], site))
+        _accounts[author] = _Known(account_json[author], site, now + _CACHE_SECONDS)
     return account_json
 
 
 def forget_accounts() -> None:
     """Restores the state of a new process. Tests use it."""
-    _known.clear()
+    _accounts.clear()
 
 
 def _unknown_author() -> Unavailable:

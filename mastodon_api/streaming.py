@@ -27,10 +27,16 @@ from common.live.log import DELETED, EDITED, NOTIFICATION, TWEET
 from grpc_services.people import acting
 from grpc_services.words import MASTODON_TYPES
 from hydration.shapes import Json
-from mastodon_api.endpoints import PREFLIGHT, describe_error, find_token, show_error, site_of
-from mastodon_api.entities.accounts import Account, show_account
-from mastodon_api.entities.notifications import show_notification
-from mastodon_api.entities.statuses import Conversation, Setting, authors_of, show_status
+from mastodon_api.endpoints import (
+    PREFLIGHT_HEADERS,
+    describe_error,
+    error_response,
+    find_token,
+    site_url_of,
+)
+from mastodon_api.entities.accounts import Account, serialize_account
+from mastodon_api.entities.notifications import serialize_notification
+from mastodon_api.entities.statuses import Conversation, StatusContext, authors_of, serialize_status
 from mastodon_api.ids import status_id
 from mastodon_api.params import Params, read_json, read_query
 from mastodon_api.sessions import open_session
@@ -41,7 +47,7 @@ from mastodon_api.streams import Stream, read_stream, with_members
 MAX_STREAMS = 100
 MAX_TOPICS = 2000
 
-_MEMBERS_FRESH_SECONDS = 50
+_MEMBERS_CACHE_SECONDS = 50
 _STATUS_EVENTS = {TWEET: "update", EDITED: "status.update"}
 
 
@@ -61,7 +67,7 @@ class AppClient:
             self.session = read_token((self._app.access_token or "").encode())
         except InvalidToken:
             raise Unauthenticated("this needs the token of a user: log in first") from None
-        self.site, self.viewer_id = site_of(request), str(self.session.viewer.id)
+        self.site, self.viewer_id = site_url_of(request), str(self.session.viewer.id)
         self.is_websocket: bool = request.META.get("HTTP_UPGRADE", "").lower() == "websocket"
         self.subprotocol: str | None = subprotocol or None
         self.streams: tuple[Stream, ...] = ()
@@ -85,7 +91,7 @@ class AppClient:
             raise Invalid("this connection has too many streams: unsubscribe from one first")
         self.streams = streams
 
-    def obey(self, message: bytes) -> Sequence[str]:
+    def handle_message(self, message: bytes) -> Sequence[str]:
         try:
             params = Params(read_json(message))
             stream = read_stream(params.required("stream"), params)
@@ -100,7 +106,7 @@ class AppClient:
         return []
 
     def find_topics(self) -> Collection[str]:
-        if time.monotonic() > self._members_read_at + _MEMBERS_FRESH_SECONDS:
+        if time.monotonic() > self._members_read_at + _MEMBERS_CACHE_SECONDS:
             self._members_read_at = time.monotonic()
             renewed = {
                 stream: self._renew(stream) for stream in self.streams if stream.name == "list"
@@ -152,13 +158,13 @@ class _Batch:
         client = cast(AppClient, delivery.client)
         for stream in client.streams:
             if not stream.topics.isdisjoint(delivery.topics) and (
-                event := self._name(delivery, stream)
+                event := self._event_name(delivery, stream)
             ):
                 # One viewer's ended session or exhausted rate limit must not hold up the others.
                 with suppress(Unauthenticated, TooMany):
                     yield client.frame(stream, event, self._payload(client, event, delivery.data))
 
-    def _name(self, delivery: Delivery, stream: Stream) -> str | None:
+    def _event_name(self, delivery: Delivery, stream: Stream) -> str | None:
         """Returns mastodon's name of the event, if the stream has it."""
         name, data = delivery.name, self._parsed[delivery.data]
         if stream.name == "direct":
@@ -168,7 +174,7 @@ class _Batch:
             return "notification" if may_read and data["kind"] in MASTODON_TYPES else None
         if name == DELETED:
             return "delete"
-        return _STATUS_EVENTS[name] if name in _STATUS_EVENTS and stream.takes(data) else None
+        return _STATUS_EVENTS[name] if name in _STATUS_EVENTS and stream.includes(data) else None
 
     def _payload(self, client: AppClient, event: str, data: bytes) -> str:
         parsed = self._parsed[data]
@@ -182,20 +188,26 @@ class _Batch:
         )
         key = (event, data, client.site, is_personal and client.viewer_id)
         if key not in self._payloads:
-            self._payloads[key] = orjson.dumps(self._show(client, event, parsed, tweet)).decode()
+            self._payloads[key] = orjson.dumps(
+                self._serialize(client, event, parsed, tweet)
+            ).decode()
         return self._payloads[key]
 
-    def _show(self, client: AppClient, event: str, parsed: Json, tweet: Json | None) -> Any:
+    def _serialize(self, client: AppClient, event: str, parsed: Json, tweet: Json | None) -> Any:
         if tweet is None:
-            return show_notification(parsed, {}, show_account(parsed["actors"][0], client.site))
+            return serialize_notification(
+                parsed, {}, serialize_account(parsed["actors"][0], client.site)
+            )
         accounts, filters = self._accounts[client.site], []
         if "filtered" in tweet:
             with client.acting():
                 filters = list_filters()
-        status = show_status(tweet, Setting(client.site, client.viewer_id, accounts, filters))
+        status = serialize_status(
+            tweet, StatusContext(client.site, client.viewer_id, accounts, filters)
+        )
         if event == "notification":
-            actor = show_account(parsed["actors"][0], client.site)
-            return show_notification(parsed, {tweet["id"]: status}, actor)
+            actor = serialize_account(parsed["actors"][0], client.site)
+            return serialize_notification(parsed, {tweet["id"]: status}, actor)
         if event != "conversation":
             return status
         members = (user["id"] for user in (tweet["author"], *tweet["recipients"]))
@@ -222,7 +234,7 @@ def routes(connect: Connect) -> list[URLPattern]:
 
 def _open(connect: Connect, request: HttpRequest, name: str = "") -> HttpResponseBase:
     if request.method == "OPTIONS":
-        return HttpResponse(headers=PREFLIGHT)
+        return HttpResponse(headers=PREFLIGHT_HEADERS)
     try:
         params = read_query(request)
         client = AppClient(request, params)
@@ -233,7 +245,7 @@ def _open(connect: Connect, request: HttpRequest, name: str = "") -> HttpRespons
             raise Malformed("open a WebSocket, or name a stream, as in /api/v1/streaming/user")
         return connect(request, client)
     except (ServiceError, *OUTAGES) as error:
-        return show_error(error)
+        return error_response(error)
 
 
 def _report_health(request: HttpRequest) -> HttpResponse:

@@ -36,7 +36,7 @@ class Stream:
             return ["read:notifications"]
         return ["read:statuses", "read:lists"] if self.name == "list" else ["read:statuses"]
 
-    def takes(self, tweet: Json) -> bool:
+    def includes(self, tweet: Json) -> bool:
         return bool(tweet["media"]) or not self.name.endswith(":media")
 
 

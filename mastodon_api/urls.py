@@ -7,30 +7,30 @@ from mastodon_api import views  # noqa: F401 declares the endpoints
 from mastodon_api.endpoints import DECLARED, make_view
 from mastodon_api.ids import tweet_id_of
 
-_FREQUENT = ("/statuses", "/context", "/favourite")
+_FREQUENT_SUFFIXES = ("/statuses", "/context", "/favourite")
 
 
-class Id(StringConverter):
+class IdConverter(StringConverter):
     regex = r"[0-9]{1,19}"
 
     def to_python(self, value: str) -> str:
         return str(int(value))
 
 
-class StatusId(Id):
+class StatusIdConverter(IdConverter):
     """Gives the view the id of the tweet."""
 
     def to_python(self, value: str) -> str:
         return str(tweet_id_of(int(value)))
 
 
-register_converter(Id, "id")
-register_converter(StatusId, "status")
+register_converter(IdConverter, "id")
+register_converter(StatusIdConverter, "status")
 
 
 def _routes(prefix: str, paths: list[str]) -> list[URLPattern]:
     """Fixed paths come first, and then frequent ones. A slash at the end needs no redirect."""
-    ordered = sorted(paths, key=lambda name: ("<" in name, not name.endswith(_FREQUENT)))
+    ordered = sorted(paths, key=lambda name: ("<" in name, not name.endswith(_FREQUENT_SUFFIXES)))
     view_by_path = {name: make_view(DECLARED[name]) for name in ordered}
     return [
         path(name.removeprefix(prefix) + slash, view)
@@ -39,7 +39,7 @@ def _routes(prefix: str, paths: list[str]) -> list[URLPattern]:
     ]
 
 
-_in_api = _routes("/api/", [name for name in DECLARED if name.startswith("/api/")])
+_api_routes = _routes("/api/", [name for name in DECLARED if name.startswith("/api/")])
 
-api_patterns = [*_in_api, path("<path:unknown>", make_view({}))]  # below /api/
+api_patterns = [*_api_routes, path("<path:unknown>", make_view({}))]  # below /api/
 other_patterns = _routes("/", [name for name in DECLARED if not name.startswith("/api/")])

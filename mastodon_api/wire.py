@@ -24,29 +24,29 @@ PATHS = (
     "/.well-known/oauth-authorization-server",
 )
 
-_EXPOSED = (
+_EXPOSED_HEADERS = (
     "Link, Retry-After, X-RateLimit-Limit, X-RateLimit-Remaining, X-RateLimit-Reset, X-Request-ID"
 )
-_OUR_ERROR = b'{"error": {'
+_OWN_ERROR_PREFIX = b'{"error": {'
 
 
-def finish(response: HttpResponseBase) -> None:
+def apply(response: HttpResponseBase) -> None:
     """Adds the headers, and converts an error to Mastodon's format.
 
     The gateway ignores cookies, so pages of any origin may read the response.
     """
     headers = response.headers
     headers["Access-Control-Allow-Origin"] = "*"
-    headers["Access-Control-Expose-Headers"] = _EXPOSED
+    headers["Access-Control-Expose-Headers"] = _EXPOSED_HEADERS
     if limit := headers.get("RateLimit-Limit"):
         full_at = math.ceil(time.time()) + int(headers["RateLimit-Reset"])
         rate = {
             "X-RateLimit-Limit": limit,
             "X-RateLimit-Remaining": headers["RateLimit-Remaining"],
-            "X-RateLimit-Reset": _show_second(full_at),
+            "X-RateLimit-Reset": _format_timestamp(full_at),
         }
         add_trusted_headers(response, rate)
-    if isinstance(response, HttpResponse) and response.content.startswith(_OUR_ERROR):
+    if isinstance(response, HttpResponse) and response.content.startswith(_OWN_ERROR_PREFIX):
         response.content = orjson.dumps(
             {"error": orjson.loads(response.content)["error"]["message"]}
         )
@@ -54,5 +54,5 @@ def finish(response: HttpResponseBase) -> None:
 
 
 @lru_cache(64)
-def _show_second(second: int) -> str:
+def _format_timestamp(second: int) -> str:
     return format_time(from_ms(1000 * second))

@@ -46,7 +46,7 @@ class EveryRequest:
         response = self._probe(request) or observe(request, self._answer)
         add_headers(request, response)
         if request.path_info.startswith(wire.PATHS):
-            wire.finish(response)
+            wire.apply(response)
         return response
 
     def _probe(self, request: HttpRequest) -> HttpResponseBase | None:

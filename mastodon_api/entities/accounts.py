@@ -6,7 +6,7 @@ from hydration.shapes import Json
 from mastodon_api.entities import html
 
 # An empty list, for features that this server lacks, such as custom emojis.
-Empty: TypeAlias = list[None]
+EmptyList: TypeAlias = list[None]
 Visibility: TypeAlias = Literal["public", "unlisted", "private", "direct"]
 
 # Maps our visibilities to Mastodon's.
@@ -49,8 +49,8 @@ class Account(TypedDict):
     last_status_at: str | None  # a date
     hide_collections: bool
     noindex: bool
-    emojis: Empty
-    roles: Empty
+    emojis: EmptyList
+    roles: EmptyList
     fields: list[Field]
 
 
@@ -68,7 +68,7 @@ class Source(TypedDict):
     hide_collections: bool
     discoverable: bool
     indexable: bool
-    attribution_domains: Empty
+    attribution_domains: EmptyList
     quote_policy: Literal["public"]
 
 
@@ -104,7 +104,7 @@ class Relationship(TypedDict):
     note: str
 
 
-def show_account(user: Json, site: str) -> Account:
+def serialize_account(user: Json, site: str) -> Account:
     id, name = user["id"], user["username"]
     avatar = site + (user["avatar_url"] or f"/avatars/{id}.png")
     header = site + (user["header_url"] or f"/avatars/{id}/banner.png")
@@ -119,7 +119,7 @@ def show_account(user: Json, site: str) -> Account:
         "indexable": True,
         "group": False,
         "created_at": user["created_at"],
-        "note": html.show_bio(user["bio"], site),
+        "note": html.render_paragraphs(user["bio"], site),
         "url": html.profile_url(name, site),
         "uri": html.profile_url(name, site),
         "avatar": avatar,
@@ -136,21 +136,23 @@ def show_account(user: Json, site: str) -> Account:
         "emojis": [],
         "roles": [],
         "fields": [
-            Field(name=field["name"], value=html.show_line(field["value"], site), verified_at=None)
+            Field(
+                name=field["name"], value=html.render_line(field["value"], site), verified_at=None
+            )
             for field in user["fields"]
         ],
     }
 
 
-def show_muted_account(user: Json, site: str) -> MutedAccount:
-    return {**show_account(user, site), "mute_expires_at": user["relation"]["muted_until"]}
+def serialize_muted_account(user: Json, site: str) -> MutedAccount:
+    return {**serialize_account(user, site), "mute_expires_at": user["relation"]["muted_until"]}
 
 
-def show_own_account(
+def serialize_own_account(
     user: Json, preferences: Json, num_requests: int, site: str
 ) -> CredentialAccount:
     """Leaves out the e-mail address, which no app needs."""
-    account = show_account(user, site)
+    account = serialize_account(user, site)
     source: Source = {
         "privacy": VISIBILITIES[preferences["visibility"]],
         "sensitive": preferences["sensitive"],
@@ -173,7 +175,7 @@ def show_own_account(
     return {**account, "source": source, "role": role}
 
 
-def show_relationship(user: Json) -> Relationship:
+def serialize_relationship(user: Json) -> Relationship:
     """`blocked_by` is always false, because users must not learn who blocks them."""
     relation = user["relation"]
     return {

@@ -3,7 +3,7 @@
 from typing import Literal, TypedDict
 
 from hydration.shapes import Json
-from mastodon_api.entities.accounts import Empty
+from mastodon_api.entities.accounts import EmptyList
 
 
 class PreviewCard(TypedDict):
@@ -20,14 +20,14 @@ class PreviewCard(TypedDict):
     provider_url: str
     author_name: str
     author_url: str
-    authors: Empty
+    authors: EmptyList
     html: str
     embed_url: str
     language: None
     published_at: None
 
 
-def show_card(preview: Json, site: str) -> PreviewCard:
+def serialize_card(preview: Json, site: str) -> PreviewCard:
     scheme, _, rest = preview["url"].partition(":")
     return {
         "type": "link",

@@ -4,7 +4,7 @@ from collections.abc import Collection, Sequence
 from typing import Literal, TypedDict
 
 from hydration.shapes import Json
-from mastodon_api.entities.accounts import Empty
+from mastodon_api.entities.accounts import EmptyList
 
 
 class FilterV1(TypedDict):
@@ -29,27 +29,27 @@ class Filter(TypedDict):
     expires_at: str | None
     filter_action: Literal["warn", "hide"]
     keywords: list[Keyword]
-    statuses: Empty
+    statuses: EmptyList
 
 
 class FilterResult(TypedDict):
     filter: Filter
     keyword_matches: list[str]
-    status_matches: Empty
+    status_matches: EmptyList
 
 
-def show_filter_v1(muted_word: Json) -> FilterV1:
+def serialize_filter_v1(muted_word: Json) -> FilterV1:
     return {
         "id": muted_word["id"],
         "phrase": muted_word["phrase"],
-        "context": _show_contexts(muted_word["contexts"]),
+        "context": _serialize_contexts(muted_word["contexts"]),
         "expires_at": muted_word["until"],
         "irreversible": muted_word["action"] == "hide",
         "whole_word": muted_word["whole_word"],
     }
 
 
-def show_keyword(muted_word: Json) -> Keyword:
+def serialize_keyword(muted_word: Json) -> Keyword:
     return {
         "id": muted_word["id"],
         "keyword": muted_word["phrase"],
@@ -57,19 +57,21 @@ def show_keyword(muted_word: Json) -> Keyword:
     }
 
 
-def show_filter(group: Json) -> Filter:
+def serialize_filter(group: Json) -> Filter:
     return {
         "id": group["id"],
         "title": group["title"],
-        "context": _show_contexts(group["contexts"]),
+        "context": _serialize_contexts(group["contexts"]),
         "expires_at": group["until"],
         "filter_action": group["action"],
-        "keywords": list(map(show_keyword, group["filters"])),
+        "keywords": list(map(serialize_keyword, group["filters"])),
         "statuses": [],
     }
 
 
-def show_results(phrases: Collection[str], filters: Sequence[Filter]) -> list[FilterResult]:
+def serialize_filter_results(
+    phrases: Collection[str], filters: Sequence[Filter]
+) -> list[FilterResult]:
     """Returns a result for each filter that has one of the phrases found in a tweet."""
     return [
         {"filter": group, "keyword_matches": matches, "status_matches": []}
@@ -80,5 +82,5 @@ def show_results(phrases: Collection[str], filters: Sequence[Filter]) -> list[Fi
     ]
 
 
-def _show_contexts(contexts: Sequence[str]) -> list[str]:
+def _serialize_contexts(contexts: Sequence[str]) -> list[str]:
     return ["thread" if context == "threads" else context for context in contexts]

@@ -13,7 +13,7 @@ from common.text.hashtags import find_hashtags
 from common.text.links import find_urls
 from hydration.shapes import Json
 
-_SHOWN_URL = 30  # characters
+_VISIBLE_URL_LENGTH = 30  # characters
 _URL_START = re.compile(r"(https?://)?(www\.)?", re.IGNORECASE)
 _EMPTY_LINES = re.compile(r"\n{2,}")
 
@@ -21,18 +21,18 @@ _EMPTY_LINES = re.compile(r"\n{2,}")
 _Link: TypeAlias = tuple[int, int, Callable[[str, str], str]]
 
 
-def show_content(text: str, entities: Json, site: str) -> str:
+def render_content(text: str, entities: Json, site: str) -> str:
     """Renders a tweet's text, with the entities that it stores."""
     if not any(entities.values()):
         return _in_paragraphs(escape(text))
-    return _show_linked(text, orjson.dumps(entities), site)
+    return _render_with_entities(text, orjson.dumps(entities), site)
 
 
 @lru_cache(4096)
-def _show_linked(text: str, dumped_entities: bytes, site: str) -> str:
+def _render_with_entities(text: str, dumped_entities: bytes, site: str) -> str:
     """The result is memoized, because many readers get the same tweets."""
     entities = orjson.loads(dumped_entities)
-    kinds = (("urls", _show_url), ("mentions", _show_mention), ("hashtags", _show_hashtag))
+    kinds = (("urls", _render_url), ("mentions", _render_mention), ("hashtags", _render_hashtag))
     links = [
         (entity["start"], entity["end"], render)
         for kind, render in kinds
@@ -43,13 +43,13 @@ def _show_linked(text: str, dumped_entities: bytes, site: str) -> str:
     return _in_paragraphs(_with_links(text, links, site, names))
 
 
-def show_bio(text: str, site: str) -> str:
-    return _in_paragraphs(show_line(text, site))
+def render_paragraphs(text: str, site: str) -> str:
+    return _in_paragraphs(render_line(text, site))
 
 
-def show_line(text: str, site: str) -> str:
+def render_line(text: str, site: str) -> str:
     """Renders a text without stored entities. Its mentions are not resolved, and stay text."""
-    kinds = ((find_urls, _show_url), (find_hashtags, _show_hashtag))
+    kinds = ((find_urls, _render_url), (find_hashtags, _render_hashtag))
     links = [(start, end, render) for find, render in kinds for start, end in find(text)]
     return _with_links(text, links, site, {})
 
@@ -68,7 +68,7 @@ def _with_links(text: str, links: Iterable[_Link], site: str, names: dict[int, s
     position = 0
     for start, end, render in sorted(links, key=lambda link: link[0]):
         if start >= position:  # skips a link that lies inside a URL
-            link_text = f"@{names[start]}" if render is _show_mention else text[start:end]
+            link_text = f"@{names[start]}" if render is _render_mention else text[start:end]
             parts += escape(text[position:start]), render(link_text, site)
             position = end
     return "".join(parts) + escape(text[position:])
@@ -80,25 +80,25 @@ def _in_paragraphs(html: str) -> str:
     return html and f"<p>{html}</p>"
 
 
-def _show_mention(text: str, site: str) -> str:
+def _render_mention(text: str, site: str) -> str:
     url, name = escape(profile_url(text[1:], site)), escape(text[1:])
     link = f'<a href="{url}" class="u-url mention">@<span>{name}</span></a>'
     return f'<span class="h-card" translate="no">{link}</span>'
 
 
-def _show_hashtag(text: str, site: str) -> str:
+def _render_hashtag(text: str, site: str) -> str:
     url, name = escape(tag_url(text[1:], site)), escape(text[1:])
     return f'<a href="{url}" class="mention hashtag" rel="tag">{text[0]}<span>{name}</span></a>'
 
 
-def _show_url(text: str, site: str) -> str:
+def _render_url(text: str, site: str) -> str:
     """Renders a shortened link. The texts of its spans add up to the whole URL."""
     url = text if text.lower().startswith(("http://", "https://")) else f"http://{text}"
     rest = _URL_START.sub("", text, count=1)
     parts = (
         ("invisible", text.removesuffix(rest)),
-        ("ellipsis" if rest[_SHOWN_URL:] else "", rest[:_SHOWN_URL]),
-        ("invisible", rest[_SHOWN_URL:]),
+        ("ellipsis" if rest[_VISIBLE_URL_LENGTH:] else "", rest[:_VISIBLE_URL_LENGTH]),
+        ("invisible", rest[_VISIBLE_URL_LENGTH:]),
     )
     spans = "".join(f'<span class="{name}">{escape(part)}</span>' for name, part in parts)
     attributes = 'target="_blank" rel="nofollow noopener" translate="no"'

@@ -4,7 +4,7 @@ from typing import Literal, TypedDict
 
 from common import media_limits
 from grpc_services import words
-from mastodon_api.entities.accounts import Empty
+from mastodon_api.entities.accounts import EmptyList
 
 MIME_TYPES = [
     *(
@@ -83,7 +83,7 @@ class Instance(TypedDict):
     description: str
     usage: dict[str, dict[str, int]]
     thumbnail: dict[str, str]
-    icon: Empty
+    icon: EmptyList
     languages: list[str]
     configuration: Configuration
     registrations: Registrations
@@ -95,8 +95,8 @@ class Instance(TypedDict):
 class NodeInfo(TypedDict):
     version: str
     software: dict[str, str]
-    protocols: Empty
-    services: dict[str, Empty]
+    protocols: EmptyList
+    services: dict[str, EmptyList]
     usage: dict[str, int | dict[str, int]]
     openRegistrations: bool
     metadata: dict[str, str | dict[str, str]]

@@ -38,13 +38,13 @@ class MediaAttachment(TypedDict):
     blurhash: str | None
 
 
-def show_attachment(media: Json, site: str) -> MediaAttachment:
+def serialize_attachment(media: Json, site: str) -> MediaAttachment:
     width, height = media["width"] or 1, media["height"] or 1
     scale = min(1, PREVIEW_SIDE / max(width, height))
-    original = _show_size(width, height)
+    original = _serialize_size(width, height)
     if media["duration"] is not None:
         original["duration"] = media["duration"]
-    small = _show_size(round(width * scale) or 1, round(height * scale) or 1)
+    small = _serialize_size(round(width * scale) or 1, round(height * scale) or 1)
     return {
         "id": media["id"],
         "type": "gifv" if media["kind"] == "gif" else media["kind"],
@@ -59,5 +59,5 @@ def show_attachment(media: Json, site: str) -> MediaAttachment:
     }
 
 
-def _show_size(width: int, height: int) -> Size:
+def _serialize_size(width: int, height: int) -> Size:
     return {"width": width, "height": height, "size": f"{width}x{height}", "aspect": width / height}

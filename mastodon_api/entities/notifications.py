@@ -73,13 +73,15 @@ class NotificationRequest(TypedDict):
     last_status: Status | None
 
 
-def show_notification(item: Json, statuses: Mapping[str, Status], actor: Account) -> Notification:
+def serialize_notification(
+    item: Json, statuses: Mapping[str, Status], actor: Account
+) -> Notification:
     """`statuses` maps tweet ids to their statuses."""
     notification: Notification = {
         "id": item["app_id"],
         "type": mastodon_type_of(item),
         "created_at": item["created_at"],
-        "group_key": _key_of(item, is_grouped=True),
+        "group_key": _make_group_key(item, is_grouped=True),
         "account": actor,
     }
     if item["tweet"]:
@@ -89,9 +91,9 @@ def show_notification(item: Json, statuses: Mapping[str, Status], actor: Account
     return notification
 
 
-def show_group(item: Json, *, is_grouped: bool) -> NotificationGroup:
+def serialize_group(item: Json, *, is_grouped: bool) -> NotificationGroup:
     group: NotificationGroup = {
-        "group_key": _key_of(item, is_grouped=is_grouped),
+        "group_key": _make_group_key(item, is_grouped=is_grouped),
         "notifications_count": item["count"],
         "type": mastodon_type_of(item),
         "most_recent_notification_id": int(item["app_id"]),
@@ -107,7 +109,7 @@ def show_group(item: Json, *, is_grouped: bool) -> NotificationGroup:
     return group
 
 
-def show_policy(response: Json) -> NotificationPolicy:
+def serialize_policy(response: Json) -> NotificationPolicy:
     policy = response["policy"]
     return {
         "for_not_following": _ACTIONS[policy["not_following"]],
@@ -115,29 +117,29 @@ def show_policy(response: Json) -> NotificationPolicy:
         "for_new_accounts": _ACTIONS[policy["new_accounts"]],
         "for_private_mentions": _ACTIONS[policy["messages"]],
         "for_limited_accounts": _ACTIONS[policy["limited_accounts"]],
-        "summary": _show_summary(response["waiting"]),
+        "summary": _serialize_summary(response["waiting"]),
     }
 
 
-def show_policy_v1(response: Json) -> NotificationPolicyV1:
+def serialize_policy_v1(response: Json) -> NotificationPolicyV1:
     policy = response["policy"]
     return {
         "filter_not_following": policy["not_following"] != "show",
         "filter_not_followers": policy["not_followers"] != "show",
         "filter_new_accounts": policy["new_accounts"] != "show",
         "filter_private_mentions": policy["messages"] != "show",
-        "summary": _show_summary(response["waiting"]),
+        "summary": _serialize_summary(response["waiting"]),
     }
 
 
-def _show_summary(waiting: Json) -> PolicySummary:
+def _serialize_summary(waiting: Json) -> PolicySummary:
     return {
         "pending_requests_count": waiting["requests"],
         "pending_notifications_count": waiting["notifications"],
     }
 
 
-def _key_of(item: Json, *, is_grouped: bool) -> str:
+def _make_group_key(item: Json, *, is_grouped: bool) -> str:
     type = mastodon_type_of(item)
     if is_grouped and type in GROUPED_KINDS and not item.get("held"):
         return f"{type}-{status_id(item['tweet']['id'] if item['tweet'] else '0')}"

@@ -9,10 +9,10 @@ from common.times import format_time
 from grpc_services.words import FOLLOWERS, MENTIONED, PUBLIC, UNLISTED
 from hydration.shapes import Json
 from mastodon_api.entities import html
-from mastodon_api.entities.accounts import VISIBILITIES, Account, Empty, Visibility
-from mastodon_api.entities.cards import PreviewCard, show_card
-from mastodon_api.entities.filters import Filter, FilterResult, show_results
-from mastodon_api.entities.media import MediaAttachment, show_attachment
+from mastodon_api.entities.accounts import VISIBILITIES, Account, EmptyList, Visibility
+from mastodon_api.entities.cards import PreviewCard, serialize_card
+from mastodon_api.entities.filters import Filter, FilterResult, serialize_filter_results
+from mastodon_api.entities.media import MediaAttachment, serialize_attachment
 from mastodon_api.ids import status_id
 
 
@@ -41,7 +41,7 @@ class Poll(TypedDict):
     votes_count: int
     voters_count: int
     options: list[PollOption]
-    emojis: Empty
+    emojis: EmptyList
     voted: NotRequired[bool]
     own_votes: NotRequired[list[int]]
 
@@ -54,7 +54,7 @@ class Quote(TypedDict):
 
 class QuoteApproval(TypedDict):
     automatic: list[str]
-    manual: Empty
+    manual: EmptyList
     current_user: Literal["automatic", "denied"]
 
 
@@ -81,7 +81,7 @@ class Status(TypedDict):
     media_attachments: list[MediaAttachment]
     mentions: list[Mention]
     tags: list[StatusTag]
-    emojis: Empty
+    emojis: EmptyList
     card: PreviewCard | None
     poll: Poll | None
     quote: Quote | None
@@ -104,7 +104,7 @@ class Conversation(TypedDict):
 
 
 @dataclass(frozen=True, slots=True)
-class Setting:
+class StatusContext:
     """The facts that statuses need besides their tweets."""
 
     site: str
@@ -125,9 +125,9 @@ def authors_of(tweet: Json) -> Iterator[Json | None]:
         yield quoted["author"]
 
 
-def show_status(tweet: Json, context: Setting) -> Status:
+def serialize_status(tweet: Json, context: StatusContext) -> Status:
     """A repost becomes an empty status of its own, with the tweet in `reblog`."""
-    status = _show_tweet(tweet, context)
+    status = _serialize_tweet(tweet, context)
     if "entry_id" not in tweet:
         return status
     url = f"{context.site}/t/{tweet['entry_id']}"  # redirects to the tweet
@@ -164,13 +164,13 @@ def is_sensitive(tweet: Json) -> bool:
     return bool(tweet["sensitive"] or tweet["content_warning"])
 
 
-def show_warning(tweet: Json) -> str:
+def spoiler_text_of(tweet: Json) -> str:
     """Apps hide only media for `sensitive`, so a text that the pages fold needs a warning."""
     is_folded = tweet["sensitive"] and not tweet.get("media")
     return tweet["content_warning"] or ("Sensitive" if is_folded else "")
 
 
-def show_poll(tweet: Json, viewer_id: str | None) -> Poll:
+def serialize_poll(tweet: Json, viewer_id: str | None) -> Poll:
     poll = tweet["poll"]
     votes = [option["num_votes"] for option in poll["options"]]
     # Mastodon has null only with `hide_totals`, and toot crashes on it.
@@ -194,7 +194,7 @@ def show_poll(tweet: Json, viewer_id: str | None) -> Poll:
     return entity
 
 
-def _show_tweet(tweet: Json, context: Setting) -> Status:
+def _serialize_tweet(tweet: Json, context: StatusContext) -> Status:
     site, viewer_id = context.site, context.viewer_id
     id, entities, visibility = status_id(tweet["id"]), tweet["entities"], tweet["visibility"]
     url = f"{site}/@{tweet['author']['username']}/{tweet['id']}"
@@ -207,7 +207,7 @@ def _show_tweet(tweet: Json, context: Setting) -> Status:
         "in_reply_to_id": tweet["parent_id"] and status_id(tweet["parent_id"]),
         "in_reply_to_account_id": tweet["parent_user_id"],
         "sensitive": is_sensitive(tweet),
-        "spoiler_text": show_warning(tweet),
+        "spoiler_text": spoiler_text_of(tweet),
         "visibility": VISIBILITIES[visibility],
         "language": tweet["language"] or None,
         "uri": url,
@@ -216,26 +216,28 @@ def _show_tweet(tweet: Json, context: Setting) -> Status:
         "reblogs_count": tweet["num_reposts"],
         "favourites_count": tweet["num_likes"],
         "quotes_count": tweet["num_quotes"],
-        "content": html.show_content(tweet["content"], entities, site),
+        "content": html.render_content(tweet["content"], entities, site),
         "reblog": None,
         "application": None,
         "account": context.accounts[tweet["user_id"]],
-        "media_attachments": [show_attachment(media, site) for media in tweet["media"]],
-        "mentions": _show_mentions(tweet, site),
+        "media_attachments": [serialize_attachment(media, site) for media in tweet["media"]],
+        "mentions": _serialize_mentions(tweet, site),
         "tags": [
             StatusTag(name=hashtag["tag"], url=html.tag_url(hashtag["tag"], site))
             for hashtag in entities["hashtags"]
         ],
         "emojis": [],
-        "card": (preview := tweet.get("link_preview")) and show_card(preview, context.site),
-        "poll": tweet["poll"] and show_poll(tweet, viewer_id),
-        "quote": tweet["quote_of"] and _show_quote(tweet, context),
+        "card": (preview := tweet.get("link_preview")) and serialize_card(preview, context.site),
+        "poll": tweet["poll"] and serialize_poll(tweet, viewer_id),
+        "quote": tweet["quote_of"] and _serialize_quote(tweet, context),
         "quote_approval": {
             "automatic": ["public"] if is_open else [],
             "manual": [],
             "current_user": "automatic" if may_quote else "denied",
         },
-        "filtered": show_results(tweet["filtered"], context.filters) if "filtered" in tweet else [],
+        "filtered": serialize_filter_results(tweet["filtered"], context.filters)
+        if "filtered" in tweet
+        else [],
     }
     if viewer_id is not None:
         status["favourited"] = tweet.get("liked", False)
@@ -247,7 +249,7 @@ def _show_tweet(tweet: Json, context: Setting) -> Status:
     return status
 
 
-def _show_mentions(tweet: Json, site: str) -> list[Mention]:
+def _serialize_mentions(tweet: Json, site: str) -> list[Mention]:
     """A direct message lists its recipients, so that an app's reply keeps them."""
     if not (tweet["entities"]["mentions"] or "recipients" in tweet):
         return []
@@ -259,9 +261,9 @@ def _show_mentions(tweet: Json, site: str) -> list[Mention]:
     ]
 
 
-def _show_quote(tweet: Json, context: Setting) -> Quote:
+def _serialize_quote(tweet: Json, context: StatusContext) -> Quote:
     if "quoted" not in tweet:
         return {"state": "accepted", "quoted_status_id": status_id(tweet["quote_of"])}
     if tweet["quoted"] is None:  # a hidden tweet must look like a deleted tweet
         return {"state": "deleted", "quoted_status": None}
-    return {"state": "accepted", "quoted_status": _show_tweet(tweet["quoted"], context)}
+    return {"state": "accepted", "quoted_status": _serialize_tweet(tweet["quoted"], context)}

@@ -8,10 +8,10 @@ from typing import TypedDict
 
 from common.errors import Invalid
 from mastodon_api.endpoints import ANY_SCOPE, Call, endpoint
-from mastodon_api.entities.accounts import Empty
+from mastodon_api.entities.accounts import EmptyList
 
 # Maps each path to the scope that it needs. None means that it is public.
-_EMPTY = {
+_EMPTY_LISTS = {
     "v1/custom_emojis": None,
     "v1/directory": None,
     "v1/trends/links": None,
@@ -22,7 +22,7 @@ _EMPTY = {
     "v1/endorsements": "read:accounts",
     "v2/filters/<id:id>/statuses": "read:filters",
 }
-_REFUSED = {
+_REFUSED_WRITES = {
     "POST /api/v1/domain_blocks": ("write:blocks", "there are no other servers to block"),
     "POST /api/v1/accounts/<id:id>/endorse": (
         "write:accounts",
@@ -43,10 +43,10 @@ _REFUSED = {
 
 class FamiliarFollowers(TypedDict):
     id: str
-    accounts: Empty
+    accounts: EmptyList
 
 
-def list_nothing(needs_user: bool, call: Call, **path_arguments: str) -> Empty:
+def list_nothing(needs_user: bool, call: Call, **path_arguments: str) -> EmptyList:
     if needs_user:
         call.require_user()
     return []
@@ -57,10 +57,10 @@ def refuse(reason: str, call: Call, **path_arguments: str) -> None:
     raise Invalid(f"this server does not offer that: {reason}")
 
 
-for _path, _scope in _EMPTY.items():
+for _path, _scope in _EMPTY_LISTS.items():
     endpoint(f"GET /api/{_path}", scope=_scope)(partial(list_nothing, _scope is not None))
-for _route, (_needed, _reason) in _REFUSED.items():
-    endpoint(_route, scope=_needed)(partial(refuse, _reason))
+for _route, (_write_scope, _reason) in _REFUSED_WRITES.items():
+    endpoint(_route, scope=_write_scope)(partial(refuse, _reason))
 
 
 @endpoint("GET /api/v1/accounts/familiar_followers", scope="read:follows")

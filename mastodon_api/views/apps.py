@@ -10,7 +10,7 @@ from common.errors import Conflict, Forbidden, Invalid, Malformed, Unauthenticat
 from common.scopes import SUBJECTS
 from hydration.shapes import Json
 from mastodon_api.endpoints import ANY_SCOPE, Call, endpoint
-from mastodon_api.entities.accounts import show_account
+from mastodon_api.entities.accounts import serialize_account
 from notifications import operations as notifications
 
 _TOKEN_PARAMETERS = (
@@ -76,7 +76,7 @@ def register(call: Call) -> Registration:
         **({"website": website} if (website := params.text("website")) else {}),
     )
     return {
-        **_show(registered["app"], push_key),
+        **_serialize_app(registered["app"], push_key),
         "client_id": registered["client_id"],
         "client_secret": registered["client_secret"],
         "client_secret_expires_at": 0,
@@ -87,7 +87,7 @@ def register(call: Call) -> Registration:
 def verify(call: Call) -> Application:
     if call.session is None:
         raise Unauthenticated("this needs an access token: log in first")
-    return _show(call.session.app, get_push_key())
+    return _serialize_app(call.session.app, get_push_key())
 
 
 @endpoint("POST /oauth/token", scope=None)
@@ -109,7 +109,7 @@ def revoke_token(call: Call) -> None:
 @endpoint("POST /oauth/userinfo", scope="profile")
 def describe_user(call: Call) -> UserInfo:
     """`sub` has the user's id, which no other account ever gets."""
-    account = show_account(accounts.get_account()["user"], call.site)
+    account = serialize_account(accounts.get_account()["user"], call.site)
     return {
         "iss": f"{call.site}/",
         "sub": f"{call.site}/users/{account['id']}",
@@ -174,7 +174,7 @@ def get_push_key() -> str:
     return str(key)
 
 
-def _show(app: Json, push_key: str) -> Application:
+def _serialize_app(app: Json, push_key: str) -> Application:
     return {
         "id": app["id"],
         "name": app["name"],

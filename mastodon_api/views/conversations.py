@@ -6,25 +6,27 @@ from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.statuses import Conversation
 from mastodon_api.ids import STATUS_BOUNDS
-from mastodon_api.paging import STATUSES, read_page
-from mastodon_api.showing import Viewer, get_accounts, show_statuses
+from mastodon_api.paging import STATUS_PAGE_SIZES, read_page
+from mastodon_api.showing import Viewer, get_accounts, serialize_tweets
 from tweets import operations as tweets
 
 
 @endpoint("GET /api/v1/conversations", scope="read:statuses")
 def list_chats(call: Call) -> list[Conversation]:
-    chats = read_page(call, tweets.list_conversations, "conversations", STATUSES, STATUS_BOUNDS)
-    return show_chats(call, chats)
+    chats = read_page(
+        call, tweets.list_conversations, "conversations", STATUS_PAGE_SIZES, STATUS_BOUNDS
+    )
+    return serialize_chats(call, chats)
 
 
 @endpoint("POST /api/v1/conversations/<id:id>/read", scope="write:conversations")
 def mark_read(call: Call, id: str) -> Conversation:
-    return show_chats(call, [tweets.change_conversation(id, unread=False)["conversation"]])[0]
+    return serialize_chats(call, [tweets.change_conversation(id, unread=False)["conversation"]])[0]
 
 
 @endpoint("POST /api/v1/conversations/<id:id>/unread", scope="write:conversations")
 def mark_unread(call: Call, id: str) -> Conversation:
-    return show_chats(call, [tweets.change_conversation(id, unread=True)["conversation"]])[0]
+    return serialize_chats(call, [tweets.change_conversation(id, unread=True)["conversation"]])[0]
 
 
 @endpoint("DELETE /api/v1/conversations/<id:id>", scope="write:conversations")
@@ -33,10 +35,10 @@ def hide(call: Call, id: str) -> None:
     tweets.change_conversation(id, hidden=True)
 
 
-def show_chats(viewer: Viewer, chats: Sequence[Json]) -> list[Conversation]:
+def serialize_chats(viewer: Viewer, chats: Sequence[Json]) -> list[Conversation]:
     members = get_accounts((user for chat in chats for user in chat["users"]), viewer.site)
     statuses = iter(
-        show_statuses(viewer, [chat["last_tweet"] for chat in chats if chat["last_tweet"]])
+        serialize_tweets(viewer, [chat["last_tweet"] for chat in chats if chat["last_tweet"]])
     )
     return [
         {

@@ -9,11 +9,11 @@ from mastodon_api.entities.filters import (
     Filter,
     FilterV1,
     Keyword,
-    show_filter,
-    show_filter_v1,
-    show_keyword,
+    serialize_filter,
+    serialize_filter_v1,
+    serialize_keyword,
 )
-from mastodon_api.params import Params, given
+from mastodon_api.params import Params, without_none
 from mastodon_api.showing import list_filters
 
 # Muted words do not apply on profiles here, so `account` has no meaning.
@@ -32,23 +32,23 @@ def list_phrases(call: Call) -> list[FilterV1]:
     pages = [accounts.list_filters(limit=MAX_LIMIT)]  # a user has 200 at most
     while pages[-1]["next"]:
         pages.append(accounts.list_filters(cursor=pages[-1]["next"], limit=MAX_LIMIT))
-    return [show_filter_v1(muted_word) for page in pages for muted_word in page["filters"]]
+    return [serialize_filter_v1(muted_word) for page in pages for muted_word in page["filters"]]
 
 
 @endpoint("POST /api/v1/filters", scope="write:filters")
 def create_phrase(call: Call) -> FilterV1:
     fields: Json = {"action": "warn", "whole_word": False} | _read_phrase(call.params)
-    return show_filter_v1(accounts.create_filter(call.idempotency_key, **fields)["filter"])
+    return serialize_filter_v1(accounts.create_filter(call.idempotency_key, **fields)["filter"])
 
 
 @endpoint("GET /api/v1/filters/<id:id>", scope="read:filters")
 def get_phrase(call: Call, id: str) -> FilterV1:
-    return show_filter_v1(accounts.get_filter(id)["filter"])
+    return serialize_filter_v1(accounts.get_filter(id)["filter"])
 
 
 @endpoint("PUT /api/v1/filters/<id:id>", scope="write:filters")
 def update_phrase(call: Call, id: str) -> FilterV1:
-    return show_filter_v1(accounts.update_filter(id, **_read_phrase(call.params))["filter"])
+    return serialize_filter_v1(accounts.update_filter(id, **_read_phrase(call.params))["filter"])
 
 
 @endpoint("DELETE /api/v1/filters/<id:id>", scope="write:filters")
@@ -64,7 +64,7 @@ def list_groups(call: Call) -> list[Filter]:
 
 @endpoint("POST /api/v2/filters", scope="write:filters")
 def create_group(call: Call) -> Filter:
-    return show_filter(
+    return serialize_filter(
         accounts.save_filter_group(**{"action": "warn"} | _read_group(call.params))["group"]
     )
 
@@ -78,7 +78,7 @@ def get_group(call: Call, id: str) -> Filter:
 
 @endpoint("PUT /api/v2/filters/<id:id>", scope="write:filters")
 def update_group(call: Call, id: str) -> Filter:
-    return show_filter(accounts.save_filter_group(id, **_read_group(call.params))["group"])
+    return serialize_filter(accounts.save_filter_group(id, **_read_group(call.params))["group"])
 
 
 @endpoint("DELETE /api/v2/filters/<id:id>", scope="write:filters")
@@ -93,26 +93,30 @@ def list_keywords(call: Call, id: str) -> list[Keyword]:
 
 @endpoint("POST /api/v2/filters/<id:id>/keywords", scope="write:filters")
 def add_keyword(call: Call, id: str) -> Keyword:
-    keyword = given(
+    keyword = without_none(
         phrase=call.params.required("keyword"), whole_word=call.params.flag("whole_word")
     )
-    return show_keyword(accounts.save_filter_group(id, phrases=[keyword])["group"]["filters"][-1])
+    return serialize_keyword(
+        accounts.save_filter_group(id, phrases=[keyword])["group"]["filters"][-1]
+    )
 
 
 @endpoint("GET /api/v2/filters/keywords/<id:id>", scope="read:filters")
 def get_keyword(call: Call, id: str) -> Keyword:
-    return show_keyword(accounts.get_filter(id)["filter"])
+    return serialize_keyword(accounts.get_filter(id)["filter"])
 
 
 @endpoint("PUT /api/v2/filters/keywords/<id:id>", scope="write:filters")
 def update_keyword(call: Call, id: str) -> Keyword:
-    changes = given(phrase=call.params.text("keyword"), whole_word=call.params.flag("whole_word"))
-    return show_keyword(accounts.update_filter(id, **changes)["filter"])
+    changes = without_none(
+        phrase=call.params.text("keyword"), whole_word=call.params.flag("whole_word")
+    )
+    return serialize_keyword(accounts.update_filter(id, **changes)["filter"])
 
 
 def _read_phrase(params: Params) -> Json:
     is_hidden = params.flag("irreversible")
-    return _read_effect(params) | given(
+    return _read_contexts_and_duration(params) | without_none(
         phrase=params.text("phrase"),
         whole_word=params.flag("whole_word"),
         action=None if is_hidden is None else "hide" if is_hidden else "warn",
@@ -121,29 +125,29 @@ def _read_phrase(params: Params) -> Json:
 
 def _read_group(params: Params) -> Json:
     phrases = [
-        given(
+        without_none(
             id=keyword.id("id"),
             phrase=keyword.text("keyword"),
             whole_word=keyword.flag("whole_word"),
             delete=keyword.flag("_destroy"),
         )
-        for keyword in params.parts("keywords_attributes")
+        for keyword in params.nested_list("keywords_attributes")
     ]
-    return _read_effect(params) | given(
+    return _read_contexts_and_duration(params) | without_none(
         title=params.text("title"), action=params.option("filter_action", _ACTIONS), phrases=phrases
     )
 
 
-def _read_effect(params: Params) -> Json:
+def _read_contexts_and_duration(params: Params) -> Json:
     """An empty `expires_in` means for ever."""
     names = params.texts("context")
     if not _CONTEXTS.keys() >= set(names):
-        raise params.refuse("context", f"must be some of {', '.join(_CONTEXTS)}")
+        raise params.error("context", f"must be some of {', '.join(_CONTEXTS)}")
     contexts = [context for name, context in _CONTEXTS.items() if context and name in names]
     if names and not contexts:
-        raise params.refuse("context", "filters do not apply on profiles here: add another place")
+        raise params.error("context", "filters do not apply on profiles here: add another place")
     has_end = params.clearable("expires_in") is not None
-    return given(
+    return without_none(
         contexts=contexts if names else None,
         duration=params.number("expires_in") or 0 if has_end else None,
     )

@@ -15,7 +15,7 @@ from common.ids import EPOCH
 from common.times import format_time
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
-from mastodon_api.entities.html import show_bio
+from mastodon_api.entities.html import render_paragraphs
 from mastodon_api.entities.instance import LIMITS, Instance, InstanceV1, NodeInfo, Rule
 from mastodon_api.views.apps import get_push_key
 
@@ -24,8 +24,8 @@ VERSION = f"{MASTODON_VERSION} (compatible; Microblog)"
 API_VERSION = 7
 
 _DESCRIPTION = "A microblog. It works with Mastodon's apps, and does not federate."
-_EMAIL = re.compile(r"[\w.+-]{1,64}@[\w-]{1,63}(\.[\w-]{1,63}){1,8}")
-_NODEINFO = "http://nodeinfo.diaspora.software/ns/schema/2.0"
+_EMAIL_PATTERN = re.compile(r"[\w.+-]{1,64}@[\w-]{1,63}(\.[\w-]{1,63}){1,8}")
+_NODEINFO_SCHEMA = "http://nodeinfo.diaspora.software/ns/schema/2.0"
 
 
 class ExtendedDescription(TypedDict):
@@ -62,7 +62,7 @@ def describe_v1(call: Call) -> InstanceV1:
         "configuration": LIMITS,
         "max_toot_chars": LIMITS["statuses"]["max_characters"],
         "contact_account": None,
-        "rules": _show_rules(site),
+        "rules": _serialize_rules(site),
     }
 
 
@@ -108,25 +108,25 @@ def describe(call: Call) -> Instance:
         },
         "api_versions": {"mastodon": API_VERSION},
         "contact": {"email": _find_email(site), "account": None},
-        "rules": _show_rules(site),
+        "rules": _serialize_rules(site),
     }
 
 
 @endpoint("GET /api/v1/instance/rules", scope=None)
 def list_rules(call: Call) -> list[Rule]:
-    return _show_rules(accounts.get_site())
+    return _serialize_rules(accounts.get_site())
 
 
 @endpoint("GET /api/v1/instance/extended_description", scope=None)
-def describe_at_length(call: Call) -> ExtendedDescription:
+def get_extended_description(call: Call) -> ExtendedDescription:
     text = f"{_DESCRIPTION}\n\n{accounts.get_site()['pages'].get('contact', '')}".strip()
-    return {"updated_at": format_time(EPOCH), "content": show_bio(text, call.site)}
+    return {"updated_at": format_time(EPOCH), "content": render_paragraphs(text, call.site)}
 
 
 @endpoint("GET /api/v1/instance/privacy_policy", scope=None)
 def get_privacy_policy(call: Call) -> ExtendedDescription:
     text = accounts.get_site()["pages"].get("privacy", "")
-    return {"updated_at": format_time(EPOCH), "content": show_bio(text, call.site)}
+    return {"updated_at": format_time(EPOCH), "content": render_paragraphs(text, call.site)}
 
 
 @endpoint("GET /api/v1/instance/languages", scope=None)
@@ -143,7 +143,7 @@ def list_translations(call: Call) -> dict[str, list[str]]:
 
 @endpoint("GET /.well-known/nodeinfo", scope=None)
 def find_nodeinfo(call: Call) -> dict[str, list[dict[str, str]]]:
-    return {"links": [{"rel": _NODEINFO, "href": f"{call.site}/nodeinfo/2.0"}]}
+    return {"links": [{"rel": _NODEINFO_SCHEMA, "href": f"{call.site}/nodeinfo/2.0"}]}
 
 
 @endpoint("GET /nodeinfo/2.0", scope=None)
@@ -170,11 +170,11 @@ def _streaming_url(call: Call) -> str:
 
 def _find_email(site: Json) -> str:
     """Returns the first e-mail address on the contact page."""
-    match = _EMAIL.search(site["pages"].get("contact", ""))
+    match = _EMAIL_PATTERN.search(site["pages"].get("contact", ""))
     return match[0] if match else ""
 
 
-def _show_rules(site: Json) -> list[Rule]:
+def _serialize_rules(site: Json) -> list[Rule]:
     """Each paragraph of the page is a rule."""
     paragraphs = filter(None, map(str.strip, re.split(r"\n\s*\n", site["pages"].get("rules", ""))))
     return [Rule(id=str(number), text=text, hint="") for number, text in enumerate(paragraphs, 1)]

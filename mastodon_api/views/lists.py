@@ -8,7 +8,7 @@ from common.http.pagination import MAX_LIMIT
 from grpc_services.words import MAX_LISTS
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
-from mastodon_api.entities.accounts import Account, show_account
+from mastodon_api.entities.accounts import Account, serialize_account
 from mastodon_api.names import require_account_id
 from mastodon_api.paging import read_accounts
 from mastodon_api.streams import list_all_members
@@ -24,29 +24,33 @@ class PeopleList(TypedDict):
 
 @endpoint("GET /api/v1/lists", scope="read:lists")
 def list_lists(call: Call) -> list[PeopleList]:
-    return list(map(_show, accounts.list_lists(limit=MAX_LISTS)["lists"]))
+    return list(map(_serialize_list, accounts.list_lists(limit=MAX_LISTS)["lists"]))
 
 
 @endpoint("GET /api/v1/accounts/<id:id>/lists", scope="read:lists")
 def list_lists_with(call: Call, id: str) -> list[PeopleList]:
-    return list(map(_show, accounts.list_lists(require_account_id(id), limit=MAX_LISTS)["lists"]))
+    return list(
+        map(_serialize_list, accounts.list_lists(require_account_id(id), limit=MAX_LISTS)["lists"])
+    )
 
 
 @endpoint("POST /api/v1/lists", scope="write:lists")
 def create(call: Call) -> PeopleList:
     _refuse_exclusive(call)
-    return _show(accounts.create_list(call.params.required("title"), call.idempotency_key)["list"])
+    return _serialize_list(
+        accounts.create_list(call.params.required("title"), call.idempotency_key)["list"]
+    )
 
 
 @endpoint("GET /api/v1/lists/<id:id>", scope="read:lists")
 def get(call: Call, id: str) -> PeopleList:
-    return _show(accounts.get_list(id)["list"])
+    return _serialize_list(accounts.get_list(id)["list"])
 
 
 @endpoint("PUT /api/v1/lists/<id:id>", scope="write:lists")
 def rename(call: Call, id: str) -> PeopleList:
     _refuse_exclusive(call)
-    return _show(accounts.rename_list(id, call.params.text("title"))["list"])
+    return _serialize_list(accounts.rename_list(id, call.params.text("title"))["list"])
 
 
 @endpoint("DELETE /api/v1/lists/<id:id>", scope="write:lists")
@@ -58,7 +62,7 @@ def delete(call: Call, id: str) -> None:
 def list_members(call: Call, id: str) -> list[Account]:
     if call.params.number("limit") != 0:
         return read_accounts(call, accounts.list_members, list_id=id)
-    return [show_account(user, call.site) for user in list_all_members(id)]
+    return [serialize_account(user, call.site) for user in list_all_members(id)]
 
 
 @endpoint("POST /api/v1/lists/<id:id>/accounts", scope="write:lists")
@@ -84,10 +88,10 @@ def remove_members(call: Call, id: str) -> None:
 
 def _refuse_exclusive(call: Call) -> None:
     if call.params.flag("exclusive"):
-        raise call.params.refuse("exclusive", "lists do not take users out of the home feed here")
+        raise call.params.error("exclusive", "lists do not take users out of the home feed here")
 
 
-def _show(people_list: Json) -> PeopleList:
+def _serialize_list(people_list: Json) -> PeopleList:
     """A list shows all replies. Of Mastodon's policies, `followed` is the widest."""
     return {
         "id": people_list["id"],

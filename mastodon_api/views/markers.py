@@ -24,7 +24,7 @@ class Markers(TypedDict, total=False):
 @endpoint("GET /api/v1/markers", scope="read:statuses")
 def get(call: Call) -> Markers:
     call.require_user()
-    return _show(call.params.texts("timeline"))
+    return _read_markers(call.params.texts("timeline"))
 
 
 @endpoint("POST /api/v1/markers", scope="write:statuses")
@@ -32,16 +32,16 @@ def save(call: Call) -> Markers:
     """The marker of notifications marks them as read, so apps and pages agree."""
     call.require_user()
     ids = {
-        name: call.params.part(name).number("last_read_id") for name in ("home", "notifications")
+        name: call.params.nested(name).number("last_read_id") for name in ("home", "notifications")
     }
     if ids["home"]:
         accounts.save_position(str(tweet_id_of(ids["home"]) or 1))
     if ids["notifications"]:
         notifications.save_read_position(str(ids["notifications"]))
-    return _show([name for name, id in ids.items() if id is not None])
+    return _read_markers([name for name, id in ids.items() if id is not None])
 
 
-def _show(timelines: list[str]) -> Markers:
+def _read_markers(timelines: list[str]) -> Markers:
     markers: Markers = {}
     if "home" in timelines and (position := accounts.get_position()["position"]):
         id = status_id(position["entry_id"])

@@ -10,7 +10,7 @@ from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import OUR_VISIBILITIES
 from mastodon_api.entities.statuses import Status
-from mastodon_api.showing import get_tweet, show_one
+from mastodon_api.showing import get_tweet, serialize_tweet
 from tweets import operations as tweets
 
 _MARKS: dict[str, tuple[Callable[[str], Json], str]] = {
@@ -27,7 +27,7 @@ _MARKS: dict[str, tuple[Callable[[str], Json], str]] = {
 
 
 def mark(write: Callable[[str], Json], call: Call, id: str) -> Status:
-    return show_one(call, write(id)["tweet"])
+    return serialize_tweet(call, write(id)["tweet"])
 
 
 for _name, (_write, _scope) in _MARKS.items():
@@ -47,7 +47,7 @@ def repost(call: Call, id: str) -> Status:
         raise Invalid.of_field("visibility", f"{problem}; {remedy}")
     response = tweets.repost(id)
     if response.get("repost_id") is None:
-        return show_one(call, response["tweet"])
-    return show_one(
+        return serialize_tweet(call, response["tweet"])
+    return serialize_tweet(
         call, response["tweet"] | {"entry_id": response["repost_id"], "reposted_by": user}
     )

@@ -7,21 +7,21 @@ from common.errors import no_such
 from common.ids import parse_id
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
-from mastodon_api.entities.accounts import show_account
+from mastodon_api.entities.accounts import serialize_account
 from mastodon_api.entities.notifications import (
     NotificationPolicy,
     NotificationPolicyV1,
     NotificationRequest,
-    show_policy,
-    show_policy_v1,
+    serialize_policy,
+    serialize_policy_v1,
 )
-from mastodon_api.paging import OTHERS, read_page
-from mastodon_api.views.notifications import show_tweets
+from mastodon_api.paging import OTHER_PAGE_SIZES, read_page
+from mastodon_api.views.notifications import statuses_by_tweet_id
 from notifications import operations as notifications
 
 _Verdict = Literal["show", "hold", "drop"]
 _VERDICTS: dict[str, _Verdict] = {"accept": "show", "filter": "hold", "drop": "drop"}
-_OF_FLAGS: dict[bool | None, _Verdict] = {False: "show", True: "hold"}
+_VERDICT_BY_FLAG: dict[bool | None, _Verdict] = {False: "show", True: "hold"}
 
 
 class Merged(TypedDict):
@@ -30,7 +30,7 @@ class Merged(TypedDict):
 
 @endpoint("GET /api/v2/notifications/policy", scope="read:notifications")
 def get_policy(call: Call) -> NotificationPolicy:
-    return show_policy(notifications.get_policy())
+    return serialize_policy(notifications.get_policy())
 
 
 @endpoint("PATCH /api/v2/notifications/policy", scope="write:notifications")
@@ -38,7 +38,7 @@ def get_policy(call: Call) -> NotificationPolicy:
 def change_policy(call: Call) -> NotificationPolicy:
     call.require_user()
     if call.params.option("for_bots", _VERDICTS) not in (None, "show"):
-        raise call.params.refuse("for_bots", "must be accept: use for_not_following instead")
+        raise call.params.error("for_bots", "must be accept: use for_not_following instead")
     response = notifications.change_policy(
         not_following=call.params.option("for_not_following", _VERDICTS),
         not_followers=call.params.option("for_not_followers", _VERDICTS),
@@ -46,12 +46,12 @@ def change_policy(call: Call) -> NotificationPolicy:
         messages=call.params.option("for_private_mentions", _VERDICTS),
         limited_accounts=call.params.option("for_limited_accounts", _VERDICTS),
     )
-    return show_policy(response)
+    return serialize_policy(response)
 
 
 @endpoint("GET /api/v1/notifications/policy", scope="read:notifications")
 def get_policy_v1(call: Call) -> NotificationPolicyV1:
-    return show_policy_v1(notifications.get_policy())
+    return serialize_policy_v1(notifications.get_policy())
 
 
 @endpoint("PATCH /api/v1/notifications/policy", scope="write:notifications")
@@ -59,23 +59,25 @@ def get_policy_v1(call: Call) -> NotificationPolicyV1:
 def change_policy_v1(call: Call) -> NotificationPolicyV1:
     call.require_user()
     response = notifications.change_policy(
-        not_following=_OF_FLAGS.get(call.params.flag("filter_not_following")),
-        not_followers=_OF_FLAGS.get(call.params.flag("filter_not_followers")),
-        new_accounts=_OF_FLAGS.get(call.params.flag("filter_new_accounts")),
-        messages=_OF_FLAGS.get(call.params.flag("filter_private_mentions")),
+        not_following=_VERDICT_BY_FLAG.get(call.params.flag("filter_not_following")),
+        not_followers=_VERDICT_BY_FLAG.get(call.params.flag("filter_not_followers")),
+        new_accounts=_VERDICT_BY_FLAG.get(call.params.flag("filter_new_accounts")),
+        messages=_VERDICT_BY_FLAG.get(call.params.flag("filter_private_mentions")),
     )
-    return show_policy_v1(response)
+    return serialize_policy_v1(response)
 
 
 @endpoint("GET /api/v1/notifications/requests", scope="read:notifications")
 def list_requests(call: Call) -> list[NotificationRequest]:
     call.require_user()
-    return _show(call, read_page(call, notifications.list_requests, "requests", OTHERS))
+    return _serialize_requests(
+        call, read_page(call, notifications.list_requests, "requests", OTHER_PAGE_SIZES)
+    )
 
 
 @endpoint("GET /api/v1/notifications/requests/<id:id>", scope="read:notifications")
 def get_request(call: Call, id: str) -> NotificationRequest:
-    return _show(call, [notifications.get_request(id)["request"]])[0]
+    return _serialize_requests(call, [notifications.get_request(id)["request"]])[0]
 
 
 @endpoint("GET /api/v1/notifications/requests/merged", scope="read:notifications")
@@ -85,41 +87,41 @@ def get_merged(call: Call) -> Merged:
 
 @endpoint("POST /api/v1/notifications/requests/<id:id>/accept", scope="write:notifications")
 def accept(call: Call, id: str) -> None:
-    if not notifications.accept_requests(_possible([id]))["answered"]:
+    if not notifications.accept_requests(_valid_ids([id]))["answered"]:
         raise no_such("request")
 
 
 @endpoint("POST /api/v1/notifications/requests/<id:id>/dismiss", scope="write:notifications")
 def dismiss(call: Call, id: str) -> None:
-    if not notifications.dismiss_requests(_possible([id]))["answered"]:
+    if not notifications.dismiss_requests(_valid_ids([id]))["answered"]:
         raise no_such("request")
 
 
 @endpoint("POST /api/v1/notifications/requests/accept", scope="write:notifications")
 def accept_many(call: Call) -> None:
     call.require_user()
-    notifications.accept_requests(_possible(call.params.ids("id")))
+    notifications.accept_requests(_valid_ids(call.params.ids("id")))
 
 
 @endpoint("POST /api/v1/notifications/requests/dismiss", scope="write:notifications")
 def dismiss_many(call: Call) -> None:
     call.require_user()
-    notifications.dismiss_requests(_possible(call.params.ids("id")))
+    notifications.dismiss_requests(_valid_ids(call.params.ids("id")))
 
 
-def _possible(ids: Sequence[str]) -> list[str]:
+def _valid_ids(ids: Sequence[str]) -> list[str]:
     """Drops numbers that cannot be ids, so that they count as unknown requests."""
     return [id for id in ids if parse_id(id)]
 
 
-def _show(call: Call, requests: Sequence[Json]) -> list[NotificationRequest]:
-    statuses = show_tweets(call, requests)
+def _serialize_requests(call: Call, requests: Sequence[Json]) -> list[NotificationRequest]:
+    statuses = statuses_by_tweet_id(call, requests)
     return [
         {
             "id": request["id"],
             "created_at": request["created_at"],
             "updated_at": request["updated_at"],
-            "account": show_account(request["actor"], call.site),
+            "account": serialize_account(request["actor"], call.site),
             "notifications_count": str(request["count"]),
             "last_status": statuses[request["tweet"]["id"]] if request["tweet"] else None,
         }

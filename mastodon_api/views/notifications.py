@@ -11,23 +11,30 @@ from common.ids import parse_id
 from grpc_services.words import MASTODON_TYPES
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
-from mastodon_api.entities.accounts import Account, show_account
+from mastodon_api.entities.accounts import Account, serialize_account
 from mastodon_api.entities.notifications import (
     GROUPED_KINDS,
     GroupedNotifications,
     Notification,
-    show_group,
-    show_notification,
+    serialize_group,
+    serialize_notification,
 )
 from mastodon_api.entities.statuses import Status
 from mastodon_api.ids import tweet_id_of
-from mastodon_api.paging import OTHERS, Limits, Read, read_downwards, read_limit, read_page
+from mastodon_api.paging import (
+    OTHER_PAGE_SIZES,
+    ListOperation,
+    PageSizes,
+    read_limit,
+    read_older_page,
+    read_page,
+)
 from mastodon_api.rendering import find_notification_template
-from mastodon_api.showing import Viewer, fill_all, get_accounts, show_statuses
+from mastodon_api.showing import Viewer, fill_templates, get_accounts, serialize_tweets
 from notifications import operations as notifications
 
 _Flag = Literal["true", "false"]
-_COUNTED = Limits(100, 1000)
+_COUNT_LIMITS = PageSizes(100, 1000)
 
 
 class Count(TypedDict):
@@ -39,12 +46,14 @@ def list_single(call: Call) -> list[Notification]:
     read = partial(notifications.list_for_app.with_raw_items, "notifications")
     items, site, viewer_id = _read_items(call, "false", read), call.site, call.viewer_id
     templates = [find_notification_template(item, site, viewer_id) for item in items]
-    return fill_all(templates, site) or show_notifications(call, list(map(orjson.loads, items)))
+    return fill_templates(templates, site) or serialize_notifications(
+        call, list(map(orjson.loads, items))
+    )
 
 
 @endpoint("GET /api/v1/notifications/<id:id>", scope="read:notifications")
 def get_single(call: Call, id: str) -> Notification:
-    return show_notifications(call, [_get_item(id)])[0]
+    return serialize_notifications(call, [_get_item(id)])[0]
 
 
 @endpoint("POST /api/v1/notifications/<id:id>/dismiss", scope="write:notifications")
@@ -72,7 +81,7 @@ def count_groups(call: Call) -> Count:
 def list_groups(call: Call) -> GroupedNotifications:
     grouped = _read_grouped(call)
     items = _read_items(call, grouped, notifications.list_for_app)
-    return _show_groups(call, items, is_grouped=grouped == "true")
+    return _serialize_groups(call, items, is_grouped=grouped == "true")
 
 
 @endpoint("GET /api/v2/notifications/<str:key>", scope="read:notifications")
@@ -83,7 +92,7 @@ def get_group(call: Call, key: str) -> GroupedNotifications:
         "notifications"
     ]
     is_grouped = not key.startswith("ungrouped-") and bool(items)
-    return _show_groups(call, items if is_grouped else [newest], is_grouped=is_grouped)
+    return _serialize_groups(call, items if is_grouped else [newest], is_grouped=is_grouped)
 
 
 @endpoint("GET /api/v2/notifications/<str:key>/accounts", scope="read:notifications")
@@ -91,8 +100,10 @@ def list_actors(call: Call, key: str) -> list[Account]:
     if (group := _read_key(call, key)) is None:
         items = [_get_newest(call, key)]
     else:
-        items = read_downwards(call, notifications.list_group, "notifications", OTHERS, **group)
-    return [show_account(item["actors"][0], call.site) for item in items]
+        items = read_older_page(
+            call, notifications.list_group, "notifications", OTHER_PAGE_SIZES, **group
+        )
+    return [serialize_account(item["actors"][0], call.site) for item in items]
 
 
 @endpoint("POST /api/v2/notifications/<str:key>/dismiss", scope="write:notifications")
@@ -102,12 +113,14 @@ def dismiss_group(call: Call, key: str) -> None:
     )
 
 
-def show_notifications(viewer: Viewer, items: Sequence[Json]) -> list[Notification]:
-    statuses, actors = show_tweets(viewer, items), _show_actors(viewer, items)
-    return [show_notification(item, statuses, actors[item["actors"][0]["id"]]) for item in items]
+def serialize_notifications(viewer: Viewer, items: Sequence[Json]) -> list[Notification]:
+    statuses, actors = statuses_by_tweet_id(viewer, items), _serialize_actors(viewer, items)
+    return [
+        serialize_notification(item, statuses, actors[item["actors"][0]["id"]]) for item in items
+    ]
 
 
-def _show_actors(viewer: Viewer, items: Sequence[Json]) -> dict[str, Account]:
+def _serialize_actors(viewer: Viewer, items: Sequence[Json]) -> dict[str, Account]:
     actors = {actor["id"]: actor for item in items for actor in item["actors"]}
     return get_accounts(actors.values(), viewer.site)
 
@@ -128,17 +141,19 @@ def _read_grouped(call: Call) -> _Flag:
     return "true" if is_grouped and not call.params.text("account_id") else "false"
 
 
-def _read_items(call: Call, grouped: _Flag, read: Read) -> list[Any]:
+def _read_items(call: Call, grouped: _Flag, read: ListOperation) -> list[Any]:
     kinds, actor_id = _read_kinds(call), call.params.id("account_id")
     if not kinds or actor_id == "0":
         return []
     with_held = "true" if call.params.flag("include_filtered") else None
     selection: Json = {"kinds": kinds, "grouped": grouped, "actor_id": actor_id}
-    return read_page(call, read, "notifications", OTHERS, with_held=with_held, **selection)
+    return read_page(
+        call, read, "notifications", OTHER_PAGE_SIZES, with_held=with_held, **selection
+    )
 
 
 def _count(call: Call, grouped: _Flag) -> Count:
-    kinds, limit = _read_kinds(call), read_limit(call, _COUNTED)
+    kinds, limit = _read_kinds(call), read_limit(call, _COUNT_LIMITS)
     actor_id = call.params.id("account_id")
     if not kinds or actor_id == "0":
         return {"count": 0}
@@ -173,14 +188,16 @@ def _get_newest(call: Call, key: str) -> Json:
     return items[0]
 
 
-def show_tweets(viewer: Viewer, items: Sequence[Json]) -> dict[str, Status]:
+def statuses_by_tweet_id(viewer: Viewer, items: Sequence[Json]) -> dict[str, Status]:
     tweets = {item["tweet"]["id"]: item["tweet"] for item in items if item["tweet"]}
-    return dict(zip(tweets, show_statuses(viewer, list(tweets.values())), strict=True))
+    return dict(zip(tweets, serialize_tweets(viewer, list(tweets.values())), strict=True))
 
 
-def _show_groups(call: Call, items: Sequence[Json], *, is_grouped: bool) -> GroupedNotifications:
+def _serialize_groups(
+    call: Call, items: Sequence[Json], *, is_grouped: bool
+) -> GroupedNotifications:
     return {
-        "accounts": list(_show_actors(call, items).values()),
-        "statuses": list(show_tweets(call, items).values()),
-        "notification_groups": [show_group(item, is_grouped=is_grouped) for item in items],
+        "accounts": list(_serialize_actors(call, items).values()),
+        "statuses": list(statuses_by_tweet_id(call, items).values()),
+        "notification_groups": [serialize_group(item, is_grouped=is_grouped) for item in items],
     }

@@ -7,9 +7,9 @@ from common.errors import no_such
 from common.http.pagination import MAX_LIMIT
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
-from mastodon_api.entities.accounts import Account, show_account
+from mastodon_api.entities.accounts import Account, serialize_account
 from mastodon_api.names import find_username, require_account_id
-from mastodon_api.paging import OTHERS, read_accounts, read_limit
+from mastodon_api.paging import OTHER_PAGE_SIZES, read_accounts, read_limit
 
 
 class Suggestion(TypedDict):
@@ -20,19 +20,19 @@ class Suggestion(TypedDict):
 
 @endpoint("GET /api/v1/accounts/<id:id>", scope="read:accounts")
 def get(call: Call, id: str) -> Account:
-    return show_account(accounts.get_user(require_account_id(id))["user"], call.site)
+    return serialize_account(accounts.get_user(require_account_id(id))["user"], call.site)
 
 
 @endpoint("GET /api/v1/accounts/lookup", scope="read:accounts")
 def look_up(call: Call) -> Account:
     if (name := find_username(call.params.required("acct"), call.site)) is None:
         raise no_such("user")
-    return show_account(accounts.get_user(name)["user"], call.site)
+    return serialize_account(accounts.get_user(name)["user"], call.site)
 
 
 @endpoint("GET /api/v1/accounts", scope="read:accounts")
 def get_several(call: Call) -> list[Account]:
-    return [show_account(user, call.site) for user in look_up_profiles(call, "id")]
+    return [serialize_account(user, call.site) for user in look_up_profiles(call, "id")]
 
 
 @endpoint("GET /api/v1/accounts/<id:id>/followers", scope="read:accounts")
@@ -53,14 +53,14 @@ def suggest_v1(call: Call) -> list[Account]:
 @endpoint("GET /api/v2/suggestions", scope="read:accounts")
 def suggest(call: Call) -> list[Suggestion]:
     offset = call.params.number("offset") or 0
-    suggestions = accounts.suggest(limit=min(offset + read_limit(call, OTHERS), MAX_LIMIT))[
-        "suggestions"
-    ]
+    suggestions = accounts.suggest(
+        limit=min(offset + read_limit(call, OTHER_PAGE_SIZES), MAX_LIMIT)
+    )["suggestions"]
     return [
         {
             "source": "global",
             "sources": ["friends_of_friends" if suggestion["num_friends"] else "most_followed"],
-            "account": show_account(suggestion["user"], call.site),
+            "account": serialize_account(suggestion["user"], call.site),
         }
         for suggestion in suggestions[offset:]
     ]
@@ -75,6 +75,6 @@ def look_up_profiles(call: Call, name: str) -> list[Json]:
     """Returns the users whose ids are in the parameter `name`, if the viewer may see them."""
     ids = [id for id in call.params.ids(name) if id != "0"]
     if len(ids) > MAX_LIMIT:
-        raise call.params.refuse(name, f"must have at most {MAX_LIMIT} items")
+        raise call.params.error(name, f"must have at most {MAX_LIMIT} items")
     users: list[Json] = accounts.look_up_profiles(ids)["users"]
     return users

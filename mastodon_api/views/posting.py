@@ -16,17 +16,17 @@ from grpc_services.words import (
     narrowest,
 )
 from hydration.shapes import Json
-from mastodon_api.endpoints import Call, Refusal, endpoint
+from mastodon_api.endpoints import Call, InvalidWithDetails, endpoint
 from mastodon_api.entities.accounts import OUR_VISIBILITIES
-from mastodon_api.entities.statuses import Status, show_warning
-from mastodon_api.params import Params, given
-from mastodon_api.showing import get_accounts, get_tweet, show_one
-from mastodon_api.views.media import describe, find_purpose, read_description
-from mastodon_api.views.scheduled import ScheduledStatus, read_time, show_scheduled
+from mastodon_api.entities.statuses import Status, spoiler_text_of
+from mastodon_api.params import Params, without_none
+from mastodon_api.showing import get_accounts, get_tweet, serialize_tweet
+from mastodon_api.views.media import find_purpose, read_description, save_description
+from mastodon_api.views.scheduled import ScheduledStatus, read_time, serialize_scheduled
 from tweets import operations as tweets
 
 # Matches an @ that begins a word. The second @ of a handle stays, as in an e-mail address.
-_LEADING_SIGN = re.compile(r"(?<![A-Za-z0-9_])[@\uff20]")
+_LEADING_AT_PATTERN = re.compile(r"(?<![A-Za-z0-9_])[@\uff20]")
 
 
 @endpoint("POST /api/v1/statuses", scope="write:statuses")
@@ -38,42 +38,44 @@ def post(call: Call) -> Status | ScheduledStatus:
     chosen_visibility = params.option("visibility", OUR_VISIBILITIES)
     visibility = chosen_visibility or default_visibility
 
-    attachments = given(
+    attachments = without_none(
         media_ids=params.ids("media_ids") or None, quote_of=params.status_id("quoted_status_id")
     )
     fields = {"content": "", "language": defaults["language"], **attachments}
-    fields |= _read_texts(call, needs_text=not attachments) | given(
-        poll=_read_poll(params.part("poll"))
+    fields |= _read_texts(call, needs_text=not attachments) | without_none(
+        poll=_read_poll(params.nested("poll"))
     )
     is_sensitive = params.flag("sensitive")
     is_sensitive = defaults["sensitive"] if is_sensitive is None else is_sensitive
     fields["sensitive"] = is_sensitive and "media_ids" in fields
     _check_quote_policy(params, visibility)
-    _check_answered(call, fields["content"], visibility, parent and parent["author"])
+    _check_parent_author_mentioned(call, fields["content"], visibility, parent and parent["author"])
     if visibility == MENTIONED:
         _check_reachable(_find_names(fields["content"]))
     _check_allowed_mentions(call, fields["content"], visibility)
 
-    key = given(idempotency_key=call.idempotency_key)
+    key = without_none(idempotency_key=call.idempotency_key)
     if params.text("scheduled_at"):
         # A default is only a ceiling, because the account may be locked before that time.
         ceiling = None if chosen_visibility or default_visibility == PUBLIC else default_visibility
-        audience = given(visibility=chosen_visibility, widest_visibility=ceiling)
+        audience = without_none(visibility=chosen_visibility, widest_visibility=ceiling)
         response = tweets.schedule(
             parts=[fields], reply_to=parent_id, scheduled_at=read_time(params), **audience, **key
         )
-        return show_scheduled(response["draft"], call.site)
+        return serialize_scheduled(response["draft"], call.site)
     write = tweets.post if parent_id is None else partial(tweets.reply, parent_id)
-    return show_one(call, write(**fields, **key, **given(visibility=visibility))["tweet"])
+    return serialize_tweet(
+        call, write(**fields, **key, **without_none(visibility=visibility))["tweet"]
+    )
 
 
 @endpoint("PUT /api/v1/statuses/<status:id>", scope="write:statuses")
 def edit(call: Call, id: str) -> Status:
     """Apps send the whole status again. The operation gets only what may change."""
-    params, tweet = call.params, _get_own(call, id)
+    params, tweet = call.params, _get_own_tweet(call, id)
     descriptions = {
         attributes.id("id"): read_description(attributes)
-        for attributes in params.parts("media_attributes")
+        for attributes in params.nested_list("media_attributes")
     }
     current_ids, media_ids = [media["id"] for media in tweet["media"]], params.ids("media_ids")
     is_partial = params.clearable("status") is None
@@ -83,36 +85,40 @@ def edit(call: Call, id: str) -> Status:
     keeps_text = tweet["content"] and is_partial
     needs_text = not (keeps_text or media_ids or tweet["quote_of"])
     changes = {"content_warning": "", **_read_texts(call, needs_text=needs_text)}
-    changes |= _read_new_mark(params, tweet, changes["content_warning"], has_media=bool(media_ids))
-    changes |= given(
+    changes |= _read_sensitive_change(
+        params, tweet, changes["content_warning"], has_media=bool(media_ids)
+    )
+    changes |= without_none(
         poll=_read_new_poll(params, tweet),
         media_ids=None if media_ids == current_ids else media_ids,
     )
     text = str(changes.get("content", tweet["content"]))
     _check_quote_policy(params, tweet["visibility"])
-    _check_answered(call, text, tweet["visibility"], _find_answered(tweet, text))
+    _check_parent_author_mentioned(
+        call, text, tweet["visibility"], _find_parent_author(tweet, text)
+    )
     if tweet["visibility"] == MENTIONED:
         _check_reachable(_find_names(text) - _find_names(tweet["content"]))
 
     # An unused upload gets its description first, so that the edit makes only one version.
     for media_id in filter(descriptions.get, set(media_ids) - set(current_ids)):
         if find_purpose(media_id) is None:
-            describe(media_id, descriptions.pop(media_id))
+            save_description(media_id, descriptions.pop(media_id))
     edited = tweets.edit(id, check_names=True, **changes)["tweet"]
     changed_ids = [media_id for media_id in media_ids if descriptions.get(media_id)]
     updated_media = {
-        media_id: describe(media_id, descriptions[media_id]) for media_id in changed_ids
+        media_id: save_description(media_id, descriptions[media_id]) for media_id in changed_ids
     }
     # The tweet gets the new descriptions a moment later.
     edited["media"] = [updated_media.get(media["id"], media) for media in edited["media"]]
-    return show_one(call, edited)
+    return serialize_tweet(call, edited)
 
 
 @endpoint("DELETE /api/v1/statuses/<status:id>", scope="write:statuses")
 def delete(call: Call, id: str) -> Status:
     """The response has `text`, with which an app redrafts the status."""
-    tweet = _get_own(call, id, may_be_repost=True)
-    status = show_one(call, tweet)
+    tweet = _get_own_tweet(call, id, may_be_repost=True)
+    status = serialize_tweet(call, tweet)
     if "entry_id" in tweet:
         tweets.undo_repost(tweet["id"])
     else:
@@ -121,7 +127,7 @@ def delete(call: Call, id: str) -> Status:
     return status
 
 
-def _get_own(call: Call, id: str, *, may_be_repost: bool = False) -> Json:
+def _get_own_tweet(call: Call, id: str, *, may_be_repost: bool = False) -> Json:
     viewer_id, tweet = call.require_user(), get_tweet(id)
     if "entry_id" in tweet and not may_be_repost:
         raise no_such("status")
@@ -136,14 +142,14 @@ def _read_texts(call: Call, *, needs_text: bool) -> Json:
     text, warning = params.clearable("status"), params.clearable("spoiler_text")
     if needs_text and warning and not (text or "").strip():
         text, warning = warning, ""
-    return given(
+    return without_none(
         content=text and drop_own_host(text, call.site),
         content_warning=warning,
         language=params.language("language") or None,
     )
 
 
-def _read_new_mark(params: Params, tweet: Json, warning: str, *, has_media: bool) -> Json:
+def _read_sensitive_change(params: Params, tweet: Json, warning: str, *, has_media: bool) -> Json:
     """Returns the changes that the parameter `sensitive` asks for.
 
     In apps, the flag applies only to media. They also send it back if a warning has caused it.
@@ -151,11 +157,11 @@ def _read_new_mark(params: Params, tweet: Json, warning: str, *, has_media: bool
     flag = params.flag("sensitive")
     if has_media:
         ignores_flag = warning and (tweet["content_warning"] or not flag)
-        return {} if ignores_flag else given(sensitive=flag)
+        return {} if ignores_flag else without_none(sensitive=flag)
     if tweet["media"] or not tweet["sensitive"]:
         return {}
     if warning:
-        is_repeated = warning == show_warning(tweet) and not tweet["content_warning"]
+        is_repeated = warning == spoiler_text_of(tweet) and not tweet["content_warning"]
         return {"content_warning": ""} if is_repeated else {}
     is_unfolded = (
         flag is False or tweet["content_warning"] or params.clearable("spoiler_text") == ""
@@ -166,7 +172,7 @@ def _read_new_mark(params: Params, tweet: Json, warning: str, *, has_media: bool
 def _read_poll(poll: Params) -> Json | None:
     if not (options := poll.texts("options")):
         return None
-    return given(
+    return without_none(
         options=options,
         expires_in=poll.number("expires_in"),
         multiple=poll.flag("multiple"),
@@ -179,7 +185,7 @@ def _read_new_poll(params: Params, tweet: Json) -> Json | None:
 
     Apps send a duration with every edit, and one app always sends `hide_totals` as false.
     """
-    new_poll, poll = _read_poll(params.part("poll")), tweet["poll"]
+    new_poll, poll = _read_poll(params.nested("poll")), tweet["poll"]
     if (new_poll is None) != (poll is None):
         raise Invalid.of_field("poll", "an edit cannot add or remove a poll")
     if new_poll is None:
@@ -216,13 +222,15 @@ def _check_allowed_mentions(call: Call, text: str, visibility: str) -> None:
     if unexpected := [user for user in mentioned if user["id"] not in allowed]:
         names = ", ".join(f"@{user['username']}" for user in unexpected)
         account_by_id = get_accounts(unexpected, call.site)
-        raise Refusal(
+        raise InvalidWithDetails(
             f"{name}: lacks {names}; remove the mention, or allow it",
             unexpected_accounts=[account_by_id[user["id"]] for user in unexpected],
         )
 
 
-def _check_answered(call: Call, text: str, visibility: str, parent_author: Json | None) -> None:
+def _check_parent_author_mentioned(
+    call: Call, text: str, visibility: str, parent_author: Json | None
+) -> None:
     """Refuses a restricted reply that does not mention the author of its parent.
 
     On Mastodon, removing the name excludes that user. Here they can read every reply.
@@ -250,7 +258,7 @@ def _check_reachable(names: set[str]) -> None:
         raise Invalid.of_field("status", f"@{min(unknown)} cannot get a message from you")
 
 
-def _find_answered(tweet: Json, text: str) -> Json | None:
+def _find_parent_author(tweet: Json, text: str) -> Json | None:
     """Returns the author of the parent if the new text must mention them.
 
     A direct message that never mentioned them need not do so while its mentions stay the same.
@@ -282,5 +290,5 @@ def _text_for_redraft(tweet: Json) -> str:
         return text
     while words := find_at_words(text, is_restricted=True):  # a removed sign may uncover a word
         for start, end, _, _ in reversed(words):
-            text = text[:start] + _LEADING_SIGN.sub("", text[start:end]) + text[end:]
+            text = text[:start] + _LEADING_AT_PATTERN.sub("", text[start:end]) + text[end:]
     return " ".join([*(f"@{name}" for name in recipients), text])

@@ -17,14 +17,14 @@ from mastodon_api.entities.accounts import (
     VISIBILITIES,
     CredentialAccount,
     Visibility,
-    show_own_account,
+    serialize_own_account,
 )
-from mastodon_api.params import Params, given
+from mastodon_api.params import Params, without_none
 from mastodon_api.views.media import store
 
-_DATA_URI = re.compile(r"data:[^,]*;base64,(.+)", re.DOTALL)
+_DATA_URI_PATTERN = re.compile(r"data:[^,]*;base64,(.+)", re.DOTALL)
 # Web apps send these for an image that the user has not changed.
-_NO_PICTURE = ("undefined", "null")
+_UNCHANGED_IMAGE_VALUES = ("undefined", "null")
 _QUOTE_POLICIES = {"public": False, "followers": True, "nobody": True}  # whether each restricts
 
 Preferences = TypedDict(
@@ -43,7 +43,7 @@ Preferences = TypedDict(
 
 @endpoint("GET /api/v1/accounts/verify_credentials", scope="profile")
 def get(call: Call) -> CredentialAccount:
-    return _show(call)
+    return _get_own_account(call)
 
 
 @endpoint("PATCH /api/v1/accounts/update_credentials", scope="write:accounts", takes_files=True)
@@ -52,7 +52,7 @@ def update(call: Call) -> CredentialAccount:
     call.require_user()
     params = call.params
     preferences = _read_preferences(params)
-    changes = given(
+    changes = without_none(
         display_name=params.clearable("display_name"),
         bio=params.clearable("note"),
         locked=params.flag("locked"),
@@ -61,24 +61,24 @@ def update(call: Call) -> CredentialAccount:
         fields=_read_fields(params),
     )
     for purpose in ("avatar", "header"):
-        if uploaded := _upload_picture(call, purpose):
+        if uploaded := _upload_image(call, purpose):
             changes[f"{purpose}_id"] = uploaded["id"]
     accounts.update_profile(**changes)
     if preferences:
         accounts.update_preferences(**preferences)
-    return _show(call)
+    return _get_own_account(call)
 
 
 @endpoint("DELETE /api/v1/profile/avatar", scope="write:accounts")
 def remove_avatar(call: Call) -> CredentialAccount:
     accounts.update_profile(avatar_id="")
-    return _show(call)
+    return _get_own_account(call)
 
 
 @endpoint("DELETE /api/v1/profile/header", scope="write:accounts")
 def remove_header(call: Call) -> CredentialAccount:
     accounts.update_profile(header_id="")
-    return _show(call)
+    return _get_own_account(call)
 
 
 @endpoint("GET /api/v1/preferences", scope="read:accounts")
@@ -97,24 +97,24 @@ def get_preferences(call: Call) -> Preferences:
 
 def _read_preferences(params: Params) -> Json:
     """Validates the preferences before the profile changes, so that a refusal changes nothing."""
-    source = params.part("source")
+    source = params.nested("source")
     language = source.language("language")
     if source.text("language") and not re.fullmatch("[a-z]{2,3}", language or ""):
-        raise source.refuse("language", "must be an ISO 639 code, such as en")
+        raise source.error("language", "must be an ISO 639 code, such as en")
     visibility = source.option("privacy", OUR_VISIBILITIES)
     if source.option("quote_policy", _QUOTE_POLICIES) and not _is_private(params, visibility):
-        raise source.refuse(
+        raise source.error(
             "quote_policy",
             "everybody may quote a public or unlisted status here; "
             "let anyone quote, or make followers-only your default visibility",
         )
     if params.flag("indexable") is False:
-        raise params.refuse(
+        raise params.error(
             "indexable",
             "the search finds every public status here; "
             "leave this setting on, and post as unlisted to stay out of the search",
         )
-    return given(
+    return without_none(
         visibility=visibility,
         sensitive=source.flag("sensitive"),
         language=language,
@@ -132,7 +132,7 @@ def _is_private(params: Params, visibility: str | None) -> bool:
     return visibility in (FOLLOWERS, MENTIONED)
 
 
-def _upload_picture(call: Call, purpose: str) -> Json | None:
+def _upload_image(call: Call, purpose: str) -> Json | None:
     if purpose in call.request.FILES:
         return store(call.request.FILES.getlist(purpose)[-1], purpose, purpose=purpose)
     content = _read_data_uri(call, purpose)
@@ -146,11 +146,11 @@ def _read_data_uri(call: Call, name: str) -> bytes | None:
     """
     with suppress(Malformed, ValueError):
         text = call.params.text(name)
-        if text is None or text in _NO_PICTURE or text.startswith(f"{call.site}/"):
+        if text is None or text in _UNCHANGED_IMAGE_VALUES or text.startswith(f"{call.site}/"):
             return None
-        if match := _DATA_URI.fullmatch(text):
+        if match := _DATA_URI_PATTERN.fullmatch(text):
             return b64decode(match[1])
-    raise call.params.refuse(name, "must be a file with a file name, or a data: URI in Base64")
+    raise call.params.error(name, "must be a file with a file name, or a data: URI in Base64")
 
 
 def _read_fields(params: Params) -> list[Json] | None:
@@ -159,15 +159,15 @@ def _read_fields(params: Params) -> list[Json] | None:
         return None
     rows = [
         {name: (row.text(name) or "").strip() for name in ("name", "value")}
-        for row in params.parts("fields_attributes")
+        for row in params.nested_list("fields_attributes")
     ]
     if any(row["value"] and not row["name"] for row in rows):
-        raise params.refuse("fields_attributes", "give each field a name, or clear its value")
+        raise params.error("fields_attributes", "give each field a name, or clear its value")
     return [row for row in rows if row["name"]]
 
 
-def _show(call: Call) -> CredentialAccount:
+def _get_own_account(call: Call) -> CredentialAccount:
     response = accounts.get_account_with_preferences()
-    return show_own_account(
+    return serialize_own_account(
         response["user"], response["preferences"], response["num_requests"], call.site
     )

@@ -26,30 +26,32 @@ class WebPushSubscription(TypedDict):
 @endpoint("POST /api/v1/push/subscription", scope="push")
 def subscribe(call: Call) -> WebPushSubscription:
     call.require_user()
-    device = call.params.part("subscription")
+    device = call.params.nested("subscription")
     response = notifications.subscribe(
         endpoint=device.required("endpoint"),
-        p256dh=device.part("keys").required("p256dh"),
-        auth=device.part("keys").required("auth"),
+        p256dh=device.nested("keys").required("p256dh"),
+        auth=device.nested("keys").required("auth"),
         is_standard=bool(device.flag("standard")),
         kinds=_read_kinds(call),
         policy=_read_policy(call),
         site=call.site,
         app_token=call.token,
     )
-    return _show(response)
+    return _serialize_subscription(response)
 
 
 @endpoint("GET /api/v1/push/subscription", scope="push")
 def get(call: Call) -> WebPushSubscription:
-    return _show(notifications.get_subscription())
+    return _serialize_subscription(notifications.get_subscription())
 
 
 @endpoint("PUT /api/v1/push/subscription", scope="push")
 def change(call: Call) -> WebPushSubscription:
     """As on Mastodon, an alert that the request does not name is turned off."""
     call.require_user()
-    return _show(notifications.change_subscription(_read_kinds(call), _read_policy(call)))
+    return _serialize_subscription(
+        notifications.change_subscription(_read_kinds(call), _read_policy(call))
+    )
 
 
 @endpoint("DELETE /api/v1/push/subscription", scope="push")
@@ -58,17 +60,17 @@ def unsubscribe(call: Call) -> None:
 
 
 def _read_kinds(call: Call) -> list[str]:
-    alerts = call.params.part("data").part("alerts")
+    alerts = call.params.nested("data").nested("alerts")
     return [kind for kind, type in _TYPES.items() if alerts.flag(type)]
 
 
 def _read_policy(call: Call) -> PushPolicy:
     """Some apps send the policy within `data`, and others beside it."""
-    nested_policy = call.params.part("data").option("policy", _POLICIES)
+    nested_policy = call.params.nested("data").option("policy", _POLICIES)
     return nested_policy or call.params.option("policy", _POLICIES) or "all"
 
 
-def _show(response: Json) -> WebPushSubscription:
+def _serialize_subscription(response: Json) -> WebPushSubscription:
     subscription = response["subscription"]
     enabled_types = {_TYPES.get(kind) for kind in subscription["kinds"]}
     return {

@@ -10,11 +10,11 @@ from mastodon_api.entities.accounts import (
     Account,
     MutedAccount,
     Relationship,
-    show_muted_account,
-    show_relationship,
+    serialize_muted_account,
+    serialize_relationship,
 )
 from mastodon_api.names import require_account_id
-from mastodon_api.paging import OTHERS, read_accounts, read_downwards
+from mastodon_api.paging import OTHER_PAGE_SIZES, read_accounts, read_older_page
 from mastodon_api.views.people import look_up_profiles
 
 # A follow ignores `notify`, `reblogs` and `languages`, and its response shows that.
@@ -30,25 +30,27 @@ _ACTIONS: dict[str, tuple[Callable[[str], Json], str]] = {
 }
 
 
-def act(write: Callable[[str], Json], call: Call, id: str) -> Relationship:
-    return show_relationship(write(require_account_id(id))["user"])
+def change_relation(write: Callable[[str], Json], call: Call, id: str) -> Relationship:
+    return serialize_relationship(write(require_account_id(id))["user"])
 
 
 for _path, (_write, _scope) in _ACTIONS.items():
-    endpoint(f"POST /api/v1/{_path}", scope=_scope)(partial(act, _write))
+    endpoint(f"POST /api/v1/{_path}", scope=_scope)(partial(change_relation, _write))
 
 
 @endpoint("POST /api/v1/accounts/<id:id>/mute", scope="write:mutes")
 def mute(call: Call, id: str) -> Relationship:
     duration, notifications = call.params.number("duration"), call.params.flag("notifications")
-    return act(
+    return change_relation(
         partial(accounts.mute, duration=duration or None, notifications=notifications), call, id
     )
 
 
 @endpoint("POST /api/v1/accounts/<id:id>/note", scope="write:accounts")
 def write_note(call: Call, id: str) -> Relationship:
-    return act(partial(accounts.write_note, note=call.params.text("comment") or ""), call, id)
+    return change_relation(
+        partial(accounts.write_note, note=call.params.text("comment") or ""), call, id
+    )
 
 
 @endpoint("POST /api/v1/accounts/<id:id>/unpin", scope="write:accounts")
@@ -56,13 +58,13 @@ def write_note(call: Call, id: str) -> Relationship:
 def unendorse(call: Call, id: str) -> Relationship:
     """Profiles feature no other accounts, so there is nothing to undo."""
     call.require_user()
-    return act(accounts.get_user, call, id)
+    return change_relation(accounts.get_user, call, id)
 
 
 @endpoint("GET /api/v1/accounts/relationships", scope="read:follows")
 def get_relationships(call: Call) -> list[Relationship]:
     call.require_user()
-    return list(map(show_relationship, look_up_profiles(call, "id")))
+    return list(map(serialize_relationship, look_up_profiles(call, "id")))
 
 
 @endpoint("GET /api/v1/follow_requests", scope="read:follows")
@@ -77,5 +79,5 @@ def list_blocks(call: Call) -> list[Account]:
 
 @endpoint("GET /api/v1/mutes", scope="read:mutes")
 def list_mutes(call: Call) -> list[MutedAccount]:
-    users = read_downwards(call, accounts.list_mutes, "users", OTHERS)
-    return [show_muted_account(user, call.site) for user in users]
+    users = read_older_page(call, accounts.list_mutes, "users", OTHER_PAGE_SIZES)
+    return [serialize_muted_account(user, call.site) for user in users]

@@ -5,7 +5,7 @@ from typing import TypedDict
 from accounts import operations as accounts
 from common.errors import no_such
 from mastodon_api.endpoints import Call, endpoint
-from mastodon_api.entities.accounts import Account, Empty, show_account
+from mastodon_api.entities.accounts import Account, EmptyList, serialize_account
 from mastodon_api.ids import status_id
 from mastodon_api.names import require_account_id
 from moderation import operations as moderation
@@ -22,7 +22,7 @@ class Report(TypedDict):
     forwarded: bool
     created_at: str
     status_ids: list[str]
-    rule_ids: Empty
+    rule_ids: EmptyList
     target_account: Account
 
 
@@ -59,5 +59,5 @@ def report(call: Call) -> Report:
         "created_at": stored_report["created_at"],
         "status_ids": list(map(status_id, tweet_ids)),
         "rule_ids": [],
-        "target_account": show_account(users[0], call.site),
+        "target_account": serialize_account(users[0], call.site),
     }

@@ -13,14 +13,14 @@ from grpc_services.words import narrowest
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import VISIBILITIES, Visibility
-from mastodon_api.entities.media import MediaAttachment, show_attachment
-from mastodon_api.entities.statuses import is_sensitive, show_warning
+from mastodon_api.entities.media import MediaAttachment, serialize_attachment
+from mastodon_api.entities.statuses import is_sensitive, spoiler_text_of
 from mastodon_api.ids import status_id
-from mastodon_api.paging import STATUSES, read_downwards
+from mastodon_api.paging import STATUS_PAGE_SIZES, read_older_page
 from mastodon_api.params import Params
 from tweets import operations as tweets
 
-_USUAL_POLL_SECONDS = 24 * 3600
+_DEFAULT_POLL_SECONDS = 24 * 3600
 
 
 class PollParams(TypedDict):
@@ -54,19 +54,21 @@ class ScheduledStatus(TypedDict):
 @endpoint("GET /api/v1/scheduled_statuses", scope="read:statuses")
 def list_scheduled(call: Call) -> list[ScheduledStatus]:
     """Returns the scheduled statuses, soonest first."""
-    drafts = read_downwards(call, tweets.list_scheduled, "scheduled", STATUSES, simple="true")
-    return [show_scheduled(draft, call.site) for draft in drafts]
+    drafts = read_older_page(
+        call, tweets.list_scheduled, "scheduled", STATUS_PAGE_SIZES, simple="true"
+    )
+    return [serialize_scheduled(draft, call.site) for draft in drafts]
 
 
 @endpoint("GET /api/v1/scheduled_statuses/<id:id>", scope="read:statuses")
 def get(call: Call, id: str) -> ScheduledStatus:
-    return show_scheduled(_get_draft(id), call.site)
+    return serialize_scheduled(_get_draft(id), call.site)
 
 
 @endpoint("PUT /api/v1/scheduled_statuses/<id:id>", scope="write:statuses")
-def move(call: Call, id: str) -> ScheduledStatus:
+def reschedule(call: Call, id: str) -> ScheduledStatus:
     _get_draft(id)
-    return show_scheduled(
+    return serialize_scheduled(
         tweets.change_draft(id, scheduled_at=read_time(call.params))["draft"], call.site
     )
 
@@ -85,7 +87,7 @@ def read_time(params: Params) -> str:
         raise Invalid("Record invalid") from None  # Mastodon's words, which clients compare
 
 
-def show_scheduled(draft: Json, site: str) -> ScheduledStatus:
+def serialize_scheduled(draft: Json, site: str) -> ScheduledStatus:
     [post] = draft["parts"]
     warning_fields = {
         "sensitive": False,
@@ -99,23 +101,23 @@ def show_scheduled(draft: Json, site: str) -> ScheduledStatus:
             "text": post.get("content", ""),
             "visibility": VISIBILITIES[narrowest(draft["visibility"], draft["widest_visibility"])],
             "sensitive": is_sensitive(warning_fields),
-            "spoiler_text": show_warning(warning_fields),
+            "spoiler_text": spoiler_text_of(warning_fields),
             "language": post.get("language") or None,
             "media_ids": post.get("media_ids", []),
-            "poll": _show_poll(post["poll"]) if "poll" in post else None,
+            "poll": _serialize_poll(post["poll"]) if "poll" in post else None,
             "in_reply_to_id": draft["reply_to"] and status_id(draft["reply_to"]),
             "quoted_status_id": post.get("quote_of") and status_id(post["quote_of"]),
             "scheduled_at": None,
             "idempotency": None,
         },
-        "media_attachments": [show_attachment(media, site) for media in draft["media"]],
+        "media_attachments": [serialize_attachment(media, site) for media in draft["media"]],
     }
 
 
-def _show_poll(poll: Json) -> PollParams:
+def _serialize_poll(poll: Json) -> PollParams:
     return {
         "options": poll["options"],
-        "expires_in": poll.get("expires_in", _USUAL_POLL_SECONDS),
+        "expires_in": poll.get("expires_in", _DEFAULT_POLL_SECONDS),
         "multiple": poll.get("multiple", False),
         "hide_totals": poll.get("hide_totals", False),
     }

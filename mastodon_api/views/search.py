@@ -14,19 +14,19 @@ from common.text.tweet_urls import parse_profile_url, parse_tweet_url
 from grpc_services.words import PUBLIC, UNLISTED
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
-from mastodon_api.entities.accounts import Account, show_account
+from mastodon_api.entities.accounts import Account, serialize_account
 from mastodon_api.entities.statuses import Status
 from mastodon_api.names import find_username, is_own_url, require_account_id
-from mastodon_api.paging import OTHERS, STATUSES, Limits, read_limit
-from mastodon_api.showing import get_tweet, show_statuses
-from mastodon_api.views.tags import Tag, show_tags
+from mastodon_api.paging import OTHER_PAGE_SIZES, STATUS_PAGE_SIZES, PageSizes, read_limit
+from mastodon_api.showing import get_tweet, serialize_tweets
+from mastodon_api.views.tags import Tag, serialize_tags
 from search import operations as search
 from tweets import operations as tweets
 
 _TYPES = {name: name for name in ("accounts", "hashtags", "statuses")}
-_URL = re.compile(r"https?://\S+", re.IGNORECASE)
-_HANDLE = re.compile(r"@?[^@\s]+@\S+")
-_LONGEST_NAME, _LONGEST_TAG = 50, 100
+_URL_PATTERN = re.compile(r"https?://\S+", re.IGNORECASE)
+_HANDLE_PATTERN = re.compile(r"@?[^@\s]+@\S+")
+_MAX_NAME_LENGTH, _MAX_TAG_LENGTH = 50, 100
 
 
 class Results(TypedDict):
@@ -44,39 +44,39 @@ def find(call: Call) -> Results:
     )
     results: Results = {"accounts": [], "hashtags": [], "statuses": []}
     if type in (None, "accounts"):
-        results["accounts"] = _find_accounts(call, text, STATUSES)
-    if type in (None, "hashtags") and call.viewer_id and 0 < len(text) <= _LONGEST_TAG:
+        results["accounts"] = _find_accounts(call, text, STATUS_PAGE_SIZES)
+    if type in (None, "hashtags") and call.viewer_id and 0 < len(text) <= _MAX_TAG_LENGTH:
         names = tweets.search_tags(text, limit=MAX_LIMIT)["names"]
-        results["hashtags"] = show_tags(
-            call, sorted(names, key=str.lower)[_read_window(call, STATUSES)]
+        results["hashtags"] = serialize_tags(
+            call, sorted(names, key=str.lower)[_read_window(call, STATUS_PAGE_SIZES)]
         )
     if type in (None, "statuses") and text:
-        results["statuses"] = show_statuses(call, _find_tweets(call, text))
+        results["statuses"] = serialize_tweets(call, _find_tweets(call, text))
     return results
 
 
 @endpoint("GET /api/v1/accounts/search", scope="read:accounts")
 def find_accounts(call: Call) -> list[Account]:
     call.require_user()
-    return _find_accounts(call, call.params.required("q").strip(), OTHERS)
+    return _find_accounts(call, call.params.required("q").strip(), OTHER_PAGE_SIZES)
 
 
-def _read_window(call: Call, limits: Limits) -> slice:
+def _read_window(call: Call, limits: PageSizes) -> slice:
     offset = call.params.number("offset") or 0
     return slice(offset, offset + read_limit(call, limits))
 
 
-def _find_accounts(call: Call, text: str, limits: Limits) -> list[Account]:
+def _find_accounts(call: Call, text: str, limits: PageSizes) -> list[Account]:
     if (profile := parse_profile_url(text)) and is_own_host(profile.host, call.site):
         text = f"@{profile.username}"
-    elif _URL.fullmatch(text):
+    elif _URL_PATTERN.fullmatch(text):
         text = text.split("/", 3)[-1].rstrip("/") if is_own_url(text, call.site) else ""
         text = (
             f"@{name}" if text.startswith("@") and (name := find_username(text, call.site)) else ""
         )
     name, window = find_username(text, call.site), _read_window(call, limits)
-    words = name or ("" if _HANDLE.fullmatch(text) else text)
-    if not 0 < len(words) <= _LONGEST_NAME:
+    words = name or ("" if _HANDLE_PATTERN.fullmatch(text) else text)
+    if not 0 < len(words) <= _MAX_NAME_LENGTH:
         return []
 
     following = "true" if call.params.flag("following") else "false"
@@ -91,12 +91,12 @@ def _find_accounts(call: Call, text: str, limits: Limits) -> list[Account]:
         with suppress(NotFound):  # apps find a blocked user this way, to unblock them
             users.insert(0, accounts.get_user(name)["user"])
     users.sort(key=lambda user: user["username"].lower() != words.lower())
-    return [show_account(user, call.site) for user in users[window]]
+    return [serialize_account(user, call.site) for user in users[window]]
 
 
 def _find_tweets(call: Call, text: str) -> list[Json]:
     """Without `read:statuses`, a token finds only the tweets that anybody can find."""
-    if _URL.fullmatch(text):
+    if _URL_PATTERN.fullmatch(text):
         matches, open_visibilities = _find_by_url(call, text), {PUBLIC, UNLISTED}
     else:
         matches, open_visibilities = _find_by_words(call, text) if call.viewer_id else [], {PUBLIC}
@@ -106,7 +106,7 @@ def _find_tweets(call: Call, text: str) -> list[Json]:
 
 
 def _find_by_url(call: Call, text: str) -> list[Json]:
-    window = _read_window(call, STATUSES)
+    window = _read_window(call, STATUS_PAGE_SIZES)
     url = parse_tweet_url(text) if is_own_url(text, call.site) else None
     for id in possible_tweet_ids(url.tweet_id) if url else ():
         with suppress(NotFound):
@@ -115,7 +115,7 @@ def _find_by_url(call: Call, text: str) -> list[Json]:
 
 
 def _find_by_words(call: Call, text: str) -> list[Json]:
-    window = _read_window(call, STATUSES)
+    window = _read_window(call, STATUS_PAGE_SIZES)
     if author_id := call.params.id("account_id"):
         text = (
             f"from:{accounts.get_user(require_account_id(author_id))['user']['username']} ({text})"

@@ -6,12 +6,12 @@ from common.http.pagination import MAX_LIMIT
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities import html
-from mastodon_api.entities.accounts import Account, Empty
-from mastodon_api.entities.media import MediaAttachment, show_attachment
-from mastodon_api.entities.statuses import Status, is_sensitive, show_warning
+from mastodon_api.entities.accounts import Account, EmptyList
+from mastodon_api.entities.media import MediaAttachment, serialize_attachment
+from mastodon_api.entities.statuses import Status, is_sensitive, spoiler_text_of
 from mastodon_api.ids import status_id
 from mastodon_api.paging import read_accounts
-from mastodon_api.showing import get_tweet, show_one, show_statuses
+from mastodon_api.showing import get_tweet, serialize_tweet, serialize_tweets
 from tweets import operations as tweets
 
 
@@ -37,19 +37,19 @@ class StatusEdit(TypedDict):
     created_at: str
     account: Account
     media_attachments: list[MediaAttachment]
-    emojis: Empty
+    emojis: EmptyList
     poll: EditedPoll | None
 
 
 @endpoint("GET /api/v1/statuses/<status:id>", scope="read:statuses")
 def get(call: Call, id: str) -> Status:
-    return show_one(call, get_tweet(id))
+    return serialize_tweet(call, get_tweet(id))
 
 
 @endpoint("GET /api/v1/statuses", scope="read:statuses")
 def get_several(call: Call) -> list[Status]:
     ids = ",".join(id for id in call.params.status_ids("id") if id != "0")
-    return show_statuses(call, tweets.look_up_tweets(ids)["tweets"]) if ids else []
+    return serialize_tweets(call, tweets.look_up_tweets(ids)["tweets"]) if ids else []
 
 
 @endpoint("GET /api/v1/statuses/<status:id>/source", scope="read:statuses")
@@ -59,7 +59,7 @@ def get_source(call: Call, id: str) -> StatusSource:
     return {
         "id": status_id(tweet["id"]),
         "text": tweet["content"],
-        "spoiler_text": show_warning(tweet),
+        "spoiler_text": spoiler_text_of(tweet),
     }
 
 
@@ -67,7 +67,7 @@ def get_source(call: Call, id: str) -> StatusSource:
 def get_context(call: Call, id: str) -> Context:
     thread = tweets.get_context(id)
     statuses, num_ancestors = (
-        show_statuses(call, thread["ancestors"] + thread["descendants"]),
+        serialize_tweets(call, thread["ancestors"] + thread["descendants"]),
         len(thread["ancestors"]),
     )
     return {"ancestors": statuses[:num_ancestors], "descendants": statuses[num_ancestors:]}
@@ -77,10 +77,10 @@ def get_context(call: Call, id: str) -> Context:
 def get_history(call: Call, id: str) -> list[StatusEdit]:
     """Returns the newest 100 versions, the oldest first."""
     tweet = get_tweet(id)
-    status = show_one(call, tweet)
+    status = serialize_tweet(call, tweet)
     versions = tweets.get_history(id, limit=MAX_LIMIT)["versions"]
     return [
-        _show_version(version, status["reblog"] or status, tweet["media"], call.site)
+        _serialize_version(version, status["reblog"] or status, tweet["media"], call.site)
         for version in reversed(versions)
     ]
 
@@ -95,18 +95,18 @@ def list_likers(call: Call, id: str) -> list[Account]:
     return read_accounts(call, tweets.list_likes, tweet_id=id)
 
 
-def _show_version(
+def _serialize_version(
     version: Json, status: Status, current_media: list[Json], site: str
 ) -> StatusEdit:
     version.setdefault("media", current_media)  # servers of format 4 send none
     options = [{"title": title} for title in version["poll_options"]]
     return {
-        "content": html.show_content(version["content"], version["entities"], site),
-        "spoiler_text": show_warning(version),
+        "content": html.render_content(version["content"], version["entities"], site),
+        "spoiler_text": spoiler_text_of(version),
         "sensitive": is_sensitive(version),
         "created_at": version["written_at"],
         "account": status["account"],
-        "media_attachments": [show_attachment(media, site) for media in version["media"]],
+        "media_attachments": [serialize_attachment(media, site) for media in version["media"]],
         "emojis": [],
         "poll": {"options": options} if options else None,
     }

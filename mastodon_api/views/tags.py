@@ -17,12 +17,12 @@ from hydration.shapes import Json
 from mastodon_api.endpoints import ANY_SCOPE, Call, endpoint
 from mastodon_api.entities.html import tag_url
 from mastodon_api.names import require_account_id
-from mastodon_api.paging import Limits, read_limit
+from mastodon_api.paging import PageSizes, read_limit
 from tweets import operations as tweets
 
 T = TypeVar("T")
 
-_DAY = 24 * 3600
+_SECONDS_PER_DAY = 24 * 3600
 
 
 class TagHistory(TypedDict):
@@ -51,13 +51,13 @@ class FeaturedTag(TypedDict):
 @endpoint("GET /api/v1/tags/<str:name>", scope=ANY_SCOPE)
 def get(call: Call, name: str) -> Tag:
     require_hashtag(name)
-    return _show_to_any_token(call, [name])[0]
+    return _serialize_within_scope(call, [name])[0]
 
 
 def change(write: Callable[[str], Json], call: Call, name: str) -> Tag:
     write(name)
     require_hashtag(name)
-    return show_tags(call, [name])[0]
+    return serialize_tags(call, [name])[0]
 
 
 for _name, _write, _scope in (
@@ -72,7 +72,7 @@ for _name, _write, _scope in (
 @endpoint("GET /api/v1/followed_tags", scope="read:follows")
 def list_followed(call: Call) -> list[Tag]:
     """A user follows at most 100 hashtags, so one page has all."""
-    return show_tags(call, [tag["name"] for tag in accounts.list_tags()["tags"]])
+    return serialize_tags(call, [tag["name"] for tag in accounts.list_tags()["tags"]])
 
 
 @endpoint("GET /api/v1/trends", scope=ANY_SCOPE)
@@ -80,10 +80,10 @@ def list_followed(call: Call) -> list[Tag]:
 def list_trends(call: Call) -> list[Tag]:
     """Trends count authors, so that number also stands for the uses."""
     trends = tweets.list_trends()["trends"][call.params.number("offset") or 0 :]
-    trends = trends[: read_limit(call, Limits(10, 20))]
+    trends = trends[: read_limit(call, PageSizes(10, 20))]
     tags, today = (
-        _show_to_any_token(call, [trend["name"] for trend in trends]),
-        int(time.time()) // _DAY * _DAY,
+        _serialize_within_scope(call, [trend["name"] for trend in trends]),
+        int(time.time()) // _SECONDS_PER_DAY * _SECONDS_PER_DAY,
     )
     for tag, trend in zip(tags, trends, strict=True):
         number = str(trend["num_authors"])
@@ -118,7 +118,7 @@ def suggest_featured(call: Call) -> list[Tag]:
     recent_tweets = tweets.list_public_of_user(call.require_user(), limit=MAX_LIMIT)["tweets"]
     names = [hashtag["tag"] for tweet in recent_tweets for hashtag in tweet["entities"]["hashtags"]]
     spellings, uses = {fold(name): name for name in names}, Counter(map(fold, names))
-    tags = show_tags(call, [spellings[tag] for tag, _ in uses.most_common()])
+    tags = serialize_tags(call, [spellings[tag] for tag, _ in uses.most_common()])
     return [tag for tag in tags if not tag["featuring"]][:MAX_FEATURED_TAGS]
 
 
@@ -134,7 +134,7 @@ def unfeature(call: Call, id: str) -> None:
     accounts.unfeature_tag(_find(tags, lambda tag: tag["id"] == id)["name"])
 
 
-def show_tags(call: Call, names: Collection[str]) -> list[Tag]:
+def serialize_tags(call: Call, names: Collection[str]) -> list[Tag]:
     tags = [
         Tag(id=fold(name), name=name, url=tag_url(name, call.site), history=[]) for name in names
     ]
@@ -146,9 +146,9 @@ def show_tags(call: Call, names: Collection[str]) -> list[Tag]:
     return tags
 
 
-def _show_to_any_token(call: Call, names: Collection[str]) -> list[Tag]:
+def _serialize_within_scope(call: Call, names: Collection[str]) -> list[Tag]:
     """Leaves out `following` unless the token may read follows."""
-    tags = show_tags(call, names)
+    tags = serialize_tags(call, names)
     if call.session and not covers(call.session.scopes, "read:follows"):
         for tag in tags:
             tag.pop("following", None)

@@ -7,7 +7,7 @@ from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.statuses import Status
 from mastodon_api.names import require_account_id
 from mastodon_api.paging import read_statuses
-from mastodon_api.showing import show_statuses
+from mastodon_api.showing import serialize_tweets
 from tweets import operations as tweets
 
 
@@ -17,7 +17,7 @@ def home(call: Call) -> list[Status]:
 
 
 @endpoint("GET /api/v1/timelines/list/<id:id>", scope="read:lists")
-def of_list(call: Call, id: str) -> list[Status]:
+def list_timeline(call: Call, id: str) -> list[Status]:
     return read_statuses(call, feed.read_list_feed, list_id=id)
 
 
@@ -25,11 +25,11 @@ def of_list(call: Call, id: str) -> list[Status]:
 def public(call: Call) -> list[Status]:
     if call.params.flag("remote"):
         return []
-    return read_statuses(call, tweets.list_public, only=_read_only(call), threads="true")
+    return read_statuses(call, tweets.list_public, only=_read_media_filter(call), threads="true")
 
 
 @endpoint("GET /api/v1/timelines/tag/<str:name>", scope="read:statuses")
-def of_hashtag(call: Call, name: str) -> list[Status]:
+def hashtag_timeline(call: Call, name: str) -> list[Status]:
     if call.params.flag("remote"):
         return []
     tag_filters = {
@@ -37,20 +37,20 @@ def of_hashtag(call: Call, name: str) -> list[Status]:
     }
     try:
         return read_statuses(
-            call, tweets.list_of_hashtag, tag=name, only=_read_only(call), **tag_filters
+            call, tweets.list_of_hashtag, tag=name, only=_read_media_filter(call), **tag_filters
         )
     except NotFound:  # no tweet can have this hashtag
         return []
 
 
 @endpoint("GET /api/v1/accounts/<id:id>/statuses", scope="read:statuses")
-def of_account(call: Call, id: str) -> list[Status]:
+def account_timeline(call: Call, id: str) -> list[Status]:
     params, name = call.params, require_account_id(id)
     if params.flag("pinned"):
         pinned = tweets.list_of_user(name, limit=1)["pinned"]
         if params.flag("exclude_direct"):
             pinned = [tweet for tweet in pinned if tweet["visibility"] != MENTIONED]
-        return [] if params.text("max_id") else show_statuses(call, pinned)
+        return [] if params.text("max_id") else serialize_tweets(call, pinned)
     exclusions = {
         "replies": params.flag("exclude_replies"),
         "reposts": params.flag("exclude_reblogs"),
@@ -60,7 +60,7 @@ def of_account(call: Call, id: str) -> list[Status]:
         call,
         tweets.list_of_user,
         name=name,
-        only=_read_only(call),
+        only=_read_media_filter(call),
         without=",".join(filter(exclusions.get, exclusions)) or None,
         all_of=params.text("tagged"),
     )
@@ -81,5 +81,5 @@ def favourites(call: Call) -> list[Status]:
     return read_statuses(call, tweets.list_liked)
 
 
-def _read_only(call: Call) -> str | None:
+def _read_media_filter(call: Call) -> str | None:
     return "media" if call.params.flag("only_media") else None

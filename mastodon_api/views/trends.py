@@ -9,9 +9,9 @@ from common.http.throttling import client_address
 from grpc_services.people import acting
 from mastodon_api.endpoints import Call, endpoint, find_token
 from mastodon_api.entities.statuses import Status
-from mastodon_api.paging import STATUSES, read_limit
+from mastodon_api.paging import STATUS_PAGE_SIZES, read_limit
 from mastodon_api.sessions import AppSession, open_session
-from mastodon_api.showing import show_statuses
+from mastodon_api.showing import serialize_tweets
 from tweets import operations as tweets
 
 
@@ -35,10 +35,10 @@ def _find_reader(call: Call, address: str) -> AppSession | None:
 
 def _read(call: Call) -> list[Status]:
     """`offset` counts the statuses that the viewer is shown, so it is not a cursor."""
-    offset, limit = call.params.number("offset") or 0, read_limit(call, STATUSES)
+    offset, limit = call.params.number("offset") or 0, read_limit(call, STATUS_PAGE_SIZES)
     end = offset + limit
     page = tweets.list_trending_tweets(limit=min(end, MAX_LIMIT))
     if page["next"]:
         url = f"{call.site}{call.request.path}?limit={limit}&offset={end}"
         call.headers["Link"] = f'<{url}>; rel="next"'
-    return show_statuses(call, page["tweets"][offset:])
+    return serialize_tweets(call, page["tweets"][offset:])

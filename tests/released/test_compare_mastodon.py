@@ -29,8 +29,8 @@ def order(call: Call) -> Cup:
     params = call.params
     params.required("drink")
     params.option("size", SIZES)
-    _read_extras(params.part("extras"))
-    for guest in params.parts("guests"):
+    _read_extras(params.nested("extras"))
+    for guest in params.nested_list("guests"):
         guest.id("id")
 
 

@@ -36,7 +36,7 @@ def test_a_list_has_many_spellings(form: str) -> None:
     "form", ["k[][word]=x&k[][whole]=1&k[][word]=y", "k[0][word]=x&k[0][whole]=On&k[1][word]=y"]
 )
 def test_a_repeated_name_begins_the_next_object(form: str) -> None:
-    assert [(part.text("word"), part.flag("whole")) for part in read(form).parts("k")] == [
+    assert [(part.text("word"), part.flag("whole")) for part in read(form).nested_list("k")] == [
         ("x", True),
         ("y", None),
     ]
