@@ -18,7 +18,7 @@ from grpc_services.clients import enforcement, moderation
 from grpc_services.clients.tweets import MENTIONED
 from grpc_services.staff_content import ContentAdmin
 from media import names, permissions, views
-from media.models import LINK, Media, State, held_by
+from media.models import LINK_PURPOSE, Media, State, held_by
 from media.services import bans
 
 
@@ -65,7 +65,9 @@ class MediaAdmin(ContentAdmin):
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Media]:
         """Leaves out the images of link previews, which staff remove in the list of tweets."""
-        return Media.objects.exclude(state=State.REMOVED).exclude(purpose=LINK).order_by("-id")
+        return (
+            Media.objects.exclude(state=State.REMOVED).exclude(purpose=LINK_PURPOSE).order_by("-id")
+        )
 
     def get_search_results(
         self, request: HttpRequest, queryset: QuerySet[Media], search_term: str
@@ -74,9 +76,9 @@ class MediaAdmin(ContentAdmin):
         if not term:
             return queryset, False
         if term.startswith("@"):
-            return _of_user(queryset, self._find_user_id(request, term[1:]) or 0), False
+            return _filter_by_user(queryset, self._find_user_id(request, term[1:]) or 0), False
         id = names.find_id(term.rpartition("/")[2]) or 0
-        if (user_uploads := _of_user(queryset, id)).first():
+        if (user_uploads := _filter_by_user(queryset, id)).first():
             return user_uploads, False
         return queryset.filter(Q(id=id) | held_by([id])), False
 
@@ -145,5 +147,5 @@ def _may_be_private(media: Media) -> bool:
     return media.purpose == "tweet" and media.visibility in ("", MENTIONED)
 
 
-def _of_user(rows: QuerySet[Media], user_id: int) -> QuerySet[Media]:
+def _filter_by_user(rows: QuerySet[Media], user_id: int) -> QuerySet[Media]:
     return by_index(rows, "user_id", user_id, ("-user_id", "-id"))

@@ -17,12 +17,12 @@ from django.utils import timezone
 from common.uploads import find_in_process, storage_access
 
 FOLDER = "files"
-_SUBFOLDERS = 1021  # keeps each listing short
+_SUBFOLDER_COUNT = 1021  # keeps each listing short
 _WORK_PREFIX = "microblog-media-"
 
 
 def new_key(media_id: int, suffix: str) -> str:
-    return f"{FOLDER}/{media_id % _SUBFOLDERS}/{media_id}-{secrets.token_hex(8)}{suffix}"
+    return f"{FOLDER}/{media_id % _SUBFOLDER_COUNT}/{media_id}-{secrets.token_hex(8)}{suffix}"
 
 
 def save(key: str, content: IO[bytes]) -> str:

@@ -29,7 +29,7 @@ def release_from_tweets(batch: Sequence[events.TweetDeleted]) -> None:
             changes.remove(Media.objects.filter(is_free, id__in=event.discarded_media_ids))
     url_rotation.release_deleted(tweet_ids)
     if authors := {event.id: event.user_id for event in batch if event.media_ids is None}:
-        url_rotation.release_from_tweets(authors, moderated=moderated_ids)
+        url_rotation.release_from_tweets(authors, moderated_ids=moderated_ids)
 
 
 def _find_uploads(batch: Sequence[events.TweetDeleted]) -> dict[int, int]:
@@ -47,7 +47,7 @@ def refresh_links(batch: Sequence[events.LinkChanged]) -> None:
     links.refresh_links({event.tweet_id for event in batch})
 
 
-def follow_edits(batch: Sequence[events.TweetEdited]) -> None:
+def apply_edits(batch: Sequence[events.TweetEdited]) -> None:
     for event in batch:
         if event.changed_media_ids:
             claims.keep_for_history(event.changed_media_ids, tweet_id=event.id)
@@ -58,7 +58,7 @@ def follow_edits(batch: Sequence[events.TweetEdited]) -> None:
 
 
 def rename_after_unfollows(batch: Sequence[events.UserUnfollowed]) -> None:
-    url_rotation.rename_of_authors({event.following_id: () for event in batch})
+    url_rotation.rename_for_authors({event.following_id: () for event in batch})
 
 
 def rename_after_blocks(batch: Sequence[events.UserBlocked]) -> None:
@@ -67,10 +67,10 @@ def rename_after_blocks(batch: Sequence[events.UserBlocked]) -> None:
     for event in batch:
         other_ids_by_user[event.user_id].add(event.blocked_id)
         other_ids_by_user[event.blocked_id].add(event.user_id)
-    url_rotation.rename_of_authors(other_ids_by_user)
+    url_rotation.rename_for_authors(other_ids_by_user)
 
 
-def rename_more(batch: Sequence[events.RenamingSliced]) -> None:
+def rename_next_slices(batch: Sequence[events.RenamingSliced]) -> None:
     for user_id, other_ids, before_id in {(e.user_id, e.other_ids, e.before_id) for e in batch}:
         url_rotation.rename_slice(user_id, other_ids=other_ids, before_id=before_id)
 
@@ -92,7 +92,7 @@ def rename_after_deletions(batch: Sequence[events.FollowsRemoved]) -> None:
     url_rotation.rename_for_followers({id for event in batch for id in event.following_ids})
 
 
-def remove_of_users(batch: Sequence[events.UserDeleted]) -> None:
+def remove_users_media(batch: Sequence[events.UserDeleted]) -> None:
     user_ids = {event.id for event in batch}
     changes.remove(Media.objects.filter(user_id__in=user_ids))
     Ban.objects.filter(user_id__in=user_ids).delete()
@@ -102,7 +102,7 @@ def remove_of_users(batch: Sequence[events.UserDeleted]) -> None:
 
 HANDLERS: dict[str, Handler] = {
     events.TweetDeleted.routing_key: release_from_tweets,
-    events.TweetEdited.routing_key: follow_edits,
+    events.TweetEdited.routing_key: apply_edits,
     events.LinkChanged.routing_key: refresh_links,
     events.UserUnfollowed.routing_key: rename_after_unfollows,
     events.FollowsRemoved.routing_key: rename_after_deletions,
@@ -110,7 +110,7 @@ HANDLERS: dict[str, Handler] = {
     events.UserUpdated.routing_key: release_from_profiles,
     events.UserSuspended.routing_key: apply_suspensions,
     events.UserRestored.routing_key: apply_suspensions,
-    events.UserDeleted.routing_key: remove_of_users,
+    events.UserDeleted.routing_key: remove_users_media,
 }
 
 WORKER = Worker(
@@ -127,5 +127,5 @@ WORKER = Worker(
     ),
 )
 SLICES = Worker(
-    queue="media_slices", handlers={events.RenamingSliced.routing_key: rename_more}, batch=20
+    queue="media_slices", handlers={events.RenamingSliced.routing_key: rename_next_slices}, batch=20
 )

@@ -15,7 +15,7 @@ from grpc_services.words import FOLLOWERS, MENTIONED
 RESTRICTED = Q(visibility__in=(FOLLOWERS, MENTIONED))
 
 # The purpose and the owner of a link preview's image. It counts for nobody's quota.
-LINK, NOBODY = "link", 0
+LINK_PURPOSE, NO_OWNER = "link", 0
 
 
 def held_by(holder_ids: Collection[int]) -> Q:

@@ -57,7 +57,7 @@ def upload(
     media = uploading.upload(
         file, user_id=caller.viewer_id, alt=alt, purpose=purpose, crop=crop, key=idempotency_key
     )
-    return _show(media)
+    return _serialize_upload(media)
 
 
 @operation(
@@ -68,7 +68,9 @@ def get_media(caller: SignedIn, media_id: str) -> Json:
 
     Its `state` tells whether it can be posted.
     """
-    return _show(selectors.get_own(require_id(media_id, "upload"), user_id=caller.viewer_id))
+    return _serialize_upload(
+        selectors.get_own(require_id(media_id, "upload"), user_id=caller.viewer_id)
+    )
 
 
 @operation(
@@ -87,7 +89,9 @@ def update_media(
     A tweet that has the upload shows the change a moment later.
     """
     id = require_id(media_id, "upload")
-    return _show(changes.describe(media_id=id, user_id=caller.viewer_id, alt=alt, focus=focus))
+    return _serialize_upload(
+        changes.describe(media_id=id, user_id=caller.viewer_id, alt=alt, focus=focus)
+    )
 
 
 @operation("GET", internal=True, scope="read", query=shapes.MediaIdQuery, is_counted=False)
@@ -123,7 +127,7 @@ def preview_link(caller: SignedIn, content: str) -> Json:
     return {"state": "waiting" if preview else "none", "link_preview": None}
 
 
-def _show(media: Media) -> Json:
+def _serialize_upload(media: Media) -> Json:
     attachment = selectors.attachment_of(media).serialize()
     if media.state != State.READY:
         attachment |= {"url": None, "preview_url": None}

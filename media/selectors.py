@@ -71,17 +71,17 @@ def attachment_of(media: Media) -> Attachment:
     )
 
 
-def show_previews(uses: Collection[LinkUse]) -> dict[int, LinkPreview]:
+def build_previews(uses: Collection[LinkUse]) -> dict[int, LinkPreview]:
     """Returns each tweet's copy of its preview, by tweet id. Load the uses with their previews."""
     ready_uses = [use for use in uses if use.preview.title]
     ids = [id for use in ready_uses if (id := use.preview.picture_id)]
     images = {image.id: image for image in get_attachments(ids)} if ids else {}
     return {
-        use.id: show_preview(use, images.get(use.preview.picture_id or 0)) for use in ready_uses
+        use.id: build_preview(use, images.get(use.preview.picture_id or 0)) for use in ready_uses
     }
 
 
-def show_preview(use: LinkUse, image: Attachment | None) -> LinkPreview:
+def build_preview(use: LinkUse, image: Attachment | None) -> LinkPreview:
     row = use.preview
     posted_url, mark, fragment = use.url.partition("#")
     preview = LinkPreview(
@@ -102,7 +102,7 @@ def show_preview(use: LinkUse, image: Attachment | None) -> LinkPreview:
     )
 
 
-def _show_own(media: Media) -> Row:
+def _serialize_for_export(media: Media) -> Row:
     """Adds `key`, by which the export reads the file. The export keeps it out of the archive."""
     return {"key": media.file_key, **serialize_attachment(attachment_of(media))}
 
@@ -111,7 +111,7 @@ def _select_own(user_id: int) -> QuerySet[Media]:
     return by_index(Media.objects.filter(state=State.READY), "user_id", user_id, ("user_id", "id"))
 
 
-OWN_DATA = {"media": Source(_select_own, per_row(_show_own))}
+OWN_DATA = {"media": Source(_select_own, per_row(_serialize_for_export))}
 
 
 def find_uses(rows: Collection[Media]) -> dict[int, Use]:

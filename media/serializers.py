@@ -9,7 +9,7 @@ from common.http.multipart import FileField
 from common.http.serializers import OptionField, StrictSerializer, TextField
 from common.text.length import MAX_CHARACTERS
 from hydration.shapes import AttachmentSerializer, LinkPreviewSerializer
-from media.services.claims import FIELDS
+from media.services.claims import FIELD_BY_PURPOSE
 
 
 class CoordinateField(serializers.FloatField):
@@ -45,7 +45,7 @@ class _Described(StrictSerializer):
 
 class UploadBody(_Described):
     file = FileField(help_text="its content decides its type")
-    purpose = OptionField(list(FIELDS), required=False, help_text="tweet by default")
+    purpose = OptionField(list(FIELD_BY_PURPOSE), required=False, help_text="tweet by default")
     crop = TextField(
         required=False,
         allow_blank=True,

@@ -29,7 +29,7 @@ class MediaServicer(Base):
         rows = claims.claim(
             [parse_id(text) or 0 for text in request.ids],
             owner_id=parse_id(request.owner_id) or 0,
-            purpose=read_option("purpose", request.purpose, claims.FIELDS),
+            purpose=read_option("purpose", request.purpose, claims.FIELD_BY_PURPOSE),
         )
         return pb.AttachmentsRes(attachments=dump([*map(selectors.attachment_of, rows)]))
 

@@ -17,7 +17,7 @@ from benchmarks.server_pids import POSTGRES
 from benchmarks.testbed import Testbed
 from common.media_limits import MEGABYTE, PREVIEW_SIDE
 from media.models import Media
-from media.processing.images import QUALITY, fitted
+from media.processing.images import QUALITY, fit_size
 
 PHOTO_SIZE = (4032, 3024)
 UPLOAD_MEGABYTES = 200
@@ -44,7 +44,7 @@ def prepare_images(testbed: Testbed) -> Comparison:
         for _ in range(_PHOTOS_PER_ROUND):
             image = ImageOps.exif_transpose(Image.open(io.BytesIO(photo)))
             image.save(folder / "file.jpg", quality=QUALITY)
-            small = image.resize(fitted(image.size, PREVIEW_SIDE), reducing_gap=2)
+            small = image.resize(fit_size(image.size, PREVIEW_SIDE), reducing_gap=2)
             small.save(folder / "preview.jpg", quality=QUALITY)
         return watch.stop(_PHOTOS_PER_ROUND)
 
@@ -96,7 +96,7 @@ def _send_video(connection: Connection, upload: bytes) -> None:
 
 def _photo() -> bytes:
     """Returns a portrait JPEG. Its noise makes it a few megabytes, like a phone's photo."""
-    bands = [Image.effect_noise(fitted(PHOTO_SIZE, 1000), 30) for _ in "RGB"]
+    bands = [Image.effect_noise(fit_size(PHOTO_SIZE, 1000), 30) for _ in "RGB"]
     exif, file = Image.Exif(), io.BytesIO()
     exif[ExifTags.Base.Orientation] = 6
     Image.merge("RGB", bands).resize(PHOTO_SIZE).save(file, "JPEG", quality=85, exif=exif)

@@ -20,7 +20,7 @@ from benchmarks.subscribers import REPLY, Subscribers
 from benchmarks.testbed import Testbed
 from media import handlers as media
 from media.models import LinkPreview
-from media.services.link_fetcher import MOST_RUNNING
+from media.services.link_fetcher import MAX_RUNNING_PER_VALUE
 from messaging.broker import broker
 from messaging.models import OutboxEvent
 from messaging.watches import PUNCTUAL_SECONDS
@@ -43,7 +43,7 @@ def prepare_quiet(testbed: Testbed) -> Comparison:
 def prepare_hanging(testbed: Testbed) -> Comparison:
     """The endpoints that hang have the same host as the endpoint that responds."""
     # The fetcher limits the requests to one port.
-    server = testbed.enter(push_server.serving(NUM_HANGING // MOST_RUNNING["origin"]))
+    server = testbed.enter(push_server.serving(NUM_HANGING // MAX_RUNNING_PER_VALUE["origin"]))
     endpoints = [f"{server.urls[0]}{HANGING_PATH}{number}" for number in range(NUM_HANGING)]
     subscribers = Subscribers.make("hanging", endpoints)
     testbed.defer(subscribers.unsubscribe)

@@ -15,11 +15,11 @@ from . import endings
 from .colours import in_srgb
 from .opening import in_plain_mode, open_image
 from .results import Refused
-from .video_checks import check_length, check_size, opened
+from .video_checks import check_length, check_size, open_video
 
 _MILLISECOND = Fraction(1, 1000)
 # Browsers show a frame of this many milliseconds or fewer for a tenth of a second.
-_TOO_SHORT = 10
+_SHORT_FRAME_MS = 10
 
 
 def check(source: Path, format: str) -> None:
@@ -28,7 +28,7 @@ def check(source: Path, format: str) -> None:
     check_size(*image.size)
     if format == "gif":
         durations = endings.read_gif_frames(source)
-        _check_length(len(durations), sum(map(_shown, durations)))
+        _check_length(len(durations), sum(map(_display_ms, durations)))
     else:
         frames = getattr(image, "n_frames", 1)
         _check_length(frames, 0)
@@ -45,24 +45,24 @@ def decode(source: Path, format: str) -> Iterator[av.VideoFrame]:
     start = 0
     frames = _decode_gif(source) if format == "gif" else _decode_with_pillow(source, format)
     for number, (frame, milliseconds) in enumerate(frames, 1):
-        frame.pts, frame.duration, frame.time_base = start, _shown(milliseconds), _MILLISECOND
+        frame.pts, frame.duration, frame.time_base = start, _display_ms(milliseconds), _MILLISECOND
         start += frame.duration
         _check_length(number, start)
         yield frame
 
 
 def _check_length(frames: int, milliseconds: int) -> None:
-    check_length(frames, milliseconds / 1000, most_frames=limits.MAX_FRAMES)
+    check_length(frames, milliseconds / 1000, max_frames=limits.MAX_FRAMES)
 
 
-def _shown(milliseconds: int) -> int:
-    return 100 if milliseconds <= _TOO_SHORT else milliseconds
+def _display_ms(milliseconds: int) -> int:
+    return 100 if milliseconds <= _SHORT_FRAME_MS else milliseconds
 
 
 def _decode_gif(source: Path) -> Iterator[tuple[av.VideoFrame, int]]:
     """Decodes with FFmpeg, which is several times as fast. Pillow continues if it stops early."""
     durations, decoded_count = endings.read_gif_frames(source), 0
-    with opened(source) as (container, video, _), suppress(av.InvalidDataError):
+    with open_video(source) as (container, video, _), suppress(av.InvalidDataError):
         # The padding after the last frame is never decoded.
         for milliseconds, frame in zip(durations, container.decode(video), strict=False):
             yield frame, milliseconds

@@ -18,7 +18,7 @@ from typing import Any
 from common import media_limits as limits
 
 from . import endings, formats, images, opening
-from .results import DAMAGED, Crop, Pending, Processed, Refused
+from .results import DAMAGED_MESSAGE, Crop, Pending, Processed, Refused
 
 _MACHINE_FAULTS = (errno.ENOSPC, errno.EDQUOT, errno.EROFS, errno.EMFILE, errno.EACCES)
 
@@ -30,11 +30,11 @@ def main() -> None:
     _limit_resources()
     os.write(response_pipe, b"ready\n")
     for line in sys.stdin:
-        response = _answer(json.loads(line)) | {"cpu_seconds": time.process_time()}
+        response = _run_job(json.loads(line)) | {"cpu_seconds": time.process_time()}
         os.write(response_pipe, json.dumps(response, default=str).encode() + b"\n")
 
 
-def _answer(job: dict[str, Any]) -> dict[str, Any]:
+def _run_job(job: dict[str, Any]) -> dict[str, Any]:
     source, folder = Path(job["source"]), Path(job["folder"])
     if not source.is_file() or not folder.is_dir():
         return {"outage": f"{source} or {folder} is missing"}
@@ -56,13 +56,13 @@ def _answer(job: dict[str, Any]) -> dict[str, Any]:
             return {"outage": str(error)}
         if not isinstance(error, OSError | ValueError | SyntaxError | EOFError | LookupError):
             traceback.print_exc()  # unusual: it may be our fault
-        return {"refused": DAMAGED}
+        return {"refused": DAMAGED_MESSAGE}
 
 
 def _process(source: Path, folder: Path, purpose: str, crop: Crop | None) -> Processed | Pending:
     format = formats.detect(source)
     profile_size = limits.PROFILE_SIZES.get(purpose)
-    if format in formats.VIDEOS:
+    if format in formats.VIDEO_FORMATS:
         if profile_size or purpose == "link":
             raise Refused("must be a picture, not a video")
         _check_bytes(source, limits.MAX_VIDEO_BYTES, "a video")
@@ -108,7 +108,7 @@ def _encode(source: Path, folder: Path) -> Processed:
 
 def _preview(source: Path, folder: Path) -> Path:
     format = formats.detect(source)
-    if format not in formats.VIDEOS:
+    if format not in formats.VIDEO_FORMATS:
         return images.convert(source, format, folder, None, None).preview
     _require_ffmpeg()
     from . import videos

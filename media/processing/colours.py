@@ -26,7 +26,7 @@ _EXPONENTS = {1: 2.4, 4: 2.2, 5: 2.8, 6: 2.4, 8: 1.0, 14: 2.4, 15: 2.4, 17: 2.6,
 _USUAL_GAMMA = (0.432, 0.477)
 
 _SRGB = ImageCms.createProfile("sRGB")
-_GRID = 52  # points per channel in a lookup table: every fifth value
+_GRID_SIZE = 52  # points per channel in a lookup table: every fifth value
 # These chunks declare PQ, and a mastering display of 500 nits. With that peak, the result is as
 # bright as in Chromium.
 _PQ_TAGS = pngs.pack(b"cICP", bytes([9, _PQ, 0, 1])) + pngs.pack(
@@ -48,10 +48,10 @@ def in_srgb(image: Image.Image, colours: Colours) -> Image.Image:
     mode = "RGBA" if image.mode == "RGBA" else "RGB"
     if colours.profile:
         with suppress(ImageCms.PyCMSError):  # browsers ignore a broken profile, too
-            image = _by_profile(image, colours.profile, mode)
+            image = _apply_profile(image, colours.profile, mode)
     image = image if image.mode == mode else image.convert(mode)
     if exponent := _find_exponent(colours):
-        image = _by_profile(image, _profile_with(exponent), mode)
+        image = _apply_profile(image, _profile_with(exponent), mode)
     if colours.curve == _PQ and find_spec("av"):
         image = image.filter(_map_tones())
     if colours.primaries in _OTHER_PRIMARIES and find_spec("av"):
@@ -59,7 +59,7 @@ def in_srgb(image: Image.Image, colours: Colours) -> Image.Image:
     return image
 
 
-def _by_profile(image: Image.Image, profile: bytes, mode: str) -> Image.Image:
+def _apply_profile(image: Image.Image, profile: bytes, mode: str) -> Image.Image:
     return ImageCms.buildTransform(io.BytesIO(profile), _SRGB, image.mode, mode).apply(image)
 
 
@@ -83,7 +83,7 @@ def _map_primaries(primaries: int) -> ImageFilter.Color3DLUT:
 
     The range `tv` has room for colours outside sRGB, which the last step then clips.
     """
-    return _tabulate(
+    return _build_lookup_table(
         b"",
         "scale=out_color_matrix=bt709:out_range=pc",
         "format=yuv444p12",
@@ -97,21 +97,23 @@ def _map_tones() -> ImageFilter.Color3DLUT:
 
     FFmpeg's intent `perceptual` would take twenty times as long.
     """
-    return _tabulate(
+    return _build_lookup_table(
         _PQ_TAGS, "scale=out_primaries=bt2020:out_transfer=iec61966-2-1:intent=saturation"
     )
 
 
-def _tabulate(tags: bytes, *filters: str) -> ImageFilter.Color3DLUT:
+def _build_lookup_table(tags: bytes, *filters: str) -> ImageFilter.Color3DLUT:
     """Sends a grid of all colours through FFmpeg's filters, as a PNG with the chunks `tags`."""
     from . import filtering
 
-    steps = range(0, 256, 255 // (_GRID - 1))
+    steps = range(0, 256, 255 // (_GRID_SIZE - 1))
     values = bytes(value for colour in product(steps, repeat=3) for value in reversed(colour))
     grid = io.BytesIO()
-    Image.frombytes("RGB", (_GRID * _GRID, _GRID), values).save(grid, "PNG", compress_level=0)
+    Image.frombytes("RGB", (_GRID_SIZE * _GRID_SIZE, _GRID_SIZE), values).save(
+        grid, "PNG", compress_level=0
+    )
     png = grid.getvalue()
     mapped_grid = filtering.filter_png(
         png[: pngs.HEADER_END] + tags + png[pngs.HEADER_END :], filters
     )
-    return ImageFilter.Color3DLUT(_GRID, [value / 255 for value in mapped_grid.tobytes()])
+    return ImageFilter.Color3DLUT(_GRID_SIZE, [value / 255 for value in mapped_grid.tobytes()])

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from common import media_limits as limits
 
-from .results import DAMAGED, Refused
+from .results import DAMAGED_MESSAGE, Refused
 
 _JPEG_END = b"\xff\xd9"
 _JPEG_SCAN = re.compile(rb"\xff\xda\0[\x08\x0a\x0c\x0e]([\1-\4])(?=(.{5,11}))", re.DOTALL)
@@ -37,7 +37,7 @@ def complete_jpeg(
         if last_coefficient == 63 and precision & 0xF == 0:
             finished_components.update(fields[: 2 * count : 2])
     if len(finished_components) < components:
-        raise Refused(DAMAGED)
+        raise Refused(DAMAGED_MESSAGE)
     return content + _JPEG_END
 
 
@@ -47,7 +47,7 @@ def read_gif_frames(source: Path) -> list[int]:
         try:
             return _read_gif(content)
         except IndexError:
-            raise Refused(DAMAGED) from None
+            raise Refused(DAMAGED_MESSAGE) from None
 
 
 def _read_gif(content: mmap.mmap) -> list[int]:

@@ -3,9 +3,9 @@
 import re
 from pathlib import Path
 
-from .results import UNKNOWN_TYPE, Refused
+from .results import UNKNOWN_TYPE_MESSAGE, Refused
 
-VIDEOS = ("mov", "matroska")  # FFmpeg's names; they include MP4 and WebM
+VIDEO_FORMATS = ("mov", "matroska")  # FFmpeg's names; they include MP4 and WebM
 
 # The first match counts. AVIF, HEIC and MP4 share a container and differ in its "brands".
 _SIGNATURES = {
@@ -29,4 +29,4 @@ def detect(source: Path) -> str:
     for name, signature in _SIGNATURES.items():
         if re.match(signature, start, re.DOTALL):
             return name
-    raise Refused(UNKNOWN_TYPE)
+    raise Refused(UNKNOWN_TYPE_MESSAGE)

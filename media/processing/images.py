@@ -16,10 +16,10 @@ Size = tuple[int, int]
 
 QUALITY = 85
 _BLURHASH_SIDE = 24  # its encoder is pure Python
-_SMALLEST_LINK_SIDE = 50  # smaller images are icons or tracking pixels
+_MIN_LINK_SIDE = 50  # smaller images are icons or tracking pixels
 # The longest sides that the formats allow.
-_JPEG_SIDE = 65_500
-_WEBP_SIDE = 16_383
+_MAX_JPEG_SIDE = 65_500
+_MAX_WEBP_SIDE = 16_383
 
 
 def convert(
@@ -27,13 +27,13 @@ def convert(
 ) -> Processed:
     # Each step replaces `image`, which frees up to 256 MB.
     image, colours, rotation = open_image(source, format)
-    size = _limited(image.size)
+    size = _limit_size(image.size)
     if format == "jpeg":
         image.draft(None, size)  # decodes at a fraction of the size
     image.load()
 
     image = in_plain_mode(image)
-    size = fitted(size, _WEBP_SIDE if image.mode == "RGBA" else _JPEG_SIDE)
+    size = fit_size(size, _MAX_WEBP_SIDE if image.mode == "RGBA" else _MAX_JPEG_SIDE)
     if image.size != size:
         image = image.resize(size, Image.Resampling.LANCZOS)
     if rotation is not None:
@@ -49,8 +49,8 @@ def convert(
 def convert_for_link(source: Path, format: str, folder: Path) -> Processed:
     """Converts at a preview's size only. Refuses an image that takes much memory to decode."""
     image, colours, rotation = open_image(source, format)
-    size = fitted(image.size, limits.PREVIEW_SIDE)
-    if min(size) < _SMALLEST_LINK_SIDE:
+    size = fit_size(image.size, limits.PREVIEW_SIDE)
+    if min(size) < _MIN_LINK_SIDE:
         raise Refused("is too small or too narrow")
     if format == "jpeg" and "progressive" not in image.info:  # progressive JPEGs decode in full
         image.draft(None, size)
@@ -65,7 +65,7 @@ def convert_for_link(source: Path, format: str, folder: Path) -> Processed:
 
 def write(image: Image.Image, folder: Path, *, is_drawing: bool) -> Processed:
     """Saves an RGB or RGBA image and its preview."""
-    preview = image.resize(fitted(image.size, limits.PREVIEW_SIDE), reducing_gap=2)
+    preview = image.resize(fit_size(image.size, limits.PREVIEW_SIDE), reducing_gap=2)
     return Processed(
         kind="image",
         file=save(image, folder / "file", is_drawing=is_drawing),
@@ -98,15 +98,15 @@ def blurhash_of(image: Image.Image) -> str:
     return str(blurhash.encode(rows, 4, 3))
 
 
-def fitted(size: Size, longest_side: int) -> Size:
+def fit_size(size: Size, longest_side: int) -> Size:
     scale = min(1, longest_side / max(size))
     return max(1, round(size[0] * scale)), max(1, round(size[1] * scale))
 
 
-def _limited(size: Size) -> Size:
+def _limit_size(size: Size) -> Size:
     """Returns the size to store. A long image is limited by area, so its text stays readable."""
     scale = min(limits.LONG_IMAGE_WIDTH / min(size), limits.IMAGE_SIDE / math.sqrt(math.prod(size)))
-    return fitted(size, max(limits.IMAGE_SIDE, int(max(size) * scale)))
+    return fit_size(size, max(limits.IMAGE_SIDE, int(max(size) * scale)))
 
 
 def _cropped(image: Image.Image, size: Size, crop: Crop) -> Image.Image:
@@ -116,7 +116,7 @@ def _cropped(image: Image.Image, size: Size, crop: Crop) -> Image.Image:
     top, bottom = _pixel_range(top, height, image.height)
     image = image.crop((left, top, right, bottom))
     longest_side = min(image.width, image.height * size[0] // size[1])
-    return ImageOps.fit(image, fitted(size, longest_side), Image.Resampling.LANCZOS)
+    return ImageOps.fit(image, fit_size(size, longest_side), Image.Resampling.LANCZOS)
 
 
 def _pixel_range(start: float, length: float, pixels: int) -> tuple[int, int]:

@@ -14,9 +14,11 @@ from common import media_limits as limits
 
 from . import avifs, endings, pngs
 from .colours import Colours
-from .results import DAMAGED, Refused
+from .results import DAMAGED_MESSAGE, Refused
 
-_TOO_MANY_PIXELS = f"is too large: a picture may have {limits.MAX_MEGAPIXELS} megapixels at most"
+_TOO_MANY_PIXELS_MESSAGE = (
+    f"is too large: a picture may have {limits.MAX_MEGAPIXELS} megapixels at most"
+)
 # Pillow does not read this box of an AVIF. The first such box belongs to the main image.
 _NCLX = re.compile(rb"colrnclx\0(.)\0(.)", re.DOTALL)
 _AVIF_HEADER_BYTES = 65_536
@@ -39,13 +41,13 @@ _TO_UPRIGHT = {
 PngImagePlugin.MAX_TEXT_CHUNK = 16 * limits.MEGABYTE  # also limits an ICC profile
 
 
-class Opened(NamedTuple):
+class OpenedImage(NamedTuple):
     image: Image.Image  # not decoded yet
     colours: Colours
-    turn: Image.Transpose | None  # makes it upright
+    rotation: Image.Transpose | None  # makes it upright
 
 
-def open_image(source: Path, format: str) -> Opened:
+def open_image(source: Path, format: str) -> OpenedImage:
     if format == "png":
         return _open_png(source)
     if format == "avif":
@@ -76,21 +78,21 @@ def _open(source: Path | bytes, format: str) -> ImageFile.ImageFile:
         with warnings.catch_warnings(action="error", category=Image.DecompressionBombWarning):
             image = Image.open(file, formats=[format])
     except (Image.DecompressionBombError, Image.DecompressionBombWarning):
-        raise Refused(_TOO_MANY_PIXELS) from None
+        raise Refused(_TOO_MANY_PIXELS_MESSAGE) from None
     if math.prod(image.size) // 1_000_000 > limits.MAX_MEGAPIXELS:
         image.close()
-        raise Refused(_TOO_MANY_PIXELS)
+        raise Refused(_TOO_MANY_PIXELS_MESSAGE)
     return image
 
 
-def _describe(image: Image.Image, primaries: int = 0, curve: int = 0) -> Opened:
+def _describe(image: Image.Image, primaries: int = 0, curve: int = 0) -> OpenedImage:
     profile = image.info.get("icc_profile")
     curve = 0 if curve in _VIDEO_CURVES else curve
     colours = Colours(profile) if profile else Colours(primaries=primaries, curve=curve)
-    return Opened(image, colours, _find_turn(image))
+    return OpenedImage(image, colours, _find_rotation(image))
 
 
-def _find_turn(image: Image.Image) -> Image.Transpose | None:
+def _find_rotation(image: Image.Image) -> Image.Transpose | None:
     """Reads the EXIF orientation. Like browsers, it ignores XMP and tolerates broken metadata."""
     exif = Image.Exif()
     try:
@@ -127,10 +129,10 @@ def _check_last_scan(complete_content: bytes, size: tuple[int, int]) -> None:
         hash(_open(complete_content, "jpeg").tobytes())
         != hash(_open(padded_content, "jpeg").tobytes())
     ):
-        raise Refused(DAMAGED)
+        raise Refused(DAMAGED_MESSAGE)
 
 
-def _open_png(source: Path) -> Opened:
+def _open_png(source: Path) -> OpenedImage:
     png = pngs.clean(source.read_bytes())
     image = _open(png.content, "png")
     info, bits = image.info, png.content[24]
@@ -160,7 +162,7 @@ def _from_16_bit_grey(image: Image.Image) -> Image.Image:
     return grey
 
 
-def _open_avif(source: Path) -> Opened:
+def _open_avif(source: Path) -> OpenedImage:
     from PIL import AvifImagePlugin
 
     if not AvifImagePlugin.SUPPORTED:

@@ -6,29 +6,29 @@ from collections.abc import Iterable
 from typing import Any, NamedTuple
 
 # The types of schema.org that describe a page's subject, and not its author or its menu.
-_SUBJECT = re.compile(
+_SUBJECT_TYPE_PATTERN = re.compile(
     "(?:Article|Posting|Page|VideoObject|AudioObject|Product|Recipe|Event|Movie|Book|Episode"
     "|Series|Recording|Album|Course|Review|Report|Application|Dataset)$"
 )
 
 
-class Described(NamedTuple):
+class PageMetadata(NamedTuple):
     titles: list[str]
     images: list[str]  # URLs, which may be relative
     site_names: list[str]
 
 
-def read_json_ld(scripts: Iterable[str]) -> Described:
+def read_json_ld(scripts: Iterable[str]) -> PageMetadata:
     nodes = _find_objects(map(_load, scripts))
     nodes += _find_objects(node.get("@graph") for node in nodes)
     nodes += _find_objects(node.get("mainEntity") for node in nodes)
 
-    metadata = Described([], [], [])
+    metadata = PageMetadata([], [], [])
     for node in nodes:
         types = _find_texts([node], "@type")
         if "WebSite" in types:
             metadata.site_names.extend(_find_texts([node], "name"))
-        elif any(map(_SUBJECT.search, types)):
+        elif any(map(_SUBJECT_TYPE_PATTERN.search, types)):
             metadata.titles.extend(_find_texts([node], "headline", "name"))
             images = _find_objects([node.get("image")])
             metadata.images.extend(_find_texts(images, "url", "contentUrl"))
@@ -36,11 +36,11 @@ def read_json_ld(scripts: Iterable[str]) -> Described:
     return metadata
 
 
-def read_oembed(content: bytes) -> Described:
+def read_oembed(content: bytes) -> PageMetadata:
     """Reads an oEmbed document, but never its field `html`."""
     nodes = _find_objects([_load(content)])
     photos = [node for node in nodes if node.get("type") == "photo"]
-    return Described(
+    return PageMetadata(
         titles=_find_texts(nodes, "title"),
         images=_find_texts(photos, "url") + _find_texts(nodes, "thumbnail_url"),
         site_names=_find_texts(nodes, "provider_name"),

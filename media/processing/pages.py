@@ -50,7 +50,9 @@ def read(source: Path, charset: str, url: str) -> Page:
 
     titles = tags["og:title"] + tags["twitter:title"]
     titles += [element.text() for element in document.css("title")[:1]] + metadata.titles
-    title = choose_title(titles, site_names) or (choose_title(titles) if _is_front(url) else "")
+    title = choose_title(titles, site_names) or (
+        choose_title(titles) if _is_front_page(url) else ""
+    )
     descriptions = tags["og:description"] + tags["twitter:description"] + tags["description"]
     images = [image for name in _IMAGE_TAGS for image in tags[name]] + metadata.images
     return Page(
@@ -86,7 +88,7 @@ def _list_host_names(url: str) -> list[str]:
     return [host, host.removeprefix("www."), *host.split(".")[:-1]]
 
 
-def _is_front(url: str) -> bool:
+def _is_front_page(url: str) -> bool:
     """Returns whether the URL is a front page, for which the site's name is the right title."""
     parts = urlsplit(url)
     return parts.path in ("", "/") and not parts.query

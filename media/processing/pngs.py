@@ -5,13 +5,13 @@ import zlib
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from .results import DAMAGED, Refused
+from .results import DAMAGED_MESSAGE, Refused
 
 SIGNATURE = b"\x89PNG\r\n\x1a\n"
 HEADER_END = 33  # the offset after the chunk IHDR
 
-_PIXELS = (b"IHDR", b"PLTE", b"IDAT", b"fcTL", b"fdAT")
-_APPEARANCE = (b"acTL", b"tRNS", b"cICP", b"iCCP", b"sRGB", b"gAMA", b"eXIf")
+_PIXEL_CHUNKS = (b"IHDR", b"PLTE", b"IDAT", b"fcTL", b"fdAT")
+_APPEARANCE_CHUNKS = (b"acTL", b"tRNS", b"cICP", b"iCCP", b"sRGB", b"gAMA", b"eXIf")
 _MAX_CHUNKS = 200_000  # 20 MB in chunks of 100 bytes
 
 
@@ -36,10 +36,10 @@ def clean(content: bytes) -> Png:
             continue
         chunks.append(chunk)
         frames += name == b"fcTL"
-        if name in _APPEARANCE:
+        if name in _APPEARANCE_CHUNKS:
             chunk_data[name] = bytes(chunk[8:-4])
     if frames < int.from_bytes(chunk_data.get(b"acTL", b"")[:4]):
-        raise Refused(DAMAGED)
+        raise Refused(DAMAGED_MESSAGE)
     clean_content = b"".join([*chunks, pack(b"IEND", b"")])
     return Png(clean_content, chunk_data.get(b"cICP", b""), chunk_data.get(b"eXIf", b""))
 
@@ -57,9 +57,9 @@ def _read_chunks(content: memoryview) -> Iterator[tuple[bytes, memoryview]]:
             return
         end = start + 12 + int.from_bytes(content[start : start + 4])
         chunk, start = content[start:end], end
-        if name in _PIXELS + _APPEARANCE:
+        if name in _PIXEL_CHUNKS + _APPEARANCE_CHUNKS:
             if end <= len(content) and zlib.crc32(chunk[4:-4]) == int.from_bytes(chunk[-4:]):
                 yield name, chunk
-            elif name in _PIXELS:
-                raise Refused(DAMAGED)
-    raise Refused(DAMAGED)
+            elif name in _PIXEL_CHUNKS:
+                raise Refused(DAMAGED_MESSAGE)
+    raise Refused(DAMAGED_MESSAGE)

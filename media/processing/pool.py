@@ -20,17 +20,27 @@ from .results import Busy, Crop, Interrupted, Page, Pending, Processed, Refused
 logger = logging.getLogger(__name__)
 
 # A child needs these variables to start. The others may hold secrets.
-_INHERITED = ("PATH", "PYTHON", "LD_", "DYLD_", "LANG", "LC_", "HOME", "SYSTEMROOT", "COVERAGE_")
+_INHERITED_PREFIXES = (
+    "PATH",
+    "PYTHON",
+    "LD_",
+    "DYLD_",
+    "LANG",
+    "LC_",
+    "HOME",
+    "SYSTEMROOT",
+    "COVERAGE_",
+)
 # A photo fills 100 MB of new memory. In small pages, the kernel's work for it takes up to a third
 # of the time. This setting makes glibc ask for transparent huge pages; other systems ignore it.
 _HUGE_PAGES = {"GLIBC_TUNABLES": "glibc.malloc.hugetlb=1"}
 # A job that ran out of time is the file's fault if it had a core for this share of the time.
-OWN_SHARE = 0.8
+FILE_FAULT_CPU_SHARE = 0.8
 # A child that the kernel killed is the file's fault if it had grown to this many kilobytes.
-_OWN_KILOBYTES = 300_000
+_FILE_FAULT_KILOBYTES = 300_000
 # A real page takes some milliseconds. Other previews wait while a malicious page is parsed.
 _PAGE_SECONDS = 2
-_TOO_BUSY = "the server is too busy to process the file; try again in a moment"
+_TOO_BUSY_MESSAGE = "the server is too busy to process the file; try again in a moment"
 
 
 def process(
@@ -71,13 +81,15 @@ def read_oembed(source: Path, folder: Path, *, page: Page) -> Page:
 def stop_idle_decoders() -> None:
     with suppress(IndexError):
         while True:
-            _idle.pop().close()
+            _idle_decoders.pop().close()
 
 
 class _Decoder:
     def __init__(self) -> None:
         variables = os.environ.items()  # noqa: TID251 - passed on, not read
-        environment = {name: value for name, value in variables if name.startswith(_INHERITED)}
+        environment = {
+            name: value for name, value in variables if name.startswith(_INHERITED_PREFIXES)
+        }
         self.child = subprocess.Popen(
             [sys.executable, "-m", "media.processing.child"],
             cwd=Path(__file__).parents[2],
@@ -104,11 +116,11 @@ class _Decoder:
 
         cpu_seconds, kilobytes = self._reap()
         if time.monotonic() >= deadline:
-            if cpu_seconds - self._cpu_seconds < OWN_SHARE * seconds:
-                raise Interrupted(_TOO_BUSY)
+            if cpu_seconds - self._cpu_seconds < FILE_FAULT_CPU_SHARE * seconds:
+                raise Interrupted(_TOO_BUSY_MESSAGE)
             raise Refused(f"takes more than {seconds} seconds to process; try a smaller one")
-        if self.child.returncode == -signal.SIGKILL and kilobytes < _OWN_KILOBYTES:
-            raise Interrupted(_TOO_BUSY)
+        if self.child.returncode == -signal.SIGKILL and kilobytes < _FILE_FAULT_KILOBYTES:
+            raise Interrupted(_TOO_BUSY_MESSAGE)
         if self.child.returncode == -signal.SIGTERM:
             raise Busy("the server is restarting; try again in a moment")
         logger.warning("a decoder ended with exit code %s", self.child.returncode)
@@ -173,7 +185,7 @@ def _run_quick_job(
         except BaseException:
             decoder.close()
             raise
-        _idle.append(decoder)
+        _idle_decoders.append(decoder)
     finally:
         _slots.release()
     return response
@@ -181,7 +193,7 @@ def _run_quick_job(
 
 def _take_decoder() -> _Decoder:
     with suppress(IndexError):
-        while (decoder := _idle.pop()).child.poll() is not None:
+        while (decoder := _idle_decoders.pop()).child.poll() is not None:
             decoder.close()
         return decoder
     return _Decoder()
@@ -202,7 +214,7 @@ def _result(response: dict[str, Any], folder: Path) -> Processed:
     return Processed(**response)
 
 
-_idle: list[_Decoder] = []
+_idle_decoders: list[_Decoder] = []
 _slots = threading.Semaphore(limits.DECODERS)
 
 atexit.register(stop_idle_decoders)

@@ -12,10 +12,10 @@ CONTENT_TYPES = {
     ".mp4": "video/mp4",
 }
 
-UNKNOWN_TYPE = (
+UNKNOWN_TYPE_MESSAGE = (
     "must be a picture (JPEG, PNG, GIF, WebP, AVIF, HEIC, BMP) or a video (MP4, MOV, WebM, MKV)"
 )
-DAMAGED = "is damaged or incomplete"
+DAMAGED_MESSAGE = "is damaged or incomplete"
 
 
 class Refused(Exception):

@@ -10,7 +10,7 @@ from av.container import InputContainer
 from common import media_limits as limits
 
 from . import endings, formats
-from .results import DAMAGED, UNKNOWN_TYPE, Refused
+from .results import DAMAGED_MESSAGE, UNKNOWN_TYPE_MESSAGE, Refused
 
 # FFmpeg has hundreds of decoders. Cameras, browsers and editors need these.
 _VIDEO_DECODERS = (
@@ -24,7 +24,7 @@ _AUDIO_DECODERS = (
 )
 # A frame may be larger than its header says. The margin lets `check` name the limit for 8K.
 _DECODER_OPTIONS = {"max_pixels": str(2 * limits.MAX_VIDEO_MEGAPIXELS * 1_000_000)}
-_MOST_PACKETS = 2 * limits.MAX_FRAME_RATE * limits.MAX_VIDEO_SECONDS
+_MAX_PACKETS = 2 * limits.MAX_FRAME_RATE * limits.MAX_VIDEO_SECONDS
 _CONTAINER_OPTIONS = {
     "protocol_whitelist": "none",  # no file or URL that the video names is opened
     "codec_whitelist": ",".join(_VIDEO_DECODERS + _AUDIO_DECODERS),
@@ -34,14 +34,14 @@ _CONTAINER_OPTIONS = {
 
 def check(source: Path) -> av.VideoFrame:
     """Reads all packets, because headers may be missing or wrong. Returns the first frame."""
-    with opened(source) as (container, video, _):
+    with open_video(source) as (container, video, _):
         check_size(video.width, video.height)
         start = start_of(container)
         first_frames: list[av.VideoFrame] = []
         frames, visible_frames, end = 0, 0, 0.0
         for packet in container.demux():
             if packet.is_corrupt:
-                raise Refused(DAMAGED)
+                raise Refused(DAMAGED_MESSAGE)
             if packet.stream.index == video.index:
                 frames += bool(packet.size)
                 visible_frames += bool(packet.size) and not packet.is_discard
@@ -49,23 +49,25 @@ def check(source: Path) -> av.VideoFrame:
             # A trimmed video keeps packets that it does not show.
             if packet.pts is not None and packet.time_base and not packet.is_discard:
                 end = max(end, float((packet.pts + (packet.duration or 0)) * packet.time_base))
-            check_length(frames, end - start, most_frames=_MOST_PACKETS)
+            check_length(frames, end - start, max_frames=_MAX_PACKETS)
         check_length(visible_frames, end - start)
 
         # Headers are not exact, and the last frame may have no duration. Some programs leave the
         # former length in the header of a trimmed video.
         is_short = end < 0.9 * (container.duration or 0) / av.time_base - 0.2
         if (is_short and not endings.has_all_boxes(source)) or not first_frames:
-            raise Refused(DAMAGED)
+            raise Refused(DAMAGED_MESSAGE)
         return first_frames[0]
 
 
 @contextmanager
-def opened(source: Path) -> Iterator[tuple[InputContainer, av.VideoStream, av.AudioStream | None]]:
+def open_video(
+    source: Path,
+) -> Iterator[tuple[InputContainer, av.VideoStream, av.AudioStream | None]]:
     """Opens a video. FFmpeg gets an open file and its format, so it never follows a playlist."""
     format = formats.detect(source)
-    if format not in (*formats.VIDEOS, "gif"):
-        raise Refused(UNKNOWN_TYPE)
+    if format not in (*formats.VIDEO_FORMATS, "gif"):
+        raise Refused(UNKNOWN_TYPE_MESSAGE)
     with (
         source.open("rb") as file,
         av.open(
@@ -84,9 +86,9 @@ def start_of(container: InputContainer) -> float:
     return (container.start_time or 0) / av.time_base
 
 
-def check_length(frames: int, seconds: float, *, most_frames: int | None = None) -> None:
+def check_length(frames: int, seconds: float, *, max_frames: int | None = None) -> None:
     """Refuses too many seconds or frames. By default, the frame rate limits the frames."""
-    if frames > (most_frames or max(limits.MAX_FRAMES, limits.MAX_FRAME_RATE * (seconds + 1))):
+    if frames > (max_frames or max(limits.MAX_FRAMES, limits.MAX_FRAME_RATE * (seconds + 1))):
         raise Refused(
             f"has too many frames: an animation may have {limits.MAX_FRAMES:,} frames, and a video "
             f"{limits.MAX_FRAME_RATE} a second"

@@ -16,8 +16,8 @@ from common import media_limits as limits
 
 from . import animations, filtering, formats, images
 from .filtering import TIME_BASE
-from .results import DAMAGED, Processed, Refused
-from .video_checks import check, check_length, check_size, opened, start_of
+from .results import DAMAGED_MESSAGE, Processed, Refused
+from .video_checks import check, check_length, check_size, open_video, start_of
 
 # BT.2020 and the two kinds of P3, by their code points.
 _WIDE_PRIMARIES = (9, 11, 12)
@@ -37,16 +37,16 @@ def encode(source: Path, folder: Path) -> Processed:
     format, path = formats.detect(source), folder / "file.mp4"
     # With "faststart" a browser plays the file before all of it has arrived.
     with av.open(str(path), "w", container_options={"movflags": "faststart"}) as output:
-        if format in formats.VIDEOS:
+        if format in formats.VIDEO_FORMATS:
             _encode_video(source, output)
         else:
             _encode_animation(source, format, output)
-    return describe("video" if format in formats.VIDEOS else "gif", path, folder)
+    return describe("video" if format in formats.VIDEO_FORMATS else "gif", path, folder)
 
 
 def _encode_video(source: Path, output: OutputContainer) -> None:
     first_frame = check(source)
-    with opened(source) as (container, video, audio):
+    with open_video(source) as (container, video, audio):
         start = start_of(container)
         video.codec_context.thread_type = "AUTO"
         video_track = _VideoTrack(
@@ -67,7 +67,7 @@ def _encode_animation(source: Path, format: str, output: OutputContainer) -> Non
     animations.check(source, format)
     frames = animations.decode(source, format)
     if (first_frame := next(frames, None)) is None:
-        raise Refused(DAMAGED)
+        raise Refused(DAMAGED_MESSAGE)
     video_track = _VideoTrack(output, first_frame)
     video_track.add(first_frame)
     for frame in frames:
@@ -88,18 +88,20 @@ class _VideoTrack:
     ) -> None:
         self._output, self._start, self._pixel_shape = output, start, pixel_shape or 1
         self._frames, self._last_pts, self._last_duration = 0, -1, 0
-        self._held: av.VideoFrame | None = None  # the last frame of the current 1/60 s
-        self._first_shape, self._turns = (
+        self._pending_frame: av.VideoFrame | None = None  # the last frame of the current 1/60 s
+        self._first_shape, self._rotations = (
             (first_frame.width, first_frame.height),
-            _turns(first_frame),
+            _rotation_filters(first_frame),
         )
-        self._size = _even(images.fitted(self._shown_size(first_frame), limits.VIDEO_SIDE))
+        self._size = _even(images.fit_size(self._display_size(first_frame), limits.VIDEO_SIDE))
         self._graphs: dict[object, Graph] = {}  # one graph, for the last frame's size and format
 
         rate = min(rate or Fraction(30), Fraction(limits.VIDEO_FRAME_RATE))
         self._stream = output.add_stream("libx264", rate, _X264_OPTIONS)
         codec = self._stream.codec_context
-        codec.width, codec.height = self._size[::-1] if "transpose" in self._turns else self._size
+        codec.width, codec.height = (
+            self._size[::-1] if "transpose" in self._rotations else self._size
+        )
         codec.pix_fmt, codec.time_base = "yuv420p", TIME_BASE
         codec.colorspace, codec.color_range = Colorspace.ITU709, ColorRange.MPEG
         codec.color_primaries, codec.color_trc = ColorPrimaries.BT709, ColorTrc.BT709
@@ -115,17 +117,17 @@ class _VideoTrack:
         # Frames keep their times, which must rise.
         pts = max(round(seconds / TIME_BASE), self._last_pts + 1)
         end = pts + round(frame.duration * (frame.time_base or 0) / TIME_BASE)
-        if self._held is None or _tick_of(pts) > _tick_of(self._last_pts):
+        if self._pending_frame is None or _tick_of(pts) > _tick_of(self._last_pts):
             self._flush()
             self._last_pts = pts
-        self._held, self._last_duration = frame, end - self._last_pts
+        self._pending_frame, self._last_duration = frame, end - self._last_pts
 
     def finish(self) -> None:
         self._flush()
         self._write(None)
 
     def _flush(self) -> None:
-        if frame := self._held:
+        if frame := self._pending_frame:
             frame.pts, frame.time_base = self._last_pts, TIME_BASE
             frame.pict_type = PictureType.NONE  # the encoder chooses its key frames
             for filtered_frame in filtering.run(self._graph_for(frame), frame):
@@ -137,15 +139,21 @@ class _VideoTrack:
             width, height = self._size
             size = self._size
             if shape[:2] != self._first_shape:
-                display_size = self._shown_size(frame)
+                display_size = self._display_size(frame)
                 scale = min(width / display_size[0], height / display_size[1])
                 size = _even((round(display_size[0] * scale), round(display_size[1] * scale)))
             bars = [f"pad={width}:{height}:-1:-1"] if size != self._size else []
-            filters = [*_scaling(frame, *size), *bars, *self._turns, "setsar=1", "sidedata=delete"]
+            filters = [
+                *_scaling_filters(frame, *size),
+                *bars,
+                *self._rotations,
+                "setsar=1",
+                "sidedata=delete",
+            ]
             self._graphs = {shape: filtering.for_video(frame, filters)}
         return self._graphs[shape]
 
-    def _shown_size(self, frame: av.VideoFrame) -> images.Size:
+    def _display_size(self, frame: av.VideoFrame) -> images.Size:
         return max(round(frame.width * self._pixel_shape), 1), frame.height
 
     def _write(self, frame: av.VideoFrame | None) -> None:
@@ -186,7 +194,7 @@ def _tick_of(pts: int) -> int:
     return int(pts * TIME_BASE * limits.VIDEO_FRAME_RATE + Fraction(1, 4))
 
 
-def _scaling(frame: av.VideoFrame, width: int, height: int) -> list[str]:
+def _scaling_filters(frame: av.VideoFrame, width: int, height: int) -> list[str]:
     """Returns the filters that convert to the given size and the colours of BT.709."""
     scale, colours = f"scale={width}:{height}", "out_color_matrix=bt709:out_range=tv"
     if frame.color_trc == ColorTrc.ARIB_STD_B67:
@@ -205,7 +213,7 @@ def _scaling(frame: av.VideoFrame, width: int, height: int) -> list[str]:
     return filters
 
 
-def _turns(frame: av.VideoFrame) -> list[str]:
+def _rotation_filters(frame: av.VideoFrame) -> list[str]:
     """Returns filters that apply the display matrix, which moves (x, y) to (ax + cy, bx + dy)."""
     matrix = frame.side_data.get("DISPLAYMATRIX")
     if matrix is None:
@@ -217,8 +225,8 @@ def _turns(frame: av.VideoFrame) -> list[str]:
 
 def describe(kind: str, path: Path, folder: Path) -> Processed:
     """Saves the poster of an encoded video in `folder`."""
-    with opened(path) as (container, video, _):
-        size = images.fitted((video.width, video.height), limits.PREVIEW_SIDE)
+    with open_video(path) as (container, video, _):
+        size = images.fit_size((video.width, video.height), limits.PREVIEW_SIDE)
         poster = _poster(container.decode(video), size)
         return Processed(
             kind=kind,

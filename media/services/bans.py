@@ -12,8 +12,8 @@ from common.batches import batched
 from common.db import atomic
 from grpc_services.link_previews import key_of
 from media import files, permissions
-from media.models import LINK, Ban, LinkBan, Media
-from media.services.changes import BATCH, remove
+from media.models import LINK_PURPOSE, Ban, LinkBan, Media
+from media.services.changes import BATCH_SIZE, remove
 from messaging.staff import Removed, publish_removals
 
 
@@ -22,8 +22,8 @@ def remove_and_ban(media_ids: Collection[int]) -> None:
 
     It ignores the images of link previews, because other users' tweets share them.
     """
-    for batch in batched(media_ids, BATCH):
-        uploads = list(Media.objects.filter(id__in=batch).exclude(purpose=LINK))
+    for batch in batched(media_ids, BATCH_SIZE):
+        uploads = list(Media.objects.filter(id__in=batch).exclude(purpose=LINK_PURPOSE))
         ids = [upload.id for upload in uploads]
         Ban.objects.bulk_create(
             (

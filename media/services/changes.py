@@ -17,7 +17,7 @@ from messaging.events import MediaChanged
 from messaging.outbox import publish
 
 # The number of uploads in one statement, one event or one call to their holders.
-BATCH = 200
+BATCH_SIZE = 200
 
 
 def describe(
@@ -51,7 +51,7 @@ def remove(rows: QuerySet[Media]) -> None:
 def change(rows: QuerySet[Media], **values: Any) -> None:
     """Updates the rows and publishes `media.changed`, newest first, one batch per transaction."""
     rows = rows.exclude(state=State.REMOVED)
-    for ids in batched(sorted(rows.values_list("id", flat=True), reverse=True), BATCH):
+    for ids in batched(sorted(rows.values_list("id", flat=True), reverse=True), BATCH_SIZE):
         with atomic("media"):
             locked_rows = list(rows.filter(id__in=ids).order_by("-id").select_for_update())
             Media.objects.filter(id__in=[media.id for media in locked_rows]).update(

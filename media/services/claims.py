@@ -12,14 +12,14 @@ from common.db import atomic
 from common.errors import Invalid
 from media import permissions, selectors
 from media.models import Media, State
-from media.services.changes import BATCH, change, rename
+from media.services.changes import BATCH_SIZE, change, rename
 from messaging import periodic
 
 # A holder has written its copy by then, or its request has failed.
-CLAIM_LASTS = timedelta(minutes=2)
+CLAIM_DURATION = timedelta(minutes=2)
 
 # The field of the holder's request, by purpose.
-FIELDS = {"tweet": "media_ids", "avatar": "avatar_id", "header": "header_id"}
+FIELD_BY_PURPOSE = {"tweet": "media_ids", "avatar": "avatar_id", "header": "header_id"}
 
 
 def claim(ids: Sequence[int], *, owner_id: int, purpose: str) -> list[Media]:
@@ -34,7 +34,7 @@ def claim(ids: Sequence[int], *, owner_id: int, purpose: str) -> list[Media]:
             )
         }
         if problem := _find_problem(ids, own_uploads, purpose):
-            raise Invalid.of_field(FIELDS[purpose], problem)
+            raise Invalid.of_field(FIELD_BY_PURPOSE[purpose], problem)
         rows.update(claimed_at=timezone.now())
     return [own_uploads[id] for id in ids]
 
@@ -82,7 +82,7 @@ def confirm_claims() -> None:
 
 def reconcile(rows: QuerySet[Media]) -> None:
     """Asks the holders which of the uploads they use, and records the result."""
-    for ids in batched(sorted(rows.values_list("id", flat=True)), BATCH):
+    for ids in batched(sorted(rows.values_list("id", flat=True)), BATCH_SIZE):
         page = list(rows.filter(id__in=ids))
         uses = selectors.find_uses(page)
         for media in page:
@@ -100,7 +100,7 @@ def _record(media: Media, use: selectors.Use) -> None:
     if holder_id is None:
         if media.any_holder_id is not None:
             release(unchanged_row)
-        elif media.claimed_at and media.claimed_at < now - CLAIM_LASTS:
+        elif media.claimed_at and media.claimed_at < now - CLAIM_DURATION:
             unchanged_row.update(claimed_at=None)
         return
 

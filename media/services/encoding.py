@@ -23,11 +23,11 @@ from messaging.pairing import storage
 
 log = logging.getLogger(__name__)
 
-LEASE = timedelta(seconds=30)
+LEASE_DURATION = timedelta(seconds=30)
 # The last resort against a video that kills its worker.
 MAX_ATTEMPTS = 5
 
-_LOST = "the file could not be processed; upload it again"
+_LOST_MESSAGE = "the file could not be processed; upload it again"
 
 
 class _Encoder(threading.Thread):
@@ -59,7 +59,7 @@ def encode_videos() -> None:
     """Renews the lease of the video in progress, or begins the next. Returns at once."""
     global _encoder
     if _encoder and (video := _encoder.current):
-        in_progress(video).update(due_at=timezone.now() + LEASE)
+        in_progress(video).update(due_at=timezone.now() + LEASE_DURATION)
     elif first_video := take_next():
         _encoder = _Encoder(first_video)
         _encoder.start()
@@ -70,7 +70,9 @@ def take_next() -> Media | None:
     now = timezone.now()
     due_videos = Media.objects.filter(state=State.PROCESSING, due_at__lte=now)
     while media := due_videos.order_by("due_at").first():
-        if due_videos.filter(id=media.id).update(due_at=now + LEASE, attempts=media.attempts + 1):
+        if due_videos.filter(id=media.id).update(
+            due_at=now + LEASE_DURATION, attempts=media.attempts + 1
+        ):
             media.attempts += 1
             return media
     return None
@@ -79,7 +81,11 @@ def take_next() -> Media | None:
 def encode(media: Media) -> None:
     """Makes a leased video ready or failed, and deletes the original upload."""
     try:
-        values = _failed(media, _LOST) if media.attempts > MAX_ATTEMPTS else _convert(media)
+        values = (
+            _failure_values(media, _LOST_MESSAGE)
+            if media.attempts > MAX_ATTEMPTS
+            else _convert(media)
+        )
     except processing.Interrupted:
         raise  # it counts as an attempt, so that no video occupies a slow worker for ever
     except (Unavailable, processing.Busy):
@@ -97,14 +103,14 @@ def _convert(media: Media) -> dict[str, Any]:
             if not storage.may_delete():  # the right storage may have it
                 raise Unavailable("the storage belongs to another site") from None
             log.error("%s is missing: all processes must share one storage", media.upload_key)
-            return _failed(media, _LOST)
+            return _failure_values(media, _LOST_MESSAGE)
         try:
             return store(media, processing.encode_video(source, folder))
         except processing.Refused as error:
-            return _failed(media, f"the file {error}")
+            return _failure_values(media, f"the file {error}")
 
 
-def _failed(media: Media, error: str) -> dict[str, Any]:
+def _failure_values(media: Media, error: str) -> dict[str, Any]:
     """Returns a failed row's values. They free the idempotency key, so a retry is a new attempt.
 
     An import keeps its key: it repeats its upload to learn the result, and would never end.

@@ -17,20 +17,20 @@ from common.leasing import lease
 from common.observability.metrics import LINK_FETCHES
 from media import files, processing
 from media.models import LinkPreview
-from media.services.link_reading import Reading, Steps
+from media.services.link_reading import LinkReader, Steps
 from media.services.links import finish
 
 log = logging.getLogger(__name__)
 
 MAX_ATTEMPTS = 3  # the last resort against a page that kills its worker
-LEASE = timedelta(minutes=2)
+LEASE_DURATION = timedelta(minutes=2)
 MAX_RUNNING = 200
 # A user gets only one of an origin's slots, so the others stay free for other users.
-MOST_RUNNING = {"origin": 4, "user_id": 10, "user_at_origin": 1}
+MAX_RUNNING_PER_VALUE = {"origin": 4, "user_id": 10, "user_at_origin": 1}
 _USER_AT_ORIGIN = Concat(
     Cast("user_id", TextField()), Value(" "), "origin", output_field=TextField()
 )
-_BATCH = 50
+_BATCH_SIZE = 50
 _RUN_SECONDS = 5.0  # a busy fetcher returns after this time, so that its process can stop
 _WAIT_SECONDS = 0.05  # the wait for downloads, before it looks for new previews
 
@@ -77,10 +77,10 @@ class Fetcher:
         leased_previews = lease(
             waiting_previews.annotate(user_at_origin=_USER_AT_ORIGIN),
             service="media",
-            limit=min(_BATCH, MAX_RUNNING - len(running_previews)),
-            duration=LEASE,
+            limit=min(_BATCH_SIZE, MAX_RUNNING - len(running_previews)),
+            duration=LEASE_DURATION,
             running=running_previews,
-            max_per_value=MOST_RUNNING,
+            max_per_value=MAX_RUNNING_PER_VALUE,
         )
         if leased_previews:
             ids = [preview.id for preview in leased_previews]
@@ -107,7 +107,7 @@ class Fetcher:
 
     def _describe(self, preview: LinkPreview, folder: Path) -> Steps[None]:
         try:
-            yield from Reading(self._client, preview, folder).describe()
+            yield from LinkReader(self._client, preview, folder).describe()
         except (processing.Busy, Unavailable) as error:
             if preview.attempts < MAX_ATTEMPTS:
                 raise

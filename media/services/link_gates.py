@@ -29,7 +29,7 @@ def is_gate(urls: Sequence[str], page: Page) -> bool:
     *earlier_urls, last_url = urls
     if _names_gate(urls[0]):
         return False
-    if _identify(urls[0]) == _identify(last_url):
+    if _host_and_path(urls[0]) == _host_and_path(last_url):
         return page.has_password_field and _GATE_TITLE.match(page.title) is not None
     return (
         _names_gate(last_url)
@@ -40,32 +40,34 @@ def is_gate(urls: Sequence[str], page: Page) -> bool:
     )
 
 
-def _identify(url: str) -> tuple[str, str]:
+def _host_and_path(url: str) -> tuple[str, str]:
     """Returns the URL's host and path, without the differences that canonical redirects remove."""
     parts = urlsplit(url)
     return (parts.hostname or "").removeprefix("www."), unquote(parts.path).rstrip("/")
 
 
 def _names_gate(url: str) -> bool:
-    host, path = _identify(url)
+    host, path = _host_and_path(url)
     return bool(_GATE_HOST.match(host) or _GATE_PATH.match(path))
 
 
 def _has_fallen_to_front_page(posted_url: str, last_url: str) -> bool:
     """Returns whether a deep link ended on the front page, as removed articles sometimes do."""
-    host, path = _identify(posted_url)
+    host, path = _host_and_path(posted_url)
     return (
-        path.count("/") > 1 and _identify(last_url) == (host, "") and not urlsplit(last_url).query
+        path.count("/") > 1
+        and _host_and_path(last_url) == (host, "")
+        and not urlsplit(last_url).query
     )
 
 
 def _leads_back(url: str, earlier_url: str) -> bool:
     """Returns whether a parameter holds the earlier URL or its path, like a gate's `next`."""
-    host, path = _identify(earlier_url)
+    host, path = _host_and_path(earlier_url)
     targets = [(host, path), ("", path)] if path else [(host, path)]
     for name, value in parse_qsl(urlsplit(url).query):
         if value.startswith(("/", "http")) and not _SOURCE_PARAMETER.search(name):
             with suppress(ValueError):
-                if _identify(value) in targets:
-                    return _identify(url) != (host, path)
+                if _host_and_path(value) in targets:
+                    return _host_and_path(url) != (host, path)
     return False

@@ -7,8 +7,8 @@ from django.db.models import Exists, OuterRef, QuerySet
 from common.db import atomic
 from grpc_services.clients import accounts
 from grpc_services.clients.links import get_links
-from media.models import NOBODY, LinkPreview, LinkUse, Media
-from media.services.changes import BATCH
+from media.models import NO_OWNER, LinkPreview, LinkUse, Media
+from media.services.changes import BATCH_SIZE
 from messaging import periodic
 
 
@@ -18,7 +18,7 @@ def lock_previews(ids: Collection[int]) -> list[int]:
     return list(rows.select_for_update().values_list("id", flat=True))
 
 
-def update_pictures(preview_ids: Collection[int]) -> None:
+def update_image_visibility(preview_ids: Collection[int]) -> None:
     """Hides or shows the images. Call it in the transaction that locked the previews and changed
     their uses.
     """
@@ -49,11 +49,11 @@ def apply_suspensions(user_ids: Collection[int]) -> None:
 
 def _mark(user_ids: Collection[int], *, is_hidden: bool) -> None:
     outdated_uses = LinkUse.objects.filter(user_id__in=user_ids, is_hidden__in=[not is_hidden])
-    while batch := dict(outdated_uses.values_list("id", "preview_id")[:BATCH]):
+    while batch := dict(outdated_uses.values_list("id", "preview_id")[:BATCH_SIZE]):
         with atomic("media"):
             ids = lock_previews(set(batch.values()))
             LinkUse.objects.filter(id__in=batch, preview_id__in=ids).update(is_hidden=is_hidden)
-            update_pictures(ids)
+            update_image_visibility(ids)
 
 
 def _incomplete() -> QuerySet[LinkUse]:
@@ -63,11 +63,11 @@ def _incomplete() -> QuerySet[LinkUse]:
 @periodic.when(lambda now: _incomplete())
 def complete_uses() -> None:
     """Fills in the authors of a batch of uses that format 4 wrote."""
-    uses = list(_incomplete().only("id")[:BATCH])
+    uses = list(_incomplete().only("id")[:BATCH_SIZE])
     if not uses:
         return
     links = get_links([use.id for use in uses])
     for use in uses:
-        use.user_id = links[use.id].user_id if use.id in links else NOBODY
+        use.user_id = links[use.id].user_id if use.id in links else NO_OWNER
     LinkUse.objects.bulk_update(uses, ["user_id"])
     apply_suspensions({link.user_id for link in links.values()})

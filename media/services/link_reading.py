@@ -15,7 +15,7 @@ from django.utils import timezone
 from common import media_limits, outgoing
 from common.ids import new_id
 from media import processing
-from media.models import LINK, NOBODY, LinkPreview, Media, State
+from media.models import LINK_PURPOSE, NO_OWNER, LinkPreview, Media, State
 from media.processing.page_texts import choose_title
 from media.services.bans import without_banned
 from media.services.link_gates import is_gate
@@ -24,21 +24,21 @@ from media.services.storing import in_progress, store
 log = logging.getLogger(__name__)
 
 MAX_PAGE_BYTES = 2 * media_limits.MEGABYTE  # the rest is not read
-MAX_PICTURE_BYTES = 8 * media_limits.MEGABYTE
+MAX_IMAGE_BYTES = 8 * media_limits.MEGABYTE
 MAX_OEMBED_BYTES = 100_000
 MAX_SECONDS = 60  # no request begins after this time, so that the fetch ends within its lease
 _MAX_URL_LENGTH = 2000  # for a redirect, because each tweet keeps a copy
 
-_LINKED = {
+_LINK_SIZE_LIMITS = {
     "text/html": MAX_PAGE_BYTES,
     "application/xhtml+xml": MAX_PAGE_BYTES,
-    "image/*": MAX_PICTURE_BYTES,
+    "image/*": MAX_IMAGE_BYTES,
 }
 # Some storages name no type for an image. The decoder tells it from the content.
-_PICTURES = dict.fromkeys(
-    ("image/*", "application/octet-stream", "binary/octet-stream"), MAX_PICTURE_BYTES
+_IMAGE_SIZE_LIMITS = dict.fromkeys(
+    ("image/*", "application/octet-stream", "binary/octet-stream"), MAX_IMAGE_BYTES
 )
-_OEMBEDS = dict.fromkeys(
+_OEMBED_SIZE_LIMITS = dict.fromkeys(
     ("application/json", "application/json+oembed", "text/json"), MAX_OEMBED_BYTES
 )
 
@@ -47,7 +47,7 @@ T = TypeVar("T")
 Steps: TypeAlias = Generator[Future[outgoing.Download], None, T]
 
 
-class Reading:
+class LinkReader:
     def __init__(self, client: outgoing.Client, preview: LinkPreview, folder: Path) -> None:
         self._client, self._preview, self._folder = client, preview, folder
         self._file = folder / "download"
@@ -62,11 +62,11 @@ class Reading:
         with self._tolerating("page"):
             download, page = yield from self._follow()
             if page is None:
-                self._keep_picture(download)
+                self._set_image(download)
                 # The preview opens the posted link, because a storage's URL often expires.
                 posted_url = urlsplit(self._urls[0])
                 name = unquote(posted_url.path.rpartition("/")[2])
-                self._keep_texts(
+                self._set_texts(
                     choose_title([name]) or posted_url.hostname or "", url=self._urls[0]
                 )
             elif is_gate(self._urls, page):
@@ -79,7 +79,7 @@ class Reading:
         url = self._preview.url
         while True:
             download = yield from self._download(
-                url, _LINKED, max_redirects=outgoing.MAX_REDIRECTS - len(self._urls)
+                url, _LINK_SIZE_LIMITS, max_redirects=outgoing.MAX_REDIRECTS - len(self._urls)
             )
             self._urls += download.urls
             url = self._urls[-1]
@@ -102,30 +102,30 @@ class Reading:
         title = oembed.title if oembed else page.title
         if not title:
             return
-        self._keep_texts(title, page.description, url=_find_entry(self._urls))
+        self._set_texts(title, page.description, url=_find_landing_url(self._urls))
 
-        yield from self._try_pictures(page, page.images)
+        yield from self._try_images(page, page.images)
         if self._preview.picture_id is None:
             oembed = oembed or (yield from self._read_oembed(page))
             untried_images = [image for image in oembed.images if image not in page.images]
-            yield from self._try_pictures(page, untried_images)
+            yield from self._try_images(page, untried_images)
 
     def _read_oembed(self, page: processing.Page) -> Steps[processing.Page]:
         """Returns the page's oEmbed data, which is empty if it is missing or fails."""
         if page.oembed:
             with self._tolerating("oEmbed"):
-                yield from self._download(self._resolve(page, page.oembed), _OEMBEDS)
+                yield from self._download(self._resolve(page, page.oembed), _OEMBED_SIZE_LIMITS)
                 return processing.read_oembed(self._file, self._folder, page=page)
         return processing.Page()
 
-    def _try_pictures(self, page: processing.Page, images: list[str]) -> Steps[None]:
+    def _try_images(self, page: processing.Page, images: list[str]) -> Steps[None]:
         for image in images:
             with self._tolerating("picture"):
-                download = yield from self._download(self._resolve(page, image), _PICTURES)
-                self._keep_picture(download)
+                download = yield from self._download(self._resolve(page, image), _IMAGE_SIZE_LIMITS)
+                self._set_image(download)
                 return
 
-    def _keep_texts(self, title: str, description: str = "", *, url: str) -> None:
+    def _set_texts(self, title: str, description: str = "", *, url: str) -> None:
         """Sets the preview's texts, and the URL that the preview opens."""
         preview = self._preview
         preview.title, preview.description = title, description
@@ -133,10 +133,10 @@ class Reading:
         if url != self._urls[0]:
             preview.url = url
 
-    def _keep_picture(self, download: outgoing.Download) -> None:
+    def _set_image(self, download: outgoing.Download) -> None:
         if download.is_truncated:
             raise outgoing.Failed("it is too long")
-        self._preview.picture_id = _store_picture(self._file, self._folder)
+        self._preview.picture_id = _store_image(self._file, self._folder)
 
     def _resolve(self, page: processing.Page, reference: str) -> str:
         base = self._urls[-1]
@@ -168,7 +168,7 @@ class Reading:
             log.info("the %s for a preview of %s has an invalid URL", subject, self._preview.origin)
 
 
-def _find_entry(urls: list[str]) -> str:
+def _find_landing_url(urls: list[str]) -> str:
     """Returns the URL at which the redirects reach the page's host for good.
 
     An earlier host could send readers elsewhere. A later URL may have the fetcher's session.
@@ -177,13 +177,13 @@ def _find_entry(urls: list[str]) -> str:
     return urls[max((n + 1 for n, host in enumerate(hosts) if host != hosts[-1]), default=0)]
 
 
-def _store_picture(source: Path, folder: Path) -> int:
-    result = processing.process(source, folder, purpose=LINK)
+def _store_image(source: Path, folder: Path) -> int:
+    result = processing.process(source, folder, purpose=LINK_PURPOSE)
     assert isinstance(result, processing.Processed)
     image = Media.objects.create(
         id=new_id(),
-        user_id=NOBODY,
-        purpose=LINK,
+        user_id=NO_OWNER,
+        purpose=LINK_PURPOSE,
         state=State.PROCESSING,
         unused_since=timezone.now(),
     )

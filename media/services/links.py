@@ -20,19 +20,19 @@ from common.observability.metrics import LINK_FETCHES, ROWS_PRUNED
 from grpc_services import link_previews
 from grpc_services.clients.links import Links, get_links
 from grpc_services.link_previews import key_of
-from media.models import NOBODY, LinkPreview, LinkUse, Media
-from media.selectors import show_previews
+from media.models import NO_OWNER, LinkPreview, LinkUse, Media
+from media.selectors import build_previews
 from media.services.bans import without_banned
-from media.services.changes import BATCH, remove
-from media.services.link_pictures import apply_suspensions, lock_previews, update_pictures
+from media.services.changes import BATCH_SIZE, remove
+from media.services.link_pictures import apply_suspensions, lock_previews, update_image_visibility
 from messaging import periodic
 from messaging.events import LinkChanged, LinkPreviewed
 from messaging.outbox import publish
 from messaging.watches import Now
 
-FRESH = timedelta(weeks=1)
-FAILURE_FRESH = timedelta(hours=1)
-MAX_FETCHES = 60  # per user
+PREVIEW_TTL = timedelta(weeks=1)
+FAILURE_TTL = timedelta(hours=1)
+MAX_FETCHES_PER_HOUR = 60  # per user
 _RETRY_SECONDS = 600
 
 
@@ -85,7 +85,7 @@ def release_links(tweet_ids: Collection[int]) -> None:
             previews = LinkPreview.objects.filter(id__in=ids)
             previews.update(released_at=timezone.now())
             _withdraw(previews.filter(uses=None))
-            update_pictures(ids)
+            update_image_visibility(ids)
 
 
 def _withdraw(unused_previews: QuerySet[LinkPreview]) -> None:
@@ -101,15 +101,15 @@ def _withdraw(unused_previews: QuerySet[LinkPreview]) -> None:
 
 def forget_users(user_ids: Collection[int]) -> None:
     """Anonymizes the previews that these users requested. Other users' tweets may show them."""
-    LinkPreview.objects.filter(user_id__in=user_ids).update(user_id=NOBODY)
+    LinkPreview.objects.filter(user_id__in=user_ids).update(user_id=NO_OWNER)
 
 
 def withdraw_unposted(user_ids: Collection[int]) -> None:
     """Withdraws the previews that these users asked for and that no tweet has."""
     recent_previews = LinkPreview.objects.filter(
-        user_id__in=user_ids, asked_at__gt=timezone.now() - 2 * FRESH, uses=None
+        user_id__in=user_ids, asked_at__gt=timezone.now() - 2 * PREVIEW_TTL, uses=None
     )
-    for batch in batched(list(recent_previews.values_list("id", flat=True)), BATCH):
+    for batch in batched(list(recent_previews.values_list("id", flat=True)), BATCH_SIZE):
         with atomic("media"):
             _withdraw(LinkPreview.objects.filter(id__in=lock_previews(batch), uses=None))
 
@@ -121,11 +121,11 @@ def request_preview(content: str, *, user_id: int) -> link_previews.LinkPreview 
         with atomic("media"):
             preview = _lock_or_queue(url, user_id)
         if preview is None:
-            problem = f"you have requested {MAX_FETCHES} link previews within an hour"
+            problem = f"you have requested {MAX_FETCHES_PER_HOUR} link previews within an hour"
             raise TooMany(f"{problem}; try again later", retry_after=_RETRY_SECONDS)
         if preview.due_at:
             return Waiting()
-        if copy := show_previews([LinkUse(id=0, url=url, preview=preview)]).get(0):
+        if copy := build_previews([LinkUse(id=0, url=url, preview=preview)]).get(0):
             is_hidden = Media.objects.filter(id=copy.image_id or 0, is_hidden=True).exists()
             return replace(copy, image_url=None, width=0, height=0) if is_hidden else copy
     return None
@@ -146,7 +146,7 @@ def _add_use(tweet_id: int, links: Links, *, num_tried: int) -> None:
                 id=tweet_id, url=url, preview=preview, skipped=skipped_urls, user_id=links.user_id
             )
             LinkUse.objects.bulk_create([use], ignore_conflicts=True)
-            update_pictures([preview.id])
+            update_image_visibility([preview.id])
             _publish([use])
             return
 
@@ -158,7 +158,7 @@ def _lock_or_queue(link: str, user_id: int) -> LinkPreview | None:
     preview = rows.select_for_update().first()
     if preview and not _is_stale(preview, now) and not _leads_to_ban(preview, url):
         return preview
-    if _has_asked_enough(user_id, now):
+    if _has_reached_limit(user_id, now):
         LINK_FETCHES.labels("limited").inc()
         return None
     if preview:
@@ -181,7 +181,7 @@ def _has_failed(preview: LinkPreview) -> bool:
 
 
 def _is_stale(preview: LinkPreview, now: datetime) -> bool:
-    ttl = FRESH if preview.title else FAILURE_FRESH
+    ttl = PREVIEW_TTL if preview.title else FAILURE_TTL
     return preview.due_at is None and preview.asked_at < now - ttl
 
 
@@ -190,11 +190,11 @@ def _leads_to_ban(preview: LinkPreview, url: str) -> bool:
     return bool(preview.title) and preview.url != url and not without_banned([preview.url])
 
 
-def _has_asked_enough(user_id: int, now: datetime) -> bool:
+def _has_reached_limit(user_id: int, now: datetime) -> bool:
     recent_previews = LinkPreview.objects.filter(
         user_id=user_id, asked_at__gt=now - timedelta(hours=1)
     )
-    return recent_previews[:MAX_FETCHES].count() >= MAX_FETCHES
+    return recent_previews[:MAX_FETCHES_PER_HOUR].count() >= MAX_FETCHES_PER_HOUR
 
 
 def finish(preview: LinkPreview) -> None:
@@ -210,7 +210,7 @@ def finish(preview: LinkPreview) -> None:
     with atomic("media"):
         if leased_row.update(**result, due_at=None, released_at=timezone.now()):
             Media.objects.filter(id=preview.picture_id or 0).update(unused_since=None)
-            update_pictures([preview.id])
+            update_image_visibility([preview.id])
             uses = list(LinkUse.objects.filter(preview=preview).select_related("preview"))
             _publish(uses)
             if not preview.title:  # their tweets may have further links
@@ -221,20 +221,20 @@ def finish(preview: LinkPreview) -> None:
 def _publish(uses: Collection[LinkUse]) -> None:
     events = (
         LinkPreviewed(tweet_id=id, preview=link_previews.dump(copy), at=timezone.now())
-        for id, copy in show_previews(uses).items()
+        for id, copy in build_previews(uses).items()
     )
     publish(*events, service="media")
 
 
-def _to_check(now: datetime | Now) -> QuerySet[LinkPreview]:
-    return LinkPreview.objects.filter(released_at__lt=now - FRESH).order_by("released_at")
+def _prune_candidates(now: datetime | Now) -> QuerySet[LinkPreview]:
+    return LinkPreview.objects.filter(released_at__lt=now - PREVIEW_TTL).order_by("released_at")
 
 
-@periodic.when(_to_check)
+@periodic.when(_prune_candidates)
 def prune_previews() -> None:
     """Deletes a batch of the previews that no tweet has used for a week."""
     now = timezone.now()
-    ids = list(_to_check(now).values_list("id", flat=True)[:BATCH])
+    ids = list(_prune_candidates(now).values_list("id", flat=True)[:BATCH_SIZE])
     if not ids:
         return
     with atomic("media"):
@@ -249,4 +249,4 @@ def prune_previews() -> None:
             )
         )
         ROWS_PRUNED.labels("link_previews").inc(unused_previews.delete()[0])
-        candidates.filter(released_at__lt=now - FRESH).update(released_at=None)
+        candidates.filter(released_at__lt=now - PREVIEW_TTL).update(released_at=None)

@@ -15,7 +15,7 @@ from grpc_services.clients import drafts, moderation
 from media import files, names
 from media.models import Media, State
 from media.services.bans import add_file_digests
-from media.services.changes import BATCH, remove
+from media.services.changes import BATCH_SIZE, remove
 from media.services.claims import reconcile
 from messaging import periodic
 from messaging.pairing import storage
@@ -24,8 +24,8 @@ from messaging.watches import Now
 
 # This is longer than the encoding of a video, and than the time between an upload and its row.
 ABANDONED_AFTER = timedelta(minutes=30)
-_MULTIPART_LASTS = timedelta(days=1)  # longer than storing the largest archive takes
-_ASK_AGAIN_AFTER = timedelta(hours=1)
+_MAX_MULTIPART_AGE = timedelta(days=1)  # longer than storing the largest archive takes
+_REPORT_RECHECK_INTERVAL = timedelta(hours=1)
 
 _next_sweep = 0.0
 
@@ -64,7 +64,7 @@ def prune_media() -> None:
 
 def _remove_unused() -> None:
     old_uploads = _unused(timezone.now())
-    ids = list(old_uploads.values_list("id", flat=True)[:BATCH])
+    ids = list(old_uploads.values_list("id", flat=True)[:BATCH_SIZE])
     if not ids or not storage.may_delete():
         return
     # A draft's uploads get another day. Drafts come first, because one may become a tweet now.
@@ -77,13 +77,13 @@ def _remove_unused() -> None:
 def _delete_removed() -> None:
     """Deletes removed uploads, except files in a report, which only moderators can still load."""
     now = timezone.now()
-    ids = set(_removed(now).values_list("id", flat=True)[:BATCH])
+    ids = set(_removed(now).values_list("id", flat=True)[:BATCH_SIZE])
     if not ids or not storage.may_delete():
         return
     add_file_digests(ids)
     reported_ids = moderation.find_reported_media(ids)
     if reported_ids:
-        Media.objects.filter(id__in=reported_ids).update(kept_until=now + _ASK_AGAIN_AFTER)
+        Media.objects.filter(id__in=reported_ids).update(kept_until=now + _REPORT_RECHECK_INTERVAL)
     for media in Media.objects.filter(id__in=ids - reported_ids):
         files.delete(media.storage_keys)
         media.delete()
@@ -94,9 +94,9 @@ def delete_abandoned() -> None:
     files.delete_work_folders(ABANDONED_AFTER)
     if not storage.may_delete():
         return
-    for keys in batched(files.iter_keys(uploads.FOLDER), BATCH):
+    for keys in batched(files.iter_keys(uploads.FOLDER), BATCH_SIZE):
         files.delete(find_abandoned(keys))
-    files.sweep_bucket(_MULTIPART_LASTS)
+    files.sweep_bucket(_MAX_MULTIPART_AGE)
 
 
 def find_abandoned(upload_keys: Collection[str]) -> list[str]:
@@ -105,7 +105,7 @@ def find_abandoned(upload_keys: Collection[str]) -> list[str]:
     return [key for key in unreferenced_keys if files.is_older(key, ABANDONED_AFTER)]
 
 
-def find_named(file_keys: Collection[str]) -> set[str]:
+def find_referenced(file_keys: Collection[str]) -> set[str]:
     """Returns the keys that a row refers to."""
     ids = {names.find_id(key.rpartition("/")[2]) or 0 for key in file_keys}
     referenced_keys = {
@@ -116,5 +116,5 @@ def find_named(file_keys: Collection[str]) -> set[str]:
 
 def sample_files() -> Sample:
     keys = list(islice(files.iter_keys(files.FOLDER), SAMPLE))
-    known_count = sum(len(find_named(batch)) for batch in batched(keys, BATCH))
+    known_count = sum(len(find_referenced(batch)) for batch in batched(keys, BATCH_SIZE))
     return Sample(known_count, len(keys) - known_count)

@@ -12,7 +12,7 @@ from media.services.changes import change
 log = logging.getLogger(__name__)
 
 
-def has_whole_preview(media: Media) -> bool:
+def has_full_size_preview(media: Media) -> bool:
     """Returns whether the preview has the dimensions of the file itself, as every avatar's does."""
     return media.kind == "image" and max(media.width, media.height) <= PREVIEW_SIDE
 

@@ -24,7 +24,7 @@ from media.services.storing import in_progress, store
 
 log = logging.getLogger(__name__)
 
-_ROUNDING = 0.001  # a client's rounded fractions may exceed the image by this much
+_CROP_TOLERANCE = 0.001  # a client's rounded fractions may exceed the image by this much
 
 
 def upload(
@@ -72,7 +72,9 @@ def _read_crop(text: str, purpose: str) -> processing.Crop:
     with suppress(ValueError):
         left, top, width, height = map(float, text.split(","))
         sides = ((left, width), (top, height))
-        if all(0 <= start < 1 and 0 < length <= 1 + _ROUNDING - start for start, length in sides):
+        if all(
+            0 <= start < 1 and 0 < length <= 1 + _CROP_TOLERANCE - start for start, length in sides
+        ):
             return left, top, min(width, 1 - left), min(height, 1 - top)
     raise Invalid.of_field("crop", "must be left,top,width,height as fractions inside the image")
 

@@ -18,12 +18,12 @@ from grpc_services.clients import tweets
 from grpc_services.clients.tweets import FOLLOWERS
 from media.models import RESTRICTED, Media, held_by
 from media.services.bans import remove_and_ban
-from media.services.changes import BATCH, rename
+from media.services.changes import BATCH_SIZE, rename
 from media.services.claims import reconcile, release
 from messaging.events import RenamingSliced
 from messaging.outbox import publish_alone
 
-_WITH_MEDIA_FOR_FOLLOWERS = """
+_AUTHORS_WITH_FOLLOWER_MEDIA_SQL = """
 WITH asked (id) AS ({rows}) SELECT id FROM asked WHERE EXISTS (
     SELECT 1 FROM media_media WHERE user_id = asked.id
         AND visibility IN ('followers', 'mentioned') AND visibility = 'followers'
@@ -41,7 +41,7 @@ def release_deleted(tweet_ids: Mapping[int, int]) -> None:
     release(rows.filter(held_by(deleted_ids)))
 
 
-def release_from_tweets(authors: Mapping[int, int], *, moderated: Collection[int]) -> None:
+def release_from_tweets(authors: Mapping[int, int], *, moderated_ids: Collection[int]) -> None:
     """Releases uploads for events that name none, and removes the uploads of moderated tweets.
 
     `authors` maps deleted tweets to their authors.
@@ -54,7 +54,7 @@ def release_from_tweets(authors: Mapping[int, int], *, moderated: Collection[int
     for tweet_id, user_id in authors.items():
         posted_again |= Q(user_id=user_id, id__lt=tweet_id, holder_id__gt=tweet_id)
     remove_and_ban(
-        list(author_uploads.filter(holder_id__in=moderated).values_list("id", flat=True))
+        list(author_uploads.filter(holder_id__in=moderated_ids).values_list("id", flat=True))
     )
     _rename_claimed(set(authors.values()))
     rename(author_uploads.filter(posted_again))
@@ -67,7 +67,7 @@ def rename_in_tweets(authors: Mapping[int, int]) -> None:
     rename(Media.objects.filter(RESTRICTED, held_by(list(authors))))
 
 
-def rename_of_authors(other_ids_by_author: Mapping[int, Collection[int]]) -> None:
+def rename_for_authors(other_ids_by_author: Mapping[int, Collection[int]]) -> None:
     """Renames the authors' restricted uploads after blocks or lost followers.
 
     Each author maps to the other users of the blocks, or to no users for a lost follower.
@@ -79,9 +79,11 @@ def rename_of_authors(other_ids_by_author: Mapping[int, Collection[int]]) -> Non
 
 def rename_for_followers(author_ids: Collection[int]) -> None:
     """Publishes a slice for each author who lost a follower and has followers-only media."""
-    for ids in batched(author_ids, BATCH):
+    for ids in batched(author_ids, BATCH_SIZE):
         _rename_claimed(ids)
-        author_rows = execute_with_values("media", _WITH_MEDIA_FOR_FOLLOWERS, [(id,) for id in ids])
+        author_rows = execute_with_values(
+            "media", _AUTHORS_WITH_FOLLOWER_MEDIA_SQL, [(id,) for id in ids]
+        )
         now = timezone.now()
         slices = (
             RenamingSliced(user_id=id, other_ids=(), before_id=MAX_ID, at=now)
@@ -99,15 +101,17 @@ def rename_slice(user_id: int, *, other_ids: tuple[int, ...], before_id: int = M
     rows = newest_of(Media.objects.filter(RESTRICTED, id__lt=before_id), "user_id", user_id)
     if not other_ids:
         rows = rows.filter(visibility=FOLLOWERS)
-    ids = list(rows.values_list("id", flat=True)[:BATCH])
-    rename(Media.objects.filter(id__in=_shown_to(set(other_ids), ids) if other_ids else ids))
-    if len(ids) == BATCH:
+    ids = list(rows.values_list("id", flat=True)[:BATCH_SIZE])
+    rename(
+        Media.objects.filter(id__in=_select_addressed_to(set(other_ids), ids) if other_ids else ids)
+    )
+    if len(ids) == BATCH_SIZE:
         now = timezone.now()
         next_slice = RenamingSliced(user_id=user_id, other_ids=other_ids, before_id=ids[-1], at=now)
         publish_alone(next_slice, service="media")
 
 
-def _shown_to(user_ids: set[int], media_ids: Sequence[int]) -> set[int]:
+def _select_addressed_to(user_ids: set[int], media_ids: Sequence[int]) -> set[int]:
     """Leaves out the uploads of tweets that address none of the users."""
     try:
         holder_tweets = tweets.get_tweets_by_media(media_ids)

@@ -7,7 +7,7 @@ from grpc_services import link_previews
 from grpc_services.clients import accounts
 from grpc_services.link_previews import LinkPreview
 from media.models import LinkUse
-from media.selectors import show_previews
+from media.selectors import build_previews
 from media.services.link_pictures import apply_suspensions
 from media.services.links import refresh_links
 from tweets.links import get_links
@@ -43,7 +43,7 @@ def _ids_of(findings: Sequence[Finding]) -> list[int]:
 
 
 def _find_expected(ids: Collection[int]) -> dict[int, LinkPreview]:
-    return show_previews(list(LinkUse.objects.filter(id__in=ids).select_related("preview")))
+    return build_previews(list(LinkUse.objects.filter(id__in=ids).select_related("preview")))
 
 
 def _compare(ids: Collection[int]) -> list[Finding]:

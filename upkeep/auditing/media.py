@@ -12,9 +12,9 @@ from common.batches import batched
 from grpc_services.clients import accounts
 from grpc_services.clients import media as client
 from media import files, selectors
-from media.models import NOBODY, Media, State
+from media.models import NO_OWNER, Media, State
 from media.services import changes, claims, pruning, remaking
-from media.services.changes import BATCH
+from media.services.changes import BATCH_SIZE
 from tweets.models import Tweet
 from tweets.services import refresh_media
 from upkeep.auditing.checks import Check, Checked, Finding, pages
@@ -37,19 +37,19 @@ _OF_FILES = (_NO_FILE, _NO_PREVIEW, _ONLY_PREVIEW, _DAMAGED, _NO_ROW)
 
 
 def find() -> Iterator[Checked]:
-    for rows in pages(Media.objects.exclude(state=State.REMOVED), BATCH):
+    for rows in pages(Media.objects.exclude(state=State.REMOVED), BATCH_SIZE):
         yield Checked(len(rows), _compare_rows(rows))
     for folder in (files.FOLDER, uploads.FOLDER):
-        for keys in batched(files.iter_keys(folder), BATCH):
+        for keys in batched(files.iter_keys(folder), BATCH_SIZE):
             yield Checked(0, _compare_files(keys))
     for holders in _holders():
-        for page in pages(holders, BATCH):
+        for page in pages(holders, BATCH_SIZE):
             yield Checked(0, _compare_holders(page))
 
 
 def recheck(findings: Sequence[Finding]) -> list[Finding]:
     current_findings: list[Finding] = []
-    for batch in batched(findings, BATCH):
+    for batch in batched(findings, BATCH_SIZE):
         rows = Media.objects.filter(id__in=[finding.id for finding in batch]).exclude(
             state=State.REMOVED
         )
@@ -78,7 +78,7 @@ def repair(findings: Sequence[Finding]) -> None:
         elif finding.problem in (_NO_PREVIEW, _ONLY_PREVIEW):
             _remake(row.filter(state=State.READY).first(), finding.problem)
     # Copies are refreshed here, so that the repair needs no worker.
-    for batch in batched(findings, BATCH):
+    for batch in batched(findings, BATCH_SIZE):
         ids = [finding.id for finding in batch]
         profile_images = Media.objects.filter(id__in=ids).exclude(purpose="tweet")
         refresh_media(ids)
@@ -97,7 +97,7 @@ def _remake(media: Media | None, problem: str) -> None:
     """
     if media and problem == _NO_PREVIEW:
         remaking.remake_preview(media)
-    elif media and remaking.has_whole_preview(media):
+    elif media and remaking.has_full_size_preview(media):
         remaking.remake_file(media)
 
 
@@ -116,7 +116,7 @@ def _holders() -> list[QuerySet[Any]]:
 def _compare_rows(rows: Collection[Media]) -> list[Finding]:
     if not rows:
         return []
-    owner_ids = {row.user_id for row in rows} - {NOBODY}
+    owner_ids = {row.user_id for row in rows} - {NO_OWNER}
     deleted_ids, hidden_ids = (
         accounts.find_deleted(owner_ids),
         accounts.find_hidden(owner_ids).user_ids,
@@ -162,14 +162,14 @@ def _find_lost_files(media: Media) -> list[Finding]:
         return [Finding(subject, _DAMAGED, media.id, detail=remedy)]
     if preview_size is None:
         return [Finding(subject, _NO_FILE, media.id)]
-    detail = "" if remaking.has_whole_preview(media) else remedy
+    detail = "" if remaking.has_full_size_preview(media) else remedy
     return [Finding(subject, _ONLY_PREVIEW, media.id, detail=detail)]
 
 
 def _compare_files(keys: Collection[str]) -> list[Finding]:
     """Finds files without a row. A row names a file before it is saved and until it is deleted."""
     upload_keys = {key for key in keys if key.startswith(uploads.FOLDER)}
-    orphans = filter(files.exists, set(keys) - upload_keys - pruning.find_named(keys))
+    orphans = filter(files.exists, set(keys) - upload_keys - pruning.find_referenced(keys))
     return [Finding(key, _NO_ROW) for key in (*orphans, *pruning.find_abandoned(upload_keys))]
 
 

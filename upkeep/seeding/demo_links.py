@@ -9,8 +9,8 @@ from PIL import Image
 
 from common.ids import new_id
 from grpc_services import link_previews
-from media.models import LINK, NOBODY, LinkPreview, LinkUse, Media
-from media.selectors import attachment_of, show_preview
+from media.models import LINK_PURPOSE, NO_OWNER, LinkPreview, LinkUse, Media
+from media.selectors import attachment_of, build_preview
 from tweets.models import Tweet
 from upkeep.seeding.demo_pictures import encode
 from upkeep.seeding.drawings import landscape
@@ -70,14 +70,14 @@ def attach(tweets: Sequence[Tweet]) -> Prepared:
         )
         image = None
         if page.draw:
-            row = Media(id=new_id(), user_id=NOBODY, purpose=LINK)
+            row = Media(id=new_id(), user_id=NO_OWNER, purpose=LINK_PURPOSE)
             links.contents.update(encode(page.draw(), row))
             links.pictures.append(row)
             preview.picture_id, image = row.id, attachment_of(row)
         use = LinkUse(id=tweet.id, url=page.url, preview=preview, user_id=tweet.user_id)
         links.uses.append(use)
         tweet.content += f" {page.url}"
-        tweet.link_preview = link_previews.dump(show_preview(use, image))
+        tweet.link_preview = link_previews.dump(build_preview(use, image))
     return links
 
 

@@ -15,7 +15,7 @@ from django.core.files.storage import default_storage
 from common.ids import new_id
 from common.uploads import storage_access
 from media import files
-from media.services.pruning import find_named
+from media.services.pruning import find_referenced
 from messaging.pairing import storage
 
 FOLDER = "seeding"
@@ -50,4 +50,4 @@ def _read(key: str) -> _Journal:
 
 
 def _delete_files_without_row(keys: Collection[str]) -> None:
-    files.delete(set(keys) - find_named(keys))
+    files.delete(set(keys) - find_referenced(keys))

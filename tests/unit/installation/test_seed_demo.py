@@ -12,7 +12,7 @@ from rest_framework.test import APIClient
 from accounts.models import Follow, User
 from common.ids import created_at
 from grpc_services.clients import media
-from media.models import LINK, Media
+from media.models import LINK_PURPOSE, Media
 from messaging.models import OutboxEvent
 from notifications.models import Inbox, Notification
 from search.index import index
@@ -115,7 +115,7 @@ def test_its_events_complete_the_data(drain: Drain, api: APIClient) -> None:
     posts = [media.load(tweet.media) for tweet in Tweet.objects.exclude(media="")]
     assert {len(pictures) for pictures in posts} == {1, 2, 3, 4}
     assert all(picture.alt for pictures in posts for picture in pictures)
-    assert not Media.objects.filter(holder_id=None).exclude(purpose=LINK).exists()
+    assert not Media.objects.filter(holder_id=None).exclude(purpose=LINK_PURPOSE).exists()
     for url in (posts[0][0].url, api.get("/users/alice").json()["user"]["avatar_url"]):
         assert api.get(url).getvalue().startswith(b"\xff\xd8")
 

@@ -7,7 +7,7 @@ from pytest_django import Settings
 
 from accounts.models import User
 from media.models import LinkPreview
-from media.services.links import MAX_FETCHES
+from media.services.links import MAX_FETCHES_PER_HOUR
 from tests.support.drafts import later, make_due
 from tests.support.link_previews import TITLE, LinkedSite, card_of
 from tests.support.loopback_sites import respond
@@ -162,7 +162,7 @@ def test_nothing_is_queued_for_a_text_that_gets_no_preview(
 
 
 def test_it_shares_the_hourly_limit_with_tweets(linked_site: LinkedSite, author: Person) -> None:
-    add_failures(MAX_FETCHES - 1, author.id)
+    add_failures(MAX_FETCHES_PER_HOUR - 1, author.id)
 
     assert [ask(author, linked_site.url).status_code for _ in range(2)] == [202, 202]
     assert ask(author, f"{linked_site.url}/2").status_code == 429

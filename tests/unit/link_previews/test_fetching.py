@@ -20,10 +20,10 @@ from pytest_django import Settings
 from common.media_limits import MEGABYTE
 from common.outgoing import Client
 from deploy.local.conditions import wait_until
-from media.models import NOBODY, LinkPreview, Media
+from media.models import NO_OWNER, LinkPreview, Media
 from media.services import links, previewing
-from media.services.link_fetcher import MAX_ATTEMPTS, MOST_RUNNING, Fetcher
-from media.services.link_reading import MAX_PAGE_BYTES, MAX_PICTURE_BYTES
+from media.services.link_fetcher import MAX_ATTEMPTS, MAX_RUNNING_PER_VALUE, Fetcher
+from media.services.link_reading import MAX_IMAGE_BYTES, MAX_PAGE_BYTES
 from tests.support import media_samples
 from tests.support.link_previews import TITLE, LinkedSite, card_of, html, page, picture, redirect
 from tests.support.loopback_sites import Route, Site, hang, repeat, respond
@@ -210,7 +210,7 @@ def test_a_small_copy_of_the_picture_is_served_by_this_site(
     assert served.size == (card["width"], card["height"]) == size
     assert card["blurhash"]
     assert linked_site.requested == ["/page", "/picture"]
-    assert Media.objects.get().user_id == NOBODY  # quotas count by owner
+    assert Media.objects.get().user_id == NO_OWNER  # quotas count by owner
 
 
 @pytest.mark.parametrize(
@@ -246,7 +246,7 @@ BAD_PICTURES = {
     "a page": page,
     "damaged": lambda: respond(200, b"no picture", JPEG),
     "SVG": lambda: respond(200, b"<svg><script/></svg>", {"Content-Type": "image/svg+xml"}),
-    "too long": lambda: respond(200, media_samples.photo() + bytes(MAX_PICTURE_BYTES), JPEG),
+    "too long": lambda: respond(200, media_samples.photo() + bytes(MAX_IMAGE_BYTES), JPEG),
     "too many pixels": lambda: blank("PNG", 17),
     "too many progressive pixels": lambda: blank("JPEG", 17, progressive=True),
     "a strip": lambda: picture((60, 2000)),
@@ -322,7 +322,11 @@ def test_a_page_that_kills_each_worker_is_given_up(linked_site: LinkedSite, auth
 
 @pytest.mark.parametrize(
     ("num_origins", "num_users", "num_running"),
-    [(100, 100, 100), (1, 100, MOST_RUNNING["origin"]), (100, 1, MOST_RUNNING["user_id"])],
+    [
+        (100, 100, 100),
+        (1, 100, MAX_RUNNING_PER_VALUE["origin"]),
+        (100, 1, MAX_RUNNING_PER_VALUE["user_id"]),
+    ],
 )
 def test_hanging_pages_do_not_hold_up_another(
     linked_site: LinkedSite, author: Person, num_origins: int, num_users: int, num_running: int
@@ -352,7 +356,7 @@ def test_hanging_pages_do_not_hold_up_another(
 def test_one_user_does_not_hold_up_another_at_the_same_host(
     linked_site: LinkedSite, author: Person, reader: Person
 ) -> None:
-    for number in range(MOST_RUNNING["origin"] + 1):
+    for number in range(MAX_RUNNING_PER_VALUE["origin"] + 1):
         author.post(linked_site.serve(hang, f"/hang/{number}"))
     linked_site.drain()
     tweet_id = reader.post(linked_site.url)

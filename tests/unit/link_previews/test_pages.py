@@ -178,7 +178,7 @@ def test_a_contrived_page_takes_little_memory(
 ) -> None:
     need_proc()
     read(tmp_path, "")
-    pid = pool._idle[-1].child.pid
+    pid = pool._idle_decoders[-1].child.pid
     Path(f"/proc/{pid}/clear_refs").write_text("5")  # resets the peak
     before = read_megabytes(pid, "VmRSS")
 

@@ -11,7 +11,7 @@ from accounts import services as accounts
 from accounts.models import User
 from deploy.local.conditions import wait_until
 from media import handlers as media_handlers
-from media.models import NOBODY, LinkPreview, LinkUse
+from media.models import NO_OWNER, LinkPreview, LinkUse
 from notifications.models import Notification
 from tests.support.archive_samples import import_file, x_file, x_tweet
 from tests.support.deliveries import Backlog
@@ -275,7 +275,7 @@ def test_a_deletion_leaves_the_same_card_of_others(
 
     assert LinkUse.objects.get().id == other_id
     assert loads(card_of(other_id, reader)["image_url"])
-    assert LinkPreview.objects.get().user_id == (NOBODY if way == "account" else author.id)
+    assert LinkPreview.objects.get().user_id == (NO_OWNER if way == "account" else author.id)
 
 
 def test_a_suspension_hides_only_the_cards_of_that_account(

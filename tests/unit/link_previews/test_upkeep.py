@@ -13,7 +13,7 @@ from rest_framework.test import APIClient
 
 from media import files
 from media.models import LinkPreview, LinkUse, Media
-from media.services.links import MAX_FETCHES, prune_previews
+from media.services.links import MAX_FETCHES_PER_HOUR, prune_previews
 from media.services.pruning import prune_media
 from messaging import draining
 from messaging.pairing import storage
@@ -77,7 +77,7 @@ def test_a_failure_is_remembered_for_an_hour(linked_site: LinkedSite, author: Pe
 def test_a_person_causes_sixty_fetches_an_hour(
     linked_site: LinkedSite, author: Person, reader: Person
 ) -> None:
-    add_failures(MAX_FETCHES - 1, author.id)
+    add_failures(MAX_FETCHES_PER_HOUR - 1, author.id)
     other = f"{linked_site.url}/other"
 
     assert linked_site.preview(author)

@@ -239,7 +239,7 @@ def test_a_file_that_uses_up_its_time_is_refused(process, new_decoders, monkeypa
     slow = encoded(Image.new("RGB", (7000, 7000)), "JPEG")
     process(photo())
     monkeypatch.setattr(limits, "DECODER_IMAGE_SECONDS", 0.2)
-    monkeypatch.setattr(pool, "OWN_SHARE", 0.01)  # other tests share the cores
+    monkeypatch.setattr(pool, "FILE_FAULT_CPU_SHARE", 0.01)  # other tests share the cores
 
     with pytest.raises(Refused, match="takes more than"):
         process(slow)

@@ -154,7 +154,7 @@ def test_a_block_renames_only_what_a_stranger_could_see(
     monkeypatch: pytest.MonkeyPatch,
     is_blocker: bool,
 ) -> None:
-    monkeypatch.setattr(url_rotation, "BATCH", 2)
+    monkeypatch.setattr(url_rotation, "BATCH_SIZE", 2)
     tweets = [
         post_picture(author, make_picture(alice.id), content=content, visibility=visibility)
         for content in ("@bob", "@carol", "nobody")
@@ -175,7 +175,7 @@ def test_blocks_of_one_batch_share_a_pass_over_the_pictures(
     drain: Drain,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(url_rotation, "BATCH", 2)
+    monkeypatch.setattr(url_rotation, "BATCH_SIZE", 2)
     tweets = [
         post_picture(author, make_picture(alice.id), content=content, visibility="followers")
         for content in ("@bob", "nobody", "@carol")
@@ -192,7 +192,7 @@ def test_blocks_of_one_batch_share_a_pass_over_the_pictures(
 def test_a_lost_follower_renames_the_pictures_of_every_slice(
     author: APIClient, alice: User, bob: User, drain: Drain, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(url_rotation, "BATCH", 2)
+    monkeypatch.setattr(url_rotation, "BATCH_SIZE", 2)
     accounts.follow(follower_id=bob.id, following_id=alice.id)
     tweets = [
         post_picture(author, make_picture(alice.id), visibility="followers") for _ in range(5)

@@ -143,7 +143,7 @@ def test_a_busy_server_responds_with_503_and_an_import_waits(
 ) -> None:
     monkeypatch.setattr(limits, "DECODER_IMAGE_SECONDS", 0.05)
     stop_idle_decoders()
-    monkeypatch.setattr(pool, "OWN_SHARE", 1000)  # as if the decoder had got no CPU time
+    monkeypatch.setattr(pool, "FILE_FAULT_CPU_SHARE", 1000)  # as if the decoder had got no CPU time
     slow = encoded(Image.new("L", (6000, 6000)), "JPEG")
     tweet = own_tweet(1, media=[{"path": "a.jpg"}])
 
@@ -160,7 +160,9 @@ def test_a_video_that_never_finishes_in_time_is_given_up(
 ) -> None:
     send_file(author, GIF)
     monkeypatch.setattr(limits, "DECODER_VIDEO_SECONDS", 0.001)
-    monkeypatch.setattr(pool, "OWN_SHARE", 10**6)  # as if the decoder had got no CPU time
+    monkeypatch.setattr(
+        pool, "FILE_FAULT_CPU_SHARE", 10**6
+    )  # as if the decoder had got no CPU time
     monkeypatch.setattr(encoding, "MAX_ATTEMPTS", 1)
     with pytest.raises(Busy):
         encoding.encode(encoding.take_next())
