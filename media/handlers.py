@@ -116,7 +116,7 @@ HANDLERS: dict[str, Handler] = {
 WORKER = Worker(
     queue="media",
     handlers=HANDLERS,
-    sorts=True,
+    sorts_by_type=True,
     periodic=(
         "media.services.claims.confirm_claims",
         "media.services.encoding.encode_videos",

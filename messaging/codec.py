@@ -17,7 +17,7 @@ from common.times import format_time, parse_time
 from messaging.events import EVENTS, Event
 
 # An error quotes at most this many characters of a bad value.
-_QUOTED = 100
+_MAX_QUOTED_LENGTH = 100
 
 _Reader = tuple[Callable[[Any], Any], str]
 
@@ -28,7 +28,7 @@ class Poison(Exception):
 
 def encode(event: Event) -> str:
     body = {
-        field.name: _show(value)
+        field.name: _serialize_value(value)
         for field in fields(event)
         if (value := getattr(event, field.name)) != field.default
     }
@@ -70,7 +70,7 @@ def decode(routing_key: str, body: bytes) -> Event:
 @cache
 def _read_fields(event: type[Event]) -> tuple[dict[str, _Reader], dict[str, Any]]:
     """Returns the readers and the defaults of an event class, both by field name."""
-    readers = {field.name: _READ[field.type] for field in fields(event)}
+    readers = {field.name: _READERS[field.type] for field in fields(event)}
     return readers, {
         field.name: field.default for field in fields(event) if field.default is not MISSING
     }
@@ -78,10 +78,10 @@ def _read_fields(event: type[Event]) -> tuple[dict[str, _Reader], dict[str, Any]
 
 def _quote(value: Any) -> str:
     text = repr(value)
-    return text if len(text) <= _QUOTED else f"{text[:_QUOTED]}…"
+    return text if len(text) <= _MAX_QUOTED_LENGTH else f"{text[:_MAX_QUOTED_LENGTH]}…"
 
 
-def _show(value: Any) -> str | bool | list[str] | None:
+def _serialize_value(value: Any) -> str | bool | list[str] | None:
     if isinstance(value, datetime):
         return format_time(value)
     if isinstance(value, tuple):
@@ -122,7 +122,7 @@ def _read_texts(value: Any) -> tuple[str, ...]:
 
 
 # Maps a field's annotation to the function that reads its value, and a description of the value.
-_READ: dict[Any, _Reader] = {
+_READERS: dict[Any, _Reader] = {
     int: (_read_id, "an id"),
     int | None: (lambda value: None if value is None else _read_id(value), "an id or null"),
     tuple[int, ...]: (_read_ids, "a list of ids"),

@@ -14,7 +14,7 @@ _POLL_SECONDS = 0.1
 # The time for the batches in progress, which are not in their queues.
 HANDLING_SECONDS = 0.5
 # A handler may publish further events: a large author's fan-out publishes its next slice.
-_ROUNDS = 2
+_DRAIN_ROUNDS = 2
 
 
 def wait_until_drained(queues: Sequence[str], seconds: float) -> bool:
@@ -24,7 +24,7 @@ def wait_until_drained(queues: Sequence[str], seconds: float) -> bool:
     False after `seconds`.
     """
     deadline = time.monotonic() + seconds
-    return all(_wait_one_round(queues, deadline) for _ in range(_ROUNDS))
+    return all(_wait_one_round(queues, deadline) for _ in range(_DRAIN_ROUNDS))
 
 
 def _wait_one_round(queues: Sequence[str], deadline: float) -> bool:

@@ -18,9 +18,9 @@ from messaging.events import Event
 from messaging.models import OutboxEvent
 
 # Published events are kept this long, so that operators can check whether an event was sent.
-KEPT = timedelta(days=2)
+EVENT_RETENTION = timedelta(days=2)
 # Rows in one statement. Old versions of SQLite accept 999 values.
-_BATCH = 240
+_BATCH_SIZE = 240
 
 
 def publish(*events: Event, service: str) -> None:
@@ -74,7 +74,9 @@ def _insert(events: Sequence[Event], using: str) -> None:
     table = connection.ops.quote_name(OutboxEvent._meta.db_table)
     remaining_events = list(events)
     while remaining_events:
-        batch = dict(zip(new_ids(len(remaining_events[:_BATCH])), remaining_events, strict=False))
+        batch = dict(
+            zip(new_ids(len(remaining_events[:_BATCH_SIZE])), remaining_events, strict=False)
+        )
         rows = [
             (id, event.routing_key, encode(event), created_at, traceparent)
             for id, event in batch.items()
@@ -94,5 +96,7 @@ def _insert(events: Sequence[Event], using: str) -> None:
 
 def prune(using: str) -> int:
     """Deletes a batch of old published events. Returns their number."""
-    old_events = OutboxEvent.objects.using(using).filter(published_at__lt=timezone.now() - KEPT)
+    old_events = OutboxEvent.objects.using(using).filter(
+        published_at__lt=timezone.now() - EVENT_RETENTION
+    )
     return db.prune(old_events, by="published_at")

@@ -18,7 +18,7 @@ from django.utils.module_loading import import_string
 
 from common.errors import OUTAGES, Unavailable
 from messaging import loop_health
-from messaging.watches import PUNCTUAL_SECONDS, SECONDS, Now, Watch, until_next_tick, watching
+from messaging.watches import FAST_TICK_SECONDS, TICK_SECONDS, Now, Watch, until_next_tick, watching
 
 # A function without work is still called this often, for its gauges and its rare tasks.
 IDLE_SECONDS = 60.0
@@ -26,26 +26,26 @@ IDLE_SECONDS = 60.0
 log = logging.getLogger(__name__)
 
 F = TypeVar("F", bound=Callable[[], object])
-Work: TypeAlias = Callable[[Now], QuerySet[Any]]
+WorkQuery: TypeAlias = Callable[[Now], QuerySet[Any]]
 
-_punctual: set[Callable[[], object]] = set()
-_work: dict[Callable[[], object], Sequence[Work]] = {}
+_high_frequency_functions: set[Callable[[], object]] = set()
+_work_queries: dict[Callable[[], object], Sequence[WorkQuery]] = {}
 
 
-def punctual(function: F) -> F:
+def high_frequency(function: F) -> F:
     """Marks a periodic function that runs twice a second, because users notice its delay."""
-    _punctual.add(function)
+    _high_frequency_functions.add(function)
     return function
 
 
-def when(*work: Work) -> Callable[[F], F]:
+def when(*work: WorkQuery) -> Callable[[F], F]:
     """Marks a periodic function that has work only while one of these queries has a row.
 
     It is called once more after the last row has gone, so that it can reset its gauges.
     """
 
     def mark(function: F) -> F:
-        _work[function] = work
+        _work_queries[function] = work
         return function
 
     return mark
@@ -58,12 +58,14 @@ def paths() -> list[str]:
 
 def list_work(path: str) -> list[QuerySet[Any]]:
     """Returns the queries that `when` has given to the function."""
-    return [work(Now()) for work in _work.get(import_string(path), ())]
+    return [work(Now()) for work in _work_queries.get(import_string(path), ())]
 
 
 def run(path: str, stop: threading.Event) -> None:
     """Runs until `stop` is set, whatever the function raises."""
-    seconds = PUNCTUAL_SECONDS if import_string(path) in _punctual else SECONDS
+    seconds = (
+        FAST_TICK_SECONDS if import_string(path) in _high_frequency_functions else TICK_SECONDS
+    )
     with ExitStack() as stack:
         work_queries = list_work(path)
         watch = (
@@ -74,7 +76,7 @@ def run(path: str, stop: threading.Event) -> None:
         if watch:
             watch.subscribe(wake_event.set, stop)
         while not stop.is_set():
-            job.take_turn()
+            job.run_once()
             if job.idle_seconds > 0:
                 wake_event.wait(job.idle_seconds)
             else:
@@ -94,7 +96,7 @@ class Job:
         """The time until the next call without work. Negative after work or an error."""
         return self._idle_until - time.monotonic()
 
-    def take_turn(self) -> None:
+    def run_once(self) -> None:
         loop = self._path.rpartition(".")[2]
         try:
             close_old_connections()
@@ -110,7 +112,7 @@ class Job:
 
     def _call_if_due(self) -> None:
         idle_until, self._idle_until = self._idle_until, 0.0  # an error leaves the job due
-        has_work = self._watch is None or self._watch.holds()
+        has_work = self._watch is None or self._watch.has_work()
         if has_work or time.monotonic() >= idle_until:
             self._function()
             idle_until = 0.0 if has_work else time.monotonic() + IDLE_SECONDS

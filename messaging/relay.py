@@ -31,10 +31,10 @@ from messaging.models import OutboxEvent, RefusedMessage
 from messaging.pruning import prune_batch
 from messaging.worker import Worker, workers
 
-BATCH = 500
+BATCH_SIZE = 500
 # After a batch of this size the relay lets further events gather. Each batch costs the broker and
 # every worker some round trips, and each web process would wake the relay fifty times a second.
-BUSY_BATCH = 8
+BUSY_BATCH_SIZE = 8
 GATHER_SECONDS = 0.08
 TIMER_SECONDS = 0.5  # the outbox is checked this often without a wake-up
 RETRY_REFUSED_SECONDS = 1.0
@@ -43,12 +43,12 @@ PRUNE_SECONDS = 60.0
 PRUNE_BATCH_SECONDS = 1.0  # the pause after a batch that deleted some rows
 # The smallest full batch of old rows. After it the relay publishes pending events, and then prunes
 # again without a pause: a large site makes thousands of such rows a second.
-FULL_PRUNE_BATCH = 500
+FULL_PRUNE_BATCH_SIZE = 500
 
 log = logging.getLogger(__name__)
 
 
-def relay_batch(using: str, target_broker: Broker, limit: int = BATCH) -> int:
+def relay_batch(using: str, target_broker: Broker, limit: int = BATCH_SIZE) -> int:
     """Publishes the oldest pending events and marks them as published. Returns their number.
 
     The rows stay locked until the broker has confirmed them, so two relays share the work. If a
@@ -79,7 +79,7 @@ def _publish_pending(using: str, target_broker: Broker, limit: int) -> int:
         if not messages:
             return 0
         refused_messages = _publish(messages, target_broker)
-        _mark(using, (message.message_id for message in messages))
+        _mark_published(using, (message.message_id for message in messages))
         _store_refused(using, refused_messages)
     return len(messages)
 
@@ -93,7 +93,7 @@ def relay_all(target_broker: Broker) -> int:
     return total
 
 
-def publish_refused(using: str, target_broker: Broker, limit: int = BATCH) -> int:
+def publish_refused(using: str, target_broker: Broker, limit: int = BATCH_SIZE) -> int:
     """Publishes the messages that full queues refused to these queues again, oldest first.
 
     Returns the number that the queues accepted.
@@ -180,7 +180,7 @@ def _relay_database(using: str, stop: threading.Event, down_databases: set[str])
     pending_events = OutboxEvent.objects.using(using).pending()
     refused_messages = RefusedMessage.objects.using(using).order_by("id")
     with watches.watching(
-        pending_events, refused_messages, seconds=watches.PUNCTUAL_SECONDS
+        pending_events, refused_messages, seconds=watches.FAST_TICK_SECONDS
     ) as watch:
         _relay(using, watch, stop, down_databases)
     broker().close()
@@ -201,9 +201,9 @@ def _relay(
             if time.monotonic() >= declare_at:
                 target_broker.declare(list(workers().values()))
                 declare_at = time.monotonic() + DECLARE_SECONDS
-            has_work = is_woken or watch.holds()
+            has_work = is_woken or watch.has_work()
             relayed_count = relay_batch(using, target_broker) if has_work else 0
-            may_have_more = relayed_count == BATCH
+            may_have_more = relayed_count == BATCH_SIZE
             down_databases.discard(using)
             loop_health.mark(loop_health.RELAY, up=not down_databases)
             if has_work and time.monotonic() >= retry_at:
@@ -212,13 +212,13 @@ def _relay(
                 retry_at = time.monotonic() + (0.0 if accepted_count else RETRY_REFUSED_SECONDS)
             if time.monotonic() >= prune_at:
                 pruned_count = prune_batch(using)
-                if pruned_count >= FULL_PRUNE_BATCH:
+                if pruned_count >= FULL_PRUNE_BATCH_SIZE:
                     may_have_more = True
                 else:
                     prune_at = time.monotonic() + (
                         PRUNE_BATCH_SECONDS if pruned_count else PRUNE_SECONDS
                     )
-            if relayed_count >= BUSY_BATCH and not may_have_more:
+            if relayed_count >= BUSY_BATCH_SIZE and not may_have_more:
                 stop.wait(GATHER_SECONDS)
             # an event that the batch missed wakes this thread after its commit
             is_woken = wakeup.wait(using, 0.0 if may_have_more else TIMER_SECONDS) or may_have_more
@@ -235,7 +235,7 @@ def _relay(
             stop.wait(pause)
 
 
-def _mark(using: str, ids: Iterable[str]) -> None:
+def _mark_published(using: str, ids: Iterable[str]) -> None:
     """Marks the events by raw SQL. With 500 ids, the ORM takes longer than the database."""
     connection = connections[using]
     table = connection.ops.quote_name(OutboxEvent._meta.db_table)

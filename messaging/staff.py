@@ -11,10 +11,10 @@ from messaging.events import StaffActed
 from messaging.outbox import publish
 
 # An event has the beginnings of the first tweets only, because its size is limited.
-_TEXTS, _TEXT_LENGTH = 20, 300
+_MAX_TEXTS, _MAX_TEXT_LENGTH = 20, 300
 
 
-class Removed(NamedTuple):
+class RemovedItem(NamedTuple):
     """A tweet, its link preview, or an upload."""
 
     id: int
@@ -25,7 +25,7 @@ class Removed(NamedTuple):
 
 
 def publish_removals(
-    kind: str, removed_items: Iterable[Removed], *, moderator: str, service: str
+    kind: str, removed_items: Iterable[RemovedItem], *, moderator: str, service: str
 ) -> None:
     """Publishes one event for each owner."""
     by_owner = defaultdict(list)
@@ -38,7 +38,7 @@ def publish_removals(
             moderator=moderator,
             kind=kind,
             subject_ids=tuple(subject.id for subject in subjects),
-            texts=tuple(subject.text[:_TEXT_LENGTH] for subject in subjects[:_TEXTS]),
+            texts=tuple(subject.text[:_MAX_TEXT_LENGTH] for subject in subjects[:_MAX_TEXTS]),
             media_ids=tuple(id for subject in subjects for id in subject.media_ids),
             link_keys=tuple(key for subject in subjects for key in subject.link_keys),
             at=timezone.now(),

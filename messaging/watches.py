@@ -22,8 +22,8 @@ from django.utils import timezone
 
 from common.queries import FrequentStatement
 
-SECONDS = 2.0
-PUNCTUAL_SECONDS = 0.5
+TICK_SECONDS = 2.0
+FAST_TICK_SECONDS = 0.5
 
 
 class Now(Expression):
@@ -43,9 +43,9 @@ class Watch:
     values: Sequence[Any]
     group: "_Group"
 
-    def holds(self) -> bool:
+    def has_work(self) -> bool:
         """Returns whether a query has a row in this tick. A slow database counts as work, too."""
-        return self.group.holds(self)
+        return self.group.has_work(self)
 
     def subscribe(self, wake: Callable[[], None], stop: threading.Event) -> None:
         """Calls `wake` from another thread in each tick with work, and once `stop` is set.
@@ -66,13 +66,13 @@ class _Group:
         self._results: dict[Watch, bool] = {}
         self._subscribers: dict[threading.Event, dict[Watch, Callable[[], None]]] = {}  # by `stop`
 
-    def holds(self, watch: Watch) -> bool:
+    def has_work(self, watch: Watch) -> bool:
         if not self._lock.acquire(timeout=self._seconds):
             return True
         try:
             tick = time.monotonic() // self._seconds
             if tick != self._tick or watch not in self._results:
-                self._results, self._tick = self._ask(tuple(self.watches)), tick
+                self._results, self._tick = self._query(tuple(self.watches)), tick
             return self._results[watch]
         finally:
             self._lock.release()
@@ -99,14 +99,14 @@ class _Group:
         try:
             close_old_connections()
             for watch, wake in subscribers.items():
-                if watch in self.watches and self.holds(watch):
+                if watch in self.watches and self.has_work(watch):
                     wake()
         except Exception:  # each loop meets the error itself, and reports it
             _call_all(subscribers.values())
         finally:
             slow_query_timer.cancel()
 
-    def _ask(self, watches: tuple[Watch, ...]) -> dict[Watch, bool]:
+    def _query(self, watches: tuple[Watch, ...]) -> dict[Watch, bool]:
         connection = connections[self._using]
         now = str(connection.ops.adapt_datetimefield_value(timezone.now()))
         with connection.cursor() as cursor:

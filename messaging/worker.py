@@ -33,16 +33,16 @@ log = logging.getLogger(__name__)
 
 Handler = Callable[[Sequence[Any]], None]
 
-BATCH = 100
+BATCH_SIZE = 100
 
 
 class PartlyUnavailable(Unavailable):
     """A node that some messages need is down. Other messages can be handled meanwhile."""
 
-    def __init__(self, message: str, *, aside: Set[int], dead: Set[int]) -> None:
+    def __init__(self, message: str, *, aside_tags: Set[int], dead_tags: Set[int]) -> None:
         super().__init__(message)
-        self.aside = aside  # the tags of the messages to handle later
-        self.dead = dead  # the tags of dead letters
+        self.aside_tags = aside_tags  # the tags of the messages to handle later
+        self.dead_tags = dead_tags  # the tags of dead letters
 
 
 # This is many times the size of our largest event.
@@ -64,19 +64,19 @@ class Delivery:
     is_repeated: bool = False  # a worker may have handled it, in part or whole
 
 
-_Readable: TypeAlias = tuple[Delivery, Event]
+_DecodedDelivery: TypeAlias = tuple[Delivery, Event]
 
 
 @dataclass(kw_only=True)
-class _Failed:
+class _Failures:
     """The tags of a batch's messages that were not handled."""
 
-    dead: set[int]
-    aside: set[int] = field(default_factory=set)
+    dead_tags: set[int]
+    aside_tags: set[int] = field(default_factory=set)
     reason: NodeDown | None = None  # why some messages are set aside
 
-    def set_aside(self, group: Sequence[_Readable], reason: NodeDown) -> None:
-        self.aside |= {delivery.tag for delivery, _ in group} - self.dead
+    def set_aside(self, group: Sequence[_DecodedDelivery], reason: NodeDown) -> None:
+        self.aside_tags |= {delivery.tag for delivery, _ in group} - self.dead_tags
         self.reason = reason
 
 
@@ -85,10 +85,10 @@ class Worker:
     queue: str
     handlers: Mapping[str, Handler]
     # Handlers of repeated deliveries, where they differ.
-    again: Mapping[str, Handler] = field(default_factory=dict)
-    batch: int = BATCH
+    redelivery_handlers: Mapping[str, Handler] = field(default_factory=dict)
+    batch: int = BATCH_SIZE
     # Whether a batch is handled type by type, for handlers that do not depend on their order.
-    sorts: bool = False
+    sorts_by_type: bool = False
     # Paths of functions that are called periodically beside the worker (`messaging.periodic`).
     periodic: Sequence[str] = ()
 
@@ -103,33 +103,35 @@ class Worker:
         its nodes is. All deliveries can be handled again.
         """
         decoded_deliveries = self._read_all(deliveries)
-        failures = _Failed(
-            dead={delivery.tag for delivery in deliveries}
+        failures = _Failures(
+            dead_tags={delivery.tag for delivery in deliveries}
             - {delivery.tag for delivery, _ in decoded_deliveries}
         )
-        if self.sorts:
-            decoded_deliveries.sort(key=_kind)
-        for (routing_key, is_repeated), pairs in groupby(decoded_deliveries, key=_kind):
+        if self.sorts_by_type:
+            decoded_deliveries.sort(key=_group_key)
+        for (routing_key, is_repeated), pairs in groupby(decoded_deliveries, key=_group_key):
             group = list(pairs)
-            handlers = {**self.handlers, **self.again} if is_repeated else self.handlers
+            handlers = (
+                {**self.handlers, **self.redelivery_handlers} if is_repeated else self.handlers
+            )
             try:
-                failures.dead |= self._handle(handlers[routing_key], group)
+                failures.dead_tags |= self._handle(handlers[routing_key], group)
             except NodeDown as error:
                 failures.set_aside(group, error)
         try:
             replication.wait()
         except NodeDown as error:
             failures.set_aside(decoded_deliveries, error)
-        if failures.dead:
-            DEAD_LETTERS.labels(self.queue).inc(len(failures.dead))
+        if failures.dead_tags:
+            DEAD_LETTERS.labels(self.queue).inc(len(failures.dead_tags))
         if failures.reason:
             message = f"a part of {self.queue}'s dependencies is down: {failures.reason}"
             raise PartlyUnavailable(
-                message, aside=failures.aside, dead=failures.dead
+                message, aside_tags=failures.aside_tags, dead_tags=failures.dead_tags
             ) from failures.reason
-        return failures.dead
+        return failures.dead_tags
 
-    def _read_all(self, deliveries: Sequence[Delivery]) -> list[_Readable]:
+    def _read_all(self, deliveries: Sequence[Delivery]) -> list[_DecodedDelivery]:
         """Pairs each delivery with its decoded event. Logs and skips unreadable deliveries."""
         decoded_deliveries = []
         for delivery in deliveries:
@@ -152,7 +154,7 @@ class Worker:
             raise Poison(f"larger than {MAX_BODY_BYTES} bytes")
         return decode(routing_key, body)
 
-    def _handle(self, handler: Handler, group: Sequence[_Readable]) -> set[int]:
+    def _handle(self, handler: Handler, group: Sequence[_DecodedDelivery]) -> set[int]:
         routing_key = group[0][0].routing_key
         parents = [delivery.traceparent for delivery, _ in group]
         started_at = perf_counter()
@@ -177,7 +179,7 @@ class Worker:
         return set()
 
 
-def _kind(decoded_delivery: _Readable) -> tuple[str, bool]:
+def _group_key(decoded_delivery: _DecodedDelivery) -> tuple[str, bool]:
     delivery = decoded_delivery[0]
     return delivery.routing_key, delivery.is_repeated
 

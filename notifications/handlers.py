@@ -276,6 +276,6 @@ WORKER = Worker(
     queue="notifications",
     handlers=HANDLERS,
     batch=BATCH,
-    sorts=True,
+    sorts_by_type=True,
     periodic=("notifications.services.pushing.send_pushes",),
 )

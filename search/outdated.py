@@ -57,7 +57,7 @@ def rewrite_outdated() -> None:
         _compare_new_tweets()
     except Mismatch as mismatch:
         log.error("%s", mismatch)
-        SITE_MISMATCHES.labels(mismatch.part).inc()
+        SITE_MISMATCHES.labels(mismatch.backend).inc()
     except Unavailable:
         cache.delete(_KEY)  # services restart during an upgrade: the next call continues
         raise

@@ -11,7 +11,7 @@ from django.conf import settings
 from common.batches import batched
 from grpc_services.clients import tweets
 from grpc_services.clients.calls import MAX_IDS
-from messaging.pairing.rules import SAMPLE, Mismatch, Sample, Site, is_evident
+from messaging.pairing.rules import SAMPLE_SIZE, Mismatch, Sample, Site, belongs_to_site
 from search.index import index
 
 
@@ -24,11 +24,11 @@ def check() -> bool:
         return True
     if index_site_id is not None:
         problem = f"{describe()} belongs to another site than the database of tweets"
-    elif is_evident(site, sample := take_sample()):
+    elif belongs_to_site(site, sample := take_sample()):
         return False
     else:
         problem = f"the database has no tweet for {sample} sampled documents in {describe()}"
-    raise Mismatch(problem, part="index", variables="DATA_DIR, ELASTICSEARCH_INDEX")
+    raise Mismatch(problem, backend="index", variables="DATA_DIR, ELASTICSEARCH_INDEX")
 
 
 def require() -> None:
@@ -42,7 +42,7 @@ def adopt() -> None:
 
 
 def take_sample() -> Sample:
-    ids = list(islice(index().iter_ids(), SAMPLE))
+    ids = list(islice(index().iter_ids(), SAMPLE_SIZE))
     known_count = sum(len(tweets.get_tweets(batch)) for batch in batched(ids, MAX_IDS))
     return Sample(known_count, len(ids) - known_count)
 

@@ -17,7 +17,7 @@ _REQUIREMENTS: dict[str, Callable[[], None]] = {"storage": storage.require, "ind
 def give_site_id() -> None:
     """Gives an id to the databases that have none. They must all be migrated."""
     has_content = User.objects.exists() or _has_tweets_or_pictures()
-    databases.give_id(list(connections), began_empty=not has_content)
+    databases.assign_id(list(connections), began_empty=not has_content)
 
 
 def require(backends: Collection[str]) -> None:

@@ -15,7 +15,7 @@ from common.ids import first_id_at
 from common.observability.metrics import ROWS_PRUNED
 from messaging import periodic
 from messaging.pairing import storage
-from messaging.pairing.rules import SAMPLE, Sample
+from messaging.pairing.rules import SAMPLE_SIZE, Sample
 from messaging.watches import Now
 
 BATCH_SIZE = 100
@@ -78,7 +78,7 @@ def _delete_abandoned() -> None:
 
 def sample_files() -> Sample:
     """Counts the folders of jobs."""
-    ids = files.list_job_ids()[:SAMPLE]
+    ids = files.list_job_ids()[:SAMPLE_SIZE]
     known_count = sum(
         Job.objects.filter(id__in=batch).count() for batch in batched(ids, BATCH_SIZE)
     )

@@ -115,7 +115,7 @@ def _due_or_running(now: Now) -> QuerySet[Job]:
     return Job.objects.filter(is_due | Q(state=State.RUNNING), has_files=True).order_by("due_at")
 
 
-@periodic.punctual
+@periodic.high_frequency
 @periodic.when(_due_or_running)
 def run_jobs() -> None:
     deadline = time.monotonic() + _CALL_SECONDS

@@ -248,7 +248,7 @@ def _list_periodic() -> list[str]:
 def _run_idle(path: str) -> None:
     if work := periodic.list_work(path):
         with watching(*work, seconds=1.0) as watch:
-            watch.holds()
+            watch.has_work()
     import_string(path)()
 
 

@@ -23,7 +23,7 @@ from media.models import LinkPreview
 from media.services.link_fetcher import MAX_RUNNING_PER_VALUE
 from messaging.broker import broker
 from messaging.models import OutboxEvent
-from messaging.watches import PUNCTUAL_SECONDS
+from messaging.watches import FAST_TICK_SECONDS
 from notifications import handlers as notifications
 from notifications.models import Push
 from notifications.services.push_queue import RETRIES
@@ -82,7 +82,7 @@ def _start_replying(testbed: Testbed, server: PushServer, name: str) -> Callable
     connection = testbed.connect(base_url)
 
     def reply() -> float:
-        time.sleep(random.uniform(0, PUNCTUAL_SECONDS))  # so replies meet every part of a tick
+        time.sleep(random.uniform(0, FAST_TICK_SECONDS))  # so replies meet every part of a tick
         expected, started_at = server.count().pushes + 1, time.monotonic()
         connection.fetch_json(post)
         wait_until(

@@ -14,7 +14,7 @@ from grpc_services.link_previews import key_of
 from media import files, permissions
 from media.models import LINK_PURPOSE, Ban, LinkBan, Media
 from media.services.changes import BATCH_SIZE, remove
-from messaging.staff import Removed, publish_removals
+from messaging.staff import RemovedItem, publish_removals
 
 
 def remove_and_ban(media_ids: Collection[int]) -> None:
@@ -45,7 +45,7 @@ def remove_and_ban(media_ids: Collection[int]) -> None:
 def remove_as_staff(rows: QuerySet[Media], *, moderator: str) -> None:
     """Removes uploads for the admin's list. Moderation logs it and notifies the owners."""
     with atomic("media"):
-        removed_items = [Removed(*row) for row in rows.values_list("id", "user_id")]
+        removed_items = [RemovedItem(*row) for row in rows.values_list("id", "user_id")]
         publish_removals("remove_media", removed_items, moderator=moderator, service="media")
         remove_and_ban([upload.id for upload in removed_items])
 

@@ -16,7 +16,7 @@ def _unfinished() -> QuerySet[LinkPreview]:
     return LinkPreview.objects.filter(due_at__isnull=False).order_by("due_at")
 
 
-@periodic.punctual
+@periodic.high_frequency
 @periodic.when(lambda now: _unfinished())
 def fetch_previews() -> None:
     if _unfinished().exists():

@@ -19,7 +19,7 @@ from media.services.changes import BATCH_SIZE, remove
 from media.services.claims import reconcile
 from messaging import periodic
 from messaging.pairing import storage
-from messaging.pairing.rules import SAMPLE, Sample
+from messaging.pairing.rules import SAMPLE_SIZE, Sample
 from messaging.watches import Now
 
 # This is longer than the encoding of a video, and than the time between an upload and its row.
@@ -115,6 +115,6 @@ def find_referenced(file_keys: Collection[str]) -> set[str]:
 
 
 def sample_files() -> Sample:
-    keys = list(islice(files.iter_keys(files.FOLDER), SAMPLE))
+    keys = list(islice(files.iter_keys(files.FOLDER), SAMPLE_SIZE))
     known_count = sum(len(find_referenced(batch)) for batch in batched(keys, BATCH_SIZE))
     return Sample(known_count, len(keys) - known_count)

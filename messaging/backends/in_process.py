@@ -29,7 +29,7 @@ from messaging.worker import Delivery, Worker, workers
 
 # `bindings` has the routing keys by queue, as JSON. Each row has the number of events and
 # a message. Without messages, there is one row with nulls.
-_MOVE = """
+_MOVE_SQL = """
 WITH event AS (
     UPDATE messaging_outboxevent SET published_at = now() WHERE id = ANY(ARRAY(
         SELECT id FROM messaging_outboxevent WHERE published_at IS NULL
@@ -45,13 +45,13 @@ WITH event AS (
 )
 SELECT * FROM (SELECT count(*) FROM event) moved LEFT JOIN message ON true ORDER BY id
 """
-_READ = """
+_READ_SQL = """
 SELECT id, message_id, routing_key, body, traceparent FROM messaging_queuedmessage
 WHERE queue = %s ORDER BY id LIMIT %s
 """
-_DELETE = "DELETE FROM messaging_queuedmessage WHERE id IN ({rows})"
+_DELETE_SQL = "DELETE FROM messaging_queuedmessage WHERE id IN ({rows})"
 # The commit does not wait for the disk. If PostgreSQL loses it, the messages are handled again.
-_WITHOUT_FLUSH = " RETURNING set_config('synchronous_commit', 'off', true)"
+_WITHOUT_FLUSH_SQL = " RETURNING set_config('synchronous_commit', 'off', true)"
 
 log = logging.getLogger(__name__)
 
@@ -113,7 +113,7 @@ class InProcessBroker:
     def move_pending(self, limit: int) -> int:
         """Does the work of `messaging.relay.relay_batch` by one statement."""
         bindings = {worker.queue: list(worker.handlers) for worker in workers().values()}
-        rows = fetch("messaging", _MOVE, limit=limit, bindings=orjson.dumps(bindings).decode())
+        rows = fetch("messaging", _MOVE_SQL, limit=limit, bindings=orjson.dumps(bindings).decode())
         on_commit("messaging", partial(self._announce, [row[1:] for row in rows if row[1]]))
         return int(rows[0][0])
 
@@ -124,7 +124,7 @@ class InProcessBroker:
 
     def consume(self, worker: Worker, stop: threading.Event) -> None:
         queued_messages = self._queue(worker.queue).order_by("id")
-        with watches.watching(queued_messages, seconds=watches.SECONDS) as watch:
+        with watches.watching(queued_messages, seconds=watches.TICK_SECONDS) as watch:
             # for messages from other processes, such as dead letters that are sent back
             watch.subscribe(self._arrivals_in(worker.queue).announce, stop)
             self._consume(worker, stop)
@@ -202,7 +202,9 @@ class InProcessBroker:
 
 
 def _read_batch(worker: Worker) -> list[Delivery]:
-    return [_delivery(*row) for row in execute("messaging", _READ, [worker.queue, worker.batch])]
+    return [
+        _delivery(*row) for row in execute("messaging", _READ_SQL, [worker.queue, worker.batch])
+    ]
 
 
 def _handle(worker: Worker, deliveries: Sequence[Delivery]) -> None:
@@ -212,8 +214,8 @@ def _handle(worker: Worker, deliveries: Sequence[Delivery]) -> None:
     if dead_tags := worker.process(deliveries):
         QueuedMessage.objects.filter(id__in=dead_tags).update(queue=dead_queue(worker.queue))
     if tags := [(delivery.tag,) for delivery in deliveries if delivery.tag not in dead_tags]:
-        suffix = _WITHOUT_FLUSH if _is_postgresql() else ""
-        execute_frequent("messaging", _DELETE + suffix, tags)
+        suffix = _WITHOUT_FLUSH_SQL if _is_postgresql() else ""
+        execute_frequent("messaging", _DELETE_SQL + suffix, tags)
 
 
 def _delivery(

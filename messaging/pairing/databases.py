@@ -17,7 +17,7 @@ def get_site(service: str) -> Site:
     return _get(alias(service))
 
 
-def give_id(databases: Collection[str], *, began_empty: bool) -> None:
+def assign_id(databases: Collection[str], *, began_empty: bool) -> None:
     """Assigns the same new id to each database that has none.
 
     A database that joins a site later gets a different id, because it may be the wrong database.
@@ -41,7 +41,7 @@ def require_one_site(databases: Collection[str]) -> None:
         if _get(using).id != site_id:
             raise Mismatch(
                 f"{describe(using)} and {describe(first_database)} belong to different sites",
-                part="databases",
+                backend="databases",
                 variables="each service's …_DATABASE_URL",
             )
 
@@ -61,6 +61,6 @@ def describe(using: str) -> str:
 def _get(using: str) -> Site:
     rows = SiteId.objects.using(using)
     if (row := rows.first()) is None:
-        give_id({using, *aliases()}, began_empty=True)  # the stricter rule of `is_evident`
+        assign_id({using, *aliases()}, began_empty=True)  # the stricter rule of `belongs_to_site`
         row = rows.get()
     return Site(row.value, row.began_empty)

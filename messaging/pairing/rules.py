@@ -4,9 +4,9 @@ from dataclasses import dataclass
 
 # This many files or documents are looked up in the database. It is far more than the demo has:
 # listings are ordered, so a small sample could hold nothing else.
-SAMPLE = 20_000
+SAMPLE_SIZE = 20_000
 
-REMEDY = (
+REMEDY_MESSAGE = (
     "check that the site's own variables are set (its .env, DATABASE_URL, {variables}), "
     "and only if they are right, run the command `adopt {part}`"
 )
@@ -15,9 +15,9 @@ REMEDY = (
 class Mismatch(Exception):
     """The backends belong to different sites, so nothing may be deleted."""
 
-    def __init__(self, problem: str, *, part: str, variables: str) -> None:
-        self.problem, self.part = problem, part
-        self.remedy = REMEDY.format(part=part, variables=variables)
+    def __init__(self, problem: str, *, backend: str, variables: str) -> None:
+        self.problem, self.backend = problem, backend
+        self.remedy = REMEDY_MESSAGE.format(part=backend, variables=variables)
         super().__init__(f"{problem}, so nothing is deleted: {self.remedy}")
 
 
@@ -31,20 +31,24 @@ class Site:
 class Sample:
     """The numbers of sampled files or documents with and without a row in the database."""
 
-    known: int = 0
-    unknown: int = 0
+    known_count: int = 0
+    unknown_count: int = 0
 
     def __add__(self, other: "Sample") -> "Sample":
-        return Sample(self.known + other.known, self.unknown + other.unknown)
+        return Sample(
+            self.known_count + other.known_count, self.unknown_count + other.unknown_count
+        )
 
     def __str__(self) -> str:
-        return f"{self.unknown} of {self.known + self.unknown}"
+        return f"{self.unknown_count} of {self.known_count + self.unknown_count}"
 
 
-def is_evident(site: Site, sample: Sample) -> bool:
+def belongs_to_site(site: Site, sample: Sample) -> bool:
     """Returns whether the database has rows for most of the sample.
 
     A database that began empty must have rows for all of it. Otherwise a development database could
     outnumber a small site's files by its demo data.
     """
-    return not sample.unknown or (not site.began_empty and sample.known > sample.unknown)
+    return not sample.unknown_count or (
+        not site.began_empty and sample.known_count > sample.unknown_count
+    )

@@ -18,7 +18,7 @@ from common.observability.metrics import SITE_MISMATCHES
 from common.stored_files import RangeStream
 from common.uploads import storage_access
 from messaging.pairing import databases
-from messaging.pairing.rules import Mismatch, Sample, is_evident
+from messaging.pairing.rules import Mismatch, Sample, belongs_to_site
 
 log = logging.getLogger(__name__)
 
@@ -28,7 +28,7 @@ _PAUSE_SECONDS = 600.0
 
 # The last refusal of `may_delete`: (the storage's location, its id, the database's id), and the
 # time.
-_refused: tuple[tuple[str, str | None, str], float] | None = None
+_last_refusal: tuple[tuple[str, str | None, str], float] | None = None
 
 
 def read_id() -> str | None:
@@ -51,11 +51,11 @@ def check() -> bool:
         return True
     if storage_id is not None:
         problem = f"{describe()} belongs to another site than {database}"
-    elif is_evident(site, sample := take_sample()):
+    elif belongs_to_site(site, sample := take_sample()):
         return False
     else:
         problem = f"{database} has no row for {sample} sampled files in {describe()}"
-    raise Mismatch(problem, part="storage", variables="MEDIA_DIR, S3_BUCKET")
+    raise Mismatch(problem, backend="storage", variables="MEDIA_DIR, S3_BUCKET")
 
 
 def require() -> None:
@@ -67,21 +67,25 @@ def require() -> None:
 
 def may_delete() -> bool:
     """Runs `require` for periodic jobs. Logs a mismatch, and samples again only after a pause."""
-    global _refused
+    global _last_refusal
     state = (describe(), read_id(), databases.get_site("media").id)
-    if _refused and _refused[0] == state and time.monotonic() < _refused[1] + _PAUSE_SECONDS:
+    if (
+        _last_refusal
+        and _last_refusal[0] == state
+        and time.monotonic() < _last_refusal[1] + _PAUSE_SECONDS
+    ):
         return False
     try:
         require()
     except Mismatch as mismatch:
-        _refused = state, time.monotonic()
+        _last_refusal = state, time.monotonic()
         log.error("%s", mismatch)
-        SITE_MISMATCHES.labels(mismatch.part).inc()
+        SITE_MISMATCHES.labels(mismatch.backend).inc()
         return False
     return True
 
 
-def is_of_another_site() -> bool:
+def belongs_to_another_site() -> bool:
     """Returns whether the storage has another site's id. A missing id does not count."""
     return read_id() not in (None, databases.get_site("media").id)
 

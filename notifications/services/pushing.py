@@ -10,7 +10,7 @@ if TYPE_CHECKING:
     from notifications.services.push_sender import Sender
 
 
-@periodic.punctual
+@periodic.high_frequency
 @periodic.when(lambda now: Push.objects.order_by("due_at"))
 def send_pushes() -> None:
     """Runs the sender unless the table is empty. A push keeps its row until it has a result."""

@@ -16,7 +16,7 @@ from common.times import format_time
 from deploy.local.conditions import wait_until
 from deploy.local.processes import Process, Processes
 from deploy.local.readiness import connect, wait_for_relay, wait_for_worker
-from messaging.relay import BATCH
+from messaging.relay import BATCH_SIZE
 from tests.support.clients import Query
 from tests.support.people import Member, expect, post_tweet
 from tests.support.proxy import rabbitmq_proxy
@@ -108,7 +108,7 @@ def publish(system: System, tweets_db: Query) -> Callable[[int], set[int]]:
 def test_two_relays_publish_every_event_once(
     second_relay: Process, inbox: Inbox, publish: Callable[[int], set[int]]
 ) -> None:
-    ids = publish(10 * BATCH)
+    ids = publish(10 * BATCH_SIZE)
 
     wait_until(lambda: inbox.has(ids))
 
@@ -123,7 +123,7 @@ def test_a_relay_killed_in_the_middle_loses_nothing(
     tweets_db: Query,
 ) -> None:
     with system.relay.paused():
-        ids = publish(10 * BATCH)
+        ids = publish(10 * BATCH_SIZE)
         wait_until(lambda: inbox.has(set()) and inbox.counts)
         second_relay.kill()
         second_relay.wait()
@@ -135,7 +135,7 @@ def test_a_relay_killed_in_the_middle_loses_nothing(
     wait_until(lambda: inbox.has(ids))
 
     assert (
-        sum(inbox.counts.values()) <= len(ids) + BATCH
+        sum(inbox.counts.values()) <= len(ids) + BATCH_SIZE
     )  # the batch in progress may be published again
 
 

@@ -10,7 +10,7 @@ from grpc_services import link_previews
 from hydration.invalidate import Change, drop
 from messaging.events import TweetsAmended
 from messaging.outbox import publish
-from messaging.staff import Removed, publish_removals
+from messaging.staff import RemovedItem, publish_removals
 from tweets.models import SensitiveMark, Tweet
 from tweets.selectors.versions import list_media_ids
 from tweets.services.deletion import BATCH, prevent_import, remove_tweets
@@ -55,7 +55,7 @@ def remove_as_staff(tweet_ids: Collection[int], *, moderator: str) -> None:
             tweets = Tweet.objects.tweets().filter(id__in=ids).order_by("-id")
             media_ids = list_media_ids(tweets)
             removals = [
-                Removed(
+                RemovedItem(
                     id=tweet.id,
                     user_id=tweet.user_id,
                     text=_describe(tweet),
@@ -75,7 +75,7 @@ def remove_previews_as_staff(tweet_ids: Collection[int], *, moderator: str) -> N
         with atomic("tweets"):
             tweets = [tweet for tweet in Tweet.objects.lock(ids).values() if tweet.link_preview]
             removals = [
-                Removed(
+                RemovedItem(
                     id=tweet.id,
                     user_id=tweet.user_id,
                     text=preview.describe(),

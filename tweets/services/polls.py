@@ -81,7 +81,7 @@ def remove_votes(user_id: int, tweet_ids: Collection[int]) -> None:
         _save_votes(changed_polls, user_id)
 
 
-@periodic.punctual
+@periodic.high_frequency
 @periodic.when(lambda now: OpenPoll.objects.filter(expires_at__lte=now).order_by("expires_at"))
 def end_polls() -> None:
     """Ends the expired polls. Each poll ends once, however many relays call this."""

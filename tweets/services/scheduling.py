@@ -41,7 +41,7 @@ def _overdue(now: datetime | Now) -> QuerySet[Draft]:
     return Draft.objects.filter(due_at__lte=now + RETRY_AFTER, scheduled_at__lte=now)
 
 
-@periodic.punctual
+@periodic.high_frequency
 @periodic.when(lambda now: _overdue(now).order_by("due_at"))
 def post_due_drafts() -> None:
     now = timezone.now()

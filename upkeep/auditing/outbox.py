@@ -20,7 +20,7 @@ from common.ids import created_at, first_id_at
 from messaging.broker import broker
 from messaging.events import Event, TweetCreated, TweetReposted, UserFollowed
 from messaging.models import OutboxEvent
-from messaging.outbox import KEPT, publish
+from messaging.outbox import EVENT_RETENTION, publish
 from messaging.relay import relay_all
 from tweets.entities import load_mentions
 from tweets.events import tweet_created, tweet_reposted
@@ -29,7 +29,7 @@ from upkeep.auditing.checks import Check, Checked, Finding, pages
 
 PAGE = 1000
 # Older rows may have lost their event to pruning.
-MAX_AGE = KEPT - timedelta(minutes=10)
+MAX_AGE = EVENT_RETENTION - timedelta(minutes=10)
 # The ids of a row and its event are generated within this time. `recheck` looks further.
 _NEAR = timedelta(seconds=10)
 

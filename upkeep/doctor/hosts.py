@@ -19,7 +19,7 @@ from django.db import connections
 from elasticsearch import Elasticsearch
 
 from common.redis.cluster_state import ClusterState, Node
-from messaging.backends.rabbitmq.members import Ask, find_lagging_queues, list_quorum_queues
+from messaging.backends.rabbitmq.members import FetchJson, find_lagging_queues, list_quorum_queues
 from messaging.broker import list_queues
 from upkeep.doctor.findings import TIMEOUT_SECONDS, Finding, parse_version
 from upkeep.program import PROGRAM
@@ -129,7 +129,7 @@ def check_queue_members() -> Iterator[Finding]:
         yield _warn("rabbitmq", text, f"run {_QUORUM_NODES} nodes")
 
 
-def check_cluster(fetch_json: Ask, virtual_host: str, *, nodes: int) -> Iterator[Finding]:
+def check_cluster(fetch_json: FetchJson, virtual_host: str, *, nodes: int) -> Iterator[Finding]:
     version = fetch_json("overview?columns=rabbitmq_version")["rabbitmq_version"]
     if not has_several_hosts():  # otherwise `check_rabbitmq` reports it
         yield from check_cluster_version(version)

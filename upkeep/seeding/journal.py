@@ -30,7 +30,7 @@ class _Journal:
 @contextmanager
 def recorded(user_ids: Collection[int], file_keys: Collection[str]) -> Iterator[set[int]]:
     """Records the users and files that the block saves. Yields the user ids of earlier attempts."""
-    keys = [] if storage.is_of_another_site() else files.iter_keys(FOLDER)
+    keys = [] if storage.belongs_to_another_site() else files.iter_keys(FOLDER)
     earlier_journals = {key: _read(key) for key in keys}
     new_journal = _Journal(user_ids=list(user_ids), file_keys=list(file_keys))
     new_key = files.save(f"{FOLDER}/{new_id()}.json", io.BytesIO(orjson.dumps(new_journal)))

@@ -19,13 +19,13 @@ from messaging.backends.rabbitmq.consumer import Consumer, Heartbeats
 from messaging.backends.rabbitmq.messages import count_returns, read_delivery, read_message
 from messaging.backends.rabbitmq.publisher import Publisher
 from messaging.backends.rabbitmq.queues import (
-    Received,
+    ReceivedMessage,
     acknowledge,
     declare_queue,
     get_messages,
 )
 from messaging.broker import EXCHANGE, Message, dead_queue
-from messaging.worker import BATCH, Worker, workers
+from messaging.worker import BATCH_SIZE, Worker, workers
 
 # RabbitMQ keeps giving messages to the consumer of a dead host until it has missed two heartbeats.
 HEARTBEAT_SECONDS = 10
@@ -163,19 +163,22 @@ class RabbitMQBroker:
             )
             return [read_message(*message) for message in messages]
 
-        return self._call_apart(read)
+        return self._call_on_new_channel(read)
 
     def send_back(self, worker: Worker, limit: int) -> int:
         def move(channel: BlockingChannel) -> int:
             dead_messages = get_messages(channel, dead_queue(worker.queue), limit)
             return sum(
-                self._move(channel, batch, worker.queue) for batch in batched(dead_messages, BATCH)
+                self._move(channel, batch, worker.queue)
+                for batch in batched(dead_messages, BATCH_SIZE)
             )
 
         self.declare([worker])
-        return self._call_apart(move)
+        return self._call_on_new_channel(move)
 
-    def _move(self, channel: BlockingChannel, messages: Sequence[Received], queue: str) -> int:
+    def _move(
+        self, channel: BlockingChannel, messages: Sequence[ReceivedMessage], queue: str
+    ) -> int:
         """Publishes copies to the queue and acknowledges the messages. Returns their number."""
         copies = [replace(read_message(*message), queue=queue) for message in messages]
         refused_ids = {id(copy) for copy in self.publish(copies)}
@@ -203,7 +206,7 @@ class RabbitMQBroker:
             vars(self._thread).pop("channel", None)
             raise Unavailable(f"RabbitMQ: {reason(error)}") from error
 
-    def _call_apart(self, action: Callable[[BlockingChannel], T]) -> T:
+    def _call_on_new_channel(self, action: Callable[[BlockingChannel], T]) -> T:
         """Runs `action` on a new channel. Unacknowledged messages return to their queue."""
 
         def call(channel: BlockingChannel) -> T:

@@ -24,8 +24,8 @@ from messaging.broker import EXCHANGE, Message, aside_queue
 from messaging.worker import Delivery, PartlyUnavailable, Worker
 
 # A consumer holds at most this many messages and batches. Other consumers handle the rest.
-_PREFETCH = 1000
-_PREFETCHED_BATCHES = 10
+_MAX_PREFETCHED_MESSAGES = 1000
+_MAX_PREFETCHED_BATCHES = 10
 
 _POLL_SECONDS = 0.25
 
@@ -99,7 +99,9 @@ class Consumer:
         self._channel = connection.channel()
         self._channel.exchange_declare(EXCHANGE, exchange_type="topic", durable=True)
         declare_queue(self._channel, worker)
-        self._channel.basic_qos(prefetch_count=min(_PREFETCH, _PREFETCHED_BATCHES * worker.batch))
+        self._channel.basic_qos(
+            prefetch_count=min(_MAX_PREFETCHED_MESSAGES, _MAX_PREFETCHED_BATCHES * worker.batch)
+        )
         self._channel.basic_consume(worker.queue, self._receive)
 
     def step(self) -> bool:
@@ -139,11 +141,11 @@ class Consumer:
             aside_messages = [
                 make_message(delivery, queue=aside_queue(queue))
                 for delivery in batch
-                if delivery.tag in error.aside
+                if delivery.tag in error.aside_tags
             ]
             log.warning("%s: %d messages are set aside: %s", queue, len(aside_messages), error)
             self._set_aside(aside_messages)
-            return set(error.dead)
+            return set(error.dead_tags)
 
     def _set_aside(self, messages: Sequence[Message]) -> None:
         """Publishes with its own retries, as handling the batch again would set aside a second

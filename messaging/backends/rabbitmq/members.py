@@ -10,12 +10,12 @@ from typing import Any
 from urllib.parse import quote
 
 # Returns the JSON for a path of the management API.
-Ask = Callable[[str], Any]
+FetchJson = Callable[[str], Any]
 # The members of one queue, as the management API lists them.
 Status = list[dict[str, Any]]
 
 # In this time a healthy follower writes the entries that the other members have committed.
-_CATCHING_UP_SECONDS = 1
+_CATCH_UP_SECONDS = 1
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -26,7 +26,7 @@ class QuorumQueue:
     online: int
 
 
-def list_quorum_queues(fetch_json: Ask, virtual_host: str) -> list[QuorumQueue]:
+def list_quorum_queues(fetch_json: FetchJson, virtual_host: str) -> list[QuorumQueue]:
     path = f"queues/{quote(virtual_host, safe='')}?columns=name,type,members,online"
     return [
         QuorumQueue(
@@ -41,7 +41,7 @@ def list_quorum_queues(fetch_json: Ask, virtual_host: str) -> list[QuorumQueue]:
 
 
 def find_lagging_queues(
-    fetch_json: Ask, queues: Sequence[QuorumQueue], *, has_status: bool = True
+    fetch_json: FetchJson, queues: Sequence[QuorumQueue], *, has_status: bool = True
 ) -> list[str]:
     """Returns the names of the queues with a member that is offline or behind.
 
@@ -60,7 +60,7 @@ def find_lagging_queues(
         if not _has_reached(status, commit_index):
             target_indexes[queue] = commit_index
     if target_indexes:
-        time.sleep(_CATCHING_UP_SECONDS)
+        time.sleep(_CATCH_UP_SECONDS)
     return [
         queue.name
         for queue, index in target_indexes.items()
@@ -68,7 +68,7 @@ def find_lagging_queues(
     ]
 
 
-def _read_status(fetch_json: Ask, queue: QuorumQueue) -> Status:
+def _read_status(fetch_json: FetchJson, queue: QuorumQueue) -> Status:
     virtual_host, name = quote(queue.virtual_host, safe=""), quote(queue.name, safe="")
     return list(fetch_json(f"queues/quorum/{virtual_host}/{name}/status"))
 

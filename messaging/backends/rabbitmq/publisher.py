@@ -69,15 +69,17 @@ class Publisher:
         self._alarm = ""  # why RabbitMQ takes no messages now: low on memory or disk
         self._channel: Any = None
         self._tags: dict[_Key, int] = {}  # delivery tags of the messages since the last `forget`
-        self._last = 0
-        self._oldest = 1  # the first tag after the last multiple confirm
-        self._unconfirmed: set[int] = set()
-        self._refused: set[int] = set()
+        self._last_tag = 0
+        self._oldest_tag = 1  # the first tag after the last multiple confirm
+        self._unconfirmed_tags: set[int] = set()
+        self._refused_tags: set[int] = set()
         self._connection = _BufferedConnection(
             parameters,
-            on_open_callback=lambda connection: connection.channel(on_open_callback=self._opened),
-            on_open_error_callback=self._ended,
-            on_close_callback=self._ended,
+            on_open_callback=lambda connection: connection.channel(
+                on_open_callback=self._on_channel_open
+            ),
+            on_open_error_callback=self._on_connection_close,
+            on_close_callback=self._on_connection_close,
         )
         self._connection.add_on_connection_blocked_callback(
             lambda _, frame: self._set_alarm(frame.method.reason)
@@ -86,8 +88,8 @@ class Publisher:
         self._thread = threading.Thread(target=self._run, name="publisher", daemon=True)
         self._thread.start()
         with self._changed:
-            self._changed.wait_for(lambda: self._last or self._error, CONNECT_SECONDS)
-        if not self._last:
+            self._changed.wait_for(lambda: self._last_tag or self._error, CONNECT_SECONDS)
+        if not self._last_tag:
             error = self._error or f"no connection within {CONNECT_SECONDS:.0f} s"
             self.close()
             raise Unavailable(f"RabbitMQ: {error}")
@@ -108,36 +110,36 @@ class Publisher:
         self.wait()
         new_messages = [message for message in messages if _key(message) not in self._tags]
         if new_messages:
-            first_tag = self._oldest = self._last + 1
-            self._last += len(new_messages)
-            self._unconfirmed = set(range(first_tag, self._last + 1))
+            first_tag = self._oldest_tag = self._last_tag + 1
+            self._last_tag += len(new_messages)
+            self._unconfirmed_tags = set(range(first_tag, self._last_tag + 1))
             self._tags |= {
                 _key(message): tag for tag, message in enumerate(new_messages, first_tag)
             }
             publish_arguments = [
-                (*_address(message), message.body, make_properties(message))
+                (*_destination(message), message.body, make_properties(message))
                 for message in new_messages
             ]
             self._connection.ioloop.add_callback_threadsafe(lambda: self._send(publish_arguments))
             self.wait()
-        return [message for message in messages if self._tags[_key(message)] in self._refused]
+        return [message for message in messages if self._tags[_key(message)] in self._refused_tags]
 
     def forget(self) -> None:
         """Forgets the published messages, so that the next `publish` skips none of them."""
         self._tags = {}
-        self._refused = set()
+        self._refused_tags = set()
 
     def wait(self) -> None:
         """Waits until RabbitMQ has confirmed all messages. Raises `Unavailable` like `publish`."""
         with self._changed:
             self._changed.wait_for(
-                lambda: self._error or self._alarm or not self._unconfirmed, _CONFIRM_SECONDS
+                lambda: self._error or self._alarm or not self._unconfirmed_tags, _CONFIRM_SECONDS
             )
             if self._error:
                 raise Unavailable(f"RabbitMQ: {self._error}")
-            if self._unconfirmed and self._alarm:
+            if self._unconfirmed_tags and self._alarm:
                 raise Unavailable(f"RabbitMQ takes no messages: {self._alarm}")
-            if self._unconfirmed:
+            if self._unconfirmed_tags:
                 raise Unavailable(f"RabbitMQ: no confirm within {_CONFIRM_SECONDS:.0f} s")
 
     def close(self) -> None:
@@ -164,10 +166,10 @@ class Publisher:
             self._set_alarm("")
             self._set_error("its event loop ended")
 
-    def _opened(self, channel: Any) -> None:
-        channel.add_on_close_callback(self._channel_closed)
-        channel.add_on_return_callback(self._returned)
-        channel.confirm_delivery(self._confirmed, callback=lambda _: self._probe())
+    def _on_channel_open(self, channel: Any) -> None:
+        channel.add_on_close_callback(self._on_channel_close)
+        channel.add_on_return_callback(self._on_return)
+        channel.confirm_delivery(self._on_confirm, callback=lambda _: self._probe())
         self._channel = channel
 
     def _probe(self) -> None:
@@ -178,8 +180,8 @@ class Publisher:
         """
         self._channel.basic_publish("", "", b"")
         with self._changed:
-            self._last = 1
-            self._unconfirmed = {1}
+            self._last_tag = 1
+            self._unconfirmed_tags = {1}
             self._changed.notify_all()
 
     def _send(self, messages: Sequence[tuple[str, str, bytes, BasicProperties]]) -> None:
@@ -190,33 +192,35 @@ class Publisher:
                         exchange, routing_key, body, properties, mandatory=True
                     )
         except Exception as error:  # an uncaught error would end the thread
-            self._channel_closed(None, error)
+            self._on_channel_close(None, error)
 
-    def _returned(self, _: Any, method: Any, properties: BasicProperties, body: bytes) -> None:
+    def _on_return(self, _: Any, method: Any, properties: BasicProperties, body: bytes) -> None:
         """Marks a message that reached no queue as refused. Its confirm follows."""
         queue = None if method.exchange else method.routing_key
         tag = self._tags.get((str(properties.message_id or ""), queue, body))
         if tag is not None:
-            self._refused.add(tag)
+            self._refused_tags.add(tag)
 
-    def _confirmed(self, frame: Any) -> None:
+    def _on_confirm(self, frame: Any) -> None:
         tag = frame.method.delivery_tag
-        first_tag = self._oldest if frame.method.multiple else tag
+        first_tag = self._oldest_tag if frame.method.multiple else tag
         if isinstance(frame.method, Basic.Nack):
-            self._refused.update(self._unconfirmed.intersection(range(first_tag, tag + 1)))
-        self._unconfirmed.difference_update(range(first_tag, tag + 1))
+            self._refused_tags.update(
+                self._unconfirmed_tags.intersection(range(first_tag, tag + 1))
+            )
+        self._unconfirmed_tags.difference_update(range(first_tag, tag + 1))
         if frame.method.multiple:
-            self._oldest = tag + 1
-        if not self._unconfirmed:
+            self._oldest_tag = tag + 1
+        if not self._unconfirmed_tags:
             with self._changed:
                 self._changed.notify_all()
 
-    def _channel_closed(self, _: Any, error: Any) -> None:
+    def _on_channel_close(self, _: Any, error: Any) -> None:
         self._set_error(reason(error))
         if self._connection.is_open:
             self._connection.close()
 
-    def _ended(self, _: Any, error: Any) -> None:
+    def _on_connection_close(self, _: Any, error: Any) -> None:
         self._set_error(reason(error))
         self._connection.ioloop.stop()
 
@@ -236,6 +240,6 @@ def _key(message: Message) -> _Key:
     return message.message_id, message.queue, message.body
 
 
-def _address(message: Message) -> tuple[str, str]:
+def _destination(message: Message) -> tuple[str, str]:
     """Returns the exchange and routing key. The default exchange, "", routes by queue name."""
     return ("", message.queue) if message.queue else (EXCHANGE, message.routing_key)

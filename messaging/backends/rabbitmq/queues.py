@@ -12,11 +12,13 @@ from messaging.worker import Delivery, Worker
 # The last resort against a message that kills its worker. Unreadable messages are rejected at once.
 DELIVERY_LIMIT = 50
 MAX_LENGTH = 1_000_000
-MAX_DEAD = 100_000
+MAX_DEAD_LETTERS = 100_000
 # Messages that are set aside return to their queue after this time.
 ASIDE_SECONDS = 2.0
 
-Received: TypeAlias = tuple[Any, BasicProperties, bytes]  # pika's method, properties and body
+ReceivedMessage: TypeAlias = tuple[
+    Any, BasicProperties, bytes
+]  # pika's method, properties and body
 
 
 def declare_queue(channel: BlockingChannel, worker: Worker) -> None:
@@ -24,9 +26,11 @@ def declare_queue(channel: BlockingChannel, worker: Worker) -> None:
     dead_letter_queue = dead_queue(worker.queue)
     aside_ms = round(ASIDE_SECONDS * 1000)
     queues = {
-        dead_letter_queue: {"x-max-length": MAX_DEAD},
-        worker.queue: _passing_to(dead_letter_queue) | {"x-delivery-limit": DELIVERY_LIMIT},
-        aside_queue(worker.queue): _passing_to(worker.queue) | {"x-message-ttl": aside_ms},
+        dead_letter_queue: {"x-max-length": MAX_DEAD_LETTERS},
+        worker.queue: _dead_letter_arguments(dead_letter_queue)
+        | {"x-delivery-limit": DELIVERY_LIMIT},
+        aside_queue(worker.queue): _dead_letter_arguments(worker.queue)
+        | {"x-message-ttl": aside_ms},
     }
     for name, arguments in queues.items():
         channel.queue_declare(name, durable=True, arguments={"x-queue-type": "quorum", **arguments})
@@ -34,7 +38,7 @@ def declare_queue(channel: BlockingChannel, worker: Worker) -> None:
         channel.queue_bind(worker.queue, EXCHANGE, routing_key)
 
 
-def _passing_to(queue: str) -> dict[str, Any]:
+def _dead_letter_arguments(queue: str) -> dict[str, Any]:
     """Returns the arguments that send a queue's rejected and expired messages to `queue`."""
     return {
         "x-max-length": MAX_LENGTH,
@@ -54,7 +58,7 @@ def acknowledge(channel: BlockingChannel, batch: Sequence[Delivery], dead_tags: 
         channel.basic_ack(handled_tags[-1], multiple=True)
 
 
-def get_messages(channel: BlockingChannel, queue: str, limit: int) -> Iterator[Received]:
+def get_messages(channel: BlockingChannel, queue: str, limit: int) -> Iterator[ReceivedMessage]:
     """Yields up to `limit` messages of the queue without acknowledging them."""
     for _ in range(limit):
         method, properties, body = channel.basic_get(queue)

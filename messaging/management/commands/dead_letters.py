@@ -9,7 +9,7 @@ from messaging.broker import Message, broker, dead_queue
 from messaging.codec import Poison
 from messaging.worker import Worker, workers
 
-_SHOWN_BYTES = 2000
+_MAX_PRINTED_BYTES = 2000
 
 
 class Command(BaseCommand):
@@ -35,7 +35,7 @@ class Command(BaseCommand):
             if options["action"] == "list":
                 self._list()
             elif options["action"] == "show":
-                self._show(_worker(options["queue"]), options["limit"])
+                self._print_dead_letters(_worker(options["queue"]), options["limit"])
             else:
                 self._send_back(_worker(options["queue"]), options["limit"])
         except Unavailable as error:
@@ -47,10 +47,10 @@ class Command(BaseCommand):
         for worker in workers().values():
             self.stdout.write(f"{worker.queue}\t{broker().depth(dead_queue(worker.queue))}")
 
-    def _show(self, worker: Worker, limit: int) -> None:
+    def _print_dead_letters(self, worker: Worker, limit: int) -> None:
         for message in broker().dead_letters(worker, limit):
-            body = message.body[:_SHOWN_BYTES].decode(errors="backslashreplace")
-            if len(message.body) > _SHOWN_BYTES:
+            body = message.body[:_MAX_PRINTED_BYTES].decode(errors="backslashreplace")
+            if len(message.body) > _MAX_PRINTED_BYTES:
                 body += f"… ({len(message.body)} bytes)"
             columns = (message.message_id, message.routing_key, _reason(worker, message), body)
             self.stdout.write("\t".join(map(_printable, columns)))

@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from accounts.models import User
 from messaging.models import OutboxEvent
-from messaging.outbox import KEPT
+from messaging.outbox import EVENT_RETENTION
 from tests.support.audit import Audit, Scenario, differences
 from upkeep.auditing import outbox
 
@@ -98,7 +98,7 @@ def test_rows_older_than_the_outbox_need_no_event(
 ) -> None:
     """The relay prunes old events."""
     OutboxEvent.objects.all().delete()
-    long_ago = timezone.now() - KEPT
-    monkeypatch.setattr(outbox, "MAX_AGE", timezone.now() - long_ago - KEPT)
+    long_ago = timezone.now() - EVENT_RETENTION
+    monkeypatch.setattr(outbox, "MAX_AGE", timezone.now() - long_ago - EVENT_RETENTION)
 
     call_command("audit", wait=0, only=["outbox"])

@@ -16,7 +16,7 @@ from messaging.backends.in_process import InProcessBroker
 from messaging.broker import broker, dead_queue
 from messaging.models import OutboxEvent, QueuedMessage
 from messaging.relay import relay_batch
-from messaging.worker import BATCH, workers
+from messaging.worker import BATCH_SIZE, workers
 from notifications.services.writing import create_inboxes
 from tests.conftest import is_real
 from tests.support.publishing import USING, publish_all
@@ -30,7 +30,7 @@ pytestmark = pytest.mark.embedded
 @pytest.fixture
 def embedded(transactional_db, monkeypatch):
     """No tick ends, so only the broker wakes a consumer."""
-    monkeypatch.setattr(watches, "SECONDS", 1e9)
+    monkeypatch.setattr(watches, "TICK_SECONDS", 1e9)
     return InProcessBroker() if is_real() else broker()
 
 
@@ -76,7 +76,7 @@ def test_a_consumer_that_keeps_up_only_deletes_its_message(embedded, recorder):
 
 
 def test_a_consumer_handles_more_than_a_batch_in_order_and_once(embedded, recorder):
-    ids = list(range(1, 3 * BATCH))
+    ids = list(range(1, 3 * BATCH_SIZE))
     with consuming(embedded, recorder.worker):
         embedded.publish([message(id) for id in ids[:-20]])
         for id in ids[-20:]:
@@ -106,7 +106,7 @@ def test_a_message_stays_stored_during_an_outage(embedded, recorder):
 
 
 def test_a_consumer_finds_the_message_of_another_process(embedded, recorder, monkeypatch):
-    monkeypatch.setattr(watches, "SECONDS", 0.05)
+    monkeypatch.setattr(watches, "TICK_SECONDS", 0.05)
     with consuming(embedded, recorder.worker):
         QueuedMessage.objects.create(
             queue=recorder.worker.queue, routing_key="tweet.liked", body=message(1).body

@@ -13,7 +13,7 @@ from common.errors import Unavailable
 from messaging.broker import Message, broker
 from messaging.events import TweetDeleted
 from messaging.models import OutboxEvent, RefusedMessage
-from messaging.outbox import KEPT, prune, publish
+from messaging.outbox import EVENT_RETENTION, prune, publish
 from messaging.relay import publish_refused, relay_all, relay_batch
 from messaging.worker import Worker, workers
 from tests.support.publishing import USING, deleted, publish_all
@@ -129,7 +129,7 @@ def test_every_bound_queue_gets_the_event(db, empty_queues):
 def test_old_published_events_are_pruned_and_pending_ones_are_not(db):
     publish_all(3)
     first, second, _ = OutboxEvent.objects.order_by("id")
-    long_ago = timezone.now() - KEPT - timedelta(minutes=1)
+    long_ago = timezone.now() - EVENT_RETENTION - timedelta(minutes=1)
     OutboxEvent.objects.filter(id=first.id).update(published_at=long_ago)
     OutboxEvent.objects.filter(id=second.id).update(published_at=timezone.now())
     assert prune(USING) == 1

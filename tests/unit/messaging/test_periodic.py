@@ -23,7 +23,7 @@ def call() -> None:
         raise failures.pop()
 
 
-@periodic.punctual
+@periodic.high_frequency
 def call_punctually() -> None:
     call()
 
@@ -34,7 +34,7 @@ def listed(
 ) -> Iterator[None]:
     """`call` is the only periodic function."""
     settings.PERIODIC = {"accounts": [f"{__name__}.call"]}
-    monkeypatch.setattr(periodic, "SECONDS", 0.01)
+    monkeypatch.setattr(periodic, "TICK_SECONDS", 0.01)
     yield
     failures.clear()
     calls.clear()
@@ -54,8 +54,8 @@ def test_a_punctual_function_has_a_shorter_pause(
     settings: Settings, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     settings.PERIODIC = {"accounts": [f"{__name__}.call_punctually"]}
-    monkeypatch.setattr(periodic, "SECONDS", 3600)
-    monkeypatch.setattr(periodic, "PUNCTUAL_SECONDS", 0.01)
+    monkeypatch.setattr(periodic, "TICK_SECONDS", 3600)
+    monkeypatch.setattr(periodic, "FAST_TICK_SECONDS", 0.01)
     with relay_running():
         wait_until(lambda: len(calls) > 3)
 

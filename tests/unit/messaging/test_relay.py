@@ -21,7 +21,7 @@ from messaging.backlog import Backlog
 from messaging.broker import Message, broker
 from messaging.codec import encode
 from messaging.models import OutboxEvent, RefusedMessage
-from messaging.outbox import KEPT
+from messaging.outbox import EVENT_RETENTION
 from messaging.worker import workers
 from tests.support.channels import CLOSED_PORT
 from tests.support.publishing import AT, USING, deleted, publish_all
@@ -49,9 +49,9 @@ def test_the_relay_publishes_between_two_batches_of_pruning(
     monkeypatch.setattr(relay, "PRUNE_BATCH_SECONDS", 0.01)
     monkeypatch.setattr(relay, "TIMER_SECONDS", 0.01)
     publish_all(50)
-    OutboxEvent.objects.update(published_at=timezone.now() - KEPT - timedelta(minutes=1))
-    old = OutboxEvent.objects.filter(published_at__lt=timezone.now() - KEPT)
-    publish_all(relay.BATCH + 1)
+    OutboxEvent.objects.update(published_at=timezone.now() - EVENT_RETENTION - timedelta(minutes=1))
+    old = OutboxEvent.objects.filter(published_at__lt=timezone.now() - EVENT_RETENTION)
+    publish_all(relay.BATCH_SIZE + 1)
     left: list[int] = []
 
     def publish(messages) -> list[Message]:
@@ -66,11 +66,11 @@ def test_the_relay_publishes_between_two_batches_of_pruning(
 
 
 def test_pruning_does_not_pause_after_a_full_batch(transactional_db, monkeypatch, empty_queues):
-    monkeypatch.setattr(db, "PRUNE_BATCH_SIZE", relay.FULL_PRUNE_BATCH)
+    monkeypatch.setattr(db, "PRUNE_BATCH_SIZE", relay.FULL_PRUNE_BATCH_SIZE)
     monkeypatch.setattr(relay, "PRUNE_BATCH_SECONDS", 60.0)
     monkeypatch.setattr(relay, "TIMER_SECONDS", 60.0)
-    publish_all(relay.FULL_PRUNE_BATCH + 1)
-    OutboxEvent.objects.update(published_at=timezone.now() - KEPT - timedelta(minutes=1))
+    publish_all(relay.FULL_PRUNE_BATCH_SIZE + 1)
+    OutboxEvent.objects.update(published_at=timezone.now() - EVENT_RETENTION - timedelta(minutes=1))
 
     with relay_running():
         wait_until(lambda: not OutboxEvent.objects.exists())

@@ -36,7 +36,7 @@ class Recorder:
         self.worker = Worker(
             queue=QUEUE,
             handlers={"tweet.liked": self._handle},
-            again={"tweet.liked": self._handle_again},
+            redelivery_handlers={"tweet.liked": self._handle_again},
         )
 
     def _handle(self, events: Sequence[TweetLiked]) -> None:

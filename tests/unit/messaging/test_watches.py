@@ -12,7 +12,7 @@ from django.utils import timezone
 from common.db import atomic, execute
 from deploy.local.conditions import wait_until
 from messaging import periodic
-from messaging.watches import PUNCTUAL_SECONDS, SECONDS, Now, watching
+from messaging.watches import FAST_TICK_SECONDS, TICK_SECONDS, Now, watching
 from messaging.worker import workers
 from tweets.models import OpenPoll
 
@@ -40,16 +40,16 @@ def test_the_watches_of_a_tick_share_one_statement(
         watching(second, first, seconds=LONG) as either,
         django_assert_num_queries(1),
     ):
-        assert [one.holds() for one in (with_rows, without, either)] == [True, False, True]
+        assert [one.has_work() for one in (with_rows, without, either)] == [True, False, True]
 
 
 def test_now_is_the_time_of_each_tick(db: None) -> None:
     due = OpenPoll.objects.filter(expires_at__lte=Now() - timedelta(hours=1))
     with watching(due, seconds=SHORT) as watch:
         OpenPoll.objects.create(tweet_id=1, expires_at=timezone.now() - timedelta(minutes=59))
-        assert not watch.holds()
+        assert not watch.has_work()
         OpenPoll.objects.update(expires_at=timezone.now() - timedelta(hours=1))
-        assert watch.holds()
+        assert watch.has_work()
 
 
 def test_no_job_has_work_on_an_empty_site(db: None) -> None:
@@ -58,7 +58,7 @@ def test_no_job_has_work_on_an_empty_site(db: None) -> None:
     for path in paths:
         if work := periodic.list_work(path):
             with watching(*work, seconds=SHORT) as watch:
-                assert not watch.holds(), path
+                assert not watch.has_work(), path
         else:
             unwatched.append(path.rpartition(".")[2])
     assert sorted(unwatched) == ["drop_incomplete_timelines", "rewrite_outdated"]  # they ask Redis
@@ -77,8 +77,8 @@ def test_a_job_is_called_at_first_while_it_has_work_and_once_after(
             OpenPoll.objects.all().delete,
         ):
             change()
-            job.take_turn()
-            job.take_turn()
+            job.run_once()
+            job.run_once()
     assert calls == [0, 1, 1, 0]
 
 
@@ -94,8 +94,8 @@ def test_a_loop_without_work_is_woken_only_to_stop(stop: threading.Event) -> Non
     idle, busy = threading.Event(), threading.Event()
     OpenPoll.objects.create(tweet_id=1, expires_at=timezone.now())
     with (
-        watching(OpenPoll.objects.filter(tweet_id=2), seconds=SECONDS) as without,
-        watching(OpenPoll.objects.filter(tweet_id=1), seconds=SECONDS) as with_rows,
+        watching(OpenPoll.objects.filter(tweet_id=2), seconds=TICK_SECONDS) as without,
+        watching(OpenPoll.objects.filter(tweet_id=1), seconds=TICK_SECONDS) as with_rows,
     ):
         without.subscribe(idle.set, stop)
         with_rows.subscribe(busy.set, stop)
@@ -110,7 +110,7 @@ def test_an_idle_job_is_woken_for_its_work(
     stop: threading.Event, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     calls.clear()
-    monkeypatch.setattr(periodic, "SECONDS", 0.05)
+    monkeypatch.setattr(periodic, "TICK_SECONDS", 0.05)
     monkeypatch.setattr(periodic, "IDLE_SECONDS", 3600)
     threading.Thread(target=periodic.run, args=(f"{__name__}.count_polls", stop)).start()
     wait_until(lambda: calls)
@@ -123,7 +123,7 @@ def test_an_idle_job_is_woken_for_its_work(
 def test_a_failing_statement_wakes_the_loops(stop: threading.Event) -> None:
     woken = threading.Event()
     failing = OpenPoll.objects.filter(tweet_id=Func("tweet_id", function="no_such_function"))
-    with watching(failing, seconds=PUNCTUAL_SECONDS) as watch:
+    with watching(failing, seconds=FAST_TICK_SECONDS) as watch:
         watch.subscribe(woken.set, stop)
         wait_until(woken.is_set)
 

@@ -5,7 +5,7 @@ from django.core.management.base import BaseCommand, CommandError
 
 from common.db import alias
 from messaging.pairing import databases, storage
-from messaging.pairing.rules import is_evident
+from messaging.pairing.rules import belongs_to_site
 from search import pairing as index
 from upkeep.pairing import lacks_accounts
 
@@ -48,10 +48,10 @@ class Command(BaseCommand):
 def _refuse_unknown_content(backends: list[str]) -> None:
     """Protects an operator who follows the advice to adopt, but has the wrong database."""
     site = databases.get_site("accounts")
-    if "storage" in backends and not is_evident(site, sample := storage.take_sample()):
+    if "storage" in backends and not belongs_to_site(site, sample := storage.take_sample()):
         problem = f"{_database('media')} has no row for {sample} sampled files"
         raise _refusal(f"{problem} in {storage.describe()}")
-    if "index" in backends and not is_evident(site, sample := index.take_sample()):
+    if "index" in backends and not belongs_to_site(site, sample := index.take_sample()):
         problem = f"the database has no tweet for {sample} sampled documents"
         raise _refusal(f"{problem} in {index.describe()}")
     if "databases" in backends and lacks_accounts():
