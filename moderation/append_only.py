@@ -7,10 +7,10 @@ from django.db.backends.base.base import BaseDatabaseWrapper
 
 TABLE = "moderation_logentry"
 _MESSAGE = "'the moderation log is append-only'"
-_ABORT = f"BEGIN SELECT RAISE(ABORT, {_MESSAGE}); END"
-_EXISTS = "EXISTS (SELECT 1 FROM moderation_logentry WHERE id = NEW.id)"
+_ABORT_SQL = f"BEGIN SELECT RAISE(ABORT, {_MESSAGE}); END"
+_EXISTS_SQL = "EXISTS (SELECT 1 FROM moderation_logentry WHERE id = NEW.id)"
 
-_CREATE = {
+_CREATE_SQL = {
     "postgresql": (
         "CREATE FUNCTION moderation_refuse() RETURNS trigger LANGUAGE plpgsql AS "
         f"$$ BEGIN RAISE integrity_constraint_violation USING MESSAGE = {_MESSAGE}; END $$",
@@ -18,13 +18,13 @@ _CREATE = {
         "EXECUTE FUNCTION moderation_refuse()",
     ),
     "sqlite": (
-        f"CREATE TRIGGER log_no_update BEFORE UPDATE ON {TABLE} {_ABORT}",
-        f"CREATE TRIGGER log_no_delete BEFORE DELETE ON {TABLE} {_ABORT}",
+        f"CREATE TRIGGER log_no_update BEFORE UPDATE ON {TABLE} {_ABORT_SQL}",
+        f"CREATE TRIGGER log_no_delete BEFORE DELETE ON {TABLE} {_ABORT_SQL}",
         # REPLACE deletes a row without firing the trigger above.
-        f"CREATE TRIGGER log_no_replace BEFORE INSERT ON {TABLE} WHEN {_EXISTS} {_ABORT}",
+        f"CREATE TRIGGER log_no_replace BEFORE INSERT ON {TABLE} WHEN {_EXISTS_SQL} {_ABORT_SQL}",
     ),
 }
-_DROP = {
+_DROP_SQL = {
     "postgresql": ("DROP FUNCTION moderation_refuse CASCADE",),
     "sqlite": tuple(f"DROP TRIGGER log_no_{verb}" for verb in ("update", "delete", "replace")),
 }
@@ -32,11 +32,11 @@ _DROP = {
 
 def protect(connection: BaseDatabaseWrapper) -> None:
     with connection.cursor() as cursor:
-        for statement in _CREATE[connection.vendor]:
+        for statement in _CREATE_SQL[connection.vendor]:
             cursor.execute(statement)
 
 
 def unprotect(connection: BaseDatabaseWrapper) -> None:
     with connection.cursor() as cursor:
-        for statement in _DROP[connection.vendor]:
+        for statement in _DROP_SQL[connection.vendor]:
             cursor.execute(statement)

@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from common import ids
 
-MAX_TEXT = 1000
+MAX_TEXT_LENGTH = 1000
 
 
 class Reason(models.TextChoices):
@@ -35,9 +35,9 @@ class Kind(models.TextChoices):
     REMOVE_PREVIEW = "remove_preview", "Remove link previews"
 
 
-ON_TWEETS = (Kind.SENSITIVE, Kind.REMOVE, Kind.REMOVE_PREVIEW)
-FINAL = (Kind.REMOVE, Kind.REMOVE_MEDIA)
-ON_ACCOUNT = (Kind.LIMIT, Kind.SUSPEND)  # these may have an end
+TWEET_KINDS = (Kind.SENSITIVE, Kind.REMOVE, Kind.REMOVE_PREVIEW)
+IRREVERSIBLE_KINDS = (Kind.REMOVE, Kind.REMOVE_MEDIA)
+ACCOUNT_KINDS = (Kind.LIMIT, Kind.SUSPEND)  # these may have an end
 # The actions whose appeal waits for a moderator.
 OPEN_APPEAL = Q(answered_at__isnull=False, upheld_at=None, undone_at=None)
 

@@ -16,10 +16,10 @@ from operations.declaring import NoToken, SignedIn, operation
 # The label of each reason, for gateways.
 REASONS = dict(Reason.choices)
 
-_ACTIONS = {"actions": [example(shapes.ACTION)], "next": None}
-_ANSWER = {"text": "My client sent it twice."}
-_ANSWERED = {"action": example(shapes.ACTION) | {"answer": _ANSWER["text"]}}
-_TOKEN = {"token": "OTEy…"}
+_ACTIONS_EXAMPLE = {"actions": [example(shapes.ACTION)], "next": None}
+_APPEAL_EXAMPLE = {"text": "My client sent it twice."}
+_APPEALED_ACTION_EXAMPLE = {"action": example(shapes.ACTION) | {"answer": _APPEAL_EXAMPLE["text"]}}
+_TOKEN_EXAMPLE = {"token": "OTEy…"}
 
 
 @operation(
@@ -84,7 +84,7 @@ def list_reports(caller: SignedIn, cursor: str | None = None, limit: int = DEFAU
     scope="read",
     query=PageQuery,
     response=shapes.ActionsAnswer,
-    response_example=_ACTIONS,
+    response_example=_ACTIONS_EXAMPLE,
 )
 def list_actions(caller: SignedIn, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
     """Moderators' actions that concern me.
@@ -100,15 +100,15 @@ def list_actions(caller: SignedIn, cursor: str | None = None, limit: int = DEFAU
     body=shapes.AnswerBody,
     response=shapes.ActionAnswer,
     errors=[409],
-    request_example=_ANSWER,
-    response_example=_ANSWERED,
+    request_example=_APPEAL_EXAMPLE,
+    response_example=_APPEALED_ACTION_EXAMPLE,
 )
 def answer_action(caller: SignedIn, action_id: str, text: str) -> Json:
     """Answer a moderator's action.
 
     You can appeal each action once. Repeating the same text succeeds and changes nothing.
     """
-    return _answer(caller.viewer_id, action_id, text)
+    return _appeal(caller.viewer_id, action_id, text)
 
 
 @operation(
@@ -116,8 +116,8 @@ def answer_action(caller: SignedIn, action_id: str, text: str) -> Json:
     body=shapes.SuspendedPageBody,
     response=shapes.ActionsAnswer,
     errors=[401],
-    request_example=_TOKEN,
-    response_example=_ACTIONS,
+    request_example=_TOKEN_EXAMPLE,
+    response_example=_ACTIONS_EXAMPLE,
 )
 def list_actions_suspended(caller: NoToken, token: str, cursor: str | None = None) -> Json:
     """Moderators' actions that concern me, while I am suspended."""
@@ -129,12 +129,12 @@ def list_actions_suspended(caller: NoToken, token: str, cursor: str | None = Non
     body=shapes.SuspendedAnswerBody,
     response=shapes.ActionAnswer,
     errors=[401, 409],
-    request_example=_TOKEN | _ANSWER,
-    response_example=_ANSWERED,
+    request_example=_TOKEN_EXAMPLE | _APPEAL_EXAMPLE,
+    response_example=_APPEALED_ACTION_EXAMPLE,
 )
 def answer_action_suspended(caller: NoToken, action_id: str, token: str, text: str) -> Json:
     """Answer a moderator's action, while I am suspended."""
-    return _answer(read_token(token), action_id, text)
+    return _appeal(read_token(token), action_id, text)
 
 
 def _list(user_id: int, cursor: str | None, limit: int) -> Json:
@@ -145,6 +145,6 @@ def _list(user_id: int, cursor: str | None, limit: int) -> Json:
     }
 
 
-def _answer(user_id: int, action_id: str, text: str) -> Json:
-    action = deciding.answer(user_id=user_id, action_id=require_id(action_id, "action"), text=text)
+def _appeal(user_id: int, action_id: str, text: str) -> Json:
+    action = deciding.appeal(user_id=user_id, action_id=require_id(action_id, "action"), text=text)
     return {"action": serialize_shape(shapes.ACTION, action)}

@@ -13,7 +13,7 @@ STAFF_MAY: Mapping[str, Container[str]] = {
     "logentry": {"view"},
 }
 # The admin's other pages ask for the same permissions.
-_NEEDS: Mapping[str, str] = {
+_REQUIRED_PERMISSIONS: Mapping[str, str] = {
     Kind.SUSPEND: "accounts.change_user",
     Kind.REMOVE: "tweets.delete_tweet",
     Kind.REMOVE_PREVIEW: "tweets.delete_tweet",
@@ -62,6 +62,6 @@ def decide(moderator: Moderator, kind: str, *, user_id: int, of_staff: bool) -> 
         return Forbidden("this account is staff; ask a superuser")
     if moderator.is_superuser:
         return True
-    if kind in _NEEDS and _NEEDS[kind] not in moderator.permissions:
-        return Forbidden(f"you lack the permission {_NEEDS[kind]}; ask a superuser")
+    if kind in _REQUIRED_PERMISSIONS and _REQUIRED_PERMISSIONS[kind] not in moderator.permissions:
+        return Forbidden(f"you lack the permission {_REQUIRED_PERMISSIONS[kind]}; ask a superuser")
     return "moderation.change_case" in moderator.permissions

@@ -17,7 +17,7 @@ from moderation.serializers import ACTION, REPORT
 
 # The maximum number of tweets that one action concerns.
 MAX_TWEETS = 1000
-_MAX_COUNTED = 1000
+_MAX_COUNT = 1000
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -39,10 +39,10 @@ class Evidence:
         return created_at(self.newest_report_id) if self.newest_report_id else None
 
 
-COPIED = ("tweet_id", "text", "is_message", "pictures", "posted_at", "context")
+SNAPSHOT_FIELDS = ("tweet_id", "text", "is_message", "pictures", "posted_at", "context")
 
 
-def told_to(user_id: int) -> QuerySet[Action]:
+def actions_visible_to(user_id: int) -> QuerySet[Action]:
     """Selects the actions that the user may read. A dismissal would reveal that somebody
     reported.
     """
@@ -50,7 +50,7 @@ def told_to(user_id: int) -> QuerySet[Action]:
 
 
 def list_actions(user_id: int, *, cursor: int | None, limit: int) -> Page[Action]:
-    rows = told_to(user_id).filter(id__lt=cursor or MAX_ID).order_by("-id")
+    rows = actions_visible_to(user_id).filter(id__lt=cursor or MAX_ID).order_by("-id")
     return cut_page(list(rows[: limit + 1]), limit, lambda action: action.id)
 
 
@@ -58,7 +58,7 @@ def list_evidence(user_id: int, *, limit: int) -> list[Evidence]:
     """Returns the reported versions of the profile and of tweets, by number of open reports."""
     rows = (
         Snapshot.objects.filter(report__case=user_id)
-        .values(*COPIED)
+        .values(*SNAPSHOT_FIELDS)
         .annotate(num_reports=Count("id"), num_open=Count("id", filter=Q(report__closed_at=None)))
         .annotate(newest_report_id=Max("report_id"))
         .order_by("-num_open", F("tweet_id").desc(nulls_first=True))
@@ -76,7 +76,7 @@ def count_waiting(*, except_id: int | None) -> tuple[int, int]:
     """Counts the accounts with open reports, and the open appeals."""
     cases = Case.objects.exclude(waiting_since=None).exclude(id=except_id or 0)
     rows = cases.order_by("waiting_since").values_list("num_reports", "num_answers")
-    numbers = list(rows[:_MAX_COUNTED])
+    numbers = list(rows[:_MAX_COUNT])
     return sum(reports > 0 for reports, _ in numbers), sum(appeals for _, appeals in numbers)
 
 
@@ -85,7 +85,7 @@ def find_reported_media(media_ids: Collection[int]) -> set[int]:
     return set(rows.values_list("media_id", flat=True).distinct())
 
 
-def _show_report(report: Report) -> Row:
+def _serialize_report(report: Report) -> Row:
     """Omits its outcome and its copies of texts, which are for moderators."""
     tweet_ids = [snapshot.tweet_id for snapshot in report.snapshots.all()]
     return serialize_shape(REPORT, report) | {
@@ -97,10 +97,10 @@ def _show_report(report: Report) -> Row:
 OWN_DATA = {
     "reports": Source(
         lambda id: Report.objects.filter(reporter_id=id).prefetch_related("snapshots"),
-        per_row(_show_report),
+        per_row(_serialize_report),
         page_size=20,
     ),
     "moderation": Source(
-        told_to, per_row(lambda action: serialize_shape(ACTION, action)), page_size=50
+        actions_visible_to, per_row(lambda action: serialize_shape(ACTION, action)), page_size=50
     ),
 }

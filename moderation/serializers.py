@@ -7,9 +7,9 @@ from rest_framework import serializers
 
 from common.http.serializers import IdField, ListField, OptionField, StrictSerializer, TextField
 from hydration.shapes import ID, TEXT, TEXT_OR_EMPTY, TIME, Field, Kind, ShapeSerializer
-from moderation.models import MAX_TEXT, Reason
+from moderation.models import MAX_TEXT_LENGTH, Reason
 
-MAX_REPORTED = 20
+MAX_REPORTED_TWEETS = 20
 
 _IDS = Kind(
     lambda ids: list(map(str, ids)),
@@ -32,7 +32,7 @@ class RemovedTweetSerializer(ShapeSerializer):
     shape = (Field("id", ID), Field("text", TEXT_OR_EMPTY))
 
 
-_REMOVED = Kind(
+_REMOVED_TWEETS = Kind(
     lambda pairs: [{"id": id, "text": text} for id, text in pairs],
     partial(RemovedTweetSerializer, many=True),
 )
@@ -53,7 +53,7 @@ ACTION = (
     Field("undone_at", TIME, None, is_nullable=True),
     Field("response", TEXT_OR_EMPTY, "", "the moderator's sentence on your appeal"),
     Field("ends_at", TIME, None, "when a suspension or a limit ends", is_nullable=True),
-    Field("removed_tweets", _REMOVED, [], "the texts of the first 100"),
+    Field("removed_tweets", _REMOVED_TWEETS, [], "the texts of the first 100"),
 )
 
 
@@ -64,15 +64,21 @@ class ReportBody(StrictSerializer):
     username = TextField(max_length=30, required=False, help_text="has no effect beside `user_id`")
     reason = OptionField(Reason.values)
     tweet_ids = ListField(
-        child=IdField(), max_length=MAX_REPORTED, required=False, help_text="tweets of this user"
+        child=IdField(),
+        max_length=MAX_REPORTED_TWEETS,
+        required=False,
+        help_text="tweets of this user",
     )
     text = TextField(
-        max_length=MAX_TEXT, allow_blank=True, required=False, help_text="for moderators only"
+        max_length=MAX_TEXT_LENGTH,
+        allow_blank=True,
+        required=False,
+        help_text="for moderators only",
     )
 
 
 class AnswerBody(StrictSerializer):
-    text = TextField(max_length=MAX_TEXT)
+    text = TextField(max_length=MAX_TEXT_LENGTH)
 
 
 class SuspendedBody(StrictSerializer):

@@ -14,11 +14,11 @@ from grpc_services.clients import enforcement
 from moderation import permissions
 from moderation.admin.evidence import read_evidence
 from moderation.admin.forms import AppealForm, DecisionForm, NoteForm, moderator_of
-from moderation.models import FINAL, MAX_TEXT, OPEN_APPEAL, Action, Case, Kind
+from moderation.models import IRREVERSIBLE_KINDS, MAX_TEXT_LENGTH, OPEN_APPEAL, Action, Case, Kind
 from moderation.services import deciding
 
 # The page shows at most this many reports, and as many actions and notes.
-_SHOWN = 100
+_MAX_ROWS = 100
 
 
 def respond(request: HttpRequest, object_id: str, context: dict[str, Any]) -> HttpResponse:
@@ -49,7 +49,9 @@ def respond(request: HttpRequest, object_id: str, context: dict[str, Any]) -> Ht
 
     context |= {"standing": standing, "form": form, "note_form": note_form, "chosen": selected_ids}
     context["typed_response"] = data.get("response", "")
-    return render(request, "moderation/case.html", context | _read(request, case, selected_ids))
+    return render(
+        request, "moderation/case.html", context | _build_context(request, case, selected_ids)
+    )
 
 
 def _suggest_reason(case: Case) -> str:
@@ -58,7 +60,7 @@ def _suggest_reason(case: Case) -> str:
     return case.main_reason or actions.values_list("reason", flat=True).first() or ""
 
 
-def confirm(request: HttpRequest, case: Case, action: Action) -> None:
+def add_confirmation(request: HttpRequest, case: Case, action: Action) -> None:
     text = f"{'Undone' if action.undone_at else 'Done'} for {case}: {action}."
     if action.due_at:
         messages.warning(request, f"{text} It takes effect when a service that is down is back.")
@@ -77,12 +79,12 @@ def _submit(
     moderator = moderator_of(request)
     if form.is_valid():
         for action in form.apply(moderator, case.id, selected_ids):
-            confirm(request, case, action)
+            add_confirmation(request, case, action)
     elif note_form.is_valid():
         deciding.write_note(moderator, case, note_form.cleaned_data["text"])
         messages.success(request, "The note is saved.")
     elif id := parse_id(request.POST.get("undo", "")):
-        confirm(request, case, deciding.undo(moderator, user_id=case.id, action_id=id))
+        add_confirmation(request, case, deciding.undo(moderator, user_id=case.id, action_id=id))
     elif id := parse_id(request.POST.get("grant") or request.POST.get("uphold", "")):
         _decide_appeal(request, case, id)
     else:
@@ -93,17 +95,17 @@ def _submit(
 def _decide_appeal(request: HttpRequest, case: Case, action_id: int) -> None:
     form = AppealForm(request.POST)
     if not form.is_valid():
-        raise Invalid(f"your sentence must have at most {MAX_TEXT:,} characters")
+        raise Invalid(f"your sentence must have at most {MAX_TEXT_LENGTH:,} characters")
     moderator, response = moderator_of(request), form.cleaned_data["response"]
     if "grant" in request.POST:
         action = deciding.grant(moderator, user_id=case.id, action_id=action_id, response=response)
-        confirm(request, case, action)
+        add_confirmation(request, case, action)
     else:
         deciding.uphold(moderator, user_id=case.id, action_id=action_id, response=response)
         messages.success(request, f"The decision stays, and {case} is told so.")
 
 
-def _read(request: HttpRequest, case: Case, selected_ids: list[int]) -> dict[str, Any]:
+def _build_context(request: HttpRequest, case: Case, selected_ids: list[int]) -> dict[str, Any]:
     knows_reporters = permissions.know_reporters.allows(moderator_of(request), user_id=case.id)
     appeals_first = ExpressionWrapper(OPEN_APPEAL, BooleanField()).desc()
     context = {
@@ -115,17 +117,17 @@ def _read(request: HttpRequest, case: Case, selected_ids: list[int]) -> dict[str
             with_messages=knows_reporters,  # only its readers can report a message
             with_recent=request.user.has_perm("tweets.view_tweet"),
         ),
-        "actions": list(case.actions.order_by(appeals_first, "-id")[:_SHOWN]),
-        "final": FINAL,
+        "actions": list(case.actions.order_by(appeals_first, "-id")[:_MAX_ROWS]),
+        "final": IRREVERSIBLE_KINDS,
     }
     if not knows_reporters:
         return context
-    reports = list(case.reports.order_by(F("closed_at").desc(nulls_first=True), "-id")[:_SHOWN])
+    reports = list(case.reports.order_by(F("closed_at").desc(nulls_first=True), "-id")[:_MAX_ROWS])
     reporters = enforcement.get_standings(
         {report.reporter_id for report in reports if report.reporter_id}
     )
     return context | {
         "knows_reporters": True,
         "reports": [(report, reporters.get(report.reporter_id or 0)) for report in reports],
-        "notes": case.notes.order_by("-id")[:_SHOWN],
+        "notes": case.notes.order_by("-id")[:_MAX_ROWS],
     }

@@ -9,7 +9,7 @@ from django.http import HttpRequest
 
 from common.admin import MultilineField
 from common.ids import MAX_ID
-from moderation.models import MAX_TEXT, Action, Kind, Reason
+from moderation.models import MAX_TEXT_LENGTH, Action, Kind, Reason
 from moderation.permissions import Moderator
 from moderation.services import deciding
 
@@ -49,7 +49,7 @@ def moderator_of(request: HttpRequest) -> Moderator:
 
 class _TextField(MultilineField):
     def __init__(self, **kwargs: Any) -> None:
-        super().__init__(max_length=MAX_TEXT, widget=forms.Textarea({"rows": 3}), **kwargs)
+        super().__init__(max_length=MAX_TEXT_LENGTH, widget=forms.Textarea({"rows": 3}), **kwargs)
 
 
 class DecisionForm(forms.Form):
@@ -93,7 +93,7 @@ class NoteForm(forms.Form):
     text = _TextField(label="New note")
 
 
-class OpeningForm(forms.Form):
+class OpenMessagesForm(forms.Form):
     reason = _TextField(help_text="Moderators read it in the log.")
     since = forms.DateField(
         label="First day",

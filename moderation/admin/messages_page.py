@@ -11,7 +11,7 @@ from common.ids import MAX_ID, first_id_at, parse_id
 from common.times import parse_time
 from grpc_services.clients import enforcement
 from grpc_services.clients.own_data import Row
-from moderation.admin.forms import OpeningForm, moderator_of
+from moderation.admin.forms import OpenMessagesForm, moderator_of
 from moderation.services.opening import open_messages
 
 
@@ -21,7 +21,7 @@ def respond(request: HttpRequest, object_id: str, context: dict[str, Any]) -> Ht
     standing = enforcement.get_standings([user_id]).get(user_id)
     if standing is None:
         raise Http404
-    form = OpeningForm(request.POST if request.method == "POST" else None)
+    form = OpenMessagesForm(request.POST if request.method == "POST" else None)
     context |= {"title": f"Messages of @{standing.username}", "user_id": user_id, "form": form}
     if form.is_valid():
         since, after_id = form.cleaned_data["since"], form.cleaned_data["after_id"]
@@ -34,11 +34,11 @@ def respond(request: HttpRequest, object_id: str, context: dict[str, Any]) -> Ht
             reason=form.cleaned_data["reason"],
             after_id=after_id,
         )
-        context |= {"page": page, "sent": [_present(request, row) for row in page.items]}
+        context |= {"page": page, "sent": [_to_context(request, row) for row in page.items]}
     return render(request, "moderation/messages.html", context)
 
 
-def _present(request: HttpRequest, message: Row) -> Row:
+def _to_context(request: HttpRequest, message: Row) -> Row:
     return message | {
         "created_at": parse_time(message["created_at"]),
         "media": [

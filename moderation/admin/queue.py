@@ -22,7 +22,7 @@ from moderation.admin import case_page, messages_page
 from moderation.admin.forms import DecisionForm, moderator_of
 from moderation.models import OPEN_APPEAL, Action, Case, Reason, Snapshot
 
-_EXCERPT = 140
+_EXCERPT_LENGTH = 140
 
 
 class StateFilter(admin.SimpleListFilter):
@@ -90,7 +90,7 @@ class QueueAdmin(LargeTableAdmin):
     @admin.display
     def excerpt(self, case: Case) -> str:
         appeal, text = getattr(case, "appeal", None), getattr(case, "reported_text", None)
-        return Truncator(text or (appeal and f"Appeal: {appeal}") or "").chars(_EXCERPT)
+        return Truncator(text or (appeal and f"Appeal: {appeal}") or "").chars(_EXCERPT_LENGTH)
 
     @admin.display(description="open")
     def open_work(self, case: Case) -> str:
@@ -186,7 +186,7 @@ class QueueAdmin(LargeTableAdmin):
                 messages.error(request, f"{case}: {error.message}.")
             else:
                 for action in actions:
-                    case_page.confirm(request, case, action)
+                    case_page.add_confirmation(request, case, action)
         return None
 
 

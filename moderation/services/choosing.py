@@ -10,7 +10,7 @@ from common.errors import Invalid, Unavailable
 from grpc_services import link_previews
 from grpc_services.clients import tweets
 from grpc_services.clients.versions import get_earlier_media
-from moderation.models import MAX_TEXT, ON_TWEETS, Kind, Snapshot
+from moderation.models import MAX_TEXT_LENGTH, TWEET_KINDS, Kind, Snapshot
 from moderation.selectors import MAX_TWEETS
 from moderation.services.copying import (
     PREVIEW_IMAGE,
@@ -33,27 +33,29 @@ class Subjects(NamedTuple):
     link_keys: list[str] | None = None
 
 
-def choose(kind: str, *, user_id: int, chosen: Collection[int] | None, seen: int) -> Subjects:
+def find_subjects(
+    kind: str, *, user_id: int, selected_ids: Collection[int] | None, seen: int
+) -> Subjects:
     """Returns the tweets, uploads and links that an action concerns.
 
-    `chosen` may name any tweets of the user, but direct messages only if they were reported.
+    `selected_ids` may name any tweets of the user, but direct messages only if they were reported.
     Without it, the action concerns the tweets of the open reports up to `seen`.
     """
     snapshots = Snapshot.objects.filter(report__case=user_id, report__id__lte=seen)
-    if kind not in ON_TWEETS:
+    if kind not in TWEET_KINDS:
         snapshots = snapshots.filter(is_message=False)
-    if chosen is None:
+    if selected_ids is None:
         selection = snapshots.filter(report__closed_at=None).exclude(tweet_id=None)
     else:
-        selection = snapshots.filter(tweet_id__in=chosen)
+        selection = snapshots.filter(tweet_id__in=selected_ids)
     newest = selection.order_by("-tweet_id").values_list("tweet_id").distinct()
     ids = {id for (id,) in newest[: MAX_TWEETS + 1] if id}
     ids |= {
         tweet.id
-        for tweet in tweets.get_tweets(set(chosen or ()) - ids)
+        for tweet in tweets.get_tweets(set(selected_ids or ()) - ids)
         if is_open_to_moderators(tweet, user_id)
     }
-    if kind in ON_TWEETS and not 0 < len(ids) <= MAX_TWEETS:
+    if kind in TWEET_KINDS and not 0 < len(ids) <= MAX_TWEETS:
         raise Invalid(f"this action needs 1 to {MAX_TWEETS:,} tweets; tick them first")
     tweet_ids = sorted(ids, reverse=True)[:MAX_TWEETS]
     if kind == Kind.REMOVE_PREVIEW:
@@ -75,7 +77,7 @@ def _copy_removed(user_id: int, tweet_ids: list[int]) -> Subjects:
             media_ids |= {attachment.id for attachment in tweet.media}
         media_ids.update(get_earlier_media(list_edited(current_tweets), viewer_id=None))
     first_ids = [id for id in tweet_ids if id in texts][:MAX_TEXTS]
-    excerpts = {str(id): Truncator(texts[id]).chars(MAX_TEXT) for id in first_ids}
+    excerpts = {str(id): Truncator(texts[id]).chars(MAX_TEXT_LENGTH) for id in first_ids}
     return Subjects(tweet_ids, sorted(media_ids), excerpts)
 
 

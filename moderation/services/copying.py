@@ -16,13 +16,13 @@ from moderation.models import Snapshot
 # The kind of a copied image that is not an upload of the author.
 PREVIEW_IMAGE = "image of the link preview"
 # This replaces the alt text of a removed attachment. The copied versions have the real text.
-_REMOVED = "removed by an edit"
+_REMOVED_ALT = "removed by an edit"
 
 
 def copy_profile(user: accounts.User) -> Snapshot:
     fields = [f"{name}: {value}" for name, value in user.fields]
     lines = [user.display_name, user.bio, user.website, user.location, *fields]
-    attachments = _list_pictures(filter(None, (user.avatar, user.header)))
+    attachments = _serialize_attachments(filter(None, (user.avatar, user.header)))
     return Snapshot(tweet_id=None, text=_join(lines), pictures=attachments)
 
 
@@ -42,7 +42,7 @@ def copy_reported(ids: Collection[int], *, author_id: int, reporter_id: int) -> 
     current_media_ids = {attachment.id for tweet in reported for attachment in tweet.media}
     by_tweet = {snapshot.tweet_id: snapshot for snapshot in snapshots}
     for id, kind in _find_kinds(sorted(earlier_media.keys() - current_media_ids)).items():
-        by_tweet[earlier_media[id]].pictures.append({"id": id, "kind": kind, "alt": _REMOVED})
+        by_tweet[earlier_media[id]].pictures.append({"id": id, "kind": kind, "alt": _REMOVED_ALT})
     return snapshots
 
 
@@ -73,7 +73,7 @@ def copy_tweets(
                 [_text_of(tweet), *_describe_versions(tweet, (versions or {}).get(tweet.id, ()))]
             ),
             is_message=tweet.visibility == MENTIONED,
-            pictures=_pictures_of(tweet),
+            pictures=_attachments_of(tweet),
             link_preview=link_previews.dump(tweet.link_preview),
             posted_at=tweet.created_at,
             context=contexts[tweet.id],
@@ -83,12 +83,12 @@ def copy_tweets(
 
 
 def describe(tweet: Tweet) -> str:
-    return with_attachments(_text_of(tweet), _pictures_of(tweet))
+    return with_attachments(_text_of(tweet), _attachments_of(tweet))
 
 
-def with_attachments(text: str, pictures: Iterable[Mapping[str, Any]]) -> str:
+def with_attachments(text: str, attachments: Iterable[Mapping[str, Any]]) -> str:
     """Adds a line with the kind and the description of each attachment."""
-    return _join([text, *(f"({item['kind']}) {item['alt']}".strip() for item in pictures)])
+    return _join([text, *(f"({item['kind']}) {item['alt']}".strip() for item in attachments)])
 
 
 def _text_of(tweet: Tweet) -> str:
@@ -170,12 +170,12 @@ def _join(lines: Iterable[str]) -> str:
     return "\n".join(filter(None, lines))
 
 
-def _pictures_of(tweet: Tweet) -> list[dict[str, Any]]:
-    attachments = _list_pictures(tweet.media)
+def _attachments_of(tweet: Tweet) -> list[dict[str, Any]]:
+    attachments = _serialize_attachments(tweet.media)
     if tweet.link_preview and (id := tweet.link_preview.image_id):
         attachments.append({"id": id, "kind": PREVIEW_IMAGE, "alt": ""})
     return attachments
 
 
-def _list_pictures(media: Iterable[Attachment]) -> list[dict[str, Any]]:
+def _serialize_attachments(media: Iterable[Attachment]) -> list[dict[str, Any]]:
     return [{"id": item.id, "kind": item.kind, "alt": item.alt} for item in media]

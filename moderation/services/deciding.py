@@ -14,10 +14,19 @@ from grpc_services.clients.calls import MAX_IDS
 from messaging.events import ReportsClosed
 from messaging.outbox import publish
 from moderation import permissions, selectors
-from moderation.models import FINAL, ON_ACCOUNT, ON_TWEETS, OPEN_APPEAL, Action, Case, Kind, Reason
+from moderation.models import (
+    ACCOUNT_KINDS,
+    IRREVERSIBLE_KINDS,
+    OPEN_APPEAL,
+    TWEET_KINDS,
+    Action,
+    Case,
+    Kind,
+    Reason,
+)
 from moderation.permissions import Moderator
 from moderation.services.cases import lock_case, log, open_case, request_moderators, summarize
-from moderation.services.choosing import choose
+from moderation.services.choosing import find_subjects
 from moderation.services.enforcing import enforce
 
 
@@ -38,8 +47,11 @@ def act(
     later action raises `Conflict`. `tweet_ids` are by default those of the reports that it closes.
     A suspension or a limit ends after `duration`, and other actions ignore it.
     """
-    username = _check(moderator, *kinds, user_id=user_id)
-    subjects = {kind: choose(kind, user_id=user_id, chosen=tweet_ids, seen=seen) for kind in kinds}
+    username = _authorize(moderator, *kinds, user_id=user_id)
+    subjects = {
+        kind: find_subjects(kind, user_id=user_id, selected_ids=tweet_ids, seen=seen)
+        for kind in kinds
+    }
     actions = []
     with atomic("moderation"):
         case = open_case(user_id, username)
@@ -56,7 +68,7 @@ def act(
                 reason=reason,
                 explanation=explanation,
                 **subjects[kind]._asdict(),
-                ends_at=now + duration if duration and kind in ON_ACCOUNT else None,
+                ends_at=now + duration if duration and kind in ACCOUNT_KINDS else None,
                 due_at=now,
             )
             reports = case.reports.filter(closed_at=None, id__lte=seen)
@@ -75,7 +87,7 @@ def act(
 def undo(moderator: Moderator, *, user_id: int, action_id: int) -> Action:
     """Lifts the action and opens its reports again. Idempotent."""
     action = _get_action(moderator, user_id, action_id)
-    if action.kind in FINAL:
+    if action.kind in IRREVERSIBLE_KINDS:
         raise Conflict("a removal cannot be undone")
     with atomic("moderation"):
         lock_case(user_id)
@@ -130,11 +142,11 @@ def write_note(moderator: Moderator, case: Case, text: str) -> None:
         log("note", "", moderator=moderator.username, user_id=case.id, notifies=False)
 
 
-def answer(*, user_id: int, action_id: int, text: str) -> Action:
+def appeal(*, user_id: int, action_id: int, text: str) -> Action:
     """Puts the user's only appeal into the queue. Repeating the same text changes nothing."""
     with atomic("moderation"):
         lock_case(user_id)
-        action = selectors.told_to(user_id).filter(id=action_id).first()
+        action = selectors.actions_visible_to(user_id).filter(id=action_id).first()
         if action is None:
             raise no_such("action")
         if action.answer == text:
@@ -159,7 +171,7 @@ def _notify_reporters(action: Action) -> None:
     publish(*events, service="moderation")
 
 
-def _check(moderator: Moderator, *kinds: str, user_id: int) -> str:
+def _authorize(moderator: Moderator, *kinds: str, user_id: int) -> str:
     """Checks that the moderator may take these actions. Returns the account's username."""
     standing = enforcement.get_standings([user_id]).get(user_id)
     of_staff = standing is not None and standing.is_staff
@@ -174,7 +186,7 @@ def _get_action(moderator: Moderator, user_id: int, action_id: int) -> Action:
     action = Action.objects.filter(id=action_id, case=user_id).first()
     if action is None:
         raise no_such("action")
-    _check(moderator, action.kind, user_id=user_id)
+    _authorize(moderator, action.kind, user_id=user_id)
     return action
 
 
@@ -184,7 +196,7 @@ def _describe(action: Action, num_closed: int) -> str:
         facts.append(f"reason: {action.reason}")
     if action.ends_at:
         facts.append(f"until: {action.ends_at:%Y-%m-%d %H:%M} UTC")
-    if action.kind in ON_TWEETS:
+    if action.kind in TWEET_KINDS:
         facts.append(f"tweets: {', '.join(map(str, action.tweet_ids))}")
     return "; ".join(filter(None, [*facts, action.explanation]))
 

@@ -15,9 +15,9 @@ from common.observability.metrics import MODERATION_WAIT
 from grpc_services.clients import enforcement
 from messaging import periodic
 from messaging.watches import Now
-from moderation.models import FINAL, ON_ACCOUNT, Action, Case, Kind
+from moderation.models import ACCOUNT_KINDS, IRREVERSIBLE_KINDS, Action, Case, Kind
 
-_BATCH = 100
+_BATCH_SIZE = 100
 
 log = logging.getLogger(__name__)
 
@@ -36,7 +36,7 @@ def enforce(action: Action) -> None:
 
 
 def _apply(action: Action, *, is_lifted: bool) -> None:
-    if action.kind in ON_ACCOUNT:
+    if action.kind in ACCOUNT_KINDS:
         enforcement.restrict(
             action_id=action.id, user_id=action.case_id, kind=action.kind, is_lifted=is_lifted
         )
@@ -46,7 +46,7 @@ def _apply(action: Action, *, is_lifted: bool) -> None:
         enforcement.ban_links(action.link_keys or (), action_id=action.id, is_lifted=is_lifted)
         if not is_lifted:
             enforcement.remove_previews(action.tweet_ids)
-    elif action.kind in FINAL:
+    elif action.kind in IRREVERSIBLE_KINDS:
         if action.tweet_ids and not is_lifted:
             enforcement.remove_tweets(action.tweet_ids, user_id=action.case_id)
         elif action.tweet_ids:
@@ -60,23 +60,23 @@ def _find_cleared_tweets(action: Action) -> set[int]:
     return set(action.tweet_ids).difference(*active_removals.values_list("tweet_ids", flat=True))
 
 
-def _ending(now: datetime | Now) -> QuerySet[Action]:
+def _expired_actions(now: datetime | Now) -> QuerySet[Action]:
     actions = Action.objects.filter(ends_at__isnull=False, has_ended=False)
     return actions.filter(ends_at__lte=now).order_by("ends_at")
 
 
-@periodic.when(lambda now: Action.objects.exclude(due_at=None).order_by("due_at"), _ending)
+@periodic.when(lambda now: Action.objects.exclude(due_at=None).order_by("due_at"), _expired_actions)
 def enforce_due_actions() -> None:
     """Retries the due actions, lifts the expired actions, and measures the waiting times."""
     due_actions = Action.objects.exclude(due_at=None)
     _measure("effects", due_actions.aggregate(oldest=Min("due_at"))["oldest"])
     _measure("queue", Case.objects.aggregate(oldest=Min("waiting_since"))["oldest"])
     # In random order, so that actions that keep failing do not starve the others.
-    for action in due_actions.order_by("?")[:_BATCH]:
+    for action in due_actions.order_by("?")[:_BATCH_SIZE]:
         enforce(action)
     # Expiry does not use `due_at`, because a relay of format 3 would clear it without lifting
     # anything.
-    for action in _ending(timezone.now())[:_BATCH]:
+    for action in _expired_actions(timezone.now())[:_BATCH_SIZE]:
         _apply(action, is_lifted=True)
         Action.objects.filter(id=action.id).update(has_ended=True)
 

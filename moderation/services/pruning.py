@@ -9,14 +9,14 @@ from moderation.models import Case, Report
 from moderation.services.cases import lock_case, summarize
 
 # A closed report stays this long, with its copies of texts and its media.
-KEPT = timedelta(days=30)
-_BATCH = 200
+REPORT_RETENTION = timedelta(days=30)
+_BATCH_SIZE = 200
 
 
 def prune_reports() -> int:
     """Deletes a batch of old reports. Returns their number."""
-    expired_reports = Report.objects.filter(closed_at__lt=timezone.now() - KEPT)
-    batch = dict(expired_reports.order_by("closed_at").values_list("id", "case_id")[:_BATCH])
+    expired_reports = Report.objects.filter(closed_at__lt=timezone.now() - REPORT_RETENTION)
+    batch = dict(expired_reports.order_by("closed_at").values_list("id", "case_id")[:_BATCH_SIZE])
     for user_id in set(batch.values()):
         with atomic("moderation"):
             lock_case(user_id)  # an undo may open them again

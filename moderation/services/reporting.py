@@ -17,7 +17,7 @@ from moderation.models import Report, ReportedMedia, Snapshot
 from moderation.services.cases import open_case, request_moderators, summarize
 from moderation.services.copying import copy_profile, copy_reported
 
-MAX_A_DAY = 50  # per user
+MAX_REPORTS_PER_DAY = 50  # per user
 _DAY = timedelta(days=1)
 
 
@@ -41,7 +41,7 @@ def report(
             idempotency_key,
             hashlib.sha256(request).hexdigest(),
         )
-    if earlier_report := _find_sent(new_report):
+    if earlier_report := _find_by_key(new_report):
         return earlier_report
 
     user = accounts.find_user(user_id=user_id)
@@ -53,7 +53,7 @@ def report(
     def write(id: int) -> Report:
         with atomic("moderation"):
             lock("moderation", f"reporter {reporter_id}")
-            if earlier_report := _find_sent(new_report):
+            if earlier_report := _find_by_key(new_report):
                 return earlier_report
             _check_limit(reporter_id)
             new_report.id = id
@@ -87,7 +87,7 @@ def store(new_report: Report, snapshots: Sequence[Snapshot], *, username: str) -
     summarize(case)
 
 
-def _find_sent(new_report: Report) -> Report | None:
+def _find_by_key(new_report: Report) -> Report | None:
     if not new_report.idempotency_key:
         return None
     reports = Report.objects.filter(reporter_id=new_report.reporter_id)
@@ -101,8 +101,8 @@ def _check_limit(reporter_id: int) -> None:
     since = timezone.now() - _DAY
     recent_reports = Report.objects.filter(reporter_id=reporter_id, id__gte=first_id_at(since))
     ids = list(recent_reports.values_list("id", flat=True))
-    if len(ids) >= MAX_A_DAY:
+    if len(ids) >= MAX_REPORTS_PER_DAY:
         raise TooMany(
-            f"you have sent {MAX_A_DAY} reports within a day; try again later",
+            f"you have sent {MAX_REPORTS_PER_DAY} reports within a day; try again later",
             retry_after=int((created_at(min(ids)) - since).total_seconds()) + 1,
         )

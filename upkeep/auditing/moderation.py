@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator, Sequence
 from accounts.models import Restriction, User
 from accounts.selectors import find_deleted
 from media.models import LinkBan, Media, State
-from moderation.models import ON_TWEETS, Action, Case, Kind, Report
+from moderation.models import TWEET_KINDS, Action, Case, Kind, Report
 from moderation.services.enforcing import enforce
 from moderation.services.pruning import forget_user
 from tweets.models import SensitiveMark, Tweet
@@ -48,7 +48,7 @@ def repair(findings: Sequence[Finding]) -> None:
 
 def _compare(actions: Collection[Action]) -> list[Finding]:
     users = User.objects.in_bulk({action.case_id for action in actions})
-    tweet_ids = {id for action in actions if action.kind in ON_TWEETS for id in action.tweet_ids}
+    tweet_ids = {id for action in actions if action.kind in TWEET_KINDS for id in action.tweet_ids}
     sensitive_by_id = dict(Tweet.objects.filter(id__in=tweet_ids).values_list("id", "sensitive"))
     tweets_with_preview = Tweet.objects.filter(id__in=tweet_ids).exclude(link_preview="")
     ids_with_preview = set(tweets_with_preview.values_list("id", flat=True))

@@ -45,7 +45,7 @@ def test_each_part_has_its_own_appeal(author, tweet, desk):
     desk.act(BOTH, tweet)
     removal, suspension = Action.objects.order_by("id")
     for action in (removal, suspension):
-        deciding.answer(user_id=author.id, action_id=action.id, text="I am a pharmacist.")
+        deciding.appeal(user_id=author.id, action_id=action.id, text="I am a pharmacist.")
 
     desk.press(grant=removal.id)
 
