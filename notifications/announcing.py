@@ -24,9 +24,9 @@ from notifications.selectors import find_groups, find_rows
 
 # A repeated message announces its notifications again. Live processes skip the duplicate if
 # they got the first record within `common.live.log.RETENTION_SECONDS`.
-_NEW_SECONDS = 300
+_MAX_AGE_SECONDS = 300
 # A recipient who gets more than this at once reloads the list instead.
-_MOST = 50
+_MAX_PER_RECIPIENT = 50
 
 
 def announce(keys: Collection[Key]) -> None:
@@ -47,10 +47,13 @@ def announce_unread(user_ids: Collection[int]) -> None:
 def _find_new(keys: Collection[Key]) -> Iterator[Record]:
     new_ids = defaultdict(list)
     for row in find_rows(keys, find_groups(keys)).values():
-        if row.state == State.SHOWN and time.time() - created_at(row.id).timestamp() < _NEW_SECONDS:
+        if (
+            row.state == State.SHOWN
+            and time.time() - created_at(row.id).timestamp() < _MAX_AGE_SECONDS
+        ):
             new_ids[row.user_id].append(row.id)
     for user_id, ids in new_ids.items():
-        if len(ids) > _MOST:
+        if len(ids) > _MAX_PER_RECIPIENT:
             yield _record(RESET, 0, [user_id])
         else:
             yield from (_record(NOTIFICATION, id, [user_id]) for id in sorted(ids))

@@ -18,7 +18,7 @@ from messaging.codec import decode
 from messaging.models import OutboxEvent
 from notifications import selectors
 from notifications.announcing import announce_unread
-from notifications.expected import BATCH, NO_SUBJECT, Key, find_expected, keys_of
+from notifications.expected import BATCH_SIZE, NO_SUBJECT, Key, find_expected, keys_of
 from notifications.models import (
     AcceptedSender,
     Group,
@@ -31,16 +31,16 @@ from notifications.models import (
 )
 from notifications.services.writing import update_requests
 
-_SHOWN = Notification.objects.filter(state=State.SHOWN).order_by()
-_OF_GROUP = _SHOWN.filter(group=OuterRef("pk")).values("group")
-_UNREAD = _SHOWN.filter(
+_SHOWN_ROWS = Notification.objects.filter(state=State.SHOWN).order_by()
+_ROWS_OF_GROUP = _SHOWN_ROWS.filter(group=OuterRef("pk")).values("group")
+_UNREAD = _SHOWN_ROWS.filter(
     user_id=OuterRef("pk"), id__gt=OuterRef("read_up_to"), marked_read=False
 ).values("user_id")
-_NUM_SHOWN = Coalesce(Subquery(_OF_GROUP.annotate(counted=Count("id")).values("counted")), 0)
-_NEWEST_ID = Subquery(_OF_GROUP.annotate(counted=Max("id")).values("counted"))
+_NUM_SHOWN = Coalesce(Subquery(_ROWS_OF_GROUP.annotate(counted=Count("id")).values("counted")), 0)
+_NEWEST_ID = Subquery(_ROWS_OF_GROUP.annotate(counted=Max("id")).values("counted"))
 _NUM_UNREAD = Coalesce(Subquery(_UNREAD.annotate(counted=Count("id")).values("counted")), 0)
 # The columns with users that an older version may leave behind when it deletes an account's inbox.
-_BESIDE_INBOXES: tuple[tuple[QuerySet[Any], str], ...] = (
+_USER_COLUMNS: tuple[tuple[QuerySet[Any], str], ...] = (
     (Subscription.objects.all(), "user_id"),
     (Policy.objects.all(), "user_id"),
     (Request.objects.all(), "user_id"),
@@ -52,18 +52,18 @@ _BESIDE_INBOXES: tuple[tuple[QuerySet[Any], str], ...] = (
 def iter_stored() -> Iterator[list[Key]]:
     """Yields batches of the keys of all notifications."""
     after_id = 0
-    while page := selectors.list_keys(after_id=after_id, limit=BATCH):
+    while page := selectors.list_keys(after_id=after_id, limit=BATCH_SIZE):
         yield [key for _, key in page]
         after_id = page[-1][0]
 
 
 def iter_recent() -> Iterator[list[Key]]:
     """Yields batches of the keys of the notifications that the events in the outbox caused."""
-    yield from batched((key for event in _recent_events() for key in _caused_by(event)), BATCH)
+    yield from batched((key for event in _recent_events() for key in _caused_by(event)), BATCH_SIZE)
 
 
 def find_wrong(keys: Collection[Key]) -> dict[Key, str]:
-    """Returns the problems of the notifications with these keys; `BATCH` keys at most.
+    """Returns the problems of the notifications with these keys; `BATCH_SIZE` keys at most.
 
     A dropped notification is never wrong while its reason exists.
     """
@@ -94,18 +94,18 @@ def iter_inboxes() -> Iterator[list[int]]:
     """Yields batches of the recipients."""
     after_id = 0
     inboxes = Inbox.objects.order_by("user_id").values_list("user_id", flat=True)
-    while page := list(inboxes.filter(user_id__gt=after_id)[:BATCH]):
+    while page := list(inboxes.filter(user_id__gt=after_id)[:BATCH_SIZE]):
         yield page
         after_id = page[-1]
 
 
 def iter_without_inbox() -> Iterator[list[int]]:
     """Yields users who have rows but no inbox, which an older version may have deleted."""
-    for rows, column in _BESIDE_INBOXES:
+    for rows, column in _USER_COLUMNS:
         orphans = rows.exclude(Exists(Inbox.objects.filter(pk=OuterRef(column))))
         user_ids = orphans.order_by(column).values_list(column, flat=True).distinct()
         after_id = 0
-        while page := list(user_ids.filter(**{f"{column}__gt": after_id})[:BATCH]):
+        while page := list(user_ids.filter(**{f"{column}__gt": after_id})[:BATCH_SIZE]):
             yield page
             after_id = page[-1]
 
@@ -130,11 +130,11 @@ def find_miscounted(user_ids: Collection[int]) -> dict[int, list[str]]:
     return problems
 
 
-def find_remaining(user_ids: Collection[int]) -> set[int]:
-    """Returns the users who have an inbox or a row in `_BESIDE_INBOXES`, but no account."""
+def find_orphaned(user_ids: Collection[int]) -> set[int]:
+    """Returns the users who have an inbox or a row in `_USER_COLUMNS`, but no account."""
     owners = (
         rows.filter(**{f"{column}__in": user_ids}).values_list(column, flat=True).distinct()
-        for rows, column in ((Inbox.objects.all(), "user_id"), *_BESIDE_INBOXES)
+        for rows, column in ((Inbox.objects.all(), "user_id"), *_USER_COLUMNS)
     )
     return accounts.find_deleted(set().union(*owners))
 
@@ -144,7 +144,7 @@ def recount(user_id: int) -> None:
         Inbox.objects.lock([user_id])
         Group.objects.filter(user_id=user_id).update(num_shown=_NUM_SHOWN, newest_id=_NEWEST_ID)
         Inbox.objects.filter(user_id=user_id).update(num_unread=_NUM_UNREAD)
-        for pairs in batched(_find_wrong_requests([user_id]), BATCH):
+        for pairs in batched(_find_wrong_requests([user_id]), BATCH_SIZE):
             update_requests(pairs)
     announce_unread([user_id])
 
@@ -167,15 +167,19 @@ def _recent_events() -> Iterator[events.Event]:
     since = migrations.get(app="notifications", name="0001_initial").applied
     for using in aliases():
         after_id = 0
-        rows = OutboxEvent.objects.using(using).filter(routing_key__in=_CAUSING).order_by("id")
+        rows = (
+            OutboxEvent.objects.using(using)
+            .filter(routing_key__in=_NOTIFYING_ROUTING_KEYS)
+            .order_by("id")
+        )
         rows = rows.filter(created_at__gte=since)
-        while page := list(rows.filter(id__gt=after_id)[:BATCH]):
+        while page := list(rows.filter(id__gt=after_id)[:BATCH_SIZE]):
             for row in page:
                 yield decode(row.routing_key, row.body.encode())
             after_id = page[-1].id
 
 
-_CAUSING = [
+_NOTIFYING_ROUTING_KEYS = [
     event.routing_key
     for event in (
         *(events.TweetCreated, events.TweetEdited, events.TweetLiked, events.TweetReposted),

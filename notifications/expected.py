@@ -13,20 +13,20 @@ from hydration.audiences import load_for_viewers
 from hydration.filters import find_filters
 from hydration.visibility import People, audience_of
 from messaging.events import TweetCreated
-from notifications.models import ADDRESSED, NO_CHAT, POSTS, State
+from notifications.models import ADDRESSED_KINDS, NO_CHAT, POST_KINDS, State
 
 # `find_expected` takes at most this many keys, which is the limit of the RPCs.
-BATCH = 1000
+BATCH_SIZE = 1000
 
-REACTIONS: tuple[ReactionKind, ...] = ("like", "repost")
-ABOUT_TWEETS: tuple[Kind, ...] = (*REACTIONS, *POSTS)
+REACTION_KINDS: tuple[ReactionKind, ...] = ("like", "repost")
+TWEET_KINDS: tuple[Kind, ...] = (*REACTION_KINDS, *POST_KINDS)
 # The kinds whose actor may be the recipient.
-_ABOUT_ONESELF: tuple[Kind, ...] = ("poll", "draft_failed", "moderation", "report")
+_SELF_KINDS: tuple[Kind, ...] = ("poll", "draft_failed", "moderation", "report")
 NO_SUBJECT = 0
 
 # Facts that may hide an actor from the recipient. Reactions of a deleted account need no look-up:
 # tweets removes them, each with its event.
-_HIDING = ("muting", "blocking", "blocked_by", "suspended")
+_HIDING_FACTS = ("muting", "blocking", "blocked_by", "suspended")
 
 
 GroupKey = tuple[int, Kind, int]  # the recipient, kind and subject of a group
@@ -45,7 +45,7 @@ class Key(NamedTuple):
         return self.user_id, self.kind, self.subject_id
 
     @property
-    def people(self) -> Pair:
+    def user_pair(self) -> Pair:
         """The recipient and the actor."""
         return self.user_id, self.actor_id
 
@@ -71,7 +71,7 @@ def keys_of(tweet: Tweet | TweetCreated) -> list[Key]:
 
 def find_muted(keys: Collection[Key]) -> list[Key]:
     """Returns the keys about a tweet whose thread or chat the recipient muted."""
-    pairs = {(key.subject_id, key.user_id) for key in keys if key.kind in ABOUT_TWEETS}
+    pairs = {(key.subject_id, key.user_id) for key in keys if key.kind in TWEET_KINDS}
     mutes = tweets.find_thread_mutes([ThreadMute(*pair) for pair in pairs])
     muted_pairs = {(mute.tweet_id, mute.user_id) for mute in mutes}
     return (
@@ -90,19 +90,21 @@ def find_chat_ids(keys: Collection[Key]) -> dict[Key, int]:
 
 
 def _find_tweets(keys: Collection[Key]) -> dict[int, Tweet]:
-    posts = {key.subject_id for key in keys if key.kind in POSTS}
+    posts = {key.subject_id for key in keys if key.kind in POST_KINDS}
     return {tweet.id: tweet for tweet in tweets.get_tweets(posts)}
 
 
 def _chat_ids_of(keys: Collection[Key], tweets_by_id: Mapping[int, Tweet]) -> dict[Key, int]:
     chat_ids = {id: tweet.chat_id for id, tweet in tweets_by_id.items()}
-    return {key: chat_ids.get(key.subject_id) or NO_CHAT for key in keys if key.kind in ADDRESSED}
+    return {
+        key: chat_ids.get(key.subject_id) or NO_CHAT for key in keys if key.kind in ADDRESSED_KINDS
+    }
 
 
 def _find_states(keys: Collection[Key], tweets_by_id: Mapping[int, Tweet]) -> dict[Key, State]:
-    are_reactions = all(key.kind in REACTIONS for key in keys)
+    are_reactions = all(key.kind in REACTION_KINDS for key in keys)
     relations = accounts.find_relations(
-        {key.people for key in keys}, facts=_HIDING if are_reactions else ()
+        {key.user_pair for key in keys}, facts=_HIDING_FACTS if are_reactions else ()
     )
     valid_keys = _find_reactions(keys)
     if not are_reactions:
@@ -119,11 +121,11 @@ def _find_states(keys: Collection[Key], tweets_by_id: Mapping[int, Tweet]) -> di
         return {key: State.SHOWN for key in valid_keys if key.user_id != key.actor_id}
     states = {}
     for key in valid_keys:
-        relation = relations.get(key.people)
-        should_notify = key.user_id != key.actor_id or key.kind in _ABOUT_ONESELF
+        relation = relations.get(key.user_pair)
+        should_notify = key.user_id != key.actor_id or key.kind in _SELF_KINDS
         if should_notify and not (relation and relation.deleted):
             # A reaction to a tweet depends on no audience: its recipient wrote the tweet.
-            tweet = tweets_by_id.get(key.subject_id) if key.kind in POSTS else None
+            tweet = tweets_by_id.get(key.subject_id) if key.kind in POST_KINDS else None
             states[key] = _state_of(key, relation, tweet)
     return states | dict.fromkeys(_find_filtered(states, relations), State.HIDDEN)
 
@@ -131,7 +133,9 @@ def _find_states(keys: Collection[Key], tweets_by_id: Mapping[int, Tweet]) -> di
 def _find_filtered(keys: Collection[Key], relations: Mapping[Pair, Relation]) -> Iterator[Key]:
     """Yields the keys whose tweet a muted word of the recipient hides."""
     filtering_pairs = {pair for pair, relation in relations.items() if relation.filtering}
-    candidates = [key for key in keys if key.kind in POSTS and key.people in filtering_pairs]
+    candidates = [
+        key for key in keys if key.kind in POST_KINDS and key.user_pair in filtering_pairs
+    ]
     readers: dict[int, set[int]] = {}  # by tweet
     for key in candidates:
         readers.setdefault(key.subject_id, set()).add(key.user_id)
@@ -164,7 +168,7 @@ def _state_of(key: Key, relation: Relation | None, tweet: Tweet | None) -> State
 
 
 def _find_reactions(keys: Collection[Key]) -> Iterator[Key]:
-    for kind in REACTIONS:
+    for kind in REACTION_KINDS:
         candidates = [key for key in keys if key.kind == kind]
         undone = tweets.find_undone(kind, [key.reaction for key in candidates])
         yield from (
@@ -209,7 +213,7 @@ def _find_failed_drafts(keys: Collection[Key]) -> Iterator[Key]:
 
 def _find_follows(keys: Collection[Key], relations: Mapping[Pair, Relation]) -> Iterator[Key]:
     for key in keys:
-        relation = relations.get(key.people)
+        relation = relations.get(key.user_pair)
         if relation and (
             (key.kind == "follow" and relation.followed_by)
             or (key.kind == "follow_request" and relation.requested_by)

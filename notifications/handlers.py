@@ -48,7 +48,7 @@ from notifications import selectors, services
 from notifications.expected import NO_SUBJECT, Key, keys_of
 
 # The number of messages in a batch. A recipient's inbox is locked once for each batch.
-BATCH = 1000
+BATCH_SIZE = 1000
 
 
 def notify_of_posts(events: Sequence[TweetCreated]) -> None:
@@ -217,7 +217,7 @@ def forget_users(events: Sequence[UserDeleted]) -> None:
         services.refresh_caused(event.id)
 
 
-def go_on(events: Sequence[NotificationsSliced]) -> None:
+def handle_next_slice(events: Sequence[NotificationsSliced]) -> None:
     """Handles the next slice of a change."""
     for event in events:
         if event.tweet_id is not None:
@@ -266,7 +266,7 @@ HANDLERS: dict[str, Handler] = {
     "moderation.decided": notify_of_decisions,
     "reports.closed": notify_reporters,
     "user.deleted": forget_users,
-    "notifications.sliced": go_on,
+    "notifications.sliced": handle_next_slice,
     "notifications.poll_sliced": notify_more_voters,
     "notifications.filtering_sliced": refresh_more_filtered,
     "notifications.edit_sliced": notify_more_of_edits,
@@ -275,7 +275,7 @@ HANDLERS: dict[str, Handler] = {
 WORKER = Worker(
     queue="notifications",
     handlers=HANDLERS,
-    batch=BATCH,
+    batch=BATCH_SIZE,
     sorts_by_type=True,
     periodic=("notifications.services.pushing.send_pushes",),
 )

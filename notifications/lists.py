@@ -10,9 +10,9 @@ from common.ids import MAX_ID
 from common.index_order import by_index, newest_of
 from common.queries import fetch
 from grpc_services.clients.notifications import Kind
-from notifications.expected import ABOUT_TWEETS, Key
+from notifications.expected import TWEET_KINDS, Key
 from notifications.models import (
-    ADDRESSED,
+    ADDRESSED_KINDS,
     KINDS,
     NO_CHAT,
     Notification,
@@ -22,42 +22,44 @@ from notifications.selectors import find_groups
 
 # The newest rows of one kind. A list merges those of its kinds, so it reads no row of another kind.
 # The subquery keeps PostgreSQL off `notifications_of_posts`, which mixes kinds.
-_OF_KIND = """SELECT * FROM (
+_OF_KIND_SQL = """SELECT * FROM (
     SELECT * FROM {table}
     WHERE user_id = %(user_id)s AND kind = (SELECT '{kind}') AND {id} < %(key)s{condition}
     ORDER BY {id} DESC LIMIT %(limit)s
 ) of_kind"""
 # The rest of the condition of the index `notifications_outside_chats`.
-_OUTSIDE_CHATS = " AND kind IN ('mention', 'reply', 'quote') AND (chat_id = 0 OR chat_id IS NULL)"
-_IN_CHATS = " AND chat_id > 0"
+_OUTSIDE_CHATS_SQL = (
+    " AND kind IN ('mention', 'reply', 'quote') AND (chat_id = 0 OR chat_id IS NULL)"
+)
+_IN_CHATS_SQL = " AND chat_id > 0"
 # The rest of the condition of the index `notifications_quotes_in_chats`.
-_QUOTES_IN_CHATS = f" AND kind = 'quote'{_IN_CHATS}"
+_QUOTES_IN_CHATS_SQL = f" AND kind = 'quote'{_IN_CHATS_SQL}"
 # A group of these kinds has one notification, so that index finds the groups, too.
-_GROUPS_OF = (
+_GROUPS_OF_SQL = (
     "SELECT own.* FROM ({}) single JOIN notifications_group own ON own.id = single.group_id"
 )
-_SINGLE = """
+_SINGLE_SQL = """
 SELECT id, kind, (SELECT subject_id FROM notifications_group WHERE id = listed.group_id), 1,
     marked_read, app_id, held_state, actor_id
 FROM ({listed} ORDER BY id DESC LIMIT %(limit)s) listed
 ORDER BY id DESC
 """
-_ACTOR = """(
+_ACTOR_SQL = """(
     SELECT actor_id FROM notifications_notification
     WHERE group_id = listed.id AND state = 0 ORDER BY id DESC LIMIT 1 OFFSET {position}
 )"""
-_GROUPED = """
+_GROUPED_SQL = """
 SELECT newest_id, kind, subject_id, num_shown,
     (SELECT marked_read FROM notifications_notification WHERE id = listed.newest_id),
     (SELECT app_id FROM notifications_notification WHERE id = listed.newest_id), NULL, {actors}
 FROM ({listed} ORDER BY newest_id DESC LIMIT %(limit)s) listed
 ORDER BY newest_id DESC
 """
-_SHOWN, _HELD = Q(state=State.SHOWN), Q(held_state=State.SHOWN)
+_IS_SHOWN, _IS_HELD = Q(state=State.SHOWN), Q(held_state=State.SHOWN)
 # An item names this many of its newest actors.
-NAMED = 3
+MAX_NAMED_ACTORS = 3
 # The last columns of an `Item`.
-_OF_ITEM = ("marked_read", "app_id", "held_state")
+_ITEM_COLUMNS = ("marked_read", "app_id", "held_state")
 
 
 class Item(NamedTuple):
@@ -67,7 +69,7 @@ class Item(NamedTuple):
     kind: Kind
     subject_id: int
     num_actors: int
-    actor_ids: Sequence[int]  # the newest first, `NAMED` at most
+    actor_ids: Sequence[int]  # the newest first, `MAX_NAMED_ACTORS` at most
     marked_read: bool
     app_id: int | None
     held_state: int | None
@@ -78,14 +80,14 @@ class Item(NamedTuple):
 
     @property
     def tweet_id(self) -> int | None:
-        return self.subject_id if self.kind in ABOUT_TWEETS else None
+        return self.subject_id if self.kind in TWEET_KINDS else None
 
 
 class Selection(NamedTuple):
     """The notifications that a list has."""
 
     kinds: tuple[Kind, ...] = KINDS  # apart from those of direct messages
-    message_kinds: tuple[Kind, ...] = ADDRESSED
+    message_kinds: tuple[Kind, ...] = ADDRESSED_KINDS
     grouped: bool = False
     actor_id: int | None = None  # a list of one actor has no groups
     is_held: bool = False  # lists the held notifications instead, without groups
@@ -118,15 +120,15 @@ def list_of_group(
     )
     return [
         Item(id, kind, subject_id, 1, [actor_id], *rest)
-        for id, actor_id, *rest in rows.values_list("id", "actor_id", *_OF_ITEM)[:limit]
+        for id, actor_id, *rest in rows.values_list("id", "actor_id", *_ITEM_COLUMNS)[:limit]
     ]
 
 
 def find_received(ids: Collection[int], *, with_held: bool = False) -> list[tuple[int, Item]]:
     """Returns the visible notifications among the ids, each with its recipient."""
     rows = Notification.objects.filter(
-        _SHOWN | _HELD if with_held else _SHOWN, id__in=ids
-    ).values_list("user_id", "id", "kind", "group__subject_id", "actor_id", *_OF_ITEM)
+        _IS_SHOWN | _IS_HELD if with_held else _IS_SHOWN, id__in=ids
+    ).values_list("user_id", "id", "kind", "group__subject_id", "actor_id", *_ITEM_COLUMNS)
     return [
         (user_id, Item(id, cast(Kind, kind), subject_id, 1, [actor_id], *rest))
         for user_id, id, kind, subject_id, actor_id, *rest in rows
@@ -140,12 +142,12 @@ def _list_of_actor(
     rows = Notification.objects.filter(
         (Q(kind__in=selection.kinds) & ~is_message)
         | (Q(kind__in=selection.message_kinds) & is_message),
-        _HELD if selection.is_held else _SHOWN,
+        _IS_HELD if selection.is_held else _IS_SHOWN,
         user_id=user_id,
         id__lt=key or MAX_ID,
     )
     rows = by_index(rows, "actor_id", actor_id, ("-actor_id", "-user_id", "-id"))
-    values = rows.values_list("id", "kind", "group__subject_id", *_OF_ITEM)
+    values = rows.values_list("id", "kind", "group__subject_id", *_ITEM_COLUMNS)
     return [
         Item(id, cast(Kind, kind), subject_id, 1, [actor_id], *rest)
         for id, kind, subject_id, *rest in values[:limit]
@@ -174,24 +176,32 @@ def _list_of_kinds(user_id: int, selection: Selection, key: int | None, limit: i
 @lru_cache(64)
 def _select(selection: Selection) -> str:
     kinds = [kind for kind in KINDS if kind in selection.kinds or kind in selection.message_kinds]
-    return (_GROUPED if selection.grouped else _SINGLE).format(
+    return (_GROUPED_SQL if selection.grouped else _SINGLE_SQL).format(
         listed=" UNION ALL ".join(_select_newest(kind, selection) for kind in kinds),
-        actors=", ".join(_ACTOR.format(position=position) for position in range(NAMED)),
+        actors=", ".join(
+            _ACTOR_SQL.format(position=position) for position in range(MAX_NAMED_ACTORS)
+        ),
     )
 
 
 def _select_newest(kind: Kind, selection: Selection) -> str:
     chats = _narrow_by_chats(kind, selection)
     if selection.grouped and not chats:
-        return _OF_KIND.format(kind=kind, table="notifications_group", id="newest_id", condition="")
+        return _OF_KIND_SQL.format(
+            kind=kind, table="notifications_group", id="newest_id", condition=""
+        )
     state = "held_state = 0 AND state = 2" if selection.is_held else "state = 0"
-    rows = _OF_KIND.format(
+    rows = _OF_KIND_SQL.format(
         kind=kind, table="notifications_notification", id="id", condition=f" AND {state}{chats}"
     )
-    return _GROUPS_OF.format(rows) if selection.grouped else rows
+    return _GROUPS_OF_SQL.format(rows) if selection.grouped else rows
 
 
 def _narrow_by_chats(kind: Kind, selection: Selection) -> str:
     if kind not in selection.kinds:
-        return _QUOTES_IN_CHATS if kind == "quote" else _IN_CHATS
-    return _OUTSIDE_CHATS if kind in ADDRESSED and kind not in selection.message_kinds else ""
+        return _QUOTES_IN_CHATS_SQL if kind == "quote" else _IN_CHATS_SQL
+    return (
+        _OUTSIDE_CHATS_SQL
+        if kind in ADDRESSED_KINDS and kind not in selection.message_kinds
+        else ""
+    )

@@ -16,9 +16,9 @@ from grpc_services.words import NotificationKind as Kind
 
 KINDS: tuple[Kind, ...] = get_args(Kind)
 # The kinds of a tweet that addresses the recipient. Those of a direct message have a chat.
-ADDRESSED: tuple[Kind, ...] = ("mention", "reply", "quote")
+ADDRESSED_KINDS: tuple[Kind, ...] = ("mention", "reply", "quote")
 # The kinds whose tweet the actor wrote.
-POSTS: tuple[Kind, ...] = (*ADDRESSED, "edited", "poll")
+POST_KINDS: tuple[Kind, ...] = (*ADDRESSED_KINDS, "edited", "poll")
 NO_CHAT = 0
 
 # The columns of a `Policy`, and their values.
@@ -128,8 +128,8 @@ class Notification(models.Model):
     state = models.SmallIntegerField(choices=State.choices, default=State.SHOWN)
     # marked as read by its own id; those up to `Inbox.read_up_to` are read without this mark
     marked_read = models.BooleanField(default=False, db_default=False)
-    # For the kinds `ADDRESSED`, the chat of a direct message, or `NO_CHAT`. Older versions write
-    # null, which `services.file_in_chats` replaces. Other kinds keep null.
+    # For the kinds `ADDRESSED_KINDS`, the chat of a direct message, or `NO_CHAT`. Older versions
+    # write null, which `services.file_in_chats` replaces. Other kinds keep null.
     chat_id = models.BigIntegerField(null=True)
     # The id in Mastodon's API. Older versions write null: see `services.app_ids`.
     app_id = models.BigIntegerField(null=True)
@@ -162,7 +162,7 @@ class Notification(models.Model):
             # so that a list without messages reads none of them
             models.Index(
                 fields=["user_id", "kind", "-id"],
-                condition=Q(state=State.SHOWN, kind__in=ADDRESSED)
+                condition=Q(state=State.SHOWN, kind__in=ADDRESSED_KINDS)
                 & (Q(chat_id=NO_CHAT) | Q(chat_id__isnull=True)),
                 name="notifications_outside_chats",
             ),
@@ -174,13 +174,13 @@ class Notification(models.Model):
             ),
             models.Index(
                 fields=["user_id", "-id"],
-                condition=Q(kind__in=ADDRESSED, chat_id__isnull=True),
+                condition=Q(kind__in=ADDRESSED_KINDS, chat_id__isnull=True),
                 name="notifications_unfiled",
             ),
             # includes hidden rows, for a change of muted words
             models.Index(
                 fields=["user_id", "-id"],
-                condition=Q(kind__in=POSTS),
+                condition=Q(kind__in=POST_KINDS),
                 name="notifications_of_posts",
             ),
             # Only lists name the state. Without it, PostgreSQL would also choose this index for

@@ -8,7 +8,7 @@ from grpc_services.own_data import Source, per_row
 from notifications.models import AcceptedSender, Policy, Subscription
 
 
-def _show_device(subscription: Subscription) -> Row:
+def _serialize_device(subscription: Subscription) -> Row:
     """Omits the endpoint and the keys, which are the device's secrets."""
     return {
         "device": "app" if subscription.app_token else "browser",
@@ -19,7 +19,7 @@ def _show_device(subscription: Subscription) -> Row:
     }
 
 
-def _show_senders(senders: Sequence[AcceptedSender]) -> Iterator[Row]:
+def _serialize_senders(senders: Sequence[AcceptedSender]) -> Iterator[Row]:
     users = accounts.get_users([sender.actor_id for sender in senders])
     for sender in senders:
         if user := users.get(sender.actor_id):
@@ -28,10 +28,12 @@ def _show_senders(senders: Sequence[AcceptedSender]) -> Iterator[Row]:
 
 OWN_DATA = {
     "push_devices": Source(
-        lambda id: Subscription.objects.filter(user_id=id), per_row(_show_device)
+        lambda id: Subscription.objects.filter(user_id=id), per_row(_serialize_device)
     ),
     "notification_policy": Source(
         lambda id: Policy.objects.filter(user_id=id), per_row(lambda policy: policy.verdicts)
     ),
-    "accepted_senders": Source(lambda id: AcceptedSender.objects.filter(user_id=id), _show_senders),
+    "accepted_senders": Source(
+        lambda id: AcceptedSender.objects.filter(user_id=id), _serialize_senders
+    ),
 }

@@ -17,13 +17,13 @@ from hydration.read import load
 from hydration.shapes import Json
 from notifications import lists, selectors
 from notifications.lists import Item
-from notifications.models import ADDRESSED
+from notifications.models import ADDRESSED_KINDS
 from notifications.services import app_ids
 from operations.joined_lists import JoinedList
 
-_MOST = 300  # items in one query
+_MAX_BATCH_SIZE = 300  # items in one query
 # Web processes of format 3 fail on a kind that they do not know.
-_ABOUT_A_REPORT = {"kind": "moderation", "about": "report"}
+_REPORT_FIELDS = {"kind": "moderation", "about": "report"}
 
 
 def read_page(
@@ -34,7 +34,7 @@ def read_page(
     Items that became invisible just now are left out, although their event is not handled yet.
     With `is_brief`, actors have only the fields of an author, which are cached.
     """
-    positions = selectors.get_marks(user_id)
+    positions = selectors.get_read_positions(user_id)
 
     def serialize(items: Sequence[Item]) -> Iterator[bytes | None]:
         numbered_items = items
@@ -42,18 +42,20 @@ def read_page(
             numbered_items = [
                 item for _, item in _with_app_ids([(user_id, item) for item in items])
             ]
-        json_by_id = _show(numbered_items, user_id, positions.read_up_to, is_brief)
+        json_by_id = _serialize_items(numbered_items, user_id, positions.read_up_to, is_brief)
         yield from [json_by_id.get(item.id) for item in items]
 
     find_uncleared = Bounds(lowest=positions.cleared_up_to).apply(find)
-    return fill_page(find_uncleared, serialize, bounds=bounds, limit=limit, max_rows=_MOST)
+    return fill_page(
+        find_uncleared, serialize, bounds=bounds, limit=limit, max_rows=_MAX_BATCH_SIZE
+    )
 
 
-def show_page(page: Page[bytes]) -> bytes:
+def serialize_page(page: Page[bytes]) -> bytes:
     return JoinedList("notifications", page.items, orjson.dumps(serialize_cursors(page)))
 
 
-def show_to_recipients(ids: Collection[int], *, is_brief: bool = False) -> dict[int, bytes]:
+def serialize_for_recipients(ids: Collection[int], *, is_brief: bool = False) -> dict[int, bytes]:
     """Returns the JSON of these notifications, without those that their recipients may not see.
 
     The number of calls does not grow with the recipients. With `is_brief`, an actor who wrote the
@@ -66,7 +68,7 @@ def show_to_recipients(ids: Collection[int], *, is_brief: bool = False) -> dict[
             readers.setdefault(item.tweet_id, set()).add(user_id)
     tweets = load_for_viewers(readers)
     filters = find_filters(tweets)
-    brief_kinds = ADDRESSED if is_brief else ()
+    brief_kinds = ADDRESSED_KINDS if is_brief else ()
     others = [(user_id, item) for user_id, item in received if item.kind not in brief_kinds]
     people = serialize_people_for_viewers(
         {(user_id, id) for user_id, item in others for id in item.actor_ids}
@@ -80,14 +82,14 @@ def show_to_recipients(ids: Collection[int], *, is_brief: bool = False) -> dict[
         actors = [people[user_id, id] for id in item.actor_ids if (user_id, id) in people]
         if tweet and tweet.is_visible and item.kind in brief_kinds:
             actors = [orjson.loads(tweet.json)["author"]]
-        if json := _show_item(item, actors, tweet, read_up_to.get(user_id, 0)):
+        if json := _serialize_item(item, actors, tweet, read_up_to.get(user_id, 0)):
             json_by_id[item.id] = json
     return json_by_id
 
 
 def _with_app_ids(received: Sequence[tuple[int, Item]]) -> list[tuple[int, Item]]:
     """Assigns the missing app ids. It takes and returns pairs of a recipient and an item."""
-    new_app_ids = app_ids.number(
+    new_app_ids = app_ids.assign_missing(
         (user_id, item.id) for user_id, item in received if not item.app_id
     )
     return [
@@ -97,7 +99,9 @@ def _with_app_ids(received: Sequence[tuple[int, Item]]) -> list[tuple[int, Item]
     ]
 
 
-def _show(items: Sequence[Item], user_id: int, read_up_to: int, is_brief: bool) -> dict[int, bytes]:
+def _serialize_items(
+    items: Sequence[Item], user_id: int, read_up_to: int, is_brief: bool
+) -> dict[int, bytes]:
     """Returns the JSON by id, without items whose tweet or actors the user may not see."""
     tweet_ids = list(dict.fromkeys(item.tweet_id for item in items if item.tweet_id))
     entries = load(tweet_ids, viewer_id=user_id)
@@ -110,12 +114,12 @@ def _show(items: Sequence[Item], user_id: int, read_up_to: int, is_brief: bool) 
     json_by_id = {}
     for item in items:
         actors = [people[id] for id in item.actor_ids if id in people]
-        if json := _show_item(item, actors, tweets.get(item.tweet_id or 0), read_up_to):
+        if json := _serialize_item(item, actors, tweets.get(item.tweet_id or 0), read_up_to):
             json_by_id[item.id] = json
     return json_by_id
 
 
-def _show_item(
+def _serialize_item(
     item: Item, actors: Sequence[Json], tweet: HydratedTweet | None, read_up_to: int
 ) -> bytes | None:
     """Returns the item's JSON, or None if its tweet or all of its actors are hidden."""
@@ -125,10 +129,10 @@ def _show_item(
         {
             "id": str(item.id),
             "app_id": str(item.app_id),
-            **(_ABOUT_A_REPORT if item.kind == "report" else {"kind": item.kind}),
+            **(_REPORT_FIELDS if item.kind == "report" else {"kind": item.kind}),
             "actors": actors,
             "count": item.num_actors,
-            "created_at": _show_time(item.id),
+            "created_at": _format_created_at(item.id),
             "read": item.marked_read or item.id <= read_up_to,
             **({} if item.held_state is None else {"held": True}),
         }
@@ -137,6 +141,6 @@ def _show_item(
 
 
 @lru_cache(4096)
-def _show_time(id: int) -> str:
+def _format_created_at(id: int) -> str:
     """Formats the id's time. It is memoized, because it takes as long as the rest of an item."""
     return format_time(created_at(id))

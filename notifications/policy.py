@@ -14,20 +14,20 @@ from common.queries import find_row
 from grpc_services.clients import accounts
 from grpc_services.clients.accounts import Pair, Relation, User
 from hydration.visibility import NO_RELATION
-from notifications.expected import REACTIONS, Key
-from notifications.models import ADDRESSED, Policy, Rule, Verdict
+from notifications.expected import REACTION_KINDS, Key
+from notifications.models import ADDRESSED_KINDS, Policy, Rule, Verdict
 
 NEW_ACCOUNT_AGE = timedelta(days=30)
 
 # The other kinds follow from something that the recipient or a moderator did.
-_JUDGED = (*ADDRESSED, *REACTIONS, "follow", "follow_request")
+_POLICY_KINDS = (*ADDRESSED_KINDS, *REACTION_KINDS, "follow", "follow_request")
 
-_ACCEPTED = """
+_ACCEPTED_SQL = """
 WITH asked (user_id, actor_id) AS ({rows})
 SELECT user_id, actor_id FROM asked JOIN notifications_acceptedsender USING (user_id, actor_id)
 """
 # The recipient has sent the actor a direct message, of which the actor has a notification.
-_WRITTEN_TO = """
+_WRITTEN_TO_SQL = """
 WITH asked (user_id, actor_id) AS ({rows})
 SELECT user_id, actor_id FROM asked WHERE (
     SELECT sent.id FROM notifications_notification sent
@@ -41,27 +41,27 @@ def get_policy(user_id: int) -> Policy:
     return find_row(Policy, user_id) or Policy(user_id=user_id)
 
 
-def judge(keys: Collection[Key], chat_ids: Mapping[Key, int]) -> dict[Key, Verdict]:
+def apply_policies(keys: Collection[Key], chat_ids: Mapping[Key, int]) -> dict[Key, Verdict]:
     """Returns `hold` or `drop` for each notification that a policy does not let through."""
-    user_ids = {key.user_id for key in keys if key.kind in _JUDGED}
+    user_ids = {key.user_id for key in keys if key.kind in _POLICY_KINDS}
     if not user_ids:
         return {}
     policies = Policy.objects.in_bulk(user_ids)
-    candidates = [key for key in keys if key.kind in _JUDGED and key.user_id in policies]
-    accepted_pairs = _find_pairs(_ACCEPTED, candidates)
-    candidates = [key for key in candidates if key.people not in accepted_pairs]
+    candidates = [key for key in keys if key.kind in _POLICY_KINDS and key.user_id in policies]
+    accepted_pairs = _find_pairs(_ACCEPTED_SQL, candidates)
+    candidates = [key for key in candidates if key.user_pair not in accepted_pairs]
 
     actors = accounts.get_users({key.actor_id for key in candidates})
     relations = accounts.find_relations(
-        {key.people for key in candidates}, facts=("following", "long_followed_by")
+        {key.user_pair for key in candidates}, facts=("following", "long_followed_by")
     )
-    written_to = _find_pairs(_WRITTEN_TO, [key for key in candidates if chat_ids.get(key)])
+    written_to = _find_pairs(_WRITTEN_TO_SQL, [key for key in candidates if chat_ids.get(key)])
     verdicts: dict[Key, Verdict] = {}
     for key in candidates:
         rules = _match(
             actors.get(key.actor_id),
-            relations.get(key.people, NO_RELATION),
-            is_unasked_message=bool(chat_ids.get(key)) and key.people not in written_to,
+            relations.get(key.user_pair, NO_RELATION),
+            is_unsolicited_message=bool(chat_ids.get(key)) and key.user_pair not in written_to,
         )
         rule_verdicts = {getattr(policies[key.user_id], rule) for rule in rules} - {"show"}
         if rule_verdicts:
@@ -69,7 +69,9 @@ def judge(keys: Collection[Key], chat_ids: Mapping[Key, int]) -> dict[Key, Verdi
     return verdicts
 
 
-def _match(actor: User | None, relation: Relation, *, is_unasked_message: bool) -> Iterator[Rule]:
+def _match(
+    actor: User | None, relation: Relation, *, is_unsolicited_message: bool
+) -> Iterator[Rule]:
     """Yields the rules that match. A suspended actor is None, and counts as new and limited."""
     if not relation.followed_by:
         yield "not_followers"
@@ -80,10 +82,10 @@ def _match(actor: User | None, relation: Relation, *, is_unasked_message: bool) 
         yield "new_accounts"
     if actor is None or actor.limited:
         yield "limited_accounts"
-    if is_unasked_message:
+    if is_unsolicited_message:
         yield "messages"
 
 
 def _find_pairs(statement: str, keys: Collection[Key]) -> set[Pair]:
-    rows = execute_with_values("notifications", statement, {key.people for key in keys})
+    rows = execute_with_values("notifications", statement, {key.user_pair for key in keys})
     return {(user_id, actor_id) for user_id, actor_id in rows}

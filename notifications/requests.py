@@ -18,35 +18,35 @@ from hydration.shapes import Json
 from notifications.models import Request
 
 # Requests, and the notifications of each, are counted up to this number.
-MAX_COUNTED = 100
-_MOST = 300  # requests in one query
+MAX_COUNT = 100
+_MAX_BATCH_SIZE = 300  # requests in one query
 
-_NEWEST_HELD = f"""(
+_NEWEST_HELD_SQL = f"""(
     SELECT id, group_id FROM notifications_notification
     WHERE user_id = listed.user_id AND actor_id = listed.actor_id AND held_state = 0
-    ORDER BY id DESC LIMIT {MAX_COUNTED}
+    ORDER BY id DESC LIMIT {MAX_COUNT}
 ) held"""  # noqa: S608 a number
-_WAITING = """(
+_WAITING_SQL = """(
     SELECT * FROM notifications_request
     WHERE user_id = %(user_id)s AND id < %(key)s AND answer = '' AND id > (
         SELECT coalesce(max(id), 0) FROM notifications_request
         WHERE user_id = %(user_id)s AND answer > '' AND answer = 'all'
     ) ORDER BY id DESC LIMIT %(limit)s
 ) listed"""
-_COUNT = f"SELECT (SELECT count(*) FROM {_NEWEST_HELD}) FROM {_WAITING}"  # noqa: S608 our own text
-_LIST = f"""
+_COUNT_SQL = f"SELECT (SELECT count(*) FROM {_NEWEST_HELD_SQL}) FROM {_WAITING_SQL}"  # noqa: S608 our own text
+_LIST_SQL = f"""
 SELECT id, actor_id,
-    (SELECT count(*) FROM {_NEWEST_HELD}),
-    (SELECT max(id) FROM {_NEWEST_HELD}),
+    (SELECT count(*) FROM {_NEWEST_HELD_SQL}),
+    (SELECT max(id) FROM {_NEWEST_HELD_SQL}),
     (SELECT max((
         SELECT subject_id FROM notifications_group
         WHERE id = held.group_id AND kind IN ('mention', 'reply', 'quote')
-    )) FROM {_NEWEST_HELD})
-FROM {_WAITING} ORDER BY id DESC
+    )) FROM {_NEWEST_HELD_SQL})
+FROM {_WAITING_SQL} ORDER BY id DESC
 """  # noqa: S608 our own text
 
 
-class Listed(NamedTuple):
+class RequestRow(NamedTuple):
     id: int
     actor_id: int
     num_held: int  # 0 if an older version has deleted them
@@ -58,13 +58,13 @@ class Listed(NamedTuple):
         return self.id
 
 
-def answered() -> QuerySet[Request]:
+def select_decided() -> QuerySet[Request]:
     """Selects the accepted or dismissed requests whose notifications are still being updated."""
     return Request.objects.filter(answer__gt="").order_by("user_id", "id")
 
 
 def count_waiting(user_id: int) -> Json:
-    rows = fetch("notifications", _COUNT, user_id=user_id, key=MAX_ID, limit=MAX_COUNTED)
+    rows = fetch("notifications", _COUNT_SQL, user_id=user_id, key=MAX_ID, limit=MAX_COUNT)
     counts = [count for (count,) in rows if count]
     return {"requests": len(counts), "notifications": sum(counts)}
 
@@ -72,26 +72,28 @@ def count_waiting(user_id: int) -> Json:
 def read_page(user_id: int, *, bounds: Bounds, limit: int) -> Page[Json]:
     return fill_page(
         lambda key, limit: _list(user_id, key, limit),
-        lambda rows: _show(rows, user_id),
+        lambda rows: _serialize_requests(rows, user_id),
         bounds=bounds,
         limit=limit,
-        max_rows=_MOST,
+        max_rows=_MAX_BATCH_SIZE,
     )
 
 
 def find_request(user_id: int, request_id: int) -> Json | None:
     rows = [row for row in _list(user_id, min(request_id + 1, MAX_ID), 1) if row.id == request_id]
-    return _show(rows, user_id)[0] if rows else None
+    return _serialize_requests(rows, user_id)[0] if rows else None
 
 
-def _list(user_id: int, key: int | None, limit: int) -> list[Listed]:
+def _list(user_id: int, key: int | None, limit: int) -> list[RequestRow]:
     return [
-        Listed(*row)
-        for row in fetch("notifications", _LIST, user_id=user_id, key=key or MAX_ID, limit=limit)
+        RequestRow(*row)
+        for row in fetch(
+            "notifications", _LIST_SQL, user_id=user_id, key=key or MAX_ID, limit=limit
+        )
     ]
 
 
-def _show(rows: Sequence[Listed], user_id: int) -> list[Json | None]:
+def _serialize_requests(rows: Sequence[RequestRow], user_id: int) -> list[Json | None]:
     """Returns each request's JSON, or None if the user may not see its actor."""
     actors = serialize_people([row.actor_id for row in rows], viewer_id=user_id)
     people = {int(actor["id"]): actor for actor in actors}

@@ -11,18 +11,18 @@ from common.queries import fetch
 from common.single_rows import execute_frequent
 from grpc_services.clients.accounts import Pair
 from grpc_services.clients.notifications import Unread
-from notifications.expected import ABOUT_TWEETS, GroupKey, Key
+from notifications.expected import TWEET_KINDS, GroupKey, Key
 from notifications.models import (
-    ADDRESSED,
+    ADDRESSED_KINDS,
     NO_CHAT,
-    POSTS,
+    POST_KINDS,
     Inbox,
     Notification,
     ReadChat,
     State,
 )
 
-_FIND_RECIPIENTS = """
+_FIND_RECIPIENTS_SQL = """
 WITH asked (user_id) AS ({rows})
 SELECT user_id,
     (SELECT 1 FROM notifications_inbox WHERE user_id = asked.user_id),
@@ -32,7 +32,7 @@ FROM asked
 """
 # The range keeps a prepared statement on the unique index. With three equalities, its plan may
 # read all of the recipient's groups of that kind. An open range would read deleted groups.
-_FIND_GROUPS = """
+_FIND_GROUPS_SQL = """
 WITH asked (user_id, kind, subject_id) AS ({rows})
 SELECT *, (
     SELECT id FROM notifications_group WHERE subject_id = asked.subject_id
@@ -40,7 +40,7 @@ SELECT *, (
 )
 FROM asked
 """
-_FIND_ROWS = """
+_FIND_ROWS_SQL = """
 WITH asked (group_id, actor_id) AS ({rows})
 SELECT stored.id, stored.group_id, stored.user_id, stored.actor_id, stored.state,
     stored.marked_read, stored.chat_id, stored.held_state
@@ -48,7 +48,7 @@ FROM asked
 JOIN notifications_notification stored
     ON stored.group_id = asked.group_id AND stored.actor_id = asked.actor_id
 """
-_FIND_BETWEEN = """
+_FIND_BETWEEN_SQL = """
 WITH asked (user_id, actor_id) AS ({rows})
 SELECT stored.user_id, stored.kind, own.subject_id, stored.actor_id
 FROM asked
@@ -59,7 +59,7 @@ WHERE stored.kind IN ('quote', 'edited', 'poll', 'follow_accepted')
 """
 
 # A counter of messages would be wrong after an older version has marked or deleted some.
-_UNREAD = """
+_UNREAD_SQL = """
 SELECT user_id, num_unread, CASE WHEN num_unread = 0 THEN 0 ELSE (
     SELECT count(*) FROM notifications_notification
     WHERE user_id = inbox.user_id AND id > inbox.read_up_to
@@ -67,10 +67,12 @@ SELECT user_id, num_unread, CASE WHEN num_unread = 0 THEN 0 ELSE (
 ) END
 FROM notifications_inbox inbox WHERE user_id = ANY(%(ids)s)
 """
-_MARKS = "SELECT read_up_to, cleared_up_to FROM notifications_inbox WHERE user_id = %(user_id)s"
+_POSITIONS_SQL = (
+    "SELECT read_up_to, cleared_up_to FROM notifications_inbox WHERE user_id = %(user_id)s"
+)
 
 # The columns of a `Key`.
-_KEY = ("user_id", "kind", "group__subject_id", "actor_id")
+_KEY_COLUMNS = ("user_id", "kind", "group__subject_id", "actor_id")
 
 
 class Row(NamedTuple):
@@ -86,7 +88,7 @@ class Row(NamedTuple):
     held_state: int | None = None
 
 
-class Marks(NamedTuple):
+class ReadPositions(NamedTuple):
     """The ids up to which a recipient has read and cleared the notifications."""
 
     read_up_to: int = 0
@@ -102,7 +104,7 @@ class Recipients(NamedTuple):
 
 
 def find_recipients(keys: Iterable[Key]) -> Recipients:
-    rows = execute_frequent("notifications", _FIND_RECIPIENTS, {(key.user_id,) for key in keys})
+    rows = execute_frequent("notifications", _FIND_RECIPIENTS_SQL, {(key.user_id,) for key in keys})
     return Recipients(
         without_inbox={id for id, has_inbox, _, _ in rows if not has_inbox},
         with_policy={id for id, _, has_policy, _ in rows if has_policy},
@@ -113,14 +115,14 @@ def find_recipients(keys: Iterable[Key]) -> Recipients:
 def find_groups(keys: Iterable[Key]) -> dict[GroupKey, int]:
     """Returns the ids of the keys' existing groups."""
     group_keys = {key.group for key in keys}
-    rows = execute_frequent("notifications", _FIND_GROUPS, group_keys)
+    rows = execute_frequent("notifications", _FIND_GROUPS_SQL, group_keys)
     return {(user_id, kind, subject_id): id for user_id, kind, subject_id, id in rows if id}
 
 
 def find_rows(keys: Collection[Key], groups: Mapping[GroupKey, int]) -> dict[Key, Row]:
     """Returns the notifications that exist, by key."""
     keys_by_pair = {(groups[key.group], key.actor_id): key for key in keys if key.group in groups}
-    rows = map(Row._make, execute_frequent("notifications", _FIND_ROWS, keys_by_pair))
+    rows = map(Row._make, execute_frequent("notifications", _FIND_ROWS_SQL, keys_by_pair))
     return {keys_by_pair[row.group_id, row.actor_id]: row for row in rows}
 
 
@@ -139,31 +141,33 @@ def find_between(pairs: Collection[Pair]) -> list[Key]:
 
     Each pair is a recipient and an actor.
     """
-    return [Key(*row) for row in execute_with_values("notifications", _FIND_BETWEEN, pairs)]
+    return [Key(*row) for row in execute_with_values("notifications", _FIND_BETWEEN_SQL, pairs)]
 
 
 def list_keys(*, after_id: int, limit: int) -> list[tuple[int, Key]]:
     """Returns the next notifications of all recipients with their ids, in order of id."""
     rows = Notification.objects.filter(id__gt=after_id).order_by("id")
-    return [(id, Key(*key)) for id, *key in rows.values_list("id", *_KEY)[:limit]]
+    return [(id, Key(*key)) for id, *key in rows.values_list("id", *_KEY_COLUMNS)[:limit]]
 
 
 def find_about(tweet_ids: Collection[int], *, limit: int) -> list[Key]:
     """Returns some of the notifications about the tweets."""
-    groups = Q(group__subject_id__in=tweet_ids, group__kind__in=ABOUT_TWEETS)
-    return [Key(*row) for row in Notification.objects.filter(groups).values_list(*_KEY)[:limit]]
+    groups = Q(group__subject_id__in=tweet_ids, group__kind__in=TWEET_KINDS)
+    return [
+        Key(*row) for row in Notification.objects.filter(groups).values_list(*_KEY_COLUMNS)[:limit]
+    ]
 
 
 def find_addressed(tweet_ids: Collection[int]) -> list[Key]:
     """Returns the notifications of the users whom the tweets mention, reply to or quote."""
-    groups = Q(group__subject_id__in=tweet_ids, group__kind__in=ADDRESSED)
-    return [Key(*row) for row in Notification.objects.filter(groups).values_list(*_KEY)]
+    groups = Q(group__subject_id__in=tweet_ids, group__kind__in=ADDRESSED_KINDS)
+    return [Key(*row) for row in Notification.objects.filter(groups).values_list(*_KEY_COLUMNS)]
 
 
 def find_posts_to(user_id: int, *, before_id: int, limit: int) -> list[tuple[int, Key]]:
     """Returns the user's notifications of others' tweets with their ids, the newest first."""
-    rows = Notification.objects.filter(kind__in=POSTS, id__lt=before_id)
-    values = newest_of(rows, "user_id", user_id).values_list("id", *_KEY)[:limit]
+    rows = Notification.objects.filter(kind__in=POST_KINDS, id__lt=before_id)
+    values = newest_of(rows, "user_id", user_id).values_list("id", *_KEY_COLUMNS)[:limit]
     return [(id, Key(*key)) for id, *key in values]
 
 
@@ -180,20 +184,20 @@ def find_caused(
     if after:
         last_user_id, last_id = after
         rows = rows.filter(user_id__gte=last_user_id).exclude(user_id=last_user_id, id__lte=last_id)
-    values = rows.order_by("user_id", "id").values_list("id", *_KEY)[:limit]
+    values = rows.order_by("user_id", "id").values_list("id", *_KEY_COLUMNS)[:limit]
     return [(id, Key(*key)) for id, *key in values]
 
 
 def unfiled() -> QuerySet[Notification]:
     """Selects the notifications whose chat is not known."""
-    rows = Notification.objects.filter(kind__in=ADDRESSED, chat_id__isnull=True)
+    rows = Notification.objects.filter(kind__in=ADDRESSED_KINDS, chat_id__isnull=True)
     return rows.order_by("user_id", "-id")
 
 
 def find_unfiled(*, user_id: int | None, limit: int) -> list[Key]:
     """Returns some notifications whose chat is not known, of one recipient or of all."""
     rows = unfiled() if user_id is None else unfiled().filter(user_id=user_id)
-    return [Key(*row) for row in rows.values_list(*_KEY)[:limit]]
+    return [Key(*row) for row in rows.values_list(*_KEY_COLUMNS)[:limit]]
 
 
 def read_in_chats() -> QuerySet[Notification]:
@@ -215,7 +219,7 @@ def count_unread(user_ids: Collection[int]) -> dict[int, Unread]:
     """
     if not user_ids:
         return {}
-    rows = fetch("notifications", _UNREAD, ids=list(user_ids))
+    rows = fetch("notifications", _UNREAD_SQL, ids=list(user_ids))
     return {user_id: Unread(total, messages) for user_id, total, messages in rows}
 
 
@@ -224,13 +228,15 @@ def find_read_up_to(user_ids: Collection[int]) -> dict[int, int]:
     return dict(Inbox.objects.filter(user_id__in=user_ids).values_list("user_id", "read_up_to"))
 
 
-def get_marks(user_id: int) -> Marks:
-    rows = fetch("notifications", _MARKS, user_id=user_id)
-    return Marks(*rows[0]) if rows else Marks()
+def get_read_positions(user_id: int) -> ReadPositions:
+    rows = fetch("notifications", _POSITIONS_SQL, user_id=user_id)
+    return ReadPositions(*rows[0]) if rows else ReadPositions()
 
 
 def find_recipients_of_posts(user_ids: Collection[int]) -> list[int]:
     """Returns the users with a notification, shown or not, of a tweet that addresses them."""
-    posts = Notification.objects.filter(user_id=OuterRef("pk"), kind__in=POSTS)  # has an index
-    inboxes = Inbox.objects.filter(Exists(posts.filter(kind__in=ADDRESSED)), user_id__in=user_ids)
+    posts = Notification.objects.filter(user_id=OuterRef("pk"), kind__in=POST_KINDS)  # has an index
+    inboxes = Inbox.objects.filter(
+        Exists(posts.filter(kind__in=ADDRESSED_KINDS)), user_id__in=user_ids
+    )
     return list(inboxes.values_list("user_id", flat=True))

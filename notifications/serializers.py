@@ -12,13 +12,13 @@ from hydration.shapes import TweetSerializer, UserSerializer
 from notifications import models
 
 KINDS = tuple(kind for kind in models.KINDS if kind != "report")  # see `notifications.pages`
-_KIND = "|".join(KINDS)
+_KIND_PATTERN = "|".join(KINDS)
 
 
 @extend_schema_field(
     {
         "type": "string",
-        "pattern": f"^({_KIND})(,({_KIND}))*$",
+        "pattern": f"^({_KIND_PATTERN})(,({_KIND_PATTERN}))*$",
         "description": "only these kinds, separated by commas",
         "example": "mention,reply",
     }

@@ -9,7 +9,7 @@ from grpc_services.own_data import serve_own_data
 from grpc_services.requests import read_ids
 from notifications import selectors
 from notifications.own_data import OWN_DATA
-from notifications.pages import show_to_recipients
+from notifications.pages import serialize_for_recipients
 
 
 class NotificationServicer(Base):
@@ -26,7 +26,7 @@ class NotificationServicer(Base):
     def ShowNotifications(
         self, request: pb.ShowNotificationsReq, context: grpc.ServicerContext
     ) -> pb.ShowNotificationsRes:
-        json_by_id = show_to_recipients(read_ids("ids", request.ids))
+        json_by_id = serialize_for_recipients(read_ids("ids", request.ids))
         return pb.ShowNotificationsRes(
             notifications=[
                 pb.ShownNotification(id=str(id), json=json) for id, json in json_by_id.items()

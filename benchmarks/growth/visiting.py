@@ -47,7 +47,7 @@ CAPS = {
     "tweets.selectors.profiles.TAG_USES_DEPTH": 200,
     "accounts.selectors.suggestions._MAX_RECENT_FOLLOWS": 200,
     "tweets.services.deletion.BATCH": 50,
-    "notifications.services.requests.BATCH": 50,
+    "notifications.services.requests.BATCH_SIZE": 50,
     "common.admin.MAX_ROWS": 100,
     "tweets.admin.MAX_ROWS": 100,
 }

@@ -16,7 +16,7 @@ from common.db import alias
 from common.ids import new_ids
 from messaging.events import TweetLiked
 from messaging.worker import Delivery
-from notifications.handlers import BATCH, WORKER
+from notifications.handlers import BATCH_SIZE, WORKER
 from notifications.models import Group, Inbox, Notification
 from tweets.models import Like, Tweet
 
@@ -26,7 +26,7 @@ def prepare(testbed: Testbed) -> Comparison:
     user_ids = testbed.popular_author.follower_ids
     [tweet] = write_tweets([testbed.popular_author.author_id])
     Like.objects.bulk_create([Like(tweet=tweet, user_id=id) for id in user_ids], batch_size=2000)
-    batches = list(batched(_deliveries(tweet, user_ids), BATCH))
+    batches = list(batched(_deliveries(tweet, user_ids), BATCH_SIZE))
 
     handle = partial(events.handle, WORKER, batches)
 
@@ -76,7 +76,7 @@ def _statements(tweet: Tweet, user_ids: Sequence[int]) -> list[str]:
         for id, user_id in zip(new_ids(len(user_ids)), user_ids, strict=True)
     ]
     into = "INSERT INTO notifications_notification (id, group_id, actor_id, user_id, kind, state)"
-    return [f"{into} VALUES {', '.join(batch)}" for batch in batched(rows, BATCH)]
+    return [f"{into} VALUES {', '.join(batch)}" for batch in batched(rows, BATCH_SIZE)]
 
 
 ROW = Row(

@@ -27,7 +27,7 @@ from common.db import atomic, execute
 from common.outgoing import Client
 from notifications.models import Push, Subscription
 from notifications.push.keys import from_text, to_point, to_text
-from notifications.push.sealing import Sealer
+from notifications.push.sealing import PushEncryptor
 from notifications.services.push_keys import get_private_key
 from notifications.services.push_queue import find_devices, queue_pushes
 from notifications.services.push_sender import Sender
@@ -97,13 +97,13 @@ def _prepare_baseline(
     testbed: Testbed, server: PushServer, subscriptions: Sequence[Subscription]
 ) -> Callable[[], None]:
     """One thread encrypts and sends, over connections that stay open."""
-    sealer = Sealer(get_private_key())
+    sealer = PushEncryptor(get_private_key())
     targets = [
         _Target(
             URL(subscription.endpoint),
             from_text(subscription.p256dh),
             from_text(subscription.auth),
-            sealer.seal(_PAYLOAD, subscription, tag=str(subscription.id))[1],
+            sealer.encrypt(_PAYLOAD, subscription, tag=str(subscription.id))[1],
         )
         for subscription in subscriptions
     ]

@@ -26,7 +26,7 @@ from messaging.models import OutboxEvent
 from messaging.watches import FAST_TICK_SECONDS
 from notifications import handlers as notifications
 from notifications.models import Push
-from notifications.services.push_queue import RETRIES
+from notifications.services.push_queue import RETRY_DELAYS
 from tweets.models import Tweet
 
 REPLIES_PER_ROUND = 20
@@ -121,7 +121,7 @@ def _replace_ended_requests(server: PushServer, subscribers: Subscribers) -> Non
             user_id=subscription.user_id,
             host=HOST,
             due_at=now,
-            num_failures=len(RETRIES),
+            num_failures=len(RETRY_DELAYS),
         )
         for subscription, id in zip(
             subscribers.subscriptions, subscribers.notification_ids.values(), strict=True

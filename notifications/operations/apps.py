@@ -12,9 +12,9 @@ from grpc_services.clients.notifications import Kind
 from hydration.shapes import Json
 from notifications import lists, selectors, services
 from notifications import serializers as shapes
-from notifications.models import ADDRESSED
+from notifications.models import ADDRESSED_KINDS
 from notifications.operations.reading import read_kinds
-from notifications.pages import read_page, show_page
+from notifications.pages import read_page, serialize_page
 from notifications.services import app_ids
 from operations.declaring import SignedIn, operation
 
@@ -32,7 +32,7 @@ def list_for_app(
 ) -> bytes:
     read = lists.list_with_held if with_held == "true" else lists.list_items
     find = partial(read, caller.viewer_id, _select(kinds, grouped, actor_id))
-    return _show_page(
+    return _serialize_app_page(
         caller.viewer_id, find, Bounds.read(cursor=cursor, **lower), limit, is_brief=True
     )
 
@@ -58,7 +58,7 @@ def list_group(
 ) -> bytes:
     """Lists the notifications of a group: the likes or the reposts of a tweet, or the follows."""
     find = partial(lists.list_of_group, caller.viewer_id, kind=kind, subject_id=int(tweet_id))
-    return _show_page(caller.viewer_id, find, Bounds.read(cursor=cursor), limit)
+    return _serialize_app_page(caller.viewer_id, find, Bounds.read(cursor=cursor), limit)
 
 
 @operation("GET", internal=True, scope="read", query=shapes.UnreadQuery)
@@ -66,14 +66,14 @@ def count_unread_of_kinds(
     caller: SignedIn, kinds: str, limit: int, grouped: str = "false", actor_id: str | None = None
 ) -> Json:
     """Counts among the newest `limit` notifications of these kinds."""
-    read_up_to = selectors.get_marks(caller.viewer_id).read_up_to
+    read_up_to = selectors.get_read_positions(caller.viewer_id).read_up_to
     items = lists.list_items(caller.viewer_id, _select(kinds, grouped, actor_id), None, limit)
     return {"unread": sum(item.id > read_up_to and not item.marked_read for item in items)}
 
 
 @operation("GET", internal=True, scope="read")
 def get_read_position(caller: SignedIn) -> Json:
-    id = selectors.get_marks(caller.viewer_id).read_up_to
+    id = selectors.get_read_positions(caller.viewer_id).read_up_to
     if not id:
         return {"read_up_to": None, "app_id": None}
     return {"read_up_to": str(id), "app_id": str(app_ids.last_app_id_up_to(caller.viewer_id, id))}
@@ -95,13 +95,13 @@ def _select(kinds: str, grouped: str, actor_id: str | None = None) -> lists.Sele
     selected_kinds = read_kinds(kinds)
     return lists.Selection(
         kinds=selected_kinds,
-        message_kinds=ADDRESSED if "mention" in selected_kinds else (),
+        message_kinds=ADDRESSED_KINDS if "mention" in selected_kinds else (),
         grouped=grouped == "true",
         actor_id=None if actor_id is None else int(actor_id),
     )
 
 
-def _show_page(
+def _serialize_app_page(
     user_id: int, find: FindRows[lists.Item], bounds: Bounds, limit: int, *, is_brief: bool = False
 ) -> bytes:
     id_bounds = Bounds(
@@ -120,4 +120,4 @@ def _show_page(
         return id and (seen_app_ids.get(id) or app_ids.last_app_id_up_to(user_id, id))
 
     page = read_page(user_id, remember, bounds=id_bounds, limit=limit, is_brief=is_brief)
-    return show_page(Page(page.items, to_app_id(page.next), to_app_id(page.previous)))
+    return serialize_page(Page(page.items, to_app_id(page.next), to_app_id(page.previous)))

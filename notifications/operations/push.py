@@ -42,18 +42,20 @@ def subscribe(
         site=site,
         app_token=app_token,
     )
-    return _show_subscription(subscription)
+    return _serialize_subscription(subscription)
 
 
 @operation("GET", internal=True, scope="push")
 def get_subscription(caller: SignedIn) -> Json:
-    return _show_subscription(push_selectors.get_subscription(_session_of(caller)))
+    return _serialize_subscription(push_selectors.get_subscription(_session_of(caller)))
 
 
 @operation("PUT", internal=True, scope="push", body=ChoicesBody)
 def change_subscription(caller: SignedIn, kinds: Sequence[str], policy: PushPolicy = "all") -> Json:
     session = _session_of(caller)
-    return _show_subscription(services.change_subscription(session, kinds=kinds, policy=policy))
+    return _serialize_subscription(
+        services.change_subscription(session, kinds=kinds, policy=policy)
+    )
 
 
 @operation("DELETE", internal=True, scope="push")
@@ -67,7 +69,7 @@ def _session_of(caller: SignedIn) -> Session:
     return Session(caller.viewer_id, caller.epoch, caller.family)
 
 
-def _show_subscription(subscription: Subscription) -> Json:
+def _serialize_subscription(subscription: Subscription) -> Json:
     data = {
         name: getattr(subscription, name) for name in ("id", "endpoint", "is_standard", "policy")
     }

@@ -12,10 +12,10 @@ from hydration.shapes import TWEET_EXAMPLE, USER_EXAMPLE, Json
 from notifications import lists, selectors, services
 from notifications import serializers as shapes
 from notifications.models import KINDS
-from notifications.pages import read_page, show_page
+from notifications.pages import read_page, serialize_page
 from operations.declaring import SignedIn, operation
 
-_NOTIFICATION = {
+_NOTIFICATION_EXAMPLE = {
     "id": "923456789012345690",
     "app_id": "901813270519808",
     "kind": "like",
@@ -32,7 +32,7 @@ _NOTIFICATION = {
     scope="read",
     query=shapes.ListQuery,
     response=shapes.NotificationsAnswer,
-    response_example={"notifications": [_NOTIFICATION], "next": None},
+    response_example={"notifications": [_NOTIFICATION_EXAMPLE], "next": None},
 )
 def list_notifications(
     caller: SignedIn,
@@ -58,7 +58,7 @@ def list_notifications(
     )
     find = partial(lists.list_items, caller.viewer_id, selection)
     bounds = Bounds.read(cursor=cursor, **lower)
-    return show_page(read_page(caller.viewer_id, find, bounds=bounds, limit=limit))
+    return serialize_page(read_page(caller.viewer_id, find, bounds=bounds, limit=limit))
 
 
 @operation(
@@ -82,7 +82,7 @@ def count_unread(caller: SignedIn, messages: Literal["true", "false"] = "true") 
     body=shapes.ReadBody,
     response=shapes.UnreadAnswer,
     errors=[404],
-    request_example={"up_to": _NOTIFICATION["id"]},
+    request_example={"up_to": _NOTIFICATION_EXAMPLE["id"]},
     response_example={"unread": 0},
 )
 def mark_read(caller: SignedIn, up_to: str) -> Json:
@@ -102,7 +102,7 @@ def mark_read(caller: SignedIn, up_to: str) -> Json:
     body=shapes.ReadEachBody,
     response=shapes.UnreadAnswer,
     errors=[404],
-    request_example={"ids": [_NOTIFICATION["id"]]},
+    request_example={"ids": [_NOTIFICATION_EXAMPLE["id"]]},
     response_example={"unread": 2},
 )
 def mark_each_read(caller: SignedIn, ids: Sequence[str]) -> Json:

@@ -14,11 +14,11 @@ from notifications.models import RULES, Policy, Verdict
 from operations.declaring import SignedIn, operation
 
 _PATH = "/users/me/notifications"
-_POLICY = {
+_POLICY_EXAMPLE = {
     "policy": dict.fromkeys(RULES, "show") | {"new_accounts": "hold"},
     "waiting": {"requests": 1, "notifications": 2},
 }
-_REQUEST = {
+_REQUEST_EXAMPLE = {
     "id": "923456789012345690",
     "actor": USER_EXAMPLE,
     "count": 2,
@@ -33,11 +33,11 @@ _REQUEST = {
     id="get_notification_policy",
     scope="read",
     response=shapes.NotificationPolicyAnswer,
-    response_example=_POLICY,
+    response_example=_POLICY_EXAMPLE,
 )
 def get_policy(caller: SignedIn) -> Json:
     """My policy for notifications, and how many wait because of it."""
-    return _show_policy(policy.get_policy(caller.viewer_id))
+    return _serialize_policy(policy.get_policy(caller.viewer_id))
 
 
 @operation(
@@ -47,14 +47,14 @@ def get_policy(caller: SignedIn) -> Json:
     body=shapes.NotificationPolicyBody,
     response=shapes.NotificationPolicyAnswer,
     request_example={"new_accounts": "hold"},
-    response_example=_POLICY,
+    response_example=_POLICY_EXAMPLE,
 )
 def change_policy(caller: SignedIn, /, **verdicts: Verdict | None) -> Json:
     """Change my policy for notifications.
 
     Rules that the body does not name stay as they are. The policy applies to later notifications.
     """
-    return _show_policy(services.change_policy(user_id=caller.viewer_id, verdicts=verdicts))
+    return _serialize_policy(services.change_policy(user_id=caller.viewer_id, verdicts=verdicts))
 
 
 @operation(
@@ -63,7 +63,7 @@ def change_policy(caller: SignedIn, /, **verdicts: Verdict | None) -> Json:
     scope="read",
     query=BoundedQuery,
     response=shapes.NotificationRequestsAnswer,
-    response_example={"requests": [_REQUEST], "next": None},
+    response_example={"requests": [_REQUEST_EXAMPLE], "next": None},
 )
 def list_requests(
     caller: SignedIn,
@@ -85,7 +85,7 @@ def list_requests(
     id="get_notification_request",
     scope="read",
     response=shapes.NotificationRequestAnswer,
-    response_example={"request": _REQUEST},
+    response_example={"request": _REQUEST_EXAMPLE},
 )
 def get_request(caller: SignedIn, request_id: str) -> Json:
     """One of my notification requests."""
@@ -101,7 +101,7 @@ def get_request(caller: SignedIn, request_id: str) -> Json:
     scope="write",
     body=shapes.NotificationRequestsBody,
     response=shapes.AnsweredAnswer,
-    request_example={"ids": [_REQUEST["id"]]},
+    request_example={"ids": [_REQUEST_EXAMPLE["id"]]},
     response_example={"answered": 1},
 )
 def accept_requests(caller: SignedIn, ids: Sequence[str]) -> Json:
@@ -118,7 +118,7 @@ def accept_requests(caller: SignedIn, ids: Sequence[str]) -> Json:
     scope="write",
     body=shapes.NotificationRequestsBody,
     response=shapes.AnsweredAnswer,
-    request_example={"ids": [_REQUEST["id"]]},
+    request_example={"ids": [_REQUEST_EXAMPLE["id"]]},
     response_example={"answered": 1},
 )
 def dismiss_requests(caller: SignedIn, ids: Sequence[str]) -> Json:
@@ -134,7 +134,7 @@ def dismiss_requests(caller: SignedIn, ids: Sequence[str]) -> Json:
     id="dismiss_all_notification_requests",
     scope="write",
     body=shapes.AllNotificationRequestsBody,
-    request_example={"up_to": _REQUEST["id"]},
+    request_example={"up_to": _REQUEST_EXAMPLE["id"]},
 )
 def dismiss_all_requests(caller: SignedIn, up_to: str) -> None:
     """Dismiss all notification requests up to an id."""
@@ -144,9 +144,9 @@ def dismiss_all_requests(caller: SignedIn, up_to: str) -> None:
 @operation("GET", internal=True, scope="read")
 def get_merging(caller: SignedIn) -> Json:
     """Returns whether notifications of accepted requests are still missing from the list."""
-    accepted_requests = requests.answered().filter(user_id=caller.viewer_id, answer="accept")
+    accepted_requests = requests.select_decided().filter(user_id=caller.viewer_id, answer="accept")
     return {"is_merging": accepted_requests.exists()}
 
 
-def _show_policy(row: Policy) -> Json:
+def _serialize_policy(row: Policy) -> Json:
     return {"policy": row.verdicts, "waiting": requests.count_waiting(row.user_id)}

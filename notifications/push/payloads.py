@@ -5,7 +5,7 @@ from django.conf import settings
 
 from grpc_services.words import mastodon_type_of
 from hydration.shapes import Json
-from notifications.models import ADDRESSED, Subscription
+from notifications.models import ADDRESSED_KINDS, Subscription
 
 MAX_BODY_LENGTH = 140
 
@@ -25,9 +25,9 @@ _TITLES = {
     "moderation": "Moderators made a decision that concerns you",
     "report": "Moderators have handled your report",
 }
-_IN_A_GROUP = "{name} wrote to your group"
+_GROUP_MESSAGE_TITLE = "{name} wrote to your group"
 # These kinds have no sender, so none of their notifications replaces another.
-_WITHOUT_SENDER = ("poll", "draft_failed", "moderation", "report")
+_KINDS_WITHOUT_SENDER = ("poll", "draft_failed", "moderation", "report")
 _ATTACHMENTS = {"image": "An image", "video": "A video", "gif": "A GIF"}
 _PAGES = {
     "follow_request": "/requests",
@@ -39,13 +39,13 @@ _PAGES = {
 
 def kind_of(notification: Json) -> str:
     """Returns one of `PUSH_KINDS`, for a notification as the API shows it."""
-    if notification["kind"] in ADDRESSED and notification["tweet"].get("conversation_id"):
+    if notification["kind"] in ADDRESSED_KINDS and notification["tweet"].get("conversation_id"):
         return "message"
     return str(notification.get("about") or notification["kind"])
 
 
 def find_sender_id(notification: Json) -> int | None:
-    if kind_of(notification) in _WITHOUT_SENDER:
+    if kind_of(notification) in _KINDS_WITHOUT_SENDER:
         return None
     return int(notification["actors"][0]["id"])
 
@@ -96,7 +96,7 @@ def _describe(notification: Json, subscription: Subscription) -> Json:
 def _find_title(notification: Json) -> str:
     kind = kind_of(notification)
     if kind == "message" and len(notification["tweet"]["recipient_ids"]) > 1:
-        return _IN_A_GROUP
+        return _GROUP_MESSAGE_TITLE
     return _TITLES[kind]
 
 

@@ -17,17 +17,17 @@ from notifications.push.payloads import site_of
 # How long a push service keeps a message for a device that is offline.
 TTL = timedelta(hours=48)
 _HOUR = 3600
-_SIGNED_HOURS = 12
+_TOKEN_LIFETIME_HOURS = 12
 
 
-class Sealer:
+class PushEncryptor:
     def __init__(self, site_key: ec.EllipticCurvePrivateKey) -> None:
         self._site_key = site_key
         self._public_key = to_text(to_point(site_key.public_key()))
         # Apple asks for a new token once an hour at most.
         self._sign = lru_cache(1024)(self._sign_uncached)
 
-    def seal(
+    def encrypt(
         self, payload: bytes, subscription: Subscription, *, tag: str
     ) -> tuple[bytes, dict[str, str]]:
         """Returns the body and the headers of the request."""
@@ -62,5 +62,5 @@ class Sealer:
         }
 
     def _sign_uncached(self, origin: str, site: str, hour: int) -> str:
-        claims = {"aud": origin, "sub": site, "exp": (hour + _SIGNED_HOURS) * _HOUR}
+        claims = {"aud": origin, "sub": site, "exp": (hour + _TOKEN_LIFETIME_HOURS) * _HOUR}
         return jwt.encode(claims, self._site_key, algorithm="ES256")

@@ -14,7 +14,7 @@ from grpc_services.words import PUSH_KINDS, PushPolicy
 from notifications.push import keys
 
 MAX_ENDPOINT_LENGTH = 2000
-_HTTPS_URL = re.compile(
+_HTTPS_URL_PATTERN = re.compile(
     r"https://([A-Za-z0-9.-]+|\[[0-9A-Fa-f:.]+\])(:[0-9]{1,5})?([/?][!-\"$-~]*)?"
 )
 _HTTPS_PORT = 443
@@ -37,7 +37,7 @@ class SubscriptionBody(ChoicesBody):
     def validate_endpoint(self, text: str) -> str:
         """Runs the checks that need no DNS lookup. `common.outgoing` has the real guard."""
         try:
-            url = urlsplit(text if _HTTPS_URL.fullmatch(text) else "")
+            url = urlsplit(text if _HTTPS_URL_PATTERN.fullmatch(text) else "")
             host, port = url.hostname, url.port or _HTTPS_PORT
         except ValueError:
             host = None

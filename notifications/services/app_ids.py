@@ -21,10 +21,10 @@ from notifications.models import Inbox, Notification
 
 _PLACE_BITS = 12
 # App ids are below this. Notifications' own ids are above it, like all ids since January 2020.
-_LIMIT = 2**53
-_MILLISECONDS_IN_A_QUERY = 100
+_APP_ID_LIMIT = 2**53
+_MILLISECONDS_PER_QUERY = 100
 
-_UPDATE = """
+_UPDATE_SQL = """
 WITH change (id, app_id) AS ({rows})
 UPDATE notifications_notification SET app_id = change.app_id
 FROM change WHERE notifications_notification.id = change.id
@@ -43,14 +43,14 @@ def end_of_millisecond(id: int) -> int:
     return id | ((1 << RANDOM_BITS) - 1)
 
 
-def number(notifications: Iterable[tuple[int, int]]) -> dict[int, int]:
+def assign_missing(notifications: Iterable[tuple[int, int]]) -> dict[int, int]:
     """Gives app ids to notifications that lack them. Each pair is a recipient and an id.
 
     Returns the app ids of all remaining rows in the same milliseconds, by id.
     """
     milliseconds = {(user_id, id >> RANDOM_BITS) for user_id, id in notifications}
     app_ids: dict[int, int] = {}
-    for batch in batched(sorted(milliseconds), _MILLISECONDS_IN_A_QUERY):
+    for batch in batched(sorted(milliseconds), _MILLISECONDS_PER_QUERY):
         with atomic("notifications"):
             Inbox.objects.lock({user_id for user_id, _ in batch})
             previous: dict[int, int] = {}  # by recipient
@@ -60,7 +60,7 @@ def number(notifications: Iterable[tuple[int, int]]) -> dict[int, int]:
                 previous[user_id] = app_ids[id] = app_id
                 if not stored:
                     updates.append((id, app_id))
-            execute_with_values("notifications", _UPDATE, updates)
+            execute_with_values("notifications", _UPDATE_SQL, updates)
     return app_ids
 
 
@@ -68,7 +68,7 @@ def number(notifications: Iterable[tuple[int, int]]) -> dict[int, int]:
 
 
 def find_id(user_id: int, app_id: int) -> int | None:
-    if app_id >= _LIMIT:
+    if app_id >= _APP_ID_LIMIT:
         return app_id
     rows = _read_millisecond(user_id, app_id >> _PLACE_BITS)
     return next((id for id, row_app_id in rows.items() if row_app_id == app_id), None)
@@ -76,12 +76,12 @@ def find_id(user_id: int, app_id: int) -> int | None:
 
 def first_id_from(user_id: int, app_id: int) -> int:
     """Converts an app id to an id such that exactly the same notifications are below both."""
-    return app_id if app_id >= _LIMIT else _find_bound(user_id, app_id, lowest=app_id)
+    return app_id if app_id >= _APP_ID_LIMIT else _find_bound(user_id, app_id, lowest=app_id)
 
 
 def last_id_up_to(user_id: int, app_id: int) -> int:
     """Converts an app id to an id such that exactly the same notifications are above both."""
-    if app_id >= _LIMIT or not app_id:
+    if app_id >= _APP_ID_LIMIT or not app_id:
         return app_id
     return _find_bound(user_id, app_id, lowest=app_id + 1) - 1
 
@@ -108,7 +108,7 @@ def _read_millisecond(user_id: int, millisecond: int) -> dict[int, int]:
     """Returns the app ids by id, in ascending order."""
     rows = dict(_select([(user_id, millisecond)]).values_list("id", "app_id"))
     app_ids = {id: app_id for id, app_id in rows.items() if app_id}
-    return app_ids if app_ids == rows else number((user_id, id) for id in rows)
+    return app_ids if app_ids == rows else assign_missing((user_id, id) for id in rows)
 
 
 def _select(milliseconds: Collection[tuple[int, int]]) -> QuerySet[Notification]:

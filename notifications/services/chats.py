@@ -6,12 +6,12 @@ from common.db import atomic
 from messaging import periodic
 from notifications import selectors
 from notifications.announcing import announce_unread
-from notifications.expected import BATCH, find_chat_ids
+from notifications.expected import BATCH_SIZE, find_chat_ids
 from notifications.models import ReadChat
 from notifications.services.writing import Changes, create_inboxes
 
 # This limits one call of `file_in_chats`.
-_ROUNDS = 10
+_MAX_BATCHES = 10
 
 
 def mark_chat_read(*, user_id: int, chat_id: int, up_to: int) -> None:
@@ -27,7 +27,7 @@ def mark_chat_read(*, user_id: int, chat_id: int, up_to: int) -> None:
     while unread_rows.exists():
         with atomic("notifications"):
             changes = Changes([user_id])
-            changes.mark_read(unread_rows[:BATCH])
+            changes.mark_read(unread_rows[:BATCH_SIZE])
             changes.save()
     file_in_chats(user_id)
     announce_unread([user_id])
@@ -39,8 +39,8 @@ def file_in_chats(user_id: int | None = None) -> None:
 
     The relay calls it for the rest. Until then, such a notification counts as that of a tweet.
     """
-    for _ in range(_ROUNDS):
-        keys = selectors.find_unfiled(user_id=user_id, limit=BATCH)
+    for _ in range(_MAX_BATCHES):
+        keys = selectors.find_unfiled(user_id=user_id, limit=BATCH_SIZE)
         if not keys:
             return
         chat_ids = find_chat_ids(keys)
@@ -49,7 +49,9 @@ def file_in_chats(user_id: int | None = None) -> None:
             changes = Changes({key.user_id for key in keys})
             rows = selectors.find_rows(keys, selectors.find_groups(keys))
             # A worker may have filed some meanwhile, with a newer response from tweets.
-            changes.file({key: row for key, row in rows.items() if row.chat_id is None}, chat_ids)
+            changes.set_chat_ids(
+                {key: row for key, row in rows.items() if row.chat_id is None}, chat_ids
+            )
             changes.mark_read_in_chats(messages)
             changes.save()
         announce_unread({key.user_id for key in messages})

@@ -11,17 +11,17 @@ from notifications.models import Notification, ReadChat
 from notifications.selectors import read_rows
 from notifications.services.writing import Changes
 
-KEPT = timedelta(days=180)
+RETENTION = timedelta(days=180)
 # One transaction deletes this many notifications, and may lock as many inboxes.
-BATCH = 500
+BATCH_SIZE = 500
 
 
 def prune_notifications() -> int:
-    """Deletes a batch of notifications older than `KEPT`. Returns their number."""
-    expired_rows = Notification.objects.filter(id__lt=first_id_at(timezone.now() - KEPT)).order_by(
-        "id"
-    )
-    recipients = dict(expired_rows.values_list("id", "user_id")[:BATCH])
+    """Deletes a batch of notifications older than `RETENTION`. Returns their number."""
+    expired_rows = Notification.objects.filter(
+        id__lt=first_id_at(timezone.now() - RETENTION)
+    ).order_by("id")
+    recipients = dict(expired_rows.values_list("id", "user_id")[:BATCH_SIZE])
     with atomic("notifications"):
         changes = Changes(set(recipients.values()))
         changes.delete(read_rows(Notification.objects.filter(id__in=recipients)))
@@ -31,5 +31,7 @@ def prune_notifications() -> int:
 
 
 def prune_read_chats() -> int:
-    """Deletes a batch of marks whose messages are older than `KEPT`. Returns their number."""
-    return prune(ReadChat.objects.filter(up_to__lt=first_id_at(timezone.now() - KEPT)), by="up_to")
+    """Deletes a batch of marks whose messages are older than `RETENTION`. Returns their number."""
+    return prune(
+        ReadChat.objects.filter(up_to__lt=first_id_at(timezone.now() - RETENTION)), by="up_to"
+    )

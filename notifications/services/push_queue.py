@@ -17,30 +17,30 @@ from grpc_services.clients.accounts import Pair, Relation
 from notifications.expected import Key
 from notifications.models import Push, Subscription
 
-LEASE = timedelta(seconds=30)
+LEASE_DURATION = timedelta(seconds=30)
 # The waits after failed attempts. The push is dropped if the attempt after the last one fails.
-RETRIES = tuple(timedelta(minutes=minutes) for minutes in (0.25, 1, 5, 30, 120))
+RETRY_DELAYS = tuple(timedelta(minutes=minutes) for minutes in (0.25, 1, 5, 30, 120))
 # These limits apply per worker, so that devices and services that hang leave room for others.
-MOST_RUNNING = {"subscription_id": 4, "user_id": 16, "host": 200}
+MAX_RUNNING = {"subscription_id": 4, "user_id": 16, "host": 200}
 
 # These kinds push at most once a minute per group, and for at most `_MAX_GROUPS` groups a minute.
-_GROUPED = ("like", "repost", "follow", "follow_request")
+_THROTTLED_KINDS = ("like", "repost", "follow", "follow_request")
 _GROUP_SECONDS = 60
 _MAX_GROUPS = 30
 
-_POLICIES = """
+_POLICIES_SQL = """
 WITH asked (user_id) AS ({rows})
 SELECT user_id, policy FROM asked JOIN notifications_subscription USING (user_id)
 """
 # Written by hand, because `bulk_create` takes several times as long.
-_INSERT = """
+_INSERT_SQL = """
 WITH new (user_id, subscription_id, notification_id, host, due_at) AS ({rows})
 INSERT INTO notifications_push
     (user_id, subscription_id, notification_id, host, due_at, num_failures)
 SELECT *, 0 FROM new
 """
-_INSERT_BATCH = 1000
-_DELETE = "DELETE FROM notifications_push WHERE id IN ({rows})"
+_INSERT_BATCH_SIZE = 1000
+_DELETE_SQL = "DELETE FROM notifications_push WHERE id IN ({rows})"
 
 
 class Devices(NamedTuple):
@@ -53,9 +53,9 @@ class Devices(NamedTuple):
 def find_devices(keys: Collection[Key]) -> Devices:
     if not keys or not settings.PUSH:
         return Devices()
-    rows = execute_with_values("notifications", _POLICIES, {(key.user_id,) for key in keys})
+    rows = execute_with_values("notifications", _POLICIES_SQL, {(key.user_id,) for key in keys})
     restricted_ids = {user_id for user_id, policy in rows if policy in ("followed", "follower")}
-    pairs = {key.people for key in keys if key.user_id in restricted_ids}
+    pairs = {key.user_pair for key in keys if key.user_id in restricted_ids}
     return Devices(
         {user_id for user_id, _ in rows},
         accounts.find_relations(pairs, facts=("following", "followed_by")),
@@ -78,16 +78,18 @@ def queue_pushes(new_ids: Mapping[Key, int], chat_ids: Mapping[Key, int], device
     for key, id in new_ids.items():
         kind = "message" if chat_ids.get(key) else key.kind
         for subscription in subscriptions_by_user[key.user_id]:
-            if not _wants(subscription, kind, key, devices.relations.get(key.people)):
+            if not _wants(subscription, kind, key, devices.relations.get(key.user_pair)):
                 continue
-            if kind in _GROUPED:
-                if not _begin_minute(subscription, f"{kind} {key.subject_id}", now.timestamp()):
+            if kind in _THROTTLED_KINDS:
+                if not _record_group_push(
+                    subscription, f"{kind} {key.subject_id}", now.timestamp()
+                ):
                     continue
                 changed_rows[subscription.id] = subscription
             pushes.append((key.user_id, subscription.id, id, subscription.host, due_at))
     Subscription.objects.bulk_update(changed_rows.values(), ["pushed_groups"], batch_size=100)
-    for batch in batched(pushes, _INSERT_BATCH):
-        execute_with_values("notifications", _INSERT, batch)
+    for batch in batched(pushes, _INSERT_BATCH_SIZE):
+        execute_with_values("notifications", _INSERT_SQL, batch)
 
 
 def _wants(subscription: Subscription, kind: str, key: Key, relation: Relation | None) -> bool:
@@ -100,7 +102,7 @@ def _wants(subscription: Subscription, kind: str, key: Key, relation: Relation |
     return relation.following if subscription.policy == "followed" else relation.followed_by
 
 
-def _begin_minute(subscription: Subscription, group: str, now: float) -> bool:
+def _record_group_push(subscription: Subscription, group: str, now: float) -> bool:
     """Records a push for the group. Returns False instead if the limits per minute forbid it."""
     recent_pushes = {
         name: at for name, at in subscription.pushed_groups.items() if at > now - _GROUP_SECONDS
@@ -116,21 +118,21 @@ def lease_pushes(limit: int, *, running: Collection[Push] = ()) -> list[Push]:
         Push.objects.all(),
         service="notifications",
         limit=limit,
-        duration=LEASE,
+        duration=LEASE_DURATION,
         running=running,
-        max_per_value=MOST_RUNNING,
+        max_per_value=MAX_RUNNING,
     )
 
 
 def delete_pushes(pushes: Collection[Push]) -> None:
-    execute_with_values("notifications", _DELETE, [(push.id,) for push in pushes])
+    execute_with_values("notifications", _DELETE_SQL, [(push.id,) for push in pushes])
 
 
 def retry_push(push: Push, *, not_before: timedelta = timedelta()) -> bool:
     """Schedules another attempt. Returns False if the push has had all of its attempts."""
-    if push.num_failures >= len(RETRIES):
+    if push.num_failures >= len(RETRY_DELAYS):
         return False
-    wait = min(max(RETRIES[push.num_failures], not_before), RETRIES[-1])
+    wait = min(max(RETRY_DELAYS[push.num_failures], not_before), RETRY_DELAYS[-1])
     Push.objects.filter(id=push.id).update(
         due_at=timezone.now() + wait, num_failures=push.num_failures + 1
     )

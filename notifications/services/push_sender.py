@@ -21,25 +21,25 @@ from grpc_services.clients.tweets import ThreadMute, find_thread_mutes
 from hydration.shapes import Json
 from hydration.visibility import NO_RELATION, is_listed
 from notifications.models import Push, Subscription
-from notifications.pages import show_to_recipients
+from notifications.pages import serialize_for_recipients
 from notifications.push import app_tokens, payloads
-from notifications.push.sealing import TTL, Sealer
+from notifications.push.sealing import TTL, PushEncryptor
 from notifications.push.selectors import find_ended_ids, find_subscriptions
 from notifications.services.push_keys import get_private_key
 from notifications.services.push_queue import delete_pushes, lease_pushes, retry_push
 
 log = logging.getLogger(__name__)
 
-BATCH = 200
-MAX_REQUESTS = 500
+BATCH_SIZE = 200
+MAX_CONCURRENT_REQUESTS = 500
 _RUN_SECONDS = 5.0  # a busy sender returns after this time, so that its process can stop
 _WAIT_SECONDS = 0.05  # how long it waits for responses before it looks for new pushes
 # The sender waits this much longer for each request that it has just started. Without this wait,
 # the next lease would find most of a host's slots taken, and small batches cost more for each push.
-_WAIT_SECONDS_EACH = 0.001
-_WAITED = timedelta(seconds=5)  # a younger push had its mutes checked when it was queued
-_GONE = (404, 410)
-_TEMPORARY = (408, 429)
+_WAIT_SECONDS_PER_REQUEST = 0.001
+_MUTE_RECHECK_AGE = timedelta(seconds=5)  # a younger push had its mutes checked when it was queued
+_GONE_STATUSES = (404, 410)
+_TEMPORARY_STATUSES = (408, 429)
 
 
 class _Request(NamedTuple):
@@ -52,7 +52,7 @@ class Sender:
 
     def __init__(self, client: outgoing.Client) -> None:
         self._client = client
-        self._encryptor = Sealer(get_private_key())
+        self._encryptor = PushEncryptor(get_private_key())
         self._requests: dict[Future[outgoing.Response], _Request] = {}
 
     @property
@@ -65,7 +65,7 @@ class Sender:
         while time.monotonic() < until:
             pushes = self._lease()
             futures = self._start(pushes)
-            seconds = _WAIT_SECONDS + _WAIT_SECONDS_EACH * len(futures)
+            seconds = _WAIT_SECONDS + _WAIT_SECONDS_PER_REQUEST * len(futures)
             wait(futures if pushes else self._requests, timeout=seconds)
             done = [future for future in self._requests if future.done()]
             self._finish({future: self._requests.pop(future) for future in done})
@@ -74,7 +74,9 @@ class Sender:
 
     def _lease(self) -> list[Push]:
         running = [request.push for request in self._requests.values()]
-        return lease_pushes(min(BATCH, MAX_REQUESTS - len(running)), running=running)
+        return lease_pushes(
+            min(BATCH_SIZE, MAX_CONCURRENT_REQUESTS - len(running)), running=running
+        )
 
     def _start(self, pushes: Sequence[Push]) -> list[Future[outgoing.Response]]:
         """Finishes each step for all pushes, so the client's thread seldom competes for the GIL."""
@@ -82,7 +84,7 @@ class Sender:
         posts = [
             outgoing.Post(
                 subscription.endpoint,
-                *self._encryptor.seal(payload, subscription, tag=tag),
+                *self._encryptor.encrypt(payload, subscription, tag=tag),
             )
             for (_, subscription), payload, tag in messages
         ]
@@ -111,7 +113,7 @@ def _prepare(pushes: Sequence[Push]) -> Iterator[tuple[_Request, bytes, str]]:
     """
     subscriptions = find_subscriptions({push.subscription_id for push in pushes})
     ended_ids = find_ended_ids(subscriptions.values())
-    json_by_id = show_to_recipients({push.notification_id for push in pushes}, is_brief=True)
+    json_by_id = serialize_for_recipients({push.notification_id for push in pushes}, is_brief=True)
     notifications = {id: orjson.loads(json) for id, json in json_by_id.items()}
     muted_ids = _find_muted(pushes, notifications) | _find_from_hidden(pushes, notifications)
     cutoff = timezone.now() - TTL
@@ -136,7 +138,7 @@ def _prepare(pushes: Sequence[Push]) -> Iterator[tuple[_Request, bytes, str]]:
 
 def _find_muted(pushes: Sequence[Push], notifications: Mapping[int, Json]) -> set[int]:
     """Returns the ids of the pushes whose thread or chat was muted while they waited."""
-    waited_since = timezone.now() - _WAITED
+    waited_since = timezone.now() - _MUTE_RECHECK_AGE
     pairs = {
         push.id: ThreadMute(int(tweet["id"]), push.user_id)
         for push in pushes
@@ -186,10 +188,10 @@ def _store_result(request: _Request, future: Future[outgoing.Response]) -> str:
     except outgoing.Failed as error:
         return _retry(push, str(error))
 
-    if status in _GONE:
+    if status in _GONE_STATUSES:
         _unchanged(subscription).delete()
         return "gone"
-    if status in _TEMPORARY or status >= 500:
+    if status in _TEMPORARY_STATUSES or status >= 500:
         return _retry(push, f"status {status}", headers.get("Retry-After", ""))
     refusal = 0 if 200 <= status < 300 else status
     if refusal != subscription.refusal:

@@ -18,7 +18,7 @@ from notifications.services.requests import dismiss_all_requests
 from notifications.services.writing import Changes
 
 # The number of notifications that one transaction drops.
-BATCH = 1000
+BATCH_SIZE = 1000
 
 
 def mark_read(*, user_id: int, up_to: int) -> int:
@@ -34,7 +34,9 @@ def mark_read(*, user_id: int, up_to: int) -> int:
             return 0
         up_to = min(up_to, inbox.newest_id)
         if up_to > inbox.read_up_to:
-            unread_rows = _shown(user_id).filter(kind__in=KINDS, id__gt=up_to, marked_read=False)
+            unread_rows = _select_shown(user_id).filter(
+                kind__in=KINDS, id__gt=up_to, marked_read=False
+            )
             inbox.read_up_to, inbox.num_unread = up_to, unread_rows.count()
             inbox.save(update_fields=["read_up_to", "num_unread"])
     announce_unread([user_id])
@@ -47,7 +49,9 @@ def mark_each_read(*, user_id: int, ids: Collection[int]) -> int:
         inbox = Inbox.objects.lock([user_id]).get(user_id)
         if inbox is None:
             return 0
-        unread = _shown(user_id).filter(id__in=ids, id__gt=inbox.read_up_to, marked_read=False)
+        unread = _select_shown(user_id).filter(
+            id__in=ids, id__gt=inbox.read_up_to, marked_read=False
+        )
         inbox.num_unread -= unread.update(marked_read=True)
         inbox.save(update_fields=["num_unread"])
     announce_unread([user_id])
@@ -73,14 +77,14 @@ def drop(*, user_id: int, notification_id: int, grouped: bool = False) -> None:
     rows = target.filter(Q(state=State.SHOWN) | Q(held_state=State.SHOWN))
     if grouped:
         group = target.filter(state=State.SHOWN).values("group")
-        rows = _shown(user_id).filter(group__in=group, id__lte=notification_id)
+        rows = _select_shown(user_id).filter(group__in=group, id__lte=notification_id)
     if not _drop_newest(user_id, rows):
         raise NotFound("there is no such notification")
 
 
 def drop_older(*, user_id: int, group_id: int, before_id: int) -> None:
     """Drops the notifications of a group that are older than `before_id`."""
-    _drop_newest(user_id, _shown(user_id).filter(group=group_id, id__lt=before_id))
+    _drop_newest(user_id, _select_shown(user_id).filter(group=group_id, id__lt=before_id))
 
 
 def _drop_newest(user_id: int, notifications: QuerySet[Notification]) -> int:
@@ -90,10 +94,10 @@ def _drop_newest(user_id: int, notifications: QuerySet[Notification]) -> int:
     """
     with atomic("notifications"):
         changes = Changes([user_id])
-        rows = read_rows(notifications.order_by("-id"), limit=BATCH)
+        rows = read_rows(notifications.order_by("-id"), limit=BATCH_SIZE)
         changes.update(rows, State.DROPPED)
         changes.save()
-        if len(rows) == BATCH:
+        if len(rows) == BATCH_SIZE:
             last = rows[-1]
             next_slice = NotificationsSliced(
                 group_id=last.group_id, after=(user_id, last.id), at=timezone.now()
@@ -103,5 +107,5 @@ def _drop_newest(user_id: int, notifications: QuerySet[Notification]) -> int:
     return len(rows)
 
 
-def _shown(user_id: int) -> QuerySet[Notification]:
+def _select_shown(user_id: int) -> QuerySet[Notification]:
     return Notification.objects.filter(user_id=user_id, state=State.SHOWN)

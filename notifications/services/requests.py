@@ -19,9 +19,9 @@ from notifications.selectors import read_in_chats, read_rows
 from notifications.services.writing import Changes, create_inboxes
 
 # The number of requests, and of notifications, that one transaction finishes.
-BATCH = 500
+BATCH_SIZE = 500
 # This limits one call of `finish_requests`.
-_ROUNDS = 20
+_MAX_BATCHES = 20
 
 
 def change_policy(*, user_id: int, verdicts: Mapping[str, object]) -> Policy:
@@ -42,16 +42,16 @@ def change_policy(*, user_id: int, verdicts: Mapping[str, object]) -> Policy:
 
 def accept_requests(*, user_id: int, ids: Collection[int]) -> int:
     """Shows the actors' held and future notifications. Returns the number of requests."""
-    return _answer(user_id, ids, "accept")
+    return _decide(user_id, ids, "accept")
 
 
 def dismiss_requests(*, user_id: int, ids: Collection[int]) -> int:
     """Drops the requests' notifications. Returns the number of requests."""
-    return _answer(user_id, ids, "dismiss")
+    return _decide(user_id, ids, "dismiss")
 
 
 def dismiss_all_requests(*, user_id: int, up_to: int) -> None:
-    _answer(user_id, _find_unanswered(user_id, up_to=up_to, limit=1), "all")
+    _decide(user_id, _find_undecided(user_id, up_to=up_to, limit=1), "all")
 
 
 def forget_acceptances(pairs: Collection[Pair]) -> None:
@@ -60,24 +60,24 @@ def forget_acceptances(pairs: Collection[Pair]) -> None:
         AcceptedSender.objects.filter(user_id=user_id, actor_id=actor_id).delete()
 
 
-@periodic.when(lambda now: requests.answered())
+@periodic.when(lambda now: requests.select_decided())
 def finish_requests() -> None:
-    for _ in range(_ROUNDS):
-        request = requests.answered().first()
+    for _ in range(_MAX_BATCHES):
+        request = requests.select_decided().first()
         if request is None:
             return
         _finish_batch(request.user_id)
 
 
-def _answer(user_id: int, ids: Collection[int], answer: str) -> int:
+def _decide(user_id: int, ids: Collection[int], decision: str) -> int:
     with atomic("notifications"):
         Inbox.objects.lock([user_id])
         open_requests = Request.objects.filter(id__in=ids, user_id=user_id, answer="")
-        if answer == "accept":
+        if decision == "accept":
             actor_ids = open_requests.values_list("actor_id", flat=True)
             senders = [AcceptedSender(user_id=user_id, actor_id=id) for id in actor_ids]
             AcceptedSender.objects.bulk_create(senders, ignore_conflicts=True)
-        number = open_requests.update(answer=answer)
+        number = open_requests.update(answer=decision)
     if number:
         _finish_batch(user_id)
     return number
@@ -86,21 +86,21 @@ def _answer(user_id: int, ids: Collection[int], answer: str) -> int:
 def _finish_batch(user_id: int) -> None:
     with atomic("notifications"):
         changes = Changes([user_id])
-        decided_requests = requests.answered().filter(user_id=user_id)
+        decided_requests = requests.select_decided().filter(user_id=user_id)
         if newest := decided_requests.filter(answer="all").last():
             _dismiss_older(newest)
         decisions = dict(
-            decided_requests.exclude(answer="all").values_list("actor_id", "answer")[:BATCH]
+            decided_requests.exclude(answer="all").values_list("actor_id", "answer")[:BATCH_SIZE]
         )
         held_rows = Notification.objects.filter(
             user_id=user_id, actor_id__in=decisions, held_state__isnull=False
         )
-        rows = read_rows(held_rows.order_by("actor_id"), limit=BATCH)
+        rows = read_rows(held_rows.order_by("actor_id"), limit=BATCH_SIZE)
         accepted_rows = [row for row in rows if decisions[row.actor_id] == "accept"]
         changes.release(accepted_rows)
         changes.mark_read(read_in_chats().filter(id__in=[row.id for row in accepted_rows]))
         changes.update([row for row in rows if decisions[row.actor_id] != "accept"], State.DROPPED)
-        if len(rows) < BATCH:
+        if len(rows) < BATCH_SIZE:
             Request.objects.filter(user_id=user_id, actor_id__in=decisions).delete()
         changes.save()
     announce_unread([user_id])
@@ -108,12 +108,12 @@ def _finish_batch(user_id: int) -> None:
 
 def _dismiss_older(request: Request) -> None:
     """Dismisses a batch of the older requests. The last batch includes this request."""
-    ids = _find_unanswered(request.user_id, up_to=request.id, limit=BATCH)
-    if len(ids) < BATCH:
+    ids = _find_undecided(request.user_id, up_to=request.id, limit=BATCH_SIZE)
+    if len(ids) < BATCH_SIZE:
         ids.append(request.id)
     Request.objects.filter(id__in=ids).update(answer="dismiss")
 
 
-def _find_unanswered(user_id: int, *, up_to: int, limit: int) -> list[int]:
+def _find_undecided(user_id: int, *, up_to: int, limit: int) -> list[int]:
     rows = newest_of(Request.objects.filter(answer="", id__lte=up_to), "user_id", user_id)
     return list(rows.values_list("id", flat=True)[:limit])

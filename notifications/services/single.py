@@ -14,8 +14,8 @@ from notifications.services.app_ids import next_app_id
 
 # Each CTE reads the one before it, so the inbox is locked first. The subqueries may miss a
 # notification that was committed during the wait for that lock; its constraint then rolls
-# everything back. `selectors._FIND_GROUPS` explains the range.
-_ADD = """
+# everything back. `selectors._FIND_GROUPS_SQL` explains the range.
+_ADD_SQL = """
 WITH inbox AS (
     UPDATE notifications_inbox
     SET newest_id = %(id)s, num_unread = num_unread + (%(id)s > read_up_to)::int
@@ -56,7 +56,7 @@ def add_if_plain(key: Key, expected: Expected) -> bool:
     try:
         rows = fetch(
             "notifications",
-            _ADD,
+            _ADD_SQL,
             id=id,
             app_id=next_app_id(id, previous=0),
             millisecond_start=id >> RANDOM_BITS << RANDOM_BITS,

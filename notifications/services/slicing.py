@@ -15,7 +15,7 @@ from grpc_services.clients.notifications import Kind
 from messaging.events import EditSliced, FilteringSliced, NotificationsSliced, PollSliced
 from messaging.outbox import publish_alone
 from notifications import selectors
-from notifications.expected import ABOUT_TWEETS, BATCH, Key
+from notifications.expected import BATCH_SIZE, TWEET_KINDS, Key
 from notifications.models import (
     AcceptedSender,
     Group,
@@ -30,16 +30,16 @@ from notifications.selectors import read_rows
 from notifications.services.writing import Changes, refresh
 
 # The number of notifications that one message changes.
-SLICE = BATCH
+SLICE_SIZE = BATCH_SIZE
 
 
 def refresh_about(tweet_ids: Collection[int]) -> None:
     """Deletes the notifications about deleted tweets."""
-    keys = selectors.find_about(tweet_ids, limit=SLICE)
+    keys = selectors.find_about(tweet_ids, limit=SLICE_SIZE)
     refresh(keys)
-    if len(keys) < SLICE:
+    if len(keys) < SLICE_SIZE:
         return
-    groups = Group.objects.filter(subject_id__in=tweet_ids, kind__in=ABOUT_TWEETS)
+    groups = Group.objects.filter(subject_id__in=tweet_ids, kind__in=TWEET_KINDS)
     remaining_ids = groups.values_list("subject_id", flat=True).distinct()
     publish_alone(
         *(NotificationsSliced(tweet_id=id, at=timezone.now()) for id in remaining_ids),
@@ -49,9 +49,9 @@ def refresh_about(tweet_ids: Collection[int]) -> None:
 
 def refresh_caused(actor_id: int, *, user_id: int | None = None, after: Sequence[int] = ()) -> None:
     """Refreshes the notifications that the actor caused, for all recipients or for `user_id`."""
-    batch = selectors.find_caused(actor_id, user_id=user_id, after=after, limit=SLICE)
+    batch = selectors.find_caused(actor_id, user_id=user_id, after=after, limit=SLICE_SIZE)
     refresh(key for _, key in batch)
-    if len(batch) == SLICE:
+    if len(batch) == SLICE_SIZE:
         last_id, last = batch[-1]
         next_slice = NotificationsSliced(
             actor_id=actor_id, user_id=user_id, after=(last.user_id, last_id), at=timezone.now()
@@ -61,9 +61,9 @@ def refresh_caused(actor_id: int, *, user_id: int | None = None, after: Sequence
 
 def refresh_filtered(user_id: int, *, before_id: int = MAX_ID) -> None:
     """Hides or shows the user's notifications according to the current muted words."""
-    batch = selectors.find_posts_to(user_id, before_id=before_id, limit=BATCH)
+    batch = selectors.find_posts_to(user_id, before_id=before_id, limit=BATCH_SIZE)
     refresh(key for _, key in batch)
-    if len(batch) == BATCH:
+    if len(batch) == BATCH_SIZE:
         last_id, _ = batch[-1]
         publish_alone(
             FilteringSliced(user_id=user_id, before_id=last_id, at=timezone.now()),
@@ -77,14 +77,14 @@ def delete_received(user_id: int) -> None:
     with atomic("notifications"):
         changes = Changes([user_id])
         Subscription.objects.filter(user_id=user_id).delete()
-        group_ids = list(groups.values_list("id", flat=True)[:SLICE])
+        group_ids = list(groups.values_list("id", flat=True)[:SLICE_SIZE])
         rows = Notification.objects.filter(group_id__in=group_ids).order_by("group_id", "actor_id")
-        batch = read_rows(rows, limit=SLICE)
+        batch = read_rows(rows, limit=SLICE_SIZE)
         changes.delete(batch)
         changes.save()
-        if len(batch) < SLICE:
+        if len(batch) < SLICE_SIZE:
             Group.objects.filter(id__in=group_ids).delete()  # any that had no notification
-            if len(group_ids) < SLICE:
+            if len(group_ids) < SLICE_SIZE:
                 AcceptedSender.objects.filter(actor_id=user_id).delete()
                 for model in (AcceptedSender, Request, Policy, ReadChat, Inbox):
                     model.objects.filter(user_id=user_id).delete()

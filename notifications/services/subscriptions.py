@@ -17,8 +17,8 @@ from notifications.push.selectors import find_ended_ids, get_subscription
 from notifications.services.writing import create_inboxes
 
 MAX_SUBSCRIPTIONS = 20  # per user; a new subscription replaces the least recently renewed
-_CHECKED_EVERY = timedelta(days=1)
-_BATCH = 500
+_CHECK_INTERVAL = timedelta(days=1)
+_BATCH_SIZE = 500
 
 
 def subscribe(
@@ -53,7 +53,7 @@ def subscribe(
         "site": site,
         "app_token": app_tokens.encrypt(app_token) if app_token else "",
         "renewed_at": now,
-        "check_at": now + _CHECKED_EVERY,
+        "check_at": now + _CHECK_INTERVAL,
     }
     with atomic("notifications"):
         if not Inbox.objects.lock([session.user_id]):
@@ -88,6 +88,6 @@ def check_subscriptions() -> None:
     """Deletes the subscriptions of ended sessions. The sender does so only when it has a push."""
     now = timezone.now()
     due_rows = Subscription.objects.filter(check_at__lte=now)
-    if batch := list(due_rows.order_by("check_at")[:_BATCH]):
+    if batch := list(due_rows.order_by("check_at")[:_BATCH_SIZE]):
         due_rows.filter(id__in=find_ended_ids(batch)).delete()
-        due_rows.filter(id__in=[row.id for row in batch]).update(check_at=now + _CHECKED_EVERY)
+        due_rows.filter(id__in=[row.id for row in batch]).update(check_at=now + _CHECK_INTERVAL)

@@ -12,9 +12,9 @@ from common.single_rows import execute_frequent
 from grpc_services.clients import accounts
 from grpc_services.clients.accounts import Pair
 from notifications.announcing import announce
-from notifications.expected import BATCH, GroupKey, Key, find_expected, find_muted
+from notifications.expected import BATCH_SIZE, GroupKey, Key, find_expected, find_muted
 from notifications.models import Group, Inbox, Notification, State, Verdict
-from notifications.policy import judge
+from notifications.policy import apply_policies
 from notifications.selectors import (
     Row,
     find_groups,
@@ -28,7 +28,7 @@ from notifications.services.push_queue import find_devices, queue_pushes
 from notifications.services.single import add_if_plain
 
 # -1 stands for null, because PostgreSQL finds no type for a column of nulls.
-_INSERT = """
+_INSERT_SQL = """
 WITH new (id, app_id, group_id, actor_id, state, held_state, chat_id) AS ({rows})
 INSERT INTO notifications_notification
     (id, app_id, group_id, actor_id, state, held_state, chat_id, user_id, kind)
@@ -37,17 +37,17 @@ SELECT new.id, app_id, group_id, actor_id, state, NULLIF(held_state, -1), NULLIF
 FROM new JOIN notifications_group own ON own.id = group_id
 WHERE true ON CONFLICT DO NOTHING RETURNING id
 """
-_INSERT_GROUPS = """
+_INSERT_GROUPS_SQL = """
 WITH new (user_id, kind, subject_id) AS ({rows})
 INSERT INTO notifications_group (user_id, kind, subject_id, num_shown) SELECT *, 0 FROM new
 RETURNING user_id, kind, subject_id, id
 """
-_UPDATE_CHATS = """
+_UPDATE_CHATS_SQL = """
 WITH change (id, chat_id) AS ({rows})
 UPDATE notifications_notification SET chat_id = change.chat_id
 FROM change WHERE notifications_notification.id = change.id
 """
-_UPDATE_GROUPS = """
+_UPDATE_GROUPS_SQL = """
 WITH change (id, shown) AS ({rows})
 UPDATE notifications_group SET num_shown = num_shown + change.shown, newest_id = (
     SELECT max(id) FROM notifications_notification
@@ -55,26 +55,26 @@ UPDATE notifications_group SET num_shown = num_shown + change.shown, newest_id =
 )
 FROM change WHERE notifications_group.id = change.id
 """
-_UPDATE_INBOXES = """
+_UPDATE_INBOXES_SQL = """
 WITH change (user_id, newest_id, num_unread) AS ({rows})
 UPDATE notifications_inbox SET newest_id = change.newest_id, num_unread = change.num_unread
 FROM change WHERE notifications_inbox.user_id = change.user_id
 """
-_OLDEST_HELD = """(
+_OLDEST_HELD_SQL = """(
     SELECT min(id) FROM notifications_notification
     WHERE user_id = pair.user_id AND actor_id = pair.actor_id AND held_state = 0
 )"""
-_ADD_REQUESTS = f"""
+_ADD_REQUESTS_SQL = f"""
 WITH pair (user_id, actor_id) AS ({{rows}})
 INSERT INTO notifications_request (id, user_id, actor_id)
-SELECT * FROM (SELECT {_OLDEST_HELD} id, user_id, actor_id FROM pair) found
+SELECT * FROM (SELECT {_OLDEST_HELD_SQL} id, user_id, actor_id FROM pair) found
 WHERE id IS NOT NULL ON CONFLICT DO NOTHING
 """  # noqa: S608 our own text
-_DELETE_REQUESTS = f"""
+_DELETE_REQUESTS_SQL = f"""
 WITH pair (user_id, actor_id) AS ({{rows}})
 DELETE FROM notifications_request WHERE answer = '' AND id IN (
     SELECT id FROM pair JOIN notifications_request USING (user_id, actor_id)
-    WHERE {_OLDEST_HELD} IS NULL
+    WHERE {_OLDEST_HELD_SQL} IS NULL
 )
 """  # noqa: S608 our own text
 
@@ -87,7 +87,7 @@ def refresh(keys: Iterable[Key], *, dropped: Collection[Key] = (), is_repair: bo
     are stored but never shown. A repair pushes nothing to devices.
     """
     by_recipient = sorted(dict.fromkeys(keys), key=lambda key: key.user_id)
-    for batch in batched(by_recipient, BATCH):
+    for batch in batched(by_recipient, BATCH_SIZE):
         silenced_keys = {*find_muted(batch), *dropped}
         last_written = None
         withheld_keys: set[Key] = set()
@@ -114,7 +114,9 @@ def _write(
     recipients = find_recipients(states)
     if recipients.without_inbox:
         create_inboxes(recipients.without_inbox)
-    verdicts = judge([key for key in states if key.user_id in recipients.with_policy], chat_ids)
+    verdicts = apply_policies(
+        [key for key in states if key.user_id in recipients.with_policy], chat_ids
+    )
     push_keys = (
         [] if is_repair else [key for key in states if key.user_id in recipients.with_devices]
     )
@@ -132,7 +134,7 @@ def _write(
             )
         obsolete_keys = [key for key in keys if key not in states]
         changes.delete(list(find_rows(obsolete_keys, groups).values()))
-        changes.file(existing, chat_ids)
+        changes.set_chat_ids(existing, chat_ids)
         changes.mark_read_in_chats(key for key in target_states if chat_ids.get(key))
         changes.save()
         queue_pushes(changes.new_ids, chat_ids, devices)
@@ -141,8 +143,8 @@ def _write(
 
 def update_requests(pairs: Collection[Pair]) -> None:
     """Adds and deletes the requests of these recipients and actors, whose inboxes are locked."""
-    execute_with_values("notifications", _ADD_REQUESTS, pairs)
-    execute_with_values("notifications", _DELETE_REQUESTS, pairs)
+    execute_with_values("notifications", _ADD_REQUESTS_SQL, pairs)
+    execute_with_values("notifications", _DELETE_REQUESTS_SQL, pairs)
 
 
 def create_inboxes(user_ids: Collection[int]) -> None:
@@ -190,7 +192,7 @@ class Changes:
             for key, verdict in verdicts.items()
             if verdict == "hold" and target_states.get(key) in (State.SHOWN, State.HIDDEN)
         }
-        self._held_pairs.update(key.people for key in held_states)
+        self._held_pairs.update(key.user_pair for key in held_states)
         while pending:  # retries for ids that are taken by another recipient's notification
             ids = self._draw_ids(pending)
             values = [
@@ -204,7 +206,7 @@ class Changes:
                 )
                 for key in pending
             ]
-            inserted_ids = {id for (id,) in execute_frequent("notifications", _INSERT, values)}
+            inserted_ids = {id for (id,) in execute_frequent("notifications", _INSERT_SQL, values)}
             for key, (id, _) in ids.items():
                 if id in inserted_ids:
                     row = Row(id, groups[key.group], key.user_id, key.actor_id, pending.pop(key))
@@ -250,12 +252,12 @@ class Changes:
         groups = Group.objects.filter(id__in={row.group_id for row in rows})
         groups.exclude(Exists(remaining_rows)).delete()
 
-    def file(self, rows: Mapping[Key, Row], chat_ids: Mapping[Key, int]) -> None:
+    def set_chat_ids(self, rows: Mapping[Key, Row], chat_ids: Mapping[Key, int]) -> None:
         """Stores the rows' chats. An edit of its mentions moves a message to another chat."""
         updates = [
             (row.id, chat_ids[key]) for key, row in rows.items() if row.chat_id != chat_ids.get(key)
         ]
-        execute_with_values("notifications", _UPDATE_CHATS, updates)
+        execute_with_values("notifications", _UPDATE_CHATS_SQL, updates)
 
     def mark_read_in_chats(self, keys: Iterable[Key]) -> None:
         """Marks the notifications whose message was read in its chat."""
@@ -276,11 +278,11 @@ class Changes:
         """Updates the requests, groups and inboxes of the changed notifications."""
         update_requests(self._held_pairs)
         if self._shown_deltas:
-            execute_frequent("notifications", _UPDATE_GROUPS, list(self._shown_deltas.items()))
+            execute_frequent("notifications", _UPDATE_GROUPS_SQL, list(self._shown_deltas.items()))
             inboxes = [
                 (id, inbox.newest_id, inbox.num_unread) for id, inbox in self.inboxes.items()
             ]
-            execute_frequent("notifications", _UPDATE_INBOXES, inboxes)
+            execute_frequent("notifications", _UPDATE_INBOXES_SQL, inboxes)
 
     def _draw_ids(self, keys: Collection[Key]) -> dict[Key, tuple[int, int]]:
         """Returns an id and an app id per key. Each recipient starts in an unused millisecond."""
@@ -303,5 +305,5 @@ class Changes:
 
 
 def _create_groups(keys: Collection[GroupKey]) -> dict[GroupKey, int]:
-    rows = execute_frequent("notifications", _INSERT_GROUPS, keys)
+    rows = execute_frequent("notifications", _INSERT_GROUPS_SQL, keys)
     return {(user_id, kind, subject_id): id for user_id, kind, subject_id, id in rows}

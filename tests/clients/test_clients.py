@@ -11,7 +11,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 
 from deploy.local import ports
 from notifications.models import Subscription
-from notifications.push.sealing import Sealer
+from notifications.push.sealing import PushEncryptor
 from tests.clients.running import PORT_OF_SUITES, run, serving
 from tests.support.programs import need
 from tests.support.push import ENDPOINT, Device
@@ -60,9 +60,9 @@ def test_megalodon_reads_writes_and_streams(tmp_path: Path) -> None:
 def test_another_implementation_decrypts_a_push(tmp_path: Path, is_standard: bool) -> None:
     device, payload = Device(ENDPOINT), '{"title": "Grüße 👋"}'
     subscription = Subscription(endpoint=ENDPOINT, is_standard=is_standard, **device.keys)
-    sealer = Sealer(ec.generate_private_key(ec.SECP256R1()))
+    sealer = PushEncryptor(ec.generate_private_key(ec.SECP256R1()))
 
-    body, headers = sealer.seal(payload.encode(), subscription, tag="1")
+    body, headers = sealer.encrypt(payload.encode(), subscription, tag="1")
 
     push = {
         "body": body.hex(),

@@ -10,7 +10,7 @@ from typing import cast
 from common.batches import batched
 from grpc_services.clients.notifications import Kind
 from notifications import audit, services
-from notifications.expected import BATCH, Key
+from notifications.expected import BATCH_SIZE, Key
 from notifications.models import Notification
 from upkeep.auditing.checks import Check, Checked, Finding
 
@@ -29,9 +29,9 @@ def find() -> Iterator[Checked]:
 
 def recheck(findings: Sequence[Finding]) -> list[Finding]:
     current_findings = [
-        finding for keys in batched(_keys(findings), BATCH) for finding in _compare(keys)
+        finding for keys in batched(_keys(findings), BATCH_SIZE) for finding in _compare(keys)
     ]
-    for user_ids in batched(_recipients(findings), BATCH):
+    for user_ids in batched(_recipients(findings), BATCH_SIZE):
         current_findings += _compare_inboxes(user_ids)
     return current_findings
 
@@ -73,7 +73,7 @@ def _compare_inboxes(user_ids: Collection[int]) -> list[Finding]:
             Finding(f"inbox {id}", _MISCOUNTED, id, detail="; ".join(problems))
             for id, problems in problems_by_user.items()
         ),
-        *(Finding(f"inbox {id}", _LEFT, id) for id in audit.find_remaining(user_ids)),
+        *(Finding(f"inbox {id}", _LEFT, id) for id in audit.find_orphaned(user_ids)),
     ]
 
 

@@ -24,7 +24,7 @@ from messaging.events import (
     UserRegistered,
 )
 from notifications.expected import Key
-from notifications.models import ADDRESSED, NO_CHAT, Group, Inbox, Notification
+from notifications.models import ADDRESSED_KINDS, NO_CHAT, Group, Inbox, Notification
 from tweets.entities import find_tags, load_mentions
 from tweets.events import tweet_created, tweet_reposted
 from tweets.models import Like, Tweet, TweetMedia, TweetTag
@@ -130,7 +130,7 @@ def add_notifications(
                 actor_id=key.actor_id,
                 user_id=key.user_id,
                 kind=key.kind,
-                chat_id=chat_ids[key.subject_id] if key.kind in ADDRESSED else None,
+                chat_id=chat_ids[key.subject_id] if key.kind in ADDRESSED_KINDS else None,
             )
         )
     Group.objects.bulk_create(groups.values())  # gives the rows their `group_id`

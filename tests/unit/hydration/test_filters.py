@@ -15,7 +15,7 @@ from grpc_services.clients.filters import CONTEXTS
 from hydration.audit import find_stale
 from hydration.filter_codec import filters_key
 from media.models import Media
-from notifications.expected import BATCH, Key
+from notifications.expected import BATCH_SIZE, Key
 from notifications.services import refresh
 from search.index import index
 from search.rebuild import rebuild
@@ -201,7 +201,7 @@ def test_a_filter_ends_by_itself(reader: Person, alice: User, drain: Drain) -> N
 def test_thousands_of_hidden_replies_are_handled_in_steps(
     reader: Person, alice: User, drain: Drain
 ) -> None:
-    own, ids = reader.post(), new_ids(3 * BATCH)
+    own, ids = reader.post(), new_ids(3 * BATCH_SIZE)
     fields = {"content": "spoiler", "parent_id": own, "parent_user_id": reader.id}
     Tweet.objects.bulk_create(
         Tweet(id=id, user_id=alice.id, created_at=timezone.now(), **fields) for id in ids

@@ -195,7 +195,7 @@ def test_a_deleted_notification_stays_deleted(
 def test_deleting_a_group_leaves_what_came_later(
     as_alice: APIClient, tweet: Tweet, drain: Drain, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(recipients, "BATCH", 2)  # a message for each further batch
+    monkeypatch.setattr(recipients, "BATCH_SIZE", 2)  # a message for each further batch
     like(tweet, 5)
     [item] = read(as_alice, grouped="true")["notifications"]
     like(tweet, 1)

@@ -75,7 +75,7 @@ def test_reading_a_chat_marks_its_notifications_up_to_that_message(
     drain: Drain,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(chats, "BATCH", 2)
+    monkeypatch.setattr(chats, "BATCH_SIZE", 2)
     send(as_bob, alice, carol)
     *_, seen, _ = (send(as_bob, alice) for _ in range(4))
     drain()

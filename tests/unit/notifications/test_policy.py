@@ -210,7 +210,7 @@ def test_the_relay_finishes_a_large_answer(
     notified: Notified,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(requests, "BATCH", 1)
+    monkeypatch.setattr(requests, "BATCH_SIZE", 1)
     app = app_of(alice)
 
     recipient.answer("accept")
@@ -225,7 +225,7 @@ def test_the_relay_finishes_a_large_answer(
 def test_dismissing_all_leaves_the_newer_requests(
     carol: User, recipient: Recipient, stranger: Person, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(requests, "BATCH", 2)
+    monkeypatch.setattr(requests, "BATCH_SIZE", 2)
     for user in UserFactory.create_batch(3):
         Person(user).post("@alice boo")
     seen = recipient.requests()[0]["id"]
@@ -309,7 +309,7 @@ def test_a_request_goes_with_its_last_notification(bob: User, recipient: Recipie
 
 
 def test_old_requests_are_pruned(stranger: Person, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(pruning, "KEPT", timedelta(minutes=-1))
+    monkeypatch.setattr(pruning, "RETENTION", timedelta(minutes=-1))
 
     assert (services.prune_notifications(), Request.objects.count()) == (2, 0)
 

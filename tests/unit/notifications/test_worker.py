@@ -83,8 +83,8 @@ def test_an_id_that_is_taken_is_replaced(tweet: Tweet, monkeypatch: pytest.Monke
 
 @pytest.fixture
 def small_slices(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(slicing, "BATCH", 2)
-    monkeypatch.setattr(slicing, "SLICE", 4)
+    monkeypatch.setattr(slicing, "BATCH_SIZE", 2)
+    monkeypatch.setattr(slicing, "SLICE_SIZE", 4)
 
 
 def handle_one_round() -> None:
@@ -188,7 +188,7 @@ def test_old_notifications_are_deleted_in_batches(
     assert newest
     later = newest.id + 1
     monkeypatch.setattr(pruning, "first_id_at", lambda _: newest.id)
-    monkeypatch.setattr(pruning, "BATCH", 3)
+    monkeypatch.setattr(pruning, "BATCH_SIZE", 3)
     assert [services.prune_notifications() for _ in range(3)] == [3, 1, 0]
     assert selectors.count_unread([alice.id])[alice.id].total == 1
     [item] = lists.list_items(alice.id, lists.Selection(grouped=True), later, 2)

@@ -11,7 +11,7 @@ from accounts.models import User
 from deploy.local.conditions import wait_until
 from grpc_services.clients import own_data
 from notifications.models import Push, Subscription
-from notifications.services.push_queue import MOST_RUNNING, RETRIES, lease_pushes
+from notifications.services.push_queue import MAX_RUNNING, RETRY_DELAYS, lease_pushes
 from tests.support.factories import PASSWORD
 from tests.support.fixture_types import Drain
 from tests.support.loopback_sites import hang, respond
@@ -58,7 +58,7 @@ def test_a_push_is_retried_five_times_under_one_topic(
     push_service.send()
     assert Push.objects.get().due_at > timezone.now() + timedelta(seconds=100)
 
-    for _ in RETRIES:
+    for _ in RETRY_DELAYS:
         make_due()
         push_service.send()
 
@@ -95,7 +95,7 @@ def test_a_device_that_hangs_delays_no_other(
 
     wait_until(lambda: push_service.sender.run() or len(push_service.read(phone)) == 10)
 
-    assert len(push_service.read(device)) <= MOST_RUNNING["subscription_id"]
+    assert len(push_service.read(device)) <= MAX_RUNNING["subscription_id"]
 
 
 def test_doctor_names_a_refusal_until_a_push_is_accepted(
