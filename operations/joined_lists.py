@@ -10,18 +10,20 @@ class JoinedList(bytes):
     """The JSON of an object with a list. It keeps the parts that it is joined from."""
 
     items: Sequence[bytes]
-    others: bytes  # the JSON of an object with the other fields, of which there is at least one
+    other_fields: (
+        bytes  # the JSON of an object with the other fields, of which there is at least one
+    )
 
     def __new__(cls, key: str, items: Sequence[bytes], other_fields: bytes) -> Self:
         json = b'{"%b":[%b],%b' % (key.encode(), b",".join(items), other_fields[1:])
         joined = super().__new__(cls, json)
-        joined.items, joined.others = items, other_fields
+        joined.items, joined.other_fields = items, other_fields
         return joined
 
 
 def split(body: bytes, key: str) -> dict[str, Any]:
     """Parses a response with a list under `key`, but leaves each item as JSON."""
     if isinstance(body, JoinedList):
-        return {**orjson.loads(body.others), key: body.items}
+        return {**orjson.loads(body.other_fields), key: body.items}
     parsed = orjson.loads(body)  # from another process
     return {**parsed, key: list(map(orjson.dumps, parsed[key]))}

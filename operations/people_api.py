@@ -11,20 +11,20 @@ from operations.declaring import Operation, operations_of
 from operations.serving import respond
 
 # Returns the name of the operation that handles a request.
-_Find: TypeAlias = Callable[[Any], str]
+_ChooseOperation: TypeAlias = Callable[[Any], str]
 
 
-def _by(field: str, names: Mapping[str, str]) -> _Find:
+def _by_field(field: str, names: Mapping[str, str]) -> _ChooseOperation:
     """Returns a function that chooses the operation by a field of the request."""
     return lambda request: names[read_option(field, getattr(request, field), names)]
 
 
-def _by_name(field: str, *names: str) -> _Find:
-    return _by(field, {name: name for name in names})
+def _by_name(field: str, *names: str) -> _ChooseOperation:
+    return _by_field(field, {name: name for name in names})
 
 
 # Maps each service's RPC methods to the operations that handle them.
-_METHODS: Mapping[str, Mapping[str, str | _Find]] = {
+_METHODS: Mapping[str, Mapping[str, str | _ChooseOperation]] = {
     "accounts": {
         "Register": "register",
         "LogIn": "log_in",
@@ -37,7 +37,7 @@ _METHODS: Mapping[str, Mapping[str, str | _Find]] = {
         "DeleteAccount": "delete_account",
         "GetProfile": lambda request: "get_user" if request.name else "get_account",
         "UpdateProfile": "update_profile",
-        "Act": _by(
+        "Act": _by_field(
             "action",
             {
                 "follow": "follow_user",
@@ -51,7 +51,7 @@ _METHODS: Mapping[str, Mapping[str, str | _Find]] = {
                 },
             },
         ),
-        "ListPeople": _by(
+        "ListPeople": _by_field(
             "list",
             {
                 "followers": "list_followers_of",
@@ -63,7 +63,7 @@ _METHODS: Mapping[str, Mapping[str, str | _Find]] = {
         ),
         "GetSuggestions": "suggest",
         "SearchPeople": "search_people",
-        "ActOnTag": _by("action", {"follow": "follow_tag", "unfollow": "unfollow_tag"}),
+        "ActOnTag": _by_field("action", {"follow": "follow_tag", "unfollow": "unfollow_tag"}),
         "ListTags": "list_tags",
     },
     "tweets": {
@@ -77,7 +77,7 @@ _METHODS: Mapping[str, Mapping[str, str | _Find]] = {
         ),
         "GetThread": "get_thread",
         "GetHistory": "get_history",
-        "List": _by(
+        "List": _by_field(
             "list",
             {
                 "public": "list_public",
@@ -89,7 +89,7 @@ _METHODS: Mapping[str, Mapping[str, str | _Find]] = {
                 "quotes": "list_quotes",
             },
         ),
-        "ListPeople": _by("list", {"likes": "list_likes", "reposts": "list_reposts"}),
+        "ListPeople": _by_field("list", {"likes": "list_likes", "reposts": "list_reposts"}),
         "GetTrends": "list_trends",
         "SearchTags": "search_tags",
     },
@@ -103,20 +103,22 @@ _METHODS: Mapping[str, Mapping[str, str | _Find]] = {
     },
 }
 # The field that holds the path parameter, for requests in which their names differ.
-_IN_PATH = {"PostReq": "parent_id", "ListReq": "of", "ListUsersReq": "of"}
+_PATH_FIELDS = {"PostReq": "parent_id", "ListReq": "of", "ListUsersReq": "of"}
 
 
 def _make_servicer(service: str, base: type) -> type:
-    methods = {name: _answer(service, choose) for name, choose in _METHODS[service].items()}
+    methods = {name: _make_method(service, choose) for name, choose in _METHODS[service].items()}
     return type(base.__name__, (base,), methods)
 
 
-def _answer(service: str, choose: str | _Find) -> Callable[[Any, Any, Any], pb.Answer]:
+def _make_method(
+    service: str, choose: str | _ChooseOperation
+) -> Callable[[Any, Any, Any], pb.Answer]:
     def method(self: Any, request: Any, context: Any) -> pb.Answer:
         operation = _operations(service)[choose if isinstance(choose, str) else choose(request)]
-        field = _IN_PATH.get(type(request).__name__)
-        arguments = {name: getattr(request, field or name) for name in operation.in_path}
-        arguments |= read_fields(operation.accepted, request)
+        field = _PATH_FIELDS.get(type(request).__name__)
+        arguments = {name: getattr(request, field or name) for name in operation.path_parameters}
+        arguments |= read_fields(operation.accepted_arguments, request)
         return pb.Answer(json=respond(operation, arguments, context))
 
     return method

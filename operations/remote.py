@@ -18,10 +18,10 @@ from grpc_services.clients import calls
 from grpc_services.people import caller_metadata, find_verdicts
 
 # A call with this metadata key gets the rate limit's verdict in a trailer of the same name.
-VERDICT = "rate-verdict-bin"
+VERDICT_KEY = "rate-verdict-bin"
 
 
-def is_elsewhere(service: str) -> bool:
+def is_remote(service: str) -> bool:
     return "TARGET" in settings.GRPC_CHANNELS[service]
 
 
@@ -31,7 +31,10 @@ def call(
     method: Any = channel(service).unary_unary(f"/{service}.{kind}/{name}", orjson.dumps, None)
     metadata = caller_metadata()
     if (verdicts := find_verdicts()) is not None:
-        method, metadata = partial(_call_for_verdict, method, verdicts), (*metadata, (VERDICT, b""))
+        method, metadata = (
+            partial(_call_for_verdict, method, verdicts),
+            (*metadata, (VERDICT_KEY, b"")),
+        )
     response: bytes = calls.call(method, arguments, service, metadata, extra_seconds=extra_seconds)
     return response
 
@@ -52,7 +55,7 @@ def _call_for_verdict(method: Any, verdicts: list[Verdict], request: Any, **opti
 
 def _read_verdicts(rpc: Any) -> list[Verdict]:
     """Returns the verdict from the trailer, or an empty list for an older server."""
-    if not (trailer := dict(rpc.trailing_metadata() or ()).get(VERDICT)):
+    if not (trailer := dict(rpc.trailing_metadata() or ()).get(VERDICT_KEY)):
         return []
     tokens, seconds, *rest = orjson.loads(trailer)
     return [Verdict(Rate(tokens, seconds), *rest)]

@@ -9,7 +9,7 @@ from google.protobuf.message import DecodeError
 
 from grpc_services.people import collect_verdicts
 from operations.declaring import Json, Operation, operations_of
-from operations.remote import VERDICT, dump_verdict
+from operations.remote import VERDICT_KEY, dump_verdict
 
 
 def add_operations(service: str, server: Any) -> None:
@@ -33,8 +33,8 @@ def respond(operation: Operation[Any], arguments: Json, context: Any) -> bytes:
         try:
             body = operation.respond(metadata, arguments)
         finally:
-            if verdicts and VERDICT in metadata:
-                context.set_trailing_metadata([(VERDICT, dump_verdict(verdicts[0]))])
+            if verdicts and VERDICT_KEY in metadata:
+                context.set_trailing_metadata([(VERDICT_KEY, dump_verdict(verdicts[0]))])
     if body is None:
         return b""
     return bytes(body) if isinstance(body, bytes) else orjson.dumps(body)
