@@ -5,34 +5,34 @@ from datetime import timedelta
 
 from common.handles import is_own_host
 from common.text.mentions import USERNAME
-from search.operators import DAY, read_day
-from search.query import QUOTED, QUOTES
+from search.operators import DAY_PATTERN, read_day
+from search.query import QUOTE_TRANSLATION, QUOTED_PATTERN
 
 # A whole term, also inside brackets. Text in quotes matches first, and stays as it is.
-_ALIAS = re.compile(
-    rf"{QUOTED.pattern}|(?<![^\s(])(?P<minus>-?)(?:"
-    rf'during:"?(?P<day>{DAY})'
+_ALIAS_PATTERN = re.compile(
+    rf"{QUOTED_PATTERN.pattern}|(?<![^\s(])(?P<minus>-?)(?:"
+    rf'during:"?(?P<day>{DAY_PATTERN})'
     r'|in:"?(?P<place>all|public|library)'
     rf'|(?P<operator>from|to):"?@?(?P<name>{USERNAME})@(?P<host>[^\s()"]+)'
     r')"?(?![^\s)])',
     re.IGNORECASE,
 )
-_LIBRARY = "(from:me OR @me OR in:bookmarks)"
+_LIBRARY_QUERY = "(from:me OR @me OR in:bookmarks)"
 # The parser drops these brackets together with an `OR` that would otherwise become a word.
 _NO_CONDITION = "()"
 
 
 def expand_aliases(text: str) -> str:
-    for match in reversed(list(_ALIAS.finditer(text.translate(QUOTES)))):
-        if (expansion := _find_meaning(match)) is not None:
+    for match in reversed(list(_ALIAS_PATTERN.finditer(text.translate(QUOTE_TRANSLATION)))):
+        if (expansion := _find_expansion(match)) is not None:
             text = text[: match.start()] + match["minus"] + expansion + text[match.end() :]
     return text
 
 
-def _find_meaning(match: re.Match[str]) -> str | None:
+def _find_expansion(match: re.Match[str]) -> str | None:
     """Returns the alias's replacement, or None to leave the term as it is."""
     if match["place"]:
-        return _LIBRARY if match["place"].lower() == "library" else _NO_CONDITION
+        return _LIBRARY_QUERY if match["place"].lower() == "library" else _NO_CONDITION
     if match["host"] and is_own_host(match["host"]):
         return f"{match['operator']}:{match['name']}"
     if match["day"]:

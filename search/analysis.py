@@ -20,12 +20,12 @@ from search import segmentation, spellings
 # Increase it when a tweet gets other tokens. `search.outdated` then writes all documents again.
 VERSION = 3
 # No query has this token, so no phrase is found across it.
-_GAP = " | "
+_TEXT_SEPARATOR = " | "
 
 _stemmer_lock = threading.Lock()  # the stemmer keeps the current word in its state
 
 # The same articles as Lucene's French elision filter.
-_ELISION = re.compile(r"^(?:[cdjlmnst]|qu|jusqu|quoiqu|lorsqu|puisqu)'(?=.)")
+_ELISION_PATTERN = re.compile(r"^(?:[cdjlmnst]|qu|jusqu|quoiqu|lorsqu|puisqu)'(?=.)")
 
 
 class Word(NamedTuple):
@@ -42,31 +42,33 @@ def normalise(text: str) -> str:
 def tokens(text: str) -> list[str]:
     if len(text) <= segmentation.MAX_LENGTH and text.isascii():  # most tweets
         words = segmentation.split_short_ascii(text)
-        return [token for word in words for token in _read_word(word)]
-    return [token for piece in segmentation.split(text) for token in _read(piece)]
+        return [token for word in words for token in _tokenize_word(word)]
+    return [token for piece in segmentation.split(text) for token in _tokenize_piece(piece)]
 
 
 def indexed_tokens(content: str, other_texts: Sequence[str]) -> str:
     """Returns the tokens of a tweet's texts and of their second spellings, separated by spaces."""
     texts = [content, *map(normalise, other_texts)]
-    texts += [spelling for text in texts for spelling in spellings.find_in(text)]
-    return _GAP.join(" ".join(tokens(text)) for text in texts)
+    texts += [spelling for text in texts for spelling in spellings.find_in_text(text)]
+    return _TEXT_SEPARATOR.join(" ".join(tokens(text)) for text in texts)
 
 
 def find_words(text: str) -> list[Word]:
     """Returns the words and runs that have tokens."""
-    words = (Word(_read(piece), piece.start, piece.end) for piece in segmentation.split(text))
+    words = (
+        Word(_tokenize_piece(piece), piece.start, piece.end) for piece in segmentation.split(text)
+    )
     return [word for word in words if word.tokens]
 
 
-def _read(piece: segmentation.Piece) -> tuple[str, ...]:
-    return _split_run(piece.text) if piece.is_run else _read_word(piece.text)
+def _tokenize_piece(piece: segmentation.Piece) -> tuple[str, ...]:
+    return _split_run(piece.text) if piece.is_run else _tokenize_word(piece.text)
 
 
 @lru_cache(maxsize=50_000)
-def _read_word(text: str) -> tuple[str, ...]:
+def _tokenize_word(text: str) -> tuple[str, ...]:
     word = folding.fold(text).strip("_").removesuffix("'s")
-    word = _ELISION.sub("", word)
+    word = _ELISION_PATTERN.sub("", word)
     return (_stem(word),) if word else ()
 
 

@@ -26,7 +26,7 @@ def find() -> Iterator[tuple[int, dict[int, str]]]:
         after_id = page[-1].id
     for target, is_restricted in routing.list_indexes():
         for batch in batched(target.iter_ids(), MAX_IDS):
-            yield len(batch), _surplus(batch, is_restricted=is_restricted)
+            yield len(batch), _find_surplus(batch, is_restricted=is_restricted)
 
 
 def recheck(ids: Sequence[int]) -> dict[int, str]:
@@ -35,7 +35,7 @@ def recheck(ids: Sequence[int]) -> dict[int, str]:
     for batch in batched(ids, MAX_IDS):
         differences |= routing.find_differences(documents_of(tweets.get_tweets(batch)))
         for target, is_restricted in routing.list_indexes():
-            differences |= _surplus(target.find_indexed(batch), is_restricted=is_restricted)
+            differences |= _find_surplus(target.find_indexed(batch), is_restricted=is_restricted)
     return differences
 
 
@@ -56,9 +56,9 @@ def rewrite(ids: Sequence[int]) -> None:
             target.write(Tombstone(id=id, deleted_at=timezone.now()) for id in surplus)
 
 
-def _surplus(ids: Collection[int], *, is_restricted: bool) -> dict[int, str]:
+def _find_surplus(ids: Collection[int], *, is_restricted: bool) -> dict[int, str]:
     """Returns the ids without a tweet that belongs in this index. A repost belongs in none."""
-    visibilities = routing.RESTRICTED if is_restricted else (PUBLIC,)
+    visibilities = routing.RESTRICTED_VISIBILITIES if is_restricted else (PUBLIC,)
     existing = {
         tweet.id
         for tweet in tweets.get_tweets(ids)

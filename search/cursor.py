@@ -11,7 +11,7 @@ from search.index import Position
 # it.
 MAX_LENGTH = 3_900
 # The prefix of a cursor of partial matches. A signed value never contains it.
-_PARTIAL = "~"
+_PARTIAL_PREFIX = "~"
 
 
 def encode(
@@ -27,19 +27,19 @@ def encode(
     With `owner_id`, only that user can use it, because its snapshot may hold restricted tweets.
     """
     parts = (position.hour, position.offset, position.seen, position.snapshot, position.after)
-    prefix = _PARTIAL if is_partial else ""
+    prefix = _PARTIAL_PREFIX if is_partial else ""
     return prefix + signing.dumps(parts, salt=_salt(prefix, text, newest, owner_id), compress=True)
 
 
 def continues_partial(cursor: str) -> bool:
-    return cursor.startswith(_PARTIAL)
+    return cursor.startswith(_PARTIAL_PREFIX)
 
 
 def decode(
     cursor: str, text: str, *, newest: bool = False, viewer_id: int | None = None
 ) -> Position:
     """Returns the cursor's position. Raises `Malformed` unless we issued it for this query."""
-    prefix = _PARTIAL if continues_partial(cursor) else ""
+    prefix = _PARTIAL_PREFIX if continues_partial(cursor) else ""
     for owner_id in (None, viewer_id):
         with suppress(signing.BadSignature):
             salt = _salt(prefix, text, newest, owner_id)

@@ -39,23 +39,23 @@ REFRESH_INTERVAL = "200ms"
 
 # Elasticsearch does not index longer keywords. No id is longer than this, and no hashtag: 280
 # letters, each of which folds to three at most.
-_MAX_KEYWORD = 256
-_MAX_HASHTAG = 1024
+_MAX_KEYWORD_LENGTH = 256
+_MAX_HASHTAG_LENGTH = 1024
 
 
 @registry.register_document
 class TweetDocument(DslDocument):  # type: ignore[misc]  # the package has no types
-    id = fields.KeywordField(ignore_above=_MAX_KEYWORD)
-    user_id = fields.KeywordField(ignore_above=_MAX_KEYWORD)
+    id = fields.KeywordField(ignore_above=_MAX_KEYWORD_LENGTH)
+    user_id = fields.KeywordField(ignore_above=_MAX_KEYWORD_LENGTH)
     content = fields.TextField(analyzer=folded)
     # the tokens of all texts, made by search/analysis.py
     words = fields.TextField(analyzer="whitespace")
     # the version of search/analysis.py; missing if the document lacks its `other_texts`
     analysis = fields.IntegerField()
     created_at = fields.DateField()
-    hashtags = fields.KeywordField(ignore_above=_MAX_HASHTAG)
+    hashtags = fields.KeywordField(ignore_above=_MAX_HASHTAG_LENGTH)
     # made by search/traits.py; nothing sorts by them
-    traits = fields.KeywordField(ignore_above=_MAX_KEYWORD, doc_values=False)
+    traits = fields.KeywordField(ignore_above=_MAX_KEYWORD_LENGTH, doc_values=False)
     # true for tombstones and for tweets of suspended authors; searches skip both
     hidden = fields.BooleanField()
     # in tombstones only

@@ -15,11 +15,11 @@ from search.operators import Term, read_term, split_terms
 # The limits apply only to a query with `OR` or a negated bracket. Other queries are flat lists.
 MAX_TERMS = 50
 MAX_DEPTH = 5
-MAX_SETS = 4  # `in:` terms, each of which may stand for thousands of ids
+MAX_IN_TERMS = 4  # `in:` terms, each of which may stand for thousands of ids
 
-_OPENING = re.compile(r"-?\(")
-_AFTER_BRACKET = re.compile(r"\)[.,;:!?]{1,9}$")
-_TIGHT_OR = re.compile(r"\)OR(?=-?\()")
+_OPENING_PATTERN = re.compile(r"-?\(")
+_AFTER_BRACKET_PATTERN = re.compile(r"\)[.,;:!?]{1,9}$")
+_UNSPACED_OR_PATTERN = re.compile(r"\)OR(?=-?\()")
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,7 +42,7 @@ def parse_expression(text: str) -> tuple[Node, ...]:
     openings: list[str] = []
     num_terms = depth = 0
     for token in _split(text):
-        if _OPENING.fullmatch(token):
+        if _OPENING_PATTERN.fullmatch(token):
             openings.append(token)
             levels.append([])
         elif token != ")":  # noqa: S105 no password
@@ -70,7 +70,7 @@ def iter_terms(nodes: Sequence[Node]) -> Iterator[Term]:
 def _split(text: str) -> Iterator[str]:
     """Yields terms, and the brackets around them. The brackets of `f(x)` stay in their term."""
     for term in (part for raw_term in split_terms(text) for part in _separate(raw_term)):
-        while opening := _OPENING.match(term):
+        while opening := _OPENING_PATTERN.match(term):
             yield opening[0]
             term = term[opening.end() :]
         core = term.rstrip(")")
@@ -82,9 +82,9 @@ def _split(text: str) -> Iterator[str]:
 
 def _separate(term: str) -> list[str]:
     """Drops the punctuation after a closing bracket, and splits `(a)OR(b)`."""
-    term = _AFTER_BRACKET.sub(")", term)
+    term = _AFTER_BRACKET_PATTERN.sub(")", term)
     has_spaces = len(term.split()) > 1  # only between quotes
-    return [term] if has_spaces else _TIGHT_OR.sub(") OR ", term).split()
+    return [term] if has_spaces else _UNSPACED_OR_PATTERN.sub(") OR ", term).split()
 
 
 def _join(items: Sequence[_Item]) -> _Item:
@@ -110,8 +110,8 @@ def _drop_empty(items: Sequence[_Item]) -> Sequence[_Item]:
 
 
 def _check_limits(nodes: Sequence[Node], num_terms: int, depth: int) -> None:
-    if sum(term.operator == "in" for term in iter_terms(nodes)) > MAX_SETS:
-        raise Invalid.of_field("q", f"may have `in:` {MAX_SETS} times at most; remove some")
+    if sum(term.operator == "in" for term in iter_terms(nodes)) > MAX_IN_TERMS:
+        raise Invalid.of_field("q", f"may have `in:` {MAX_IN_TERMS} times at most; remove some")
     if num_terms > MAX_TERMS:
         problem = f"may have {MAX_TERMS} terms at most if it has OR or -(…); remove some"
         raise Invalid.of_field("q", problem)

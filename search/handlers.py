@@ -36,11 +36,11 @@ from search.index import Document, Tombstone, index
 from search.rebuild import read_documents
 
 # The number of messages, and therefore of documents, in one bulk request.
-BATCH = 500
+BATCH_SIZE = 500
 # One message hides or shows this many tweets. An `AuthorSliced` event continues the work.
-SLICE = 5_000
+SLICE_SIZE = 5_000
 # The first slice is smaller, because new tweets wait behind it.
-FIRST_SLICE = 500
+FIRST_SLICE_SIZE = 500
 
 log = logging.getLogger(__name__)
 
@@ -53,15 +53,15 @@ def add(events: Sequence[TweetCreated]) -> None:
             user_id=event.user_id,
             content=event.content,
             created_at=event.created_at,
-            traits=traits.of_event(event),
+            traits=traits.from_event(event),
             other_texts=event.other_texts,
             is_restricted=event.visibility != PUBLIC,
         )
         for event in events
-        if event.visibility in (PUBLIC, *routing.RESTRICTED)
+        if event.visibility in (PUBLIC, *routing.RESTRICTED_VISIBILITIES)
     ]
     routing.write(documents)
-    _hide_unseen(documents)
+    _hide_if_author_hidden(documents)
     now = time.time()
     for event in events:
         INDEX_LAG.observe(max(now - event.created_at.timestamp(), 0.0))
@@ -83,8 +83,9 @@ def write_previewed(events: Sequence[PreviewChanged]) -> None:
 def _write_current(tweet_ids: Collection[int]) -> None:
     """Writes the tweets as they are now, so a late event changes nothing.
 
-    Writes them twice: `show_or_hide` may write an author's tweets at the same time, with a later
-    version, as it read them in the index. It either read the first write, or loses to the second.
+    Writes them twice: `update_visibility` may write an author's tweets at the same time, with a
+    later version, as it read them in the index. It either read the first write, or loses to the
+    second.
     """
     for _ in range(2):
         routing.write(read_documents(tweet_ids))
@@ -95,7 +96,7 @@ def add_imported(events: Sequence[TweetImported]) -> None:
     for event in events:
         documents = read_documents(event.ids)
         routing.write(documents)
-        _hide_unseen(documents)
+        _hide_if_author_hidden(documents)
 
 
 def write_tombstones(events: Sequence[TweetDeleted]) -> None:
@@ -103,11 +104,11 @@ def write_tombstones(events: Sequence[TweetDeleted]) -> None:
     index().restricted.write(
         Tombstone(id=event.id, deleted_at=event.deleted_at)
         for event in events
-        if event.visibility in routing.RESTRICTED
+        if event.visibility in routing.RESTRICTED_VISIBILITIES
     )
 
 
-def show_or_hide(
+def update_visibility(
     events: Sequence[UserSuspended | UserRestored | UserLimited | UserDeleted],
 ) -> None:
     """Shows or hides the authors' tweets, by the authors' present state in accounts.
@@ -115,21 +116,21 @@ def show_or_hide(
     The version is the time of accounts' response by the clock of its database. The newest response
     therefore wins, whatever the workers' clocks say.
     """
-    _update(dict.fromkeys(event.id for event in events))
+    _update_slices(dict.fromkeys(event.id for event in events))
 
 
-def show_or_hide_slice(events: Sequence[AuthorSliced]) -> None:
-    """Continues `show_or_hide` with the author's next slice of tweets."""
+def update_visibility_slice(events: Sequence[AuthorSliced]) -> None:
+    """Continues `update_visibility` with the author's next slice of tweets."""
     for event in events:
-        _update({event.user_id: event.after_id})
+        _update_slices({event.user_id: event.after_id})
 
 
-def _update(after_ids: Mapping[int, int | None]) -> None:
+def _update_slices(after_ids: Mapping[int, int | None]) -> None:
     """Writes a slice of each author's tweets: after the given id, or the first slice."""
     hidden = accounts.find_hidden(after_ids, with_limited=True)
-    index().refresh()  # a tweet that is written later is checked by `_hide_unseen`
+    index().refresh()  # a tweet that is written later is checked by `_hide_if_author_hidden`
     for user_id, after_id in after_ids.items():
-        limit = min(FIRST_SLICE, SLICE) if after_id is None else SLICE
+        limit = min(FIRST_SLICE_SIZE, SLICE_SIZE) if after_id is None else SLICE_SIZE
         page = index().find_by_author(user_id, after_id=after_id, limit=limit)
         index().write(
             replace(document, hidden=user_id in hidden.user_ids, version=hidden.as_of_us)
@@ -141,11 +142,11 @@ def _update(after_ids: Mapping[int, int | None]) -> None:
             publish_alone(event, service="search")
 
 
-def _hide_unseen(documents: Sequence[Document]) -> None:
+def _hide_if_author_hidden(documents: Sequence[Document]) -> None:
     """Hides new public tweets of authors who are suspended already.
 
     Asks accounts after the tweets are in the index. Either this response includes the suspension,
-    or `show_or_hide` finds the tweets. If accounts is down, the check waits in the queue of
+    or `update_visibility` finds the tweets. If accounts is down, the check waits in the queue of
     `SLICES`, so that this queue goes on indexing.
     """
     documents = [document for document in documents if not document.is_restricted]
@@ -166,7 +167,7 @@ def _hide_unseen(documents: Sequence[Document]) -> None:
 
 
 def check_deferred(events: Sequence[AuthorCheckDeferred]) -> None:
-    """Finishes `_hide_unseen`. The worker retries it until accounts is back."""
+    """Finishes `_hide_if_author_hidden`. The worker retries it until accounts is back."""
     for event in events:
         if accounts.find_hidden(event.user_ids, with_limited=True).user_ids:
             _write_current(event.ids)
@@ -178,25 +179,25 @@ HANDLERS: dict[str, Handler] = {
     "tweet.imported": add_imported,
     "tweet.amended": write_amended,
     "tweet.deleted": write_tombstones,
-    "user.suspended": show_or_hide,
-    "user.restored": show_or_hide,
-    "user.limited": show_or_hide,
-    "user.deleted": show_or_hide,  # tweets also publishes a tweet.deleted for each tweet
+    "user.suspended": update_visibility,
+    "user.restored": update_visibility,
+    "user.limited": update_visibility,
+    "user.deleted": update_visibility,  # tweets also publishes a tweet.deleted for each tweet
 }
 
 WORKER = Worker(
     queue="search_tweets",
     handlers=HANDLERS,
-    batch=BATCH,
+    batch=BATCH_SIZE,
     periodic=("search.outdated.rewrite_outdated",),
 )
 # Previews have their own queue, because their handler waits for tweets and accounts, and new tweets
 # must not.
 PREVIEWS = Worker(
-    queue="search_previews", handlers={"tweet.preview_changed": write_previewed}, batch=BATCH
+    queue="search_previews", handlers={"tweet.preview_changed": write_previewed}, batch=BATCH_SIZE
 )
 SLICES = Worker(
     queue="search_slices",
-    handlers={"search.sliced": show_or_hide_slice, "search.check_deferred": check_deferred},
+    handlers={"search.sliced": update_visibility_slice, "search.check_deferred": check_deferred},
     batch=1,
 )

@@ -15,14 +15,14 @@ from common.http.pagination import Page
 from search.query import Query
 
 # Only this many hits of a query are counted and can be paged through.
-WINDOW = 10_000
+RESULT_WINDOW = 10_000
 
 # Versions (docs/decisions/search-versions.md): the index keeps the entry with the highest.
 # Hiding or showing a tweet has a time in microseconds as its version, which lies in between.
-CREATED = 1
-DELETED = 2**62
+CREATED_VERSION = 1
+DELETED_VERSION = 2**62
 # A rebuild keeps younger tombstones. No `tweet.created` event takes this long to arrive.
-TOMBSTONES_KEPT = timedelta(days=1)
+TOMBSTONE_RETENTION = timedelta(days=1)
 
 # The differences between an index and the tweets.
 MISSING = "is missing"
@@ -34,11 +34,11 @@ SURPLUS = "has no tweet"
 
 # A score is BM25's relevance times a freshness between 1 (new) and 0.5 (old): 0.75 after a week,
 # 0.53 after two. Ages are measured at the end of the hour, so that pages agree with each other.
-OLD = 0.5
+MIN_FRESHNESS = 0.5
 FRESHNESS_SCALE = timedelta(days=7)
 FRESHNESS_DECAY = 0.5
 # Relevance rises by this share if the words stand together as in the query: "new york".
-IN_A_ROW = 0.5
+ADJACENCY_BOOST = 0.5
 
 _MS_PER_HOUR = 3_600_000
 
@@ -54,7 +54,7 @@ class Document:
     traits: tuple[str, ...] = ()  # sorted; see `search.traits`
     # See `grpc_services.other_texts`. None if an earlier version indexed the tweet.
     other_texts: tuple[str, ...] | None = ()
-    version: int = CREATED
+    version: int = CREATED_VERSION
     hidden: bool = False  # its author is suspended or deleted
     is_restricted: bool = False  # it belongs in `Index.restricted`
 
@@ -65,7 +65,7 @@ class Tombstone:
 
     id: int
     deleted_at: datetime
-    version: ClassVar[int] = DELETED
+    version: ClassVar[int] = DELETED_VERSION
 
 
 Entry = Document | Tombstone
@@ -98,9 +98,9 @@ class Position:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Found:
+class HitPage:
     hits: list[Hit] = field(default_factory=list)
-    total: int = 0  # at most `WINDOW`
+    total: int = 0  # at most `RESULT_WINDOW`
     next: Position | None = None
 
 
@@ -120,7 +120,7 @@ class Index(Protocol):
     def write(self, entries: Iterable[Entry]) -> None:
         """Writes each entry unless the index has the same version or a higher one."""
 
-    def search(self, query: Query, *, position: Position, limit: int) -> Found:
+    def search(self, query: Query, *, position: Position, limit: int) -> HitPage:
         """Returns the hits by score. Ties are ordered by time of creation and id, newest first.
 
         With `query.newest` all scores are 0. With `query.restricted` it also reads `restricted`.
@@ -193,12 +193,12 @@ class Superseded(Exception):
     """Another rebuild has started and deleted this one's index."""
 
 
-def expired() -> Malformed:
+def cursor_expired_error() -> Malformed:
     """Returns the error for a position whose snapshot has expired."""
     return Malformed.of_field("cursor", "has expired: search again")
 
 
-def this_hour() -> int:
+def current_hour() -> int:
     return time.time_ns() // 1_000_000 // _MS_PER_HOUR
 
 
@@ -212,7 +212,9 @@ def end_of_hour_ms(hour: int) -> int:
 def freshness(age_ms: float) -> float:
     """Returns the factor of a score, on the same curve as Elasticsearch's `gauss`."""
     scale_ms = FRESHNESS_SCALE / timedelta(milliseconds=1)
-    return float(OLD + (1 - OLD) * FRESHNESS_DECAY ** ((age_ms / scale_ms) ** 2))
+    return float(
+        MIN_FRESHNESS + (1 - MIN_FRESHNESS) * FRESHNESS_DECAY ** ((age_ms / scale_ms) ** 2)
+    )
 
 
 @cache

@@ -10,7 +10,7 @@ from common.http.pagination import DEFAULT_LIMIT
 from hydration.shapes import TWEET_EXAMPLE, Json
 from operations.declaring import SignedIn, operation
 from search import selectors
-from search.index import WINDOW
+from search.index import RESULT_WINDOW
 from search.resolving import find_unknown_operators
 from search.serializers import SearchQuery, SearchSerializer
 
@@ -51,8 +51,8 @@ def search(
     its page. While tweets is down, counters are null; while accounts is down, authors are null.
     A query beyond the limits on terms and brackets gets a 422.
     """
-    if offset + limit > WINDOW:
-        message = f"offset + limit must be {WINDOW} at most; use cursor instead"
+    if offset + limit > RESULT_WINDOW:
+        message = f"offset + limit must be {RESULT_WINDOW} at most; use cursor instead"
         raise Invalid.of_field("offset", message)
     page = selectors.search(
         q,

@@ -8,30 +8,30 @@ from typing import NamedTuple
 from common.text.emoji import PICTOGRAPH
 from common.text.mentions import USERNAME
 from common.text.tweet_urls import parse_tweet_url
-from search.query import QUOTED, QUOTES
+from search.query import QUOTE_TRANSLATION, QUOTED_PATTERN
 
-DAY = r"[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}"
+DAY_PATTERN = r"[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}"
 # Each group has the name of its operator. The other names are those of X and Mastodon.
-_OPERATOR = re.compile(
+_OPERATOR_PATTERN = re.compile(
     rf"from:@?(?P<from>{USERNAME})"
     rf"|to:@?(?P<to>{USERNAME})"
     rf"|[@\uff20](?P<mentions>{USERNAME})"
-    rf"|since:(?P<since>{DAY})"
-    rf"|after:(?P<after>{DAY})"
-    rf"|(?:until|before):(?P<until>{DAY})"
+    rf"|since:(?P<since>{DAY_PATTERN})"
+    rf"|after:(?P<after>{DAY_PATTERN})"
+    rf"|(?:until|before):(?P<until>{DAY_PATTERN})"
     r"|(?:has|filter):(?P<has>media|image|video|audio|link|embed|poll|quote)s?"
     r"|is:(?P<is>reply|sensitive)"
     r"|lang(?:uage)?:(?P<lang>[a-z]{2,3})"
     r"|in:(?P<in>bookmarks|home)",
     re.IGNORECASE | re.ASCII,
 )
-_QUOTED_VALUE = re.compile(r'(\w+:)"([^"]*)"')
+_QUOTED_VALUE_PATTERN = re.compile(r'(\w+:)"([^"]*)"')
 # A name, a colon and a value. URLs, times and smileys look different.
-_LIKE_OPERATOR = re.compile(r'[A-Za-z_]{2,}:["@#]?\w')
+_OPERATOR_LIKE_PATTERN = re.compile(r'[A-Za-z_]{2,}:["@#]?\w')
 # Spaces separate terms, except in quotes.
-_TERM = re.compile(rf"(?:{QUOTED.pattern}|\S)+")
+_TERM_PATTERN = re.compile(rf"(?:{QUOTED_PATTERN.pattern}|\S)+")
 # `--help` and `->` exclude nothing.
-_MINUS = re.compile(rf'-(?=[\w"#@\uff03\uff20\U0001f1e6-\U0001f1ff]|{PICTOGRAPH})')
+_MINUS_PATTERN = re.compile(rf'-(?=[\w"#@\uff03\uff20\U0001f1e6-\U0001f1ff]|{PICTOGRAPH})')
 
 
 class Term(NamedTuple):
@@ -43,25 +43,31 @@ class Term(NamedTuple):
     @property
     def is_unknown_operator(self) -> bool:
         """Whether it is searched for as words, although it looks like an operator."""
-        return not self.operator and _LIKE_OPERATOR.match(self.text.translate(QUOTES)) is not None
+        return (
+            not self.operator
+            and _OPERATOR_LIKE_PATTERN.match(self.text.translate(QUOTE_TRANSLATION)) is not None
+        )
 
 
 def split_terms(text: str) -> Iterator[str]:
-    return (text[match.start() : match.end()] for match in _TERM.finditer(text.translate(QUOTES)))
+    return (
+        text[match.start() : match.end()]
+        for match in _TERM_PATTERN.finditer(text.translate(QUOTE_TRANSLATION))
+    )
 
 
 def read_term(text: str) -> Term:
-    plain = text.translate(QUOTES)
-    is_negated = _MINUS.match(plain) is not None
+    plain = text.translate(QUOTE_TRANSLATION)
+    is_negated = _MINUS_PATTERN.match(plain) is not None
     return Term(text[is_negated:], is_negated, *_read_operator(plain[is_negated:]))
 
 
 def _read_operator(text: str) -> tuple[str, str]:
     if url := parse_tweet_url(text):
         return "url", str(url.tweet_id)
-    if quoted := _QUOTED_VALUE.fullmatch(text):
+    if quoted := _QUOTED_VALUE_PATTERN.fullmatch(text):
         text = quoted[1] + quoted[2]
-    match = _OPERATOR.fullmatch(text)
+    match = _OPERATOR_PATTERN.fullmatch(text)
     if match is None:
         return "", ""
     operator = str(match.lastgroup)

@@ -23,35 +23,35 @@ from grpc_services.clients.calls import MAX_IDS
 from messaging.pairing.rules import Mismatch
 from search import analysis, pairing, routing
 from search.audit import recheck, rewrite
-from search.index import CREATED, index
+from search.index import CREATED_VERSION, index
 from search.rebuild import documents_of
 
 log = logging.getLogger(__name__)
 
 # Both keys name the version, so that workers of an earlier version don't share them.
-_KEY = f"search:outdated:{analysis.VERSION}"
+_LOCK_KEY = f"search:outdated:{analysis.VERSION}"
 # One process checks at this interval. Workers of an earlier version may still write beside it.
-_SECONDS = 600
+_CHECK_INTERVAL_SECONDS = 600
 
 # During an upgrade, this key holds its end, and the time up to which tweets are compared.
 _UPGRADE_KEY = f"search:upgrade:{analysis.VERSION}"
-_UPGRADE = timedelta(days=1)
-_KEPT = 7 * _UPGRADE  # so that the last comparison survives an outage
+_UPGRADE_WINDOW = timedelta(days=1)
+_UPGRADE_KEY_RETENTION = 7 * _UPGRADE_WINDOW  # so that the last comparison survives an outage
 # The id of the last tweet that an unfinished backfill of the restricted index has read.
-_FILLED_KEY = "search:filled"
+_BACKFILL_CURSOR_KEY = "search:filled"
 # Tweets are committed and indexed out of order by less than this.
 _OVERLAP = timedelta(minutes=5)
 
 
 def rewrite_outdated() -> None:
     """Runs periodically in the search worker. If the process is killed, another continues later."""
-    if not cache.add(_KEY, 1, _SECONDS):
+    if not cache.add(_LOCK_KEY, 1, _CHECK_INTERVAL_SECONDS):
         return
     try:
         pairing.require()  # documents without a tweet get tombstones
-        _fill_restricted()
+        _backfill_restricted()
         if index().read_site_id() is None:  # no index yet: it gets the id right after its creation
-            cache.delete(_KEY)
+            cache.delete(_LOCK_KEY)
             return
         _rewrite_documents()
         _compare_new_tweets()
@@ -59,26 +59,28 @@ def rewrite_outdated() -> None:
         log.error("%s", mismatch)
         SITE_MISMATCHES.labels(mismatch.backend).inc()
     except Unavailable:
-        cache.delete(_KEY)  # services restart during an upgrade: the next call continues
+        cache.delete(_LOCK_KEY)  # services restart during an upgrade: the next call continues
         raise
 
 
-def _fill_restricted() -> None:
+def _backfill_restricted() -> None:
     """Fills the restricted index, and gives it the site id when it is complete."""
     site_id, _ = tweets.get_site_id()
     if index().restricted.read_site_id() == site_id:
         return
-    started_at, after_id = timezone.now(), cache.get(_FILLED_KEY)
+    started_at, after_id = timezone.now(), cache.get(_BACKFILL_CURSOR_KEY)
     while page := tweets.list_tweets(after_id=after_id):
-        if restricted := [tweet for tweet in page if tweet.visibility in routing.RESTRICTED]:
-            routing.write(documents_of(restricted, version=CREATED))
+        if restricted := [
+            tweet for tweet in page if tweet.visibility in routing.RESTRICTED_VISIBILITIES
+        ]:
+            routing.write(documents_of(restricted, version=CREATED_VERSION))
         after_id = page[-1].id
-        cache.set(_FILLED_KEY, after_id, _UPGRADE.total_seconds())
-        cache.touch(_KEY, _SECONDS)
+        cache.set(_BACKFILL_CURSOR_KEY, after_id, _UPGRADE_WINDOW.total_seconds())
+        cache.touch(_LOCK_KEY, _CHECK_INTERVAL_SECONDS)
     if after_id:
         _begin_upgrade(compared_until=started_at)
     index().restricted.write_site_id(site_id)
-    cache.delete(_FILLED_KEY)
+    cache.delete(_BACKFILL_CURSOR_KEY)
 
 
 def _rewrite_documents() -> None:
@@ -87,14 +89,18 @@ def _rewrite_documents() -> None:
         for ids in batched(target.iter_outdated_ids(), MAX_IDS):
             rewrite(ids)
             newest_id = max(newest_id, *ids)
-            cache.touch(_KEY, _SECONDS)
+            cache.touch(_LOCK_KEY, _CHECK_INTERVAL_SECONDS)
     if newest_id:
         _begin_upgrade(compared_until=created_at(newest_id))
 
 
 def _begin_upgrade(*, compared_until: datetime) -> None:
     """Records the start of an upgrade, unless an upgrade is already in progress."""
-    cache.add(_UPGRADE_KEY, (timezone.now() + _UPGRADE, compared_until), _KEPT.total_seconds())
+    cache.add(
+        _UPGRADE_KEY,
+        (timezone.now() + _UPGRADE_WINDOW, compared_until),
+        _UPGRADE_KEY_RETENTION.total_seconds(),
+    )
 
 
 def _compare_new_tweets() -> None:
@@ -106,11 +112,11 @@ def _compare_new_tweets() -> None:
     while after_id < first_id_at(now) and (page := tweets.list_tweets(after_id=after_id)):
         rewrite(list(routing.find_differences(documents_of(page))))
         after_id = page[-1].id
-        cache.touch(_KEY, _SECONDS)
+        cache.touch(_LOCK_KEY, _CHECK_INTERVAL_SECONDS)
     if now < ends_at:
-        cache.set(_UPGRADE_KEY, (ends_at, now), _KEPT.total_seconds())
+        cache.set(_UPGRADE_KEY, (ends_at, now), _UPGRADE_KEY_RETENTION.total_seconds())
         return
     for ids in batched(index().restricted.iter_ids(), MAX_IDS):
         rewrite(list(recheck(ids)))
-        cache.touch(_KEY, _SECONDS)
+        cache.touch(_LOCK_KEY, _CHECK_INTERVAL_SECONDS)
     cache.delete(_UPGRADE_KEY)

@@ -18,7 +18,7 @@ _STOP_WORDS = """
     their them there these they this those to too up us very was we were what what's whats when
     where where's which who who's why will with would you your
 """
-_IGNORED = frozenset(_STOP_WORDS.split())
+_STOP_WORD_SET = frozenset(_STOP_WORDS.split())
 
 
 def loosen(query: Query) -> Query | None:
@@ -38,4 +38,4 @@ def loosen(query: Query) -> Query | None:
 
 
 def _is_stop_word(phrase: Phrase) -> bool:
-    return fold(phrase.text) in _IGNORED
+    return fold(phrase.text) in _STOP_WORD_SET

@@ -17,11 +17,11 @@ from common.text.tags import Hashtag, find_hashtags
 from search import analysis, spellings, word_forms
 
 # A quote inside a word marks a Hebrew abbreviation.
-QUOTED = re.compile(r'(?<!\w)"([^"]*)"(?!\w)')
-QUOTES = str.maketrans(dict.fromkeys("“”„‟«»\uff02", '"'))
-_SPACES = re.compile(r"\s+")
-_SCHEME = re.compile(r"https?://", re.IGNORECASE)
-_WWW = re.compile(r"www\.", re.IGNORECASE)
+QUOTED_PATTERN = re.compile(r'(?<!\w)"([^"]*)"(?!\w)')
+QUOTE_TRANSLATION = str.maketrans(dict.fromkeys("“”„‟«»\uff02", '"'))
+_SPACES_PATTERN = re.compile(r"\s+")
+_SCHEME_PATTERN = re.compile(r"https?://", re.IGNORECASE)
+_WWW_PATTERN = re.compile(r"www\.", re.IGNORECASE)
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,7 +72,7 @@ class Query:
     restricted: Filter | None = None
 
     @property
-    def in_a_row(self) -> list[str]:
+    def word_sequences(self) -> list[str]:
         """The tokens of all phrases in their order, in each spelling. Empty for a single phrase."""
         if len(self.phrases) < 2:
             return []
@@ -98,7 +98,9 @@ class Query:
 def parse(text: str) -> Query:
     """Accepts any text. A text without words gives an empty query."""
     text = analysis.normalise(text)
-    quoted_spans = [match.span(1) for match in QUOTED.finditer(text.translate(QUOTES))]
+    quoted_spans = [
+        match.span(1) for match in QUOTED_PATTERN.finditer(text.translate(QUOTE_TRANSLATION))
+    ]
     hashtags = [
         tag for tag in find_hashtags(text) if not _is_within(tag.start, tag.end, quoted_spans)
     ]
@@ -110,7 +112,7 @@ def _find_phrases(
     text: str, quoted_spans: list[tuple[int, int]], hashtags: list[Hashtag]
 ) -> Iterator[Phrase]:
     tags = [(tag.start, tag.end) for tag in hashtags]
-    spaces = [match.start() for match in _SPACES.finditer(text)]
+    spaces = [match.start() for match in _SPACES_PATTERN.finditer(text)]
 
     def group_of(word: analysis.Word) -> tuple[int, int] | int | None:
         """Returns the span of the quotes around the word, or the number of spaces before it.
@@ -129,7 +131,10 @@ def _find_phrases(
             if isinstance(key, int):
                 forms = word_forms.other_tokens(typed_text) if len(tokens) == 1 else ()
                 yield Phrase(
-                    tokens, typed_text, forms, tuple(analysis.tokens(spellings.find_of(typed_text)))
+                    tokens,
+                    typed_text,
+                    forms,
+                    tuple(analysis.tokens(spellings.find_for_word(typed_text))),
                 )
             else:
                 yield Phrase(tokens, typed_text, is_quoted=True)
@@ -137,7 +142,7 @@ def _find_phrases(
 
 def _without_scheme(words: list[analysis.Word], text: str) -> list[analysis.Word]:
     """Drops a URL's scheme, so that a pasted URL also finds links written without it."""
-    if len(words) > 1 and _SCHEME.fullmatch(text[words[0].start : words[1].start]):
+    if len(words) > 1 and _SCHEME_PATTERN.fullmatch(text[words[0].start : words[1].start]):
         return words[1:]
     return words
 
@@ -147,7 +152,7 @@ def _without_www(words: list[analysis.Word], text: str) -> list[analysis.Word]:
 
     `www.com` stays whole, because it would otherwise find every `.com`.
     """
-    if len(words) > 2 and _WWW.fullmatch(text, words[0].start, words[1].start):
+    if len(words) > 2 and _WWW_PATTERN.fullmatch(text, words[0].start, words[1].start):
         return words[1:]
     return words
 

@@ -12,21 +12,21 @@ from grpc_services.clients.calls import MAX_IDS
 from grpc_services.clients.tweets import PUBLIC, Tweet
 from grpc_services.other_texts import list_other_texts
 from search import routing, traits
-from search.index import CREATED, Document, Rebuild
+from search.index import CREATED_VERSION, Document, Rebuild
 
 # Tweets, and therefore authors, in one call.
-PAGE = MAX_IDS
+PAGE_SIZE = MAX_IDS
 # A page is retried for this long, which outlasts the failover of any server.
 RETRY_SECONDS = 120.0
 
 log = logging.getLogger(__name__)
 
-Report = Callable[[Sequence[Tweet]], None]
+ProgressCallback = Callable[[Sequence[Tweet]], None]
 # The rebuild of each index, by whether it is the restricted one.
 _Rebuilds = dict[bool, Rebuild]
 
 
-def rebuild(report: Report = lambda page: None) -> int:
+def rebuild(report: ProgressCallback = lambda page: None) -> int:
     """Returns the number of loaded tweets. `report` receives each page.
 
     The worker writes to both indexes before the first page is read. A change after its page was
@@ -43,7 +43,7 @@ def rebuild(report: Report = lambda page: None) -> int:
             loaded_count += len(page)
             report(page)
             # A page that is not full is the last one. The worker indexes tweets posted later.
-            page = _retry_page(rebuilds, after_id=page[-1].id) if len(page) == PAGE else []
+            page = _retry_page(rebuilds, after_id=page[-1].id) if len(page) == PAGE_SIZE else []
         for index_rebuild in rebuilds.values():
             index_rebuild.finish()
     except BaseException:
@@ -54,9 +54,9 @@ def rebuild(report: Report = lambda page: None) -> int:
 
 
 def _load_page(rebuilds: _Rebuilds, *, after_id: int | None) -> Sequence[Tweet]:
-    page = tweets.list_tweets(after_id=after_id, limit=PAGE)
+    page = tweets.list_tweets(after_id=after_id, limit=PAGE_SIZE)
     if page:
-        documents = documents_of(page, version=CREATED)
+        documents = documents_of(page, version=CREATED_VERSION)
         for is_restricted, index_rebuild in rebuilds.items():
             index_rebuild.load(
                 document for document in documents if document.is_restricted == is_restricted
@@ -109,7 +109,7 @@ def _documents(page: Sequence[Tweet], hidden: HiddenUsers, version: int) -> list
             user_id=tweet.user_id,
             content=tweet.content,
             created_at=tweet.created_at,
-            traits=traits.of_tweet(tweet),
+            traits=traits.from_tweet(tweet),
             other_texts=list_other_texts(
                 tweet.content_warning, tweet.media, tweet.poll, tweet.link_preview
             ),
@@ -118,5 +118,6 @@ def _documents(page: Sequence[Tweet], hidden: HiddenUsers, version: int) -> list
             is_restricted=tweet.visibility != PUBLIC,
         )
         for tweet in page
-        if tweet.visibility in (PUBLIC, *routing.RESTRICTED) and tweet.reposted_by_id is None
+        if tweet.visibility in (PUBLIC, *routing.RESTRICTED_VISIBILITIES)
+        and tweet.reposted_by_id is None
     ]

@@ -18,10 +18,10 @@ from search.query import Condition, Filter, Query, parse
 from search.restricted_scope import find_readable_ids
 from search.traits import trait
 
-_OF_PEOPLE = ("from", "to", "mentions")
-_OF_DAYS = ("since", "until")
+_USER_OPERATORS = ("from", "to", "mentions")
+_DATE_OPERATORS = ("since", "until")
 # A tweet has one value of these, so `from:alice from:bob` means either.
-_ALTERNATIVES = ("from", "to", "lang")
+_SINGLE_VALUE_OPERATORS = ("from", "to", "lang")
 
 
 def resolve(text: str, *, viewer_id: int, newest: bool = False, zone: tzinfo = UTC) -> Query:
@@ -57,7 +57,9 @@ def _find_user_ids(terms: Iterable[Term], viewer_id: int) -> dict[str, int]:
     """
     viewer_alias = {"me": viewer_id}
     user_terms = [
-        term for term in terms if term.operator in _OF_PEOPLE and term.value not in viewer_alias
+        term
+        for term in terms
+        if term.operator in _USER_OPERATORS and term.value not in viewer_alias
     ]
     if not user_terms:
         return viewer_alias
@@ -89,7 +91,7 @@ class _Resolver:
             parse(" ".join(term.text for term in words if not term.is_negated)),
             without=tuple(filter(None, exclusions)),
             filters=tuple(self._filters(operators)),
-            conditions=tuple(_is_or_links(term) for term in operators if term.operator == "url"),
+            conditions=tuple(_url_condition(term) for term in operators if term.operator == "url"),
             since_ms=max(self._bounds(operators, "since"), default=None),
             until_ms=min(self._bounds(operators, "until"), default=None),
         )
@@ -128,14 +130,14 @@ class _Resolver:
     def _bounds(self, terms: Sequence[Term], operator: str) -> Iterator[int]:
         """Yields the operator's bounds in ms. `-since:` means `until:`, and vice versa."""
         for term in terms:
-            if term.operator in _OF_DAYS and (term.operator == operator) != term.is_negated:
+            if term.operator in _DATE_OPERATORS and (term.operator == operator) != term.is_negated:
                 yield to_ms(datetime.fromisoformat(term.value).replace(tzinfo=self._zone))
 
     def _filters(self, terms: Sequence[Term]) -> Iterator[Filter]:
         groups = defaultdict(list)
         for term in terms:
-            if term.operator not in (*_OF_DAYS, "url"):
-                group_value = "" if term.operator in _ALTERNATIVES else term.value
+            if term.operator not in (*_DATE_OPERATORS, "url"):
+                group_value = "" if term.operator in _SINGLE_VALUE_OPERATORS else term.value
                 groups[term.operator, term.is_negated, group_value].append(term.value)
         for (operator, is_negated, _), values in groups.items():
             yield replace(self._filter(operator, values), is_negated=is_negated)
@@ -168,7 +170,7 @@ class _Resolver:
         )
 
 
-def _is_or_links(url: Term) -> Condition:
+def _url_condition(url: Term) -> Condition:
     """Matches the tweet at this URL, and the tweets that contain the URL."""
     by_id = Query((), (), filters=(Filter(tweet_ids=possible_tweet_ids(int(url.value))),))
     return Condition((by_id, parse(url.text)), is_negated=url.is_negated)

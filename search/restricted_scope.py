@@ -8,7 +8,7 @@ from collections.abc import Sequence
 
 from common.errors import Unavailable
 from hydration.read import load
-from search.index import Position, index, this_hour
+from search.index import Position, current_hour, index
 from search.query import Filter, Query
 
 # Of the bookmarked tweets that are not public, only the newest are searched.
@@ -20,7 +20,7 @@ def find_readable_ids(bookmarked_ids: Sequence[int], *, viewer_id: int) -> tuple
     if not bookmarked_ids:
         return ()
     query = Query((), (), filters=(Filter(tweet_ids=tuple(bookmarked_ids)),), newest=True)
-    position = Position(hour=this_hour())
+    position = Position(hour=current_hour())
     page = index().restricted.search(query, position=position, limit=MAX_BOOKMARKS)
     try:
         tweets = load([int(hit.key) for hit in page.hits], viewer_id=viewer_id)

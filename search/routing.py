@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterator
 from grpc_services.clients.tweets import FOLLOWERS, UNLISTED
 from search.index import Document, Index, index
 
-RESTRICTED = (UNLISTED, FOLLOWERS)
+RESTRICTED_VISIBILITIES = (UNLISTED, FOLLOWERS)
 
 
 def list_indexes() -> list[tuple[Index, bool]]:

@@ -20,7 +20,7 @@ from common.text.emoji import PICTOGRAPHS
 # A longer word is cut, because Lucene cuts it, too.
 MAX_LENGTH = 255
 
-_SINGLES = {
+_CHARACTERS_BY_CLASS = {
     ":": "·\u0387\u055f\u05f4\u2027",  # inside a word between letters
     "U": "'",  # as ":", and at the end of a Hebrew word
     "'": "\u2018\u2019\uff07",  # inside a word between letters or digits
@@ -36,7 +36,7 @@ _SINGLES = {
     "M": "\uff9e\uff9f",
     "A": "\u055b\u055c\u055e\u05f3\ua789\ua78a\uab5b",
 }
-_RANGES = {
+_RANGES_BY_CLASS = {
     "J": [(0x05D0, 0x05EA), (0x05EF, 0x05F2), (0xFB1D, 0xFB1D), (0xFB1F, 0xFB28), (0xFB2A, 0xFB4F)],
     "R": [(0x1F1E6, 0x1F1FF)],  # two of them are a flag
     "F": [(0x1F3FB, 0x1F3FF)],  # skin tones
@@ -65,7 +65,7 @@ _RANGES = {
     "A": [(0x24B6, 0x24E9), (0x1F130, 0x1F149), (0x1F150, 0x1F169), (0x1F172, 0x1F189)],
 }  # fmt: skip
 # A is a letter, N a digit, M a mark, a space any character outside words.
-_BY_CATEGORY = {"Pc": "_", "Nd": "N", "Nl": "A", "Cf": "M"}
+_CLASS_BY_CATEGORY = {"Pc": "_", "Nd": "N", "Nl": "A", "Cf": "M"}
 _MARKS = {"\ufe0f": "V", "\u20e3": "Q"}  # *show as emoji* and the keycap
 
 _EXTEND = "[MVQFZ]*"  # belongs to the character before it; written x below
@@ -74,7 +74,7 @@ _LETTERS = f"{_LETTER}(?:(?:(?:_x)*|[:'U]x){_LETTER})*"
 _NUMBER = "Nx(?:(?:(?:_x)*|[,'U]x)Nx)*"
 _PART = f"(?:{_NUMBER}|{_LETTERS})+"
 _EMOJI = "E[MFQZ]*(?:V(?:Z(?=E))?)?"
-_WORD = re.compile(
+_WORD_PATTERN = re.compile(
     "|".join(
         [
             "#V?Qx",
@@ -89,7 +89,7 @@ _WORD = re.compile(
 
 # The same for ASCII text, without classes, for speed.
 _ASCII_PART = "(?:[0-9]+(?:(?:_+|[.,;'])[0-9]+)*|[A-Za-z]+(?:(?:_+|')[A-Za-z]+)*)+"
-_ASCII_WORD = re.compile(f"(?<!_)_*{_ASCII_PART}(?:_+{_ASCII_PART})*_*")
+_ASCII_WORD_PATTERN = re.compile(f"(?<!_)_*{_ASCII_PART}(?:_+{_ASCII_PART})*_*")
 
 
 class Piece(NamedTuple):
@@ -103,11 +103,11 @@ def split_short_ascii(text: str) -> list[str]:
     """Returns the texts of `split(text)` in half the time, for at most `MAX_LENGTH` ASCII
     characters.
     """
-    return _ASCII_WORD.findall(text)
+    return _ASCII_WORD_PATTERN.findall(text)
 
 
 def split(text: str) -> Iterator[Piece]:
-    matches = _ASCII_WORD.finditer(text) if text.isascii() else _find_by_class(text)
+    matches = _ASCII_WORD_PATTERN.finditer(text) if text.isascii() else _find_by_class(text)
     for match in matches:
         start, end = match.span()
         is_run = match.lastgroup == "run"
@@ -118,16 +118,16 @@ def split(text: str) -> Iterator[Piece]:
 
 
 def _find_by_class(text: str) -> Iterator[re.Match[str]]:
-    return _WORD.finditer("".join(map(_class, text)))
+    return _WORD_PATTERN.finditer("".join(map(_classify, text)))
 
 
 @lru_cache(maxsize=10_000)
-def _class(character: str) -> str:
-    for name, characters in _SINGLES.items():
+def _classify(character: str) -> str:
+    for name, characters in _CHARACTERS_BY_CLASS.items():
         if character in characters:
             return name
     code = ord(character)
-    for name, ranges in _RANGES.items():
+    for name, ranges in _RANGES_BY_CLASS.items():
         if any(first <= code <= last for first, last in ranges):
             return name
     category = unicodedata.category(character)
@@ -135,4 +135,4 @@ def _class(character: str) -> str:
         return "A"
     if category[0] == "M":
         return _MARKS.get(character, "M")
-    return _BY_CATEGORY.get(category, " ")
+    return _CLASS_BY_CATEGORY.get(category, " ")

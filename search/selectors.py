@@ -20,17 +20,17 @@ from hydration.read import load, load_people
 from hydration.shapes import FACTS, Json
 from hydration.visibility import People
 from search import cursor as cursors
-from search.index import Found, Hit, Position, index, this_hour
+from search.index import Hit, HitPage, Position, current_hour, index
 from search.partial_matches import loosen
 from search.query import Query
 from search.resolving import resolve
 
-_INDEXED = ("id", "user_id", "content", "created_at")
+_INDEXED_FIELDS = ("id", "user_id", "content", "created_at")
 # The fields of a tweet that the index lacks.
-UNKNOWN: Json = {field.name: None for field in FACTS if field.name not in _INDEXED}
+NULL_FIELDS: Json = {field.name: None for field in FACTS if field.name not in _INDEXED_FIELDS}
 # A page is filled up in this many rounds at most, each of this many hits.
-_ROUNDS = 5
-_MOST_HITS = 100
+_MAX_ROUNDS = 5
+_MAX_HITS_PER_ROUND = 100
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -68,12 +68,12 @@ def search(
     if cursor:
         position = cursors.decode(cursor, text, newest=query.newest, viewer_id=viewer_id)
     else:
-        position = Position(hour=this_hour(), offset=offset)
+        position = Position(hour=current_hour(), offset=offset)
 
-    def read(asked: Query) -> ResultPage:
-        rounds = 1 if offset and not cursor else _ROUNDS
-        results, hit_page = _fill_page(asked, position, limit, rounds, viewer_id)
-        is_partial = asked is not query and hit_page.total > 0
+    def read(effective_query: Query) -> ResultPage:
+        rounds = 1 if offset and not cursor else _MAX_ROUNDS
+        results, hit_page = _fill_page(effective_query, position, limit, rounds, viewer_id)
+        is_partial = effective_query is not query and hit_page.total > 0
         next = None
         if hit_page.next:
             next = cursors.encode(
@@ -96,7 +96,7 @@ def search(
 
 def _fill_page(
     query: Query, position: Position, limit: int, rounds: int, viewer_id: int
-) -> tuple[list[bytes], Found]:
+) -> tuple[list[bytes], HitPage]:
     """Returns a page of results, and the hits of the last round.
 
     Each further round replaces hits that the viewer may not see.
@@ -122,13 +122,13 @@ def _fill_page(
         fetch_count = (
             (limit - len(results)) * fetch_count // len(visible_results)
             if visible_results
-            else _MOST_HITS
+            else _MAX_HITS_PER_ROUND
         )
-        fetch_count = min(fetch_count, _MOST_HITS)
+        fetch_count = min(fetch_count, _MAX_HITS_PER_ROUND)
     return results, hit_page
 
 
-def skeleton(query: Query, position: Position, limit: int) -> Found:
+def skeleton(query: Query, position: Position, limit: int) -> HitPage:
     return index().search(query, position=position, limit=limit)
 
 
@@ -140,12 +140,14 @@ def hydrate(hits: Sequence[Hit], viewer_id: int) -> list[Result]:
         tweets = load(tweet_ids, viewer_id=viewer_id)
     except Unavailable:
         tweet_hits = [hit for hit, id in zip(hits, ids, strict=True) if id is not None]
-        tweets = _show_indexed([hit for hit in tweet_hits if not hit.is_restricted], viewer_id)
+        tweets = _hydrate_from_index(
+            [hit for hit in tweet_hits if not hit.is_restricted], viewer_id
+        )
     visible_tweets = [tweet for tweet in tweets if tweet.is_visible and tweet.is_listed]
     filtered_tweets = apply_filters(visible_tweets, "public", viewer_id=viewer_id)
     json_by_id = {tweet.entry_id: tweet.json for tweet in filtered_tweets}
     return [
-        Result(hit, show_foreign(hit) if id is None else json_by_id.get(id, b""))
+        Result(hit, serialize_foreign(hit) if id is None else json_by_id.get(id, b""))
         for hit, id in zip(hits, ids, strict=True)
     ]
 
@@ -174,22 +176,24 @@ def present(results: Sequence[Result]) -> list[bytes]:
     ]
 
 
-def show_foreign(hit: Hit) -> bytes:
+def serialize_foreign(hit: Hit) -> bytes:
     """Returns the document in the shape of a tweet, with null for values that we can't render."""
     source = {"id": hit.key, **hit.source}
-    fields = {name: _showable(source.get(name)) for name in ("id", "user_id", "content")}
-    created_at = _showable(source.get("created_at"))
-    return orjson.dumps({**fields, **UNKNOWN, "author": None, "created_at": created_at})
+    fields = {
+        name: _serializable_or_none(source.get(name)) for name in ("id", "user_id", "content")
+    }
+    created_at = _serializable_or_none(source.get("created_at"))
+    return orjson.dumps({**fields, **NULL_FIELDS, "author": None, "created_at": created_at})
 
 
-def _show_indexed(hits: Sequence[Hit], viewer_id: int) -> list[HydratedTweet]:
+def _hydrate_from_index(hits: Sequence[Hit], viewer_id: int) -> list[HydratedTweet]:
     """Builds tweets from our own documents, which must all be public."""
     people = load_people({int(hit.source["user_id"]) for hit in hits}, viewer_id=viewer_id)
     return [_as_tweet(hit, people) for hit in hits]
 
 
 def _as_tweet(hit: Hit, people: People) -> HydratedTweet:
-    facts = {name: hit.source[name] for name in _INDEXED} | UNKNOWN
+    facts = {name: hit.source[name] for name in _INDEXED_FIELDS} | NULL_FIELDS
     facts["created_at"] = format_time(parse_time(facts["created_at"]))
     id, user_id = int(facts["id"]), int(facts["user_id"])
     return HydratedTweet(
@@ -208,7 +212,7 @@ def _read_id(value: Any) -> int | None:
     return parse_id(value) if isinstance(value, str) else None
 
 
-def _showable(value: Any) -> Any:
+def _serializable_or_none(value: Any) -> Any:
     """Returns the value, or None for valid JSON that orjson refuses: large integers, lone
     surrogates.
     """

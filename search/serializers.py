@@ -10,16 +10,16 @@ from common.http.serializers import TextField
 from hydration.shapes import FACTS, TWEET, TweetSerializer
 from search.cursor import MAX_LENGTH
 from search.expressions import MAX_DEPTH, MAX_TERMS
-from search.index import WINDOW
+from search.index import RESULT_WINDOW
 
-LONGEST_QUERY = 500
+MAX_QUERY_LENGTH = 500
 
 _list_zones = cache(available_timezones)
 
 
 class SearchQuery(serializers.Serializer[Any]):
     q = TextField(
-        max_length=LONGEST_QUERY,
+        max_length=MAX_QUERY_LENGTH,
         help_text=(
             'words, "words next to each other", #hashtag, @name, from:name, to:name, '
             "since:2026-01-31, until:2026-03-01, has:media|image|video|link|poll|quote, "
@@ -34,7 +34,7 @@ class SearchQuery(serializers.Serializer[Any]):
     offset = NumberField(
         default=0,
         min_value=0,
-        help_text=f"offset + limit is {WINDOW} at most; has no effect beside a cursor",
+        help_text=f"offset + limit is {RESULT_WINDOW} at most; has no effect beside a cursor",
     )
     cursor = serializers.CharField(
         default=None,
@@ -72,7 +72,9 @@ class SearchSerializer(serializers.Serializer[Any]):
     query = serializers.CharField()
     results = ResultSerializer(many=True)
     count = serializers.IntegerField(help_text="number of results on this page")
-    total = serializers.IntegerField(help_text=f"number of hits in the index, {WINDOW} at most")
+    total = serializers.IntegerField(
+        help_text=f"number of hits in the index, {RESULT_WINDOW} at most"
+    )
     limit = serializers.IntegerField()
     offset = serializers.IntegerField()
     next = serializers.CharField(allow_null=True, help_text="cursor of the next page")

@@ -13,31 +13,33 @@ from common.text.folding import fold
 # These patterns match folded text. Other scripts have no compounds with hyphens, or have marks
 # inside their words.
 _LETTERS = "[0-9a-z\u0370-\u04ff]+"
-_HYPHEN = re.compile("[-\u2010\u2011]")
-_WORD = re.compile(f"{_LETTERS}(?:[-\u2010\u2011']{_LETTERS})*")
+_HYPHEN_PATTERN = re.compile("[-\u2010\u2011]")
+_WORD_PATTERN = re.compile(f"{_LETTERS}(?:[-\u2010\u2011']{_LETTERS})*")
 # The score 2-1 is not the number 21.
-_NUMBERS = re.compile("[0-9][^0-9a-z\u0370-\u04ff][0-9]")
+_NUMBER_PAIR_PATTERN = re.compile("[0-9][^0-9a-z\u0370-\u04ff][0-9]")
 # Longer chains are sentences, or the paths of URLs.
 _MAX_PARTS = 4
 _MAX_LENGTH = 60
 # "o'clock" and "ma'am" are joined. Contractions, possessives and French articles are not.
-_INNER_APOSTROPHE = re.compile(
+_INNER_APOSTROPHE_PATTERN = re.compile(
     r"(?<!\b[cdjlmnst])(?<!qu)'(?!(?:s|t|m|d|re|ve|ll)\b)",
 )
 # "iPhone4" is also an iPhone. The numbers in usernames and URLs are not model numbers.
-_MODEL = re.compile(r"(?<![\w@/])([a-z]{4,40})[0-9]{1,2}[a-z]?\b")
-_LETTER_AND_DIGIT = re.compile("[a-z][0-9]")  # rare, and quicker to look for
+_MODEL_NAME_PATTERN = re.compile(r"(?<![\w@/])([a-z]{4,40})[0-9]{1,2}[a-z]?\b")
+_LETTER_AND_DIGIT_PATTERN = re.compile("[a-z][0-9]")  # rare, and quicker to look for
 # Its stem is that of "your". So a query for "you're" can't ask for it, and the index respells it.
 _YOURE = "youre"
-_OTHER_WAY = CONTRACTIONS | {full: bare for bare, full in CONTRACTIONS.items() if bare != _YOURE}
+_CONTRACTION_SPELLINGS = CONTRACTIONS | {
+    full: bare for bare, full in CONTRACTIONS.items() if bare != _YOURE
+}
 
 
-def find_in(text: str) -> list[str]:
+def find_in_text(text: str) -> list[str]:
     """Returns the second spellings that the index needs for a text. Most texts have none."""
     text = fold(text)
-    spellings = _MODEL.findall(text) if _LETTER_AND_DIGIT.search(text) else []
+    spellings = _MODEL_NAME_PATTERN.findall(text) if _LETTER_AND_DIGIT_PATTERN.search(text) else []
     if "-" in text or "'" in text or _YOURE in text or not text.isascii():
-        for word in _WORD.findall(text):
+        for word in _WORD_PATTERN.findall(text):
             if word == _YOURE:
                 spellings.append(CONTRACTIONS[word])
             elif not word.isalnum():
@@ -45,19 +47,19 @@ def find_in(text: str) -> list[str]:
     return spellings
 
 
-def find_of(word: str) -> str:
+def find_for_word(word: str) -> str:
     """Returns the second spelling of the whole word, or an empty text."""
     word = fold(word)
-    if word in _OTHER_WAY:
-        return _OTHER_WAY[word]
-    return next(_join(word), "") if _WORD.fullmatch(word) else ""
+    if word in _CONTRACTION_SPELLINGS:
+        return _CONTRACTION_SPELLINGS[word]
+    return next(_join(word), "") if _WORD_PATTERN.fullmatch(word) else ""
 
 
 def _join(word: str) -> Iterator[str]:
-    parts = _HYPHEN.split(_INNER_APOSTROPHE.sub("", word))
+    parts = _HYPHEN_PATTERN.split(_INNER_APOSTROPHE_PATTERN.sub("", word))
     joined = "".join(parts)
     is_short = len(parts) <= _MAX_PARTS and len(word) <= _MAX_LENGTH
-    if joined != word and is_short and not _NUMBERS.search(word):
+    if joined != word and is_short and not _NUMBER_PAIR_PATTERN.search(word):
         yield joined
         if len(parts) > 2:
             yield parts[0] + parts[1]  # "e-mail-address" contains "email"

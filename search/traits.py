@@ -14,11 +14,11 @@ from messaging.events import TweetCreated
 _NO_LANGUAGE = "und"
 
 
-def of_event(event: TweetCreated) -> tuple[str, ...]:
+def from_event(event: TweetCreated) -> tuple[str, ...]:
     return _traits(event, event.has, event.mentioned_ids, is_sensitive=event.is_sensitive)
 
 
-def of_tweet(tweet: Tweet) -> tuple[str, ...]:
+def from_tweet(tweet: Tweet) -> tuple[str, ...]:
     has = list_parts(
         has_link=bool(tweet.entities.urls), media=tweet.media, has_poll=bool(tweet.poll)
     )

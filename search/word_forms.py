@@ -12,11 +12,11 @@ from functools import lru_cache
 from search import analysis
 
 # The endings of Russian nouns and adjectives.
-_ENDINGS = (
+_RUSSIAN_ENDINGS = (
     "|а|я|ы|и|у|ю|е|о|ь|й|ой|ей|ом|ем|ью|ов|ев|ам|ям|ами|ями|ах|ях"
     "|ый|ий|ая|яя|ое|ее|ые|ие|ого|его|ому|ему|ым|им|ую|юю|ых|их|ыми|ими|ия|ии|ию|ией|ием"
 )
-_RUSSIAN = re.compile(f"([а-яё]{{3,}}?)(?:{_ENDINGS})")
+_RUSSIAN_WORD_PATTERN = re.compile(f"([а-яё]{{3,}}?)(?:{_RUSSIAN_ENDINGS})")
 
 # Patterns and their replacements.
 _RULES = (
@@ -47,8 +47,8 @@ def other_tokens(word: str) -> tuple[str, ...]:
 
 
 def _forms(word: str) -> Iterator[str]:
-    if russian := _RUSSIAN.fullmatch(word):
-        yield from (russian[1] + ending for ending in _ENDINGS.split("|"))
+    if russian := _RUSSIAN_WORD_PATTERN.fullmatch(word):
+        yield from (russian[1] + ending for ending in _RUSSIAN_ENDINGS.split("|"))
     else:
         yield word.translate(_UMLAUTS)
         yield from (re.sub(pattern, replacement, word) for pattern, replacement in _RULES)

@@ -16,7 +16,7 @@ from PIL import Image
 from common.db import atomic, execute
 from common.ids import EPOCH_MS, RANDOM_BITS
 from search import analysis
-from search.backends.sqlite.tables import CURRENT
+from search.backends.sqlite.tables import CURRENT_TABLES
 from search.index import index
 from tweets.services import backfill
 
@@ -105,9 +105,9 @@ def _fill_index() -> None:
                     f"to:{parent_user_id}": parent_user_id,
                 }
                 traits += [(id, trait, 1) for trait in ("lang:und", *filter(flags.get, flags))]
-            file.executemany(CURRENT.write_entry, entries)
-            file.executemany(CURRENT.insert_words, words)
-            file.executemany(CURRENT.write_texts, [(id, 1, "[]") for id, *_ in rows])
-            file.executemany(CURRENT.insert_trait, traits)
+            file.executemany(CURRENT_TABLES.write_entry, entries)
+            file.executemany(CURRENT_TABLES.insert_words, words)
+            file.executemany(CURRENT_TABLES.write_texts, [(id, 1, "[]") for id, *_ in rows])
+            file.executemany(CURRENT_TABLES.insert_trait, traits)
             after_id = rows[-1][0]
         file.commit()

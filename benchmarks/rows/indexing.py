@@ -12,7 +12,7 @@ from benchmarks.server_pids import ELASTICSEARCH, POSTGRES, REDIS
 from benchmarks.testbed import Testbed
 from common.batches import batched
 from messaging.worker import Delivery
-from search.handlers import BATCH, WORKER
+from search.handlers import BATCH_SIZE, WORKER
 from search.index import index
 from tweets.models import Tweet
 
@@ -24,7 +24,7 @@ def prepare(testbed: Testbed) -> Comparison:
     deliveries = [
         events.delivery(row.id, events.created(row.id, row.user_id, row.content)) for row in tweets
     ]
-    batches = list(batched(deliveries, BATCH))
+    batches = list(batched(deliveries, BATCH_SIZE))
     testbed.defer(index().clear)
     requests = _raw_requests(batches)
     elasticsearch = testbed.connect(str(settings.ELASTICSEARCH_URL))

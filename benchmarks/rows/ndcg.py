@@ -24,7 +24,7 @@ from django.utils import timezone
 from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.samples import Sample
 from benchmarks.testbed import Testbed
-from search.index import Document, Position, index, this_hour
+from search.index import Document, Position, current_hour, index
 from search.partial_matches import loosen
 from search.resolving import resolve
 
@@ -74,7 +74,7 @@ def index_texts(folder: Path) -> dict[str, list[JudgedQuery]]:
 def ndcg(judged: JudgedQuery) -> float:
     """Searches as the page does: partial matches follow if no text has all words."""
     query = resolve(judged.query, viewer_id=1)
-    search = partial(index().search, position=Position(hour=this_hour()), limit=DEPTH)
+    search = partial(index().search, position=Position(hour=current_hour()), limit=DEPTH)
     hits = search(query).hits or search(loosen(query) or query).hits
     best = sorted(judged.grades.values(), reverse=True)[:DEPTH]
     return _dcg(judged.grades.get(int(hit.key), 0) for hit in hits) / _dcg(best)

@@ -21,8 +21,8 @@ from common.backoff import waits
 from common.batches import batched
 from common.errors import Unavailable
 from search.backends.elasticsearch import ElasticsearchIndex
-from search.handlers import BATCH, add
-from search.index import Position, index, this_hour
+from search.handlers import BATCH_SIZE, add
+from search.index import Position, current_hour, index
 from search.query import parse
 from tweets.models import Tweet
 
@@ -49,7 +49,7 @@ def prepare(testbed: Testbed) -> Comparison:
     ]
     with record_requests(elasticsearch_index().client) as requests:
         for text in queries:
-            index().search(parse(text), position=Position(hour=this_hour()), limit=PAGE_SIZE)
+            index().search(parse(text), position=Position(hour=current_hour()), limit=PAGE_SIZE)
     raw_requests = [
         request(method, target, body=orjson.dumps(body)) for method, target, body in requests
     ]
@@ -82,7 +82,7 @@ def fill_index(testbed: Testbed) -> None:
     """Indexes all tweets with the worker's handler, in its batches, until the row ends."""
     index().clear()
     testbed.defer(index().clear)
-    for rows in batched(Tweet.objects.tweets().order_by("id"), BATCH):
+    for rows in batched(Tweet.objects.tweets().order_by("id"), BATCH_SIZE):
         for pause in waits():  # a cold Elasticsearch may not respond in time
             try:
                 add([events.created(row.id, row.user_id, row.content) for row in rows])

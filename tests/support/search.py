@@ -9,7 +9,7 @@ from django.utils import timezone
 from elasticsearch import Elasticsearch
 
 from common.ids import first_id_at
-from search.index import Document, Found, Position, index, this_hour
+from search.index import Document, HitPage, Position, current_hour, index
 from search.query import parse
 
 INDEX: str = settings.ELASTICSEARCH_INDEX
@@ -39,9 +39,9 @@ def tweet_id(number: int, at: datetime | None = None) -> int:
     return first_id_at(at or timezone.now()) | number
 
 
-def find(text: str, *, limit: int = 10, **position: Any) -> Found:
+def find(text: str, *, limit: int = 10, **position: Any) -> HitPage:
     """Returns the page at the position: by default the first page, as of this hour."""
-    start = Position(**{"hour": this_hour(), **position})
+    start = Position(**{"hour": current_hour(), **position})
     return index().search(parse(text), position=start, limit=limit)
 
 

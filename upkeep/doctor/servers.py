@@ -8,7 +8,7 @@ from urllib.request import urlopen
 from django.conf import settings
 from elasticsearch import Elasticsearch, NotFoundError
 
-from search.backends.elasticsearch.client import RESTRICTED
+from search.backends.elasticsearch.client import RESTRICTED_INDEX_NAME
 from search.documents import template
 from upkeep import embedded_database, probes
 from upkeep.doctor.findings import TIMEOUT_SECONDS, Finding, check_version
@@ -51,7 +51,9 @@ def check_elasticsearch() -> Iterator[Finding]:
             if not fields <= set(index["mappings"].get("properties", {})):
                 yield Finding(name, "the index lacks new fields", "start run_search_worker")
         for index_name in (
-            candidate for candidate in (name, RESTRICTED) if client.indices.exists(index=candidate)
+            candidate
+            for candidate in (name, RESTRICTED_INDEX_NAME)
+            if client.indices.exists(index=candidate)
         ):
             yield from check_index(client, index_name)
             yield Finding(index_name, f"{client.count(index=index_name)['count']} documents")

@@ -8,15 +8,15 @@ import orjson
 from elasticsearch import Elasticsearch
 
 from common.errors import Unavailable
-from search.backends.elasticsearch.client import BUILDING_SUFFIX, GONE
+from search.backends.elasticsearch.client import BUILDING_SUFFIX, INDEX_NOT_FOUND
 from search.documents import TweetDocument
 from search.index import Entry
 
 # Entries in one request, about 500 kB.
-BULK = 500
+BATCH_SIZE = 500
 
-_OLDER = "version_conflict_engine_exception"
-_POISON = {"document_parsing_exception", "mapper_parsing_exception"}
+_VERSION_CONFLICT = "version_conflict_engine_exception"
+_PERMANENT_ERRORS = {"document_parsing_exception", "mapper_parsing_exception"}
 
 log = logging.getLogger(__name__)
 
@@ -31,7 +31,7 @@ def write(client: Elasticsearch, targets: Sequence[str], entries: Iterable[Entry
     for entry in entries:
         line = orjson.dumps(TweetDocument.prepare(entry))
         for target in targets:
-            operations += [orjson.dumps({"index": _address(target, entry)}), line]
+            operations += [orjson.dumps({"index": _action_metadata(target, entry)}), line]
     if not operations:
         return True
     response = client.bulk(
@@ -39,18 +39,18 @@ def write(client: Elasticsearch, targets: Sequence[str], entries: Iterable[Entry
         filter_path="errors,items.*.error.type,items.*.error.reason",  # omits successful writes
     )
     errors = [item["index"]["error"] for item in response.get("items", ())]
-    failures = [error for error in errors if error["type"] != _OLDER]
+    failures = [error for error in errors if error["type"] != _VERSION_CONFLICT]
     types = {error["type"] for error in failures}
-    if not failures or types == {GONE}:
+    if not failures or types == {INDEX_NOT_FOUND}:
         return not failures
     reason = f"{failures[0]['type']}: {failures[0].get('reason')}"
-    if types <= _POISON:
+    if types <= _PERMANENT_ERRORS:
         raise ValueError(f"refused by the search index: {reason}")
     log.warning("%d writes refused by Elasticsearch, the first: %s", len(failures), reason)
     raise Unavailable("the search index takes no writes")
 
 
-def _address(target: str, entry: Entry) -> dict[str, Any]:
+def _action_metadata(target: str, entry: Entry) -> dict[str, Any]:
     return {
         "_index": target,
         "_id": str(entry.id),

@@ -13,9 +13,9 @@ from common.breakers import Breaker
 from common.errors import Unavailable
 
 # A concrete index until the first rebuild, then an alias.
-NAME: str = settings.ELASTICSEARCH_INDEX
-# The same for `Index.restricted`. The template of `NAME` applies to it.
-RESTRICTED = f"{NAME}-restricted"
+INDEX_NAME: str = settings.ELASTICSEARCH_INDEX
+# The same for `Index.restricted`. The template of `INDEX_NAME` applies to it.
+RESTRICTED_INDEX_NAME = f"{INDEX_NAME}-restricted"
 # The suffix of the new index's alias during a rebuild.
 BUILDING_SUFFIX = "-building"
 
@@ -25,7 +25,7 @@ KEEP_ALIVE = "2m"
 # Only searches use the breaker, because workers have their own backoff.
 BREAKER = Breaker("the search index", lambda kind, _: issubclass(kind, ConnectionTimeout))
 
-GONE = "index_not_found_exception"
+INDEX_NOT_FOUND = "index_not_found_exception"
 
 log = logging.getLogger(__name__)
 
@@ -36,23 +36,23 @@ def read_meta(client: Elasticsearch, name: str) -> dict[str, Any]:
     return next((indexes[index]["mappings"].get("_meta", {}) for index in indexes), {})
 
 
-def whole(answer: Any) -> Any:
+def require_complete(response: Any) -> Any:
     """Returns the response, or raises `Unavailable` if shards failed or documents can't be read.
 
     Elasticsearch responds with 200 in these cases. Searches ask it not to, by
     `allow_partial_search_results`.
     """
     errors = [
-        document["error"]["type"] for document in answer.get("docs", ()) if "error" in document
+        document["error"]["type"] for document in response.get("docs", ()) if "error" in document
     ]
-    if answer.get("_shards", {}).get("failed") or set(errors) - {GONE}:
+    if response.get("_shards", {}).get("failed") or set(errors) - {INDEX_NOT_FOUND}:
         log.warning("Elasticsearch: shards failed, or documents with %s", sorted(set(errors)))
         raise Unavailable("the search index can't be used now")
-    return answer
+    return response
 
 
 @contextmanager
-def translated() -> Iterator[None]:
+def translate_errors() -> Iterator[None]:
     """Raises `Unavailable` for errors of the connection and for refused requests."""
     try:
         yield

@@ -7,25 +7,25 @@ from zlib import crc32
 
 from elasticsearch import ApiError, Elasticsearch
 
-from search.backends.elasticsearch.client import KEEP_ALIVE, NAME, RESTRICTED
+from search.backends.elasticsearch.client import INDEX_NAME, KEEP_ALIVE, RESTRICTED_INDEX_NAME
 from search.backends.elasticsearch.query import render
-from search.index import WINDOW, Found, Hit, Position, expired
+from search.index import RESULT_WINDOW, Hit, HitPage, Position, cursor_expired_error
 from search.query import Query
 
 # Other programs' documents may have any other fields, of any size.
-SHOWN = ["id", "user_id", "content", "created_at"]
+SOURCE_FIELDS = ["id", "user_id", "content", "created_at"]
 
-_BY_TIME: list[dict[str, Any]] = [
+_SORT_BY_TIME: list[dict[str, Any]] = [
     {"created_at": {"order": "desc", "unmapped_type": "date"}},
     {"id": {"order": "desc", "unmapped_type": "keyword"}},
 ]
-_BY_SCORE = [{"_score": "desc"}, *_BY_TIME]
+_SORT_BY_SCORE = [{"_score": "desc"}, *_SORT_BY_TIME]
 
 
 def find_hits(
-    client: Elasticsearch, query: Query, position: Position, limit: int, name: str = NAME
-) -> Found:
-    names = [name] if query.restricted is None else [name, RESTRICTED]
+    client: Elasticsearch, query: Query, position: Position, limit: int, name: str = INDEX_NAME
+) -> HitPage:
+    names = [name] if query.restricted is None else [name, RESTRICTED_INDEX_NAME]
     source: dict[str, Any]
     if position.seen:
         pit = position.snapshot or _open_snapshot(client, query, names)
@@ -36,19 +36,19 @@ def find_hits(
         response = client.search(
             **source,
             query=render(query, position, name),
-            sort=_BY_TIME if query.newest else _BY_SCORE,
+            sort=_SORT_BY_TIME if query.newest else _SORT_BY_SCORE,
             search_after=position.after or None,
             from_=None if position.after else position.offset,
-            size=min(limit + 1, WINDOW - position.offset),
-            track_total_hits=WINDOW,
-            source_includes=SHOWN,
+            size=min(limit + 1, RESULT_WINDOW - position.offset),
+            track_total_hits=RESULT_WINDOW,
+            source_includes=SOURCE_FIELDS,
             allow_partial_search_results=False,
         )
     except ApiError as error:
         # Elasticsearch responds with 503 if a rebuild has replaced the snapshot's index.
         if not position.snapshot or error.status_code == TOO_MANY_REQUESTS:
             raise
-        raise expired() from None
+        raise cursor_expired_error() from None
     return _read_page(response.body, query, position, limit)
 
 
@@ -64,22 +64,22 @@ def _preference(query: Query) -> str:
     return f"{crc32(repr(query).encode()):08x}"
 
 
-def _read_page(response: dict[str, Any], query: Query, position: Position, limit: int) -> Found:
+def _read_page(response: dict[str, Any], query: Query, position: Position, limit: int) -> HitPage:
     rows = response["hits"]["hits"]
-    total = min(response["hits"]["total"]["value"] + len(position.seen), WINDOW)
+    total = min(response["hits"]["total"]["value"] + len(position.seen), RESULT_WINDOW)
     hits = [
         Hit(
             key=row["_id"],
             source=row["_source"],
             score=row["_score"] or 0.0,
-            is_restricted=row["_index"].startswith(RESTRICTED),
+            is_restricted=row["_index"].startswith(RESTRICTED_INDEX_NAME),
         )
         for row in rows[:limit]
     ]
     # The window's last page can't ask for one hit more than its limit.
-    fills_window = position.offset + limit == WINDOW == total and len(rows) == limit
+    fills_window = position.offset + limit == RESULT_WINDOW == total and len(rows) == limit
     if len(rows) <= limit and not fills_window:
-        return Found(hits=hits, total=total)
+        return HitPage(hits=hits, total=total)
     if query.newest:
         next = replace(position, offset=0, after=tuple(rows[limit - 1]["sort"]))
     elif position.seen:
@@ -87,4 +87,4 @@ def _read_page(response: dict[str, Any], query: Query, position: Position, limit
         next = replace(position, snapshot=response["pit_id"], after=after)
     else:
         next = replace(position, seen=tuple(hit.key for hit in hits))
-    return Found(hits=hits, total=total, next=next)
+    return HitPage(hits=hits, total=total, next=next)

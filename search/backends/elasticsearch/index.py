@@ -18,24 +18,24 @@ from search.backends.elasticsearch import bulk, sources
 from search.backends.elasticsearch.client import (
     BREAKER,
     BUILDING_SUFFIX,
-    NAME,
-    RESTRICTED,
+    INDEX_NAME,
+    RESTRICTED_INDEX_NAME,
     read_meta,
-    translated,
+    translate_errors,
 )
 from search.backends.elasticsearch.hits import find_hits
 from search.backends.elasticsearch.rebuild import ElasticsearchRebuild
 from search.backends.elasticsearch.starting import retry_until_started
-from search.index import Document, Entry, Found, Position
+from search.index import Document, Entry, HitPage, Position
 from search.query import Query
 
 _BACKGROUND_TIMEOUT_SECONDS = 30
 # A write is retried if the end of a rebuild interrupts it.
-_ATTEMPTS = 5
+_MAX_WRITE_ATTEMPTS = 5
 
 
 class ElasticsearchIndex:
-    def __init__(self, name: str = NAME, **options: Any) -> None:
+    def __init__(self, name: str = INDEX_NAME, **options: Any) -> None:
         """If options are given, the index uses its own client, not django-elasticsearch-dsl's."""
         self._options = options
         self._name, self._building = name, name + BUILDING_SUFFIX
@@ -43,7 +43,7 @@ class ElasticsearchIndex:
 
     @cached_property
     def restricted(self) -> "ElasticsearchIndex":
-        return ElasticsearchIndex(RESTRICTED, **self._options)
+        return ElasticsearchIndex(RESTRICTED_INDEX_NAME, **self._options)
 
     @cached_property
     def client(self) -> Elasticsearch:
@@ -58,18 +58,18 @@ class ElasticsearchIndex:
         return self.client.options(request_timeout=_BACKGROUND_TIMEOUT_SECONDS)
 
     def prepare(self) -> None:
-        with translated():
+        with translate_errors():
             self._prepare(self.background_client)
 
     def write(self, entries: Iterable[Entry]) -> None:
-        with translated():
-            for batch in batched(entries, bulk.BULK):
+        with translate_errors():
+            for batch in batched(entries, bulk.BATCH_SIZE):
                 self._write(batch)
 
-    def search(self, query: Query, *, position: Position, limit: int) -> Found:
+    def search(self, query: Query, *, position: Position, limit: int) -> HitPage:
         if not query:
-            return Found()
-        with translated(), BREAKER.guard():
+            return HitPage()
+        with translate_errors(), BREAKER.guard():
             if not self._is_prepared:
                 self._prepare(self.client)
             return retry_until_started(
@@ -80,7 +80,7 @@ class ElasticsearchIndex:
         self, user_id: int, *, after_id: int | None = None, limit: int
     ) -> Page[Document]:
         """Returns a page of the author's tweets, ordered by their ids as strings."""
-        with translated():
+        with translate_errors():
             response = self.background_client.search(
                 index=[self._name, self._building],
                 ignore_unavailable=True,
@@ -101,7 +101,7 @@ class ElasticsearchIndex:
 
     def differences(self, expected: Iterable[Document]) -> dict[int, str]:
         problems: dict[int, str] = {}
-        for batch in batched(expected, bulk.BULK):
+        for batch in batched(expected, bulk.BATCH_SIZE):
             indexed = sources.fetch(
                 self.background_client, self._name, [entry.id for entry in batch]
             )
@@ -118,7 +118,7 @@ class ElasticsearchIndex:
         return self._iter_ids()
 
     def iter_outdated_ids(self) -> Iterator[int]:
-        with translated():
+        with translate_errors():
             indices = self.background_client.indices
             if not indices.exists(index=self._name):
                 return iter(())
@@ -145,13 +145,13 @@ class ElasticsearchIndex:
         return ElasticsearchRebuild(self.background_client, self._name)
 
     def read_site_id(self) -> str | None:
-        with translated():
+        with translate_errors():
             site_id: str | None = read_meta(self.background_client, self._name).get("site_id")
         return site_id
 
     def write_site_id(self, site_id: str) -> None:
-        with translated(), suppress(NotFoundError):
-            if self._name == RESTRICTED:  # no other program creates it
+        with translate_errors(), suppress(NotFoundError):
+            if self._name == RESTRICTED_INDEX_NAME:  # no other program creates it
                 self._create()
             meta = read_meta(self.background_client, self._name) | {"site_id": site_id}
             self.background_client.indices.put_mapping(
@@ -159,7 +159,7 @@ class ElasticsearchIndex:
             )
 
     def clear(self) -> None:
-        with translated():
+        with translate_errors():
             indices = self.background_client.indices
             if names := list(
                 indices.get(index=f"{self._name},{self._name}-*", ignore_unavailable=True)
@@ -177,12 +177,12 @@ class ElasticsearchIndex:
         return [self._name, self._building] if self._building in names else [self._name]
 
     def _prepare(self, client: Elasticsearch) -> None:
-        client.indices.put_index_template(name=NAME, **documents.template())
+        client.indices.put_index_template(name=INDEX_NAME, **documents.template())
         self._is_prepared = True
 
     def _write(self, entries: Sequence[Entry]) -> None:
         """Tries again if a rebuild ends between the look-up of the targets and the write."""
-        for _ in range(_ATTEMPTS):
+        for _ in range(_MAX_WRITE_ATTEMPTS):
             if bulk.write(self.background_client, self.targets(), entries):
                 return
         raise Unavailable("the search index is being replaced")

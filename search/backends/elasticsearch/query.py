@@ -3,7 +3,14 @@
 from collections.abc import Sequence
 from typing import Any
 
-from search.index import FRESHNESS_DECAY, FRESHNESS_SCALE, IN_A_ROW, OLD, Position, end_of_hour_ms
+from search.index import (
+    ADJACENCY_BOOST,
+    FRESHNESS_DECAY,
+    FRESHNESS_SCALE,
+    MIN_FRESHNESS,
+    Position,
+    end_of_hour_ms,
+)
 from search.query import Condition, Filter, Phrase, Query
 
 
@@ -21,8 +28,8 @@ def render(query: Query, position: Position, name: str) -> dict[str, Any]:
         "function_score": {
             "query": matching,
             "functions": [
-                {"weight": OLD},
-                {"gauss": {"created_at": gauss}, "weight": 1 - OLD},
+                {"weight": MIN_FRESHNESS},
+                {"gauss": {"created_at": gauss}, "weight": 1 - MIN_FRESHNESS},
             ],
             "score_mode": "sum",
             "boost_mode": "multiply",
@@ -39,9 +46,10 @@ def _matches(query: Query, position: Position, name: str) -> dict[str, Any]:
         clauses.setdefault("filter", []).append({"bool": {"should": allowed}})
     if position.seen:
         clauses["must_not"].append({"ids": {"values": list(position.seen)}})
-    if sequences := query.in_a_row:
+    if sequences := query.word_sequences:
         clauses["should"] = [
-            {"match_phrase": {"words": {"query": words, "boost": IN_A_ROW}}} for words in sequences
+            {"match_phrase": {"words": {"query": words, "boost": ADJACENCY_BOOST}}}
+            for words in sequences
         ]
     return {"bool": clauses}
 
@@ -51,7 +59,7 @@ def _clauses(query: Query) -> dict[str, list[dict[str, Any]]]:
     clauses = {"must": [*words, *map(_matches_any, query.either)], "must_not": []}
     if query.has_operators:
         clauses["must_not"] += ({"bool": _clauses(exclusion)} for exclusion in query.without)
-        clauses["filter"] = _is_in_time(query)
+        clauses["filter"] = _time_range_clauses(query)
         tests: list[Filter | Condition] = [*query.filters, *query.conditions]
         for test in tests:
             clause = _has_any(test) if isinstance(test, Filter) else _matches_any(test.alternatives)
@@ -76,7 +84,7 @@ def _has_any(tweet_filter: Filter) -> dict[str, Any]:
     return {"bool": {"should": alternatives}}
 
 
-def _is_in_time(query: Query) -> list[dict[str, Any]]:
+def _time_range_clauses(query: Query) -> list[dict[str, Any]]:
     return [
         {"range": {"created_at": {comparison: ms, "format": "epoch_millis"}}}
         for comparison, ms in (("gte", query.since_ms), ("lt", query.until_ms))

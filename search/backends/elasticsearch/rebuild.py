@@ -11,18 +11,23 @@ from common.batches import batched
 from common.times import format_time
 from search import documents
 from search.backends.elasticsearch import bulk, sources
-from search.backends.elasticsearch.client import BUILDING_SUFFIX, NAME, read_meta, translated
-from search.index import TOMBSTONES_KEPT, Document, Entry, Superseded
+from search.backends.elasticsearch.client import (
+    BUILDING_SUFFIX,
+    INDEX_NAME,
+    read_meta,
+    translate_errors,
+)
+from search.index import TOMBSTONE_RETENTION, Document, Entry, Superseded
 
 _NAME_IS_TAKEN = "invalid_alias_name_exception"
 
 
 class ElasticsearchRebuild:
-    def __init__(self, client: Elasticsearch, in_use: str = NAME) -> None:
+    def __init__(self, client: Elasticsearch, in_use: str = INDEX_NAME) -> None:
         self._client = client
         self._in_use, self._building = in_use, in_use + BUILDING_SUFFIX
         self._name = f"{self._in_use}-{timezone.now():%Y%m%d-%H%M%S-%f}"
-        with translated():
+        with translate_errors():
             for name in self._client.indices.get_alias(
                 index=self._building, ignore_unavailable=True
             ):
@@ -41,7 +46,7 @@ class ElasticsearchRebuild:
     def finish(self) -> None:
         self._copy_tombstones()
         sources.refresh(self._client, self._name)
-        with translated():
+        with translate_errors():
             try:
                 self._swap()
             except NotFoundError:
@@ -52,12 +57,12 @@ class ElasticsearchRebuild:
         return list(self._client.indices.get_alias(index=self._in_use, ignore_unavailable=True))
 
     def abandon(self) -> None:
-        with translated():
+        with translate_errors():
             self._delete_unfinished(self._name)
 
     def _write(self, entries: Iterable[Entry]) -> None:
-        with translated():
-            for batch in batched(entries, bulk.BULK):
+        with translate_errors():
+            for batch in batched(entries, bulk.BATCH_SIZE):
                 if not bulk.write(self._client, [self._building], batch):
                     raise Superseded
 
@@ -67,7 +72,7 @@ class ElasticsearchRebuild:
         A swap whose response was lost may still happen. Without the alias it fails.
         """
         try:
-            self._client.indices.update_aliases(actions=[self._take_alias(name)])
+            self._client.indices.update_aliases(actions=[self._remove_alias_action(name)])
         except NotFoundError:
             return
         self._client.indices.delete(index=name, ignore_unavailable=True)
@@ -76,7 +81,7 @@ class ElasticsearchRebuild:
         """Activates the new index. Fails if another rebuild has removed its alias."""
         old = self.find_old()
         actions = [
-            self._take_alias(self._name),
+            self._remove_alias_action(self._name),
             *({"remove_index": {"index": name}} for name in old),
             {"add": {"index": self._name, "alias": self._in_use}},
         ]
@@ -88,13 +93,13 @@ class ElasticsearchRebuild:
             self._swap()  # a writer has created the missing index meanwhile
 
     def _copy_tombstones(self) -> None:
-        oldest = format_time(timezone.now() - TOMBSTONES_KEPT)
+        oldest = format_time(timezone.now() - TOMBSTONE_RETENTION)
         recent = {"range": {"deleted_at": {"gte": oldest}}}
         entries = map(documents.read, sources.scan(self._client, self._in_use, recent))
-        for batch in batched((entry for entry in entries if entry), bulk.BULK):
+        for batch in batched((entry for entry in entries if entry), bulk.BATCH_SIZE):
             loaded = sources.fetch(self._client, self._building, [entry.id for entry in batch])
             self._write(e for e in batch if not documents.is_indexed(loaded.get(e.id, {})))
 
-    def _take_alias(self, name: str) -> dict[str, Any]:
+    def _remove_alias_action(self, name: str) -> dict[str, Any]:
         """Returns the action that removes the rebuild's alias. It fails if the alias is missing."""
         return {"remove": {"index": name, "alias": self._building, "must_exist": True}}

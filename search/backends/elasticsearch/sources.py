@@ -7,22 +7,22 @@ from typing import Any
 from elasticsearch import Elasticsearch
 from elasticsearch.helpers import scan as scan_hits
 
-from search.backends.elasticsearch.client import translated, whole
+from search.backends.elasticsearch.client import require_complete, translate_errors
 from search.backends.elasticsearch.starting import retry_until_started
 
 
 def refresh(client: Elasticsearch, *names: str) -> None:
     """Makes all earlier writes visible to searches."""
-    with translated():
-        whole(client.indices.refresh(index=names, ignore_unavailable=True))
+    with translate_errors():
+        require_complete(client.indices.refresh(index=names, ignore_unavailable=True))
 
 
 def fetch(client: Elasticsearch, name: str, ids: Collection[int]) -> dict[int, dict[str, Any]]:
     """Returns the sources of the documents that exist, by id. Needs no refresh."""
     if not ids:
         return {}
-    with translated():
-        response = whole(client.mget(index=name, ids=list(map(str, ids))))
+    with translate_errors():
+        response = require_complete(client.mget(index=name, ids=list(map(str, ids))))
         return {int(doc["_id"]): doc["_source"] for doc in response["docs"] if doc.get("found")}
 
 
@@ -40,7 +40,7 @@ def scan(client: Elasticsearch, name: str, condition: dict[str, Any]) -> Iterato
         rest = iter(hits)
         return chain(list(islice(rest, 1)), rest)  # the first hit sends the request
 
-    with translated():
+    with translate_errors():
         refresh(client, name)
         for hit in retry_until_started(begin):
             yield hit["_source"]

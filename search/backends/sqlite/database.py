@@ -8,10 +8,10 @@ from contextlib import AbstractContextManager, contextmanager
 from pathlib import Path
 
 from common.errors import Unavailable
-from search.backends.sqlite.tables import CREATE_SCRATCH, CURRENT, execute, reanalyse
+from search.backends.sqlite.tables import CREATE_SCRATCH_SQL, CURRENT_TABLES, execute, reanalyse
 
 _TIMEOUT_SECONDS = 20.0
-_CREATE_SITE = "CREATE TABLE IF NOT EXISTS site (id TEXT NOT NULL)"
+_CREATE_SITE_SQL = "CREATE TABLE IF NOT EXISTS site (id TEXT NOT NULL)"
 
 log = logging.getLogger(__name__)
 
@@ -52,8 +52,8 @@ class Database:
             connection = sqlite3.connect(self._path, _TIMEOUT_SECONDS, isolation_level=None)
             connection.execute("PRAGMA journal_mode = WAL")
             connection.execute("PRAGMA synchronous = NORMAL")
-            execute(connection, [*CURRENT.create, _CREATE_SITE])
+            execute(connection, [*CURRENT_TABLES.create, _CREATE_SITE_SQL])
             reanalyse(connection)
-            execute(connection, CREATE_SCRATCH)
+            execute(connection, CREATE_SCRATCH_SQL)
             self._thread.connection = connection
         return connection

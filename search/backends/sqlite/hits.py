@@ -9,14 +9,22 @@ from common.ids import parse_id
 from common.times import format_time, from_ms
 from search.backends.sqlite.query import Sql
 from search.backends.sqlite.streams import select_hits
-from search.index import IN_A_ROW, WINDOW, Found, Hit, Position, end_of_hour_ms, freshness
+from search.index import (
+    ADJACENCY_BOOST,
+    RESULT_WINDOW,
+    Hit,
+    HitPage,
+    Position,
+    end_of_hour_ms,
+    freshness,
+)
 from search.query import Query
 
 # Score, time of creation in ms, id.
-Ranked = Sequence[tuple[float, int, int]]
+RankedHits = Sequence[tuple[float, int, int]]
 
-_BM25 = "-bm25(words, 1.0, 0.0)"
-_HAS_ROW = "instr(' ' || words.content || ' ', ?)"
+_BM25_SQL = "-bm25(words, 1.0, 0.0)"
+_HAS_SEQUENCE_SQL = "instr(' ' || words.content || ' ', ?)"
 
 
 class Source(NamedTuple):
@@ -27,27 +35,27 @@ class Source(NamedTuple):
     is_restricted: bool = False
 
 
-def rank(sources: Sequence[Source], position: Position) -> Ranked:
+def rank(sources: Sequence[Source], position: Position) -> RankedHits:
     """Returns the hits, best first, except those in `position.seen`.
 
-    Ranks only the newest `WINDOW` hits of each source.
+    Ranks only the newest `RESULT_WINDOW` hits of each source.
     """
     ranked = [
         hit for source in sources for hit in _score(source.connection, source.query, position)
     ]
-    return sorted(ranked, reverse=True)[:WINDOW]
+    return sorted(ranked, reverse=True)[:RESULT_WINDOW]
 
 
-def _score(connection: sqlite3.Connection, query: Query, position: Position) -> Ranked:
+def _score(connection: sqlite3.Connection, query: Query, position: Position) -> RankedHits:
     now_ms = end_of_hour_ms(position.hour)
     seen = {parse_id(key) for key in position.seen}
-    relevance = _BM25
-    if sequences := [f" {words} " for words in query.in_a_row]:
-        relevance += f" * (1 + {IN_A_ROW} * ({' OR '.join([_HAS_ROW] * len(sequences))} > 0))"
+    relevance = _BM25_SQL
+    if sequences := [f" {words} " for words in query.word_sequences]:
+        relevance += f" * (1 + {ADJACENCY_BOOST} * ({' OR '.join([_HAS_SEQUENCE_SQL] * len(sequences))} > 0))"
     from_sql, values = select_hits(connection, query)
     rows = connection.execute(
         f"SELECT {relevance}, words.created_ms, words.rowid {from_sql} LIMIT ?",
-        (*sequences, *values, WINDOW),
+        (*sequences, *values, RESULT_WINDOW),
     )
     return [
         ((relevance + len(query.hashtags)) * freshness(now_ms - created_ms), created_ms, id)
@@ -56,31 +64,37 @@ def _score(connection: sqlite3.Connection, query: Query, position: Position) -> 
     ]
 
 
-def find_newest(sources: Sequence[Source], position: Position, limit: int) -> Found:
+def find_newest(sources: Sequence[Source], position: Position, limit: int) -> HitPage:
     """Sorts the hits with the highest ids by time. Only some imported tweets change places."""
     end = position.offset + limit + 1
     if position.after:
         older = Sql("(entries.created_ms, entries.id) < (?, ?)", position.after)
-        newest = [hit for source in sources for hit in _read_newest(source, end + WINDOW, older)]
-        total = min(sum(_count(source.connection, source.query) for source in sources), WINDOW)
+        newest = [
+            hit for source in sources for hit in _read_newest(source, end + RESULT_WINDOW, older)
+        ]
+        total = min(
+            sum(_count(source.connection, source.query) for source in sources), RESULT_WINDOW
+        )
     else:
-        newest = [hit for source in sources for hit in _read_newest(source, max(WINDOW, end))]
-        total = min(len(newest), WINDOW)
+        newest = [
+            hit for source in sources for hit in _read_newest(source, max(RESULT_WINDOW, end))
+        ]
+        total = min(len(newest), RESULT_WINDOW)
     ranked = sorted(newest, reverse=True)[position.offset : end]
     hits = read_hits(sources, ranked[:limit])
     if len(ranked) <= limit:
-        return Found(hits=hits, total=total)
+        return HitPage(hits=hits, total=total)
     _, created_ms, id = ranked[limit - 1]
-    return Found(hits=hits, total=total, next=replace(position, offset=0, after=(created_ms, id)))
+    return HitPage(hits=hits, total=total, next=replace(position, offset=0, after=(created_ms, id)))
 
 
 def _count(connection: sqlite3.Connection, query: Query) -> int:
     from_sql, values = select_hits(connection, query)
     count_sql = f"SELECT count(*) FROM (SELECT 1 {from_sql} LIMIT ?)"  # noqa: S608
-    return int(connection.execute(count_sql, (*values, WINDOW)).fetchone()[0])
+    return int(connection.execute(count_sql, (*values, RESULT_WINDOW)).fetchone()[0])
 
 
-def _read_newest(source: Source, limit: int, *conditions: Sql) -> Ranked:
+def _read_newest(source: Source, limit: int, *conditions: Sql) -> RankedHits:
     connection, query, _ = source
     from_sql, values = select_hits(connection, query, *conditions)
     columns = (
@@ -91,13 +105,13 @@ def _read_newest(source: Source, limit: int, *conditions: Sql) -> Ranked:
     ).fetchall()
 
 
-def read_hits(sources: Sequence[Source], ranked: Ranked) -> list[Hit]:
+def read_hits(sources: Sequence[Source], ranked: RankedHits) -> list[Hit]:
     """Returns the hits that still exist and are not hidden."""
     hits_by_key = {hit.key: hit for source in sources for hit in _read_hits(source, ranked)}
     return [hits_by_key[str(id)] for _, _, id in ranked if str(id) in hits_by_key]
 
 
-def _read_hits(source: Source, ranked: Ranked) -> list[Hit]:
+def _read_hits(source: Source, ranked: RankedHits) -> list[Hit]:
     ids = [id for _, _, id in ranked]
     placeholders = ", ".join("?" * len(ids))
     columns = "id, user_id, content, created_ms"

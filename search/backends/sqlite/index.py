@@ -15,9 +15,9 @@ from search.backends.sqlite.hits import Source, find_newest, rank, read_hits
 from search.backends.sqlite.rebuild import SqliteRebuild
 from search.backends.sqlite.snapshots import Snapshots
 from search.backends.sqlite.tables import (
-    BULK,
-    CURRENT,
-    NEW,
+    BATCH_SIZE,
+    CURRENT_TABLES,
+    NEW_TABLES,
     compare,
     execute,
     exists,
@@ -27,10 +27,10 @@ from search.backends.sqlite.tables import (
     read_other_texts,
     read_traits,
 )
-from search.index import WINDOW, Document, Entry, Found, Position
+from search.index import RESULT_WINDOW, Document, Entry, HitPage, Position
 from search.query import Query
 
-_IS_OUTDATED = f"""
+_IS_OUTDATED_SQL = f"""
 deleted_ms IS NULL AND NOT EXISTS (
     SELECT 1 FROM texts JOIN traits USING (id, version)
     WHERE id = entries.id AND version = entries.version AND analysis >= {analysis.VERSION}
@@ -61,16 +61,16 @@ class SqliteIndex:
             pass  # connecting creates the tables
 
     def write(self, entries: Iterable[Entry]) -> None:
-        for rows in batched(map(make_row, entries), BULK):  # analyses before the transaction
+        for rows in batched(map(make_row, entries), BATCH_SIZE):  # analyses before the transaction
             with self._database.write() as connection:
-                put(connection, CURRENT, rows)
-                if exists(connection, NEW):
-                    execute(connection, NEW.create)  # an older release creates fewer tables
-                    put(connection, NEW, rows)
+                put(connection, CURRENT_TABLES, rows)
+                if exists(connection, NEW_TABLES):
+                    execute(connection, NEW_TABLES.create)  # an older release creates fewer tables
+                    put(connection, NEW_TABLES, rows)
 
-    def search(self, query: Query, *, position: Position, limit: int) -> Found:
+    def search(self, query: Query, *, position: Position, limit: int) -> HitPage:
         if not query:
-            return Found()
+            return HitPage()
         if query.newest:
             with self._open_sources(query) as sources:
                 return find_newest(sources, position, limit)
@@ -81,9 +81,9 @@ class SqliteIndex:
             page = ranked[position.offset : position.offset + limit]
             hits = read_hits(sources, page)
         if position.offset + limit >= len(ranked):
-            return Found(hits=hits, total=len(ranked))
+            return HitPage(hits=hits, total=len(ranked))
         seen = tuple(str(id) for _, _, id in page)
-        return Found(hits=hits, total=len(ranked), next=replace(position, seen=seen))
+        return HitPage(hits=hits, total=len(ranked), next=replace(position, seen=seen))
 
     def find_by_author(
         self, user_id: int, *, after_id: int | None = None, limit: int
@@ -112,7 +112,7 @@ class SqliteIndex:
 
     def differences(self, expected: Iterable[Document]) -> dict[int, str]:
         problems: dict[int, str] = {}
-        for rows in batched(map(make_row, expected), BULK):
+        for rows in batched(map(make_row, expected), BATCH_SIZE):
             with self._database.read() as connection:
                 for entry_rows in rows:
                     if problem := compare(connection, entry_rows):
@@ -121,7 +121,7 @@ class SqliteIndex:
 
     def find_indexed(self, ids: Collection[int]) -> set[int]:
         with self._database.read() as connection:
-            return {id for id in ids if is_indexed(connection, CURRENT, id)}
+            return {id for id in ids if is_indexed(connection, CURRENT_TABLES, id)}
 
     def iter_ids(self) -> Iterator[int]:
         return self._iter_ids("deleted_ms IS NULL")
@@ -134,7 +134,7 @@ class SqliteIndex:
         if not self._may_be_outdated:
             return
         is_current = True
-        for id in self._iter_ids(_IS_OUTDATED):
+        for id in self._iter_ids(_IS_OUTDATED_SQL):
             is_current = False
             yield id
         self._may_be_outdated = not is_current
@@ -145,10 +145,10 @@ class SqliteIndex:
             with self._database.read() as connection:
                 rows = connection.execute(
                     f"SELECT id FROM entries WHERE {condition} AND id > ? ORDER BY id LIMIT ?",  # noqa: S608
-                    (after, BULK),
+                    (after, BATCH_SIZE),
                 ).fetchall()
             yield from (id for (id,) in rows)
-            if len(rows) < BULK:
+            if len(rows) < BATCH_SIZE:
                 return
             after = rows[-1][0]
 
@@ -167,7 +167,15 @@ class SqliteIndex:
 
     def clear(self) -> None:
         with self._database.write() as connection:
-            execute(connection, [*CURRENT.drop, *NEW.drop, *CURRENT.create, "DELETE FROM site"])
+            execute(
+                connection,
+                [
+                    *CURRENT_TABLES.drop,
+                    *NEW_TABLES.drop,
+                    *CURRENT_TABLES.create,
+                    "DELETE FROM site",
+                ],
+            )
         self._snapshots.clear()
         self._may_be_outdated = True
         if self.restricted is not self:
@@ -184,7 +192,7 @@ class SqliteIndex:
             with self.restricted._database.read() as restricted_connection:
                 yield [source, Source(restricted_connection, restricted_query, is_restricted=True)]
 
-    def _search_snapshot(self, query: Query, position: Position, limit: int) -> Found:
+    def _search_snapshot(self, query: Query, position: Position, limit: int) -> HitPage:
         start = position.after[0] if position.after else position.offset
         with self._open_sources(query) as sources:
             if position.snapshot:
@@ -193,8 +201,8 @@ class SqliteIndex:
                 ranked = rank(sources, position)
                 name = self._snapshots.add(ranked)
             hits = read_hits(sources, ranked[start : start + limit])
-        total = min(len(ranked) + len(position.seen), WINDOW)
+        total = min(len(ranked) + len(position.seen), RESULT_WINDOW)
         if start + limit >= len(ranked):
-            return Found(hits=hits, total=total)
+            return HitPage(hits=hits, total=total)
         after = (start + limit,)
-        return Found(hits=hits, total=total, next=replace(position, snapshot=name, after=after))
+        return HitPage(hits=hits, total=total, next=replace(position, snapshot=name, after=after))

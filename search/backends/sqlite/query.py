@@ -7,7 +7,7 @@ import orjson
 
 from search.query import Filter, Phrase, Query
 
-_MATCHES = "entries.id IN (SELECT rowid FROM words WHERE words MATCH ?)"
+_MATCHES_SQL = "entries.id IN (SELECT rowid FROM words WHERE words MATCH ?)"
 
 
 class Sql(NamedTuple):
@@ -44,7 +44,7 @@ def _any_form(phrase: Phrase) -> str:
 
 
 def _lacks_unwanted(query: Query) -> list[Sql]:
-    return [Sql(f"NOT {_MATCHES}", [render_any(query.without)])] if query.without else []
+    return [Sql(f"NOT {_MATCHES_SQL}", [render_any(query.without)])] if query.without else []
 
 
 def _matches(query: Query, outer_words: str) -> Sql:
@@ -55,7 +55,7 @@ def _matches(query: Query, outer_words: str) -> Sql:
 
 def _has_words(words: str, outer_words: str) -> Sql:
     """SQLite lists all matches before it checks a row, so `outer_words` keep that list short."""
-    return Sql(f"+{_MATCHES}", [f"({outer_words}) AND ({words})" if outer_words else words])
+    return Sql(f"+{_MATCHES_SQL}", [f"({outer_words}) AND ({words})" if outer_words else words])
 
 
 def _any(alternatives: Iterable[Sql], *, is_negated: bool) -> Sql:
@@ -80,9 +80,9 @@ def _conditions(query: Query, outer_words: str = "") -> Iterator[Sql]:
 def _alternatives(tweet_filter: Filter, words: str) -> Iterator[Sql]:
     """Each plus keeps SQLite from using an index for the condition: `streams` chooses the index."""
     if tweet_filter.author_ids:
-        yield among("+entries.user_id", tweet_filter.author_ids)
+        yield render_in("+entries.user_id", tweet_filter.author_ids)
     if tweet_filter.tweet_ids:
-        yield among("+entries.id", tweet_filter.tweet_ids)
+        yield render_in("+entries.id", tweet_filter.tweet_ids)
     if tweet_filter.traits:
         placeholders = ", ".join("?" * len(tweet_filter.traits))
         subquery = (
@@ -95,13 +95,15 @@ def _alternatives(tweet_filter: Filter, words: str) -> Iterator[Sql]:
         )
 
 
-def among(column: str, values: Sequence[str | int]) -> Sql:
+def render_in(column: str, values: Sequence[str | int]) -> Sql:
     sql = f"{column} IN (SELECT value FROM json_each(?))"  # noqa: S608
     return Sql(sql, [orjson.dumps(values).decode()])
 
 
-def join(word: str, parts: Sequence[Sql]) -> Sql:
-    return Sql(word.join(part.sql for part in parts), [v for part in parts for v in part.values])
+def join(separator: str, parts: Sequence[Sql]) -> Sql:
+    return Sql(
+        separator.join(part.sql for part in parts), [v for part in parts for v in part.values]
+    )
 
 
 def _column(name: str, phrase: str) -> str:

@@ -6,8 +6,8 @@ import time
 from collections import OrderedDict
 from typing import NamedTuple
 
-from search.backends.sqlite.hits import Ranked
-from search.index import expired
+from search.backends.sqlite.hits import RankedHits
+from search.index import cursor_expired_error
 
 MAX_SNAPSHOTS = 100
 SNAPSHOT_SECONDS = 120.0
@@ -15,7 +15,7 @@ SNAPSHOT_SECONDS = 120.0
 
 class _Snapshot(NamedTuple):
     expires_at: float
-    ranked: Ranked
+    ranked: RankedHits
 
 
 class Snapshots:
@@ -25,7 +25,7 @@ class Snapshots:
         self._snapshots: OrderedDict[str, _Snapshot] = OrderedDict()
         self._lock = threading.Lock()
 
-    def add(self, ranked: Ranked) -> str:
+    def add(self, ranked: RankedHits) -> str:
         """Returns the snapshot's name."""
         name = secrets.token_urlsafe(8)
         with self._lock:
@@ -34,12 +34,12 @@ class Snapshots:
                 self._snapshots.popitem(last=False)
         return name
 
-    def get(self, name: str) -> Ranked:
+    def get(self, name: str) -> RankedHits:
         """Raises `Malformed` if the snapshot has expired."""
         with self._lock:
             snapshot = self._snapshots.pop(name, None)
             if snapshot is None or snapshot.expires_at < time.monotonic():
-                raise expired()
+                raise cursor_expired_error()
             self._put(name, snapshot.ranked)
         return snapshot.ranked
 
@@ -47,5 +47,5 @@ class Snapshots:
         with self._lock:
             self._snapshots.clear()
 
-    def _put(self, name: str, ranked: Ranked) -> None:
+    def _put(self, name: str, ranked: RankedHits) -> None:
         self._snapshots[name] = _Snapshot(time.monotonic() + SNAPSHOT_SECONDS, ranked)

@@ -11,13 +11,13 @@ from typing import NamedTuple
 from common.ids import EPOCH_MS, MAX_ID, RANDOM_BITS
 from search.backends.sqlite.query import (
     Sql,
-    among,
     join,
     render_any,
+    render_in,
     render_operators,
     render_words,
 )
-from search.index import WINDOW
+from search.index import RESULT_WINDOW
 from search.query import Filter, Query
 
 # The time in an id differs from its tweet's by less than this. Tweets from before the epoch of the
@@ -26,8 +26,8 @@ _DAY_MS = 86_400_000
 
 # If a filter leaves fewer tweets, their words are copied to an empty table and searched there.
 # The words are then ranked by their frequency among these tweets, and no others are read.
-MAX_COPIED = 1000
-_COPY = """
+MAX_COPIED_TWEETS = 1000
+_COPY_SQL = """
 REPLACE INTO scratch.words (rowid, content, hashtags, created_ms)
 SELECT rowid, content, hashtags, created_ms FROM main.words WHERE rowid IN ({ids})
 """
@@ -41,20 +41,20 @@ class _Range(NamedTuple):
     values: Sequence[str | int]
 
     def select_ids(self) -> Sql:
-        sql, values = among(self.column, self.values)
+        sql, values = render_in(self.column, self.values)
         return Sql(f"SELECT id FROM {self.table} WHERE {sql}", values)  # noqa: S608
 
 
 def select_hits(connection: sqlite3.Connection, query: Query, *conditions: Sql) -> Sql:
     """Returns the SQL from `FROM` on. It includes `entries` unless the query has only words."""
     operators = join(" AND ", [render_operators(query), *conditions])
-    size, narrowest = min(_measure_filters(connection, query), default=(WINDOW, None))
-    candidates = narrowest.select_ids() if narrowest and size < WINDOW else None
+    size, narrowest = min(_measure_filters(connection, query), default=(RESULT_WINDOW, None))
+    candidates = narrowest.select_ids() if narrowest and size < RESULT_WINDOW else None
     if words := render_words(query):
         # Each plus keeps SQLite from running the MATCH once for each id.
         id, source, where = "words.rowid", "main.words", []
-        if candidates and size < MAX_COPIED:
-            connection.execute(_COPY.format(ids=candidates.sql), candidates.values)
+        if candidates and size < MAX_COPIED_TWEETS:
+            connection.execute(_COPY_SQL.format(ids=candidates.sql), candidates.values)
             source = "scratch.words"
         elif candidates:
             where.append(Sql(f"+words.rowid IN ({candidates.sql})", candidates.values))
@@ -89,11 +89,13 @@ def _match(query: Query, words: str, table: str) -> Iterator[Sql]:
 
 
 def _measure_filters(connection: sqlite3.Connection, query: Query) -> Iterator[tuple[int, _Range]]:
-    """Yields the filters that one index serves, each with its number of tweets, up to `WINDOW`."""
+    """Yields the filters that one index serves, each with its number of tweets, up to
+    `RESULT_WINDOW`.
+    """
     for index_range in filter(None, map(_find_range, query.filters)):
         sql, values = index_range.select_ids()
         count_sql = f"SELECT count(*) FROM ({sql} LIMIT ?)"  # noqa: S608
-        yield connection.execute(count_sql, (*values, WINDOW)).fetchone()[0], index_range
+        yield connection.execute(count_sql, (*values, RESULT_WINDOW)).fetchone()[0], index_range
 
 
 def _find_range(tweet_filter: Filter) -> _Range | None:

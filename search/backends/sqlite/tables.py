@@ -11,7 +11,7 @@ from common.text.tags import hashtags
 from common.times import to_ms
 from search import analysis
 from search.index import (
-    DELETED,
+    DELETED_VERSION,
     HIDDEN,
     MISSING,
     STALE,
@@ -22,25 +22,25 @@ from search.index import (
 )
 
 # Entries in one transaction.
-BULK = 500
+BATCH_SIZE = 500
 
 # The file's `user_version`. The words of an older file are of no use, so opening it replaces them.
-_ANALYSIS = 1
+_ANALYSIS_VERSION = 1
 
 # Only spaces separate tokens. Quotes are doubled, for SQL and for the tokenizer.
 _TOKENIZER = "ascii tokenchars '{}'".format(
     string.punctuation.replace("'", "''").replace('"', '""')
 )
-_WORDS = f'fts5 (content, hashtags, created_ms UNINDEXED, tokenize = "{_TOKENIZER}")'
+_WORDS_TABLE_SQL = f'fts5 (content, hashtags, created_ms UNINDEXED, tokenize = "{_TOKENIZER}")'
 
 # Each connection has an empty table of words in memory, which a search may fill.
-CREATE_SCRATCH = (
+CREATE_SCRATCH_SQL = (
     "ATTACH ':memory:' AS scratch",
-    f"CREATE VIRTUAL TABLE scratch.words USING {_WORDS}",
+    f"CREATE VIRTUAL TABLE scratch.words USING {_WORDS_TABLE_SQL}",
 )
 
 # Only the active `entries` table has this index, because an index can't be renamed.
-_CREATE_BY_TIME = "CREATE INDEX IF NOT EXISTS entries_by_time ON entries (created_ms)"
+_CREATE_TIME_INDEX_SQL = "CREATE INDEX IF NOT EXISTS entries_by_time ON entries (created_ms)"
 
 
 class Tables:
@@ -67,7 +67,7 @@ class Tables:
                 UNIQUE (user_id, id)
             )
             """,
-            f"CREATE VIRTUAL TABLE IF NOT EXISTS {words} USING {_WORDS}",
+            f"CREATE VIRTUAL TABLE IF NOT EXISTS {words} USING {_WORDS_TABLE_SQL}",
             f"""
             CREATE TABLE IF NOT EXISTS {traits} (
                 id INTEGER,
@@ -85,7 +85,7 @@ class Tables:
                 other_texts TEXT NOT NULL
             )
             """,
-            _CREATE_BY_TIME,
+            _CREATE_TIME_INDEX_SQL,
         ]
         self.drop = [
             f"DROP TABLE IF EXISTS main.{table}" for table in (entries, words, traits, texts)
@@ -99,7 +99,7 @@ class Tables:
             f"ALTER TABLE {words} RENAME TO words",
             f"ALTER TABLE {traits} RENAME TO traits",
             f"ALTER TABLE {texts} RENAME TO texts",
-            _CREATE_BY_TIME,
+            _CREATE_TIME_INDEX_SQL,
         ]
         self.exists = f"SELECT 1 FROM sqlite_master WHERE name = '{entries}'"  # noqa: S608
         self.is_indexed = f"SELECT 1 FROM {entries} WHERE id = ? AND deleted_ms IS NULL"  # noqa: S608
@@ -115,8 +115,8 @@ class Tables:
         )
 
 
-CURRENT = Tables("")
-NEW = Tables("new_")
+CURRENT_TABLES = Tables("")
+NEW_TABLES = Tables("new_")
 
 
 class Row(NamedTuple):
@@ -210,7 +210,12 @@ def put(connection: sqlite3.Connection, tables: Tables, rows: Iterable[Rows]) ->
 
 def make_row(entry: Entry) -> Rows:
     if isinstance(entry, Tombstone):
-        return Row(entry.id, DELETED, True, deleted_ms=to_ms(entry.deleted_at)), None, (), None
+        return (
+            Row(entry.id, DELETED_VERSION, True, deleted_ms=to_ms(entry.deleted_at)),
+            None,
+            (),
+            None,
+        )
     content = analysis.normalise(entry.content)
     row = Row(
         entry.id, entry.version, entry.hidden, entry.user_id, content, to_ms(entry.created_at)
@@ -225,20 +230,20 @@ def _words(content: str, other_texts: OtherTexts) -> Words:
 
 def reanalyse(connection: sqlite3.Connection) -> None:
     """Writes all words again if the file has those of another version of the analysis."""
-    if _analysis_of(connection) == _ANALYSIS:
+    if _read_analysis_version(connection) == _ANALYSIS_VERSION:
         return
     connection.execute("BEGIN IMMEDIATE")
-    if _analysis_of(connection) != _ANALYSIS:
+    if _read_analysis_version(connection) != _ANALYSIS_VERSION:
         entries = connection.execute("SELECT * FROM entries WHERE NOT hidden")
         for row in map(Row._make, entries):
-            connection.execute(CURRENT.delete_words, (row.id,))
+            connection.execute(CURRENT_TABLES.delete_words, (row.id,))
             words = _words(row.content or "", read_other_texts(connection, row.id))
-            connection.execute(CURRENT.insert_words, (row.id, *words, row.created_ms))
-        connection.execute(f"PRAGMA user_version = {_ANALYSIS}")
+            connection.execute(CURRENT_TABLES.insert_words, (row.id, *words, row.created_ms))
+        connection.execute(f"PRAGMA user_version = {_ANALYSIS_VERSION}")
     connection.execute("COMMIT")
 
 
-def _analysis_of(connection: sqlite3.Connection) -> int:
+def _read_analysis_version(connection: sqlite3.Connection) -> int:
     return int(connection.execute("PRAGMA user_version").fetchone()[0])
 
 

@@ -14,10 +14,10 @@ from common.times import format_time
 from search import documents
 from search.backends.elasticsearch import ElasticsearchIndex
 from search.backends.elasticsearch.client import BUILDING_SUFFIX
-from search.backends.elasticsearch.hits import SHOWN, find_hits
+from search.backends.elasticsearch.hits import SOURCE_FIELDS, find_hits
 from search.backends.elasticsearch.rebuild import ElasticsearchRebuild
 from search.backends.elasticsearch.starting import retry_until_started
-from search.index import Found, Position, index, this_hour
+from search.index import HitPage, Position, current_hour, index
 from search.outdated import rewrite_outdated
 from search.query import parse
 from tests.support.channels import CLOSED_PORT
@@ -98,13 +98,13 @@ def test_a_search_waits_until_a_new_index_has_a_started_shard(
 ) -> None:
     searches = 0
 
-    def search() -> Found:
+    def search() -> HitPage:
         nonlocal searches
         searches += 1
         if searches == 2:
             allow_shards(elasticsearch)
             elasticsearch.cluster.health(index=INDEX, wait_for_status="yellow")
-        return find_hits(elasticsearch, parse("hello"), Position(hour=this_hour()), 1)
+        return find_hits(elasticsearch, parse("hello"), Position(hour=current_hour()), 1)
 
     create_without_shards(elasticsearch)
 
@@ -217,7 +217,7 @@ def test_foreign_documents_of_any_shape_are_found(put: Callable[..., None], body
 
     found = find("hello")
 
-    shown = {name: value for name, value in body.items() if name in SHOWN}
+    shown = {name: value for name, value in body.items() if name in SOURCE_FIELDS}
     assert [(hit.key, hit.source) for hit in found.hits] == [("a-key", shown)]
 
 
@@ -240,7 +240,7 @@ def test_pages_by_cursor_include_documents_of_any_shape(put: Callable[..., None]
         put(f"key-{number}", {"content": "hello"} | ({"id": str(number)} if number % 2 else {}))
 
     seen: list[str] = []
-    position: Position | None = Position(hour=this_hour())
+    position: Position | None = Position(hour=current_hour())
     while position:
         found = index().search(parse("hello"), position=position, limit=2)
         seen += [hit.key for hit in found.hits]
@@ -374,7 +374,7 @@ def test_a_server_that_is_down_is_an_outage() -> None:
     down = ElasticsearchIndex(hosts=f"http://127.0.0.1:{CLOSED_PORT}")
 
     for ask in (
-        lambda: down.search(parse("hello"), position=Position(hour=this_hour()), limit=1),
+        lambda: down.search(parse("hello"), position=Position(hour=current_hour()), limit=1),
         lambda: down.write([document(1)]),
         lambda: down.find_by_author(1, limit=1),
         down.prepare,

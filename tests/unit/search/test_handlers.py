@@ -157,7 +157,7 @@ def test_a_prolific_author_is_hidden_and_shown_slice_by_slice(
     refresh: Callable[[], None],
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr("search.handlers.SLICE", 2)
+    monkeypatch.setattr("search.handlers.SLICE_SIZE", 2)
     hers = [created(user_id=alice.id) for _ in range(7)]
     handle(*hers)
 

@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 from common.errors import Malformed
 from common.http.pagination import Page
 from search.backends.sqlite import SqliteIndex
-from search.index import WINDOW, Position, Tombstone, index, this_hour
+from search.index import RESULT_WINDOW, Position, Tombstone, current_hour, index
 from search.query import Filter, parse
 from tests.support.search import Write, document, find, found_ids
 from tests.unit.search.queries import CORPUS, QUERIES
@@ -59,7 +59,7 @@ def test_sqlite_searches_an_author_s_tweets_as_they_are_now(tmp_path: Path) -> N
 
     def search(text: str) -> tuple[int, list[int]]:
         query = replace(parse(text), filters=(Filter(author_ids=(1,)),))
-        found = sqlite.search(query, position=Position(hour=this_hour()), limit=10)
+        found = sqlite.search(query, position=Position(hour=current_hour()), limit=10)
         return found.total, [int(hit.key) for hit in found.hits]
 
     assert search("snow") == (2, [more.id, snow.id])
@@ -78,7 +78,7 @@ def test_a_sqlite_file_of_an_earlier_version_is_analysed_again(tmp_path: Path) -
         database.commit()
 
     found = SqliteIndex(str(path)).search(
-        parse("sun"), position=Position(hour=this_hour()), limit=10
+        parse("sun"), position=Position(hour=current_hour()), limit=10
     )
 
     assert [hit.key for hit in found.hits] == [str(tweet.id)]
@@ -217,7 +217,7 @@ def test_a_more_relevant_hit_comes_before_a_newer_one(write: Write) -> None:
 def test_a_score_falls_to_three_quarters_within_a_week(write: Write) -> None:
     write(document(1))
 
-    [later] = find("hello", hour=this_hour() + 24 * 7).hits
+    [later] = find("hello", hour=current_hour() + 24 * 7).hits
     [now] = find("hello", limit=1).hits
 
     assert later.score / now.score == pytest.approx(0.75, abs=0.01)
@@ -239,7 +239,7 @@ def test_pages_by_cursor_repeat_nothing_while_tweets_arrive(write: Write, start:
     write(*(document(n, words[n % 4], age=timedelta(days=n % 9)) for n in range(43)))
     expected = set(found_ids("hello")[start:])
 
-    position: Position | None = Position(hour=this_hour(), offset=start)
+    position: Position | None = Position(hour=current_hour(), offset=start)
     seen: list[int] = []
     number = 100
     while position:
@@ -282,8 +282,8 @@ def test_a_position_whose_snapshot_is_gone_is_malformed(write: Write) -> None:
 
 @pytest.mark.slow
 def test_pages_reach_the_end_of_the_window(write: Write) -> None:
-    write(*(document(n) for n in range(WINDOW + 50)))
+    write(*(document(n) for n in range(RESULT_WINDOW + 50)))
 
-    last = find("hello", offset=WINDOW - 20, limit=20)
+    last = find("hello", offset=RESULT_WINDOW - 20, limit=20)
 
-    assert (len(last.hits), last.total) == (20, WINDOW)
+    assert (len(last.hits), last.total) == (20, RESULT_WINDOW)

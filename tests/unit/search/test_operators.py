@@ -73,11 +73,13 @@ def numbers(alice: User, bob: User, carol: User, write: Write) -> dict[str, str]
     return {str(id): str(number) for number, id in ids.items()}
 
 
-@pytest.mark.parametrize("copied", [streams.MAX_COPIED, 0], ids=["few tweets", "many tweets"])
+@pytest.mark.parametrize(
+    "copied", [streams.MAX_COPIED_TWEETS, 0], ids=["few tweets", "many tweets"]
+)
 def test_every_query_of_the_table_finds_its_tweets(
     numbers: dict[str, str], bob: User, copied: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(streams, "MAX_COPIED", copied)
+    monkeypatch.setattr(streams, "MAX_COPIED_TWEETS", copied)
     found = {query: "".join(sorted(numbers[id] for id in find(query, bob))) for query in QUERIES}
 
     assert found == QUERIES

@@ -12,8 +12,8 @@ from rest_framework.test import APIClient
 from accounts.models import User
 from common.errors import Invalid
 from common.ids import STATUS_ID_OFFSET
-from search.expressions import MAX_DEPTH, MAX_SETS, MAX_TERMS
-from search.index import Position, index, this_hour
+from search.expressions import MAX_DEPTH, MAX_IN_TERMS, MAX_TERMS
+from search.index import Position, current_hour, index
 from search.rebuild import read_documents
 from search.resolving import resolve
 from tests.support.factories import TweetFactory
@@ -126,7 +126,7 @@ PARTS = ["a", "#b", " ", " OR ", "(", ")", "-", '"', "!", "has:link", "since:202
 @given(text=st.lists(st.sampled_from(PARTS), max_size=30).map("".join))
 def test_any_expression_is_answered_or_refused(text: str, empty_index: None, db: None) -> None:
     with suppress(Invalid):
-        index().search(resolve(text, viewer_id=1), position=Position(hour=this_hour()), limit=1)
+        index().search(resolve(text, viewer_id=1), position=Position(hour=current_hour()), limit=1)
 
 
 @pytest.mark.parametrize(
@@ -140,7 +140,7 @@ def test_punctuation_beside_a_bracket_keeps_the_choice(post, bob, sign_in, q):
 
 
 def test_a_choice_names_the_viewers_sets_only_a_few_times(bob, sign_in):
-    q = " OR ".join(f"(word{number} in:home)" for number in range(MAX_SETS + 1))
+    q = " OR ".join(f"(word{number} in:home)" for number in range(MAX_IN_TERMS + 1))
 
     assert_refused(sign_in(bob).get("/search", {"q": q}), 422, "q")
 

@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 from common.text.tags import hashtags
 from search import analysis
 from search.backends.sqlite import SqliteIndex
-from search.index import WINDOW, Found, Position, index, this_hour
+from search.index import RESULT_WINDOW, HitPage, Position, current_hour, index
 from search.query import parse
 from tests.support.examples import scaled_examples
 from tests.support.public_data import read_public_data
@@ -106,6 +106,6 @@ def test_both_back_ends_find_the_same(write: Write, tmp_path: Path) -> None:
     }
 
 
-def contents_found(search: Callable[..., Found], text: str) -> set[str]:
-    found = search(parse(text), position=Position(hour=this_hour()), limit=WINDOW)
+def contents_found(search: Callable[..., HitPage], text: str) -> set[str]:
+    found = search(parse(text), position=Position(hour=current_hour()), limit=RESULT_WINDOW)
     return {hit.source["content"] for hit in found.hits}

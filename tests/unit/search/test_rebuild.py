@@ -20,7 +20,7 @@ from messaging.broker import broker
 from messaging.relay import relay_all
 from search import rebuild as rebuilding
 from search.handlers import WORKER
-from search.index import TOMBSTONES_KEPT, Superseded, Tombstone, index
+from search.index import TOMBSTONE_RETENTION, Superseded, Tombstone, index
 from search.rebuild import rebuild
 from tests.support.channels import reset_channels
 from tests.support.factories import TweetFactory
@@ -41,7 +41,7 @@ pytestmark = [
 
 @pytest.fixture
 def small_pages(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(rebuilding, "PAGE", 5)
+    monkeypatch.setattr(rebuilding, "PAGE_SIZE", 5)
 
 
 def existing_ids() -> set[int]:
@@ -156,7 +156,7 @@ def test_a_rebuild_keeps_recent_tombstones_only(write: Write) -> None:
     recent, old = document(1), document(2)
     write(
         Tombstone(id=recent.id, deleted_at=timezone.now()),
-        Tombstone(id=old.id, deleted_at=timezone.now() - TOMBSTONES_KEPT - timedelta(hours=1)),
+        Tombstone(id=old.id, deleted_at=timezone.now() - TOMBSTONE_RETENTION - timedelta(hours=1)),
     )
 
     rebuild()
@@ -220,7 +220,7 @@ def test_a_page_is_retried_for_some_time(
     monkeypatch: pytest.MonkeyPatch,
     retry_seconds: int,
 ) -> None:
-    monkeypatch.setattr(rebuilding, "PAGE", 1)
+    monkeypatch.setattr(rebuilding, "PAGE_SIZE", 1)
     monkeypatch.setattr(rebuilding, "RETRY_SECONDS", retry_seconds)
     first, _ = sorted(tweet.id for tweet in TweetFactory.create_batch(2, user_id=alice.id))
     channels = settings.GRPC_CHANNELS

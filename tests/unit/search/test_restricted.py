@@ -203,7 +203,7 @@ def test_the_public_index_has_none_of_them(search: Search, author: Person, ids: 
 def test_the_worker_indexes_stored_tweets_and_changes_that_it_missed(
     search: Search, author: Person, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(outdated, "_SECONDS", 0)
+    monkeypatch.setattr(outdated, "_CHECK_INTERVAL_SECONDS", 0)
     old = TweetFactory.create(user_id=author.id, content="tea", visibility="followers")
     author.post("tea")
     search(author, "tea")

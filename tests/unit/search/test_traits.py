@@ -17,7 +17,7 @@ from media.models import Media
 from media.services import changes
 from search import analysis, audit, handlers
 from search.backends.sqlite import SqliteIndex
-from search.backends.sqlite.tables import CURRENT
+from search.backends.sqlite.tables import CURRENT_TABLES
 from search.index import index
 from search.outdated import rewrite_outdated
 from tests.support.factories import TweetFactory
@@ -124,7 +124,7 @@ def test_documents_of_earlier_versions_get_the_titles_of_previews(
     index().clear()
     with monkeypatch.context() as earlier:
         earlier.setattr(analysis, "VERSION", 2)
-        earlier.setattr(CURRENT, "write_texts", "REPLACE INTO texts VALUES (?, ?, 2, ?)")
+        earlier.setattr(CURRENT_TABLES, "write_texts", "REPLACE INTO texts VALUES (?, ?, 2, ?)")
         handlers.add([tweet_created(tweet, ())])
     accounts.suspend(user_id=alice.id)  # copies the document, which stays outdated
     accounts.restore(user_id=alice.id)
