@@ -22,7 +22,7 @@ class OwnSite:
         self.media, self.backups, self._owner = folder / "media", folder / "backups", owner
         self.output = StringIO()
 
-    def add_picture(self, content: bytes = b"picture") -> Media:
+    def add_image(self, content: bytes = b"picture") -> Media:
         id = new_id()
         keys = {"file_key": files.new_key(id, ".jpg"), "preview_key": files.new_key(id, ".jpg")}
         for key in keys.values():
@@ -39,12 +39,12 @@ class OwnSite:
 
     def back_up(self, *options: str, at_step: Callable[[str], object] = lambda _: None) -> Path:
         """`at_step` receives each line that the command prints, before the command goes on."""
-        self.output = _Watched(at_step)
+        self.output = _WatchedOutput(at_step)
         call_command("backup", self.backups, *options, stdout=self.output, stderr=self.output)
         return list_backups(self.backups)[-1]
 
 
-class _Watched(StringIO):
+class _WatchedOutput(StringIO):
     def __init__(self, watch: Callable[[str], object]) -> None:
         super().__init__()
         self._watch = watch

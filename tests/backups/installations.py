@@ -22,7 +22,7 @@ from tests.support.commands import ROOT
 from tests.support.programs import environment_with
 from tests.support.serving import EMBEDDED, Server
 
-Ended = subprocess.CompletedProcess[str]
+CommandResult = subprocess.CompletedProcess[str]
 
 
 class Installation:
@@ -47,7 +47,7 @@ class Installation:
         at = find_time(format, vendor) + later
         self.program = (sys.executable, "-m", "tests.formats.clock", str(at))
 
-    def run(self, *arguments: object, **variables: str) -> Ended:
+    def run(self, *arguments: object, **variables: str) -> CommandResult:
         return subprocess.run(
             self._command(variables) + [str(word) for word in arguments],
             cwd=ROOT, capture_output=True, text=True, timeout=180, check=False,
@@ -74,7 +74,7 @@ class Installation:
         port = ports.find_free()
         process = self.start("serve", "--port", port, "--migrate", "--no-seed")
         try:
-            Server(process, f"http://127.0.0.1:{port}", self.data).wait_until_it_answers()
+            Server(process, f"http://127.0.0.1:{port}", self.data).wait_until_ready()
             yield Site(f"http://127.0.0.1:{port}")
         finally:
             process.terminate()

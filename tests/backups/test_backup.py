@@ -37,7 +37,7 @@ def list_named_files(backup: Path) -> set[str]:
 
 
 def test_only_the_owner_can_read_a_backup(site: OwnSite) -> None:
-    site.add_picture()
+    site.add_image()
 
     backup = site.back_up()
 
@@ -46,7 +46,7 @@ def test_only_the_owner_can_read_a_backup(site: OwnSite) -> None:
 
 
 def test_sha256sum_reads_the_list_of_files(site: OwnSite) -> None:
-    site.add_picture()
+    site.add_image()
 
     subprocess.run(
         [need("sha256sum"), "--check", "--quiet", "SHA256SUMS"], cwd=site.back_up(), check=True
@@ -54,7 +54,7 @@ def test_sha256sum_reads_the_list_of_files(site: OwnSite) -> None:
 
 
 def test_an_unchanged_file_takes_no_space(site: OwnSite) -> None:
-    key = site.add_picture().file_key
+    key = site.add_image().file_key
 
     first, second = site.back_up(), site.back_up()
 
@@ -63,7 +63,7 @@ def test_an_unchanged_file_takes_no_space(site: OwnSite) -> None:
 
 
 def test_damage_does_not_pass_to_the_next_backup(site: OwnSite) -> None:
-    key = site.add_picture(b"picture").file_key
+    key = site.add_image(b"picture").file_key
     (site.back_up() / "media" / key).write_bytes(b"pIcture")
 
     second = site.back_up()
@@ -78,7 +78,7 @@ def test_a_file_system_without_links_gets_copies(
     def refuse(*_: object) -> None:
         raise PermissionError
 
-    key = site.add_picture().file_key
+    key = site.add_image().file_key
     site.back_up()
     monkeypatch.setattr(Path, "hardlink_to", refuse)
 
@@ -86,7 +86,7 @@ def test_a_file_system_without_links_gets_copies(
 
 
 def test_a_file_that_is_deleted_during_the_dump_is_in_the_backup(site: OwnSite) -> None:
-    picture = site.add_picture()
+    picture = site.add_image()
     keys = set(picture.storage_keys)
 
     backup = site.back_up(
@@ -101,10 +101,10 @@ def test_a_new_file_that_is_deleted_directly_after_the_snapshot_causes_another_s
     site: OwnSite,
 ) -> None:
     """The warning about a lost file gives the test a moment between the snapshot and the copy."""
-    lost = site.add_picture()
+    lost = site.add_image()
     site.back_up()
     (site.media / lost.file_key).unlink()
-    brief = site.add_picture()
+    brief = site.add_image()
     Media.objects.filter(id=brief.id).update(id=1)  # comes after the lost one
     for key in brief.storage_keys:
         (site.media / key).unlink()
@@ -116,7 +116,7 @@ def test_a_new_file_that_is_deleted_directly_after_the_snapshot_causes_another_s
 
 
 def test_a_file_that_was_half_written_at_first_is_copied_again(site: OwnSite) -> None:
-    key, lost = site.add_picture().file_key, site.add_picture().file_key
+    key, lost = site.add_image().file_key, site.add_image().file_key
     site.back_up()
     (site.media / lost).unlink()  # its warning comes after the first copy
     (site.media / key).write_bytes(b"pic")
@@ -133,7 +133,7 @@ def test_of_the_uploads_only_a_waiting_video_is_copied(site: OwnSite) -> None:
     (site.media / "uploads").mkdir()
     for name in ("video", "photo with its place"):
         (site.media / "uploads" / name).write_bytes(b"picture")
-    Media.objects.filter(id=site.add_picture().id).update(
+    Media.objects.filter(id=site.add_image().id).update(
         state=State.PROCESSING, upload_key="uploads/video", due_at=timezone.now()
     )
 
@@ -141,7 +141,7 @@ def test_of_the_uploads_only_a_waiting_video_is_copied(site: OwnSite) -> None:
 
 
 def test_a_file_that_the_site_has_lost_stays_in_the_backups(site: OwnSite) -> None:
-    key = site.add_picture().file_key
+    key = site.add_image().file_key
     site.back_up()
     (site.media / key).unlink()
 
@@ -153,7 +153,7 @@ def test_a_file_that_the_site_has_lost_stays_in_the_backups(site: OwnSite) -> No
 
 @pytest.mark.parametrize("damaged", [b"", b"\0\0cture"], ids=["truncated", "overwritten"])
 def test_a_damaged_file_does_not_replace_its_good_copy(site: OwnSite, damaged: bytes) -> None:
-    key = site.add_picture(b"picture").file_key
+    key = site.add_image(b"picture").file_key
     site.back_up()
     (site.media / key).write_bytes(damaged)
 
@@ -166,7 +166,7 @@ def test_a_damaged_file_does_not_replace_its_good_copy(site: OwnSite, damaged: b
 
 
 def test_a_truncated_file_without_a_good_copy_fails_the_backup(site: OwnSite) -> None:
-    (site.media / site.add_picture().file_key).write_bytes(b"pic")
+    (site.media / site.add_image().file_key).write_bytes(b"pic")
 
     with pytest.raises(CommandError, match="has lost 1 media file,"):
         site.back_up()
@@ -198,7 +198,7 @@ def test_an_interrupted_restore_stops_the_audit_and_shows_in_doctor(
 
 def test_a_backup_that_lacks_a_file_fails_and_prunes_nothing(site: OwnSite) -> None:
     site.back_up()
-    (site.media / site.add_picture().file_key).unlink()
+    (site.media / site.add_image().file_key).unlink()
 
     with pytest.raises(CommandError, match="has lost 1 media file,"):
         site.back_up("--keep=1")
@@ -207,7 +207,7 @@ def test_a_backup_that_lacks_a_file_fails_and_prunes_nothing(site: OwnSite) -> N
 
 
 def test_an_empty_media_folder_is_refused(site: OwnSite) -> None:
-    site.add_picture()
+    site.add_image()
     shutil.rmtree(site.media)
 
     with pytest.raises(CommandError, match="check MEDIA_DIR"):
@@ -311,7 +311,7 @@ def test_a_missing_database_is_refused_and_not_created(
 
 
 def test_it_says_that_a_bucket_is_not_copied(site: OwnSite, settings: Settings) -> None:
-    site.add_picture()
+    site.add_image()
     settings.S3_BUCKET = "test-pictures"
 
     backup = site.back_up()

@@ -6,7 +6,7 @@ import pytest
 
 from tests.backups.installations import Installation
 from tests.formats.answers import find_losses
-from tests.formats.opening import assert_opens_whole
+from tests.formats.opening import assert_opens_intact
 from tests.formats.people import is_app
 from tests.formats.starting import NO_OUTGOING_REQUESTS, serve
 from tests.formats.stored import (
@@ -14,8 +14,8 @@ from tests.formats.stored import (
     BACKED_UP_ENV,
     Vendor,
     find_time,
-    read_answers,
     read_credentials,
+    read_responses,
     unpack_backup,
 )
 from tests.formats.using import OWN_ACCOUNT
@@ -45,7 +45,7 @@ def restore(folder: Path, format: int, vendor: Vendor, *options: str, url: str =
 def test_a_backup_of_sqlite_restores(format: int, tmp_path: Path) -> None:
     site = restore(tmp_path, format, "sqlite", "--keep-sessions")
 
-    assert_opens_whole(site, format, "sqlite", later=RESTORE_SECONDS)
+    assert_opens_intact(site, format, "sqlite", later=RESTORE_SECONDS)
 
 
 @pytest.mark.real
@@ -56,7 +56,7 @@ def test_a_backup_restores_into_postgresql(
 ) -> None:
     site = restore(tmp_path, format, vendor, "--keep-sessions", url=empty_postgresql)
 
-    assert_opens_whole(site, format, vendor, url=empty_postgresql, later=RESTORE_SECONDS)
+    assert_opens_intact(site, format, vendor, url=empty_postgresql, later=RESTORE_SECONDS)
 
 
 @pytest.mark.demo
@@ -65,7 +65,7 @@ def test_an_ordinary_restore_signs_the_apps_out_and_keeps_the_rest(
     format: int, tmp_path: Path
 ) -> None:
     folder = restore(tmp_path, format, "sqlite")
-    answers = read_answers(format, "sqlite")
+    answers = read_responses(format, "sqlite")
     lasting = [old for old in answers if not is_app(old.name) and old.path != "/users/me/apps"]
     tokens = read_credentials(format, "sqlite").tokens
 

@@ -43,7 +43,7 @@ def change_manifest(backup: Path, **values: object) -> None:
 def test_a_damaged_file_is_named(
     site: OwnSite, pattern: str, damage: Callable[[Path], None]
 ) -> None:
-    site.add_picture()
+    site.add_image()
     file = next(site.back_up().glob(pattern))
     damage(file)
 
@@ -52,7 +52,7 @@ def test_a_damaged_file_is_named(
 
 
 def test_a_list_that_lacks_a_line_is_refused(site: OwnSite) -> None:
-    key = site.add_picture().file_key
+    key = site.add_image().file_key
     sums = site.back_up() / "SHA256SUMS"
     sums.write_text(re.sub(f".*{key}\n", "", sums.read_text()))
 
@@ -62,7 +62,7 @@ def test_a_list_that_lacks_a_line_is_refused(site: OwnSite) -> None:
 
 @pytest.mark.parametrize("name", ["../outside", "media/../../outside", "{outside}", "media/link"])
 def test_a_name_that_leaves_the_backup_is_refused(site: OwnSite, name: str) -> None:
-    key = site.add_picture(b"picture").file_key
+    key = site.add_image(b"picture").file_key
     backup, outside = site.back_up(), site.backups / "outside"
     outside.write_bytes(b"picture")
     (backup / "media/link").symlink_to(outside)

@@ -31,7 +31,7 @@ def unlimited(tmp_path_factory: pytest.TempPathFactory, demo_data: Path) -> Iter
     """A server with the demo data and without rate limits."""
     server = start("serve", tmp_path_factory.mktemp("contract"), copy_of=demo_data, **QUICK)
     try:
-        server.wait_until_it_answers()
+        server.wait_until_ready()
         yield server
     finally:
         server.process.terminate()

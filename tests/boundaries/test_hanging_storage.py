@@ -37,7 +37,7 @@ def server(request: pytest.FixtureRequest, proxy: Proxy, tmp_path: Path) -> Iter
         environment |= use_wsgi(tmp_path)
     started = start("serve", tmp_path, "--no-seed", **environment)
     try:
-        started.wait_until_it_answers()
+        started.wait_until_ready()
         yield started
     finally:
         proxy.resume()

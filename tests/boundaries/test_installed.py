@@ -50,7 +50,7 @@ def test_it_serves_from_any_folder_with_its_data_in_the_users(tmp_path: Path) ->
     )  # fmt: skip
     server = Server(process, f"http://127.0.0.1:{port}", share / "microblog")
     try:
-        server.wait_until_it_answers()
+        server.wait_until_ready()
         with httpx.Client(base_url=server.address, timeout=60) as client:
             account = {"email": "dora@example.com", "username": "dora", "password": "pass123"}
             token = client.post("/users/register", json=account).json()["token"]

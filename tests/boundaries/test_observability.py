@@ -53,7 +53,7 @@ def test_a_server_exports_its_spans_by_otlp(tmp_path: Path, demo_data: Path) -> 
             OTEL_BSP_SCHEDULE_DELAY="100",
         )
         try:
-            server.wait_until_it_answers()
+            server.wait_until_ready()
             httpx.get(f"{server.address}/users/nobody")
             wait_until(lambda: "GET /users/<str:name>" in received)
         finally:

@@ -93,13 +93,13 @@ def site() -> Iterator[Site]:
         mail_answers = [f"smtp://dora@127.0.0.1:{mail.port}", "a/b c", "a/b c", "tea@example.com"]
         admin_answers = ["dora", DORA["email"], DORA["password"], DORA["password"]]
 
-        server.answers = ["localhost", "", *mail_answers, *admin_answers]
+        server.inputs = ["localhost", "", *mail_answers, *admin_answers]
         assert "EMAIL_URL: can't log in" in server.run(INIT, status=1)
         assert not [name for name in (".env", "var", "etc") if (server.home / name).exists()]
 
         mail.responses.clear()
-        server.answers = ["https://localhost", "localhost", "Dora's tea", *mail_answers]
-        server.answers += ["admin", *admin_answers]
+        server.inputs = ["https://localhost", "localhost", "Dora's tea", *mail_answers]
+        server.inputs += ["admin", *admin_answers]
         output = server.run_all(INSTALL[6:])
 
         authority = server.folder / ".local/share/caddy/pki/authorities/local/root.crt"
@@ -170,7 +170,7 @@ def test_init_changes_nothing_in_an_installed_site(site: Site) -> None:
 def test_init_refuses_the_database_of_another_site(site: Site, tmp_path: Path) -> None:
     flags = "--domain localhost --site-name x --email-url none --admin-username eve"
     elsewhere = f"env ENV_FILE={tmp_path}/.env DATA_DIR={tmp_path}/var"
-    site.server.answers = ["eve@example.com", "password", "password"]
+    site.server.inputs = ["eve@example.com", "password", "password"]
 
     output = site.server.run(f"{elsewhere} .venv/bin/python manage.py init {flags}", status=1)
 
@@ -206,7 +206,7 @@ def test_a_trial_of_a_restore_leaves_the_running_site_alone(site: Site) -> None:
     names = sorted(path.name for path in (server.home / "var").iterdir())
     trial, cleaning = read_commands("Try a restore", "backup.md")
 
-    with redis.Redis(port=server.at.redis) as cache:
+    with redis.Redis(port=server.server_ports.redis) as cache:
         cache.set("feed:1", "a restore deletes such keys")
         output = server.run_all([*trial, *cleaning])
         assert cache.delete("feed:1")

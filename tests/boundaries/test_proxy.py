@@ -50,7 +50,7 @@ def server(tmp_path_factory: pytest.TempPathFactory, demo_data: Path) -> Iterato
         PROXY_HEADERS="forwarded",
         READ_RATE=f"{LIMIT}/hour",
     )
-    server.wait_until_it_answers()
+    server.wait_until_ready()
     yield server
     server.process.terminate()
     assert server.process.wait() == 0
@@ -127,7 +127,7 @@ def test_a_server_without_its_database_stays_in_rotation(tmp_path: Path) -> None
     server = start("serve", tmp_path, DATABASE_URL=nothing)
     with ExitStack() as stack:
         stack.callback(server.process.kill_all)
-        server.wait_until_it_answers()
+        server.wait_until_ready()
         port = stack.enter_context(proxy_to(server))
 
         ready = httpx.get(f"http://127.0.0.1:{port}/ready", timeout=30)

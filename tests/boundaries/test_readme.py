@@ -6,7 +6,7 @@ import pytest
 from django.conf import settings
 from django.test import Client
 
-from tests.support.readme_session import answer, run, run_session
+from tests.support.readme_session import run, run_for_json, run_session
 from tests.support.serving import Server
 
 README = (settings.BASE_DIR / "README.md").read_text()
@@ -28,7 +28,7 @@ def test_the_readme_shows_what_the_server_prints_and_answers(served: Server) -> 
     assert printed == shown[1].replace("http://127.0.0.1:8000", served.address).replace(
         "/home/you/microblog/var", str(served.data)
     )
-    assert answer(printed.splitlines()[-1])["user"]["username"] == "alice"
+    assert run_for_json(printed.splitlines()[-1])["user"]["username"] == "alice"
     command = example[1].replace("http://127.0.0.1:8000", served.address)
     assert example[2] in run(command).stdout
 

@@ -18,7 +18,7 @@ from tests.support.serving import start
 def test_the_whole_site_is_killed_a_second_before(tmp_path: Path) -> None:
     server = start("serve", tmp_path)
     try:
-        server.wait_until_it_answers()
+        server.wait_until_ready()
         with httpx.Client(timeout=30) as http:
             joined = http.post(f"{server.address}/users/register", json=RegistrationFactory())
             http.headers["Authorization"] = f"Bearer {expect(200, joined)['token']}"
@@ -29,7 +29,7 @@ def test_the_whole_site_is_killed_a_second_before(tmp_path: Path) -> None:
 
             server.process.kill_all()
             server = start("serve", tmp_path)
-            server.wait_until_it_answers()
+            server.wait_until_ready()
             up_at = time.time()
 
             wait_until(lambda: http.get(f"{server.address}/tweet").json()["tweets"])

@@ -146,7 +146,7 @@ def test_a_malformed_or_oversized_request_is_refused(
 @pytest.mark.slow
 def test_runserver_serves_the_same_and_a_restart_loses_nothing(tmp_path: Path) -> None:
     server = start("runserver", tmp_path, "--noreload")
-    server.wait_until_it_answers()
+    server.wait_until_ready()
     with sign_in(server, "bob") as bob:
         tweet = bob.post("/tweet", json={"content": "a zebra crossing"}).json()["tweet"]
         wait_until(lambda: tweet["id"] in ids(bob.get("/feed").json()["tweets"]))
@@ -156,7 +156,7 @@ def test_runserver_serves_the_same_and_a_restart_loses_nothing(tmp_path: Path) -
     server.process.wait()
 
     server = start("serve", tmp_path)
-    server.wait_until_it_answers()
+    server.wait_until_ready()
     with sign_in(server, "bob") as bob:
         assert ids(bob.get("/feed?limit=100").json()["tweets"]) == feed
         assert ids(bob.get("/search?q=zebra").json()["results"]) == [tweet["id"]]
@@ -168,7 +168,7 @@ def test_runserver_serves_the_same_and_a_restart_loses_nothing(tmp_path: Path) -
 @pytest.mark.slow
 def test_serve_reports_that_all_servers_are_down_and_drains(tmp_path: Path) -> None:
     server = start("serve", tmp_path, "--drain", "3", **CLOSED)
-    server.wait_until_it_answers()
+    server.wait_until_ready()
 
     ready = httpx.get(f"{server.address}/ready", timeout=30)
     assert ready.status_code == 503

@@ -34,7 +34,7 @@ def try_start(clone: Path, folder: Path) -> str:
     folder.mkdir()
     server = start("serve", folder, cwd=str(clone), PYTHONDONTWRITEBYTECODE="1")
     try:
-        server.wait_until_it_answers()
+        server.wait_until_ready()
         with httpx.Client(base_url=server.address, timeout=60) as client:
             alice, bob = (sign_in(client, name) for name in ("alice", "bob"))
             written = client.post("/tweet", json={"content": "first"}, headers=alice).json()

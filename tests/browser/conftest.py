@@ -20,15 +20,20 @@ from tests.support.system import processes, system  # noqa: F401 fixtures
 WAIT_MILLISECONDS = 30_000
 expect.set_options(timeout=WAIT_MILLISECONDS)
 
-SHOTS = ROOT / "var" / "screenshots"
+SCREENSHOT_DIR = ROOT / "var" / "screenshots"
 # Threads in place of two more processes take a tenth less CPU. So does keeping a tab's frame and
 # compositor from one page to the next.
-_LEAN = [
+_LOW_CPU_FLAGS = [
     "--in-process-gpu",
     "--enable-features=NetworkServiceInProcess2,RenderDocument:level/crashed-frame",
 ]
 # These flags stop Chromium's calls to Google's servers.
-_QUIET = ["--disable-background-networking", "--disable-quic", "--disable-sync", "--disable-gpu"]
+_OFFLINE_FLAGS = [
+    "--disable-background-networking",
+    "--disable-quic",
+    "--disable-sync",
+    "--disable-gpu",
+]
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:
@@ -42,7 +47,7 @@ def chromium() -> dict[str, Any]:
     return {
         "executable_path": need("chromium"),
         "env": environment_with() | {"FONTCONFIG_FILE": str(need("fonts"))},
-        "args": [*_QUIET, *_LEAN],
+        "args": [*_OFFLINE_FLAGS, *_LOW_CPU_FLAGS],
     }
 
 
@@ -69,7 +74,7 @@ def browser(chromium: dict[str, Any], site: str) -> Iterator[Browser]:
 def whole_browser(browser: Browser, chromium: dict[str, Any]) -> Iterator[Browser]:
     """Unlike the headless shell, it shows notifications. It can reach only this machine."""
     rules = "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost"
-    overrides = {"executable_path": need("whole-chromium"), "args": [*_QUIET, rules]}
+    overrides = {"executable_path": need("whole-chromium"), "args": [*_OFFLINE_FLAGS, rules]}
     with browser.browser_type.launch(**chromium | overrides) as instance:
         yield instance
 
@@ -137,5 +142,5 @@ def _watch(page: Page, problems: list[str]) -> None:
 
 @pytest.fixture(scope="session")
 def shots() -> Path:
-    SHOTS.mkdir(parents=True, exist_ok=True)
-    return SHOTS
+    SCREENSHOT_DIR.mkdir(parents=True, exist_ok=True)
+    return SCREENSHOT_DIR

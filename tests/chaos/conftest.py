@@ -13,12 +13,12 @@ import pytest
 
 from deploy.local import ports
 from deploy.services.servers import PASSWORD, USER, Ports, list_servers
-from tests.chaos.deployment import Deployment, as_part, is_ready, wait_for_all
+from tests.chaos.deployment import Deployment, is_ready, process_component, wait_for_all
 from tests.chaos.faults import Targets
 from tests.chaos.outside import Outside
 from tests.support.certificates import Authority
 from tests.support.own_postgres import postgres_url
-from tests.support.parts import server_part
+from tests.support.parts import server_component
 from tests.support.programs import need
 from tests.support.proxy import Proxy
 from tests.support.redis_cluster import make_cluster
@@ -63,7 +63,9 @@ def deployment(request: pytest.FixtureRequest, outside: Outside) -> Iterator[Dep
             cluster = stack.enter_context(
                 make_cluster(3, 1, node_timeout_seconds=NODE_TIMEOUT_SECONDS)
             )
-        server_components = {server.name: server_part(server, folder / "log") for server in servers}
+        server_components = {
+            server.name: server_component(server, folder / "log") for server in servers
+        }
         for server in servers:
             server_components[server.name].start()
             stack.callback(server_components[server.name].end)
@@ -97,7 +99,7 @@ def deployment(request: pytest.FixtureRequest, outside: Outside) -> Iterator[Dep
         }
         web_urls = [f"http://127.0.0.1:{port}" for port in (first, second)]
         processes = [
-            as_part(folder, environment, name, *arguments)
+            process_component(folder, environment, name, *arguments)
             for name, *arguments in (
                 ("accounts", "run_grpc_server", "accounts"),
                 ("tweets", "run_grpc_server", "tweets"),
@@ -129,7 +131,7 @@ def deployment(request: pytest.FixtureRequest, outside: Outside) -> Iterator[Dep
                 redis_port=server_ports.redis,
                 cluster=cluster,
             ),
-            parts=[*server_components.values(), *processes],
+            components=[*server_components.values(), *processes],
             webs=web_urls,
             environment=environment,
             management=f"http://127.0.0.1:{server_ports.rabbitmq_management}/api",
@@ -145,7 +147,7 @@ def deployment(request: pytest.FixtureRequest, outside: Outside) -> Iterator[Dep
         yield new_deployment
 
 
-def say(capsys: pytest.CaptureFixture[str], line: str) -> None:
+def print_line(capsys: pytest.CaptureFixture[str], line: str) -> None:
     with capsys.disabled():
         sys.stdout.write(f"{line}\n")
         sys.stdout.flush()

@@ -16,14 +16,14 @@ from deploy.local.processes import Process
 from deploy.services.servers import PASSWORD, USER
 from tests.chaos.faults import Targets
 from tests.chaos.site import START_SECONDS, Site
-from tests.support.parts import Part
+from tests.support.parts import Component
 from tests.support.system import ENVIRONMENT
 
 
 @dataclass(frozen=True)
 class Deployment(Site):
     targets: Targets
-    parts: list[Part]
+    components: list[Component]
     environment: dict[str, str]
     management: str  # the URL of RabbitMQ's management API
     folder: Path
@@ -58,7 +58,9 @@ def is_ready(web: str) -> bool:
     return response.status_code == 200 and response.json().get("status") == "ok"
 
 
-def as_part(folder: Path, environment: dict[str, str], name: str, *arguments: str) -> Part:
+def process_component(
+    folder: Path, environment: dict[str, str], name: str, *arguments: str
+) -> Component:
     logs = folder / "log"
     numbers = iter(range(1, 10_000))
 
@@ -66,7 +68,7 @@ def as_part(folder: Path, environment: dict[str, str], name: str, *arguments: st
         log = logs / f"{name.replace(' ', '-')}-{next(numbers):03}.log"
         return Process(log, *arguments, **{**ENVIRONMENT, **environment})
 
-    return Part(name, launch)
+    return Component(name, launch)
 
 
 def _environment(environment: dict[str, str]) -> dict[str, str]:

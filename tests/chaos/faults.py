@@ -14,17 +14,17 @@ from elasticsearch import Elasticsearch
 
 from deploy.local.redis_cluster import RedisClusterServers
 from deploy.services.launching import BASE_ENVIRONMENT
-from tests.support.parts import Part
+from tests.support.parts import Component
 from tests.support.programs import need
 from tests.support.proxy import Proxy
 
 
 @dataclass(frozen=True)
 class Targets:
-    processes: list[Part]
-    servers: list[Part]
+    processes: list[Component]
+    servers: list[Component]
     proxies: dict[str, Proxy]
-    rabbitmq: Part
+    rabbitmq: Component
     rabbitmq_environment: dict[str, str]
     # direct, not through the proxies
     postgres_url: str
@@ -43,15 +43,15 @@ class Targets:
 class Fault:
     kind: str
     target: str
-    happen: Callable[[], object] = field(repr=False)
+    inject: Callable[[], object] = field(repr=False)
 
     def __str__(self) -> str:
         return f"{self.kind} {self.target}"
 
 
-def plan(targets: Targets, rng: random.Random, *, longest_pause: float) -> Iterator[Fault]:
+def plan(targets: Targets, rng: random.Random, *, max_pause: float) -> Iterator[Fault]:
     """Yields endless faults: first one of each kind, then rounds of all of them."""
-    faults = list(_list(targets, rng, longest_pause))
+    faults = list(_list_faults(targets, rng, max_pause))
     kinds = sorted({fault.kind for fault in faults})
     first = [rng.choice([fault for fault in faults if fault.kind == kind]) for kind in kinds]
     rng.shuffle(first)
@@ -61,14 +61,14 @@ def plan(targets: Targets, rng: random.Random, *, longest_pause: float) -> Itera
         yield from faults
 
 
-def _list(targets: Targets, rng: random.Random, max_pause: float) -> Iterator[Fault]:
-    def kill(component: Part) -> None:
+def _list_faults(targets: Targets, rng: random.Random, max_pause: float) -> Iterator[Fault]:
+    def kill(component: Component) -> None:
         component.send(signal.SIGKILL)
 
-    def pause(part: Part) -> None:
-        part.send(signal.SIGSTOP)
+    def pause(component: Component) -> None:
+        component.send(signal.SIGSTOP)
         time.sleep(rng.uniform(1, max_pause))
-        part.send(signal.SIGCONT)
+        component.send(signal.SIGCONT)
 
     def while_refused(refuse: Callable[[bool], None]) -> None:
         refuse(True)
@@ -91,10 +91,10 @@ def _list(targets: Targets, rng: random.Random, max_pause: float) -> Iterator[Fa
     yield Fault("kill with messages unconfirmed", "rabbitmq", lambda: _kill_unconfirmed(targets))
     yield Fault("drop connections", "postgres", lambda: _drop_connections(targets))
     if targets.cluster is not None:
-        yield from _list_of_cluster(targets.cluster, rng)
+        yield from _list_cluster_faults(targets.cluster, rng)
 
 
-def _list_of_cluster(cluster: RedisClusterServers, rng: random.Random) -> Iterator[Fault]:
+def _list_cluster_faults(cluster: RedisClusterServers, rng: random.Random) -> Iterator[Fault]:
     """Yields faults that leave the cluster healthy, as it survives only one lost master at a
     time.
     """

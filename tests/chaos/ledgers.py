@@ -5,7 +5,7 @@ import httpx
 from tests.chaos.load import Ledger, Person
 from tests.chaos.site import Site
 
-_SWITCHES = """
+_TOGGLES_SQL = """
 SELECT 'like', tweet_id, user_id FROM tweets_like
 UNION ALL SELECT 'repost', repost_of_id, user_id FROM tweets_tweet WHERE repost_of_id IS NOT NULL
 UNION ALL SELECT 'follow', following_id, follower_id FROM accounts_follow
@@ -58,11 +58,11 @@ def compare_notifications(site: Site, ledgers: list[Ledger]) -> tuple[list[str],
     )
 
 
-def compare_pictures(site: Site, ledgers: list[Ledger]) -> tuple[list[str], int]:
+def compare_media(site: Site, ledgers: list[Ledger]) -> tuple[list[str], int]:
     """Returns the images that are lost or outlived their tweets, and the number checked."""
     rows = site.query("SELECT id FROM tweets_tweet WHERE content LIKE 'Chaos %'")
     tweet_ids = {id for (id,) in rows}
-    media_urls = {id: url for ledger in ledgers for id, url in ledger.pictures.items()}
+    media_urls = {id: url for ledger in ledgers for id, url in ledger.media_urls.items()}
     with httpx.Client(base_url=site.webs[0], timeout=25) as client:
         for id in tweet_ids & media_urls.keys():  # media may rename a file while tweets is down
             [attachment] = client.get(f"/tweet/{id}").json()["tweet"]["media"]
@@ -76,17 +76,17 @@ def compare_pictures(site: Site, ledgers: list[Ledger]) -> tuple[list[str], int]
     return problems, len(media_urls)
 
 
-def compare_switches(site: Site, people: list[Person]) -> tuple[list[str], int]:
+def compare_toggles(site: Site, people: list[Person]) -> tuple[list[str], int]:
     """Returns the likes, reposts and follows that contradict their response, and a count
     checked.
     """
-    stored = set(site.query(_SWITCHES))
+    stored = set(site.query(_TOGGLES_SQL))
     ids = dict(site.query("SELECT username, id FROM accounts_user"))
     deleted = {id for person in people for id in person.ledger.deletions_tried}
     expected_states = {
         (kind, id, ids[person.name]): is_on
         for person in people
-        for (kind, id), is_on in person.ledger.switches.items()
+        for (kind, id), is_on in person.ledger.toggles.items()
         if is_on is not None and id not in deleted
     }
     problems = [

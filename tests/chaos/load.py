@@ -16,10 +16,10 @@ from tests.support.uploading import noise
 from upkeep.seeding.rows import PASSWORD
 
 _PAUSE_SECONDS = (0.02, 0.2)
-_ATTEMPTS = 50
-_LINKS = 50  # stays below the hourly limit of fetches
+_MAX_ATTEMPTS = 50
+_LINKS_PER_PERSON = 50  # stays below the hourly limit of fetches
 _RENEW_SECONDS = 600  # an access token lasts 15 minutes
-_EXPECTED = (200, 204, 400, 404)  # 400: following oneself
+_EXPECTED_STATUSES = (200, 204, 400, 404)  # 400: following oneself
 _OTHER_PASSWORD = f"{PASSWORD}-2"
 
 
@@ -27,22 +27,22 @@ _OTHER_PASSWORD = f"{PASSWORD}-2"
 class Ledger:
     """The requests of one person. A tweet is identified by its unique text."""
 
-    answers: Counter[str] = field(default_factory=Counter)  # by status, or by the error
+    responses: Counter[str] = field(default_factory=Counter)  # by status, or by the error
     tried: set[str] = field(default_factory=set)
     posted: dict[str, int] = field(default_factory=dict)  # id of each acknowledged tweet, by text
     mentioned: dict[int, str] = field(default_factory=dict)  # the mentioned username, by tweet
-    pictures: dict[int, str] = field(default_factory=dict)  # by tweet id
+    media_urls: dict[int, str] = field(default_factory=dict)  # by tweet id
     deletions_tried: set[int] = field(default_factory=set)
     deleted: set[int] = field(default_factory=set)  # acknowledged
     # Whether each like, repost and follow exists, according to the last response. After a request
     # without a response it stays unknown (None), because that request may still take effect at any
     # time.
-    switches: dict[tuple[str, int], bool | None] = field(default_factory=dict)
+    toggles: dict[tuple[str, int], bool | None] = field(default_factory=dict)
     unexpected: list[str] = field(default_factory=list)  # responses that no fault explains
 
     @property
     def requests(self) -> int:
-        return self.answers.total()
+        return self.responses.total()
 
 
 class Person(threading.Thread):
@@ -64,7 +64,9 @@ class Person(threading.Thread):
         self._text = f"{word} {number} number"  # a counter follows
         self._site, self._webs = site, site.webs
         self._stop_event = stop
-        self._links = [f"{linked_site}/{number}/{page}" for page in range(_LINKS) if linked_site]
+        self._links = [
+            f"{linked_site}/{number}/{page}" for page in range(_LINKS_PER_PERSON) if linked_site
+        ]
         self._rng = random.Random(seed * 1000 + number)
         self._client = httpx.Client(timeout=25)
         self._seen: list[str] = []  # ids of tweets
@@ -132,15 +134,15 @@ class Person(threading.Thread):
         self.ledger.tried.add(text)
         headers, attempts = {}, 1
         if self._rng.random() < 0.5:
-            headers, attempts = {"Idempotency-Key": text}, _ATTEMPTS
+            headers, attempts = {"Idempotency-Key": text}, _MAX_ATTEMPTS
         for _ in range(attempts):
-            response = self._ask("POST", path, json=body, headers=headers)
+            response = self._request("POST", path, json=body, headers=headers)
             if response is not None and response.status_code == 200:
                 tweet = response.json()["tweet"]
                 self.ledger.posted[text] = int(tweet["id"])
                 self._own_ids.append(int(tweet["id"]))
                 if "media_ids" in body:
-                    self.ledger.pictures[int(tweet["id"])] = tweet["media"][0]["url"]
+                    self.ledger.media_urls[int(tweet["id"])] = tweet["media"][0]["url"]
                 if name not in ("", self.name):
                     self.ledger.mentioned[int(tweet["id"])] = name
                 self._see(tweet["id"])
@@ -150,13 +152,13 @@ class Person(threading.Thread):
                 return
 
     def _upload(self) -> str | None:
-        response = self._ask("POST", "/media", files={"file": noise(32)})
+        response = self._request("POST", "/media", files={"file": noise(32)})
         return (
             response.json()["media"]["id"] if response is not None and response.is_success else None
         )
 
     def _read(self) -> None:
-        response = self._ask("GET", "/feed?limit=20")
+        response = self._request("GET", "/feed?limit=20")
         if response is not None and response.status_code == 200:
             for tweet in response.json()["tweets"]:
                 self._see(tweet["id"])
@@ -168,7 +170,7 @@ class Person(threading.Thread):
         self._seen = [*self._seen, tweet_id][-50:]
 
     def _search(self) -> None:
-        self._ask("GET", "/search?q=chaos&limit=10")
+        self._request("GET", "/search?q=chaos&limit=10")
 
     def _like(self) -> None:
         self._react("like")
@@ -179,45 +181,45 @@ class Person(threading.Thread):
     def _react(self, kind: str) -> None:
         if self._seen:
             method, id = self._rng.choice(["POST", "DELETE"]), self._rng.choice(self._seen)
-            self._switch((kind, int(id)), method, f"/tweet/{id}/{kind}")
+            self._toggle((kind, int(id)), method, f"/tweet/{id}/{kind}")
 
     def _follow(self) -> None:
         if not self._others:
             return
         other = self._rng.choice(self._others)[0]
         if self._rng.random() < 0.5:
-            self._switch(("follow", int(other)), "POST", "/follow", json={"following_id": other})
+            self._toggle(("follow", int(other)), "POST", "/follow", json={"following_id": other})
         else:
-            self._switch(("follow", int(other)), "DELETE", f"/follow/{other}")
+            self._toggle(("follow", int(other)), "DELETE", f"/follow/{other}")
 
-    def _switch(self, key: tuple[str, int], method: str, path: str, **request: Any) -> None:
-        response = self._ask(method, path, **request)
+    def _toggle(self, key: tuple[str, int], method: str, path: str, **request: Any) -> None:
+        response = self._request(method, path, **request)
         if response is None or response.is_server_error:
-            self.ledger.switches[key] = None
-        elif response.is_success and self.ledger.switches.get(key, True) is not None:
-            self.ledger.switches[key] = method == "POST"
+            self.ledger.toggles[key] = None
+        elif response.is_success and self.ledger.toggles.get(key, True) is not None:
+            self.ledger.toggles[key] = method == "POST"
 
     def _remove(self) -> None:
         if not self._own_ids:
             return
         tweet_id = self._own_ids.pop(self._rng.randrange(len(self._own_ids)))
         self.ledger.deletions_tried.add(tweet_id)
-        response = self._ask("DELETE", f"/tweet/{tweet_id}")
+        response = self._request("DELETE", f"/tweet/{tweet_id}")
         if response is not None and response.status_code == 200:
             self.ledger.deleted.add(tweet_id)
 
-    def _ask(self, method: str, path: str, **request: Any) -> httpx.Response | None:
+    def _request(self, method: str, path: str, **request: Any) -> httpx.Response | None:
         """Returns the response, or None if the connection failed."""
         web = self._rng.choice(self._webs)
         try:
             response = self._client.request(method, web + path, **request)
         except httpx.TransportError as error:
-            self.ledger.answers[type(error).__name__] += 1
+            self.ledger.responses[type(error).__name__] += 1
             return None
-        self.ledger.answers[str(response.status_code)] += 1
+        self.ledger.responses[str(response.status_code)] += 1
         if (path, response.status_code) == ("/media", 429):  # others occupy the threads for uploads
             return response
-        if response.status_code not in (*_EXPECTED, *self._site.unavailable):
+        if response.status_code not in (*_EXPECTED_STATUSES, *self._site.unavailable):
             self.ledger.unexpected.append(
                 f"{method} {path}: {response.status_code} {response.text}"
             )

@@ -21,7 +21,7 @@ from tests.support.drafts import DRAFTS, SCHEDULED, body_of, later
 from tests.support.factories import PASSWORD
 from tests.support.people import Member, unique_word
 
-PARTS = 3  # drafts and imports have as many
+POSTS_PER_THREAD = 3  # drafts and imports have as many
 _PAUSE_SECONDS = (0.05, 0.2)
 _DUE_SECONDS = (2, 8)
 
@@ -40,7 +40,7 @@ class Newcomers(threading.Thread):
         self.word = unique_word()  # begins every name
         self.tried: set[Write] = set()
         self.acknowledged: set[Write] = set()
-        self.answers: Counter[str] = Counter()
+        self.responses: Counter[str] = Counter()
         self.unexpected: list[str] = []
         self.rounds = 0  # completed rounds
         self._site, self._webs = site, site.webs
@@ -67,7 +67,7 @@ class Newcomers(threading.Thread):
         login = {"email": f"{name}@example.com", "password": PASSWORD}
         body = login | {"username": name}
         self._write(("account", name), {}, "/users/register", json=body, refusals=[409])
-        session = self._ask("POST", "/users/login", json=login).json()
+        session = self._request("POST", "/users/login", json=login).json()
         return Member(session["user"]["id"], name, session["token"])
 
     def _poll(self, me: Member, name: str) -> None:
@@ -81,10 +81,12 @@ class Newcomers(threading.Thread):
             self._write(vote, voter.headers, path, json={"choices": [choice]}, refusals=[409])
 
     def _thread(self, me: Member, name: str) -> None:
-        self._write(("thread", name), me.headers, "/threads", json=body_of(*_parts("thread", name)))
+        self._write(
+            ("thread", name), me.headers, "/threads", json=body_of(*_post_texts("thread", name))
+        )
 
     def _draft(self, me: Member, name: str) -> None:
-        body = body_of(*_parts("published", name))
+        body = body_of(*_post_texts("published", name))
         id = self._write(("draft", name), me.headers, DRAFTS, json=body).json()["draft"]["id"]
         if self.rounds % 2 == 0:
             self._write(("published", name), me.headers, f"{DRAFTS}/{id}/publish")
@@ -92,14 +94,14 @@ class Newcomers(threading.Thread):
     def _schedule(self, me: Member, name: str) -> None:
         """After an outage it may be posted already (404), or its time may be past (422)."""
         at = later(seconds=self._rng.uniform(*_DUE_SECONDS))
-        body = body_of(*_parts("scheduled", name), scheduled_at=at)
+        body = body_of(*_post_texts("scheduled", name), scheduled_at=at)
         self._write(("scheduled", name), me.headers, SCHEDULED, json=body, refusals=[404, 422])
 
     def _list(self, me: Member, name: str) -> None:
         response = self._write(("list", name), me.headers, "/users/me/lists", json={"name": name})
         path = f"/lists/{response.json()['list']['id']}"
         self._write(("member", name), me.headers, f"{path}/members/{self._earlier[-1].id}")
-        self._ask("GET", f"{path}/feed", headers=me.headers)
+        self._request("GET", f"{path}/feed", headers=me.headers)
 
     def _mute(self, me: Member, name: str) -> None:
         self._write(("filter", name), me.headers, "/users/me/filters", json={"phrase": name})
@@ -110,12 +112,14 @@ class Newcomers(threading.Thread):
 
     def _report(self, me: Member, name: str) -> None:
         """The admin refuses a repeated decision by showing the page again (200)."""
-        spam = self._ask("POST", "/tweet", headers=me.headers, json={"content": "Cheap watches."})
+        spam = self._request(
+            "POST", "/tweet", headers=me.headers, json={"content": "Cheap watches."}
+        )
         id = spam.json()["tweet"]["id"]
         body = {"user_id": me.id, "reason": "spam", "tweet_ids": [id], "text": name}
         self._write(("report", name), self._earlier[-1].headers, "/reports", json=body)
 
-        page = self._ask("GET", case_path(me.id), headers=self._staff)
+        page = self._request("GET", case_path(me.id), headers=self._staff)
         form = fill_decision(page, next(self._actions), tweets=id, explanation=name)
         self._write(("action", name), self._staff, case_path(me.id), data=form, refusals=[200])
 
@@ -124,7 +128,7 @@ class Newcomers(threading.Thread):
 
     def _import(self, me: Member, name: str) -> None:
         """Others may occupy the threads for uploads (429)."""
-        tweets = (x_tweet(id, text) for id, text in enumerate(_parts("import", name), 1))
+        tweets = (x_tweet(id, text) for id, text in enumerate(_post_texts("import", name), 1))
         self._write(
             ("import", name),
             me.headers,
@@ -144,12 +148,12 @@ class Newcomers(threading.Thread):
     ) -> httpx.Response:
         self.tried.add(write)
         headers = headers | {"Idempotency-Key": " ".join(write)}
-        response = self._ask("POST", path, refusals, headers=headers, **request)
+        response = self._request("POST", path, refusals, headers=headers, **request)
         if response.status_code not in refusals:
             self.acknowledged.add(write)
         return response
 
-    def _ask(
+    def _request(
         self, method: str, path: str, refusals: Collection[int] = (), **request: Any
     ) -> httpx.Response:
         while not self._stop_event.wait(self._rng.uniform(*_PAUSE_SECONDS) * self._site.slowness):
@@ -157,9 +161,9 @@ class Newcomers(threading.Thread):
             try:
                 response = self._client.request(method, web + path, **request)
             except httpx.TransportError as error:
-                self.answers[type(error).__name__] += 1
+                self.responses[type(error).__name__] += 1
                 continue
-            self.answers[str(response.status_code)] += 1
+            self.responses[str(response.status_code)] += 1
             if not response.is_error or response.status_code in refusals:
                 return response
             if response.status_code not in self._site.unavailable:
@@ -168,5 +172,5 @@ class Newcomers(threading.Thread):
         raise _Ended
 
 
-def _parts(kind: str, name: str) -> list[str]:
-    return [f"{kind} {name} {part}" for part in range(PARTS)]
+def _post_texts(kind: str, name: str) -> list[str]:
+    return [f"{kind} {name} {part}" for part in range(POSTS_PER_THREAD)]

@@ -17,7 +17,7 @@ _TITLE = "A page outside"
 class Outside(loopback_sites.Site):
     def __init__(self, authority: Authority) -> None:
         super().__init__(authority)
-        self.otherwise = _answer
+        self.otherwise = _respond_slowly
         self.environment = {
             "LINK_PREVIEWS": "on",
             "OUTGOING_ALLOW": "127.0.0.1/32",
@@ -64,6 +64,6 @@ class Outside(loopback_sites.Site):
         return [text for text, copy in checked if _TITLE not in (copy or "")], len(checked)
 
 
-def _answer(exchange: Exchange) -> None:
+def _respond_slowly(exchange: Exchange) -> None:
     exchange.server.closing.wait(_SLOW_SECONDS)
     respond(200, f"<title>{_TITLE}</title>".encode(), {"Content-Type": "text/html"})(exchange)

@@ -20,10 +20,10 @@ _STEP_SECONDS = 8.0
 _PROBE_EVERY_SECONDS = 1.5
 _POLL_SECONDS = 0.5
 # The site works again when this many probes in a row have passed, one for each follower.
-FOLLOWERS = 8
+FOLLOWER_COUNT = 8
 # Longer than the engines take to notice a loss: an early success may precede their failover.
-_SHORTEST_SECONDS = 40.0
-_LONGEST_SECONDS = 150.0
+_MIN_SECONDS = 40.0
+_MAX_SECONDS = 150.0
 
 
 class Times(NamedTuple):
@@ -49,8 +49,8 @@ class Probes:
     def measure(self, webs: Sequence[str]) -> Times:
         """Probes until the site works again, and says since when it has worked without failure."""
         with self.run(webs) as probes, suppress(TimeoutError):
-            time.sleep(_SHORTEST_SECONDS)
-            wait_until(lambda: _work(probes), _LONGEST_SECONDS - _SHORTEST_SECONDS, poll_seconds=1)
+            time.sleep(_MIN_SECONDS)
+            wait_until(lambda: _has_recovered(probes), _MAX_SECONDS - _MIN_SECONDS, poll_seconds=1)
         return _summarize([probe.result() for probe in probes])
 
     @contextmanager
@@ -135,7 +135,7 @@ def count_lost_seconds(probes: Sequence[Future[Times]]) -> float:
     return sum(probe.result().feeds is None for probe in probes) * _PROBE_EVERY_SECONDS
 
 
-def _work(probes: Sequence[Future[Times]]) -> bool:
+def _has_recovered(probes: Sequence[Future[Times]]) -> bool:
     """Waits for the running probes only if the finished probes show a recovery."""
     started = list(probes)
     if None in _summarize([probe.result() for probe in started if probe.done()]):
@@ -153,4 +153,4 @@ def _summarize(probes: Sequence[Times]) -> Times:
 def _find_recovery(times: Sequence[float | None]) -> float | None:
     last_failure = max((index for index, at in enumerate(times) if at is None), default=-1)
     passed = times[last_failure + 1 :]
-    return passed[0] if len(passed) >= FOLLOWERS else None
+    return passed[0] if len(passed) >= FOLLOWER_COUNT else None

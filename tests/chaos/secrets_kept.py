@@ -19,7 +19,7 @@ _PAUSE_SECONDS = 1.0
 _TIMEOUT_SECONDS = 5.0
 
 
-class Secrets:
+class LeakCheck:
     """Looks for leaks during one outage. `begin` starts the author and the reader, and `end` stops
     them.
     """

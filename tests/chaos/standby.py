@@ -13,7 +13,7 @@ from deploy.services.servers import Ports, Server, list_servers
 from tests.chaos.deployment import Deployment
 from tests.chaos.site import START_SECONDS
 from tests.support.own_postgres import postgres_url
-from tests.support.parts import Part, server_part
+from tests.support.parts import Component, server_component
 from tests.support.programs import need
 
 NAME = "standby"
@@ -21,13 +21,13 @@ NAME = "standby"
 
 @dataclass(frozen=True)
 class Standby:
-    part: Part
+    component: Component
     url: str
     primary: Deployment
 
     def start(self) -> None:
         """Starts the standby, and waits until it replicates."""
-        self.part.start()
+        self.component.start()
         wait_until(lambda: self.state() == "async", START_SECONDS)
 
     def state(self) -> str | None:
@@ -66,13 +66,13 @@ def standby_of(deployment: Deployment) -> Iterator[Standby]:
     ]
     _copy(deployment, server)
     standby = Standby(
-        server_part(server, folder), postgres_url(deployment.standby_port), deployment
+        server_component(server, folder), postgres_url(deployment.standby_port), deployment
     )
     try:
         standby.start()
         yield standby
     finally:
-        standby.part.end()
+        standby.component.end()
         shutil.rmtree(folder)
 
 

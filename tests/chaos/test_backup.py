@@ -13,11 +13,11 @@ import pytest
 
 from deploy.local.conditions import wait_until
 from deploy.services.servers import DATABASE, PASSWORD, USER
-from tests.chaos.deployment import Deployment, as_part
+from tests.chaos.deployment import Deployment, process_component
 from tests.chaos.load import Person
 from tests.chaos.newcomers import Newcomers
 from tests.chaos.people import SHORT_NODES, seed_people
-from tests.chaos.verdict import find_wrong_writes, wait_for_rest
+from tests.chaos.verdict import find_wrong_writes, wait_until_idle
 from tests.support.programs import environment_with, need
 
 pytestmark = pytest.mark.chaos
@@ -41,7 +41,7 @@ def restored(deployment: Deployment) -> Iterator[Deployment]:
         "TWEETS_GRPC": "",
     }
     parts = [
-        as_part(deployment.folder, environment, f"restored {command}", command)
+        process_component(deployment.folder, environment, f"restored {command}", command)
         for command in (
             "run_outbox_relay",
             "run_feed_worker",
@@ -59,7 +59,7 @@ def restored(deployment: Deployment) -> Iterator[Deployment]:
         yield replace(
             deployment,
             environment=environment,
-            parts=parts,
+            components=parts,
             targets=replace(deployment.targets, postgres_url=environment["DATABASE_URL"]),
         )
         for part in parts:
@@ -85,7 +85,7 @@ def test_a_backup_under_load_restores_everything(
     def posted() -> int:
         return sum(len(person.ledger.posted) for person in people)
 
-    wait_until(lambda: posted() >= TWEETS and any(one.ledger.pictures for one in people), 60)
+    wait_until(lambda: posted() >= TWEETS and any(one.ledger.media_urls for one in people), 60)
     wait_until(lambda: newcomers.rounds or newcomers.unexpected, 60)
     # Jobs go on in the restored system.
     kept = {one for one in newcomers.acknowledged.copy() if one[0] not in ("export", "import")}
@@ -114,9 +114,9 @@ def test_a_backup_under_load_restores_everything(
 
     assert restored.query("SELECT id FROM media_media WHERE state = 'ready'")
 
-    for part in restored.parts:
+    for part in restored.components:
         part.start()
-    wait_for_rest(restored)
+    wait_until_idle(restored)
     ids = restored.query("SELECT id FROM accounts_user")
     succeed(restored, "rebuild_feed", *(str(id) for (id,) in ids))
 

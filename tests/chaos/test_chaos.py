@@ -12,13 +12,13 @@ import pytest
 import redis
 
 from deploy.local.conditions import wait_until
-from tests.chaos.conftest import Chaos, say
+from tests.chaos.conftest import Chaos, print_line
 from tests.chaos.deployment import Deployment, is_ready
 from tests.chaos.faults import plan
 from tests.chaos.ledgers import (
+    compare_media,
     compare_notifications,
-    compare_pictures,
-    compare_switches,
+    compare_toggles,
     compare_tweets,
 )
 from tests.chaos.load import Person
@@ -27,10 +27,10 @@ from tests.chaos.outside import Outside
 from tests.chaos.people import SHORT_NODES, in_flight, seed_people
 from tests.chaos.site import START_SECONDS
 from tests.chaos.verdict import (
-    STORED,
+    STORED_WRITES_SQL,
     counting_losses_after_failure,
     find_wrong_writes,
-    wait_for_rest,
+    wait_until_idle,
 )
 from tests.support.parts import Supervisor
 
@@ -53,7 +53,7 @@ def test_no_acknowledged_write_is_lost_or_doubled(
     request: pytest.FixtureRequest,
 ) -> None:
     draw = random.Random(chaos.seed)
-    say(capsys, f"chaos: seed {chaos.seed}, {chaos.seconds:.0f} s")
+    print_line(capsys, f"chaos: seed {chaos.seed}, {chaos.seconds:.0f} s")
     is_short = chaos.seconds <= SHORT_SECONDS
     names = seed_people(deployment, draw, SHORT_NODES if is_short else None)
 
@@ -75,20 +75,25 @@ def test_no_acknowledged_write_is_lost_or_doubled(
     newcomers = [Newcomers(deployment, stop, seed=chaos.seed + n) for n in range(NEWCOMERS)]
     for load in newcomers:
         load.start()
-    supervisor = Supervisor(deployment.parts, draw)
+    supervisor = Supervisor(deployment.components, draw)
     request.addfinalizer(supervisor.stop)  # or it would restart the parts that a failed run stops
     happened: Counter[str] = Counter()
     ends_at = time.monotonic() + chaos.seconds
     ledgers = [person.ledger for person in people]
     with counting_losses_after_failure(
-        deployment, [*people, *newcomers], stop, lambda: ledgers, partial(say, capsys), word="Chaos"
+        deployment,
+        [*people, *newcomers],
+        stop,
+        lambda: ledgers,
+        partial(print_line, capsys),
+        word="Chaos",
     ):
-        for fault in plan(deployment.targets, draw, longest_pause=6.0 if is_short else 20.0):
+        for fault in plan(deployment.targets, draw, max_pause=6.0 if is_short else 20.0):
             time.sleep(draw.uniform(0.5, 3.0))
             if time.monotonic() > ends_at:
                 break
-            say(capsys, f"  {chaos.seconds - ends_at + time.monotonic():5.1f} s: {fault}")
-            fault.happen()
+            print_line(capsys, f"  {chaos.seconds - ends_at + time.monotonic():5.1f} s: {fault}")
+            fault.inject()
             happened[fault.kind] += 1
         assert all(person.is_alive() for person in people)
         assert all(load.is_alive() or load.unexpected for load in newcomers)
@@ -100,14 +105,14 @@ def test_no_acknowledged_write_is_lost_or_doubled(
         quiet_since = time.monotonic()
         wait_until(lambda: not in_flight(deployment), START_SECONDS)
         drained_after = time.monotonic() - quiet_since
-        wait_for_rest(deployment)
+        wait_until_idle(deployment)
     supervisor.stop()
     lost, twice, checked = compare_tweets(deployment, ledgers)
     wrongly_notified, mentions = compare_notifications(deployment, ledgers)
-    wrong_pictures, pictures = compare_pictures(deployment, ledgers)
+    wrong_pictures, pictures = compare_media(deployment, ledgers)
     wrong_pushes, pushes = outside.compare_pushes(ledgers)
     wrong_previews, previews = outside.compare_previews(deployment)
-    wrong_switches, switches = compare_switches(deployment, people)
+    wrong_switches, switches = compare_toggles(deployment, people)
     wrong_writes = [
         line
         for load in newcomers
@@ -116,14 +121,14 @@ def test_no_acknowledged_write_is_lost_or_doubled(
     written = Counter(kind for load in newcomers for kind, _ in load.acknowledged)
     audit = deployment.manage("audit", "--wait", "5")
     answers = sum((one.answers for one in (*ledgers, *newcomers)), Counter())
-    restarts = sum(part.starts - 1 for part in deployment.parts)
-    say(
+    restarts = sum(part.starts - 1 for part in deployment.components)
+    print_line(
         capsys,
         f"chaos: seed {chaos.seed}: {happened.total()} faults, {restarts} restarts, "
         f"{answers.total()} requests {dict(answers.most_common())}, {checked} tweets checked, "
         f"{len(lost)} lost, {len(twice)} twice, drained after {drained_after:.1f} s",
     )
-    say(
+    print_line(
         capsys, f"chaos: also checked {pushes} pushes, {previews} link previews and {dict(written)}"
     )
     accepted = [
@@ -158,7 +163,7 @@ def test_no_acknowledged_write_is_lost_or_doubled(
     assert mentions > 5
     assert min(pictures, pushes, previews) > 0
     assert switches > 5
-    assert written.keys() == STORED.keys()
+    assert written.keys() == STORED_WRITES_SQL.keys()
     assert answers["200"] > 100
     assert happened.total() >= 5
     compared = dict(re.findall(r"^(\w+): (\d+) ", audit.stdout, re.MULTILINE))

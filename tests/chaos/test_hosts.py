@@ -14,21 +14,21 @@ import pytest
 
 from deploy.hosts import health, machines
 from deploy.hosts.network import HOSTS, Host
-from tests.chaos.conftest import Chaos, say
+from tests.chaos.conftest import Chaos, print_line
 from tests.chaos.ledgers import (
+    compare_media,
     compare_notifications,
-    compare_pictures,
-    compare_switches,
+    compare_toggles,
     compare_tweets,
 )
 from tests.chaos.load import Ledger, Person
 from tests.chaos.newcomers import Newcomers
 from tests.chaos.people import seed_people
-from tests.chaos.recovery import FOLLOWERS, Probes, Times, count_lost_seconds
-from tests.chaos.secrets_kept import Secrets
+from tests.chaos.recovery import FOLLOWER_COUNT, Probes, Times, count_lost_seconds
+from tests.chaos.secrets_kept import LeakCheck
 from tests.chaos.setting_up import SetUp
 from tests.chaos.three_hosts import FAULTS, ThreeHosts, describe_roles, web_of
-from tests.chaos.verdict import counting_losses_after_failure, find_wrong_writes, wait_for_rest
+from tests.chaos.verdict import counting_losses_after_failure, find_wrong_writes, wait_until_idle
 from tests.support.people import unique_word
 
 pytestmark = pytest.mark.hosts
@@ -48,7 +48,7 @@ class Outage:
     gap: float  # seconds without new tweets in feeds, while it returned
     failing: list[str]  # uploads, likes and follows, after the recovery
     restarted: list[str]  # our processes that should have kept running
-    secrets: Secrets
+    secrets: LeakCheck
 
     def __str__(self) -> str:
         feeds, search = ("never" if at is None else f"{at:.0f} s" for at in self.times)
@@ -74,7 +74,7 @@ def test_the_site_survives_the_loss_of_any_host(
     kinds = pytestconfig.getoption("--chaos-faults").replace(",", " ").split()
     if not kinds or not set(kinds) <= FAULTS.keys():
         pytest.fail(f"FAULTS must be some of: {' '.join(FAULTS)}", pytrace=False)
-    say(capsys, f"chaos: three hosts, seed {chaos.seed}")
+    print_line(capsys, f"chaos: three hosts, seed {chaos.seed}")
     draw, site, stop = random.Random(chaos.seed), ThreeHosts(tmp_path), threading.Event()
     health.wait_for(health.ALL_CHECKS, RETURN_SECONDS)
     word = f"Chaos {unique_word()}"  # the hosts may have the tweets of an earlier run
@@ -88,11 +88,11 @@ def test_the_site_survives_the_loss_of_any_host(
     newcomers = Newcomers(site, stop, seed=chaos.seed)
     threads = [*people, newcomers]
     outages = []
-    set_up = SetUp(site, partial(say, capsys))
+    set_up = SetUp(site, partial(print_line, capsys))
     probed: list[Ledger] = []
     ledgers = [person.ledger for person in people]
     with counting_losses_after_failure(
-        site, threads, stop, lambda: ledgers + probed, partial(say, capsys), word=word
+        site, threads, stop, lambda: ledgers + probed, partial(print_line, capsys), word=word
     ):
         for thread in threads:
             thread.start()
@@ -102,20 +102,20 @@ def test_the_site_survives_the_loss_of_any_host(
                 with closing(_prepare_probes(site.webs[0], word, set_up)) as probes:
                     probed.append(probes.ledger)
                     outages.append(_lose(host, kind, site, probes, set_up))
-                say(capsys, f"  {time.strftime('%X')} {outages[-1]}")
+                print_line(capsys, f"  {time.strftime('%X')} {outages[-1]}")
         assert all(person.is_alive() for person in people)
         assert newcomers.is_alive() or newcomers.unexpected
         stop.set()
         for thread in threads:
             thread.join(60)
-        wait_for_rest(site)
+        wait_until_idle(site)
 
     lost, twice, tweets = compare_tweets(site, ledgers + probed, word=word)
-    wrong_switches, switches = compare_switches(site, people)
+    wrong_switches, switches = compare_toggles(site, people)
     wrongly_notified, mentions = compare_notifications(site, ledgers)
-    wrong_pictures, pictures = compare_pictures(site, ledgers)
+    wrong_pictures, pictures = compare_media(site, ledgers)
     answers = sum((one.answers for one in (*ledgers, newcomers)), Counter())
-    say(
+    print_line(
         capsys,
         f"chaos: {answers.total()} requests {dict(answers.most_common())}\n"
         f"chaos: {tweets} tweets checked, {len(lost)} lost, {len(twice)} twice\n"
@@ -146,7 +146,7 @@ def test_the_site_survives_the_loss_of_any_host(
 
 def _prepare_probes(web: str, word: str, set_up: SetUp) -> Probes:
     """With new accounts, because a token would not last for the whole run."""
-    author, followers = set_up.register(web), [set_up.register(web) for _ in range(FOLLOWERS)]
+    author, followers = set_up.register(web), [set_up.register(web) for _ in range(FOLLOWER_COUNT)]
     for follower in followers:
         set_up.follow(web, follower, author)
         set_up.send("GET", f"{web}/feed", headers=follower.headers)  # builds the timeline
@@ -156,7 +156,7 @@ def _prepare_probes(web: str, word: str, set_up: SetUp) -> Probes:
 def _lose(host: Host, kind: str, site: ThreeHosts, probes: Probes, set_up: SetUp) -> Outage:
     fault, others = FAULTS[kind], [other for other in HOSTS if other != host]
     name = f"{kind} {host.name} ({describe_roles(host)})"
-    secrets = Secrets(site.webs, set_up)
+    secrets = LeakCheck(site.webs, set_up)
     before = _list_processes(others)
     webs = list(map(web_of, others))
     secrets.begin(webs)

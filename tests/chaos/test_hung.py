@@ -10,7 +10,7 @@ import pytest
 from deploy.local.conditions import wait_until
 from tests.chaos.deployment import Deployment
 from tests.support.factories import PASSWORD
-from tests.support.parts import Part
+from tests.support.parts import Component
 
 pytestmark = pytest.mark.chaos
 
@@ -19,7 +19,7 @@ TIMEOUT_SECONDS = 60.0
 
 
 @pytest.fixture
-def postgresql(deployment: Deployment) -> Iterator[Part]:
+def postgresql(deployment: Deployment) -> Iterator[Component]:
     [found] = [server for server in deployment.targets.servers if server.name == "postgres"]
     yield found
     found.send(signal.SIGCONT)
@@ -36,7 +36,7 @@ def client(deployment: Deployment) -> Iterator[httpx.Client]:
 
 
 def test_requests_to_a_hung_postgresql_fail_within_the_deadline(
-    postgresql: Part, client: httpx.Client
+    postgresql: Component, client: httpx.Client
 ) -> None:
     def post() -> httpx.Response:
         return client.post("/tweet", json={"content": "The first snow."})

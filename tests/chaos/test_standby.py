@@ -13,10 +13,10 @@ from deploy.local.conditions import wait_until
 from tests.chaos.deployment import Deployment, is_ready
 from tests.chaos.newcomers import Newcomers
 from tests.chaos.standby import NAME, Standby, standby_of
-from tests.chaos.verdict import find_wrong_writes, wait_for_rest
+from tests.chaos.verdict import find_wrong_writes, wait_until_idle
 from tests.support.factories import PASSWORD
 from tests.support.own_postgres import postgres_url
-from tests.support.parts import Part
+from tests.support.parts import Component
 
 pytestmark = pytest.mark.chaos
 
@@ -31,15 +31,15 @@ def standby(deployment: Deployment) -> Iterator[Standby]:
 
 
 @pytest.fixture
-def primary(deployment: Deployment, standby: Standby) -> Iterator[Part]:
+def primary(deployment: Deployment, standby: Standby) -> Iterator[Component]:
     [found] = [server for server in deployment.targets.servers if server.name == "postgres"]
     yield found
     fail_back(deployment, standby, found)
 
 
-def fail_back(deployment: Deployment, standby: Standby, primary: Part) -> None:
+def fail_back(deployment: Deployment, standby: Standby, primary: Component) -> None:
     """Returns to the primary, which lacks everything since it died."""
-    standby.part.end()
+    standby.component.end()
     if not primary.is_running:
         primary.start()
     wait_until(lambda: all(map(is_ready, deployment.webs)), TIMEOUT_SECONDS)
@@ -78,7 +78,7 @@ def author(deployment: Deployment, request: pytest.FixtureRequest) -> Iterator[A
 
 
 def test_a_dead_standby_has_no_effect(standby: Standby, author: Author) -> None:
-    standby.part.send(signal.SIGKILL)
+    standby.component.send(signal.SIGKILL)
     wait_until(lambda: standby.state() is None)
 
     assert author.post().status_code == 200
@@ -88,7 +88,7 @@ def test_a_dead_standby_has_no_effect(standby: Standby, author: Author) -> None:
 
 
 def test_a_standby_takes_over(
-    deployment: Deployment, standby: Standby, primary: Part, author: Author
+    deployment: Deployment, standby: Standby, primary: Component, author: Author
 ) -> None:
     standby.wait_for(NAME)
     stop = threading.Event()
@@ -117,7 +117,7 @@ def test_a_standby_takes_over(
     wait_until(lambda: author.feed()[0] == "Sleet.", TIMEOUT_SECONDS)
     targets = replace(deployment.targets, postgres_url=postgres_url(deployment.standby_port))
     promoted = replace(deployment, targets=targets)
-    wait_for_rest(promoted)
+    wait_until_idle(promoted)
     assert find_wrong_writes(promoted, newcomers, newcomers.acknowledged) == []
 
     # An asynchronous standby that lags loses writes. Here the old primary plays it: it lacks the
@@ -125,7 +125,7 @@ def test_a_standby_takes_over(
     fail_back(deployment, standby, primary)
     assert author.own() == list(reversed(kept))
     assert author.finds("sleet")
-    wait_for_rest(deployment)
+    wait_until_idle(deployment)
 
     audit = deployment.manage("audit", "--repair", "--wait", "1")
 

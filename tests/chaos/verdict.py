@@ -11,31 +11,36 @@ from deploy.local.conditions import wait_until
 from grpc_services.clients import polls
 from tests.chaos.ledgers import compare_tweets
 from tests.chaos.load import Ledger
-from tests.chaos.newcomers import PARTS, Newcomers, Write
+from tests.chaos.newcomers import POSTS_PER_THREAD, Newcomers, Write
 from tests.chaos.people import in_flight
 from tests.chaos.site import START_SECONDS, Site
 
-_FIRST_PARTS = "SELECT split_part(content, ' ', 2) FROM tweets_tweet WHERE content LIKE '{} % 0'"
-_OWNER = "JOIN accounts_user ON accounts_user.id = user_id"
+_FIRST_POSTS_SQL = (
+    "SELECT split_part(content, ' ', 2) FROM tweets_tweet WHERE content LIKE '{} % 0'"
+)
+_JOIN_OWNER_SQL = "JOIN accounts_user ON accounts_user.id = user_id"
 # The names of the stored writes of each kind.
-STORED = {
+STORED_WRITES_SQL = {
     "account": "SELECT username FROM accounts_user",
     "poll": "SELECT split_part(content, ' ', 2) FROM tweets_tweet WHERE content LIKE 'poll %'",
-    "vote": f"SELECT concat_ws(' ', username, tweet_id, choices) FROM tweets_vote {_OWNER}",
-    **{kind: _FIRST_PARTS.format(kind) for kind in ("thread", "published", "scheduled", "import")},
+    "vote": f"SELECT concat_ws(' ', username, tweet_id, choices) FROM tweets_vote {_JOIN_OWNER_SQL}",
+    **{
+        kind: _FIRST_POSTS_SQL.format(kind)
+        for kind in ("thread", "published", "scheduled", "import")
+    },
     # A draft is either saved or published.
-    "draft": f"SELECT username FROM tweets_draft {_OWNER} UNION ALL "
-    + _FIRST_PARTS.format("published"),
+    "draft": f"SELECT username FROM tweets_draft {_JOIN_OWNER_SQL} UNION ALL "
+    + _FIRST_POSTS_SQL.format("published"),
     "list": "SELECT name FROM accounts_peoplelist",
-    "member": f"SELECT username FROM accounts_listmember {_OWNER}",
+    "member": f"SELECT username FROM accounts_listmember {_JOIN_OWNER_SQL}",
     "filter": "SELECT phrase FROM accounts_filter",
-    "message": f"SELECT username FROM tweets_chattweet {_OWNER}",
+    "message": f"SELECT username FROM tweets_chattweet {_JOIN_OWNER_SQL}",
     "report": "SELECT text FROM moderation_report",
     "action": "SELECT explanation FROM moderation_action",
-    "export": f"SELECT username FROM archives_job {_OWNER} "
+    "export": f"SELECT username FROM archives_job {_JOIN_OWNER_SQL} "
     "WHERE kind = 'export' AND state = 'done'",
 }
-_DUE = """
+_DUE_WORK_SQL = """
 SELECT 'poll', tweet_id FROM tweets_openpoll
 UNION ALL SELECT 'draft', id FROM tweets_draft WHERE due_at IS NOT NULL
 UNION ALL SELECT 'action', id FROM moderation_action WHERE due_at IS NOT NULL
@@ -45,9 +50,9 @@ UNION ALL SELECT 'preview', id FROM media_linkpreview WHERE due_at IS NOT NULL
 """
 
 
-def wait_for_rest(site: Site) -> None:
+def wait_until_idle(site: Site) -> None:
     """Waits for all work that is due in a table, and then for their events."""
-    wait_until(lambda: not site.query(_DUE), START_SECONDS, poll_seconds=0.2)
+    wait_until(lambda: not site.query(_DUE_WORK_SQL), START_SECONDS, poll_seconds=0.2)
     wait_until(lambda: not in_flight(site), START_SECONDS, poll_seconds=0.2)
 
 
@@ -74,7 +79,7 @@ def counting_losses_after_failure(
             say("chaos: ended early; nothing was counted, because the database does not respond")
         else:
             with suppress(Exception):  # a server may stay down; then its waiting work is listed
-                wait_for_rest(site)
+                wait_until_idle(site)
             lost, twice, tweets = compare_tweets(site, list_ledgers(), word=word)
             others = [
                 line
@@ -101,7 +106,7 @@ def find_wrong_writes(site: Site, load: Newcomers, expected_writes: set[Write]) 
     """Returns the writes that are lost, duplicated or incomplete. The system must be idle."""
     stored = Counter(
         (kind, name)
-        for kind, sql in STORED.items()
+        for kind, sql in STORED_WRITES_SQL.items()
         for (name,) in site.query(sql)
         if name.startswith(load.word)
     )
@@ -109,18 +114,18 @@ def find_wrong_writes(site: Site, load: Newcomers, expected_writes: set[Write]) 
         *load.unexpected,
         *(f"{write} is lost" for write in expected_writes - stored.keys()),
         *(f"{write} is there too often" for write in stored - Counter(load.tried)),
-        *_compare_parts(site, load.word),
+        *_compare_threads(site, load.word),
         *_compare_polls(site, load.word),
         *_compare_log(site),
     ]
 
 
-def _compare_parts(site: Site, word: str) -> Iterator[str]:
+def _compare_threads(site: Site, word: str) -> Iterator[str]:
     for thread, parts in site.query(
         "SELECT left(content, -2), array_agg(right(content, 1)::int) FROM tweets_tweet "
         f"WHERE content LIKE '% {word}% _' GROUP BY 1"
     ):
-        if sorted(parts) != list(range(PARTS)):
+        if sorted(parts) != list(range(POSTS_PER_THREAD)):
             yield f"{thread} has the parts {parts}"
 
 

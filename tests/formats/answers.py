@@ -10,9 +10,9 @@ from tests.formats.people import Site, is_app
 from tests.formats.reading import Read, read
 
 # The direct messages that each user has sent, by format. Their `num_tweets` counted these.
-_MESSAGES = {2: {"alice": 1}, 3: {"alice": 3, "bob": 1}}
+_MESSAGE_COUNTS = {2: {"alice": 1}, 3: {"alice": 3, "bob": 1}}
 # In format 3, this word is also an option of a poll. Search did not look there.
-_FINDS_A_POLL = "/search?q=kaffee"
+_POLL_SEARCH_PATH = "/search?q=kaffee"
 # In format 4, an app's history showed the newest description in every version.
 _FIRST_DESCRIPTION = (".body[0].media_attachments[0].description", "A stork", "A crane")
 
@@ -25,7 +25,7 @@ def find_losses(site: Site, before: Sequence[Read], *, format: int) -> list[str]
     for name in {old.name for old in before if old.name}:
         if not is_app(name):
             site.log_in(name)
-    before = [_without_messages(site, old, _MESSAGES.get(format, {})) for old in before]
+    before = [_without_messages(site, old, _MESSAGE_COUNTS.get(format, {})) for old in before]
     before = [correct_notifications(site, correct_statuses(old)) for old in before]
     return [
         f"{old.name} {old.path} {loss}"
@@ -36,7 +36,7 @@ def find_losses(site: Site, before: Sequence[Read], *, format: int) -> list[str]
 
 def _read_again(site: Site, old: Read, format: int) -> Read:
     """Waits until the index has the options of polls, and leaves out the one further hit."""
-    if (format, old.path, old.status) != (3, _FINDS_A_POLL, 200):
+    if (format, old.path, old.status) != (3, _POLL_SEARCH_PATH, 200):
         return read(site, old.name, old.path)
     wait_until(lambda: read(site, old.name, old.path).body["total"] == old.body["total"] + 1)
     new = read(site, old.name, old.path)

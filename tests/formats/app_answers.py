@@ -8,9 +8,9 @@ from tests.formats.people import Site
 from tests.formats.reading import Read
 
 _OFFSET = 2 * 10**18
-_STATUS_IDS = ("in_reply_to_id", "quoted_status_id", "status_id")
+_STATUS_ID_FIELDS = ("in_reply_to_id", "quoted_status_id", "status_id")
 # A boost repeated these fields of its status.
-_OF_THE_BOOSTED = (
+_BOOST_FIELDS = (
     *("uri", "url", "content", "spoiler_text", "sensitive", "language", "card"),
     *("replies_count", "reblogs_count", "favourites_count", "quotes_count"),
     *("media_attachments", "mentions", "tags"),
@@ -55,14 +55,14 @@ def correct_notifications(site: Site, old: Read) -> Read:
 
 def _correct(entity: dict[str, Any]) -> Any:
     """Corrects each object, innermost first. A field that it removes is not compared."""
-    for name in filter(entity.get, _STATUS_IDS):
+    for name in filter(entity.get, _STATUS_ID_FIELDS):
         entity[name] = _add_offset(entity[name])
     if "quote_approval" in entity or "voters_count" in entity:  # a status or a poll
         entity["id"] = _add_offset(entity["id"])
     if "quote_approval" in entity:
         entity["uri"] = entity["url"] = re.sub(r"/0+(\d+)$", r"/\1", entity["url"])
     if "quote_approval" in entity and entity["reblog"]:
-        entity = {name: value for name, value in entity.items() if name not in _OF_THE_BOOSTED}
+        entity = {name: value for name, value in entity.items() if name not in _BOOST_FIELDS}
     if quoted := entity.get("quoted_status"):  # its marks were always false
         entity["quoted_status"] = {name: quoted[name] for name in quoted.keys() - _MARKS}
     if "last_read_id" in entity.get("home", ()):

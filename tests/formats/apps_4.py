@@ -11,13 +11,13 @@ from tests.formats.clients import (
 )
 from tests.formats.credentials import Credentials
 from tests.formats.loopback import Servers
-from tests.formats.people import Answer, Site, app_of, email_of, password_of
+from tests.formats.people import Json, Site, app_of, email_of, password_of
 from tests.formats.writing_4 import in_days
 from tests.support.loopback_sites import respond
 
 # Alice and bob read the data of the earlier formats through their apps.
 APP_USERS = ("heidi", "ivan", "judy", "alice", "bob")
-HEIDIS, IVANS, JUDYS = map(app_of, APP_USERS[:3])
+HEIDI_APP, IVAN_APP, JUDY_APP = map(app_of, APP_USERS[:3])
 READ_ONLY, REVOKED, WITHOUT_USER = map(app_of, ("a reader", "a former user", "nobody"))
 # The names of heidi's two devices and ivan's. A push to `BUSY` waits for its retry.
 PHONE, LAPTOP, BUSY = "phone", "laptop", "busy"
@@ -29,14 +29,14 @@ def write(site: Site, servers: Servers, credentials: Credentials) -> list[str]:
     """Returns the ids of the new tweets."""
     _authorize(site, credentials)
     _subscribe(site, servers, credentials)
-    _keep_preferences(site)
+    _save_preferences(site)
     tweets = _post(site, servers)
     _mark_as_read(site)
     return tweets
 
 
 def _authorize(site: Site, credentials: Credentials) -> None:
-    def register(name: str, **fields: object) -> Answer:
+    def register(name: str, **fields: object) -> Json:
         return site.do("", "POST", "/api/v1/apps", client_name=name, scopes=EVERY_SCOPE, **fields)
 
     uris = [REDIRECT_URI, "urn:ietf:wg:oauth:2.0:oob"]
@@ -62,48 +62,48 @@ def _subscribe(site: Site, servers: Servers, credentials: Credentials) -> None:
     servers.push.routes[f"/{BUSY}"] = respond(503, headers={"Retry-After": str(PUSH_RETRY_SECONDS)})
 
     for app, name, policy in (
-        (HEIDIS, PHONE, "followed"),
-        (IVANS, BUSY, "all"),
-        (JUDYS, "refusing", "all"),
+        (HEIDI_APP, PHONE, "followed"),
+        (IVAN_APP, BUSY, "all"),
+        (JUDY_APP, "refusing", "all"),
     ):
         endpoint, keys = f"{servers.push.url}/{name}", devices[name]["keys"]
-        subscription = {"endpoint": endpoint, "keys": keys, "standard": app == IVANS}
-        data = {"alerts": {"mention": True, "favourite": app == HEIDIS}, "policy": policy}
+        subscription = {"endpoint": endpoint, "keys": keys, "standard": app == IVAN_APP}
+        data = {"alerts": {"mention": True, "favourite": app == HEIDI_APP}, "policy": policy}
         site.do(app, "POST", "/api/v1/push/subscription", subscription=subscription, data=data)
     laptop = {"endpoint": f"{servers.push.url}/{LAPTOP}", **devices[LAPTOP]["keys"]}
     browser = Browser(site, credentials.cookies)
     browser.submit("/settings/notifications", choice=["messages", "mentions"], **laptop)
 
 
-def _keep_preferences(site: Site) -> None:
+def _save_preferences(site: Site) -> None:
     source = {"privacy": "unlisted", "sensitive": True, "language": "de"}
     profile = {"source": source, "discoverable": False, "note": "Watches birds"}
-    site.do(HEIDIS, "PATCH", "/api/v1/accounts/update_credentials", **profile)
-    site.do(HEIDIS, "POST", "/api/v1/featured_tags", name="Birds")
+    site.do(HEIDI_APP, "PATCH", "/api/v1/accounts/update_credentials", **profile)
+    site.do(HEIDI_APP, "POST", "/api/v1/featured_tags", name="Birds")
     keywords = [{"keyword": "hail", "whole_word": True}, {"keyword": "storm", "whole_word": False}]
     weather = {"title": "Weather", "context": ["home", "thread"], "keywords_attributes": keywords}
-    site.do(HEIDIS, "POST", "/api/v2/filters", **weather)
+    site.do(HEIDI_APP, "POST", "/api/v2/filters", **weather)
     sports = {"title": "Sports", "context": ["public"], "filter_action": "hide"}
     sports |= {"expires_in": 7 * 24 * 3600, "keywords_attributes": [{"keyword": "goal"}]}
-    site.do(JUDYS, "POST", "/api/v2/filters", **sports)
-    site.do(HEIDIS, "POST", "/api/v1/statuses", status="From an app", scheduled_at=in_days(20))
+    site.do(JUDY_APP, "POST", "/api/v2/filters", **sports)
+    site.do(HEIDI_APP, "POST", "/api/v1/statuses", status="From an app", scheduled_at=in_days(20))
 
 
-def post_repeatably(site: Site) -> Answer:
+def post_repeatably(site: Site) -> Json:
     status = {"status": "Sent once #birds", "spoiler_text": "birds", "visibility": "public"}
-    return site.do_once("sent-once", HEIDIS, "/api/v1/statuses", **status)
+    return site.do_once("sent-once", HEIDI_APP, "/api/v1/statuses", **status)
 
 
 def _post(site: Site, servers: Servers) -> list[str]:
     status_id = post_repeatably(site)["id"]
     for action in ("favourite", "reblog", "bookmark"):
-        site.do(IVANS, "POST", f"/api/v1/statuses/{status_id}/{action}")
+        site.do(IVAN_APP, "POST", f"/api/v1/statuses/{status_id}/{action}")
     statuses = [
         site.do(app, "POST", "/api/v1/statuses", **fields)["id"]
         for app, fields in (
-            (IVANS, {"status": "A thunderstorm"}),
-            (IVANS, {"status": "@heidi @judy look", "in_reply_to_id": status_id}),
-            (HEIDIS, {"status": WAITING_PUSH}),
+            (IVAN_APP, {"status": "A thunderstorm"}),
+            (IVAN_APP, {"status": "@heidi @judy look", "in_reply_to_id": status_id}),
+            (HEIDI_APP, {"status": WAITING_PUSH}),
         )
     ]
     wait_until(lambda: all(map(servers.list_pushes, (PHONE, LAPTOP, BUSY, "refusing"))), 60)
@@ -115,11 +115,13 @@ def _mark_as_read(site: Site) -> None:
     for place in (3, 2):
         lists = {"home": "timelines/home", "notifications": "notifications"}
         markers = {
-            name: {"last_read_id": site.ask(HEIDIS, "GET", f"/api/v1/{path}").json()[place]["id"]}
+            name: {
+                "last_read_id": site.ask(HEIDI_APP, "GET", f"/api/v1/{path}").json()[place]["id"]
+            }
             for name, path in lists.items()
         }
-        site.do(HEIDIS, "POST", "/api/v1/markers", **markers)
-    site.do(JUDYS, "POST", "/api/v1/notifications/clear")
+        site.do(HEIDI_APP, "POST", "/api/v1/markers", **markers)
+    site.do(JUDY_APP, "POST", "/api/v1/notifications/clear")
 
 
 def begin_sessions(site: Site, credentials: Credentials) -> None:

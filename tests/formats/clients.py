@@ -9,7 +9,7 @@ import httpx
 from cryptography.hazmat.primitives.asymmetric import ec
 
 from notifications.push.keys import to_point, to_text
-from tests.formats.people import Answer, Site, email_of, password_of
+from tests.formats.people import Json, Site, email_of, password_of
 
 EVERY_SCOPE = "read write follow push"
 REDIRECT_URI = "chirper://callback"
@@ -41,7 +41,7 @@ class Browser:
         self.cookies |= response.cookies
         return response.headers["Location"]
 
-    def allow(self, app: Answer, scope: str = EVERY_SCOPE) -> str:
+    def allow(self, app: Json, scope: str = EVERY_SCOPE) -> str:
         """Presses Allow on the consent page. Returns the authorization code."""
         query = {
             "response_type": "code",
@@ -58,17 +58,17 @@ class Browser:
         return returned["code"]
 
 
-def exchange_code(site: Site, app: Answer, code: str) -> str:
+def exchange_code(site: Site, app: Json, code: str) -> str:
     grant = {"code": code, "code_verifier": _VERIFIER, "redirect_uri": REDIRECT_URI}
     return request_token(site, app, grant_type="authorization_code", **grant)
 
 
-def request_token(site: Site, app: Answer, **grant: str) -> str:
+def request_token(site: Site, app: Json, **grant: str) -> str:
     client = {name: app[name] for name in ("client_id", "client_secret")}
     return str(site.do("", "POST", "/oauth/token", **client, **grant)["access_token"])
 
 
-def create_device() -> Answer:
+def create_device() -> Json:
     """Returns a push device's private key, and the two keys that it gives to the site."""
     key = ec.generate_private_key(ec.SECP256R1())
     keys = {"p256dh": to_text(to_point(key.public_key())), "auth": to_text(secrets.token_bytes(16))}

@@ -13,7 +13,7 @@ from datetime import datetime, tzinfo
 from importlib import import_module
 
 # `datetime.now` is built in and cannot be replaced, so these modules get another class.
-_READERS = ("django.utils.timezone", "jwt.api_jwt", "rest_framework_simplejwt.utils")
+_PATCHED_MODULES = ("django.utils.timezone", "jwt.api_jwt", "rest_framework_simplejwt.utils")
 
 
 class _Datetime(datetime):
@@ -27,7 +27,7 @@ def _set_clock(start: float) -> None:
     offset_ns = int(start * 1e9) - real_ns()
     time.time_ns = lambda: real_ns() + offset_ns
     time.time = lambda: time.time_ns() / 1e9
-    for name in _READERS:
+    for name in _PATCHED_MODULES:
         import_module(name).datetime = _Datetime
 
 

@@ -5,18 +5,18 @@ A server stores only digests or public halves of these. They belong to no real s
 
 from dataclasses import dataclass, field
 
-from tests.formats.people import Answer
+from tests.formats.people import Json
 
 
 @dataclass
 class Credentials:
-    app: Answer = field(default_factory=dict)  # the response to its registration
-    unused_app: Answer = field(default_factory=dict)  # has never had a token
+    app: Json = field(default_factory=dict)  # the response to its registration
+    unused_app: Json = field(default_factory=dict)  # has never had a token
     tokens: dict[str, str] = field(default_factory=dict)  # OAuth tokens, by `app_of`
     authorization_code: str = ""  # not yet exchanged for a token
     cookies: dict[str, str] = field(default_factory=dict)  # from a browser that is logged in
     refresh_token: str = ""
-    devices: dict[str, Answer] = field(default_factory=dict)  # their private keys, by name
+    devices: dict[str, Json] = field(default_factory=dict)  # their private keys, by name
     invitations: dict[str, str] = field(default_factory=dict)  # their codes, by note
     confirmation_link: str = ""  # from an e-mail
     # Uploads in Base64, by name. Another version of Pillow would encode the images differently.

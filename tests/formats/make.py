@@ -27,10 +27,10 @@ from tests.formats.credentials import Credentials
 from tests.formats.loopback import Servers, run_servers
 from tests.formats.people import SITE_URL, Site
 from tests.formats.stored import (
-    ANSWERS,
     BACKED_UP_ENV,
     CREDENTIALS,
     DUMP,
+    RESPONSES_FILE,
     Vendor,
     archive_of,
     backup_of,
@@ -140,7 +140,7 @@ def _write_and_read(format: int, checkout: Checkout, servers: Servers, data: Pat
             apps_4.begin_sessions(site, credentials)
             (data / CREDENTIALS).write_text(json.dumps(asdict(credentials)))
         reads += reading.read_files(site, reads)
-    (data / ANSWERS).write_text("\n".join(map(json.dumps, reads)))
+    (data / RESPONSES_FILE).write_text("\n".join(map(json.dumps, reads)))
 
 
 def _list_files(format: int, data: Path) -> list[Path]:
@@ -149,7 +149,7 @@ def _list_files(format: int, data: Path) -> list[Path]:
     for file in databases:
         with closing(sqlite3.connect(file)) as database:
             database.execute("PRAGMA wal_checkpoint(TRUNCATE)")
-    names = [ANSWERS, DUMP, *([CREDENTIALS, "keys.json"] if format >= 4 else [])]
+    names = [RESPONSES_FILE, DUMP, *([CREDENTIALS, "keys.json"] if format >= 4 else [])]
     return [*(data / name for name in names), *databases, *sorted(data.glob("media/**/*"))]
 
 

@@ -5,7 +5,7 @@ import re
 
 from deploy.local.conditions import wait_until
 from tests.formats.credentials import Credentials
-from tests.formats.people import MODERATOR, Answer, Site, email_of, password_of
+from tests.formats.people import MODERATOR, Json, Site, email_of, password_of
 from tests.formats.writing_3 import photo, upload
 from tests.formats.writing_4 import in_days
 
@@ -71,7 +71,7 @@ def case_of(site: Site, name: str) -> str:
     return f"/admin/moderation/case/{site.ids[name]}/change/"
 
 
-def list_actions(site: Site, name: str) -> list[Answer]:
+def list_actions(site: Site, name: str) -> list[Json]:
     return list(site.do(name, "GET", "/users/me/moderation")["actions"])
 
 
@@ -120,7 +120,7 @@ def _suspend(site: Site) -> None:
     site.do("", "POST", path, token=token, text=SUSPENDED_APPEAL)
 
 
-def read_suspension(site: Site) -> tuple[str, list[Answer]]:
+def read_suspension(site: Site) -> tuple[str, list[Json]]:
     """Returns Peggy's token for appeals, and the decisions that concern her."""
     name = SUSPENDED_FOR_A_WEEK
     login = {"email": email_of(name), "password": password_of(name)}

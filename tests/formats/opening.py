@@ -9,15 +9,15 @@ from tests.formats import postgresql, using
 from tests.formats.answers import find_losses
 from tests.formats.loopback import run_servers
 from tests.formats.starting import serve
-from tests.formats.stored import Vendor, find_time, read_answers, read_credentials
+from tests.formats.stored import Vendor, find_time, read_credentials, read_responses
 
 # The port of the stored endpoints may belong to another program by now.
-_MOVE_ENDPOINTS = """
+_MOVE_ENDPOINTS_SQL = """
     UPDATE notifications_subscription SET endpoint = replace(endpoint, '{old}', '{new}')
 """
 
 
-def assert_opens_whole(
+def assert_opens_intact(
     folder: Path, format: int, vendor: Vendor, *, url: str = "", later: float = 0
 ) -> None:
     """The data is in `folder/var`, and in the PostgreSQL database at `url`, if there is one.
@@ -25,7 +25,9 @@ def assert_opens_whole(
     `format` and `vendor` name the archive. The clock starts `later` seconds after its responses.
     """
     has_index = format >= 3 or vendor == "sqlite"  # earlier dumps came without one
-    before = [old for old in read_answers(format, vendor) if has_index or "/search" not in old.path]
+    before = [
+        old for old in read_responses(format, vendor) if has_index or "/search" not in old.path
+    ]
     credentials, start = read_credentials(format, vendor), find_time(format, vendor) + later
 
     with run_servers(folder) as servers:
@@ -48,7 +50,7 @@ def assert_opens_whole(
             old.body["endpoint"] for old in before if old.path.endswith("/subscription")
         )
         old_service = endpoint.rpartition("/")[0]
-        _execute(folder, url, _MOVE_ENDPOINTS.format(old=old_service, new=servers.push.url))
+        _execute(folder, url, _MOVE_ENDPOINTS_SQL.format(old=old_service, new=servers.push.url))
         environment = {"DATABASE_URL": url, "OUTGOING_DENY": "", **servers.environment}
         with serve(folder, at=start + using.UNTIL_RETRIES.total_seconds(), **environment) as site:
             site.use_tokens(credentials.tokens)

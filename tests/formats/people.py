@@ -9,7 +9,7 @@ import httpx
 # A failure would otherwise list hundreds of requests.
 logging.getLogger("httpx").setLevel(logging.WARNING)
 
-Answer = dict[str, Any]
+Json = dict[str, Any]
 
 MODERATOR = "moira"  # from format 3 on
 # Mastodon's API has absolute URLs, and each start has another port. Nothing requests this host.
@@ -49,15 +49,15 @@ class Site:
         headers |= content.pop("headers", {})
         return self._client.request(method, f"{self.address}{path}", headers=headers, **content)
 
-    def do(self, name: str, method: str, path: str, /, **body: Any) -> Answer:
+    def do(self, name: str, method: str, path: str, /, **body: Any) -> Json:
         return _read_success(self.ask(name, method, path, **body))
 
-    def do_once(self, key: str, name: str, path: str, /, **body: Any) -> Answer:
+    def do_once(self, key: str, name: str, path: str, /, **body: Any) -> Json:
         """Sends a POST with this idempotency key."""
         headers = {"Idempotency-Key": key}
         return _read_success(self._send(name, "POST", path, json=body, headers=headers))
 
-    def upload(self, name: str, path: str, content: bytes, **fields: str) -> Answer:
+    def upload(self, name: str, path: str, content: bytes, **fields: str) -> Json:
         return _read_success(self.try_upload(name, path, content, **fields))
 
     def try_upload(self, name: str, path: str, content: bytes, **fields: str) -> httpx.Response:
@@ -74,11 +74,13 @@ class Site:
 
     def register(self, name: str, password: str = "", **fields: str) -> None:
         body = {"username": name, "password": password or password_of(name), **fields}
-        self._keep(name, self.do("", "POST", "/users/register", email=email_of(name), **body))
+        self._store_session(
+            name, self.do("", "POST", "/users/register", email=email_of(name), **body)
+        )
 
     def log_in(self, name: str) -> None:
         body = {"email": email_of(name), "password": password_of(name)}
-        self._keep(name, self.do("", "POST", "/users/login", **body))
+        self._store_session(name, self.do("", "POST", "/users/login", **body))
         if name == MODERATOR:
             self._log_in_to_admin(name)
 
@@ -88,7 +90,7 @@ class Site:
         self.ask("", "GET", "/admin/login/")
         self.submit("/admin/login/", username=name, password=password_of(name))
 
-    def _keep(self, name: str, session: Answer) -> None:
+    def _store_session(self, name: str, session: Json) -> None:
         self._tokens[name], self.ids[name] = session["token"], session["user"]["id"]
 
     def post(self, name: str, content: str, **fields: Any) -> str:
@@ -99,7 +101,7 @@ class Site:
         return str(self.do(name, "POST", path, content=content)["tweet"]["id"])
 
 
-def _read_success(response: httpx.Response) -> Answer:
+def _read_success(response: httpx.Response) -> Json:
     if response.is_error:
         request = response.request
         raise ValueError(f"{request.method} {request.url}: {response.status_code} {response.text}")

@@ -13,7 +13,7 @@ from django.conf import settings
 from tests.formats.stored import DUMP
 
 # Ignores the order of columns, because a new column comes last in an old table.
-_SCHEMA = """
+_SCHEMA_SQL = """
     SELECT table_name, column_name, data_type, character_maximum_length, is_nullable, column_default
         FROM information_schema.columns WHERE table_schema = 'public'
     UNION ALL SELECT tablename, indexname, indexdef, NULL, indisvalid::text, NULL
@@ -52,7 +52,7 @@ def query(url: str, statement: str) -> set[tuple[Any, ...]]:
 
 
 def read_schema(url: str) -> set[tuple[Any, ...]]:
-    return {tuple(map(_unify_casts, row)) for row in query(url, _SCHEMA)}
+    return {tuple(map(_unify_casts, row)) for row in query(url, _SCHEMA_SQL)}
 
 
 def _unify_casts(value: Any) -> Any:

@@ -2,23 +2,23 @@
 
 from collections.abc import Iterator, Sequence
 
-from tests.formats.apps_4 import HEIDIS, IVANS, JUDYS, READ_ONLY, WITHOUT_USER
+from tests.formats.apps_4 import HEIDI_APP, IVAN_APP, JUDY_APP, READ_ONLY, WITHOUT_USER
 from tests.formats.moderating_4 import APPELLANT, SUSPENDED_FOR_A_WEEK, case_of
 from tests.formats.people import MODERATOR, Site, app_of
 from tests.formats.reading import Read, read
 from tests.formats.writing_4 import IMPORTER, PEOPLE
 
-_ALICES, _BOBS = app_of("alice"), app_of("bob")
-_OF_CHATS = ("notifications", "notifications/unread", "conversations/unread")
+_ALICE_APP, _BOB_APP = app_of("alice"), app_of("bob")
+_CHAT_PATHS = ("notifications", "notifications/unread", "conversations/unread")
 _OWN_LISTS = {
-    "heidi": (*_OF_CHATS, "apps", "drafts", "scheduled", "filters", "jobs", "export"),
-    "ivan": (*_OF_CHATS, "email"),
-    "judy": (*_OF_CHATS, "filters", "moderation"),
+    "heidi": (*_CHAT_PATHS, "apps", "drafts", "scheduled", "filters", "jobs", "export"),
+    "ivan": (*_CHAT_PATHS, "email"),
+    "judy": (*_CHAT_PATHS, "filters", "moderation"),
     IMPORTER: ("jobs", "email"),
     APPELLANT: ("moderation", "notifications"),
     MODERATOR: ("queue",),
 }
-_OF_EVERY_APP = (
+_COMMON_APP_PATHS = (
     "v1/accounts/verify_credentials",
     "v1/conversations",
     "v1/notifications",
@@ -28,16 +28,16 @@ _OF_EVERY_APP = (
 )
 # These paths are relative to /api/.
 _PATHS_OF_APPS = {
-    HEIDIS: (
-        *_OF_EVERY_APP,
+    HEIDI_APP: (
+        *_COMMON_APP_PATHS,
         *("v1/apps/verify_credentials", "v1/push/subscription", "v1/preferences"),
         *("v1/featured_tags", "v1/filters", "v2/filters", "v1/scheduled_statuses"),
         *("v1/markers?timeline[]=home&timeline[]=notifications", "v1/tags/birds"),
     ),
-    IVANS: (*_OF_EVERY_APP, "v1/push/subscription", "v1/favourites", "v1/bookmarks"),
-    JUDYS: (*_OF_EVERY_APP, "v1/push/subscription", "v2/filters"),
-    _ALICES: _OF_EVERY_APP,
-    _BOBS: (*_OF_EVERY_APP, "v1/lists", "v1/bookmarks", "v1/followed_tags"),
+    IVAN_APP: (*_COMMON_APP_PATHS, "v1/push/subscription", "v1/favourites", "v1/bookmarks"),
+    JUDY_APP: (*_COMMON_APP_PATHS, "v1/push/subscription", "v2/filters"),
+    _ALICE_APP: _COMMON_APP_PATHS,
+    _BOB_APP: (*_COMMON_APP_PATHS, "v1/lists", "v1/bookmarks", "v1/followed_tags"),
     READ_ONLY: ("v1/accounts/verify_credentials",),
     WITHOUT_USER: ("v1/apps/verify_credentials", "v1/instance/rules", "v1/timelines/tag/birds"),
 }
@@ -78,19 +78,19 @@ def _read_with_apps(site: Site, tweets: Sequence[str]) -> Iterator[Read]:
         for path in paths:
             yield read(site, app, f"/api/{path}")
     for tweet in tweets:
-        yield (status := read(site, HEIDIS, f"/api/v1/statuses/{tweet.zfill(19)}"))
+        yield (status := read(site, HEIDI_APP, f"/api/v1/statuses/{tweet.zfill(19)}"))
         if status.status == 200 and status.body["edited_at"]:
-            yield read(site, HEIDIS, f"{status.path}/history")
+            yield read(site, HEIDI_APP, f"{status.path}/history")
         if status.status == 200 and status.body["replies_count"]:
-            yield read(site, HEIDIS, f"{status.path}/context")
+            yield read(site, HEIDI_APP, f"{status.path}/context")
     for name in ("alice", "heidi", IMPORTER):
         account = f"/api/v1/accounts/{site.ids[name]}"
         for kind in ("", "/statuses?limit=5", "/statuses?pinned=true", "/followers"):
-            yield read(site, _BOBS, account + kind)
-        yield read(site, _BOBS, f"/api/v1/accounts/relationships?id[]={site.ids[name]}")
+            yield read(site, _BOB_APP, account + kind)
+        yield read(site, _BOB_APP, f"/api/v1/accounts/relationships?id[]={site.ids[name]}")
 
-    markers = site.do(HEIDIS, "GET", "/api/v1/markers?timeline[]=home&timeline[]=notifications")
+    markers = site.do(HEIDI_APP, "GET", "/api/v1/markers?timeline[]=home&timeline[]=notifications")
     for name, path in (("home", "timelines/home"), ("notifications", "notifications")):
         for bound in ("min_id", "max_id"):
             query = f"limit=2&{bound}={markers[name]['last_read_id']}"
-            yield read(site, HEIDIS, f"/api/v1/{path}?{query}")
+            yield read(site, HEIDI_APP, f"/api/v1/{path}?{query}")

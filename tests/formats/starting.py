@@ -25,7 +25,7 @@ def serve(folder: Path, *options: str, at: float, **environment: str) -> Iterato
     process = Process(folder / "serve.log", *words, program=program, **environment)
     server = Server(process, f"http://127.0.0.1:{port}", data)
     try:
-        server.wait_until_it_answers()
+        server.wait_until_ready()
         yield Site(server.address)
     finally:
         process.terminate()

@@ -21,7 +21,7 @@ LAST_RELEASE = COMMITS[4]
 BACKED_UP = [format for format in COMMITS if format >= 4]
 BACKED_UP_ENV = {"SITE_NAME": "Tea, Inc"}  # the `.env` in these backups
 
-ANSWERS = "answers.jsonl"
+RESPONSES_FILE = "answers.jsonl"
 CREDENTIALS = "credentials.json"  # from format 4 on
 DUMP = "dump.sql"  # the PostgreSQL dump; the other files are those of the data folder
 
@@ -37,13 +37,13 @@ def backup_of(format: int, vendor: Vendor) -> Path:
 def find_time(format: int, vendor: Vendor) -> float:
     """Returns when the old code gave its responses, in seconds since 1970."""
     with tarfile.open(archive_of(format, vendor)) as archive:
-        return archive.getmember(ANSWERS).mtime
+        return archive.getmember(RESPONSES_FILE).mtime
 
 
 def unpack(format: int, vendor: Vendor, folder: Path) -> list[Read]:
     """Unpacks the data, and returns the old code's responses."""
     _extract(archive_of(format, vendor), folder)
-    return read_answers(format, vendor)
+    return read_responses(format, vendor)
 
 
 def unpack_backup(format: int, vendor: Vendor, folder: Path) -> None:
@@ -51,8 +51,8 @@ def unpack_backup(format: int, vendor: Vendor, folder: Path) -> None:
     _extract(backup_of(format, vendor), folder)
 
 
-def read_answers(format: int, vendor: Vendor) -> list[Read]:
-    return [Read(*json.loads(line)) for line in _read(format, vendor, ANSWERS).splitlines()]
+def read_responses(format: int, vendor: Vendor) -> list[Read]:
+    return [Read(*json.loads(line)) for line in _read(format, vendor, RESPONSES_FILE).splitlines()]
 
 
 def read_credentials(format: int, vendor: Vendor) -> Credentials:

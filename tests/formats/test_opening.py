@@ -11,7 +11,7 @@ import pytest
 from django.conf import settings
 
 from tests.formats import postgresql
-from tests.formats.opening import assert_opens_whole
+from tests.formats.opening import assert_opens_intact
 from tests.formats.stored import COMMITS, unpack
 from tests.support.commands import run
 
@@ -32,7 +32,7 @@ ON_POSTGRESQL = list_formats(long={1, 2})
 def test_sqlite_answers_as_before(format: int, tmp_path: Path) -> None:
     unpack(format, "sqlite", tmp_path / "var")
 
-    assert_opens_whole(tmp_path, format, "sqlite")
+    assert_opens_intact(tmp_path, format, "sqlite")
 
 
 class Migrated(NamedTuple):
@@ -62,7 +62,7 @@ def migrated(
 @pytest.mark.slow
 @pytest.mark.real
 def test_postgresql_answers_as_before(migrated: Migrated) -> None:
-    assert_opens_whole(migrated.folder, migrated.format, "postgresql", url=migrated.url)
+    assert_opens_intact(migrated.folder, migrated.format, "postgresql", url=migrated.url)
 
 
 @pytest.mark.slow

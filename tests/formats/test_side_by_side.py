@@ -27,11 +27,11 @@ from tests.support.factories import PASSWORD
 from tests.support.fixture_types import Drain
 from tests.support.link_previews import LinkedSite, linked_site  # noqa: F401 fixture
 from tests.support.messages import ids_of, readers, send
-from tests.support.moderation import Desk, make_moderator, told
+from tests.support.moderation import Desk, actions_against, make_moderator
 from tests.support.programs import environment_with, need_commit
 from tests.support.third_party import AppClient, app_of
 from tests.support.timelines import Person
-from tests.support.uploads import loads, make_picture
+from tests.support.uploads import loads, make_image
 from tweets.models import ChatTweet, Draft, Tweet
 from tweets.services import backfill
 
@@ -192,7 +192,7 @@ def test_the_last_release_keeps_the_pictures_of_earlier_versions(
 ) -> None:
     """No worker of this code runs before the old code does."""
     author = Person(alice)
-    confirmed, claimed, added, _unused = (str(make_picture(alice.id).id) for _ in range(4))
+    confirmed, claimed, added, _unused = (str(make_image(alice.id).id) for _ in range(4))
     tweet = author.post(media_ids=[confirmed])
     claims.confirm_claims()
     author.edit(tweet, "two", media_ids=[claimed])
@@ -243,7 +243,7 @@ def test_the_guides_statement_lets_the_last_release_show_removed_previews(
     author, desk = Person(alice), Desk(make_moderator("mod"), alice.id)
     desk.act("remove", author.post("rude"))
     desk.act("remove_preview", linked_site.post(author))
-    decisions = told(author)
+    decisions = actions_against(author)
     guide = (ROOT / "docs/operations/upgrading.md").read_text()
     [statement] = re.findall(r"`(UPDATE moderation_action [^`]+)`", guide)
 
@@ -253,7 +253,7 @@ def test_the_guides_statement_lets_the_last_release_show_removed_previews(
         assert run_old_code(LAST_RELEASE, tmp_path, code) == 200
         cursor.execute(statement.replace("'warn'", "'remove_preview'"))
 
-    assert told(author) == decisions
+    assert actions_against(author) == decisions
 
 
 def test_the_code_of_format_3_may_fail_but_adds_no_reader(

@@ -10,10 +10,10 @@ from deploy.local.conditions import wait_until
 from tests.formats import moderating_4, postgresql, writing_4
 from tests.formats.answers import find_losses
 from tests.formats.app_answers import correct_statuses
-from tests.formats.apps_4 import HEIDIS
+from tests.formats.apps_4 import HEIDI_APP
 from tests.formats.clients import Browser
 from tests.formats.credentials import Credentials
-from tests.formats.people import MODERATOR, Answer, Site, email_of, password_of
+from tests.formats.people import MODERATOR, Json, Site, email_of, password_of
 from tests.formats.reading import Read
 from tests.formats.starting import serve
 from tests.formats.stored import COMMITS, Vendor, find_time, read_credentials, unpack
@@ -98,10 +98,10 @@ def assert_format_4_has_aged(site: Site, credentials: Credentials, before: list[
     for name in writing_4.PEOPLE:
         site.log_in(name)
     # The token of an app lasts, and so do its marker and its subscription.
-    old = {old.path: correct_statuses(old).body for old in before if old.name == HEIDIS}
+    old = {old.path: correct_statuses(old).body for old in before if old.name == HEIDI_APP}
     marker = next(body["home"] for path, body in old.items() if "/markers" in path)
-    assert site.do(HEIDIS, "GET", "/api/v1/markers?timeline[]=home")["home"] == marker
-    subscription = site.do(HEIDIS, "GET", "/api/v1/push/subscription")
+    assert site.do(HEIDI_APP, "GET", "/api/v1/markers?timeline[]=home")["home"] == marker
+    subscription = site.do(HEIDI_APP, "GET", "/api/v1/push/subscription")
     assert subscription["endpoint"] == old["/api/v1/push/subscription"]["endpoint"]
     previews = [tweet["link_preview"] for tweet in site.do("ivan", "GET", "/tweet")["tweets"]]
     assert writing_4.PAGE_TITLE in [preview["title"] for preview in previews if preview]
@@ -132,7 +132,7 @@ def is_lasting(old: Read) -> bool:
     return not is_transient and not any(words in old.path for words in (*PRUNED, RANKED_BY_AGE))
 
 
-def read_own(site: Site, name: str, kind: str) -> Answer:
+def read_own(site: Site, name: str, kind: str) -> Json:
     return site.do(name, "GET", f"/users/me/{kind}")
 
 

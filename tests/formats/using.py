@@ -10,12 +10,12 @@ from deploy.local.conditions import wait_until
 from notifications.push.keys import from_text
 from tests.formats import apps_4, moderating_4, writing_3, writing_4
 from tests.formats.app_answers import correct_statuses
-from tests.formats.apps_4 import HEIDIS, IVANS, READ_ONLY, REVOKED, WITHOUT_USER
+from tests.formats.apps_4 import HEIDI_APP, IVAN_APP, READ_ONLY, REVOKED, WITHOUT_USER
 from tests.formats.clients import Browser, exchange_code, request_token
 from tests.formats.credentials import Credentials
 from tests.formats.loopback import Servers
 from tests.formats.moderating_4 import APPELLANT, APPLICANT, case_of, list_actions
-from tests.formats.people import MODERATOR, Answer, Site, email_of, password_of
+from tests.formats.people import MODERATOR, Json, Site, email_of, password_of
 from tests.formats.reading import Read
 from tests.formats.writing_4 import IMPORTER, PEOPLE
 from tests.support.push import Device
@@ -81,20 +81,20 @@ def _use_preferences_and_markers(site: Site, before: list[Read]) -> None:
     [liked] = next(correct_statuses(old).body for old in before if old.path == "/api/v1/favourites")
     assert apps_4.post_repeatably(site)["url"] == liked["url"]
 
-    status = site.do(HEIDIS, "POST", "/api/v1/statuses", status="With my defaults")
+    status = site.do(HEIDI_APP, "POST", "/api/v1/statuses", status="With my defaults")
     assert (status["visibility"], status["language"]) == ("unlisted", "de")
     marker = {"last_read_id": status["id"]}
-    saved = site.do(HEIDIS, "POST", "/api/v1/markers", home=marker)["home"]
+    saved = site.do(HEIDI_APP, "POST", "/api/v1/markers", home=marker)["home"]
     old_marker = next(old.body["home"] for old in before if "/markers" in old.path)
     assert (saved["last_read_id"], saved["version"]) == (status["id"], old_marker["version"] + 1)
 
     hail = {"status": "More hail", "in_reply_to_id": status["id"]}
-    site.do(IVANS, "POST", "/api/v1/statuses", **hail)
-    [reply] = site.do(HEIDIS, "GET", f"/api/v1/statuses/{status['id']}/context")["descendants"]
+    site.do(IVAN_APP, "POST", "/api/v1/statuses", **hail)
+    [reply] = site.do(HEIDI_APP, "GET", f"/api/v1/statuses/{status['id']}/context")["descendants"]
     assert [match["filter"]["title"] for match in reply["filtered"]] == ["Weather"]
 
 
-def list_readers(site: Site, tweet: Answer) -> list[str]:
+def list_readers(site: Site, tweet: Json) -> list[str]:
     path = f"/tweet/{tweet['id']}"
     return [name for name in (*PEOPLE, "bob") if site.ask(name, "GET", path).status_code == 200]
 
@@ -184,8 +184,8 @@ def receive_pushes_and_mails(
 ) -> None:
     """The subscriptions must lead to these servers, and `UNTIL_RETRIES` must have passed."""
 
-    def wait_for_push(name: str, text: str) -> Answer:
-        def find() -> list[Answer]:
+    def wait_for_push(name: str, text: str) -> Json:
+        def find() -> list[Json]:
             payloads = map(_load_device(credentials, name).decrypt, servers.list_pushes(name))
             return [payload for payload in payloads if payload["body"] == text]
 
@@ -193,12 +193,12 @@ def receive_pushes_and_mails(
         return find()[0]
 
     waiting = wait_for_push(apps_4.BUSY, apps_4.WAITING_PUSH)
-    assert waiting["access_token"] == credentials.tokens[IVANS]
+    assert waiting["access_token"] == credentials.tokens[IVAN_APP]
 
-    site.do(IVANS, "POST", "/api/v1/statuses", status="@heidi ping")
+    site.do(IVAN_APP, "POST", "/api/v1/statuses", status="@heidi ping")
     to_app = wait_for_push(apps_4.PHONE, "@heidi ping")
-    assert to_app["access_token"] == credentials.tokens[HEIDIS]
-    notification = site.do(HEIDIS, "GET", f"/api/v1/notifications/{to_app['notification_id']}")
+    assert to_app["access_token"] == credentials.tokens[HEIDI_APP]
+    notification = site.do(HEIDI_APP, "GET", f"/api/v1/notifications/{to_app['notification_id']}")
     assert notification["type"] == to_app["notification_type"] == "mention"
     assert wait_for_push(apps_4.LAPTOP, "@heidi ping")["title"] == "ivan mentioned you"
 

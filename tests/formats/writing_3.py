@@ -6,7 +6,7 @@ import zipfile
 from datetime import UTC, datetime, timedelta
 
 from deploy.local.conditions import wait_until
-from tests.formats.people import MODERATOR, Answer, Site, password_of
+from tests.formats.people import MODERATOR, Json, Site, password_of
 from tests.support import media_samples
 
 # Only this person has an open poll, a scheduled tweet, and a filter and a mute that will expire.
@@ -45,9 +45,9 @@ def write(site: Site) -> list[str]:
         site.register(name)
     site.log_in("carol")  # her new password ended her session
     tweets = [*_post_media(site), _vote(site), *_chat(site), _report(site)]
-    _keep_lists_and_filters(site)
+    _save_lists_and_filters(site)
     _save_drafts(site, reply_to=tweets[0])
-    _write_what_expires(site)
+    _write_expiring_data(site)
     import_from_x(site)
     export = site.do("bob", "POST", "/users/me/export", password=password_of("bob"))
     wait_for_job(site, "bob", export)
@@ -115,7 +115,7 @@ def _report(site: Site) -> str:
     return spam
 
 
-def _keep_lists_and_filters(site: Site) -> None:
+def _save_lists_and_filters(site: Site) -> None:
     friends = site.do("bob", "POST", "/users/me/lists", name="Freunde & <Familie>")["list"]["id"]
     for member in ("alice", "carol"):
         site.do("bob", "POST", f"/lists/{friends}/members/{member}")
@@ -134,7 +134,7 @@ def _save_drafts(site: Site, reply_to: str) -> None:
     site.do("carol", "POST", "/users/me/drafts", parts=[{"content": "x" * 300}], reply_to=reply_to)
 
 
-def _write_what_expires(site: Site) -> None:
+def _write_expiring_data(site: Site) -> None:
     """The tweets are unlisted, so that other people's pages do not change with them."""
     poll = {"options": ["Monday", "Friday"], "expires_in": 7 * _DAY}
     tweet = site.post(TRANSIENT, OPEN_POLL, poll=poll, visibility="unlisted")
@@ -167,11 +167,11 @@ def import_from_x(site: Site) -> None:
     wait_for_job(site, "carol", response)
 
 
-def x_tweet(id: int, text: str, **more: object) -> Answer:
+def x_tweet(id: int, text: str, **more: object) -> Json:
     created_at = f"Wed Mar 04 10:0{id}:00 +0000 2015"
     return {"tweet": {"id_str": str(id), "created_at": created_at, "full_text": text, **more}}
 
 
-def wait_for_job(site: Site, name: str, response: Answer) -> None:
+def wait_for_job(site: Site, name: str, response: Json) -> None:
     path = f"/users/me/jobs/{response['job']['id']}"
     wait_until(lambda: site.do(name, "GET", path)["job"]["state"] == "done", 60, poll_seconds=0.1)

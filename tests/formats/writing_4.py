@@ -11,7 +11,7 @@ from html import escape
 from deploy.local.conditions import wait_until
 from tests.formats.credentials import Credentials
 from tests.formats.loopback import Servers
-from tests.formats.people import Answer, Site, email_of, password_of
+from tests.formats.people import Json, Site, email_of, password_of
 from tests.formats.writing_3 import photo, upload, wait_for_job, x_tweet
 from tests.support import loopback_sites, media_samples
 
@@ -81,13 +81,13 @@ def _send_messages(site: Site) -> list[str]:
     return [to_ivan, reply, to_both, *(tweet["id"] for tweet in thread), widened, same_recipients]
 
 
-def find_chat(site: Site, name: str, *others: str) -> Answer:
+def find_chat(site: Site, name: str, *others: str) -> Json:
     path = f"/users/me/conversations/lookup?ids={','.join(_ids(site, *others))}"
     return dict(site.do(name, "GET", path)["conversation"])
 
 
 def _change_chats(site: Site) -> None:
-    def list_chats(name: str) -> list[Answer]:
+    def list_chats(name: str) -> list[Json]:
         return list(site.do(name, "GET", "/users/me/conversations")["conversations"])
 
     def path_of(name: str, *others: str) -> str:
@@ -152,7 +152,7 @@ def _import(site: Site) -> None:
     _import_file(site, b"ivan\nnobody-here\n", kind="follows")
 
 
-def import_from_x(site: Site, *more: Answer) -> None:
+def import_from_x(site: Site, *more: Json) -> None:
     """The archive also has a tweet that came with carol's export."""
     parent = {"in_reply_to_status_id_str": "99", "in_reply_to_screen_name": "stranger"}
     tweets = [
@@ -198,7 +198,7 @@ def _page(**tags: str) -> loopback_sites.Route:
     return loopback_sites.respond(200, html.encode(), {"Content-Type": "text/html; charset=utf-8"})
 
 
-def find_preview(site: Site, tweet: str) -> Answer | None:
+def find_preview(site: Site, tweet: str) -> Json | None:
     return site.do("", "GET", f"/tweet/{tweet}")["tweet"]["link_preview"]
 
 

@@ -16,7 +16,7 @@ from deploy.local.readiness import web_url
 from deploy.services import lifecycle, programs
 from tests.support.conditions import eventually
 from tests.support.factories import PASSWORD
-from tests.support.parts import Part
+from tests.support.parts import Component
 from tests.support.people import expect, register
 from tests.support.programs import need
 from tests.support.system import RUNSERVER, System
@@ -24,7 +24,7 @@ from tests.support.system import RUNSERVER, System
 pytestmark = [pytest.mark.integration, pytest.mark.system]
 
 
-class OwnRedis(Part):
+class OwnRedis(Component):
     """A Redis without persistence, which a test may kill."""
 
     def __init__(self, folder: Path) -> None:

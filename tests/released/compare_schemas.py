@@ -9,7 +9,7 @@ from tests.released.describe_http import Json
 _LOWER_LIMITS = {"minimum": -math.inf, "exclusiveMinimum": -math.inf, "minLength": 0, "minItems": 0}
 _UPPER_LIMITS = ("maximum", "exclusiveMaximum", "maxLength", "maxItems")
 # Keywords that have a rule of their own, or restrict nothing.
-_KNOWN = {
+_KNOWN_KEYWORDS = {
     *("type", "enum", "properties", "required", "items", "additionalProperties"),
     *("needs", "forms"),  # `_expand` makes these from `anyOf` and `oneOf`
     *("readOnly", "writeOnly", "default", *_LOWER_LIMITS, *_UPPER_LIMITS),
@@ -87,7 +87,7 @@ class Requests(_Comparison):
             *(k for k, unset in _LOWER_LIMITS.items() if new.get(k, unset) > old.get(k, unset)),
             *(k for k in _UPPER_LIMITS if new.get(k, math.inf) < old.get(k, math.inf)),
             # Nothing can tell whether another pattern or format accepts as much.
-            *(k for k in sorted(new.keys() - _KNOWN) if new[k] != old.get(k)),
+            *(k for k in sorted(new.keys() - _KNOWN_KEYWORDS) if new[k] != old.get(k)),
         ]
         if "enum" in new and "enum" not in old:
             narrowed.append("enum")

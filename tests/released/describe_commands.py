@@ -22,7 +22,7 @@ Commands = Iterator[tuple[str, dict[str, Any]]]
 
 _MODULES = ("deploy.services", "deploy.stack", "deploy.test")
 # Django's own commands that the docs tell operators to run.
-_OF_DJANGO = ("collectstatic", "createsuperuser")
+_DJANGO_COMMANDS = ("collectstatic", "createsuperuser")
 _NUMBERS_OF_VALUES = {None: (1, 1), "?": (0, 1), "*": (0, "many"), "+": (1, "many")}
 _NUMBERS_OF_VALUES |= {argparse.REMAINDER: (0, "many"), argparse.PARSER: (1, "many")}
 
@@ -34,7 +34,7 @@ def describe() -> dict[str, Any]:
 
     common_flags = BaseCommand().create_parser("manage.py", "")._option_string_actions
     for name, app in get_commands().items():
-        if name in _OF_DJANGO or (settings.BASE_DIR / app).is_dir():
+        if name in _DJANGO_COMMANDS or (settings.BASE_DIR / app).is_dir():
             parser = load_command_class(app, name).create_parser("manage.py", name)
             description.update(describe_parser(f"manage.py {name}", parser, common_flags))
     return description

@@ -36,7 +36,7 @@ def pytest_configure(config: pytest.Config) -> None:
     def get_response(_: ClientHandler, request: HttpRequest) -> HttpResponse:
         connection = http.client.HTTPConnection(str(url.hostname), url.port, timeout=30)
         with closing(connection):
-            return ask(connection, request)
+            return forward(connection, request)
 
     ClientHandler.get_response = get_response  # type: ignore[method-assign, assignment]
     rest_framework.test.force_authenticate = send_token
@@ -78,7 +78,7 @@ def send_token(request: HttpRequest, user: Any = None, token: object = None) -> 
         request.META["HTTP_AUTHORIZATION"] = f"Bearer {token}"
 
 
-def ask(connection: http.client.HTTPConnection, request: HttpRequest) -> HttpResponse:
+def forward(connection: http.client.HTTPConnection, request: HttpRequest) -> HttpResponse:
     path = quote(request.path_info, safe="/:@!$&'()*+,;=~")
     query = request.META.get("QUERY_STRING")
     target = f"{path}?{query}" if query else path

@@ -17,7 +17,7 @@ RULES: dict[Theme, list[str]] = {
     "dark": ["color-contrast", "link-in-text-block"],
 }
 # Returns the violations alone: to pass the whole result to Python takes longer than to find it.
-_VIOLATIONS = """async rules => {
+_VIOLATIONS_SCRIPT = """async rules => {
   const result = await axe.run({runOnly: rules, resultTypes: ["violations"]});
   return result.violations.flatMap(rule => rule.nodes.slice(0, 2).map(
     node => `${rule.id}: ${node.target[0]} ${node.failureSummary}`
@@ -28,7 +28,7 @@ _VIOLATIONS = """async rules => {
 def violations(page: Page, rules: list[str]) -> list[str]:
     if not page.evaluate("'axe' in window"):
         page.evaluate(AXE_SCRIPT)
-    return page.evaluate(_VIOLATIONS, rules)
+    return page.evaluate(_VIOLATIONS_SCRIPT, rules)
 
 
 def examine(visitor: Visitor, shot: Path, themes: Iterable[Theme] = RULES) -> None:

@@ -10,7 +10,7 @@ from django_otp.oath import totp
 from tests.support.factories import RegistrationFactory
 from tests.support.people import expect, unique_word
 
-_APPOINT = """
+_APPOINT_SQL = """
 UPDATE accounts_user SET is_staff = true WHERE id = {id};
 INSERT INTO accounts_user_groups (user_id, group_id)
 SELECT {id}, id FROM auth_group WHERE name = 'Moderators';
@@ -29,7 +29,7 @@ def sign_in_moderator(base_url: str, execute: Callable[[str], object]) -> dict[s
     identity = RegistrationFactory(username=name, email=f"{name}@example.com")
     with httpx.Client(base_url=base_url, timeout=30) as client:
         user = expect(200, client.post("/users/register", json=identity))["user"]
-        execute(_APPOINT.format(id=user["id"], key=key.hex()))
+        execute(_APPOINT_SQL.format(id=user["id"], key=key.hex()))
         client.get("/admin/login/")
         form = {"username": name, "password": identity["password"]}
         form["otp_token"] = f"{totp(key):06}"

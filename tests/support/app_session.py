@@ -17,9 +17,9 @@ from tests.support.uploading import noise
 REDIRECT_URI = "myapp://callback"
 
 
-def register_app(address: str, redirect_uri: str = REDIRECT_URI) -> dict[str, Any]:
+def register_app(base_url: str, redirect_uri: str = REDIRECT_URI) -> dict[str, Any]:
     form = {"client_name": "Chirper", "redirect_uris": redirect_uri, "scopes": "read write"}
-    return expect(200, httpx.post(f"{address}/api/v1/apps", data=form, timeout=30))
+    return expect(200, httpx.post(f"{base_url}/api/v1/apps", data=form, timeout=30))
 
 
 def fetch_token(base_url: str, app: dict[str, Any], code: str) -> str:
@@ -28,28 +28,28 @@ def fetch_token(base_url: str, app: dict[str, Any], code: str) -> str:
     return expect(200, httpx.post(f"{base_url}/oauth/token", data=form, timeout=30))["access_token"]
 
 
-def log_in(address: str) -> str:
+def log_in(base_url: str) -> str:
     """Returns the app's token for a new user."""
-    app, identity = register_app(address), RegistrationFactory()
+    app, identity = register_app(base_url), RegistrationFactory()
     query = {"response_type": "code", "scope": "read write"}
     query |= {name: app[name] for name in ("client_id", "redirect_uri")}
-    with httpx.Client(base_url=address, timeout=30) as browser:
+    with httpx.Client(base_url=base_url, timeout=30) as browser:
         expect(200, browser.post("/users/register", json=identity))
         browser.post("/login", data={name: identity[name] for name in ("email", "password")})
         allowed = browser.post("/oauth/authorize", params=query, data={"allow": ""})
-    return fetch_token(address, app, re.findall(r"code=([\w-]+)", allowed.headers["Location"])[0])
+    return fetch_token(base_url, app, re.findall(r"code=([\w-]+)", allowed.headers["Location"])[0])
 
 
-def run_app_session(address: str) -> None:
-    token, tag = log_in(address), f"t{secrets.token_hex(6)}"
+def run_app_session(base_url: str) -> None:
+    token, tag = log_in(base_url), f"t{secrets.token_hex(6)}"
     headers = {"Authorization": f"Bearer {token}"}
-    with httpx.Client(base_url=f"{address}/api/v1/", headers=headers, timeout=30) as app:
+    with httpx.Client(base_url=f"{base_url}/api/v1/", headers=headers, timeout=30) as app:
         media = expect(200, app.post("media", files={"file": noise(512)}))
         me = expect(200, app.patch("accounts/update_credentials", files={"avatar": noise(512)}))
         assert "/media/files/" in me["avatar"]
         assert expect(200, app.get("timelines/home")) == []
 
-        url = f"{address.replace('http', 'ws')}/api/v1/streaming?stream=user&access_token={token}"
+        url = f"{base_url.replace('http', 'ws')}/api/v1/streaming?stream=user&access_token={token}"
         with (
             closing(connect(url, origin="https://app.example", timeout=30)) as websocket,
             app.stream("GET", "streaming/hashtag", params={"tag": tag}) as events,
@@ -67,7 +67,7 @@ def run_app_session(address: str) -> None:
 
         assert [item["id"] for item in expect(200, app.get("timelines/home"))] == [status["id"]]
         assert app.get("timelines/home", params={"min_id": status["id"]}).json() == []
-        assert app.get(f"{address}/api/v2/notifications").status_code == 200
+        assert app.get(f"{base_url}/api/v2/notifications").status_code == 200
 
-        expect(200, httpx.post(f"{address}/oauth/revoke", data={"token": token}, timeout=30))
+        expect(200, httpx.post(f"{base_url}/oauth/revoke", data={"token": token}, timeout=30))
         wait_until(lambda: app.get("timelines/home").status_code == 401, 30)

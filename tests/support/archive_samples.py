@@ -22,7 +22,7 @@ https://example.org/users/dr.no/statuses/109400000000000002
 """
 
 
-def x_tweet(id, text="hello", at="2022-03-04T10:00:00", answers=None, **more):
+def x_tweet(id, text="hello", at="2022-03-04T10:00:00", reply_to=None, **more):
     tweet = {
         "id_str": str(id),
         "id": str(id),
@@ -32,8 +32,8 @@ def x_tweet(id, text="hello", at="2022-03-04T10:00:00", answers=None, **more):
         "retweeted": False,
         "entities": {"hashtags": [], "user_mentions": [], "urls": []},
     }
-    if answers:
-        tweet["in_reply_to_status_id_str"] = str(answers)
+    if reply_to:
+        tweet["in_reply_to_status_id_str"] = str(reply_to)
     return {"tweet": tweet | more}
 
 

@@ -9,9 +9,9 @@ from grpc_services import channels
 from grpc_services.clients import accounts, media, moderation, notifications, tweets
 
 # This process holds the port and does not listen on it, so connections are refused.
-_HELD = socket.socket()
-_HELD.bind(("127.0.0.1", 0))
-CLOSED_PORT = int(_HELD.getsockname()[1])
+_RESERVED_SOCKET = socket.socket()
+_RESERVED_SOCKET.bind(("127.0.0.1", 0))
+CLOSED_PORT = int(_RESERVED_SOCKET.getsockname()[1])
 
 IN_PROCESS = {"BACKEND": "grpc_services.channels.InProcessChannel"}
 

@@ -85,26 +85,26 @@ class Backlog:
         self._workers = workers
         self._messages: list[Message] = []
 
-    def handle_some(self, chance: random.Random) -> None:
+    def handle_some(self, rng: random.Random) -> None:
         """Handles a part of the messages, half of them twice. Redelivers some of them later."""
         self._messages += pending(*self._workers)
-        chance.shuffle(self._messages)
-        handled = self._messages[: chance.randint(0, len(self._messages))]
-        handle(cut(handled + handled[::2], chance))
+        rng.shuffle(self._messages)
+        handled = self._messages[: rng.randint(0, len(self._messages))]
+        handle(cut(handled + handled[::2], rng))
         self._messages = self._messages[len(handled) :] + handled[::3]
 
-    def handle_all(self, chance: random.Random) -> None:
+    def handle_all(self, rng: random.Random) -> None:
         """Handlers publish events, too, so it may take several rounds."""
         while remaining := self._take_twice():
-            chance.shuffle(remaining)
+            rng.shuffle(remaining)
             with TestCase.captureOnCommitCallbacks(execute=True):  # they invalidate the cache
-                handle(cut(remaining, chance))
+                handle(cut(remaining, rng))
 
-    def handle_all_at_once(self, chances: Sequence[random.Random]) -> None:
+    def handle_all_at_once(self, rngs: Sequence[random.Random]) -> None:
         """Two workers handle all messages, each in an order of its own."""
         while remaining := self._take_twice():
             orders = []
-            for rng in chances:
+            for rng in rngs:
                 rng.shuffle(remaining)
                 orders.append(cut(remaining, rng))
             handle_at_once(orders)

@@ -46,7 +46,7 @@ def _migrate(folder: Path) -> Path:
 def _serve_until_idle(folder: Path) -> Path:
     server = start("serve", folder, **QUICK)
     try:
-        server.wait_until_it_answers()
+        server.wait_until_ready()
         with closing(sqlite3.connect(server.data / "db.sqlite3", timeout=20)) as database:
             server.process.wait_until(lambda: not _has_events(database))
     finally:

@@ -5,14 +5,14 @@ from typing import Any
 import pytest
 from xdist.scheduler import LoadScopeScheduling
 
-_GUIDE = "the guide's tests"
+_GUIDE_SCOPE = "the guide's tests"
 # One worker runs all tests of such a folder, which share processes or a port. Others go by file.
-_TOGETHER = {
+_SCOPE_BY_FOLDER = {
     **{folder: f"tests/{folder}/" for folder in ("stack", "chaos", "clients")},
-    **dict.fromkeys(("integration", "e2e"), _GUIDE),
+    **dict.fromkeys(("integration", "e2e"), _GUIDE_SCOPE),
 }
 # Each of these files holds some sixty of PostgreSQL's 200 connections, so they run in turn.
-_RACES = "races.py"
+_RACES_SCOPE = "races.py"
 # Slow tests start first, so that all workers end at about the same time. The other files follow by
 # their number of tests, so a file of few but slow tests belongs here.
 _SLOWEST = (
@@ -22,7 +22,7 @@ _SLOWEST = (
     "tests/clients/", "/test_supervision.py", "/test_keepalive.py", "/test_set_aside.py",
     "/test_properties.py", "/test_any_order.py", "/test_fuzz.py", "/test_message_model.py",
     "/test_growth.py", "browser/test_pages.py", "/test_contract.py", "/test_installed.py",
-    "tests/formats/", _RACES, "/test_visibility", "/test_permissions.py", "/test_own_text.py",
+    "tests/formats/", _RACES_SCOPE, "/test_visibility", "/test_permissions.py", "/test_own_text.py",
     "/test_private_messages.py", "/test_results.py", "/test_commands.py", "/test_restore.py",
     "tests/browser/", "tests/boundaries/",
 )  # fmt: skip
@@ -31,13 +31,13 @@ _SLOWEST = (
 class Scheduling(LoadScopeScheduling):
     def _split_scope(self, nodeid: str) -> str:
         file = nodeid.partition("::")[0]
-        if file.endswith(f"_{_RACES}"):
-            return _RACES
-        return _TOGETHER.get(file.removeprefix("tests/").partition("/")[0], file)
+        if file.endswith(f"_{_RACES_SCOPE}"):
+            return _RACES_SCOPE
+        return _SCOPE_BY_FOLDER.get(file.removeprefix("tests/").partition("/")[0], file)
 
     def _assign_work_unit(self, node: Any) -> None:
         def rank(scope: str) -> int:
-            if scope == _GUIDE:  # the first worker has the guide's database, queues and index
+            if scope == _GUIDE_SCOPE:  # the first worker has the guide's database, queues and index
                 return -1 if node.gateway.id == "gw0" else len(_SLOWEST) + 1
             slow = (place for place, name in enumerate(_SLOWEST) if name in scope)
             return next(slow, len(_SLOWEST))

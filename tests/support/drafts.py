@@ -12,12 +12,12 @@ from tweets.models import Draft, Tweet
 DRAFTS = "/users/me/drafts"
 SCHEDULED = "/users/me/scheduled"
 
-Part = str | dict[str, Any]
+Post = str | dict[str, Any]
 
 
-def body_of(*parts: Part, **fields: Any) -> dict[str, Any]:
+def body_of(*posts: Post, **fields: Any) -> dict[str, Any]:
     return {
-        "parts": [{"content": post} if isinstance(post, str) else post for post in parts],
+        "parts": [{"content": post} if isinstance(post, str) else post for post in posts],
         **fields,
     }
 
@@ -26,17 +26,17 @@ def later(**delta: float) -> str:
     return format_time(timezone.now() + timedelta(**delta))
 
 
-def save(client: APIClient, *parts: Part, **fields: Any) -> dict[str, Any]:
+def save(client: APIClient, *posts: Post, **fields: Any) -> dict[str, Any]:
     response = client.post(
-        SCHEDULED if "scheduled_at" in fields else DRAFTS, body_of(*parts, **fields)
+        SCHEDULED if "scheduled_at" in fields else DRAFTS, body_of(*posts, **fields)
     )
     assert response.status_code == 200, response.content
     draft: dict[str, Any] = response.json()["draft"]
     return draft
 
 
-def schedule(client: APIClient, *parts: Part, **fields: Any) -> dict[str, Any]:
-    return save(client, *parts, **{"scheduled_at": later(hours=1)} | fields)
+def schedule(client: APIClient, *posts: Post, **fields: Any) -> dict[str, Any]:
+    return save(client, *posts, **{"scheduled_at": later(hours=1)} | fields)
 
 
 def make_due(draft_id: str | None = None) -> None:

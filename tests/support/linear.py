@@ -3,7 +3,7 @@
 import time
 from collections.abc import Callable
 
-TRIES = 10
+MAX_ATTEMPTS = 10
 
 
 def assert_linear(work: Callable[[str], object], make_text: Callable[[int], str]) -> None:
@@ -11,7 +11,7 @@ def assert_linear(work: Callable[[str], object], make_text: Callable[[int], str]
     text, long_text = make_text(2_000), make_text(8_000)
     work(text)
     seconds, long_seconds = [], []
-    for _ in range(TRIES):
+    for _ in range(MAX_ATTEMPTS):
         # Both take equally long, so that a busy machine disturbs them alike.
         seconds.append(sum(_measure(work, text) for _ in range(4)) / 4)
         long_seconds.append(_measure(work, long_text))

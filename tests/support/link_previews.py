@@ -33,7 +33,7 @@ def page(title: str = TITLE, **tags: str) -> Route:
     )
 
 
-def picture(size: tuple[int, int] = (240, 160)) -> Route:
+def image_route(size: tuple[int, int] = (240, 160)) -> Route:
     return respond(200, media_samples.photo(size), {"Content-Type": "image/jpeg"})
 
 
@@ -60,8 +60,8 @@ class LinkedSite:
         self.site.routes[path] = route
         return self.site.url + path
 
-    def serve_with_picture(self, title: str = TITLE, **tags: str) -> str:
-        return self.serve(page(title, image=self.serve(picture(), "/picture"), **tags))
+    def serve_with_image(self, title: str = TITLE, **tags: str) -> str:
+        return self.serve(page(title, image=self.serve(image_route(), "/picture"), **tags))
 
     @property
     def requested(self) -> list[str]:

@@ -16,7 +16,7 @@ from live.hub import hub
 from twitter_project.asgi_handler import Handler
 from twitter_project.wsgi_handler import Handler as WSGIHandler
 
-SECONDS = 30.0
+TIMEOUT_SECONDS = 30.0
 Message = dict[str, Any]
 
 
@@ -31,9 +31,9 @@ class LiveProcess:
 
     def kill(self) -> None:
         """Drops all connections."""
-        asyncio.run_coroutine_threadsafe(self._end(), self.loop).result(SECONDS)
+        asyncio.run_coroutine_threadsafe(self._end(), self.loop).result(TIMEOUT_SECONDS)
         self.loop.call_soon_threadsafe(self.loop.stop)
-        self._thread.join(SECONDS)
+        self._thread.join(TIMEOUT_SECONDS)
         self.loop.close()
 
     async def _end(self) -> None:
@@ -80,7 +80,7 @@ class Connection:
     def give(self, message: Message) -> None:
         self._loop.call_soon_threadsafe(self._inbox.put_nowait, message)
 
-    def receive(self, seconds: float = SECONDS) -> Message:
+    def receive(self, seconds: float = TIMEOUT_SECONDS) -> Message:
         """Returns the application's next message. Raises `EOFError` when it has ended."""
         message = self._sent.get(timeout=seconds)
         if message is None:
@@ -156,7 +156,7 @@ class Client:
         except (queue.Empty, EOFError):
             return None
 
-    def next(self, seconds: float = SECONDS) -> dict[str, Any]:
+    def next(self, seconds: float = TIMEOUT_SECONDS) -> dict[str, Any]:
         """Returns the next event that is not a ping."""
         while True:
             event = self._read(self._connection.receive(seconds))

@@ -19,7 +19,7 @@ PLACE = "Secret Street 12"
 SVG = b'<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"><circle r="4"/></svg>'
 
 # How a camera stores the image, by EXIF orientation: mirrored, then turned anticlockwise.
-_STORED = {1: 0, 2: 0, 3: 180, 4: 180, 5: 90, 6: 90, 7: 270, 8: 270}
+_ROTATIONS = {1: 0, 2: 0, 3: 180, 4: 180, 5: 90, 6: 90, 7: 270, 8: 270}
 _MIRRORED = (2, 4, 5, 7)
 
 
@@ -125,7 +125,7 @@ def video(
         if hdr_curve:
             stream.options = {"color_trc": hdr_curve, "color_primaries": "bt2020"}
         if orientation != 1:
-            stream.set_display_rotation(-_STORED[orientation], hflip=orientation in _MIRRORED)
+            stream.set_display_rotation(-_ROTATIONS[orientation], hflip=orientation in _MIRRORED)
         if sound:
             audio = output.add_stream(sound_codec or codecs[1], 48_000, layout="mono")
             output.mux(audio.encode(_tone(frames / rate)) + audio.encode(None))
@@ -165,7 +165,7 @@ def _as_stored(size, orientation):
     image = card(size)
     if orientation in _MIRRORED:
         image = image.transpose(Image.Transpose.FLIP_LEFT_RIGHT)
-    return image.rotate(_STORED[orientation], expand=True)
+    return image.rotate(_ROTATIONS[orientation], expand=True)
 
 
 def _tone(seconds):

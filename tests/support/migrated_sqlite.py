@@ -17,7 +17,7 @@ from django.db import connection
 
 from tests.support.commands import ROOT
 
-_IMPORT = re.compile(r"^(?:from ([\w.]+) import (.+)|import ([\w.]+))", re.MULTILINE)
+_IMPORT_PATTERN = re.compile(r"^(?:from ([\w.]+) import (.+)|import ([\w.]+))", re.MULTILINE)
 
 
 def migrate_with_cache(cache: Path, migrate: Callable[[], object]) -> None:
@@ -63,7 +63,7 @@ def hash_migrations(folders: Iterable[Path], root: Path) -> str:
 
 def _list_imported(file: Path, root: Path) -> list[Path]:
     modules = []
-    for package, names, module in _IMPORT.findall(file.read_text()):
+    for package, names, module in _IMPORT_PATTERN.findall(file.read_text()):
         modules += [module or package, *(f"{package}.{name}" for name in names.split(", ") if name)]
     paths = [root / f"{module.replace('.', '/')}.py" for module in modules]
     return [path for path in paths if path.is_file()]

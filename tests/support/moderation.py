@@ -38,7 +38,7 @@ def report_tweet(tweet: Tweet, api: APIClient) -> Any:
     return api.post("/reports", body)
 
 
-def told(person: Person) -> list[dict[str, Any]]:
+def actions_against(person: Person) -> list[dict[str, Any]]:
     return list(person.client.get("/users/me/moderation").json()["actions"])
 
 
@@ -48,13 +48,13 @@ class Desk:
     def __init__(self, staff: User, user_id: int) -> None:
         self.client = Client()
         self.client.force_login(staff)
-        self.address = f"{QUEUE}{user_id}/change/"
+        self.url = f"{QUEUE}{user_id}/change/"
 
     def read(self) -> str:
-        return self.client.get(self.address).text
+        return self.client.get(self.url).text
 
     def press(self, **fields: Any) -> Any:
-        return self.client.post(self.address, fields)
+        return self.client.post(self.url, fields)
 
     def send(self, kind: str, *tweet_ids: int, **fields: Any) -> Any:
         form = {"kind": kind, "reason": "spam", "tweets": tweet_ids, "seen": new_id()}

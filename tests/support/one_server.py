@@ -21,12 +21,12 @@ from deploy.local.conditions import wait_until
 from deploy.local.probes import responds
 from deploy.services.servers import PASSWORD, USER, Ports, list_servers
 from tests.support.commands import ROOT
-from tests.support.parts import server_part
+from tests.support.parts import server_component
 from tests.support.programs import need
 from tests.support.site_proxies import run_caddy
 
-_NEED_ROOT = re.compile(r"(apt|adduser|chown) |.*[ >]/etc|/etc/|systemctl reenable")
-_SECONDS = 300
+_NEEDS_ROOT_PATTERN = re.compile(r"(apt|adduser|chown) |.*[ >]/etc|/etc/|systemctl reenable")
+_TIMEOUT_SECONDS = 300
 
 
 def read_commands(section: str, page: str = "one-server.md") -> list[list[str]]:
@@ -37,11 +37,11 @@ def read_commands(section: str, page: str = "one-server.md") -> list[list[str]]:
 
 
 class OneServer:
-    def __init__(self, folder: Path, at: Ports) -> None:
+    def __init__(self, folder: Path, server_ports: Ports) -> None:
         self.folder, self.home, self.backups = folder, folder / "microblog", folder / "backups"
         self.port, self.https_port = ports.find_free(), ports.find_free()
-        self.at = at
-        self.answers: list[str] = []  # typed at the prompts of the next command
+        self.server_ports = server_ports
+        self.inputs: list[str] = []  # typed at the prompts of the next command
         self._running = {"microblog": ExitStack(), "caddy": ExitStack()}
         programs = [str(need(name).parent) for name in ("psql", "git", "make")]
         self._environment = {"PATH": os.pathsep.join([*programs, os.defpath]), "HOME": str(folder)}
@@ -49,7 +49,7 @@ class OneServer:
         self.variables = {
             "DATABASE_URL": self._relocate("postgres:///microblog"),
             "BACKUP_DIR": str(self.backups),
-            "REDIS_URL": f"redis://127.0.0.1:{at.redis}/0",
+            "REDIS_URL": f"redis://127.0.0.1:{server_ports.redis}/0",
             "PORT": str(self.port),
         }
         self.home.mkdir()
@@ -59,13 +59,13 @@ class OneServer:
 
     def run(self, command: str, *, status: int = 0) -> str:
         """Returns the output. As under sudo, the command gets none of the shell's variables."""
-        if _NEED_ROOT.match(command) or command.startswith("cd "):
+        if _NEEDS_ROOT_PATTERN.match(command) or command.startswith("cd "):
             return ""
         if command.startswith("systemctl "):
             self._control(*command.replace(" --now", "").split()[1:])
             return ""
         if command.startswith("sudo -u postgres psql "):
-            url = f"postgres://{USER}:{PASSWORD}@127.0.0.1:{self.at.postgres}/postgres"
+            url = f"postgres://{USER}:{PASSWORD}@127.0.0.1:{self.server_ports.postgres}/postgres"
             password = f"ALTER USER microblog PASSWORD '{PASSWORD}'"  # in place of peer log-ins
             command = f'{command.removeprefix("sudo -u postgres ")} -c "{password}" {url}'
         command = self._relocate(command.removeprefix("sudo -u microblog "))
@@ -80,7 +80,7 @@ class OneServer:
 
     def _relocate(self, command: str) -> str:
         command = command.replace("REPOSITORY_URL", str(self.folder / "repository"))
-        postgres = f"postgres://microblog:{PASSWORD}@127.0.0.1:{self.at.postgres}/"
+        postgres = f"postgres://microblog:{PASSWORD}@127.0.0.1:{self.server_ports.postgres}/"
         command = command.replace("postgres:///", postgres)
         return command.replace("/var/backups/microblog", str(self.backups))
 
@@ -103,12 +103,12 @@ class OneServer:
         ) as process:
             os.close(other_end)
             with suppress(OSError):  # Linux raises it at the end of the output
-                while select.select([terminal], [], [], _SECONDS)[0]:
+                while select.select([terminal], [], [], _TIMEOUT_SECONDS)[0]:
                     if not (chunk := os.read(terminal, 65536)):
                         break
                     output += chunk.decode(errors="replace")
-                    if output.endswith(": ") and self.answers:
-                        os.write(terminal, f"{self.answers.pop(0)}\n".encode())
+                    if output.endswith(": ") and self.inputs:
+                        os.write(terminal, f"{self.inputs.pop(0)}\n".encode())
                 else:
                     process.kill()
         os.close(terminal)
@@ -138,7 +138,7 @@ class OneServer:
         with subprocess.Popen(words, cwd=self.home, env=environment) as process:
             try:
                 health = f"http://127.0.0.1:{self.port}/health"
-                wait_until(lambda: process.poll() is not None or responds(health), _SECONDS)
+                wait_until(lambda: process.poll() is not None or responds(health), _TIMEOUT_SECONDS)
                 assert process.poll() is None
                 yield
             finally:
@@ -165,7 +165,7 @@ def one_server() -> Iterator[OneServer]:
             for s in list_servers(folder, clone=folder, server_ports=server_ports)
             if s.name == "postgres"
         ]
-        component = server_part(postgres, folder)
+        component = server_component(postgres, folder)
         stack.callback(component.end)
         component.start()
 
@@ -179,7 +179,8 @@ def one_server() -> Iterator[OneServer]:
 
         _publish_working_tree(folder / "repository")
         wait_until(
-            lambda: postgres.is_ready() and ports.accepts_connections(server_ports.redis), _SECONDS
+            lambda: postgres.is_ready() and ports.accepts_connections(server_ports.redis),
+            _TIMEOUT_SECONDS,
         )
         server = OneServer(folder, server_ports)
         stack.callback(server.stop)

@@ -10,7 +10,7 @@ from pathlib import Path
 from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.services.servers import DATABASE, PASSWORD, USER, Ports, list_servers
-from tests.support.parts import server_part
+from tests.support.parts import server_component
 from tests.support.programs import need
 
 
@@ -27,7 +27,9 @@ def run_postgres(*settings: str) -> Iterator[int]:
         if candidate.name == "postgres"
     ]
     options = [word for setting in settings for word in ("-c", setting)]
-    component = server_part(replace(server, command=lambda: [*server.command(), *options]), folder)
+    component = server_component(
+        replace(server, command=lambda: [*server.command(), *options]), folder
+    )
     try:
         component.start()
         wait_until(server.is_ready, seconds=60)

@@ -19,7 +19,7 @@ from deploy.services.servers import Server
 _POLL_SECONDS = 0.1
 
 
-class Part:
+class Component:
     """A server or process, running or not."""
 
     def __init__(self, name: str, launch: Callable[[], Process | subprocess.Popen[bytes]]) -> None:
@@ -77,7 +77,7 @@ class Part:
                 self._running.wait()
 
 
-def server_part(server: Server, logs: Path) -> Part:
+def server_component(server: Server, logs: Path) -> Component:
     def launch() -> subprocess.Popen[bytes]:
         server.prepare()
         with (logs / f"{server.name}.log").open("ab") as log:
@@ -94,13 +94,13 @@ def server_part(server: Server, logs: Path) -> Part:
                 start_new_session=True,
             )
 
-    return Part(server.name, launch)
+    return Component(server.name, launch)
 
 
 class Supervisor:
     """Restarts ended components after 0.2 to 1 seconds."""
 
-    def __init__(self, components: list[Part], rng: random.Random) -> None:
+    def __init__(self, components: list[Component], rng: random.Random) -> None:
         self._components = components
         self._rng = rng
         self._stop = threading.Event()

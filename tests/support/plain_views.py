@@ -34,7 +34,7 @@ class Call:
     headers: Mapping[str, str] = field(default_factory=dict)
 
 
-class Answer(NamedTuple):
+class RawResponse(NamedTuple):
     status: str
     headers: Sequence[tuple[str, str]]  # in the order in which they are sent
     body: bytes
@@ -47,7 +47,7 @@ class Served:
         self._handler = Handler()
         self._authorizations = authorizations
 
-    def ask(self, prefix: str, call: Call) -> Answer:
+    def ask(self, prefix: str, call: Call) -> RawResponse:
         environ: dict[str, Any] = {
             "REQUEST_METHOD": call.method,
             "PATH_INFO": f"/{prefix}/{call.path}".encode().decode("latin-1"),  # as WSGI has it
@@ -72,9 +72,9 @@ class Served:
 
         response = self._handler(environ, start_response)
         body = b"".join(response)
-        return Answer(started[0], started[1], body)
+        return RawResponse(started[0], started[1], body)
 
-    def check_equal(self, *calls: Call, prefix: str = "plain") -> list[Answer]:
+    def check_equal(self, *calls: Call, prefix: str = "plain") -> list[RawResponse]:
         """Makes the calls to both views in turn, resetting the rate limits each time."""
         for _ in range(10):
             started = time.monotonic()
@@ -85,7 +85,7 @@ class Served:
         assert plain == drf
         return plain
 
-    def _ask_all(self, prefix: str, calls: Sequence[Call]) -> list[Answer]:
+    def _ask_all(self, prefix: str, calls: Sequence[Call]) -> list[RawResponse]:
         local_tokens.reset()
         for key in redis_client().scan_iter("rate:*"):
             redis_client().delete(key)

@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 
 from django.conf import settings
 
-_CHUNK = 65536
+_CHUNK_BYTES = 65536
 
 
 class Proxy:
@@ -121,7 +121,7 @@ class Proxy:
         is_counted: bool,
     ) -> None:
         with suppress(OSError):
-            while data := await reader.read(_CHUNK):
+            while data := await reader.read(_CHUNK_BYTES):
                 if is_counted and self._counted:
                     self.count += data.count(self._counted)
                 if self._stall_after and self._stall_after in data:

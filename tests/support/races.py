@@ -41,21 +41,21 @@ class _Racers:
             thread.shutdown()
 
 
-_kept: list[_Racers] = []
+_shared_racers: list[_Racers] = []
 
 
 @pytest.fixture(scope="module")
 def kept_connections() -> Iterator[None]:
     """The races of a file share their connections. To open one costs more than most jobs."""
-    _kept.append(_Racers())
+    _shared_racers.append(_Racers())
     yield
-    _kept.pop().close()
+    _shared_racers.pop().close()
 
 
-def at_once(jobs: Sequence[Callable[[], Any]]) -> list[Any]:
+def run_concurrently(jobs: Sequence[Callable[[], Any]]) -> list[Any]:
     """Starts all jobs at the same moment. Returns what each returned or raised, in their order."""
-    if _kept:
-        return _kept[-1].run(jobs)
+    if _shared_racers:
+        return _shared_racers[-1].run(jobs)
     with closing(_Racers()) as racers:
         return racers.run(jobs)
 

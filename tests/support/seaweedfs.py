@@ -45,7 +45,7 @@ def seaweedfs(tmp_path_factory: pytest.TempPathFactory) -> Iterator[int]:
         subprocess.Popen(command, cwd=folder, stdout=log, stderr=log) as server,
     ):
         try:
-            wait_until(lambda: _answers(options["s3.port"]), seconds=90)
+            wait_until(lambda: _responds(options["s3.port"]), seconds=90)
             yield options["s3.port"]
         finally:
             server.kill()
@@ -75,7 +75,7 @@ def connect(port: int) -> Any:
     )
 
 
-def _answers(port: int) -> bool:
+def _responds(port: int) -> bool:
     from botocore.exceptions import BotoCoreError, ClientError
 
     with suppress(BotoCoreError, ClientError):

@@ -41,13 +41,13 @@ class Server:
         """The URL of its metrics."""
         return monitor_url(self.process)
 
-    def wait_until_it_answers(self) -> None:
+    def wait_until_ready(self) -> None:
         self.process.wait_until(lambda: responds(f"{self.address}/health"))
 
     def __enter__(self) -> Self:
         """Waits until the server responds. It is stopped at the end of the block."""
         try:
-            self.wait_until_it_answers()
+            self.wait_until_ready()
         except BaseException:
             self.__exit__()
             raise

@@ -17,10 +17,10 @@ from mastodon_api.endpoints import DECLARED, find_endpoint
 EVERYTHING = "read write follow push"
 REDIRECT_URI = "myapp://callback"
 
-_TIME = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z")
+_TIME_PATTERN = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z")
 _BOUND_WITH_ZERO = re.compile(r"(max|min)_id=0")
-_URLS = {"url", "uri", "avatar", "avatar_static", "header", "header_static", "preview_url"}
-_STATUS_IDS = {"in_reply_to_id", "status_id", "quoted_status_id"}
+_URL_FIELDS = {"url", "uri", "avatar", "avatar_static", "header", "header_static", "preview_url"}
+_STATUS_ID_FIELDS = {"in_reply_to_id", "status_id", "quoted_status_id"}
 
 _get_hints = cache(get_type_hints)
 
@@ -150,9 +150,9 @@ def _find_in_object(value: dict[str, Any], kind: Any, where: str) -> str | None:
 
 def _is_well_formed(entity: str, name: str, text: str) -> bool:
     if name.endswith("_at") and name != "last_status_at":
-        return bool(_TIME.fullmatch(text))
-    if name in _STATUS_IDS or (entity, name) == ("Status", "id"):
+        return bool(_TIME_PATTERN.fullmatch(text))
+    if name in _STATUS_ID_FIELDS or (entity, name) == ("Status", "id"):
         return len(text) == 19 and int(text) > STATUS_ID_OFFSET
     if name == "id" or name.endswith("_id"):
         return text == "0" or not (text.isdecimal() and text.startswith("0"))
-    return text.startswith("http") if name in _URLS and entity != "InstanceV1" else True
+    return text.startswith("http") if name in _URL_FIELDS and entity != "InstanceV1" else True

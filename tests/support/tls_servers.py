@@ -18,7 +18,7 @@ from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.services.servers import DATABASE, PASSWORD, USER, Ports, Server, list_servers
 from tests.support.certificates import Authority
-from tests.support.parts import server_part
+from tests.support.parts import server_component
 from tests.support.programs import need
 from tests.support.proxy import Proxy
 
@@ -72,7 +72,7 @@ def serving() -> Iterator[Servers]:
             _postgres(servers["postgres"], certificate, key),
             _redis(servers["redis"], certificate, key),
         ):
-            component = server_part(server, folder / "log")
+            component = server_component(server, folder / "log")
             stack.callback(component.end)
             component.start()
         context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)

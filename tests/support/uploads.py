@@ -35,7 +35,7 @@ def send_file(client: APIClient, content: bytes | None = None, key: str = "", **
     return client.generic("POST", "/media", body, MULTIPART_CONTENT, headers=headers)
 
 
-def make_picture(user_id: int, **values: Any) -> Media:
+def make_image(user_id: int, **values: Any) -> Media:
     """Creates an unused image that is ready."""
     id, content = new_id(), tiny_image()
     return Media.objects.create(
@@ -52,7 +52,7 @@ def make_picture(user_id: int, **values: Any) -> Media:
     )
 
 
-def post_picture(client: APIClient, image: Media, **fields: str) -> dict[str, Any]:
+def post_image(client: APIClient, image: Media, **fields: str) -> dict[str, Any]:
     response = client.post("/tweet", {"content": "look", "media_ids": [str(image.id)], **fields})
     assert response.status_code == 200, response.content
     return response.json()["tweet"]

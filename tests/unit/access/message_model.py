@@ -43,8 +43,8 @@ class World:
     def resolve(self, author: int, named: Iterable[int]) -> frozenset[int]:
         return frozenset(x for x in named if x not in self.gone and not self.is_blocked(author, x))
 
-    def may_send(self, message: Message, *, known: frozenset[int] = frozenset()) -> bool:
-        """`known` are the members before an edit."""
+    def may_send(self, message: Message, *, old_members: frozenset[int] = frozenset()) -> bool:
+        """`old_members` are the members before an edit."""
         if message.parent_author not in {None, *message.members}:
             return False
         writers = {
@@ -52,9 +52,9 @@ class World:
             for sent_message in self.messages.values()
             if sent_message.members == message.members
         }
-        others = set() if message.members == known else message.members - {message.author}
+        others = set() if message.members == old_members else message.members - {message.author}
         strangers = {x for x in others - writers if (x, message.author) not in self.follows}
-        added = others - known
+        added = others - old_members
         refusing = strangers & (self.selective - self.gone)
         return self.resolve(message.author, added) == added and not refusing
 

@@ -152,7 +152,7 @@ class Messaging(RuleBasedStateMachine):
             new.mentions = self.world.resolve(old.author, named) | (named & old.mentions)
         body = {"content": text, "keep_recipients": keeps}
         response = self.people[old.author].client.patch(f"/tweet/{id}", body)
-        is_allowed = self.world.may_edit(old) and self.world.may_send(new, known=old.members)
+        is_allowed = self.world.may_edit(old) and self.world.may_send(new, old_members=old.members)
         assert (response.status_code == 200) == is_allowed, response.content
         if is_allowed:
             self.world.messages[id] = new

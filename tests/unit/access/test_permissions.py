@@ -34,7 +34,7 @@ from tests.support.factories import PASSWORD, FollowFactory, TweetFactory, UserF
 from tests.support.jobs import make_export, start_import
 from tests.support.notifications import add_request
 from tests.support.rollback import rolled_back
-from tests.support.uploads import make_picture, send_file
+from tests.support.uploads import make_image, send_file
 from tests.unit.access import admin_table, permission_table
 from tests.unit.access.permission_table import ROLES
 from tweets.models import HiddenTrend, HiddenTrendingTweet, Like, Tweet
@@ -150,8 +150,8 @@ class Scenario:
         self.filter = services.create_filter(user_id=self.owner.id, phrase="rain")
         self.list = services.create_list(user_id=self.owner.id, name="Friends")
         self.export = make_export(self.owner.id)
-        self.picture = make_picture(self.owner.id)
-        self.avatar = make_picture(self.owner.id, purpose="avatar")
+        self.picture = make_image(self.owner.id)
+        self.avatar = make_image(self.owner.id, purpose="avatar")
         case = Case.objects.create(id=self.owner.id, username="owner")
         self.action = case.actions.create(id=1, kind="warn")
         self.entry = LogEntry.objects.create(id=1, user_id=self.owner.id)

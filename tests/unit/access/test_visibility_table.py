@@ -25,7 +25,7 @@ from tests.support.moderation import report_tweet
 from tests.support.notifications import add_mention, add_request
 from tests.support.redis_lists import put
 from tests.support.rollback import rolled_back
-from tests.support.uploads import make_picture
+from tests.support.uploads import make_image
 from tests.unit.access.visibility_table import read_table
 from tweets import services, trending_tweets
 from tweets.models import Bookmark, Like, Pin, ThreadMute, Tweet, TweetMedia
@@ -65,7 +65,7 @@ class Scenario:
         content = "hello #snow" if relation in STRANGERS else "@viewer hello #snow"
         user_id = self.authors[relation].id
         for name in VISIBILITIES:
-            added: Any = {"media_ids": [make_picture(user_id).id], "poll": {"options": ["a", "b"]}}
+            added: Any = {"media_ids": [make_image(user_id).id], "poll": {"options": ["a", "b"]}}
             services.post_tweet(user_id=user_id, content=content, visibility=name, **added)
         return list(Tweet.objects.filter(user_id=user_id).order_by("id"))
 

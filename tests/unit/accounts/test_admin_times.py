@@ -8,7 +8,7 @@ from accounts.models import User
 from moderation.models import LogEntry
 from tests.support.factories import UserFactory
 from tests.support.timelines import Person
-from tests.support.uploads import make_picture
+from tests.support.uploads import make_image
 
 TIME = r'class="readonly">\d+ \w{3} \d{4}, \d\d:\d\d UTC<'
 
@@ -28,7 +28,7 @@ def test_a_tweet_shows_when_it_was_posted(alice: User) -> None:
 
 
 def test_an_image_shows_when_it_was_uploaded(alice: User) -> None:
-    assert re.search(TIME, read_page(f"media/media/{make_picture(alice.id).id}"))
+    assert re.search(TIME, read_page(f"media/media/{make_image(alice.id).id}"))
 
 
 def test_a_log_entry_shows_its_time(alice: User) -> None:

@@ -17,7 +17,7 @@ from common.db import atomic
 from tests.support.factories import FollowFactory, UserFactory
 from tests.support.fixture_types import SignIn
 from tests.support.follows import assert_counters_equal_rows, remove_all_follows
-from tests.support.races import at_once
+from tests.support.races import run_concurrently
 from tests.support.responses import assert_refused
 
 
@@ -152,7 +152,7 @@ def test_concurrent_workers_and_unfollows_leave_exact_counters(
         FollowFactory.create(follower=follower, following=following)
     for user in (alice, users[0]):
         services.delete_user(user_id=user.id)
-    at_once(
+    run_concurrently(
         [
             *[partial(remove_all_follows, user) for user in (alice, users[0])] * 3,
             *[

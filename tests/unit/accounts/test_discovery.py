@@ -12,7 +12,7 @@ from accounts.selectors import suggestions
 from common.ids import new_id, new_ids
 from tests.support.factories import FollowFactory, UserFactory
 from tests.support.fixture_types import SignIn
-from tests.support.races import at_once, kinds
+from tests.support.races import kinds, run_concurrently
 from tests.support.responses import assert_refused, assert_shaped, published
 
 pytestmark = pytest.mark.embedded
@@ -196,5 +196,5 @@ def test_concurrent_follows_do_not_exceed_the_limit(alice: User) -> None:
     for n in range(97):
         services.follow_tag(user_id=alice.id, tag=f"tag{n}")
     jobs = [lambda n=n: services.follow_tag(user_id=alice.id, tag=f"new{n % 6}") for n in range(12)]
-    assert kinds(at_once(jobs)).count("NoneType") >= 3
+    assert kinds(run_concurrently(jobs)).count("NoneType") >= 3
     assert TagFollow.objects.count() == 100

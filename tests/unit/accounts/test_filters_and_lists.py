@@ -14,7 +14,7 @@ from grpc_services.clients.lists import MAX_MEMBERS
 from grpc_services.words import MAX_LISTS
 from tests.support.factories import UserFactory
 from tests.support.fixture_types import Drain
-from tests.support.races import at_once
+from tests.support.races import run_concurrently
 from tests.support.responses import assert_refused, published
 from tests.support.timelines import Person
 
@@ -103,7 +103,7 @@ def test_filters_lists_and_members_have_limits(own: APIClient, alice: User) -> N
 def test_parallel_additions_stop_at_the_limit(transactional_db: None, alice: User) -> None:
     add = partial(services.add_member, user_id=alice.id, list_id=fill_list(alice, MAX_MEMBERS - 2))
 
-    at_once([partial(add, target_id=user.id) for user in UserFactory.create_batch(8)])
+    run_concurrently([partial(add, target_id=user.id) for user in UserFactory.create_batch(8)])
 
     assert ListMember.objects.count() == MAX_MEMBERS
 

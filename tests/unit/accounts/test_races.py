@@ -14,7 +14,7 @@ from common.errors import Conflict, NotFound, Unauthenticated
 from grpc_services.clients.accounts import TweetIncrement
 from tests.support.factories import PASSWORD, FollowFactory, UserFactory
 from tests.support.follows import assert_counters_equal_rows, remove_all_follows
-from tests.support.races import at_once, kinds
+from tests.support.races import kinds, run_concurrently
 from tests.support.responses import published
 
 pytestmark = [
@@ -33,7 +33,7 @@ def unfollows(follower: User, following: User) -> Callable[[], Any]:
 
 
 def test_50_concurrent_follows_of_one_pair_write_one(alice: User, bob: User) -> None:
-    outcomes = at_once([follows(bob, alice)] * 50)
+    outcomes = run_concurrently([follows(bob, alice)] * 50)
     assert len({follow.id for follow in outcomes}) == 1
     alice.refresh_from_db()
     assert alice.num_followers == 1
@@ -42,7 +42,7 @@ def test_50_concurrent_follows_of_one_pair_write_one(alice: User, bob: User) -> 
 
 def test_50_concurrent_unfollows_of_one_pair_undo_one(alice: User, bob: User) -> None:
     FollowFactory.create(follower=bob, following=alice)
-    outcomes = at_once([unfollows(bob, alice)] * 50)
+    outcomes = run_concurrently([unfollows(bob, alice)] * 50)
     assert kinds(outcomes) == ["NoneType"] + ["NotFound"] * 49
     alice.refresh_from_db()
     assert alice.num_followers == 0
@@ -50,7 +50,7 @@ def test_50_concurrent_unfollows_of_one_pair_undo_one(alice: User, bob: User) ->
 
 
 def test_50_follows_and_unfollows_of_one_pair_leave_exact_counters(alice: User, bob: User) -> None:
-    at_once([follows(bob, alice), unfollows(bob, alice)] * 25)
+    run_concurrently([follows(bob, alice), unfollows(bob, alice)] * 25)
     assert_counters_equal_rows()
     events = published()
     made, undone = events.count("user.followed"), events.count("user.unfollowed")
@@ -59,15 +59,15 @@ def test_50_follows_and_unfollows_of_one_pair_leave_exact_counters(alice: User, 
 
 def test_concurrent_follows_do_not_exceed_the_limit(bob: User, settings: Settings) -> None:
     settings.MAX_FOLLOWING = 3
-    outcomes = at_once([follows(bob, user) for user in UserFactory.create_batch(20)])
+    outcomes = run_concurrently([follows(bob, user) for user in UserFactory.create_batch(20)])
     assert kinds(outcomes) == ["Follow"] * 3 + ["Invalid"] * 17
     assert Follow.objects.filter(follower=bob).count() == 3
     assert_counters_equal_rows()
 
 
 def test_50_opposite_follows_do_not_deadlock(alice: User, bob: User) -> None:
-    at_once([follows(bob, alice), follows(alice, bob)] * 25)
-    at_once([unfollows(bob, alice), unfollows(alice, bob)] * 25)
+    run_concurrently([follows(bob, alice), follows(alice, bob)] * 25)
+    run_concurrently([unfollows(bob, alice), unfollows(alice, bob)] * 25)
     assert Follow.objects.count() == 0
     assert_counters_equal_rows()
 
@@ -77,7 +77,7 @@ def test_50_follows_and_unfollows_of_many_pairs_leave_exact_counters() -> None:
     pairs = [(a, b) for a in users for b in users if a is not b]
     for follower, following in pairs[:15]:
         FollowFactory.create(follower=follower, following=following)
-    outcomes = at_once(
+    outcomes = run_concurrently(
         [follows(*pair) for pair in pairs[5:30]] + [unfollows(*p) for p in pairs[:25]]
     )
     assert {type(outcome) for outcome in outcomes} <= {Follow, NotFound, type(None)}
@@ -89,7 +89,7 @@ def test_a_deletion_during_follows_leaves_exact_counters(alice: User) -> None:
     for user in users[:6]:
         FollowFactory.create(follower=user, following=alice)
         FollowFactory.create(follower=alice, following=user)
-    outcomes = at_once(
+    outcomes = run_concurrently(
         [
             *[follows(user, alice) for user in users[6:]],
             partial(services.delete_user, user_id=alice.id),
@@ -109,9 +109,9 @@ def test_two_users_who_follow_each_other_can_be_deleted_at_once(
 ) -> None:
     for follower, following in [(alice, bob), (bob, alice), (carol, alice), (bob, carol)]:
         FollowFactory.create(follower=follower, following=following)
-    at_once([partial(services.delete_user, user_id=user.id) for user in (alice, bob)])
+    run_concurrently([partial(services.delete_user, user_id=user.id) for user in (alice, bob)])
     assert list(User.objects.all()) == [carol]
-    at_once([partial(remove_all_follows, user) for user in (alice, bob)] * 3)
+    run_concurrently([partial(remove_all_follows, user) for user in (alice, bob)] * 3)
     assert not Follow.objects.exists()
     assert_counters_equal_rows()
 
@@ -125,7 +125,7 @@ def test_one_of_racing_registrations_succeeds(same: str) -> None:
             names[same] = ["ALICE", "alice"][n % 2]
         return partial(services.register, **names, password=PASSWORD)
 
-    outcomes = at_once([register(n) for n in range(8)])
+    outcomes = run_concurrently([register(n) for n in range(8)])
     refused = [outcome for outcome in outcomes if isinstance(outcome, Conflict)]
     assert len(refused) == 7
     assert all(set(conflict.fields) == {same} for conflict in refused)
@@ -135,14 +135,14 @@ def test_one_of_racing_registrations_succeeds(same: str) -> None:
 
 def test_racing_refreshes_get_one_successor(alice: User) -> None:
     refresh = tokens.issue(alice).refresh
-    pairs = at_once([partial(services.refresh_session, refresh=refresh)] * 8)
+    pairs = run_concurrently([partial(services.refresh_session, refresh=refresh)] * 8)
     assert len({tokens.read_refresh(pair.refresh).jti for pair in pairs}) == 1
     assert SpentRefresh.objects.count() == 1
 
 
 def test_a_log_out_during_a_refresh_ends_the_session(alice: User) -> None:
     refresh = tokens.issue(alice).refresh
-    at_once(
+    run_concurrently(
         [
             partial(services.refresh_session, refresh=refresh),
             partial(services.log_out, refresh=refresh),
@@ -153,7 +153,7 @@ def test_a_log_out_during_a_refresh_ends_the_session(alice: User) -> None:
 
 
 def test_one_of_racing_changes_of_password_succeeds(alice: User) -> None:
-    outcomes = at_once(
+    outcomes = run_concurrently(
         [
             partial(
                 services.change_password,
@@ -193,7 +193,7 @@ def test_overlapping_batches_count_each_key_once(alice: User, bob: User, carol: 
         increments(*ids, keys=order.sample(range(first * 10, first * 10 + 60), 60))
         for first in range(10)
     ]
-    outcomes = at_once([*batches * 2, *[follows(bob, alice), follows(alice, carol)] * 3])
+    outcomes = run_concurrently([*batches * 2, *[follows(bob, alice), follows(alice, carol)] * 3])
     assert outcomes[:20] == [set()] * 20
     assert TweetCount.objects.count() == 150
     for user in (alice, bob, carol):
@@ -205,7 +205,7 @@ def test_overlapping_batches_count_each_key_once(alice: User, bob: User, carol: 
 def test_increments_during_a_deletion_count_or_find_no_user(alice: User, bob: User) -> None:
     batches = [increments(alice.id, bob.id, keys=range(n * 20, n * 20 + 20)) for n in range(10)]
     deletion = partial(services.delete_user, user_id=alice.id)
-    *outcomes, _ = at_once([*batches, deletion])
+    *outcomes, _ = run_concurrently([*batches, deletion])
     assert all(outcome in (set(), {alice.id}) for outcome in outcomes)
     assert TweetCount.objects.filter(user_id=bob.id).count() == 100
     counted = TweetCount.objects.filter(user_id=alice.id).count()
@@ -216,7 +216,7 @@ def test_a_repair_during_follows_leaves_exact_counters(alice: User) -> None:
     users = UserFactory.create_batch(10)
     User.objects.filter(id=alice.id).update(num_followers=100)
     ids = [alice.id, *(user.id for user in users)]
-    at_once(
+    run_concurrently(
         [
             *[follows(user, alice) for user in users],
             *[partial(services.repair_follow_counters, user_ids=ids)] * 5,

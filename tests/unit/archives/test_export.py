@@ -35,7 +35,7 @@ from tests.support.fixture_types import Rates, SignIn
 from tests.support.jobs import export, make_export, run_jobs, start_export
 from tests.support.push import ENDPOINT, Device
 from tests.support.third_party import app_of
-from tests.support.uploads import make_picture, post_picture, tiny_image
+from tests.support.uploads import make_image, post_image, tiny_image
 from tweets.models import Tweet
 from tweets.selectors import own_data as of_tweets
 
@@ -59,14 +59,12 @@ def use_everything(owner: APIClient, alice: User, bob: User, bobs: APIClient) ->
 
     poll = {"options": [MARKUP, "no"], "hide_totals": True}
     owner.patch("/users/me", {"display_name": MARKUP, "bio": MARKUP})
-    own = post_picture(owner, make_picture(alice.id, alt=MARKUP), content_warning=MARKUP)["id"]
+    own = post_image(owner, make_image(alice.id, alt=MARKUP), content_warning=MARKUP)["id"]
     owner.patch(f"/tweet/{own}", {"content": MARKUP})
     post(f"/tweet/{own}/pin")
     post("/tweet", content="well?", poll=poll)
     post("/tweet", content="@bob psst", visibility="mentioned")
-    post_picture(
-        bobs, make_picture(bob.id, alt=MARKUP), content=MARKUP, recipient_ids=[str(alice.id)]
-    )
+    post_image(bobs, make_image(bob.id, alt=MARKUP), content=MARKUP, recipient_ids=[str(alice.id)])
     owner.patch(f"/users/me/conversations/{chat_id_of([alice.id, bob.id])}", {"muted": True})
     post("/users/me/drafts", parts=[{"content": MARKUP, "poll": poll}])
     tomorrow = (timezone.now() + timedelta(days=1)).isoformat()
@@ -145,7 +143,7 @@ def test_many_tweets_are_in_order_on_several_pages(
 
 
 def test_a_lost_picture_does_not_fail_it(owner: APIClient, alice: User) -> None:
-    default_storage.delete(make_picture(alice.id).file_key)
+    default_storage.delete(make_image(alice.id).file_key)
     assert lines(export(owner), "media")[0]["missing"]
 
 
@@ -190,7 +188,7 @@ def test_a_download_resumes_across_chunks(
 @pytest.mark.long
 def test_memory_stays_flat_with_200_megabytes(owner: APIClient, alice: User) -> None:
     export(owner)  # loads the modules
-    with default_storage.open(make_picture(alice.id).file_key, "wb") as file:
+    with default_storage.open(make_image(alice.id).file_key, "wb") as file:
         file.writelines(os.urandom(MEGABYTE) for _ in range(200))
     start_export(owner)
 

@@ -40,9 +40,9 @@ from tweets.selectors import listings, timelines
 from tweets.services import importing
 
 THREAD = x_file(
-    x_tweet(4, "four", "2021-06-01T12:00:00", answers=3),
-    x_tweet(3, "three", "2019-12-31T23:59:59", answers=2),
-    x_tweet(2, "two", "2007-01-01T00:00:00", answers=1),
+    x_tweet(4, "four", "2021-06-01T12:00:00", reply_to=3),
+    x_tweet(3, "three", "2019-12-31T23:59:59", reply_to=2),
+    x_tweet(2, "two", "2007-01-01T00:00:00", reply_to=1),
     x_tweet(1, "one", "2007-01-01T00:00:00"),
 )
 
@@ -95,7 +95,7 @@ def test_a_later_archive_continues_a_thread_and_restores_nothing(alice):
     import_file(alice, x_file(x_tweet(1), x_tweet(2)))
     first, second = stored("id")
     services.delete_tweet(tweet_id=second, user_id=alice.id)
-    later = x_file(x_tweet(2), x_tweet(3, at="2023-01-01", answers=1))
+    later = x_file(x_tweet(2), x_tweet(3, at="2023-01-01", reply_to=1))
     assert import_file(alice, later) == (1, ["this tweet was on this site before, and was deleted"])
     assert (stored("parent_id"), stored("num_replies")) == ([None, first], [1, 0])
 
@@ -225,7 +225,7 @@ def test_photos_come_along_once_and_in_order(alice):
 
 
 def test_a_reply_to_somebody_else_stands_under_replies_with_a_link(alice, api, client):
-    reply = x_tweet(2, "@zoe yes", answers=7, in_reply_to_screen_name="zoe")
+    reply = x_tweet(2, "@zoe yes", reply_to=7, in_reply_to_screen_name="zoe")
     import_file(alice, x_file(x_tweet(1, "mine"), reply))
 
     def tab(name):

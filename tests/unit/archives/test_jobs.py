@@ -17,7 +17,7 @@ from tests.support.channels import outage_of
 from tests.support.factories import PASSWORD
 from tests.support.fixture_types import Drain, SignIn
 from tests.support.jobs import download, export, make_export, run_jobs, start_export, start_import
-from tests.support.uploads import make_picture, post_picture, stored_keys, tiny_image
+from tests.support.uploads import make_image, post_image, stored_keys, tiny_image
 
 STRANGERS = "".join(f"nobody{number}\n" for number in range(150)).encode()
 
@@ -70,7 +70,7 @@ def test_another_account_imports_an_export(
     request: Any,
 ) -> None:
     request.getfixturevalue(storage)
-    tweet = post_picture(owner, make_picture(alice.id, alt="a heron"))
+    tweet = post_image(owner, make_image(alice.id, alt="a heron"))
     owner.post("/users/bob/follow")
     owner.post(f"/tweet/{tweet['id']}/bookmark")
     export(owner)
@@ -166,7 +166,7 @@ def test_an_export_survives_an_outage_and_a_crash(
     owner: APIClient, alice: User, settings: Any
 ) -> None:
     for _ in range(2):
-        with default_storage.open(make_picture(alice.id).file_key, "wb") as file:
+        with default_storage.open(make_image(alice.id).file_key, "wb") as file:
             file.write(bytes(files.CHUNK_BYTES))
     id = int(start_export(owner).json()["job"]["id"])
     with outage_of("tweets", settings):

@@ -17,7 +17,7 @@ from tests.support.fixture_types import Drain
 from tests.support.jobs import export
 from tests.support.timelines import Person
 from tests.support.tweets import edit_under_block
-from tests.support.uploads import make_picture, tiny_image
+from tests.support.uploads import make_image, tiny_image
 from tests.unit.archives.test_export import lines
 from tweets.models import ChatTweet, Tweet
 from tweets.selectors.own_data import OWN_DATA
@@ -38,7 +38,7 @@ def named(*users: User) -> list[dict[str, str]]:
 def test_received_messages_have_their_people_and_media_also_under_a_block(
     alice: User, bob: User, carol: User, drain: Drain
 ) -> None:
-    kept, removed = make_picture(bob.id), make_picture(bob.id)
+    kept, removed = make_image(bob.id), make_image(bob.id)
     send(bob, "look", alice, carol, media_ids=[str(kept.id), str(removed.id)])
     send(bob, "well?", alice, poll={"options": ["yes", "no"]})
     edited = send(bob, "before the block", alice)

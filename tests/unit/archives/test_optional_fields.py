@@ -110,7 +110,7 @@ def test_an_unreadable_audience_gives_no_readers():
 
 def test_a_reply_to_an_unreadable_parent_stays_a_reply():
     [post] = records_of(outbox(toot(1, inReplyTo={"type": "Tombstone"})))
-    [tweet] = records_of(x_file(x_tweet(1, answers="odd")))
+    [tweet] = records_of(x_file(x_tweet(1, reply_to="odd")))
     assert post.parent_url == tweet.parent_url == ""
 
 

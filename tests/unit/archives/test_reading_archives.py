@@ -29,7 +29,7 @@ from tests.support.archive_samples import (
 )
 
 FIRST = x_tweet(1, "Café “one”", "2012-01-02T03:04:05")
-SECOND = x_tweet(2, "two", answers=1)
+SECOND = x_tweet(2, "two", reply_to=1)
 ALONE = x_file(SECOND, FIRST)
 SAVED = {
     "ZIP": zipped({"data/tweets.js": ALONE, "data/deleted-tweets.js": x_file(x_tweet(3))}),
@@ -116,7 +116,7 @@ def test_broken_tweets_are_named_and_retweets_and_earlier_versions_counted():
             x_tweet(1, "RT @bob: hello"),
             x_tweet(2, "helo", edit_info={"initial": versions}),
             x_tweet(3, "hello", edit_info={"edit": {"editControlInitial": versions}}),
-            x_tweet(4, answers=3),
+            x_tweet(4, reply_to=3),
             x_tweet(5, "RT @carol: hello"),
         )
     )
@@ -146,7 +146,7 @@ def test_an_edited_tweet_has_the_time_of_its_first_version():
     records = records_of(
         x_file(
             x_tweet(edit, "one", "2023-05-04T10:05:00", edit_info=versions),
-            x_tweet(reply, "two", "2023-05-04T10:01:00", answers=first),
+            x_tweet(reply, "two", "2023-05-04T10:01:00", reply_to=first),
         )
     )
     assert [(one.text, f"{one.created_at:%H:%M}") for one in records] == [

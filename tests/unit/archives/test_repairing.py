@@ -27,7 +27,7 @@ from tweets.models import Tweet, TweetVersion
 LINK = "https://x.com/a/status/1/photo/1"
 WITH_PHOTO = x_file(x_photos(1, "a.jpg"))
 PHOTO_ZIP = zipped({"data/tweets.js": WITH_PHOTO, "data/tweets_media/1-a.jpg": photo()})
-THREAD = [x_tweet(id, f"part {id}", f"2022-03-0{id}T10:00:00", answers=id - 1) for id in (1, 2, 3)]
+THREAD = [x_tweet(id, f"part {id}", f"2022-03-0{id}T10:00:00", reply_to=id - 1) for id in (1, 2, 3)]
 
 
 def stored(field="content"):
@@ -72,7 +72,7 @@ def test_the_zip_completes_a_long_text_and_no_later_file_cuts_it(alice, api):
 
 def test_a_reply_gets_its_mark(alice):
     import_file(alice, x_file(x_tweet(2)))
-    import_file(alice, x_file(x_tweet(2, answers=7, in_reply_to_screen_name="zoe")))
+    import_file(alice, x_file(x_tweet(2, reply_to=7, in_reply_to_screen_name="zoe")))
     assert stored("parent_url") == ["https://x.com/zoe/status/7"]
 
 

@@ -18,7 +18,7 @@ from tests.support.archive_samples import (
     x_tweet,
 )
 from tests.support.factories import UserFactory
-from tests.support.uploads import make_picture, post_picture
+from tests.support.uploads import make_image, post_image
 from tweets.models import Tweet
 
 # The sections that hold each model's rows.
@@ -151,9 +151,9 @@ def test_another_site_keeps_the_tweets_whole_and_names_the_rest(
 ):
     settings.SITE_URL = "https://old.example"
     of_bob = post(sign_in(bob), content="Rye?")
-    picture = make_picture(alice.id)
+    picture = make_image(alice.id)
     owner.patch(f"/media/{picture.id}", {"focus": {"x": 0.5, "y": -0.25}})
-    own = post_picture(owner, picture)["id"]
+    own = post_image(owner, picture)["id"]
     post(owner, f"/tweet/{own}/pin")
     post(owner, f"/tweet/{own}/bookmark", folder="Best")
     post(owner, f"/tweet/{of_bob}/reply", content="No, never.")

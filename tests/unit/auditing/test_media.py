@@ -18,8 +18,8 @@ from tests.support.audit import Audit
 from tests.support.fixture_types import Drain, SignIn
 from tests.support.uploads import (
     loads,
-    make_picture,
-    post_picture,
+    make_image,
+    post_image,
     send_file,
     stored_keys,
     tiny_image,
@@ -29,7 +29,7 @@ from upkeep.auditing import runner
 
 @pytest.fixture
 def picture(alice: User, sign_in: SignIn, drain: Drain) -> Media:
-    post_picture(sign_in(alice), make_picture(alice.id))
+    post_image(sign_in(alice), make_image(alice.id))
     claims.confirm_claims()
     drain()
     return Media.objects.get()
@@ -64,7 +64,7 @@ def test_one_file_of_a_small_picture_is_made_from_the_other(
 
 
 def test_an_avatar_is_made_from_its_preview(alice: User, sign_in: SignIn) -> None:
-    avatar, client = make_picture(alice.id, purpose="avatar"), sign_in(alice)
+    avatar, client = make_image(alice.id, purpose="avatar"), sign_in(alice)
     assert client.patch("/users/me", {"avatar_id": str(avatar.id)}).status_code == 200
     files.delete([avatar.file_key])
 
@@ -92,7 +92,7 @@ def test_a_video_gets_its_poster_again(alice: User, sign_in: SignIn) -> None:
 def test_the_preview_of_a_lost_file_stays(
     alice: User, large: dict[str, Any], capsys: pytest.CaptureFixture[str]
 ) -> None:
-    picture = make_picture(alice.id)
+    picture = make_image(alice.id)
     Media.objects.update(**large)
     files.delete([picture.file_key])
 
@@ -128,7 +128,7 @@ def test_a_file_that_gives_no_preview_stays(picture: Media) -> None:
 
 def test_a_half_copied_storage_removes_no_picture(picture: Media, alice: User) -> None:
     files.delete(picture.storage_keys)
-    make_picture(alice.id)
+    make_image(alice.id)
 
     with pytest.raises(CommandError, match=r"delete pictures \(1\).*--allow-mass-deletion"):
         call_command("audit", wait=0, only=["media"], repair=True)
@@ -138,7 +138,7 @@ def test_a_half_copied_storage_removes_no_picture(picture: Media, alice: User) -
 
 def test_a_small_share_is_deleted_without_the_flag(alice: User) -> None:
     storage.adopt()
-    kept = {key for _ in range(20) for key in make_picture(alice.id).storage_keys}
+    kept = {key for _ in range(20) for key in make_image(alice.id).storage_keys}
     files.save("files/stray.jpg", BytesIO(b"x"))
 
     call_command("audit", wait=0, only=["media"], repair=True)
@@ -151,7 +151,7 @@ def test_no_batch_is_deleted_before_the_share_is_known(
 ) -> None:
     monkeypatch.setattr(runner, "_MAX_SUSPECTS", 1)
     storage.adopt()
-    lost, *_ = (make_picture(alice.id) for _ in range(20))
+    lost, *_ = (make_image(alice.id) for _ in range(20))
     files.delete(lost.storage_keys)
     stray = files.save("files/stray.jpg", BytesIO(b"x"))
 

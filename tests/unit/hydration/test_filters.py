@@ -23,7 +23,7 @@ from tests.support.factories import FollowFactory
 from tests.support.fixture_types import Drain
 from tests.support.timelines import Person, deliver_all
 from tests.support.tweets import write
-from tests.support.uploads import make_picture
+from tests.support.uploads import make_image
 from tweets.models import Tweet
 
 # By path: the context of its filters, and the field with its tweets.
@@ -121,7 +121,7 @@ def test_search_fills_its_pages_and_skips_no_result(
 
 def test_every_text_counts_but_ones_own(reader: Person, alice: User, carol: User) -> None:
     reader.mute_word("the end")
-    writer, picture, theirs = Person(alice), make_picture(alice.id), write(carol, "the end").id
+    writer, picture, theirs = Person(alice), make_image(alice.id), write(carol, "the end").id
     Media.objects.filter(id=picture.id).update(alt="The end")
     writer.post(content_warning="the end")
     writer.post(media_ids=[str(picture.id)])

@@ -30,7 +30,7 @@ from search.index import Document, index
 from tests.support.commands import run_each
 from tests.support.factories import TweetFactory
 from tests.support.jobs import make_export
-from tests.support.uploads import make_picture, stored_keys
+from tests.support.uploads import make_image, stored_keys
 from tweets.models import Tweet
 from upkeep import pairing
 from upkeep.doctor.pairing import check_pairing
@@ -76,7 +76,7 @@ def test_a_storage_without_an_id_is_paired_where_that_is_evident(
     """A picture has two files."""
     use_another_database(began_empty=began_empty)
     for _ in range(pictures):
-        make_picture(alice.id)
+        make_image(alice.id)
     for _ in range(strays):
         save_stray()
 
@@ -114,7 +114,7 @@ def test_no_command_deletes_another_sites_files(db: None, has_id: bool) -> None:
 
 def test_a_storage_is_adopted_on_purpose(alice: User) -> None:
     storage.adopt()
-    picture, _ = make_picture(alice.id), save_stray()
+    picture, _ = make_image(alice.id), save_stray()
     use_another_database(began_empty=False)
     assert not storage.may_delete()
 
@@ -135,8 +135,8 @@ def test_periodic_jobs_delete_nothing_beside_another_sites_storage(
         job_pruning.prune_jobs()
 
     storage.adopt()
-    make_picture(alice.id, state=State.REMOVED)
-    make_picture(alice.id)
+    make_image(alice.id, state=State.REMOVED)
+    make_image(alice.id)
     Media.objects.update(unused_since=timezone.now() - timedelta(days=2))
     make_export(alice.id)
     Job.objects.update(expires_at=timezone.now())
@@ -160,7 +160,7 @@ def test_periodic_jobs_delete_nothing_beside_another_sites_storage(
 def test_a_video_waits_for_the_right_storage(alice: User) -> None:
     storage.adopt()
     use_another_database()
-    video = make_picture(alice.id, state=State.PROCESSING, upload_key="uploads/elsewhere")
+    video = make_image(alice.id, state=State.PROCESSING, upload_key="uploads/elsewhere")
 
     with pytest.raises(Unavailable):
         encoding.encode(video)
@@ -245,6 +245,6 @@ def test_databases_of_services_share_the_id_and_a_stranger_stops_the_audit(tmp_p
 
 
 def test_a_database_without_accounts_adopts_no_others(db: None) -> None:
-    make_picture(1)
+    make_image(1)
     with pytest.raises(CommandError, match="has no account, but other databases have content"):
         call_command("adopt", "databases")

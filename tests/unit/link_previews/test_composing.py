@@ -124,7 +124,7 @@ def test_the_pages_offer_it_only_where_a_tweet_can_get_a_preview(
 def test_the_tweet_gets_the_preview_that_its_author_saw(
     linked_site: LinkedSite, author: Person
 ) -> None:
-    content = f"look {linked_site.serve_with_picture()}"
+    content = f"look {linked_site.serve_with_image()}"
     waiting = ask(author, content)
     assert (waiting.status_code, waiting.json()) == (
         202,
@@ -170,7 +170,7 @@ def test_it_shares_the_hourly_limit_with_tweets(linked_site: LinkedSite, author:
 
 
 def test_a_preview_that_nobody_posts_is_pruned(linked_site: LinkedSite, author: Person) -> None:
-    url = linked_site.serve_with_picture()
+    url = linked_site.serve_with_image()
     ask(author, url)
     linked_site.fetch()
     image_url = ask(author, url).json()["link_preview"]["image_url"]

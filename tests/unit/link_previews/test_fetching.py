@@ -25,7 +25,15 @@ from media.services import links, previewing
 from media.services.link_fetcher import MAX_ATTEMPTS, MAX_RUNNING_PER_VALUE, Fetcher
 from media.services.link_reading import MAX_IMAGE_BYTES, MAX_PAGE_BYTES
 from tests.support import media_samples
-from tests.support.link_previews import TITLE, LinkedSite, card_of, html, page, picture, redirect
+from tests.support.link_previews import (
+    TITLE,
+    LinkedSite,
+    card_of,
+    html,
+    image_route,
+    page,
+    redirect,
+)
 from tests.support.loopback_sites import Route, Site, hang, repeat, respond
 from tests.support.timelines import Person
 
@@ -228,7 +236,7 @@ def test_a_relative_picture_is_found_from_the_last_url(
     linked_site: LinkedSite, author: Person, base: str, image: str, path: str
 ) -> None:
     image = image.format(host=linked_site.site.url.removeprefix("http://"))
-    linked_site.serve(picture(), path)
+    linked_site.serve(image_route(), path)
     body = f'<title>a</title>{base}<meta property="og:image" content="{image}">'
     url = linked_site.serve(redirect(linked_site.serve(html(body), "/news/today")))
 
@@ -249,8 +257,8 @@ BAD_PICTURES = {
     "too long": lambda: respond(200, media_samples.photo() + bytes(MAX_IMAGE_BYTES), JPEG),
     "too many pixels": lambda: blank("PNG", 17),
     "too many progressive pixels": lambda: blank("JPEG", 17, progressive=True),
-    "a strip": lambda: picture((60, 2000)),
-    "an icon": lambda: picture((32, 32)),
+    "a strip": lambda: image_route((60, 2000)),
+    "an icon": lambda: image_route((32, 32)),
     "a video": lambda: respond(200, media_samples.video(), JPEG),
 }
 
@@ -281,7 +289,7 @@ def test_a_picture_that_cannot_be_stored_leaves_the_card_at_last(
 ) -> None:
     settings.MEDIA_ROOT = tmp_path / "no folder"
     settings.MEDIA_ROOT.touch()
-    tweet_id = linked_site.post(author, linked_site.serve_with_picture())
+    tweet_id = linked_site.post(author, linked_site.serve_with_image())
     assert card_of(tweet_id, author) is None
 
     LinkPreview.objects.update(due_at=timezone.now(), attempts=MAX_ATTEMPTS - 1)

@@ -12,7 +12,7 @@ from media.services.link_pictures import complete_uses
 from moderation.models import Action, LogEntry
 from notifications.models import Notification
 from tests.support.link_previews import TITLE, LinkedSite, card_of, redirect
-from tests.support.moderation import Desk, make_moderator, report, told
+from tests.support.moderation import Desk, actions_against, make_moderator, report
 from tests.support.timelines import Person
 from tests.support.uploads import loads
 from tests.unit.link_previews.test_composing import ask
@@ -30,7 +30,7 @@ def desk(author: Person) -> Desk:
 
 @pytest.fixture
 def tweet_id(linked_site: LinkedSite, author: Person) -> int:
-    return linked_site.post(author, linked_site.serve_with_picture(description=SUMMARY))
+    return linked_site.post(author, linked_site.serve_with_image(description=SUMMARY))
 
 
 def load_pictures(desk: Desk) -> list[int]:
@@ -73,7 +73,7 @@ def test_the_removal_of_a_tweet_names_its_preview_and_leaves_the_shared_picture(
         desk.select("tweets/tweet", "delete_selected", tweet_id)
     linked_site.drain()
 
-    assert SUMMARY in told(author)[0]["removed_tweets"][0]["text"]
+    assert SUMMARY in actions_against(author)[0]["removed_tweets"][0]["text"]
     assert loads(card_of(other_id, reader)["image_url"])
 
 
@@ -95,7 +95,7 @@ def test_a_removal_is_logged_and_told_and_holds_for_new_tweets(
         desk.select("tweets/tweet", "remove_link_previews", tweet_id, edited_id)
     linked_site.drain()
 
-    [action] = told(author)
+    [action] = actions_against(author)
     assert (action["kind"], action["tweet_ids"]) == ("remove_preview", [str(tweet_id)])
     assert LogEntry.objects.get().step == "remove_preview"
     assert Notification.objects.filter(kind="moderation").count() == 1
@@ -191,7 +191,7 @@ def test_a_picture_is_served_while_a_tweet_of_an_active_user_has_it(
 def test_a_picture_that_arrives_after_the_suspension_is_hidden(
     linked_site: LinkedSite, author: Person
 ) -> None:
-    author.post(linked_site.serve_with_picture())
+    author.post(linked_site.serve_with_image())
     linked_site.drain()
 
     accounts.suspend(user_id=author.id)
@@ -203,7 +203,7 @@ def test_a_picture_that_arrives_after_the_suspension_is_hidden(
 def test_a_suspension_removes_a_picture_that_was_only_looked_at(
     linked_site: LinkedSite, author: Person
 ) -> None:
-    ask(author, linked_site.serve_with_picture())
+    ask(author, linked_site.serve_with_image())
     linked_site.fetch()
     image_url = ask(author, linked_site.url).json()["link_preview"]["image_url"]
 

@@ -35,7 +35,7 @@ def test_a_quote_shows_the_card_unless_a_warning_hides_it(
 def test_a_strangers_message_shows_the_card_without_its_picture(
     linked_site: LinkedSite, author: Person, reader: Person, bob: User, visit: Visit, follows: bool
 ) -> None:
-    tweet_id = linked_site.post(author, linked_site.serve_with_picture())
+    tweet_id = linked_site.post(author, linked_site.serve_with_image())
     if follows:
         reader.follow(author)
     body = {"content": f"{SITE}/t/{tweet_id}", "recipient_ids": [str(reader.id)]}

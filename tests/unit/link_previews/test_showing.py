@@ -28,7 +28,7 @@ def parse(browser: Client, path: str) -> LexborHTMLParser:
 @pytest.fixture
 def marked_up(linked_site: LinkedSite, author: Person) -> int:
     """A tweet whose card has a picture, and markup in its texts."""
-    url = linked_site.serve_with_picture(escape(MARKUP), description=f"<p>{escape(MARKUP)}</p>")
+    url = linked_site.serve_with_image(escape(MARKUP), description=f"<p>{escape(MARKUP)}</p>")
     return linked_site.post(author, url)
 
 

@@ -8,7 +8,7 @@ from PIL import Image
 from media.models import Media
 from media.services import link_reading
 from tests.support import media_samples
-from tests.support.link_previews import TITLE, LinkedSite, html, page, picture
+from tests.support.link_previews import TITLE, LinkedSite, html, image_route, page
 from tests.support.loopback_sites import Route, Site, respond
 from tests.support.timelines import Person
 
@@ -62,7 +62,7 @@ def test_a_front_page_may_have_the_name_of_its_site(
 
 
 def test_a_complete_page_needs_no_oembed(linked_site: LinkedSite, author: Person) -> None:
-    linked_site.serve(picture(), "/picture")
+    linked_site.serve(image_route(), "/picture")
 
     linked_site.post(
         author, linked_site.serve(html(f"<title>a</title>{images('/picture')}{OEMBED}"))
@@ -119,7 +119,12 @@ NEXT_IMAGES = {
 
 @pytest.mark.parametrize("tags", NEXT_IMAGES.values(), ids=NEXT_IMAGES)
 def test_the_next_image_is_tried(linked_site: LinkedSite, author: Person, tags: str) -> None:
-    routes = {"/svg": SVG, "/gone": respond(404), "/pixel": picture((1, 1)), "/good": picture()}
+    routes = {
+        "/svg": SVG,
+        "/gone": respond(404),
+        "/pixel": image_route((1, 1)),
+        "/good": image_route(),
+    }
     linked_site.site.routes |= routes | {OEMBED_PATH: oembed(title="Other", thumbnail_url="/good")}
     body = f"<title>Own</title>{images('/svg', '/svg', '/gone', '/pixel')}{tags}"
 
@@ -140,7 +145,7 @@ def test_no_further_request_begins_when_the_time_is_used_up(
 ) -> None:
     monkeypatch.setattr(link_reading, "MAX_SECONDS", 0)
 
-    assert linked_site.preview(author, linked_site.serve_with_picture())["title"] == TITLE
+    assert linked_site.preview(author, linked_site.serve_with_image())["title"] == TITLE
     assert linked_site.requested == ["/page"]
 
 

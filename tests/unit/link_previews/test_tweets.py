@@ -19,7 +19,7 @@ from tests.support.drafts import body_of, make_due, save, schedule
 from tests.support.link_previews import TITLE, LinkedSite, card_of, page
 from tests.support.moderation import Desk, make_moderator
 from tests.support.timelines import Person
-from tests.support.uploads import loads, make_picture
+from tests.support.uploads import loads, make_image
 from tests.unit.web.conftest import Visit
 from tweets import handlers as tweet_handlers
 from tweets.links import find_links
@@ -55,7 +55,7 @@ def test_only_plain_tweets_for_everyone_cause_a_request(
     linked_site: LinkedSite, author: Person, reader: Person, settings: Settings, kind: str
 ) -> None:
     options: dict[str, Any] = {
-        "picture": {"media_ids": [str(make_picture(author.id).id)]},
+        "picture": {"media_ids": [str(make_image(author.id).id)]},
         "poll": {"poll": {"options": ["yes", "no"]}},
         "quote": {"quote_of": str(reader.post())},
         "own site": {},
@@ -173,7 +173,7 @@ def test_a_picture_takes_the_place_of_the_card_until_an_edit_removes_it(
 
     tweet_id = linked_site.post(author, linked_site.url)
 
-    assert [edit(str(make_picture(author.id).id)), edit()] == [None, TITLE]
+    assert [edit(str(make_image(author.id).id)), edit()] == [None, TITLE]
 
 
 def test_an_edit_that_is_undone_at_once_keeps_the_card(
@@ -262,7 +262,7 @@ def test_others_cannot_remove_a_card(
 def test_a_deletion_leaves_the_same_card_of_others(
     linked_site: LinkedSite, author: Person, reader: Person, way: str
 ) -> None:
-    tweet_id = linked_site.post(author, linked_site.serve_with_picture())
+    tweet_id = linked_site.post(author, linked_site.serve_with_image())
     other_id = linked_site.post(reader)
 
     if way == "author":
@@ -281,7 +281,7 @@ def test_a_deletion_leaves_the_same_card_of_others(
 def test_a_suspension_hides_only_the_cards_of_that_account(
     linked_site: LinkedSite, author: Person, reader: Person
 ) -> None:
-    tweet_id = linked_site.post(author, linked_site.serve_with_picture())
+    tweet_id = linked_site.post(author, linked_site.serve_with_image())
     other_id = linked_site.post(reader)
 
     accounts.suspend(user_id=author.id)

@@ -18,7 +18,7 @@ from media.services.pruning import prune_media
 from messaging import draining
 from messaging.pairing import storage
 from tests.support.audit import differences
-from tests.support.link_previews import TITLE, LinkedSite, card_of, page, picture
+from tests.support.link_previews import TITLE, LinkedSite, card_of, image_route, page
 from tests.support.loopback_sites import respond
 from tests.support.timelines import Person
 from tests.support.uploads import loads, stored_keys
@@ -99,7 +99,7 @@ def prune_after(**delta: float) -> None:
 def test_the_picture_goes_with_its_last_tweet_and_the_row_a_week_later(
     linked_site: LinkedSite, author: Person
 ) -> None:
-    url = linked_site.serve_with_picture()
+    url = linked_site.serve_with_image()
     first_id, second_id = (linked_site.post(author, url) for _ in range(2))
     image_url = card_of(first_id, author)["image_url"]
     author.delete(first_id)
@@ -141,10 +141,10 @@ def test_a_failure_is_pruned_too(linked_site: LinkedSite, author: Person) -> Non
 def test_a_picture_whose_preview_was_never_stored_is_pruned(
     linked_site: LinkedSite, author: Person
 ) -> None:
-    author.post(linked_site.serve_with_picture())
+    author.post(linked_site.serve_with_image())
     linked_site.drain()
     taken_over = Event()
-    linked_site.serve(lambda exchange: taken_over.wait(10) and picture()(exchange), "/picture")
+    linked_site.serve(lambda exchange: taken_over.wait(10) and image_route()(exchange), "/picture")
     linked_site.fetcher.run()
     LinkPreview.objects.update(attempts=F("attempts") + 1)
     taken_over.set()
@@ -189,7 +189,7 @@ def test_the_audit_finds_and_repairs(
     problem: str,
     has_card: bool,
 ) -> None:
-    tweet_id = linked_site.post(author, linked_site.serve_with_picture())
+    tweet_id = linked_site.post(author, linked_site.serve_with_image())
     damage()
 
     with pytest.raises(CommandError, match="1 differences"):
@@ -207,7 +207,7 @@ def test_the_audit_finds_and_repairs(
 def test_the_audit_repairs_a_card_whose_files_are_lost(
     linked_site: LinkedSite, author: Person
 ) -> None:
-    tweet_id = linked_site.post(author, linked_site.serve_with_picture())
+    tweet_id = linked_site.post(author, linked_site.serve_with_image())
     files.delete(Media.objects.get().storage_keys)
 
     audit(repair=True, allow_mass_deletion=True)

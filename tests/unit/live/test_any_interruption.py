@@ -13,7 +13,7 @@ from deploy.local import claims
 from live.handlers import WORKER
 from messaging.worker import Delivery
 from tests.support.examples import scaled_examples
-from tests.support.live import SECONDS, Client, LiveProcess
+from tests.support.live import TIMEOUT_SECONDS, Client, LiveProcess
 from tests.support.scenarios import Scenario, some_actions
 
 READER = 1  # bob
@@ -148,7 +148,7 @@ def test_a_client_ends_with_what_the_api_says(
         with TestCase.captureOnCommitCallbacks(execute=True):
             scenario.deliver_the_rest()
         expected = scenario.people[READER].feed_entries(limit=1)
-        deadline = time.monotonic() + SECONDS
+        deadline = time.monotonic() + TIMEOUT_SECONDS
         while scenario.reader.shown() != expected and time.monotonic() < deadline:
             scenario.follow_events()
         assert scenario.reader.shown() == expected

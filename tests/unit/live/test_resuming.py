@@ -17,7 +17,7 @@ from live.hub import hub
 from live.positions import START, parse_event_id
 from live.reader import Batch
 from live.subscriber import MAX_MISSED, Subscriber
-from tests.support.live import SECONDS, Client, Closed, LiveProcess, live_process
+from tests.support.live import TIMEOUT_SECONDS, Client, Closed, LiveProcess, live_process
 from tests.support.timelines import Person, deliver, deliver_again, deliver_all, pending
 
 pytestmark = pytest.mark.usefixtures("follower")
@@ -171,7 +171,7 @@ def test_a_reset_does_not_overtake_the_events_that_a_client_missed(
 
     names = asyncio.run_coroutine_threadsafe(return_while_an_epoch_begins(), process.loop)
 
-    assert names.result(SECONDS) == ["tweet", "subscribed", "reset"]
+    assert names.result(TIMEOUT_SECONDS) == ["tweet", "subscribed", "reset"]
 
 
 @pytest.mark.parametrize("id", ["nonsense", "00000000-1-0", ""])

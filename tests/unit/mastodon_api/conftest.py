@@ -43,12 +43,12 @@ def carols(carol: User) -> AppClient:
 
 
 def upload(app: AppClient, **fields: str) -> dict[str, Any]:
-    response = check(app.client.post("/api/v2/media", {"file": picture(), **fields}))
+    response = check(app.client.post("/api/v2/media", {"file": image_file(), **fields}))
     assert response.status_code == 200, response.content
     return response.json()
 
 
-def picture() -> SimpleUploadedFile:
+def image_file() -> SimpleUploadedFile:
     file = BytesIO()
     Image.new("RGB", (30, 20), "teal").save(file, "PNG")
     return SimpleUploadedFile("picture.png", file.getvalue())

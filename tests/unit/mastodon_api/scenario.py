@@ -17,7 +17,7 @@ from tests.support.factories import PASSWORD, FollowFactory, UserFactory
 from tests.support.notifications import add_request
 from tests.support.push import ENDPOINT, Device
 from tests.support.third_party import REDIRECT_URI, AppClient, app_of, check, register_app
-from tests.unit.mastodon_api.conftest import picture, upload
+from tests.unit.mastodon_api.conftest import image_file, upload
 
 # By a row's text, such as `GET /api/v1/lists/<id>`.
 ENDPOINTS: dict[str, Endpoint] = {
@@ -66,7 +66,7 @@ class Scenario:
     def ask(self, app: AppClient, row: str, **changes: Any) -> Any:
         method, route = row.split()
         if row.endswith("/media") and method == "POST" and not changes:
-            return check(app.client.post(route, {"file": picture()}))
+            return check(app.client.post(route, {"file": image_file()}))
         return app.ask(method, self.fill(route), **self.params_of(row) | changes)
 
     def fill(self, route: str, spoil: Callable[[str], str] = str) -> str:

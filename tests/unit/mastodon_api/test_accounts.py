@@ -17,7 +17,7 @@ from tests.support.factories import FollowFactory
 from tests.support.fixture_types import Drain
 from tests.support.people import unique_word
 from tests.support.third_party import AppClient, check
-from tests.unit.mastodon_api.conftest import picture
+from tests.unit.mastodon_api.conftest import image_file
 
 UPDATE = "accounts/update_credentials"
 
@@ -25,7 +25,7 @@ UPDATE = "accounts/update_credentials"
 def test_a_form_with_a_picture_changes_the_profile(alice: User, alices: AppClient) -> None:
     services.update_profile(user_id=alice.id, website="https://example.com")
     form = {
-        "avatar": picture(),
+        "avatar": image_file(),
         "locked": "true",
         "fields_attributes[0][name]": "a",
         "fields_attributes[0][value]": "b",

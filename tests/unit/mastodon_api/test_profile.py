@@ -8,7 +8,7 @@ from django.test.client import BOUNDARY, MULTIPART_CONTENT, encode_multipart
 
 from accounts.models import User
 from tests.support.third_party import AppClient, check
-from tests.unit.mastodon_api.conftest import picture
+from tests.unit.mastodon_api.conftest import image_file
 
 UPDATE = "accounts/update_credentials"
 
@@ -108,7 +108,7 @@ def test_a_field_needs_no_value(alices: AppClient) -> None:
 
 @pytest.mark.parametrize("name", ["avatar", "header"])
 def test_a_picture_may_be_a_data_uri(alices: AppClient, name: str) -> None:
-    uri = f"data:image/png;base64,{b64encode(picture().read()).decode()}"
+    uri = f"data:image/png;base64,{b64encode(image_file().read()).decode()}"
 
     url = alices.patch(UPDATE, **{name: uri})[name]
 
@@ -127,7 +127,7 @@ def test_the_refusal_of_a_broken_picture_names_its_parameter(alices: AppClient, 
 
 
 def test_a_picture_without_a_file_name_is_refused(alices: AppClient) -> None:
-    body = encode_multipart(BOUNDARY, {"avatar": picture().read()})
+    body = encode_multipart(BOUNDARY, {"avatar": image_file().read()})
 
     response = check(alices.client.patch(f"/api/v1/{UPDATE}", body, MULTIPART_CONTENT))
 

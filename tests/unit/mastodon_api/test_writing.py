@@ -10,7 +10,7 @@ from tests.support.fixture_types import Drain
 from tests.support.moderation import Desk, make_moderator
 from tests.support.third_party import AppClient, app_of
 from tests.support.timelines import Person
-from tests.support.uploads import make_picture
+from tests.support.uploads import make_image
 from tweets.models import Draft, Tweet
 from tweets.services.scheduling import post_due_drafts
 
@@ -18,7 +18,7 @@ POLL = {"options": ["Skis", "Sledge"], "expires_in": 3600}
 
 
 def upload(owner: User, **values: Any) -> str:
-    return str(make_picture(owner.id, **values).id)
+    return str(make_image(owner.id, **values).id)
 
 
 def media_ids(status: dict[str, Any]) -> list[str]:

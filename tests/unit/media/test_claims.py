@@ -16,18 +16,18 @@ from media.models import Media, State
 from media.services import pruning
 from tests.support.fixture_types import Drain
 from tests.support.uploads import (
-    make_picture,
+    make_image,
     pass_a_day,
-    post_picture,
+    post_image,
     prune,
     stored_keys,
 )
 
 
 def test_a_claim_refuses_what_a_tweet_cannot_have(alice: User, bob: User) -> None:
-    own = partial(make_picture, alice.id)
+    own = partial(make_image, alice.id)
     refused = {
-        "no such upload": [own(), make_picture(bob.id)],
+        "no such upload": [own(), make_image(bob.id)],
         "twice": [own()] * 2,
         "purpose tweet": [own(purpose="avatar")],
         "still being processed": [own(state=State.PROCESSING)],
@@ -40,15 +40,15 @@ def test_a_claim_refuses_what_a_tweet_cannot_have(alice: User, bob: User) -> Non
 
 
 def test_only_unused_uploads_go_after_a_day(author: APIClient, alice: User) -> None:
-    posted, late, crashed, _unused = (make_picture(alice.id) for _ in range(4))
-    avatar = make_picture(alice.id, purpose="avatar")
-    post_picture(author, posted)
+    posted, late, crashed, _unused = (make_image(alice.id) for _ in range(4))
+    avatar = make_image(alice.id, purpose="avatar")
+    post_image(author, posted)
     author.patch("/users/me", {"avatar_id": str(avatar.id)})
     Media.objects.update(claimed_at=None)  # as if they had written after the claim expired
     media_client.claim([crashed.id], owner_id=alice.id, purpose="tweet")
     pass_a_day()
     media_client.claim([late.id], owner_id=alice.id, purpose="tweet")
-    kept = {posted, avatar, late, make_picture(alice.id)}
+    kept = {posted, avatar, late, make_image(alice.id)}
     prune()
     assert set(Media.objects.all()) == kept
     assert stored_keys() == {key for one in kept for key in one.storage_keys}
@@ -57,7 +57,7 @@ def test_only_unused_uploads_go_after_a_day(author: APIClient, alice: User) -> N
 def test_a_deleted_tweets_picture_goes_a_day_later(
     author: APIClient, alice: User, drain: Drain
 ) -> None:
-    tweet = post_picture(author, make_picture(alice.id))
+    tweet = post_image(author, make_image(alice.id))
     pass_a_day()
     prune()
     author.delete(f"/tweet/{tweet['id']}")
@@ -71,7 +71,7 @@ def test_a_deleted_tweets_picture_goes_a_day_later(
 
 def test_the_upload_of_a_crashed_request_is_deleted(alice: User) -> None:
     old, waiting, new = (files.save(f"uploads/{name}", BytesIO(b"x")) for name in "abc")
-    make_picture(alice.id, state=State.PROCESSING, upload_key=waiting)
+    make_image(alice.id, state=State.PROCESSING, upload_key=waiting)
     for key in (old, waiting):
         os.utime(default_storage.path(key), (0, 0))
     pruning.delete_abandoned()

@@ -11,7 +11,7 @@ from media.models import Media, State
 from media.services import pruning
 from tests.support.uploads import (
     loads,
-    make_picture,
+    make_image,
     send_file,
     stored_keys,
     tiny_image,
@@ -29,7 +29,7 @@ def _storage(request: pytest.FixtureRequest) -> None:
 
 @pytest.fixture
 def url(alice: User) -> str:
-    picture = make_picture(alice.id)
+    picture = make_image(alice.id)
     return names.url_of(picture, picture.file_key)
 
 

@@ -16,8 +16,8 @@ from messaging.models import OutboxEvent
 from tests.support.fixture_types import Drain
 from tests.support.uploads import (
     loads,
-    make_picture,
-    post_picture,
+    make_image,
+    post_image,
     stored_keys,
 )
 
@@ -37,12 +37,12 @@ def reread(client: APIClient, tweet: Any) -> Any:
 def test_deleting_a_tweet_ends_its_addresses_alone(
     author: APIClient, alice: User, drain: Drain, is_confirmed: bool, is_posted_again: bool
 ) -> None:
-    picture = make_picture(alice.id)
-    deleted, other = post_picture(author, picture), post_picture(author, make_picture(alice.id))
+    picture = make_image(alice.id)
+    deleted, other = post_image(author, picture), post_image(author, make_image(alice.id))
     if is_confirmed:
         claims.confirm_claims()
     author.delete(f"/tweet/{deleted['id']}")
-    again = post_picture(author, picture, visibility="followers") if is_posted_again else other
+    again = post_image(author, picture, visibility="followers") if is_posted_again else other
     drain()
     assert not loads(url_of(deleted))
     assert not loads(deleted["media"][0]["preview_url"])
@@ -68,7 +68,7 @@ def test_a_lost_reader_renames_pictures_that_are_not_for_everyone(
 ) -> None:
     accounts.follow(follower_id=bob.id, following_id=alice.id)
     tweets = [
-        post_picture(author, make_picture(alice.id), content="@bob", visibility=visibility)
+        post_image(author, make_image(alice.id), content="@bob", visibility=visibility)
         for visibility in ("public", "followers", "mentioned")
     ]
     if loss == "unfollow":
@@ -86,7 +86,7 @@ def test_a_lost_reader_renames_pictures_that_are_not_for_everyone(
 
 
 def test_pictures_follow_their_account(author: APIClient, alice: User, drain: Drain) -> None:
-    url = url_of(post_picture(author, make_picture(alice.id)))
+    url = url_of(post_image(author, make_image(alice.id)))
     accounts.suspend(user_id=alice.id)
     drain()
     assert not loads(url)
@@ -102,7 +102,7 @@ def test_pictures_follow_their_account(author: APIClient, alice: User, drain: Dr
 
 
 def test_a_removed_avatar_is_out_of_reach(author: APIClient, alice: User, drain: Drain) -> None:
-    id = str(make_picture(alice.id, purpose="avatar").id)
+    id = str(make_image(alice.id, purpose="avatar").id)
     url = author.patch("/users/me", {"avatar_id": id}).json()["user"]["avatar_url"]
     drain()
     assert loads(url)
@@ -114,8 +114,8 @@ def test_a_removed_avatar_is_out_of_reach(author: APIClient, alice: User, drain:
 def test_a_moderator_finds_and_removes_a_picture(
     author: APIClient, staff: Client, alice: User, bob: User, drain: Drain
 ) -> None:
-    picture, _other = make_picture(alice.id), make_picture(bob.id)
-    tweet = post_picture(author, picture)
+    picture, _other = make_image(alice.id), make_image(bob.id)
+    tweet = post_image(author, picture)
     claims.confirm_claims()
     for term in ("@alice", tweet["id"], f"https://example.com{url_of(tweet)}"):
         assert list(staff.get(ADMIN, {"q": term}).context["cl"].result_list) == [picture]
@@ -128,8 +128,8 @@ def test_a_moderator_finds_and_removes_a_picture(
 def test_a_tweet_that_a_moderator_deletes_leaves_no_upload(
     author: APIClient, staff: Client, alice: User, drain: Drain
 ) -> None:
-    picture = make_picture(alice.id)
-    tweet = post_picture(author, picture)
+    picture = make_image(alice.id)
+    tweet = post_image(author, picture)
     claims.confirm_claims()
     staff.post(f"/admin/tweets/tweet/{tweet['id']}/delete/", {"post": "yes"})
     drain()
@@ -137,7 +137,7 @@ def test_a_tweet_that_a_moderator_deletes_leaves_no_upload(
 
 
 def test_only_staff_with_the_permission_see_hidden_files(staff: Client, alice: User) -> None:
-    picture = make_picture(alice.id, is_hidden=True, holder_id=1, visibility="public")
+    picture = make_image(alice.id, is_hidden=True, holder_id=1, visibility="public")
     address = f"{ADMIN}{picture.id}/file/"
     assert staff.head(address).status_code == 200
     User.objects.update(is_superuser=False)
@@ -156,7 +156,7 @@ def test_a_block_renames_only_what_a_stranger_could_see(
 ) -> None:
     monkeypatch.setattr(url_rotation, "BATCH_SIZE", 2)
     tweets = [
-        post_picture(author, make_picture(alice.id), content=content, visibility=visibility)
+        post_image(author, make_image(alice.id), content=content, visibility=visibility)
         for content in ("@bob", "@carol", "nobody")
         for visibility in ("followers", "mentioned")
     ]
@@ -177,7 +177,7 @@ def test_blocks_of_one_batch_share_a_pass_over_the_pictures(
 ) -> None:
     monkeypatch.setattr(url_rotation, "BATCH_SIZE", 2)
     tweets = [
-        post_picture(author, make_picture(alice.id), content=content, visibility="followers")
+        post_image(author, make_image(alice.id), content=content, visibility="followers")
         for content in ("@bob", "nobody", "@carol")
     ]
     claims.confirm_claims()
@@ -194,9 +194,7 @@ def test_a_lost_follower_renames_the_pictures_of_every_slice(
 ) -> None:
     monkeypatch.setattr(url_rotation, "BATCH_SIZE", 2)
     accounts.follow(follower_id=bob.id, following_id=alice.id)
-    tweets = [
-        post_picture(author, make_picture(alice.id), visibility="followers") for _ in range(5)
-    ]
+    tweets = [post_image(author, make_image(alice.id), visibility="followers") for _ in range(5)]
     accounts.unfollow(follower_id=bob.id, following_id=alice.id)
     drain()
     assert not any(loads(url_of(one)) for one in tweets)
@@ -204,9 +202,9 @@ def test_a_lost_follower_renames_the_pictures_of_every_slice(
 
 
 def test_deleting_another_tweet_keeps_the_address_of_an_older_upload(author, alice, drain):
-    picture = make_picture(alice.id)
+    picture = make_image(alice.id)
     other = author.post("/tweet", {"content": "between"}).json()["tweet"]
-    tweet = post_picture(author, picture)
+    tweet = post_image(author, picture)
 
     author.delete(f"/tweet/{other['id']}")
     drain()
@@ -217,8 +215,8 @@ def test_deleting_another_tweet_keeps_the_address_of_an_older_upload(author, ali
 @pytest.mark.parametrize("leave", [accounts.delete_user, accounts.suspend])
 def test_a_follower_who_leaves_the_site_loses_the_addresses(author, alice, bob, drain, leave):
     accounts.follow(follower_id=bob.id, following_id=alice.id)
-    public = post_picture(author, make_picture(alice.id))
-    restricted = post_picture(author, make_picture(alice.id), visibility="followers")
+    public = post_image(author, make_image(alice.id))
+    restricted = post_image(author, make_image(alice.id), visibility="followers")
 
     leave(user_id=bob.id)
     drain()

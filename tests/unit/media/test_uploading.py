@@ -18,12 +18,12 @@ from media.services import encoding, pruning
 from tests.support.archive_samples import import_file, own_tweet, own_zip
 from tests.support.fixture_types import Drain, SignIn
 from tests.support.media_samples import encoded
-from tests.support.races import at_once
+from tests.support.races import run_concurrently
 from tests.support.settings import read_settings
 from tests.support.uploads import (
     loads,
-    make_picture,
-    post_picture,
+    make_image,
+    post_image,
     send_file,
     stored_keys,
     tiny_image,
@@ -64,7 +64,7 @@ def test_a_repeated_key_gives_the_first_upload(author: APIClient) -> None:
 
 @pytest.mark.django_db(transaction=True)
 def test_parallel_requests_with_one_key_make_one_upload(alice: User, sign_in: SignIn) -> None:
-    answers = at_once([partial(send_file, sign_in(alice), key="k") for _ in range(3)])
+    answers = run_concurrently([partial(send_file, sign_in(alice), key="k") for _ in range(3)])
     pruning.prune_media()
     assert {one.json()["media"]["id"] for one in answers} == {str(Media.objects.get().id)}
     assert len(stored_keys()) == 2
@@ -76,7 +76,7 @@ def test_parallel_requests_with_one_key_make_one_upload(alice: User, sign_in: Si
 def test_quotas_hold_for_each_person(
     author: APIClient, alice: User, bob: User, sign_in: SignIn, used: int, status: int
 ) -> None:
-    make_picture(alice.id)
+    make_image(alice.id)
     Media.objects.update(file_bytes=used)
     assert send_file(author).status_code == status
     assert send_file(sign_in(bob)).status_code == 200
@@ -92,8 +92,8 @@ def test_waiting_videos_hold_back_videos_and_no_images(author: APIClient) -> Non
 def test_a_description_is_checked_and_reaches_the_tweet(
     author: APIClient, alice: User, drain: Drain
 ) -> None:
-    picture = make_picture(alice.id)
-    tweet = post_picture(author, picture)
+    picture = make_image(alice.id)
+    tweet = post_image(author, picture)
     describe = partial(author.patch, f"/media/{picture.id}")
     for focus in ({"x": 2, "y": 0}, {"x": "0", "y": 0}, {"x": 0}, [], None):
         assert describe({"focus": focus}).status_code in (400, 422)

@@ -20,7 +20,7 @@ from messaging.worker import BATCH_SIZE, workers
 from notifications.services.writing import create_inboxes
 from tests.conftest import is_real
 from tests.support.publishing import USING, publish_all
-from tests.support.races import at_once
+from tests.support.races import run_concurrently
 from tests.unit.messaging.recording import JUNK, message
 from tweets import services
 
@@ -140,7 +140,9 @@ def test_an_event_without_a_queue_counts_as_published(embedded):
 @pytest.mark.real
 def test_concurrent_relays_move_each_event_once(embedded):
     publish_all(200)
-    counts = at_once([lambda: sum(iter(lambda: relay_batch(USING, embedded, limit=5), 0))] * 4)
+    counts = run_concurrently(
+        [lambda: sum(iter(lambda: relay_batch(USING, embedded, limit=5), 0))] * 4
+    )
     assert sum(counts) == embedded.depth("live") == 200
 
 

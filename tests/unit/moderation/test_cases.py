@@ -12,9 +12,9 @@ from accounts.models import User
 from moderation.models import Action, Report, Snapshot
 from moderation.services.enforcing import enforce, enforce_due_actions
 from tests.support.factories import PASSWORD
-from tests.support.moderation import QUEUE, report, told
+from tests.support.moderation import QUEUE, actions_against, report
 from tests.support.timelines import Person
-from tests.support.uploads import make_picture
+from tests.support.uploads import make_image
 from tweets.models import Tweet
 
 
@@ -106,7 +106,9 @@ def test_an_unreported_tweet_is_removed_from_its_menu_and_its_author_reads_it(
     desk.act("remove", tweet, others, message)
 
     assert set(Tweet.objects.values_list("id", flat=True)) == {others, message}
-    assert told(author)[0]["removed_tweets"] == [{"id": str(tweet), "text": "cheap pills"}]
+    assert actions_against(author)[0]["removed_tweets"] == [
+        {"id": str(tweet), "text": "cheap pills"}
+    ]
     browser = Client()
     browser.post("/login", {"email": "alice", "password": PASSWORD})
     assert "cheap pills" in browser.get("/settings/moderation").text
@@ -121,7 +123,7 @@ def test_a_removal_quotes_the_reported_text_and_moderators_read_it_only_for_an_a
     action = desk.act("remove", message)
     Report.objects.all().delete()  # as after 30 days
 
-    assert told(author)[0]["removed_tweets"][0]["text"] == "@bob an insult"
+    assert actions_against(author)[0]["removed_tweets"][0]["text"] == "@bob an insult"
     assert "an insult" not in desk.read()
     appeal(author, action)
     assert "an insult" in desk.read()
@@ -142,7 +144,9 @@ def test_the_author_also_reads_a_tweet_that_was_deleted_from_the_list(author, de
     desk.select("tweets/tweet", "delete_selected", tweet)
     drain()
 
-    assert told(author)[0]["removed_tweets"] == [{"id": str(tweet), "text": "cheap pills"}]
+    assert actions_against(author)[0]["removed_tweets"] == [
+        {"id": str(tweet), "text": "cheap pills"}
+    ]
 
 
 @pytest.mark.parametrize("kind", ["remove", "limit"])
@@ -154,7 +158,7 @@ def test_a_granted_appeal_takes_the_decision_off_the_record(author, reporter, de
 
     desk.press(grant=action, response="You are right.")
 
-    [decision] = told(author)
+    [decision] = actions_against(author)
     assert (bool(decision["undone_at"]), decision["response"]) == (True, "You are right.")
     assert not User.objects.get(id=author.id).limited
     assert desk.queue() == []
@@ -178,7 +182,7 @@ def test_a_refused_appeal_has_a_sentence_too(author, desk):
 
     desk.press(uphold=action, response="Quotes count.")
 
-    assert told(author)[0]["response"] == "Quotes count."
+    assert actions_against(author)[0]["response"] == "Quotes count."
 
 
 def test_a_suspension_ends_at_its_time_unless_another_one_lasts(author, desk, drain):
@@ -203,7 +207,7 @@ def test_a_suspension_ends_at_its_time_unless_another_one_lasts(author, desk, dr
 
 def test_the_lists_do_not_delete_what_staff_have_posted(author, desk, alice):
     User.objects.filter(id=alice.id).update(is_staff=True)
-    tweet, picture = Person(alice).post(), make_picture(alice.id)
+    tweet, picture = Person(alice).post(), make_image(alice.id)
 
     desk.select("tweets/tweet", "delete_selected", tweet)
     desk.select("tweets/tweet", "delete_selected", 1, select_across="1")

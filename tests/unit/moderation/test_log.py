@@ -9,7 +9,7 @@ from messaging.codec import decode
 from messaging.models import OutboxEvent
 from moderation.models import Action, LogEntry
 from moderation.services.recording import record
-from tests.support.uploads import make_picture
+from tests.support.uploads import make_image
 
 
 @pytest.mark.embedded
@@ -33,7 +33,7 @@ def test_the_database_refuses_to_change_the_log(desk):
 
 def test_other_admin_pages_reach_the_log_once_in_any_order(author, desk, drain):
     desk.select("tweets/tweet", "delete_selected", author.post())
-    desk.select("media/media", "delete_selected", make_picture(author.id).id)
+    desk.select("media/media", "delete_selected", make_image(author.id).id)
     desk.select("accounts/user", "suspend", author.id)
     desk.select("accounts/user", "restore", author.id)
     rows = OutboxEvent.objects.filter(routing_key="staff.acted").order_by("-id")

@@ -13,7 +13,7 @@ from grpc_services.clients.imports import ImportedTweet
 from moderation.models import Action
 from tests.support.jobs import export, run_jobs, start_export, start_import
 from tests.support.moderation import report
-from tests.support.uploads import make_picture, post_picture
+from tests.support.uploads import make_image, post_image
 from tweets.models import Tweet
 from tweets.services.importing import OLDEST, import_tweets
 
@@ -60,7 +60,7 @@ def test_an_import_restores_tweets_after_a_granted_appeal(author, desk, drain):
 
 
 def test_an_import_restores_the_picture_after_a_granted_appeal(author, desk, drain):
-    post_picture(author.client, make_picture(author.id), content="pills")
+    post_image(author.client, make_image(author.id), content="pills")
     drain()
     archive = download_export(author)
     removal = desk.act("remove", Tweet.objects.get().id)
@@ -116,7 +116,7 @@ def test_the_export_has_the_removed_texts_the_response_and_the_end(author, desk)
 
 
 def test_the_administrator_exports_a_suspended_account(author, desk, drain, tmp_path):
-    post_picture(author.client, make_picture(author.id), content="pills")
+    post_image(author.client, make_image(author.id), content="pills")
     desk.act("suspend")
     drain()
     file = tmp_path / "alice.zip"

@@ -13,7 +13,7 @@ from grpc_services.clients.imports import ImportedTweet
 from moderation.models import Snapshot
 from notifications.expected import Key, find_expected
 from tests.support.factories import PASSWORD
-from tests.support.moderation import QUEUE, report, told
+from tests.support.moderation import QUEUE, actions_against, report
 from tests.support.timelines import Person
 from tweets.models import Tweet
 from tweets.services.importing import OLDEST, import_tweets
@@ -35,13 +35,13 @@ def test_the_person_reads_the_decision_and_nothing_of_reporters(
     desk.act("warn", explanation="<i>Stop</i>")
     drain()
 
-    assert [one["kind"] for one in told(author)] == ["warn"]
+    assert [one["kind"] for one in actions_against(author)] == ["warn"]
     assert author.client.get("/users/me/notifications/unread").json()["unread"] == 1
     browser = browse(alice)
     notices, page = browser.get("/notifications").text, browser.get("/settings/moderation").text
     assert 'href="/settings/moderation">Moderators' in notices
     assert "&lt;i&gt;Stop" in page
-    shown = notices + page + str(told(author))
+    shown = notices + page + str(actions_against(author))
     assert not [word for word in ("secret", "bob", "mona", str(reporter.id)) if word in shown]
 
 
@@ -51,7 +51,7 @@ def test_a_warning_names_no_message_because_its_reader_reported_it(author, repor
 
     desk.act("warn", public, message)
 
-    assert told(author)[0]["tweet_ids"] == [str(public)]
+    assert actions_against(author)[0]["tweet_ids"] == [str(public)]
 
 
 def test_an_imported_tweet_is_not_dated_by_its_id(alice, author, reporter, desk):
@@ -141,7 +141,7 @@ def test_one_answer_returns_to_the_queue(author, desk):
 
     desk.press(uphold=action)
     assert desk.queue() == []
-    assert told(author)[0]["upheld_at"]
+    assert actions_against(author)[0]["upheld_at"]
 
 
 def test_a_suspended_person_reads_and_answers_and_nothing_else(alice, desk, api):

@@ -19,9 +19,9 @@ from media.services import claims
 from moderation.models import LogEntry
 from tests.support.factories import TweetFactory, UserFactory
 from tests.support.fixture_types import Drain
-from tests.support.moderation import QUEUE, Desk, report, told
+from tests.support.moderation import QUEUE, Desk, actions_against, report
 from tests.support.timelines import Person
-from tests.support.uploads import make_picture
+from tests.support.uploads import make_image
 from tweets.models import Tweet
 from tweets.selectors.own_data import OWN_DATA
 
@@ -38,7 +38,7 @@ def root(db: None) -> User:
 @pytest.fixture
 def picture(author: Person, reporter: Person) -> Media:
     """Of an edited and liked message from alice to bob. A poll needs a second message."""
-    picture = make_picture(author.id, alt="hush alt")
+    picture = make_image(author.id, alt="hush alt")
     options = {"visibility": "mentioned", "content_warning": "hush warning"}
     message = author.post("@bob hush first", media_ids=[str(picture.id)], **options)
     author.edit(message, "@bob hush edited")
@@ -70,7 +70,7 @@ def crawl(client: Client) -> Iterator[tuple[str, Any]]:
 def test_no_page_shows_an_unreported_message(
     picture: Media, author: Person, reporter: Person, mona: User, root: User, drain: Drain
 ) -> None:
-    make_picture(author.id, alt="hush alt")  # media does not know its message yet
+    make_image(author.id, alt="hush alt")  # media does not know its message yet
     report(reporter, author, author.post("in public"))
     claims.confirm_claims()
     drain()
@@ -88,7 +88,7 @@ def test_no_page_shows_an_unreported_message(
         assert not [path for path, page in pages.items() if "/media/files/" in page.text]
         assert not pages["/admin/tweets/tweet/?q=hush"].context["cl"].result_list
         assert "in public" in pages["/admin/tweets/tweet/"].text
-        assert "in public" in pages[desk.address].text
+        assert "in public" in pages[desk.url].text
 
 
 def test_a_superuser_opens_messages_with_a_reason_which_is_logged(
@@ -110,13 +110,13 @@ def test_a_superuser_opens_messages_with_a_reason_which_is_logged(
     assert (entry.moderator, entry.user_id, entry.step) == ("root", author.id, "open_messages")
     assert entry.detail.startswith("Court order 12; messages shown: 2")
     drain()
-    assert told(author) == []
+    assert actions_against(author) == []
 
     accounts.suspend(user_id=author.id)
     drain()
     [file] = map(html.unescape, re.findall(r'<img class="preview" src="([^"]+)"', page))
     assert desk.client.head(file).status_code == 200
-    other = make_picture(author.id)
+    other = make_image(author.id)
     assert desk.client.head(file.replace(f"/{picture.id}/", f"/{other.id}/")).status_code == 404
     assert Desk(mona, author.id).client.head(file).status_code == 404
 

@@ -11,7 +11,7 @@ from moderation import roles
 from moderation.models import LogEntry
 from moderation.services import reporting
 from tests.support.factories import UserFactory
-from tests.support.moderation import Desk, make_moderator, report, told
+from tests.support.moderation import Desk, actions_against, make_moderator, report
 from tests.support.timelines import Person
 from tweets.models import Tweet
 
@@ -44,7 +44,7 @@ def test_an_old_page_closes_no_unread_report_and_acts_once(author, reporter, rea
     desk.act("warn", seen=seen)
 
     assert "has just decided" in desk.send("warn", seen=seen).text
-    assert (desk.queue(), len(told(author))) == ([("alice", 1, 0)], 1)
+    assert (desk.queue(), len(actions_against(author))) == ([("alice", 1, 0)], 1)
 
 
 def test_a_bulk_action_asks_first_and_skips_staff(author, reporter, reader, desk):

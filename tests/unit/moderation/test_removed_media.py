@@ -11,7 +11,7 @@ from tests.support.factories import PASSWORD
 from tests.support.jobs import export
 from tests.support.moderation import report
 from tests.support.tweets import tick
-from tests.support.uploads import loads, make_picture, post_picture, send_file
+from tests.support.uploads import loads, make_image, post_image, send_file
 from tweets.models import Origin, TweetVersion
 
 
@@ -26,11 +26,11 @@ def upload(person):
 def test_a_removal_finds_the_picture_of_a_deleted_tweet_in_its_new_one(
     author, reporter, desk, drain
 ):
-    picture = make_picture(author.id)
-    first = int(post_picture(author.client, picture)["id"])
+    picture = make_image(author.id)
+    first = int(post_image(author.client, picture)["id"])
     report(reporter, author, first)
     author.delete(first)
-    second = post_picture(author.client, picture)
+    second = post_image(author.client, picture)
     drain()
     [shown] = attachments(author, second)
 
@@ -44,8 +44,8 @@ def test_a_removal_finds_the_picture_of_a_deleted_tweet_in_its_new_one(
 
 @pytest.mark.parametrize("place", ["queue", "list"])
 def test_a_removal_right_after_posting_takes_the_upload(author, desk, drain, place):
-    picture = make_picture(author.id)
-    tweet = int(post_picture(author.client, picture)["id"])
+    picture = make_image(author.id)
+    tweet = int(post_image(author.client, picture)["id"])
 
     if place == "queue":
         desk.act("remove", tweet)
@@ -61,7 +61,7 @@ def test_the_file_cannot_be_uploaded_again_until_an_appeal_is_granted(
 ):
     picture, spare = upload(author), upload(author)
     exported = files.fetch(picture.file_key, tmp_path).read_bytes()
-    action = desk.act("remove", int(post_picture(author.client, picture)["id"]))
+    action = desk.act("remove", int(post_image(author.client, picture)["id"]))
     drain()
     pruning.prune_media()
 
@@ -76,7 +76,7 @@ def test_the_file_cannot_be_uploaded_again_until_an_appeal_is_granted(
 
 
 def test_bans_are_deleted_with_the_account(author, desk, drain):
-    desk.select("media/media", "delete_selected", make_picture(author.id).id)
+    desk.select("media/media", "delete_selected", make_image(author.id).id)
     assert Ban.objects.exists()
 
     author.client.delete("/users/me", {"password": PASSWORD})
@@ -86,8 +86,8 @@ def test_bans_are_deleted_with_the_account(author, desk, drain):
 
 
 def test_a_changed_description_leaves_a_version_that_reports_copy(author, reporter, desk, drain):
-    picture = make_picture(author.id, alt="an insult")
-    tweet = post_picture(author.client, picture)
+    picture = make_image(author.id, alt="an insult")
+    tweet = post_image(author.client, picture)
     author.client.patch(f"/media/{picture.id}", {"focus": {"x": 1, "y": 0}})
     drain()
     author.client.patch(f"/media/{picture.id}", {"alt": "a cat"})
@@ -109,8 +109,8 @@ def test_a_changed_description_leaves_a_version_that_reports_copy(author, report
 @pytest.fixture
 def described_again(author, drain):
     """The id of a tweet whose picture was described as an insult, and then as a cat."""
-    picture = make_picture(author.id, alt="an insult")
-    tweet = post_picture(author.client, picture)
+    picture = make_image(author.id, alt="an insult")
+    tweet = post_image(author.client, picture)
     author.client.patch(f"/media/{picture.id}", {"alt": "a cat"})
     drain()
     return tweet["id"]
@@ -142,9 +142,9 @@ def test_earlier_descriptions_are_hidden_with_their_tweet(
 
 
 def test_a_description_changed_under_a_block_does_not_reach_that_recipient(author, reporter, drain):
-    picture = make_picture(author.id, alt="a cat")
+    picture = make_image(author.id, alt="a cat")
     address, content = f"/media/{picture.id}", f"@{reporter.username} look"
-    message = post_picture(author.client, picture, content=content, visibility="mentioned")
+    message = post_image(author.client, picture, content=content, visibility="mentioned")
     drain()
     reporter.block(author)
     block = Block.objects.get()

@@ -17,9 +17,9 @@ from moderation.services import deciding, reporting
 from moderation.services.pruning import prune_reports
 from tests.support.factories import UserFactory
 from tests.support.moderation import Desk, report
-from tests.support.races import at_once, kinds
+from tests.support.races import kinds, run_concurrently
 from tests.support.tweets import edit_under_block
-from tests.support.uploads import loads, make_picture, post_picture, stored_keys
+from tests.support.uploads import loads, make_image, post_image, stored_keys
 from tweets.models import SensitiveMark, TweetVersion
 
 
@@ -65,8 +65,8 @@ def test_a_person_sends_fifty_reports_a_day(author, reporter, reader):
 
 
 def test_copies_outlive_edits_and_removal_by_thirty_days(author, reporter, desk, drain):
-    picture = make_picture(author.id)
-    tweet = post_picture(author.client, picture, content="<b>pills</b>")
+    picture = make_image(author.id)
+    tweet = post_image(author.client, picture, content="<b>pills</b>")
     address = f"/admin/media/media/{picture.id}/reported/"
     assert desk.client.get(address).status_code == 404
     report(reporter, author, tweet["id"])
@@ -174,9 +174,11 @@ def test_racing_reports_are_counted_and_one_of_racing_moderators_decides(
 ):
     send = partial(reporting.report, user_id=alice.id, reason="spam")
     same = partial(send, reporter_id=bob.id, idempotency_key="k")
-    assert kinds(at_once([same, partial(send, reporter_id=carol.id)] * 4)) == ["Report"] * 8
+    assert (
+        kinds(run_concurrently([same, partial(send, reporter_id=carol.id)] * 4)) == ["Report"] * 8
+    )
     assert Case.objects.get().num_reports == 5
 
     root = Moderator(id=1, username="root", is_superuser=True)
     act = partial(deciding.act, root, "suspend", user_id=alice.id, seen=new_id())
-    assert kinds(at_once([act] * 3)) == ["Conflict", "Conflict", "list"]
+    assert kinds(run_concurrently([act] * 3)) == ["Conflict", "Conflict", "list"]

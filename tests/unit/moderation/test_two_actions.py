@@ -8,7 +8,7 @@ from moderation.models import Action, LogEntry, Report
 from moderation.services import deciding
 from moderation.services.enforcing import enforce_due_actions
 from tests.support.channels import outage_of
-from tests.support.moderation import report, told
+from tests.support.moderation import actions_against, report
 from tweets.models import Tweet
 
 BOTH = "remove suspend"
@@ -38,7 +38,7 @@ def test_each_part_is_logged_and_the_suspension_can_be_undone(author, tweet, des
     desk.undo(suspension)
     assert effects(author, tweet) == ["removed"]
     assert desk.queue() == []
-    assert len(told(author)) == 2
+    assert len(actions_against(author)) == 2
 
 
 def test_each_part_has_its_own_appeal(author, tweet, desk):

@@ -13,21 +13,22 @@ from tweets.entities import load_mentions
 from tweets.models import Like, Tweet
 
 
-class Shown(NamedTuple):
+class NotificationKey(NamedTuple):
     recipient: int
     kind: str
     subject: int
     actor: int
 
 
-def stored() -> set[Shown]:
+def stored() -> set[NotificationKey]:
     rows = Notification.objects.filter(state=State.SHOWN)
     return {
-        Shown(*row) for row in rows.values_list("user_id", "kind", "group__subject_id", "actor_id")
+        NotificationKey(*row)
+        for row in rows.values_list("user_id", "kind", "group__subject_id", "actor_id")
     }
 
 
-def implied() -> set[Shown]:
+def implied() -> set[NotificationKey]:
     """Returns the expected notifications, except those that are hidden or muted."""
     active = set(User.objects.filter(suspended_at=None).values_list("id", flat=True))
     user_ids = set(User.objects.values_list("id", flat=True))
@@ -44,7 +45,7 @@ def implied() -> set[Shown]:
     }
 
 
-def _posts() -> Iterator[Shown]:
+def _posts() -> Iterator[NotificationKey]:
     for tweet in Tweet.objects.tweets():
         people = {mention.user_id: "mention" for mention in load_mentions(tweet.mentions)}
         if tweet.quote_user_id and _may_see(tweet.quote_user_id, tweet):
@@ -52,7 +53,7 @@ def _posts() -> Iterator[Shown]:
         if tweet.parent_user_id:
             people[tweet.parent_user_id] = "reply"
         for user_id, kind in people.items():
-            yield Shown(user_id, kind, tweet.id, tweet.user_id)
+            yield NotificationKey(user_id, kind, tweet.id, tweet.user_id)
 
 
 def _may_see(user_id: int, tweet: Tweet) -> bool:
@@ -64,16 +65,16 @@ def _may_see(user_id: int, tweet: Tweet) -> bool:
     )
 
 
-def _reactions() -> Iterator[Shown]:
+def _reactions() -> Iterator[NotificationKey]:
     authors = dict(Tweet.objects.tweets().values_list("id", "user_id"))
     for like in Like.objects.filter(tweet__in=authors):
-        yield Shown(authors[like.tweet_id], "like", like.tweet_id, like.user_id)
+        yield NotificationKey(authors[like.tweet_id], "like", like.tweet_id, like.user_id)
     for repost in Tweet.objects.filter(repost_of__in=authors):
         original = repost.repost_of_id or 0
-        yield Shown(authors[original], "repost", original, repost.user_id)
+        yield NotificationKey(authors[original], "repost", original, repost.user_id)
 
 
-def _edits() -> Iterator[Shown]:
+def _edits() -> Iterator[NotificationKey]:
     """Yields notifications for users who had reacted to the tweet before an edit that does not
     newly mention them.
     """
@@ -87,16 +88,16 @@ def _edits() -> Iterator[Shown]:
             reacted_to = (entry.repost_of_id, entry.quote_of, entry.parent_id)
             is_notified = entry.user_id not in edit.mentioned_ids and _may_see(entry.user_id, tweet)
             if edit.id in reacted_to and is_notified:
-                yield Shown(entry.user_id, "edited", edit.id, edit.user_id)
+                yield NotificationKey(entry.user_id, "edited", edit.id, edit.user_id)
 
 
-def _follows() -> Iterator[Shown]:
+def _follows() -> Iterator[NotificationKey]:
     """Follows of locked accounts were accepted, so only the followers are notified."""
     locked = set(User.objects.filter(locked=True).values_list("id", flat=True))
     for follower, followed in Follow.objects.values_list("follower_id", "following_id"):
         if followed in locked:
-            yield Shown(follower, "follow_accepted", followed, followed)
+            yield NotificationKey(follower, "follow_accepted", followed, followed)
         else:
-            yield Shown(followed, "follow", 0, follower)
+            yield NotificationKey(followed, "follow", 0, follower)
     for requester_id, target_id in FollowRequest.objects.values_list("user_id", "target_id"):
-        yield Shown(target_id, "follow_request", requester_id, requester_id)
+        yield NotificationKey(target_id, "follow_request", requester_id, requester_id)

@@ -11,7 +11,7 @@ from notifications.selectors import find_groups
 from notifications.services import refresh
 from notifications.services.single import add_if_plain
 from tests.support.factories import UserFactory
-from tests.support.races import at_once
+from tests.support.races import run_concurrently
 from tweets.services import like
 
 pytestmark = pytest.mark.real
@@ -61,7 +61,7 @@ def test_concurrent_and_repeated_likes_are_counted_once(liked, tweet):
         like(tweet_id=tweet.id, user_id=fan.id)
     keys = [liked._replace(actor_id=fan.id) for fan in fans]
 
-    at_once([partial(refresh, keys[:2]), *(partial(refresh, [key]) for key in keys * 3)])
+    run_concurrently([partial(refresh, keys[:2]), *(partial(refresh, [key]) for key in keys * 3)])
 
     assert_counted(len(fans))
 

@@ -23,7 +23,7 @@ from search.rebuild import read_documents
 from tests.support.factories import FollowFactory, TweetFactory, UserFactory
 from tests.support.responses import assert_refused
 from tests.support.search import INDEX, Write, document, tweet_id
-from tests.support.uploads import make_picture
+from tests.support.uploads import make_image
 from tests.unit.search.operator_queries import BOOKMARKED, QUERIES, TWEETS
 from tweets import services as tweets
 from tweets.models import Tweet
@@ -53,7 +53,7 @@ def numbers(alice: User, bob: User, carol: User, write: Write) -> dict[str, str]
     for number, one in reversed(TWEETS.items()):
         options: dict[str, Any] = {"user_id": users[one.author], "language": one.language}
         if one.has == "media":
-            options["media_ids"] = [make_picture(users[one.author]).id]
+            options["media_ids"] = [make_image(users[one.author]).id]
         if one.has == "poll":
             options["poll"] = {"options": ["yes", "no"], "expires_in": 3600}
             options["sensitive"] = True

@@ -24,7 +24,7 @@ from tests.support.factories import TweetFactory
 from tests.support.fixture_types import Drain
 from tests.support.moderation import Desk, make_moderator
 from tests.support.search import document
-from tests.support.uploads import make_picture
+from tests.support.uploads import make_image
 from tweets.events import tweet_created
 from tweets.services.backfill import backfill_tweets
 from tweets.services.link_previews import remove_previews, store_previews
@@ -45,7 +45,7 @@ def count(as_bob: APIClient, drain: Drain, refresh: Callable[[], None]) -> Count
 def test_traits_follow_every_change(count: Count, as_alice: APIClient, alice: User) -> None:
     poll = {"options": ["yes", "no"], "expires_in": 3600}
     asked = as_alice.post("/tweet", {"content": "Tea?", "poll": poll}).json()["tweet"]["id"]
-    body = {"content": "@bob example.com", "media_ids": [str(make_picture(alice.id).id)]}
+    body = {"content": "@bob example.com", "media_ids": [str(make_image(alice.id).id)]}
     reply = as_alice.post(f"/tweet/{asked}/reply", body | {"language": "de"}).json()["tweet"]["id"]
     assert count("has:poll") == count("to:alice @bob has:link has:media lang:de") == 1
     assert audit.recheck([int(asked), int(reply)]) == {}
@@ -79,7 +79,7 @@ def test_other_texts_follow_every_change(count: Count, as_alice: APIClient, alic
     poll = {"options": ["green tea", "coffee"], "expires_in": 3600}
     body = {"content": "Which one", "content_warning": "breakfast", "poll": poll}
     asked = as_alice.post("/tweet", body).json()["tweet"]["id"]
-    otter, heron = (make_picture(alice.id, alt=alt).id for alt in ("An otter", "A heron"))
+    otter, heron = (make_image(alice.id, alt=alt).id for alt in ("An otter", "A heron"))
     body = {"content": "", "media_ids": [str(otter), str(heron)]}
     shown = as_alice.post("/tweet", body).json()["tweet"]["id"]
     assert count('which breakfast "green tea"') == count("otter heron") == 1

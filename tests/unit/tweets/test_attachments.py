@@ -12,7 +12,7 @@ from media.services import changes
 from tests.support.factories import FollowFactory
 from tests.support.fixture_types import Drain
 from tests.support.responses import assert_shaped
-from tests.support.uploads import make_picture
+from tests.support.uploads import make_image
 from tweets.models import Tweet, TweetMedia
 
 
@@ -34,7 +34,7 @@ def test_a_reply_without_text_reaches_feed_and_notifications(
 ) -> None:
     FollowFactory.create(follower=bob, following=alice)
     asked = post(as_bob, content="Show me").json()["tweet"]
-    older, newer = make_picture(alice.id, alt="older"), make_picture(alice.id, alt="newer")
+    older, newer = make_image(alice.id, alt="older"), make_image(alice.id, alt="newer")
 
     posted = post(as_alice, newer, older, path=f"/tweet/{asked['id']}/reply").json()["tweet"]
     drain()
@@ -56,20 +56,20 @@ def test_bad_ids_are_refused(as_alice: APIClient, ids: object) -> None:
 def test_a_picture_is_in_one_tweet_of_its_owner(
     as_alice: APIClient, as_bob: APIClient, alice: User
 ) -> None:
-    picture = make_picture(alice.id)
+    picture = make_image(alice.id)
     assert post(as_bob, picture).status_code == 422
     first = post(as_alice, picture, key="one").json()
 
     assert post(as_alice, picture, key="one").json() == first
-    assert post(as_alice, make_picture(alice.id), key="one").status_code == 422
-    assert post(as_alice, make_picture(alice.id), picture, key="two").status_code == 422
+    assert post(as_alice, make_image(alice.id), key="one").status_code == 422
+    assert post(as_alice, make_image(alice.id), picture, key="two").status_code == 422
     assert Tweet.objects.count() == TweetMedia.objects.count() == 1
 
 
 def test_a_deleted_tweets_picture_can_be_posted_again(
     as_alice: APIClient, alice: User, drain: Drain
 ) -> None:
-    picture = make_picture(alice.id)
+    picture = make_image(alice.id)
     as_alice.delete(f"/tweet/{post(as_alice, picture).json()['tweet']['id']}")
 
     post(as_alice, picture)
@@ -81,7 +81,7 @@ def test_a_deleted_tweets_picture_can_be_posted_again(
 def test_only_a_tweet_with_pictures_may_lose_its_text(
     as_alice: APIClient, alice: User, tweet: Tweet
 ) -> None:
-    posted = post(as_alice, make_picture(alice.id), content="Look").json()["tweet"]
+    posted = post(as_alice, make_image(alice.id), content="Look").json()["tweet"]
 
     edited = as_alice.patch(f"/tweet/{posted['id']}", {"content": ""}).json()["tweet"]
 
@@ -91,8 +91,8 @@ def test_only_a_tweet_with_pictures_may_lose_its_text(
 
 
 def test_cached_copies_follow_changes(as_alice: APIClient, alice: User, drain: Drain) -> None:
-    kept, removed = make_picture(alice.id), make_picture(alice.id)
-    avatar = make_picture(alice.id, purpose="avatar")
+    kept, removed = make_image(alice.id), make_image(alice.id)
+    avatar = make_image(alice.id, purpose="avatar")
     post(as_alice, kept, removed)
     as_alice.patch("/users/me", {"avatar_id": str(avatar.id)})
     drain()
@@ -113,7 +113,7 @@ def test_a_profile_keeps_a_picture_until_it_is_removed(
     as_alice: APIClient, as_bob: APIClient, alice: User, purpose: str
 ) -> None:
     field, shown = f"{purpose}_id", f"{purpose}_url"
-    body = {field: str(make_picture(alice.id, purpose=purpose).id)}
+    body = {field: str(make_image(alice.id, purpose=purpose).id)}
 
     assert as_bob.patch("/users/me", body).status_code == 422
     assert as_alice.patch("/users/me", body).json()["user"][shown]

@@ -18,7 +18,7 @@ from grpc_services.clients import own_data
 from tests.support.drafts import make_due, save, schedule
 from tests.support.factories import PASSWORD, TweetFactory, UserFactory
 from tests.support.fixture_types import Drain
-from tests.support.races import at_once
+from tests.support.races import run_concurrently
 from tests.support.timelines import Person
 from tweets.models import AddressedDraft, ChatMember, ChatMute, ChatTweet, Completion, Draft, Tweet
 from tweets.services import backfill, complete_old_tweets, file_in_chats
@@ -305,7 +305,7 @@ def test_concurrent_writers_keep_a_chat_exact(alice: User, bob: User) -> None:
         author.delete(say(author, "@alice @bob goes"))
         return kept
 
-    kept = at_once([partial(write, user) for user in [alice, bob] * 8])
+    kept = run_concurrently([partial(write, user) for user in [alice, bob] * 8])
 
     assert said(Person(alice), Person(bob)) == sorted(kept, reverse=True)
     assert {member.newest_id for member in ChatMember.objects.all()} == {max(kept)}

@@ -13,7 +13,7 @@ from tests.support.drafts import DRAFTS, SCHEDULED, body_of, later, posted, save
 from tests.support.factories import PASSWORD
 from tests.support.fixture_types import Drain
 from tests.support.responses import assert_refused
-from tests.support.uploads import make_picture
+from tests.support.uploads import make_image
 from tweets.models import Draft, DraftMedia, Tweet
 from tweets.services import drafts
 from upkeep.auditing import media as media_audit
@@ -94,7 +94,7 @@ def test_an_upload_lasts_as_long_as_its_draft(as_alice: APIClient, alice: User) 
         prune_media()
         return Media.objects.get().state
 
-    id = str(make_picture(alice.id).id)
+    id = str(make_image(alice.id).id)
     draft = save(as_alice, {"media_ids": [id]})
     assert draft["media"][0]["id"] == id
     assert state_after_two_days() == State.READY
@@ -105,7 +105,7 @@ def test_an_upload_lasts_as_long_as_its_draft(as_alice: APIClient, alice: User) 
 
 
 def test_a_draft_with_a_lost_picture_can_be_saved(as_alice: APIClient, alice: User) -> None:
-    part = {"media_ids": [str(make_picture(alice.id).id)]}
+    part = {"media_ids": [str(make_image(alice.id).id)]}
     path = f"{DRAFTS}/{save(as_alice, part)['id']}"
     Media.objects.update(state=State.REMOVED)
     assert as_alice.patch(path, body_of(part, "more")).status_code == 200
@@ -115,7 +115,7 @@ def test_a_draft_with_a_lost_picture_can_be_saved(as_alice: APIClient, alice: Us
 def test_an_upload_is_in_one_draft_of_its_owner(
     as_alice: APIClient, as_bob: APIClient, alice: User
 ) -> None:
-    part = {"media_ids": [str(make_picture(alice.id).id)]}
+    part = {"media_ids": [str(make_image(alice.id).id)]}
     assert_refused(as_bob.post(DRAFTS, body_of(part)), 422, "parts[0].media_ids")
     assert_refused(as_alice.post(DRAFTS, body_of(part, part)), 422, "parts[1].media_ids")
     save(as_alice, part)
@@ -125,7 +125,7 @@ def test_an_upload_is_in_one_draft_of_its_owner(
 def test_drafts_are_deleted_with_the_account(
     as_alice: APIClient, alice: User, drain: Drain
 ) -> None:
-    schedule(as_alice, {"media_ids": [str(make_picture(alice.id).id)]})
+    schedule(as_alice, {"media_ids": [str(make_image(alice.id).id)]})
     as_alice.delete("/users/me", {"password": PASSWORD})
     drain()
     assert (Draft.objects.count(), DraftMedia.objects.count()) == (0, 0)

@@ -14,7 +14,7 @@ from search.index import index
 from tests.support.fixture_types import Drain
 from tests.support.moderation import Desk, make_moderator, report
 from tests.support.timelines import Person
-from tests.support.uploads import loads, make_picture, pass_a_day, prune
+from tests.support.uploads import loads, make_image, pass_a_day, prune
 from tests.unit.access.test_visibility_table import clean_index  # noqa: F401 fixture
 from tests.unit.moderation.test_own_data import grant_appeal
 from tweets.models import TweetMedia, TweetVersion
@@ -27,7 +27,7 @@ def author(alice: User) -> Person:
 
 
 def upload(owner: Person, alt: str = "") -> str:
-    return str(make_picture(owner.id, alt=alt).id)
+    return str(make_image(owner.id, alt=alt).id)
 
 
 def edit(author: Person, tweet_id: int, *media_ids: str, **fields: Any) -> Any:
@@ -77,7 +77,7 @@ def test_a_refused_edit_changes_nothing(author: Person, bob: User) -> None:
     own = upload(author)
     id = author.post("", media_ids=[own])
     _, in_a_history = post_and_remove(author)
-    video = str(make_picture(author.id, kind="video").id)
+    video = str(make_image(author.id, kind="video").id)
     refused = {
         "content: must not be empty": [],
         "no such upload": [upload(Person(bob))],

@@ -16,7 +16,7 @@ from messaging.models import OutboxEvent
 from notifications.models import Notification
 from tests.support.factories import UserFactory
 from tests.support.polls import ask, let_expire, read_poll, totals, vote
-from tests.support.races import at_once
+from tests.support.races import run_concurrently
 from tests.support.responses import published
 from tests.support.system import ENVIRONMENT
 from tests.support.timelines import Person
@@ -43,7 +43,7 @@ def test_parallel_votes_are_exact(alice: User, count: int, connections: int) -> 
         own = votes[first::connections]
         return [(vote(voter, id, choice).status_code, choice) for voter, choice in own]
 
-    sent = at_once([partial(send, first) for first in range(connections)])
+    sent = run_concurrently([partial(send, first) for first in range(connections)])
 
     answers = Counter(answer for own in sent for answer in own)
     poll = read_poll(author, id)
@@ -56,7 +56,7 @@ def test_concurrent_relays_end_each_poll_once(alice: User) -> None:
     for _ in range(5):
         let_expire(ask(Person(alice)))
 
-    at_once([services.end_polls] * 8)
+    run_concurrently([services.end_polls] * 8)
 
     assert published().count("poll.ended") == 5
 

@@ -9,12 +9,12 @@ from accounts.models import User
 from tests.support.drafts import SCHEDULED, body_of, later, posted
 from tests.support.fixture_types import Rates
 from tests.support.responses import assert_refused, published
-from tests.support.uploads import make_picture, post_picture
+from tests.support.uploads import make_image, post_image
 from tweets.models import Tweet
 
 
 def test_each_part_answers_the_one_before(as_bob: APIClient, bob: User, tweet: Tweet) -> None:
-    picture = str(make_picture(bob.id).id)
+    picture = str(make_image(bob.id).id)
     body = body_of(
         "one",
         {"media_ids": [picture], "quote_of": str(tweet.id)},
@@ -63,8 +63,8 @@ def test_an_error_names_the_part(
 
 
 def test_a_refusal_while_writing_leaves_nothing(as_alice: APIClient, alice: User) -> None:
-    picture = make_picture(alice.id)
-    post_picture(as_alice, picture)
+    picture = make_image(alice.id)
+    post_image(as_alice, picture)
     before = posted(), published()
 
     answer = as_alice.post("/threads", body_of("one", {"media_ids": [str(picture.id)]}))

@@ -13,7 +13,7 @@ from accounts.models import User
 from common.errors import Invalid, NotFound
 from grpc_services.clients.tweets import Tweet as TweetRecord
 from tests.support.factories import TweetFactory, UserFactory
-from tests.support.races import at_once, kinds
+from tests.support.races import kinds, run_concurrently
 from tests.support.responses import published
 from tweets import selectors, services
 from tweets.conversations import find_replies
@@ -50,7 +50,7 @@ def assert_counters_equal_rows() -> None:
 def test_50_concurrent_requests_of_one_user_count_once(
     tweet: Tweet, bob: User, do: str, counter: str, event: str
 ) -> None:
-    outcomes = at_once([does(do, tweet, bob)] * 50)
+    outcomes = run_concurrently([does(do, tweet, bob)] * 50)
     assert {(outcome.id, getattr(outcome, counter)) for outcome in outcomes} == {(tweet.id, 1)}
     tweet.refresh_from_db()
     assert getattr(tweet, counter) == 1
@@ -66,14 +66,16 @@ def test_50_concurrent_undos_of_one_user_count_once(
     tweet: Tweet, bob: User, do: str, undo: str, event: str
 ) -> None:
     does(do, tweet, bob)()
-    at_once([does(undo, tweet, bob)] * 50)
+    run_concurrently([does(undo, tweet, bob)] * 50)
     assert published()[1:] == [event]
     assert_counters_equal_rows()
 
 
 def test_50_concurrent_likes_and_reposts_of_many_users_all_count(tweet: Tweet) -> None:
     users = UserFactory.create_batch(25)
-    outcomes = at_once([does(do, tweet, user) for user in users for do in ("like", "repost")])
+    outcomes = run_concurrently(
+        [does(do, tweet, user) for user in users for do in ("like", "repost")]
+    )
     assert sorted(outcome.num_likes for outcome in outcomes[::2]) == list(range(1, 26))
     assert sorted(outcome.num_reposts for outcome in outcomes[1::2]) == list(range(1, 26))
     tweet.refresh_from_db()
@@ -86,14 +88,14 @@ def test_concurrent_likes_and_unlikes_of_a_few_users_leave_exact_counters(tweet:
     names = ("like", "unlike", "repost", "undo_repost")
     jobs = [does(name, tweet, user) for name in names for user in users] * 3
     random.Random(7).shuffle(jobs)
-    at_once(jobs)
+    run_concurrently(jobs)
     assert_counters_equal_rows()
     events = published()
     assert events.count("tweet.liked") - events.count("tweet.unliked") == Like.objects.count()
 
 
 def test_50_concurrent_replies_all_count(tweet: Tweet, bob: User) -> None:
-    at_once([replies(tweet, bob)] * 50)
+    run_concurrently([replies(tweet, bob)] * 50)
     tweet.refresh_from_db()
     assert tweet.num_replies == 50
 
@@ -111,7 +113,7 @@ def test_a_client_that_pages_through_a_growing_thread_misses_no_reply(
         return seen
 
     deadline = time.monotonic() + 20
-    *_, seen = at_once([*[replies(tweet, bob)] * 60, follow_thread])
+    *_, seen = run_concurrently([*[replies(tweet, bob)] * 60, follow_thread])
     assert seen == list(
         Tweet.objects.filter(parent_id=tweet.id).values_list("id", flat=True).order_by("id")
     )
@@ -126,7 +128,7 @@ def test_a_deletion_during_likes_reposts_and_replies_leaves_no_likes_or_reposts(
         for user in users
         for job in (does("like", tweet, user), does("repost", tweet, user), replies(tweet, user))
     ]
-    outcomes = at_once([*jobs[:15], does("delete_tweet", tweet, alice), *jobs[15:]])
+    outcomes = run_concurrently([*jobs[:15], does("delete_tweet", tweet, alice), *jobs[15:]])
 
     assert {type(outcome) for outcome in outcomes} <= {TweetRecord, NotFound, type(None)}
     assert not Tweet.objects.filter(id=tweet.id).exists()
@@ -146,7 +148,7 @@ def test_quotes_during_deletions_are_counted_exactly(tweet: Tweet, alice: User, 
     def answers_and_quotes() -> None:
         services.reply(parent_id=tweet.id, user_id=bob.id, content="hi", quote_of=tweet.id)
 
-    at_once([partial(quotes, alice), partial(quotes, bob), answers_and_quotes] * 8)
+    run_concurrently([partial(quotes, alice), partial(quotes, bob), answers_and_quotes] * 8)
     tweet.refresh_from_db()
     assert (tweet.num_quotes, tweet.num_replies) == (24, 8)
     assert_counters_equal_rows()
@@ -158,7 +160,7 @@ def test_an_edit_during_likes_loses_neither(tweet: Tweet, alice: User) -> None:
         partial(services.edit_tweet, tweet_id=tweet.id, user_id=alice.id, content=f"edit {n}")
         for n in range(10)
     ]
-    at_once([*edits, *[does("like", tweet, user) for user in users]])
+    run_concurrently([*edits, *[does("like", tweet, user) for user in users]])
     current = Tweet.objects.get()
     earlier = TweetVersion.objects.values_list("content", flat=True)
     assert current.num_likes == 10
@@ -172,7 +174,7 @@ def test_an_edit_during_a_deletion_leaves_nothing(alice: User) -> None:
     for tweet in tweets:
         edit = partial(services.edit_tweet, tweet_id=tweet.id, user_id=alice.id, content="#ice")
         jobs += [edit, partial(services.delete_tweet, tweet_id=tweet.id, user_id=alice.id)]
-    outcomes = at_once(jobs)
+    outcomes = run_concurrently(jobs)
     assert {type(outcome) for outcome in outcomes} <= {TweetRecord, NotFound, type(None)}
     for model in (Tweet, TweetTag, TweetVersion):
         assert not model._base_manager.exists()
@@ -180,19 +182,19 @@ def test_an_edit_during_a_deletion_leaves_nothing(alice: User) -> None:
 
 def test_concurrent_pins_keep_to_the_limit(alice: User) -> None:
     tweets = [TweetFactory.create(user_id=alice.id) for _ in range(10)]
-    outcomes = at_once([does("pin", tweet, alice) for tweet in tweets for _ in range(2)])
+    outcomes = run_concurrently([does("pin", tweet, alice) for tweet in tweets for _ in range(2)])
     assert Pin.objects.count() == 5
     assert kinds(outcomes) == ["Invalid"] * 10 + ["Tweet"] * 10
 
 
 def test_no_pin_outlives_its_tweet(alice: User) -> None:
     tweets = [TweetFactory.create(user_id=alice.id) for _ in range(5)]
-    at_once([does(do, tweet, alice) for tweet in tweets for do in ("pin", "delete_tweet")])
+    run_concurrently([does(do, tweet, alice) for tweet in tweets for do in ("pin", "delete_tweet")])
     assert not Pin.objects.exists()
 
 
 def test_one_of_concurrent_deletions_succeeds(tweet: Tweet, alice: User) -> None:
-    outcomes = at_once([does("delete_tweet", tweet, alice)] * 10)
+    outcomes = run_concurrently([does("delete_tweet", tweet, alice)] * 10)
     assert kinds(outcomes) == ["NoneType"] + ["NotFound"] * 9
     assert published() == ["tweet.deleted"]
 
@@ -205,7 +207,7 @@ def test_concurrent_deletions_along_a_thread_do_not_deadlock(tweet: Tweet, alice
     batches = [[t.id for t in thread[start::4]] for start in range(4)]
     singles: list[Job] = [does("delete_tweet", t, alice) for t in thread]
     removals: list[Job] = [partial(services.remove_tweets, ids) for ids in batches]
-    outcomes = at_once(removals + singles)
+    outcomes = run_concurrently(removals + singles)
 
     assert {type(outcome) for outcome in outcomes} <= {int, NotFound, type(None)}
     assert not Tweet.objects.exists()
@@ -224,7 +226,7 @@ def test_removing_users_during_likes_leaves_exact_counters(alice: User) -> None:
         *[replies(tweet, alice) for tweet in tweets],
     ]
     random.Random(7).shuffle(jobs)
-    outcomes = at_once(jobs)
+    outcomes = run_concurrently(jobs)
 
     assert {type(outcome) for outcome in outcomes} <= {TweetRecord, NotFound, type(None)}
     gone = [user.id for user in users[:2]]
@@ -235,7 +237,7 @@ def test_removing_users_during_likes_leaves_exact_counters(alice: User) -> None:
 
 def test_concurrent_requests_with_one_key_make_one_tweet(alice: User) -> None:
     post = partial(services.post_tweet, user_id=alice.id, content="hello", idempotency_key="k1")
-    outcomes = at_once([post] * 20)
+    outcomes = run_concurrently([post] * 20)
     assert kinds(outcomes) == ["Tweet"] * 20
     assert len({(tweet.id, tweet.content, tweet.created_at) for tweet in outcomes}) == 1
     assert Tweet.objects.count() == IdempotencyKey.objects.count() == 1
@@ -243,7 +245,7 @@ def test_concurrent_requests_with_one_key_make_one_tweet(alice: User) -> None:
 
 
 def test_concurrent_requests_with_one_key_make_one_reply(tweet: Tweet, bob: User) -> None:
-    at_once(
+    run_concurrently(
         [
             partial(
                 services.reply,
@@ -257,7 +259,7 @@ def test_concurrent_requests_with_one_key_make_one_reply(tweet: Tweet, bob: User
 
 
 def test_one_key_with_two_contents_makes_one_tweet(alice: User) -> None:
-    outcomes = at_once(
+    outcomes = run_concurrently(
         [
             partial(services.post_tweet, user_id=alice.id, content=f"{n % 2}", idempotency_key="k1")
             for n in range(10)
@@ -275,7 +277,7 @@ def test_a_repair_during_likes_leaves_exact_counters(tweet: Tweet) -> None:
     Tweet.objects.update(num_likes=100)
     jobs: list[Job] = [does("like", tweet, user) for user in users]
     repair = partial(services.repair_counters, tweet_ids=[tweet.id])
-    at_once([*jobs[:10], *[repair] * 3, *jobs[10:]])
+    run_concurrently([*jobs[:10], *[repair] * 3, *jobs[10:]])
     assert_counters_equal_rows()
 
 
@@ -289,7 +291,7 @@ def test_concurrent_workers_delete_each_remaining_row_once(
         for n in range(1, 500)
     )
     services.delete_tweet(tweet_id=tweet.id, user_id=alice.id)
-    at_once([partial(services.clear_remains, {tweet.id: alice.id}, batches=10)] * 4)
+    run_concurrently([partial(services.clear_remains, {tweet.id: alice.id}, batches=10)] * 4)
     services.clear_remains({tweet.id: alice.id}, batches=10)
     assert (Like.objects.count(), Tweet.objects.count()) == (0, 0)
     assert published().count("tweet.unreposted") == 499

@@ -19,7 +19,7 @@ from tests.support.fixture_types import Drain
 from tests.support.messages import history, ids_of, readers, refusal, send
 from tests.support.timelines import Person
 from tests.support.tweets import tick
-from tests.support.uploads import loads, make_picture
+from tests.support.uploads import loads, make_image
 from tweets.models import AddressedDraft, Draft, Tweet, TweetVersion
 from tweets.services.scheduling import post_due_drafts
 
@@ -280,7 +280,7 @@ def test_a_block_leaves_a_message_readable_and_unchanged(
     people: People, drain: Drain, blocker: int
 ) -> None:
     alice, bob, _ = people
-    picture = make_picture(alice.id)
+    picture = make_image(alice.id)
     id = send(alice, "abuse", bob, media_ids=[str(picture.id)], poll={"options": ["a", "b"]})
     people[blocker].block(people[1 - blocker])
     drain()

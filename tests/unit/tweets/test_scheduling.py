@@ -14,8 +14,8 @@ from common.errors import Conflict, Unavailable
 from tests.support.channels import outage_of
 from tests.support.drafts import DRAFTS, body_of, later, make_due, posted, schedule
 from tests.support.fixture_types import Drain
-from tests.support.races import at_once
-from tests.support.uploads import make_picture
+from tests.support.races import run_concurrently
+from tests.support.uploads import make_image
 from tweets.models import Draft, OpenPoll, Tweet
 from tweets.services import drafts, threads
 from tweets.services.scheduling import post_due_drafts
@@ -69,7 +69,7 @@ def test_a_suspended_author_posts_nothing(as_alice: APIClient, alice: User) -> N
 def test_an_outage_delays_only_the_drafts_that_need_the_service(
     as_alice: APIClient, alice: User, settings: Settings
 ) -> None:
-    schedule(as_alice, {"content": "picture", "media_ids": [str(make_picture(alice.id).id)]})
+    schedule(as_alice, {"content": "picture", "media_ids": [str(make_image(alice.id).id)]})
     schedule(as_alice, "text")
     make_due()
 
@@ -134,9 +134,9 @@ def test_parallel_relays_and_requests_post_once(as_alice: APIClient, alice: User
         schedule(as_alice, text)
     texts += [part["content"] for part in schedule(as_alice, "a thread", "of two")["parts"]]
     make_due()
-    assert at_once([post_due_drafts] * 3) == [None] * 3
+    assert run_concurrently([post_due_drafts] * 3) == [None] * 3
     assert posted() == texts
 
     post = partial(threads.post_thread, user_id=alice.id, idempotency_key="k", **body_of("a", "b"))
-    first, *others = at_once([post] * 4)
+    first, *others = run_concurrently([post] * 4)
     assert (others, posted()) == ([first] * 3, [*texts, "a", "b"])

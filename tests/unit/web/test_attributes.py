@@ -11,7 +11,7 @@ from tests.support.attributes import SAMPLES, attributes_in
 from tests.support.drafts import DRAFTS, body_of, save
 from tests.support.fixture_types import SignIn
 from tests.support.html_forms import submit
-from tests.support.uploads import make_picture
+from tests.support.uploads import make_image
 from tests.unit.web.conftest import Visit
 from tweets.models import Draft, Tweet
 
@@ -79,7 +79,7 @@ def test_a_language_that_the_menu_lacks_stays_until_another_is_chosen(
 
 
 def test_the_shown_ones_can_be_cleared(open_draft: Open, alice: User) -> None:
-    page = open_draft(**SAMPLES, media_ids=[str(make_picture(alice.id).id)])
+    page = open_draft(**SAMPLES, media_ids=[str(make_image(alice.id).id)])
 
     submit(page, content_warning="", language="", sensitive=None)
 
@@ -87,7 +87,7 @@ def test_the_shown_ones_can_be_cleared(open_draft: Open, alice: User) -> None:
 
 
 def test_the_checkbox_decides_once_an_image_is_attached(open_draft: Open, alice: User) -> None:
-    image_id = str(make_picture(alice.id).id)
+    image_id = str(make_image(alice.id).id)
 
     submit(open_draft(sensitive=True), media_id=image_id, media_alt="", sensitive=None)
 
@@ -95,7 +95,7 @@ def test_the_checkbox_decides_once_an_image_is_attached(open_draft: Open, alice:
 
 
 def test_removing_the_last_image_removes_its_mark(open_draft: Open, alice: User) -> None:
-    image_id = str(make_picture(alice.id).id)
+    image_id = str(make_image(alice.id).id)
 
     submit(open_draft(sensitive=True, media_ids=[image_id]), media_removed=image_id)
 

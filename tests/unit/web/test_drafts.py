@@ -13,7 +13,7 @@ from common.errors import Invalid
 from tests.support.drafts import make_due, posted
 from tests.support.factories import TweetFactory
 from tests.support.fixture_types import Drain
-from tests.support.uploads import make_picture
+from tests.support.uploads import make_image
 from tests.unit.web.conftest import Visit
 from tweets.models import Draft, Tweet
 from tweets.services.scheduling import post_due_drafts
@@ -48,7 +48,7 @@ def drafted() -> list[str]:
 
 
 def test_a_thread_is_written_part_by_part_and_posted_once(composer: Any, alice: User) -> None:
-    picture = {"media_id": str(make_picture(alice.id).id), "media_alt": "a heron"}
+    picture = {"media_id": str(make_image(alice.id).id), "media_alt": "a heron"}
     page = press(composer, "add", content="<b>one", visibility="followers", **picture)
     assert "&lt;b&gt;one" in page.text
     page = press(page, "add", content="wrong")

@@ -11,7 +11,7 @@ from media.models import Media
 from tests.support.form_files import stripes
 from tests.support.polls import read_poll, vote
 from tests.support.timelines import Person
-from tests.support.uploads import make_picture
+from tests.support.uploads import make_image
 from tests.unit.web.conftest import Visit
 from tweets.models import Tweet, TweetVersion
 
@@ -58,7 +58,7 @@ def test_a_description_is_saved_with_the_text_or_not_at_all(alice: User, visit: 
 
 
 def test_a_form_without_scripts_adds_moves_and_removes_pictures(alice: User, visit: Visit) -> None:
-    ids = [str(make_picture(alice.id).id) for _ in range(3)]
+    ids = [str(make_image(alice.id).id) for _ in range(3)]
     client, page = visit(alice), f"/@alice/{Person(alice).post(media_ids=ids)}"
     form = {
         "content": "hello",
@@ -90,7 +90,7 @@ def test_a_refused_form_keeps_its_new_picture(alice: User, visit: Visit) -> None
 
 
 def test_the_pictures_of_a_history_wait_for_a_press(alice: User, bob: User, visit: Visit) -> None:
-    author, media_ids = Person(alice), [str(make_picture(alice.id).id)]
+    author, media_ids = Person(alice), [str(make_image(alice.id).id)]
     id = author.post("@bob look", visibility="mentioned", media_ids=media_ids)
     author.edit(id, "@bob look here")
 

@@ -12,7 +12,7 @@ from accounts.services import update_profile
 from grpc_services.clients.tweets import Tweet
 from hydration.shapes import AUTHOR_EXAMPLE, TWEET_EXAMPLE
 from tests.support.fixture_types import Drain
-from tests.support.uploads import make_picture
+from tests.support.uploads import make_image
 from tests.unit.web.conftest import Visit
 from tests.unit.web.test_sharing import read_preview
 from tweets.services import post_tweet
@@ -21,7 +21,7 @@ from web.cards import show_card
 
 
 def post(user: User, **options: Any) -> Tweet:
-    picture = make_picture(user.id, alt='"><u>lake', focus_x=1, focus_y=1)
+    picture = make_image(user.id, alt='"><u>lake', focus_x=1, focus_y=1)
     return post_tweet(user_id=user.id, content="", media_ids=[picture.id], **options)
 
 
@@ -53,7 +53,7 @@ def test_a_picture_replaces_the_drawn_avatar(alice: User, visit: Visit, drain: D
     post(alice)
     assert client.get("/avatars/me")["Location"] == drawn
 
-    update_profile(user_id=alice.id, avatar_id=str(make_picture(alice.id, purpose="avatar").id))
+    update_profile(user_id=alice.id, avatar_id=str(make_image(alice.id, purpose="avatar").id))
     drain()
 
     assert drawn not in client.get("/@alice").text

@@ -16,7 +16,7 @@ from moderation import append_only
 from moderation.models import LogEntry
 
 # The storage and the index outlive a flush, and keep their site id.
-_KEPT = {model._meta.db_table for model in (ContentType, Permission, SiteId)}
+_PRESERVED_TABLES = {model._meta.db_table for model in (ContentType, Permission, SiteId)}
 
 
 class Command(flush.Command):
@@ -24,7 +24,7 @@ class Command(flush.Command):
 
     def handle(self, **options: Any) -> None:
         connection = connections[options["database"]]
-        tables = set(connection.introspection.django_table_names()) - _KEPT
+        tables = set(connection.introspection.django_table_names()) - _PRESERVED_TABLES
         if append_only.TABLE in tables:
             tables.remove(append_only.TABLE)
             _empty_log(connection.alias)

@@ -6,7 +6,7 @@ from common.ids import new_id
 from tests.support.push import Device, PushService
 from tests.support.third_party import AppClient, app_of
 from tests.support.timelines import Person
-from tests.support.uploads import make_picture
+from tests.support.uploads import make_image
 from tests.unit.notifications.push.conftest import MENTIONED
 
 
@@ -39,7 +39,7 @@ def test_a_message_names_its_group_and_its_attachments(
             "",
             visibility="mentioned",
             recipient_ids=[str(user.id) for user in recipients],
-            media_ids=[str(make_picture(bob.id).id) for _ in range(number)],
+            media_ids=[str(make_image(bob.id).id) for _ in range(number)],
         )
 
     push_service.send()
