@@ -13,10 +13,12 @@ from tweets import permissions
 from tweets.selectors.chats import find_writers
 
 # One wording for all reasons, so that the sender does not learn of a block or a suspension.
-_UNREACHABLE = "cannot get this message"
+_UNREACHABLE_MESSAGE = "cannot get this message"
 
 
-def check_list(recipient_ids: Sequence[int], *, author_id: int, visibility: str | None) -> None:
+def check_recipient_list(
+    recipient_ids: Sequence[int], *, author_id: int, visibility: str | None
+) -> None:
     """Runs the checks that need no other service."""
     if visibility and visibility != MENTIONED:
         raise Invalid.of_field("visibility", f"must be {MENTIONED} beside recipient_ids")
@@ -31,12 +33,12 @@ def check_addressed(message: Tweet, recipient_ids: Sequence[int]) -> None:
     """Checks a message with explicit recipients. The error names all who are unreachable."""
     if (message.parent_user_id or message.user_id) not in (message.user_id, *recipient_ids):
         raise Invalid.of_field("recipient_ids", "must include the author of the answered tweet")
-    if unreachable_ids := _find_refusing(message):
+    if unreachable_ids := _find_unreachable_recipients(message):
         names = [
             f"recipient_ids[{i}]" for i, id in enumerate(recipient_ids) if id in unreachable_ids
         ]
-        fields = {name: [_UNREACHABLE] for name in names}
-        raise Invalid(f"{names[0]}: {_UNREACHABLE}", fields=fields)
+        fields = {name: [_UNREACHABLE_MESSAGE] for name in names}
+        raise Invalid(f"{names[0]}: {_UNREACHABLE_MESSAGE}", fields=fields)
 
 
 def check_mentioned(message: Tweet, *, known_ids: Collection[int] = ()) -> None:
@@ -45,14 +47,14 @@ def check_mentioned(message: Tweet, *, known_ids: Collection[int] = ()) -> None:
     `known_ids` are the users who could read it before an edit.
     """
     check_hosts(message.content)
-    if unreachable_ids := _find_refusing(message, known_ids):
+    if unreachable_ids := _find_unreachable_recipients(message, known_ids):
         handles = (
             f"@{mention.username}"
             for mention in message.entities.mentions
             if mention.user_id in unreachable_ids
         )
         subject = next(handles, "the author of the answered tweet")
-        raise Invalid.of_field("content", f"{subject} {_UNREACHABLE}")
+        raise Invalid.of_field("content", f"{subject} {_UNREACHABLE_MESSAGE}")
 
 
 def check_hosts(content: str) -> None:
@@ -60,7 +62,9 @@ def check_hosts(content: str) -> None:
     words = find_at_words(content, is_restricted=True, with_attached=True)
     if word := next(filter(is_foreign, words), None):
         handle = content[word.start : word.end]
-        raise Invalid.of_field("content", f"{handle} is on another site, and {_UNREACHABLE}")
+        raise Invalid.of_field(
+            "content", f"{handle} is on another site, and {_UNREACHABLE_MESSAGE}"
+        )
 
 
 def find_unreachable(contacts: Mapping[int, Contact], chat_id: int) -> set[int]:
@@ -74,7 +78,7 @@ def find_unreachable(contacts: Mapping[int, Contact], chat_id: int) -> set[int]:
     }
 
 
-def _find_refusing(message: Tweet, known_ids: Collection[int] = ()) -> set[int]:
+def _find_unreachable_recipients(message: Tweet, known_ids: Collection[int] = ()) -> set[int]:
     current_contacts = get_contacts(message.recipient_ids, viewer_id=message.user_id)
     # An edit keeps a reader who is suspended, but starts no chat with a user who refuses new chats.
     contacts = {

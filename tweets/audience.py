@@ -9,7 +9,7 @@ from hydration.read import load_people
 from hydration.visibility import People
 
 
-def usual_visibility(
+def default_visibility(
     user_id: int, *, parent: Tweet | None = None, author: People | None = None
 ) -> Visibility:
     """Returns `followers` for a locked account, else `public`, but never wider than the parent.

@@ -25,7 +25,7 @@ from tweets.selectors import chats
 
 # Unread chats are counted among this many.
 MAX_UNREAD = 100
-_MOST = 200  # chats in one query
+_MAX_BATCH_SIZE = 200  # chats in one query
 
 
 class _Chat(NamedTuple):
@@ -39,18 +39,18 @@ class _Chat(NamedTuple):
 def list_chats(viewer_id: int, *, bounds: Bounds, limit: int) -> Page[Json]:
     page = fill_page(
         lambda key, count: chats.list_memberships(viewer_id, before_id=key, limit=count),
-        lambda rows: [chat if chat.is_listed else None for chat in _read(rows, viewer_id)],
+        lambda rows: [chat if chat.is_listed else None for chat in _load_chats(rows, viewer_id)],
         bounds=bounds,
         limit=limit,
-        max_rows=_MOST,
+        max_rows=_MAX_BATCH_SIZE,
     )
-    return Page(_show(page.items, viewer_id), page.next, page.previous)
+    return Page(_serialize_chats(page.items, viewer_id), page.next, page.previous)
 
 
 def get_chat(chat_id: int, *, viewer_id: int) -> Json:
     """Raises `NotFound` if the viewer is not a member, or nothing is left of the chat."""
     membership = chats.get_membership(chat_id, viewer_id)
-    [chat] = _read([membership], viewer_id)
+    [chat] = _load_chats([membership], viewer_id)
     if not (chat.users or chat.last_id):
         raise no_such("conversation")
     return _add_contacts(chat, chats.find_members(membership) - {viewer_id}, viewer_id)
@@ -60,7 +60,7 @@ def find_chat(user_ids: Collection[int], *, viewer_id: int) -> Json:
     """Returns the viewer's chat with these other users, which need not have a message yet."""
     chat_id = chat_id_of([viewer_id, *user_ids])
     if membership := chats.find_membership(chat_id, viewer_id):
-        [chat] = _read([membership], viewer_id)
+        [chat] = _load_chats([membership], viewer_id)
     else:
         people = load_people(user_ids, viewer_id=viewer_id, needs_all=True)
         users = [
@@ -73,10 +73,10 @@ def find_chat(user_ids: Collection[int], *, viewer_id: int) -> Json:
 def count_unread(viewer_id: int) -> int:
     """Counts the viewer's unread chats. It takes only one query if there are none."""
     rows = chats.list_memberships(viewer_id, limit=MAX_UNREAD, only_unread=True)
-    return sum(chat.is_listed and chat.is_unread for chat in _read(rows, viewer_id))
+    return sum(chat.is_listed and chat.is_unread for chat in _load_chats(rows, viewer_id))
 
 
-def _read(rows: Sequence[ChatMember], viewer_id: int) -> list[_Chat]:
+def _load_chats(rows: Sequence[ChatMember], viewer_id: int) -> list[_Chat]:
     """Loads the chats. A tweet in a muted thread or chat does not make its chat unread."""
     if not rows:
         return []
@@ -90,7 +90,7 @@ def _read(rows: Sequence[ChatMember], viewer_id: int) -> list[_Chat]:
 
 
 def _with_people(rows: Sequence[ChatMember], viewer_id: int) -> Iterator[_Chat]:
-    written_ids = chats.find_written([row.chat_id for row in rows])
+    written_ids = chats.find_newest_by_member([row.chat_id for row in rows])
     ids = {id for members in written_ids.values() for id in members} - {viewer_id}
     people = load_people(ids, viewer_id=viewer_id)
     if not ids <= people.users.keys() & people.relations.keys():
@@ -110,13 +110,13 @@ def _with_people(rows: Sequence[ChatMember], viewer_id: int) -> Iterator[_Chat]:
 
 def _add_contacts(chat: _Chat, other_ids: Collection[int], viewer_id: int) -> Json:
     contacts = get_contacts(other_ids, viewer_id=viewer_id)
-    return _show([chat], viewer_id)[0] | {
+    return _serialize_chats([chat], viewer_id)[0] | {
         "unreachable_ids": list(map(str, sorted(find_unreachable(contacts, chat.id)))),
         "followed_ids": [str(id) for id in sorted(contacts) if contacts[id].following],
     }
 
 
-def _show(viewer_chats: Sequence[_Chat], viewer_id: int) -> list[Json]:
+def _serialize_chats(viewer_chats: Sequence[_Chat], viewer_id: int) -> list[Json]:
     tweets = selectors.get_readable([chat.last_id for chat in viewer_chats], viewer_id=viewer_id)
     hydrated = hydrate_tweets(tweets, viewer_id=viewer_id, get_tweets=selectors.get_tweets)
     last_tweets = {tweet.tweet_id: orjson.loads(tweet.json) for tweet in hydrated}

@@ -14,38 +14,44 @@ from hydration.assembly import HydratedTweet
 from hydration.filters import apply_filters
 from hydration.shapes import Json
 from tweets.pages import read_entries, read_page
-from tweets.selectors import conversations, listings, reveal_kept
+from tweets.selectors import conversations, listings, reveal_blocked_messages
 from tweets.selectors.conversations import Gaps, Reply
-from tweets.selectors.listings import Listed
-from tweets.selectors.threads import Place
+from tweets.selectors.listings import ListedEntry
+from tweets.selectors.threads import ThreadPosition
 
 Sort = Literal["oldest", "newest", "top"]
 
 # Deeper replies fill a page up to this many tweets. Even a full page gets a minimum of them.
-_FULL = 24
-_LEAST_DEEPER = 10
-_MOST_COUNTED = 1000
+_TARGET_PAGE_SIZE = 24
+_MIN_NESTED_REPLIES = 10
+_MAX_MORE_COUNT = 1000
 MAX_DESCENDANTS = 500
 
 
 def read_conversation(
-    tweet: Place, *, viewer_id: int | None, depth: int, sort: Sort, cursor: str | None, limit: int
+    tweet: ThreadPosition,
+    *,
+    viewer_id: int | None,
+    depth: int,
+    sort: Sort,
+    cursor: str | None,
+    limit: int,
 ) -> Json:
     """Raises `NotFound` if the viewer may not see the tweet."""
     ancestors = conversations.find_ancestors_with_gaps(tweet)
-    top_tweets = _show_top(
+    top_tweets = _serialize_with_ancestors(
         tweet, read_entries([tweet.entry_id, *ancestors.ids], viewer_id), viewer_id
     )
 
     gaps = conversations.find_gaps(tweet)
-    post_ids = conversations.find_parts(tweet, gaps)
+    post_ids = conversations.find_thread_posts(tweet, gaps)
     find = partial(find_replies, gaps.add_to([tweet.id]), sort=sort, without=post_ids)
     page = read_page(find, viewer_id=viewer_id, context="threads", cursor=cursor, limit=limit)
 
     tree = _Tree(tweet.id, gaps, viewer_id)
-    level = tree.add_parts(post_ids) if cursor is None else []
+    level = tree.add_thread_posts(post_ids) if cursor is None else []
     level += [tree.add(orjson.loads(json)) for json in page.items]
-    capacity = max(_FULL - len(page.items), _LEAST_DEEPER)
+    capacity = max(_TARGET_PAGE_SIZE - len(page.items), _MIN_NESTED_REPLIES)
     for _ in range(depth - 1):
         level = tree.add_replies(level, capacity)
         capacity -= len(level)
@@ -55,12 +61,12 @@ def read_conversation(
         "ancestors": [top_tweets.get(id) for id in ancestors.ids],
         "ancestors_more": ancestors.has_more,
         "replies": tree.replies,
-        "more": 0 if page.next is None else len(find(page.next, _MOST_COUNTED)),
+        "more": 0 if page.next is None else len(find(page.next, _MAX_MORE_COUNT)),
         "next": format_cursor(page.next),
     }
 
 
-def read_context(tweet: Place, *, viewer_id: int | None) -> Json:
+def read_context(tweet: ThreadPosition, *, viewer_id: int | None) -> Json:
     """Returns the visible ancestors, and the descendants as one list, depth first.
 
     As in `read_conversation`, a reply that the viewer may not see hides its branch.
@@ -71,7 +77,7 @@ def read_context(tweet: Place, *, viewer_id: int | None) -> Json:
     top_ids = [tweet.entry_id, *ancestors.ids]
     entries = read_entries([*top_ids, *(reply.id for reply in replies)], viewer_id)
     top = [entry for entry in entries if entry.entry_id in top_ids]
-    top_tweets = _show_top(tweet, top, viewer_id)
+    top_tweets = _serialize_with_ancestors(tweet, top, viewer_id)
     visible_replies = _keep_visible(entries[len(top) :], viewer_id, may_hide=True)
 
     children: defaultdict[int, list[int]] = defaultdict(list)
@@ -89,9 +95,13 @@ def read_context(tweet: Place, *, viewer_id: int | None) -> Json:
     }
 
 
-def _show_top(tweet: Place, entries: list[HydratedTweet], viewer_id: int | None) -> dict[int, Json]:
+def _serialize_with_ancestors(
+    tweet: ThreadPosition, entries: list[HydratedTweet], viewer_id: int | None
+) -> dict[int, Json]:
     """Keeps the tweet and its visible ancestors. Raises `NotFound` unless the tweet is visible."""
-    top_tweets = _keep_visible(reveal_kept(entries, viewer_id), viewer_id, may_hide=False)
+    top_tweets = _keep_visible(
+        reveal_blocked_messages(entries, viewer_id), viewer_id, may_hide=False
+    )
     if tweet.id not in top_tweets:
         raise no_such("tweet")
     return top_tweets
@@ -104,19 +114,19 @@ def find_replies(
     *,
     sort: Sort,
     without: Collection[int] = (),
-) -> list[Listed]:
+) -> list[ListedEntry]:
     fetch_limit = limit + len(without)
     if sort == "top":
         rows = listings.top_replies_to(parent_ids, key, fetch_limit)
     else:
         replies = conversations.list_replies(
-            parent_ids, each=fetch_limit, key=key, newest_first=sort == "newest"
+            parent_ids, per_parent=fetch_limit, key=key, newest_first=sort == "newest"
         )
-        rows = [Listed(reply.id, reply.id) for reply in replies]
+        rows = [ListedEntry(reply.id, reply.id) for reply in replies]
     return [row for row in rows if row.entry_id not in without][:limit]
 
 
-def _read(
+def _read_visible(
     entry_ids: Sequence[int], viewer_id: int | None, *, may_hide: bool = False
 ) -> dict[int, Json]:
     return _keep_visible(read_entries(entry_ids, viewer_id), viewer_id, may_hide=may_hide)
@@ -147,19 +157,19 @@ class _Tree:
 
     def add(self, reply: Json) -> int:
         id = int(reply["id"])
-        self._children[self._above(reply)].append(reply)
+        self._children[self._parent_id_of(reply)].append(reply)
         self._children[id] = reply["replies"] = []
         self._replies_by_id[id] = reply
         return id
 
-    def add_parts(self, post_ids: Sequence[int]) -> list[int]:
+    def add_thread_posts(self, post_ids: Sequence[int]) -> list[int]:
         """Adds the further posts of the author's thread.
 
         Returns the last post in reading order, if any, because only its replies do not interrupt
         the thread.
         """
-        for post in _read(post_ids, self._viewer_id).values():
-            if self._above(post) in self._children:
+        for post in _read_visible(post_ids, self._viewer_id).values():
+            if self._parent_id_of(post) in self._children:
                 self.add(post)
         last, children = [], self.replies
         while children:
@@ -170,10 +180,12 @@ class _Tree:
         """Adds the oldest replies. Parents take turns, so that no parent uses all the capacity."""
         fetch_limit = 2 * capacity  # some may be hidden
         by_parent: dict[int, list[Reply]] = {id: [] for id in parent_ids}
-        for row in conversations.list_replies(self._gaps.add_to(parent_ids), each=fetch_limit):
+        for row in conversations.list_replies(
+            self._gaps.add_to(parent_ids), per_parent=fetch_limit
+        ):
             by_parent[self._gaps.skip(row.parent_id)].append(row)
         rows = [row for row in chain(*zip_longest(*by_parent.values())) if row][:fetch_limit]
-        visible_replies = _read([row.id for row in rows], self._viewer_id, may_hide=True)
+        visible_replies = _read_visible([row.id for row in rows], self._viewer_id, may_hide=True)
         self._hidden += [row for row in rows if row.id not in visible_replies]
         return [self.add(reply) for reply in list(visible_replies.values())[:capacity]]
 
@@ -181,12 +193,14 @@ class _Tree:
         """Sets each reply's `more`. `num_replies` lacks the replies below gaps."""
         corrections: defaultdict[int, int] = defaultdict(int)
         gap_ids = set(self._gaps.add_to(self._replies_by_id)).difference(self._replies_by_id)
-        for row in conversations.list_replies(gap_ids, each=conversations.MAX_PARTS):
+        for row in conversations.list_replies(
+            gap_ids, per_parent=conversations.MAX_CONTINUED_POSTS
+        ):
             corrections[self._gaps.skip(row.parent_id)] += 1
         for row in self._hidden:
             corrections[self._gaps.skip(row.parent_id)] -= 1
         for id, reply in self._replies_by_id.items():
             reply["more"] = max(reply["num_replies"] + corrections[id] - len(reply["replies"]), 0)
 
-    def _above(self, reply: Json) -> int:
+    def _parent_id_of(self, reply: Json) -> int:
         return self._gaps.skip(int(reply["parent_id"]))

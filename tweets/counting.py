@@ -8,10 +8,10 @@ from grpc_services.clients.accounts import TweetIncrement
 from grpc_services.clients.tweets import MENTIONED
 from messaging.events import TweetCreated, TweetDeleted, TweetImported
 
-Counted = TweetCreated | TweetDeleted | TweetImported
+CountedEvent = TweetCreated | TweetDeleted | TweetImported
 
 
-def increments_of(events: Iterable[Counted]) -> list[TweetIncrement]:
+def increments_of(events: Iterable[CountedEvent]) -> list[TweetIncrement]:
     """Builds an increment for each event. Its idempotency key comes from the event, so a repeated
     event counts once, in any order and batch.
 
@@ -29,7 +29,7 @@ def increments_of(events: Iterable[Counted]) -> list[TweetIncrement]:
     ]
 
 
-def _delta(event: Counted) -> int:
+def _delta(event: CountedEvent) -> int:
     if isinstance(event, TweetImported):
         return max(len(event.ids) - event.num_messages, 0)
     if event.visibility == MENTIONED:
@@ -37,5 +37,5 @@ def _delta(event: Counted) -> int:
     return +1 if isinstance(event, TweetCreated) else -1
 
 
-def _key(event: Counted) -> str:
+def _key(event: CountedEvent) -> str:
     return f"{event.routing_key}:{event.ids[0] if isinstance(event, TweetImported) else event.id}"

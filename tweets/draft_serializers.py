@@ -12,10 +12,10 @@ from grpc_services.clients.tweets import Visibility
 from hydration.shapes import AttachmentSerializer, TweetSerializer
 from tweets.serializers import PostBody, recipients_field
 
-_PARTS = "the tweets in their order; errors name a part's field as `parts[0].content`"
-_REPLY_TO = "the id of the tweet that the first part answers"
-_VISIBILITY = "of all parts, as in `POST /tweet`"
-_TIME = "a time with its zone within two years, such as 2027-03-01T09:00:00+01:00"
+_PARTS_HELP = "the tweets in their order; errors name a part's field as `parts[0].content`"
+_REPLY_TO_HELP = "the id of the tweet that the first part answers"
+_VISIBILITY_HELP = "of all parts, as in `POST /tweet`"
+_TIME_HELP = "a time with its zone within two years, such as 2027-03-01T09:00:00+01:00"
 
 
 class TimeField(TextField):
@@ -47,25 +47,25 @@ class PartBody(PostBody):
     recipient_ids = None  # type: ignore[assignment]
 
 
-def _parts(*, required: bool) -> ListField:
+def _parts_field(*, required: bool) -> ListField:
     return ListField(
         child=PartBody(),
         required=required,
         min_length=1,
         max_length=MAX_THREAD_POSTS,
         error_messages={"required": "is required", "min_length": "must not be empty"},
-        help_text=_PARTS,
+        help_text=_PARTS_HELP,
     )
 
 
 class ThreadBody(StrictSerializer):
-    parts = _parts(required=True)
-    reply_to = IdField(required=False, help_text=_REPLY_TO)
-    visibility = OptionField(get_args(Visibility), required=False, help_text=_VISIBILITY)
+    parts = _parts_field(required=True)
+    reply_to = IdField(required=False, help_text=_REPLY_TO_HELP)
+    visibility = OptionField(get_args(Visibility), required=False, help_text=_VISIBILITY_HELP)
     recipient_ids = recipients_field()
 
     def to_internal_value(self, data: Any) -> Any:
-        """Names the errors of a post as `tweets.services.threads.naming_part` does."""
+        """Names the errors of a post as `tweets.services.threads.errors_of_post` does."""
         try:
             return super().to_internal_value(data)
         except serializers.ValidationError as error:
@@ -82,22 +82,26 @@ class ThreadBody(StrictSerializer):
 
 
 class ScheduleBody(ThreadBody):
-    scheduled_at = TimeField(help_text=_TIME)
+    scheduled_at = TimeField(help_text=_TIME_HELP)
     widest_visibility = OptionField(
         get_args(Visibility), required=False, help_text="narrows the default `visibility`"
     )
 
 
 class DraftChangesBody(ThreadBody):
-    parts = _parts(required=False)
-    reply_to = IdField(required=False, allow_blank=True, help_text=f"{_REPLY_TO}; empty for none")
+    parts = _parts_field(required=False)
+    reply_to = IdField(
+        required=False, allow_blank=True, help_text=f"{_REPLY_TO_HELP}; empty for none"
+    )
     visibility = OptionField(
         ["usual", *get_args(Visibility)],
         required=False,
-        help_text=f"{_VISIBILITY}; `usual` takes back a choice",
+        help_text=f"{_VISIBILITY_HELP}; `usual` takes back a choice",
     )
     recipient_ids = recipients_field(may_be_empty=True)
-    scheduled_at = TimeField(required=False, allow_blank=True, help_text=f"{_TIME}; empty for none")
+    scheduled_at = TimeField(
+        required=False, allow_blank=True, help_text=f"{_TIME_HELP}; empty for none"
+    )
 
 
 class ScheduledQuery(PageQuery):

@@ -32,17 +32,17 @@ from tweets.models import Tweet
 MAX_MENTIONS = 50
 
 # Most tweets have no hash sign, and neither the dot nor the slashes of a link.
-_SIGN = re.compile(r"[#＃]|\.\w|://")  # noqa: RUF001 a sign of East Asian keyboards
-_MAY_BE_LINK = re.compile(r"\.\w|://")
+_ENTITY_HINT_PATTERN = re.compile(r"[#＃]|\.\w|://")  # noqa: RUF001 a sign of East Asian keyboards
+_LINK_HINT_PATTERN = re.compile(r"\.\w|://")
 
 # An account's id and username. None is an account that can't be mentioned.
-_Link: TypeAlias = tuple[int, str] | None
+_MentionTarget: TypeAlias = tuple[int, str] | None
 # A word, and the usernames in lower case that it may mean, longest first.
 _Candidate: TypeAlias = tuple[AtWord, list[str]]
 
 
 def entities_of(content: str, mentions: tuple[Mention, ...]) -> Entities:
-    if not mentions and not _SIGN.search(content):
+    if not mentions and not _ENTITY_HINT_PATTERN.search(content):
         return NO_ENTITIES
     return Entities(
         mentions=mentions,
@@ -57,7 +57,7 @@ def entities_of(content: str, mentions: tuple[Mention, ...]) -> Entities:
 
 
 def has_link(content: str) -> bool:
-    return bool(_MAY_BE_LINK.search(content) and find_urls(content))
+    return bool(_LINK_HINT_PATTERN.search(content) and find_urls(content))
 
 
 def find_tags(content: str, visibility: str) -> list[str]:
@@ -82,17 +82,17 @@ def resolve_mentions(
         return ()
     owners = accounts.find_username_owners(_names_in(candidates))
     people = load_people({user.id for user in owners.values() if user}, viewer_id=author_id)
-    targets: dict[str, _Link] = {
+    targets: dict[str, _MentionTarget] = {
         name: (user.id, user.username) if user and people.may_see(None, author_id=user.id) else None
         for name, user in owners.items()
     }
     targets |= {
         mention.username.lower(): (mention.user_id, mention.username) for mention in earlier
     }
-    return _link(candidates, targets)
+    return _build_mentions(candidates, targets)
 
 
-def resolve_late(tweets: Collection[Tweet]) -> dict[int, tuple[Mention, ...]]:
+def resolve_old_mentions(tweets: Collection[Tweet]) -> dict[int, tuple[Mention, ...]]:
     """Returns the mentions of tweets that were written without them, by tweet, in a few calls for
     all.
 
@@ -112,12 +112,12 @@ def resolve_late(tweets: Collection[Tweet]) -> dict[int, tuple[Mention, ...]]:
     mentions_by_tweet = {}
     for tweet, users in named_users.items():
         withheld = (name for name in names[tweet.id] if name in owners and not owners[name])
-        targets: dict[str, _Link] = dict.fromkeys(withheld)
+        targets: dict[str, _MentionTarget] = dict.fromkeys(withheld)
         for user in users:
             if user.id < tweet.id:
                 is_blocked = (tweet.user_id, user.id) in blocks
                 targets[user.username.lower()] = None if is_blocked else (user.id, user.username)
-        if mentions := _link(candidates[tweet.id], targets):
+        if mentions := _build_mentions(candidates[tweet.id], targets):
             mentions_by_tweet[tweet.id] = mentions
     return mentions_by_tweet
 
@@ -139,7 +139,9 @@ def _names_in(candidates: Iterable[_Candidate]) -> set[str]:
     return {name for _, names in candidates for name in names}
 
 
-def _link(candidates: Iterable[_Candidate], targets: Mapping[str, _Link]) -> tuple[Mention, ...]:
+def _build_mentions(
+    candidates: Iterable[_Candidate], targets: Mapping[str, _MentionTarget]
+) -> tuple[Mention, ...]:
     """Builds the mentions of the accounts in `targets`, whose keys are lower-case usernames."""
     mentions = []
     for word, names in candidates:

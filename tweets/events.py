@@ -20,7 +20,7 @@ from messaging.events import TweetCreated, TweetReposted
 from tweets.entities import has_link
 
 
-class Written(Protocol):
+class TweetData(Protocol):
     """A row of `tweets.models.Tweet`, or a tweet that is about to become one."""
 
     @property
@@ -57,7 +57,7 @@ class Written(Protocol):
     def addressed_ids(self) -> tuple[int, ...] | None: ...
 
 
-def tweet_created(tweet: Written, mentions: Iterable[Mention]) -> TweetCreated:
+def tweet_created(tweet: TweetData, mentions: Iterable[Mention]) -> TweetCreated:
     """Builds the event from a record, or from a row, whose media, poll and preview are JSON."""
     attachments = media.load(tweet.media) if isinstance(tweet.media, str) else tweet.media
     return TweetCreated(
@@ -81,7 +81,7 @@ def tweet_created(tweet: Written, mentions: Iterable[Mention]) -> TweetCreated:
     )
 
 
-def _other_texts(tweet: Written, attachments: Iterable[Attachment]) -> tuple[str, ...]:
+def _other_texts(tweet: TweetData, attachments: Iterable[Attachment]) -> tuple[str, ...]:
     poll = polls.load(tweet.poll) if isinstance(tweet.poll, str) else tweet.poll
     stored = tweet.link_preview
     preview = link_previews.load(stored) if isinstance(stored, str) else stored

@@ -31,64 +31,66 @@ from messaging.events import (
 )
 from messaging.worker import Handler, Worker
 from tweets import services
-from tweets.counting import Counted, increments_of
+from tweets.counting import CountedEvent, increments_of
 
 # One message deletes this many batches of a deleted account's or tweet's rows. The next message
 # queues behind their events, so no other event ever waits for more batches than this.
-BATCHES = 2
+MAX_BATCHES = 2
 
 
 def count_created(events: Sequence[TweetCreated]) -> None:
-    drop(Change(entries=_counting(events)))
+    drop(Change(entries=_parent_and_quoted_ids(events)))
     services.file_in_chats([event.id for event in events if event.visibility == MENTIONED])
     deleted_user_ids = _count(events)
     services.remove_tweets([event.id for event in events if event.user_id in deleted_user_ids])
-    services.announce_links([event.id for event in events if "link" in event.has])
+    services.request_previews([event.id for event in events if "link" in event.has])
 
 
 def count_imported(events: Sequence[TweetImported]) -> None:
     drop(Change(entries=[id for event in events for id in event.counting_ids]))
-    _remove(sorted(_count(events)))
+    _remove_user_rows(sorted(_count(events)))
 
 
 def count_deleted(events: Sequence[TweetDeleted]) -> None:
-    drop(Change(entries=[*(event.id for event in events), *_counting(events)]))
+    drop(Change(entries=[*(event.id for event in events), *_parent_and_quoted_ids(events)]))
     services.file_in_chats([event.id for event in events if event.visibility == MENTIONED])
     accounts.increment_tweets(increments_of(events))
-    services.clear_remains({event.id: event.user_id for event in events}, BATCHES)
+    services.delete_dependent_rows({event.id: event.user_id for event in events}, MAX_BATCHES)
 
 
 def clear_more(events: Sequence[RemainsSliced]) -> None:
     authors = {event.tweet_id: event.user_id for event in events}
-    services.clear_remains(authors, BATCHES, max(event.replies_before for event in events))
+    services.delete_dependent_rows(
+        authors, MAX_BATCHES, max(event.replies_before for event in events)
+    )
 
 
 def remove_users(events: Sequence[UserDeleted]) -> None:
-    _remove([event.id for event in events])
+    _remove_user_rows([event.id for event in events])
 
 
 def remove_more(events: Sequence[RemovalSliced]) -> None:
-    _remove([event.user_id for event in events])
+    _remove_user_rows([event.user_id for event in events])
 
 
 def check_liked(events: Sequence[TweetLiked]) -> None:
     """Deletes the likes of deleted accounts."""
     drop_liked(events)
-    for user_id, tweet_ids in _without_account(events).items():
+    for user_id, tweet_ids in _group_by_deleted_user(events).items():
         services.remove_likes(user_id, tweet_ids)
 
 
 def check_reposted(events: Sequence[TweetReposted]) -> None:
     """Deletes the reposts of deleted accounts."""
     drop_reposted(events)
-    for user_id, tweet_ids in _without_account(events).items():
+    for user_id, tweet_ids in _group_by_deleted_user(events).items():
         services.remove_reposts(user_id, tweet_ids)
 
 
 def check_voted(events: Sequence[PollVoted]) -> None:
     """Deletes the votes of deleted accounts."""
     drop_liked(events)
-    for user_id, tweet_ids in _without_account(events).items():
+    for user_id, tweet_ids in _group_by_deleted_user(events).items():
         services.remove_votes(user_id, tweet_ids)
 
 
@@ -120,18 +122,19 @@ def drop_marks(events: Sequence[MarksChanged]) -> None:
         drop(Change(marks_of=user_id))
 
 
-def refresh_pictures(events: Sequence[MediaChanged]) -> None:
+def refresh_media(events: Sequence[MediaChanged]) -> None:
     """Refreshes the media of tweets, and also profile images, because accounts has no worker."""
     services.refresh_media({id for event in events if event.purpose == "tweet" for id in event.ids})
     accounts.refresh_profile_images({event.user_id for event in events if event.purpose != "tweet"})
 
 
-def _remove(user_ids: Sequence[int]) -> None:
-    """Deletes `BATCHES` batches of the deleted accounts' rows, and publishes messages for the rest.
+def _remove_user_rows(user_ids: Sequence[int]) -> None:
+    """Deletes `MAX_BATCHES` batches of the deleted accounts' rows, and publishes messages for the
+    rest.
 
     Other messages do not wait for a large account, and a crash repeats little work.
     """
-    batches = BATCHES
+    batches = MAX_BATCHES
     remaining_ids = list(user_ids)
     while remaining_ids and batches:
         if services.remove_user_batch(remaining_ids[0]) or accounts.remove_follows(
@@ -144,13 +147,13 @@ def _remove(user_ids: Sequence[int]) -> None:
         services.publish_next_removals(remaining_ids)
 
 
-def _counting(events: Sequence[TweetCreated] | Sequence[TweetDeleted]) -> list[int]:
+def _parent_and_quoted_ids(events: Sequence[TweetCreated] | Sequence[TweetDeleted]) -> list[int]:
     """Returns the tweets whose counters of replies and quotes changed."""
     ids = (id for event in events for id in (event.parent_id, event.quote_of))
     return [id for id in ids if id is not None]
 
 
-def _without_account(
+def _group_by_deleted_user(
     events: Sequence[TweetLiked | TweetReposted | PollVoted],
 ) -> dict[int, list[int]]:
     """Returns the ids of the events' tweets by user, for users whose account is deleted."""
@@ -161,7 +164,7 @@ def _without_account(
     }
 
 
-def _count(events: Sequence[Counted]) -> set[int]:
+def _count(events: Sequence[CountedEvent]) -> set[int]:
     """Counts the events in accounts. Returns the authors whose account is deleted."""
     increments = increments_of(events)
     uncounted_ids = {event.user_id for event in events} - {
@@ -183,7 +186,7 @@ HANDLERS: dict[str, Handler] = {
     "tweet.reposted": check_reposted,
     "tweet.unreposted": drop_reposted,
     "user.deleted": remove_users,
-    "media.changed": refresh_pictures,
+    "media.changed": refresh_media,
     "tweets.marks_changed": drop_marks,
     "tweets.removal_sliced": remove_more,
     "tweets.remains_sliced": clear_more,

@@ -21,8 +21,8 @@ from tweets.selectors import origins
 from tweets.serializers import BookmarkBody
 from tweets.services import importing, marks
 
-_KEY = re.compile(r"[a-z0-9:+]{0,40}")
-_LATEST_MS = 2**43  # far in the future, and still a date on every system
+_KEY_PATTERN = re.compile(r"[a-z0-9:+]{0,40}")
+_MAX_TIME_MS = 2**43  # far in the future, and still a date on every system
 _ATTRIBUTES = Mapper(Attributes, pb.OldTweetStruct)
 
 
@@ -74,8 +74,8 @@ def _bookmark(tweet_id: str, folder: str, user_id: int) -> str:
 
 
 def _read_key(key: str) -> str:
-    if not _KEY.fullmatch(key):
-        raise Malformed(f"key: must match {_KEY.pattern}")
+    if not _KEY_PATTERN.fullmatch(key):
+        raise Malformed(f"key: must match {_KEY_PATTERN.pattern}")
     return key
 
 
@@ -84,7 +84,7 @@ def _read_tweet(tweet: pb.OldTweetStruct) -> ImportedTweet:
         raise Malformed("key: must not be empty")
     return ImportedTweet(
         key=_read_key(tweet.key),
-        created_at=from_ms(min(max(tweet.created_at_ms, 0), _LATEST_MS)),
+        created_at=from_ms(min(max(tweet.created_at_ms, 0), _MAX_TIME_MS)),
         content=tweet.content,
         visibility=read_option("visibility", tweet.visibility, get_args(Visibility)),
         parent_key=_read_key(tweet.parent_key),

@@ -19,7 +19,7 @@ STAFF_MAY: Mapping[str, Container[str]] = {
     "hiddentrendingtweet": {"view", "add", "delete"},
 }
 # Django's permission for hidden trends. Existing groups of moderators have it.
-HIDES_TRENDS = "tweets.delete_tweet"
+HIDE_TRENDS_PERMISSION = "tweets.delete_tweet"
 
 
 @Rule

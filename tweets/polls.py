@@ -11,7 +11,7 @@ from common.errors import Conflict, Invalid
 from grpc_services.clients.polls import DEFAULT_SECONDS, Poll
 
 
-class AskedPoll(TypedDict, total=False):
+class PollRequest(TypedDict, total=False):
     """The `poll` of a request."""
 
     options: Required[list[str]]
@@ -20,7 +20,7 @@ class AskedPoll(TypedDict, total=False):
     hide_totals: bool
 
 
-def start_poll(request: AskedPoll) -> Poll:
+def start_poll(request: PollRequest) -> Poll:
     return Poll(
         options=tuple(request["options"]),
         votes=(0,) * len(request["options"]),
@@ -30,7 +30,7 @@ def start_poll(request: AskedPoll) -> Poll:
     )
 
 
-def change_poll(poll: Poll | None, request: AskedPoll) -> Poll:
+def change_poll(poll: Poll | None, request: PollRequest) -> Poll:
     """Applies an edit, keeping omitted fields. Any change except the expiry resets the votes."""
     if poll is None:
         raise Invalid.of_field("poll", "the tweet has no poll; post a new tweet with one")

@@ -18,12 +18,12 @@ from hydration.visibility import People
 from operations.joined_lists import JoinedList
 from tweets import selectors
 from tweets.pages import TweetPage, read_entries
-from tweets.selectors.threads import Place
+from tweets.selectors.threads import ThreadPosition
 from tweets.selectors.versions import Version
 from tweets.serializers import VERSION
 
 
-def show_one(
+def serialize_tweet_response(
     message: str, tweet: Tweet | None, *, viewer_id: int, people: People | None = None
 ) -> bytes:
     """Returns a message with the tweet, which is never shown as a repost.
@@ -34,34 +34,38 @@ def show_one(
         return b'{"message":%b,"tweet":null}' % orjson.dumps(message)
     if tweet.entry_id != tweet.id:
         tweet = replace(tweet, entry_id=tweet.id, reposted_by_id=None)
-    [hydrated_tweet] = _show([tweet], viewer_id, people)
+    [hydrated_tweet] = _hydrate([tweet], viewer_id, people)
     return b'{"message":%b,"tweet":%b}' % (orjson.dumps(message), hydrated_tweet.json)
 
 
-def show_posted(ids: Sequence[int], *, viewer_id: int) -> bytes:
+def serialize_posted_thread(ids: Sequence[int], *, viewer_id: int) -> bytes:
     """Returns the response with the posts of the viewer's new thread."""
-    tweets = _show(selectors.get_tweets(ids, viewer_id=viewer_id), viewer_id)
-    return b'{"message":"tweets created","tweets":%b}' % join([tweet.json for tweet in tweets])
+    tweets = _hydrate(selectors.get_tweets(ids, viewer_id=viewer_id), viewer_id)
+    return b'{"message":"tweets created","tweets":%b}' % join_json([tweet.json for tweet in tweets])
 
 
-def show_page(page: Page[bytes], **extra_fields: bytes) -> bytes:
+def serialize_page(page: Page[bytes], **extra_fields: bytes) -> bytes:
     """Returns a page of tweets as JSON. The values of `extra_fields` must be JSON already."""
     fields = {name: orjson.Fragment(json) for name, json in extra_fields.items()}
     return JoinedList("tweets", page.items, orjson.dumps(serialize_cursors(page) | fields))
 
 
-def show_own_page(page: TweetPage, **extra_fields: bytes) -> bytes:
-    """Works like `show_page`, for tweets that the viewer marked or reposted.
+def serialize_own_page(page: TweetPage, **extra_fields: bytes) -> bytes:
+    """Works like `serialize_page`, for tweets that the viewer marked or reposted.
 
     It adds the ids of hidden tweets, so that the viewer can remove their marks.
     """
-    return show_page(page, **extra_fields, unavailable=orjson.dumps(list(map(str, page.hidden))))
+    return serialize_page(
+        page, **extra_fields, unavailable=orjson.dumps(list(map(str, page.hidden_ids)))
+    )
 
 
-def show_thread(tweet: Place, replies: Page[bytes], *, viewer_id: int | None) -> bytes:
+def serialize_thread(
+    tweet: ThreadPosition, replies: Page[bytes], *, viewer_id: int | None
+) -> bytes:
     """Raises `NotFound` if the viewer may not see the tweet. Ancestors that are hidden are null."""
     ancestors = selectors.find_ancestors(tweet)
-    tweets = selectors.reveal_kept(
+    tweets = selectors.reveal_blocked_messages(
         read_entries([tweet.entry_id, *ancestors.ids], viewer_id), viewer_id
     )
     if not (tweets and tweets[0].entry_id == tweet.entry_id and tweets[0].is_visible):
@@ -71,14 +75,16 @@ def show_thread(tweet: Place, replies: Page[bytes], *, viewer_id: int | None) ->
     )
     return b'{"tweet":%b,"ancestors":%b,"ancestors_more":%b,"replies":%b,"next":%b}' % (
         main_tweet.json,
-        join([ancestor.json if ancestor.is_visible else b"null" for ancestor in ancestor_tweets]),
+        join_json(
+            [ancestor.json if ancestor.is_visible else b"null" for ancestor in ancestor_tweets]
+        ),
         orjson.dumps(ancestors.has_more),
-        join(replies.items),
+        join_json(replies.items),
         orjson.dumps(format_cursor(replies.next)),
     )
 
 
-def show_versions(page: Page[Version]) -> Json:
+def serialize_versions(page: Page[Version]) -> Json:
     mentioned_ids = {
         mention.user_id for version in page.items for mention in version.entities.mentions
     }
@@ -92,11 +98,11 @@ def show_versions(page: Page[Version]) -> Json:
     return {"versions": versions, "next": format_cursor(page.next)}
 
 
-def join(jsons: Sequence[bytes]) -> bytes:
+def join_json(jsons: Sequence[bytes]) -> bytes:
     return b"[%b]" % b",".join(jsons)
 
 
-def _show(
+def _hydrate(
     tweets: Sequence[Tweet], viewer_id: int | None, people: People | None = None
 ) -> list[HydratedTweet]:
     return hydrate_tweets(

@@ -24,29 +24,29 @@ def chat_of(tweet: Tweet) -> int | None:
     return find_chat_id(tweet.user_id, recipients_of(tweet))
 
 
-def names(user_id: int) -> Q:
+def names_user(user_id: int) -> Q:
     """Matches tweets or versions that store the user as a recipient or a mention.
 
     The only other recipient is the parent's author, whom stored recipients always include.
     """
-    return _names(**spell(user_id))
+    return _names(**json_markers(user_id))
 
 
-def concerns(user_id: int | None) -> Q:
+def involves_user(user_id: int | None) -> Q:
     """Matches tweets of which the user is the author or a recipient."""
     if user_id is None:
         return Q(pk__in=[])
-    return Q(user_id=user_id) | Q(parent_user_id=user_id) | names(user_id)
+    return Q(user_id=user_id) | Q(parent_user_id=user_id) | names_user(user_id)
 
 
 def addresses_viewer() -> Q:
     """Matches tweets addressed to the viewer. Its parameters are `viewer_id` and those of
-    `spell`.
+    `json_markers`.
     """
     return Q(parent_user_id=Param("viewer_id")) | _names(Param("recipient"), Param("mention"))
 
 
-def spell(user_id: int) -> dict[str, str]:
+def json_markers(user_id: int) -> dict[str, str]:
     """Returns the substrings that identify the user in the stored JSON."""
     return {"recipient": f'"{user_id}"', "mention": f'"user_id":"{user_id}"'}
 

@@ -22,24 +22,24 @@ from common.ids import first_id_at
 from grpc_services.clients import accounts
 from grpc_services.clients.calls import MAX_IDS
 from grpc_services.words import PUBLIC
-from tweets.selectors.listings import Listed
+from tweets.selectors.listings import ListedEntry
 
 log = logging.getLogger(__name__)
 
-SHOWN = MAX_LIMIT  # one page can have them all
-OLDEST = timedelta(days=2)
+MAX_TRENDING = MAX_LIMIT  # one page can have them all
+MAX_AGE = timedelta(days=2)
 # Only the newest likes count, and the reposts among as many entries. This bounds the time on large
 # sites, to about half a second.
-_MOST_ROWS = 50_000
+_MAX_ROWS = 50_000
 # Only this many of the most popular tweets are checked for whether they may trend.
-_CANDIDATES = 5000
+_MAX_CANDIDATES = 5000
 # Accounts is asked whether this many of the users who reacted to each leading tweet are limited or
 # suspended.
-_CHECKED_PEOPLE = 50
-_KEY = "trending-tweets"
+_MAX_CHECKED_USERS = 50
+_CACHE_KEY = "trending-tweets"
 
 # The subquery looks up each candidate by its id. With a join, PostgreSQL may read all tweets.
-_FIND = """
+_CANDIDATES_SQL = """
 WITH
 likes AS (SELECT tweet_id, user_id FROM tweets_like ORDER BY id DESC LIMIT %s),
 entries AS (SELECT repost_of_id, user_id FROM tweets_tweet WHERE id > %s ORDER BY id DESC LIMIT %s),
@@ -64,18 +64,18 @@ FROM candidates
 class _Candidate(NamedTuple):
     tweet_id: int
     author_id: int
-    people: set[int]
+    user_ids: set[int]
 
 
-def find(key: int | None, limit: int) -> list[Listed]:
+def find(key: int | None, limit: int) -> list[ListedEntry]:
     """Lists the most popular tweets first. The key is a position, as in `top_replies_to`."""
     offset = key or 0
-    ids = once_a_minute(_KEY, calculate)[offset : offset + limit]
-    return [Listed(position, id) for position, id in enumerate(ids, start=offset + 1)]
+    ids = once_a_minute(_CACHE_KEY, calculate)[offset : offset + limit]
+    return [ListedEntry(position, id) for position, id in enumerate(ids, start=offset + 1)]
 
 
 def invalidate() -> None:
-    invalidate_result(_KEY)
+    invalidate_result(_CACHE_KEY)
 
 
 def calculate() -> list[int]:
@@ -85,34 +85,37 @@ def calculate() -> list[int]:
     try:
         discoverable_ids = accounts.find_discoverable(author_ids)
         leaders = [tweet for tweet in candidates if tweet.author_id in discoverable_ids][
-            : 2 * SHOWN
+            : 2 * MAX_TRENDING
         ]
         # The newest accounts have the highest ids, and are the likeliest to be a spammer's.
-        user_ids = {id for tweet in leaders for id in sorted(tweet.people)[-_CHECKED_PEOPLE:]}
+        user_ids = {id for tweet in leaders for id in sorted(tweet.user_ids)[-_MAX_CHECKED_USERS:]}
         hidden_ids = accounts.find_hidden(user_ids, with_limited=True).user_ids
     except Unavailable as error:
         log.warning("no tweets trend for a minute: %s", error)
         return []
     finalists = [
-        _Candidate(tweet.tweet_id, tweet.author_id, tweet.people - hidden_ids) for tweet in leaders
+        _Candidate(tweet.tweet_id, tweet.author_id, tweet.user_ids - hidden_ids)
+        for tweet in leaders
     ]
-    return [tweet.tweet_id for tweet in _rank(finalists)[:SHOWN]]
+    return [tweet.tweet_id for tweet in _rank(finalists)[:MAX_TRENDING]]
 
 
 def _find_candidates() -> list[_Candidate]:
-    since = first_id_at(timezone.now() - OLDEST)
+    since = first_id_at(timezone.now() - MAX_AGE)
     join = "string_agg" if connections[alias("tweets")].vendor == "postgresql" else "group_concat"
-    values = [_MOST_ROWS, since, _MOST_ROWS, since, since, _CANDIDATES, PUBLIC]
+    values = [_MAX_ROWS, since, _MAX_ROWS, since, since, _MAX_CANDIDATES, PUBLIC]
     return [
         _Candidate(tweet_id, author_id, set(orjson.loads(f"[{people}]")) - {author_id})
-        for tweet_id, people, author_id in execute("tweets", _FIND.format(join=join), values)
+        for tweet_id, people, author_id in execute(
+            "tweets", _CANDIDATES_SQL.format(join=join), values
+        )
         if author_id is not None
     ]
 
 
 def _rank(candidates: Sequence[_Candidate]) -> list[_Candidate]:
     """Sorts by the number of users who reacted. The newer tweet wins a tie."""
-    with_reactions = [tweet for tweet in candidates if tweet.people]
+    with_reactions = [tweet for tweet in candidates if tweet.user_ids]
     return sorted(
-        with_reactions, key=lambda tweet: (len(tweet.people), tweet.tweet_id), reverse=True
+        with_reactions, key=lambda tweet: (len(tweet.user_ids), tweet.tweet_id), reverse=True
     )

@@ -24,19 +24,19 @@ from tweets.selectors.spellings import find_spellings
 
 log = logging.getLogger(__name__)
 
-SHOWN = 20
+MAX_TRENDS = 20
 MIN_AUTHORS = 3
 HALF_LIFE = timedelta(hours=6)
-OLDEST = timedelta(days=7)
+MAX_AGE = timedelta(days=7)
 # Bounds the time on large sites, to about a second.
-_MOST_USES = 200_000
+_MAX_USES = 200_000
 # Each round finds hidden authors, which the next round leaves out.
-_ROUNDS = 5
+_MAX_ROUNDS = 5
 # Earlier versions write "named-trends", and their result includes hidden hashtags.
-_KEY = "shown-trends"
+_CACHE_KEY = "shown-trends"
 
 # Each trend with its newest authors, the highest score first.
-_FIND = """
+_TRENDS_SQL = """
 WITH
 newest AS (
     SELECT tag, tweet_id FROM tweets_tweettag
@@ -71,11 +71,11 @@ class Trend(NamedTuple):
 
 def read() -> dict[str, Trend]:
     """Returns the trends by their most common spelling, highest score first."""
-    return once_a_minute(_KEY, _calculate_named)
+    return once_a_minute(_CACHE_KEY, _calculate_named)
 
 
 def invalidate() -> None:
-    invalidate_result(_KEY)
+    invalidate_result(_CACHE_KEY)
 
 
 def _calculate_named() -> dict[str, Trend]:
@@ -87,28 +87,28 @@ def _calculate_named() -> dict[str, Trend]:
 def calculate() -> list[Trend]:
     hidden_ids: set[int] = {0}  # SQL's IN needs at least one value
     trends: dict[str, Trend] = {}
-    for _ in range(_ROUNDS):
+    for _ in range(_MAX_ROUNDS):
         rows = _find(hidden_ids)
         trends = {tag: Trend(tag, num_authors) for tag, num_authors, _ in rows}
         new_hidden_ids = _find_hidden({user_id for _, _, user_id in rows})
         if not new_hidden_ids:
             break
         hidden_ids |= new_hidden_ids
-    return list(trends.values())[:SHOWN]
+    return list(trends.values())[:MAX_TRENDS]
 
 
-def _find(hidden: Collection[int]) -> list[tuple[str, int, int]]:
+def _find(hidden_ids: Collection[int]) -> list[tuple[str, int, int]]:
     """Returns rows of a hashtag, the number of its authors, and one of its newest authors."""
     now = timezone.now()
-    since, until = first_id_at(now - OLDEST), first_id_at(now)
+    since, until = first_id_at(now - MAX_AGE), first_id_at(now)
     decay = (until - first_id_at(now - HALF_LIFE)) / math.log(2)
-    sql = _FIND.format(hidden=", ".join(["%s"] * len(hidden)))
+    sql = _TRENDS_SQL.format(hidden=", ".join(["%s"] * len(hidden_ids)))
     with connections[alias("tweets")].cursor() as cursor:
         cursor.execute(
             sql,
             [
-                *(since, _MOST_USES, *hidden, until, decay),
-                *(MIN_AUTHORS, MAX_IDS // SHOWN, MAX_IDS),
+                *(since, _MAX_USES, *hidden_ids, until, decay),
+                *(MIN_AUTHORS, MAX_IDS // MAX_TRENDS, MAX_IDS),
             ],
         )
         rows: list[tuple[str, int, int]] = cursor.fetchall()

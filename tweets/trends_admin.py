@@ -56,7 +56,7 @@ class HiddenTweetForm(forms.ModelForm):  # type: ignore[type-arg]
         return id
 
 
-class KeptOutAdmin(LargeTableAdmin):
+class TrendExclusionAdmin(LargeTableAdmin):
     """A list to which moderators add, and from which they delete."""
 
     noun: str
@@ -78,22 +78,24 @@ class KeptOutAdmin(LargeTableAdmin):
         return super().add_view(request, form_url, context)
 
     def has_module_permission(self, request: HttpRequest) -> bool:
-        return self._may(request, "view")
+        return self._is_allowed(request, "view")
 
     def has_view_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
-        return self._may(request, "view")
+        return self._is_allowed(request, "view")
 
     def has_add_permission(self, request: HttpRequest) -> bool:
-        return self._may(request, "add")
+        return self._is_allowed(request, "add")
 
     def has_delete_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
-        return self._may(request, "delete")
+        return self._is_allowed(request, "delete")
 
-    def _may(self, request: HttpRequest, action: str) -> bool:
-        return action in self.staff_may and request.user.has_perm(permissions.HIDES_TRENDS)
+    def _is_allowed(self, request: HttpRequest, action: str) -> bool:
+        return action in self.staff_may and request.user.has_perm(
+            permissions.HIDE_TRENDS_PERMISSION
+        )
 
 
-class HiddenTrendAdmin(KeptOutAdmin):
+class HiddenTrendAdmin(TrendExclusionAdmin):
     staff_may = permissions.STAFF_MAY["hiddentrend"]
     noun = "hashtag"
     form = HiddenTrendForm
@@ -102,22 +104,22 @@ class HiddenTrendAdmin(KeptOutAdmin):
         obj.id = services.hide_trend(obj.tag, moderator=request.user.get_username()).id
 
     def delete_model(self, request: HttpRequest, obj: HiddenTrend) -> None:
-        services.show_trends([obj.id], moderator=request.user.get_username())
+        services.unhide_trends([obj.id], moderator=request.user.get_username())
 
     def delete_queryset(self, request: HttpRequest, queryset: QuerySet[HiddenTrend]) -> None:
         ids = list(queryset.values_list("id", flat=True))
-        services.show_trends(ids, moderator=request.user.get_username())
+        services.unhide_trends(ids, moderator=request.user.get_username())
 
 
-class HiddenTweetAdmin(KeptOutAdmin):
+class HiddenTweetAdmin(TrendExclusionAdmin):
     staff_may = permissions.STAFF_MAY["hiddentrendingtweet"]
     noun = "tweet"
     form = HiddenTweetForm
     list_display = ("id", "content")
 
     @admin.display(empty_value="(deleted)")
-    def content(self, hidden: HiddenTrendingTweet) -> str | None:
-        text: str | None = getattr(hidden, "text", None)
+    def content(self, row: HiddenTrendingTweet) -> str | None:
+        text: str | None = getattr(row, "text", None)
         return text if text != "" else "(no text)"
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[HiddenTrendingTweet]:
@@ -130,10 +132,10 @@ class HiddenTweetAdmin(KeptOutAdmin):
         services.hide_trending_tweet(obj.id, moderator=request.user.get_username())
 
     def delete_model(self, request: HttpRequest, obj: HiddenTrendingTweet) -> None:
-        services.show_trending_tweets([obj.id], moderator=request.user.get_username())
+        services.unhide_trending_tweets([obj.id], moderator=request.user.get_username())
 
     def delete_queryset(
         self, request: HttpRequest, queryset: QuerySet[HiddenTrendingTweet]
     ) -> None:
         ids = list(queryset.values_list("id", flat=True))
-        services.show_trending_tweets(ids, moderator=request.user.get_username())
+        services.unhide_trending_tweets(ids, moderator=request.user.get_username())

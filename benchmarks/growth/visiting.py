@@ -40,13 +40,13 @@ from notifications.models import Push
 
 # Work under these caps grows until it reaches them. They are lowered here, so that both sites do.
 CAPS = {
-    "tweets.trends._MOST_USES": 10,
-    "tweets.trending_tweets._MOST_ROWS": 10,
-    "tweets.selectors.listings.MAX_RANKED": 100,
+    "tweets.trends._MAX_USES": 10,
+    "tweets.trending_tweets._MAX_ROWS": 10,
+    "tweets.selectors.listings.MAX_RANKED_REPLIES": 100,
     "tweets.selectors.profiles.EXCEPTIONS_DEPTH": 20,
     "tweets.selectors.profiles.TAG_USES_DEPTH": 200,
     "accounts.selectors.suggestions._MAX_RECENT_FOLLOWS": 200,
-    "tweets.services.deletion.BATCH": 50,
+    "tweets.services.deletion.BATCH_SIZE": 50,
     "notifications.services.requests.BATCH_SIZE": 50,
     "common.admin.MAX_ROWS": 100,
     "tweets.admin.MAX_ROWS": 100,

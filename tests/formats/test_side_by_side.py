@@ -275,7 +275,7 @@ def test_the_code_of_format_3_may_fail_but_adds_no_reader(
     [cached] = reader.client.get(f"/tweets?ids={message}").json()["tweets"]
     assert (cached["content"], cached["recipient_ids"]) == ("three", ids_of(reader))
 
-    monkeypatch.setattr(backfill, "VISIBLE", timedelta(0))
+    monkeypatch.setattr(backfill, "COMMIT_DELAY", timedelta(0))
     backfill.complete_old_tweets()
     [chat] = reader.client.get("/users/me/conversations").json()["conversations"]
     assert chat["last_tweet"]["id"] == str(message)

@@ -54,7 +54,7 @@ class Draft(models.Model):
         return [int(id) for post in self.parts for id in post.get("media_ids", ())]
 
     @property
-    def ceiling(self) -> Visibility | None:
+    def widest_visibility(self) -> Visibility | None:
         """The widest visibility that posting may give it, unless the author chose one."""
         return narrowest(self.widest, self.visibility) if self.widest else None
 

@@ -21,7 +21,9 @@ _TAB_INDEXES = {
     "replies": "tweets_tweet_tab_of_replies",
     "media": "tweets_tweet_media_tab",
 }
-ADDRESSES_SOMEBODY = Q(visibility=FOLLOWERS) & (~Q(mentions="") | Q(parent_id__isnull=False))
+FOLLOWERS_ONLY_WITH_RECIPIENTS = Q(visibility=FOLLOWERS) & (
+    ~Q(mentions="") | Q(parent_id__isnull=False)
+)
 # A note is a message for its author alone.
 MAY_BE_A_NOTE = Q(visibility=MENTIONED) & (Q(recipients__isnull=True) | Q(recipients="[]"))
 
@@ -174,7 +176,7 @@ class Tweet(models.Model):
             ),
             models.Index(
                 fields=["user_id", "-id"],
-                condition=ADDRESSES_SOMEBODY,
+                condition=FOLLOWERS_ONLY_WITH_RECIPIENTS,
                 name="tweets_tweet_addressing",
             ),
             models.Index(

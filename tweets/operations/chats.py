@@ -21,18 +21,20 @@ from tweets import chat_serializers as shapes
 from tweets import chats, examples, services
 from tweets.operations.shared import Cursor, lists_tweets
 from tweets.pages import read_page
-from tweets.presentation import show_page
+from tweets.presentation import serialize_page
 from tweets.selectors.chats import tweets_of
 
-_TWEET = TWEET_EXAMPLE | {"visibility": "mentioned"}
-_CHAT = {
+_TWEET_EXAMPLE = TWEET_EXAMPLE | {"visibility": "mentioned"}
+_CHAT_EXAMPLE = {
     "id": "4611686018427387905",
     "users": [AUTHOR_EXAMPLE],
     "unread": True,
     "muted": False,
-    "last_tweet": _TWEET,
+    "last_tweet": _TWEET_EXAMPLE,
 }
-_ONE_CHAT = {"conversation": _CHAT | {"unreachable_ids": [], "followed_ids": []}}
+_CHAT_RESPONSE_EXAMPLE = {
+    "conversation": _CHAT_EXAMPLE | {"unreachable_ids": [], "followed_ids": []}
+}
 
 
 @operation(
@@ -40,7 +42,7 @@ _ONE_CHAT = {"conversation": _CHAT | {"unreachable_ids": [], "followed_ids": []}
     scope="read",
     query=BoundedQuery,
     response=shapes.ChatsAnswer,
-    response_example={"conversations": [_CHAT], "next": None},
+    response_example={"conversations": [_CHAT_EXAMPLE], "next": None},
 )
 def list_conversations(
     caller: SignedIn,
@@ -76,7 +78,7 @@ def count_unread_conversations(caller: SignedIn) -> Json:
     query=shapes.ChatLookupQuery,
     response=shapes.OneChatAnswer,
     errors=[422],
-    response_example=_ONE_CHAT,
+    response_example=_CHAT_RESPONSE_EXAMPLE,
 )
 def find_conversation(caller: SignedIn, ids: str) -> Json:
     """Find my conversation with some users.
@@ -92,7 +94,7 @@ def find_conversation(caller: SignedIn, ids: str) -> Json:
 @lists_tweets(
     "GET /users/me/conversations/{conversation_id}",
     response=shapes.ChatAnswer,
-    response_example=examples.page(_TWEET) | _ONE_CHAT,
+    response_example=examples.page(_TWEET_EXAMPLE) | _CHAT_RESPONSE_EXAMPLE,
 )
 def get_conversation(
     caller: SignedIn, conversation_id: str, cursor: Cursor = None, limit: int = DEFAULT_LIMIT
@@ -105,7 +107,7 @@ def get_conversation(
     chat = chats.get_chat(chat_id, viewer_id=viewer_id)
     find = partial(tweets_of, chat_id)
     page = read_page(find, viewer_id=viewer_id, is_chat=True, cursor=cursor, limit=limit)
-    return show_page(page, conversation=orjson.dumps(chat))
+    return serialize_page(page, conversation=orjson.dumps(chat))
 
 
 @operation(
@@ -114,7 +116,7 @@ def get_conversation(
     body=shapes.ChatChangesBody,
     response=shapes.OneChatAnswer,
     request_example={"muted": False},
-    response_example=_ONE_CHAT,
+    response_example=_CHAT_RESPONSE_EXAMPLE,
 )
 def change_conversation(
     caller: SignedIn,
@@ -146,7 +148,7 @@ def change_conversation(
     body=shapes.ReadChatBody,
     may_lack_body=True,
     response=shapes.UnreadChatsAnswer,
-    request_example={"up_to": _TWEET["id"]},
+    request_example={"up_to": _TWEET_EXAMPLE["id"]},
     response_example={"unread": 0},
 )
 def mark_conversation_read(

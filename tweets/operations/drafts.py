@@ -17,20 +17,27 @@ from tweets import draft_serializers as shapes
 from tweets import examples
 from tweets.models import Draft
 from tweets.operations.shared import Cursor
-from tweets.presentation import show_posted
+from tweets.presentation import serialize_posted_thread
 from tweets.selectors import drafts as selectors
 from tweets.serializers import MessageAnswer
 from tweets.services import drafts, threads
 
-_POSTS_ONCE = key_header("within two days posts nothing and gets the tweets as they are then")
-_SAVES_ONCE = key_header("within two days saves nothing and gets the draft, or 404 if it is gone")
+_POST_KEY_HEADER = key_header("within two days posts nothing and gets the tweets as they are then")
+_SAVE_KEY_HEADER = key_header(
+    "within two days saves nothing and gets the draft, or 404 if it is gone"
+)
 
-_PARTS = {"parts": [{"content": tweet["content"]} for tweet in (TWEET_EXAMPLE, examples.REPLY)]}
-_TIME = {"scheduled_at": "2027-12-01T08:00:00.000Z"}
-_POSTED = {"message": "tweets created", "tweets": [TWEET_EXAMPLE, TWEET_EXAMPLE | examples.REPLY]}
-_DRAFT: Json = {
+_THREAD_EXAMPLE = {
+    "parts": [{"content": tweet["content"]} for tweet in (TWEET_EXAMPLE, examples.REPLY)]
+}
+_TIME_EXAMPLE = {"scheduled_at": "2027-12-01T08:00:00.000Z"}
+_POSTED_EXAMPLE = {
+    "message": "tweets created",
+    "tweets": [TWEET_EXAMPLE, TWEET_EXAMPLE | examples.REPLY],
+}
+_DRAFT_EXAMPLE: Json = {
     "id": "923489012345678901",
-    **_PARTS,
+    **_THREAD_EXAMPLE,
     "reply_to": None,
     "visibility": None,
     "widest_visibility": "public",
@@ -42,7 +49,7 @@ _DRAFT: Json = {
 }
 
 
-class Given(TypedDict, total=False):
+class DraftArguments(TypedDict, total=False):
     parts: list[Json]
     reply_to: str | None
     visibility: str | None
@@ -54,13 +61,13 @@ class Given(TypedDict, total=False):
 @operation(
     "POST /threads",
     scope="write",
-    headers=[_POSTS_ONCE],
+    headers=[_POST_KEY_HEADER],
     body=shapes.ThreadBody,
     essential="recipient_ids",
     response=shapes.PostedAnswer,
     errors=[403, 404],
-    request_example=_PARTS,
-    response_example=_POSTED,
+    request_example=_THREAD_EXAMPLE,
+    response_example=_POSTED_EXAMPLE,
 )
 def post_thread(
     caller: SignedIn,
@@ -84,22 +91,22 @@ def post_thread(
         recipient_ids=list(map(int, recipient_ids or ())),
         idempotency_key=idempotency_key,
     )
-    return show_posted(ids, viewer_id=caller.viewer_id)
+    return serialize_posted_thread(ids, viewer_id=caller.viewer_id)
 
 
 @operation(
     "POST /users/me/drafts",
     scope="write",
-    headers=[_SAVES_ONCE],
+    headers=[_SAVE_KEY_HEADER],
     body=shapes.ThreadBody,
     essential="recipient_ids",
     response=shapes.DraftAnswer,
     errors=[404],
-    request_example=_PARTS,
-    response_example={"draft": _DRAFT},
+    request_example=_THREAD_EXAMPLE,
+    response_example={"draft": _DRAFT_EXAMPLE},
 )
 def save_draft(
-    caller: SignedIn, idempotency_key: str | None = None, **arguments: Unpack[Given]
+    caller: SignedIn, idempotency_key: str | None = None, **arguments: Unpack[DraftArguments]
 ) -> Json:
     """Save a tweet or a thread as a draft.
 
@@ -111,16 +118,16 @@ def save_draft(
 @operation(
     "POST /users/me/scheduled",
     scope="write",
-    headers=[_SAVES_ONCE],
+    headers=[_SAVE_KEY_HEADER],
     body=shapes.ScheduleBody,
     essential=("recipient_ids", "widest_visibility"),
     response=shapes.DraftAnswer,
     errors=[403, 404],
-    request_example=_PARTS | _TIME,
-    response_example={"draft": _DRAFT | _TIME},
+    request_example=_THREAD_EXAMPLE | _TIME_EXAMPLE,
+    response_example={"draft": _DRAFT_EXAMPLE | _TIME_EXAMPLE},
 )
 def schedule(
-    caller: SignedIn, idempotency_key: str | None = None, **arguments: Unpack[Given]
+    caller: SignedIn, idempotency_key: str | None = None, **arguments: Unpack[DraftArguments]
 ) -> Json:
     """Schedule a tweet or a thread.
 
@@ -136,12 +143,12 @@ def schedule(
     scope="read",
     query=PageQuery,
     response=shapes.DraftsAnswer,
-    response_example={"drafts": [_DRAFT], "next": None},
+    response_example={"drafts": [_DRAFT_EXAMPLE], "next": None},
 )
 def list_drafts(caller: SignedIn, cursor: Cursor = None, limit: int = DEFAULT_LIMIT) -> Json:
     """One's drafts without a time, the last changed first."""
     page = selectors.list_unscheduled(caller.viewer_id, cursor=read_cursor(cursor), limit=limit)
-    return {"drafts": _show(page.items), "next": format_cursor(page.next)}
+    return {"drafts": _serialize_drafts(page.items), "next": format_cursor(page.next)}
 
 
 @operation(
@@ -149,7 +156,7 @@ def list_drafts(caller: SignedIn, cursor: Cursor = None, limit: int = DEFAULT_LI
     scope="read",
     query=shapes.ScheduledQuery,
     response=shapes.ScheduledAnswer,
-    response_example={"scheduled": [_DRAFT | _TIME], "next": None},
+    response_example={"scheduled": [_DRAFT_EXAMPLE | _TIME_EXAMPLE], "next": None},
 )
 def list_scheduled(
     caller: SignedIn, cursor: Cursor = None, limit: int = DEFAULT_LIMIT, simple: str = "false"
@@ -158,18 +165,20 @@ def list_scheduled(
     page = selectors.list_scheduled(
         caller.viewer_id, cursor=read_cursor(cursor), limit=limit, only_simple=simple == "true"
     )
-    return {"scheduled": _show(page.items), "next": format_cursor(page.next)}
+    return {"scheduled": _serialize_drafts(page.items), "next": format_cursor(page.next)}
 
 
 @operation(
     "GET /users/me/drafts/{draft_id}",
     scope="read",
     response=shapes.DraftAnswer,
-    response_example={"draft": _DRAFT},
+    response_example={"draft": _DRAFT_EXAMPLE},
 )
 def get_draft(caller: SignedIn, draft_id: str) -> Json:
     """One's draft, scheduled or not."""
-    return _show_one(selectors.get_own(require_id(draft_id, "draft"), user_id=caller.viewer_id))
+    return _draft_response(
+        selectors.get_own(require_id(draft_id, "draft"), user_id=caller.viewer_id)
+    )
 
 
 @operation(
@@ -179,14 +188,16 @@ def get_draft(caller: SignedIn, draft_id: str) -> Json:
     essential="recipient_ids",
     response=shapes.DraftAnswer,
     errors=[403, 409],
-    request_example=_TIME,
-    response_example={"draft": _DRAFT | _TIME},
+    request_example=_TIME_EXAMPLE,
+    response_example={"draft": _DRAFT_EXAMPLE | _TIME_EXAMPLE},
 )
-def change_draft(caller: SignedIn, draft_id: str, **arguments: Unpack[Given]) -> Json:
+def change_draft(caller: SignedIn, draft_id: str, **arguments: Unpack[DraftArguments]) -> Json:
     """Change one's draft, or set, move or cancel its time."""
     id = require_id(draft_id, "draft")
-    return _show_one(
-        drafts.change_draft(draft_id=id, user_id=caller.viewer_id, **_read(caller, arguments))
+    return _draft_response(
+        drafts.change_draft(
+            draft_id=id, user_id=caller.viewer_id, **_parse_fields(caller, arguments)
+        )
     )
 
 
@@ -206,30 +217,30 @@ def delete_draft(caller: SignedIn, draft_id: str) -> Json:
 @operation(
     "POST /users/me/drafts/{draft_id}/publish",
     scope="write",
-    headers=[_POSTS_ONCE],
+    headers=[_POST_KEY_HEADER],
     response=shapes.PostedAnswer,
     errors=[403, 409, 422],
-    response_example=_POSTED,
+    response_example=_POSTED_EXAMPLE,
 )
 def post_draft(caller: SignedIn, draft_id: str, idempotency_key: str | None = None) -> bytes:
     """Post one's draft now, which deletes it."""
     id, viewer_id = require_id(draft_id, "draft"), caller.viewer_id
     check_may_post(viewer_id)
     ids = drafts.post_draft(draft_id=id, user_id=viewer_id, idempotency_key=idempotency_key)
-    return show_posted(ids, viewer_id=viewer_id)
+    return serialize_posted_thread(ids, viewer_id=viewer_id)
 
 
-def _save(caller: SignedIn, key: str | None, arguments: Given) -> Json:
+def _save(caller: SignedIn, key: str | None, arguments: DraftArguments) -> Json:
     draft = drafts.save_draft(
-        user_id=caller.viewer_id, idempotency_key=key, **_read(caller, arguments)
+        user_id=caller.viewer_id, idempotency_key=key, **_parse_fields(caller, arguments)
     )
-    return _show_one(draft)
+    return _draft_response(draft)
 
 
-def _read(caller: SignedIn, arguments: Given) -> drafts.Fields:
+def _parse_fields(caller: SignedIn, arguments: DraftArguments) -> drafts.DraftFields:
     if arguments.get("scheduled_at"):
         check_may_post(caller.viewer_id)
-    fields: drafts.Fields = {}
+    fields: drafts.DraftFields = {}
     if "parts" in arguments:
         fields["parts"] = arguments["parts"]
     if (reply_to := arguments.get("reply_to")) is not None:
@@ -245,11 +256,11 @@ def _read(caller: SignedIn, arguments: Given) -> drafts.Fields:
     return fields
 
 
-def _show_one(draft: Draft) -> Json:
-    return {"draft": _show([draft])[0]}
+def _draft_response(draft: Draft) -> Json:
+    return {"draft": _serialize_drafts([draft])[0]}
 
 
-def _show(rows: Sequence[Draft]) -> list[Json]:
+def _serialize_drafts(rows: Sequence[Draft]) -> list[Json]:
     attachments = {}
     with suppress(Unavailable):
         attachments = media.get_attachments([id for draft in rows for id in draft.media_ids])
@@ -259,9 +270,9 @@ def _show(rows: Sequence[Draft]) -> list[Json]:
             "parts": draft.parts,
             "reply_to": str(draft.reply_to) if draft.reply_to else None,
             "visibility": None
-            if draft.ceiling and not draft.scheduled_at
+            if draft.widest_visibility and not draft.scheduled_at
             else draft.visibility or None,
-            "widest_visibility": draft.ceiling,
+            "widest_visibility": draft.widest_visibility,
             "recipient_ids": draft.recipient_ids and list(map(str, draft.recipient_ids)),
             "media": [
                 attachment.serialize()

@@ -23,8 +23,8 @@ from tweets import examples, selectors, trending_tweets, trends
 from tweets import serializers as shapes
 from tweets.operations.shared import Cursor, lists_tweets
 from tweets.pages import Find, read_entries, read_page
-from tweets.presentation import join, show_own_page, show_page
-from tweets.selectors import conditions, listings, profiles, reveal_kept
+from tweets.presentation import join_json, serialize_own_page, serialize_page
+from tweets.selectors import conditions, listings, profiles, reveal_blocked_messages
 from tweets.selectors.spellings import find_spellings
 
 
@@ -51,8 +51,8 @@ def list_bookmarks(
     find = partial(listings.bookmarked_by, viewer_id, folder=folder)
     page = read_page(find, viewer_id=viewer_id, cursor=cursor, limit=limit, **lower)
     if cursor is not None or lower:
-        return show_own_page(page)
-    return show_own_page(page, folders=orjson.dumps(listings.list_folders(viewer_id)))
+        return serialize_own_page(page)
+    return serialize_own_page(page, folders=orjson.dumps(listings.list_folders(viewer_id)))
 
 
 @lists_tweets(
@@ -73,7 +73,7 @@ def list_liked(
     The newest like comes first.
     """
     find = partial(listings.liked_by, caller.viewer_id)
-    return show_own_page(
+    return serialize_own_page(
         read_page(find, viewer_id=caller.viewer_id, cursor=cursor, limit=limit, **lower)
     )
 
@@ -90,7 +90,7 @@ def list_of_user(
     name: str,
     cursor: Cursor = None,
     limit: int = DEFAULT_LIMIT,
-    only: profiles.Only | None = None,
+    only: profiles.ProfileTab | None = None,
     without: str = "",
     all_of: str = "",
     **lower: Unpack[LowerBoundsQuery],
@@ -107,7 +107,7 @@ def list_of_user(
         # To a blocked user, the blocker appears not to exist.
         if viewer_id is None or people.is_gone(author_id) or not _is_blocking(viewer_id, author_id):
             raise no_such("user")
-        return show_page(Page([], None), pinned=join([]))
+        return serialize_page(Page([], None), pinned=join_json([]))
     author = orjson.loads(people.json_of(author_id))  # None while accounts is down
     excluded_kinds = set(filter(None, without.split(",")))
     find = partial(
@@ -121,20 +121,20 @@ def list_of_user(
     )
     if not only:
         excluded_kinds.discard("replies")  # `find` does that
-    condition = conditions.of_tags(needed=_fold_tags(all_of))
+    condition = conditions.of_tags(all_of=_fold_tags(all_of))
     for kind in excluded_kinds:
         condition &= conditions.WITHOUT[kind]
     tweets = read_page(
         find, viewer_id=viewer_id, condition=condition, cursor=cursor, limit=limit, **lower
     )
-    serialize = show_own_page if viewer_id == author_id else show_page
+    serialize = serialize_own_page if viewer_id == author_id else serialize_page
     if cursor is not None or lower:
         return serialize(tweets)
     pinned_ids = selectors.pinned_by(author_id)
     pinned_tweets = [
         tweet.json for tweet in read_entries(pinned_ids, viewer_id) if tweet.is_visible
     ]
-    return serialize(tweets, pinned=join(pinned_tweets))
+    return serialize(tweets, pinned=join_json(pinned_tweets))
 
 
 @lists_tweets("GET /users/{name}/tweets/public", id="list_public_tweets_of_user")
@@ -151,7 +151,7 @@ def list_public_of_user(
     if not load_people([author_id], viewer_id=viewer_id).may_see(None, author_id=author_id):
         raise no_such("user")
     find = partial(profiles.public_of_author, author_id)
-    return show_page(read_page(find, viewer_id=viewer_id, cursor=cursor, limit=limit))
+    return serialize_page(read_page(find, viewer_id=viewer_id, cursor=cursor, limit=limit))
 
 
 @operation("GET", internal=True, scope="read", query=shapes.TagUsesQuery)
@@ -192,15 +192,15 @@ def list_of_hashtag(
     find: Find = partial(listings.tagged, folded_tag)
     if any_of:
         find = partial(listings.tagged_with_any, {folded_tag, *_fold_tags(any_of)})
-    condition = conditions.of_tags(needed=_fold_tags(all_of), refused=_fold_tags(none_of))
-    return _show_timeline(find, caller, limit, only, condition, cursor=cursor, **lower)
+    condition = conditions.of_tags(all_of=_fold_tags(all_of), none_of=_fold_tags(none_of))
+    return _serialize_timeline(find, caller, limit, only, condition, cursor=cursor, **lower)
 
 
 def _fold_tags(tags: str) -> set[str]:
     return {fold(tag.removeprefix("#")) for tag in tags.split(",") if tag}
 
 
-def _show_timeline(
+def _serialize_timeline(
     find: Find,
     caller: OptionalAuth,
     limit: int,
@@ -209,7 +209,7 @@ def _show_timeline(
     **bounds: Unpack[BoundsQuery],
 ) -> bytes:
     """Returns a public timeline, to which the caller's mutes and muted words apply."""
-    return show_page(
+    return serialize_page(
         read_page(
             find,
             viewer_id=caller.viewer_id,
@@ -294,7 +294,7 @@ def list_trending_tweets(
     Returns up to 100 public tweets of the last two days. Their order changes once a minute, so a
     later page may repeat or miss a tweet.
     """
-    return _show_timeline(trending_tweets.find, caller, limit, "", Q(), cursor=cursor)
+    return _serialize_timeline(trending_tweets.find, caller, limit, "", Q(), cursor=cursor)
 
 
 @lists_tweets("GET /public", id="list_public_tweets", query=shapes.PublicQuery)
@@ -311,7 +311,7 @@ def list_public(
     Replies and reposts are left out.
     """
     find = partial(listings.public, with_threads=threads == "true", only_media=bool(only))
-    return _show_timeline(find, caller, limit, only, Q(), cursor=cursor, **lower)
+    return _serialize_timeline(find, caller, limit, only, Q(), cursor=cursor, **lower)
 
 
 @operation(
@@ -327,5 +327,7 @@ def look_up_tweets(caller: OptionalAuth, ids: str) -> bytes:
     Returns the tweets in the order given, without those that do not exist or that you may not see.
     The id of a repost gives the reposted tweet with `reposted_by`.
     """
-    tweets = reveal_kept(read_entries(read_ids(ids), caller.viewer_id), caller.viewer_id)
-    return b'{"tweets":%b}' % join([tweet.json for tweet in tweets if tweet.is_visible])
+    tweets = reveal_blocked_messages(
+        read_entries(read_ids(ids), caller.viewer_id), caller.viewer_id
+    )
+    return b'{"tweets":%b}' % join_json([tweet.json for tweet in tweets if tweet.is_visible])

@@ -12,11 +12,11 @@ from hydration.shapes import Json
 from operations.declaring import Declare, Options, SignedIn, operation
 from tweets import examples, services
 from tweets import serializers as shapes
-from tweets.presentation import show_one
+from tweets.presentation import serialize_tweet_response
 from tweets.selectors.listings import find_repost_id
 
 
-def _marks(route: str, example: Json, **options: Unpack[Options]) -> Declare:
+def _mark_operation(route: str, example: Json, **options: Unpack[Options]) -> Declare:
     """Declares an operation that sets or removes a mark on a tweet."""
     defaults: Options = {
         "scope": "write",
@@ -26,7 +26,7 @@ def _marks(route: str, example: Json, **options: Unpack[Options]) -> Declare:
     return operation(route, **(defaults | options))
 
 
-@_marks("POST /tweet/{tweet_id}/like", examples.one("tweet liked", liked=True))
+@_mark_operation("POST /tweet/{tweet_id}/like", examples.tweet_response("tweet liked", liked=True))
 def like(caller: SignedIn, tweet_id: str) -> bytes:
     """Like a tweet.
 
@@ -35,7 +35,7 @@ def like(caller: SignedIn, tweet_id: str) -> bytes:
     return _act(services.like, "tweet liked", caller, tweet_id)
 
 
-@_marks("DELETE /tweet/{tweet_id}/like", examples.one("like taken back"))
+@_mark_operation("DELETE /tweet/{tweet_id}/like", examples.tweet_response("like taken back"))
 def unlike(caller: SignedIn, tweet_id: str) -> bytes:
     """Unlike a tweet.
 
@@ -44,9 +44,9 @@ def unlike(caller: SignedIn, tweet_id: str) -> bytes:
     return _act(services.unlike, "like taken back", caller, tweet_id)
 
 
-@_marks(
+@_mark_operation(
     "POST /tweet/{tweet_id}/repost",
-    examples.one("tweet reposted", num_reposts=1, reposted=True)
+    examples.tweet_response("tweet reposted", num_reposts=1, reposted=True)
     | {"repost_id": "923456789012345699"},
     response=shapes.RepostAnswer,
     errors=[403],
@@ -60,11 +60,11 @@ def repost(caller: SignedIn, tweet_id: str) -> bytes:
     check_may_post(caller.viewer_id)
     tweet = services.repost(tweet_id=require_id(tweet_id, "tweet"), user_id=caller.viewer_id)
     id = find_repost_id(tweet.id, user_id=caller.viewer_id)
-    response = show_one("tweet reposted", tweet, viewer_id=caller.viewer_id)
+    response = serialize_tweet_response("tweet reposted", tweet, viewer_id=caller.viewer_id)
     return b'%b,"repost_id":%b}' % (response[:-1], orjson.dumps(id and str(id)))
 
 
-@_marks("DELETE /tweet/{tweet_id}/repost", examples.one("repost taken back"))
+@_mark_operation("DELETE /tweet/{tweet_id}/repost", examples.tweet_response("repost taken back"))
 def undo_repost(caller: SignedIn, tweet_id: str) -> bytes:
     """Undo a repost.
 
@@ -73,9 +73,9 @@ def undo_repost(caller: SignedIn, tweet_id: str) -> bytes:
     return _act(services.undo_repost, "repost taken back", caller, tweet_id)
 
 
-@_marks(
+@_mark_operation(
     "POST /tweet/{tweet_id}/bookmark",
-    examples.one("tweet bookmarked", bookmarked=True),
+    examples.tweet_response("tweet bookmarked", bookmarked=True),
     body=shapes.BookmarkBody,
     may_lack_body=True,
     request_example={"folder": "recipes"},
@@ -88,13 +88,17 @@ def bookmark(caller: SignedIn, tweet_id: str, folder: str | None = None) -> byte
     return _act(services.bookmark, "tweet bookmarked", caller, tweet_id, folder=folder)
 
 
-@_marks("DELETE /tweet/{tweet_id}/bookmark", examples.one("bookmark removed"))
+@_mark_operation("DELETE /tweet/{tweet_id}/bookmark", examples.tweet_response("bookmark removed"))
 def remove_bookmark(caller: SignedIn, tweet_id: str) -> bytes:
     """Remove a bookmark."""
     return _act(services.remove_bookmark, "bookmark removed", caller, tweet_id)
 
 
-@_marks("POST /tweet/{tweet_id}/pin", examples.one("tweet pinned", pinned=True), errors=[403, 422])
+@_mark_operation(
+    "POST /tweet/{tweet_id}/pin",
+    examples.tweet_response("tweet pinned", pinned=True),
+    errors=[403, 422],
+)
 def pin(caller: SignedIn, tweet_id: str) -> bytes:
     """Pin one's tweet.
 
@@ -103,13 +107,13 @@ def pin(caller: SignedIn, tweet_id: str) -> bytes:
     return _act(services.pin, "tweet pinned", caller, tweet_id)
 
 
-@_marks("DELETE /tweet/{tweet_id}/pin", examples.one("tweet unpinned"))
+@_mark_operation("DELETE /tweet/{tweet_id}/pin", examples.tweet_response("tweet unpinned"))
 def unpin(caller: SignedIn, tweet_id: str) -> bytes:
     """Unpin one's tweet."""
     return _act(services.unpin, "tweet unpinned", caller, tweet_id)
 
 
-@_marks("POST /tweet/{tweet_id}/mute", examples.one("thread muted", muted=True))
+@_mark_operation("POST /tweet/{tweet_id}/mute", examples.tweet_response("thread muted", muted=True))
 def mute_thread(caller: SignedIn, tweet_id: str) -> bytes:
     """Mute a thread.
 
@@ -118,7 +122,7 @@ def mute_thread(caller: SignedIn, tweet_id: str) -> bytes:
     return _act(services.mute_thread, "thread muted", caller, tweet_id)
 
 
-@_marks("DELETE /tweet/{tweet_id}/mute", examples.one("thread unmuted"))
+@_mark_operation("DELETE /tweet/{tweet_id}/mute", examples.tweet_response("thread unmuted"))
 def unmute_thread(caller: SignedIn, tweet_id: str) -> bytes:
     """Unmute a thread."""
     return _act(services.unmute_thread, "thread unmuted", caller, tweet_id)
@@ -129,7 +133,7 @@ def unmute_thread(caller: SignedIn, tweet_id: str) -> bytes:
     scope="write",
     response=shapes.TweetAnswer,
     errors=[403],
-    response_example=examples.one("link preview removed"),
+    response_example=examples.tweet_response("link preview removed"),
 )
 def remove_link_preview(caller: SignedIn, tweet_id: str) -> bytes:
     """Remove the link preview of one's tweet.
@@ -153,4 +157,4 @@ def _act(
     """
     viewer_id = caller.viewer_id
     tweet = write(tweet_id=require_id(tweet_id, "tweet"), user_id=viewer_id, **options)
-    return show_one(message, tweet, viewer_id=viewer_id)
+    return serialize_tweet_response(message, tweet, viewer_id=viewer_id)

@@ -4,7 +4,7 @@ from common.ids import require_id
 from operations.declaring import SignedIn, operation
 from tweets import examples, services
 from tweets import serializers as shapes
-from tweets.presentation import show_one
+from tweets.presentation import serialize_tweet_response
 
 _EXAMPLE = {
     "options": [{"text": "Skis", "num_votes": 5}, {"text": "Sledge", "num_votes": 3}],
@@ -25,7 +25,7 @@ _EXAMPLE = {
     response=shapes.TweetAnswer,
     errors=[403, 409],
     request_example={"choices": [0]},
-    response_example=examples.one("vote counted", poll=_EXAMPLE),
+    response_example=examples.tweet_response("vote counted", poll=_EXAMPLE),
 )
 def vote(caller: SignedIn, tweet_id: str, choices: list[int], round: int | None = None) -> bytes:
     """Vote in a poll.
@@ -37,4 +37,4 @@ def vote(caller: SignedIn, tweet_id: str, choices: list[int], round: int | None 
     tweet = services.vote(
         tweet_id=require_id(tweet_id, "tweet"), user_id=viewer_id, choices=choices, round=round
     )
-    return show_one("vote counted", tweet, viewer_id=viewer_id)
+    return serialize_tweet_response("vote counted", tweet, viewer_id=viewer_id)

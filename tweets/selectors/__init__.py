@@ -17,7 +17,7 @@ from tweets.selectors.listings import (
     pinned_by,
 )
 from tweets.selectors.polls import find_choices, list_voter_ids
-from tweets.selectors.readable import get_readable, get_readable_tweet, reveal_kept
+from tweets.selectors.readable import get_readable, get_readable_tweet, reveal_blocked_messages
 from tweets.selectors.reading import (
     find_marked,
     find_marks,
@@ -33,7 +33,7 @@ from tweets.selectors.threads import (
     find_involved_ids,
     find_thread_mutes,
     find_undone,
-    get_place,
+    get_thread_position,
     list_involved_ids,
     list_reactors,
 )

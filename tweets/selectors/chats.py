@@ -10,7 +10,7 @@ from common.ids import MAX_ID
 from common.index_order import newest_of
 from tweets.models import ChatMember, ChatMute, ChatTweet, Tweet
 from tweets.recipients import chat_of, recipients_of
-from tweets.selectors.listings import Listed
+from tweets.selectors.listings import ListedEntry
 
 
 def find_misfiled(tweet_ids: Collection[int], tweets: Iterable[Tweet]) -> set[int]:
@@ -54,15 +54,19 @@ def find_members(membership: ChatMember) -> set[int]:
     newest = Tweet.objects.filter(id=membership.newest_id).first()
     if newest and chat_of(newest) == membership.chat_id:
         return {newest.user_id, *recipients_of(newest)}
-    return set(find_written([membership.chat_id])[membership.chat_id])  # it changed just now
+    return set(
+        find_newest_by_member([membership.chat_id])[membership.chat_id]
+    )  # it changed just now
 
 
 def find_writers(chat_id: int) -> set[int]:
     """Returns the members who have a tweet in the chat."""
-    return {id for id, written_id in find_written([chat_id])[chat_id].items() if written_id}
+    return {
+        id for id, written_id in find_newest_by_member([chat_id])[chat_id].items() if written_id
+    }
 
 
-def find_written(chat_ids: Collection[int]) -> dict[int, dict[int, int]]:
+def find_newest_by_member(chat_ids: Collection[int]) -> dict[int, dict[int, int]]:
     """Returns the id of each member's newest tweet, or 0, by chat and member."""
     written_ids: dict[int, dict[int, int]] = defaultdict(dict)
     rows = ChatMember.objects.filter(chat_id__in=chat_ids).order_by("user_id")
@@ -71,6 +75,6 @@ def find_written(chat_ids: Collection[int]) -> dict[int, dict[int, int]]:
     return written_ids
 
 
-def tweets_of(chat_id: int, key: int | None, limit: int) -> list[Listed]:
+def tweets_of(chat_id: int, key: int | None, limit: int) -> list[ListedEntry]:
     rows = newest_of(ChatTweet.objects.filter(id__lt=key or MAX_ID), "chat_id", chat_id)
-    return [Listed(id, id) for id in rows.values_list("id", flat=True)[:limit]]
+    return [ListedEntry(id, id) for id in rows.values_list("id", flat=True)[:limit]]

@@ -17,10 +17,10 @@ WITHOUT = {
 WITH_MEDIA = TABS["media"]
 
 
-def of_tags(*, needed: Collection[str] = (), refused: Collection[str] = ()) -> Q:
+def of_tags(*, all_of: Collection[str] = (), none_of: Collection[str] = ()) -> Q:
     """Builds a condition on folded hashtags. Only public tweets count as having any."""
-    if not (needed or refused):
+    if not (all_of or none_of):
         return Q()
     tweet_tags = TweetTag.objects.filter(tweet_id=OuterRef("id"))
-    has_all = Q(*(Exists(tweet_tags.filter(tag=tag)) for tag in needed))
-    return has_all & ~Q(Exists(tweet_tags.filter(tag__in=refused))) if refused else has_all
+    has_all = Q(*(Exists(tweet_tags.filter(tag=tag)) for tag in all_of))
+    return has_all & ~Q(Exists(tweet_tags.filter(tag__in=none_of))) if none_of else has_all

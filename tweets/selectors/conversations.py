@@ -14,16 +14,16 @@ from common.index_order import by_index
 from common.queries import Param, fetch
 from tweets.models import Gap, Tweet
 from tweets.selectors.listings import select_page
-from tweets.selectors.threads import MAX_ANCESTORS, Ancestors, Place
+from tweets.selectors.threads import MAX_ANCESTORS, Ancestors, ThreadPosition
 
 # Each post of a thread nests a response by two levels, and some parsers of JSON stop at 128.
-MAX_PARTS = 50
+MAX_CONTINUED_POSTS = 50
 # Each gap is one more parent whose replies a page reads.
 _MAX_GAPS = 200
 # An author may also continue other tweets of the same thread.
 _MAX_CONTINUATIONS = 500
 
-_ANCESTORS = """
+_ANCESTORS_SQL = """
 WITH RECURSIVE chain (id, depth) AS (
     SELECT parent_id, 1 FROM tweets_tweet WHERE id = %(id)s
     UNION ALL
@@ -36,19 +36,21 @@ WITH RECURSIVE chain (id, depth) AS (
 SELECT id FROM chain WHERE id IS NOT NULL ORDER BY depth DESC
 """
 # The subquery hides the limit from the planner: see `common.index_order`.
-_FIRST_REPLIES = """
+_FIRST_REPLIES_SQL = """
 SELECT id FROM tweets_tweet WHERE parent_id = parent.id AND {rest} LIMIT (SELECT %(limit)s)
 """
-_OLDEST = _FIRST_REPLIES.format(rest="id > %(key)s ORDER BY id")
-_NEWEST = _FIRST_REPLIES.format(rest="id < %(key)s ORDER BY id DESC")
-_OF_PARENTS = "WITH parent (id) AS (SELECT unnest(%(ids)s)) SELECT reply.id, parent.id FROM parent"
+_OLDEST_SQL = _FIRST_REPLIES_SQL.format(rest="id > %(key)s ORDER BY id")
+_NEWEST_SQL = _FIRST_REPLIES_SQL.format(rest="id < %(key)s ORDER BY id DESC")
+_OF_PARENTS_SQL = (
+    "WITH parent (id) AS (SELECT unnest(%(ids)s)) SELECT reply.id, parent.id FROM parent"
+)
 # SQLite has no lateral joins.
-_REPLIES = {
-    "postgresql": _OF_PARENTS + ", LATERAL ({}) reply",
-    "sqlite": _OF_PARENTS + " CROSS JOIN tweets_tweet reply ON reply.id IN ({})",
+_REPLIES_SQL = {
+    "postgresql": _OF_PARENTS_SQL + ", LATERAL ({}) reply",
+    "sqlite": _OF_PARENTS_SQL + " CROSS JOIN tweets_tweet reply ON reply.id IN ({})",
 }
 # PostgreSQL and SQLite recurse only as far as the limit needs, level by level.
-_DESCENDANTS = """
+_DESCENDANTS_SQL = """
 WITH RECURSIVE below (id, parent_id) AS (
     SELECT id, parent_id FROM tweets_tweet WHERE parent_id = ANY(%(ids)s)
     UNION ALL
@@ -81,7 +83,7 @@ class Gaps:
         return [*tweet_ids, *(id for id in self.parents if self.skip(id) in tweet_ids)]
 
 
-def find_gaps(tweet: Place) -> Gaps:
+def find_gaps(tweet: ThreadPosition) -> Gaps:
     """Returns the first gaps of the tweet's thread that are newer than the tweet."""
     if not tweet.has_gaps:
         return Gaps({})
@@ -89,34 +91,36 @@ def find_gaps(tweet: Place) -> Gaps:
     return Gaps(dict(rows.values_list("id", "parent_id")[:_MAX_GAPS]))
 
 
-def find_ancestors_with_gaps(tweet: Place) -> Ancestors:
+def find_ancestors_with_gaps(tweet: ThreadPosition) -> Ancestors:
     """Returns the tweet's ancestors, including deleted tweets."""
     if tweet.parent_id is None:
         return Ancestors([], has_more=False)
-    ids = [id for (id,) in fetch("tweets", _ANCESTORS, id=tweet.id, depth=MAX_ANCESTORS)]
+    ids = [id for (id,) in fetch("tweets", _ANCESTORS_SQL, id=tweet.id, depth=MAX_ANCESTORS)]
     if tweet.root_id and tweet.root_id not in ids:  # earlier versions stored no gaps
         ids.insert(0, tweet.root_id)
     return Ancestors(ids[-MAX_ANCESTORS:], len(ids) > MAX_ANCESTORS)
 
 
-def find_parts(tweet: Place, gaps: Gaps) -> list[int]:
+def find_thread_posts(tweet: ThreadPosition, gaps: Gaps) -> list[int]:
     """Returns the author's replies to the tweet, to those replies, and so on, oldest first."""
     post_ids: list[int] = []
     for id, parent_id in _iter_continuations(tweet):
         if parent_id and gaps.skip(parent_id) in (tweet.id, *post_ids):
             post_ids.append(id)
-        if len(post_ids) == MAX_PARTS:
+        if len(post_ids) == MAX_CONTINUED_POSTS:
             break
     return post_ids
 
 
-def _iter_continuations(tweet: Place) -> Iterator[tuple[int, ...]]:
-    """Yields the author's self-replies. A second query runs only beyond `MAX_PARTS` rows."""
+def _iter_continuations(tweet: ThreadPosition) -> Iterator[tuple[int, ...]]:
+    """Yields the author's self-replies. A second query runs only beyond `MAX_CONTINUED_POSTS`
+    rows.
+    """
     thread = {"root_id": tweet.root_id or tweet.id, "user_id": tweet.user_id}
     read = partial(fetch, "tweets", _select_continuations(), **thread)
-    yield from (first_rows := read(id=tweet.id, limit=MAX_PARTS))
-    if len(first_rows) == MAX_PARTS:
-        yield from read(id=first_rows[-1][0], limit=_MAX_CONTINUATIONS - MAX_PARTS)
+    yield from (first_rows := read(id=tweet.id, limit=MAX_CONTINUED_POSTS))
+    if len(first_rows) == MAX_CONTINUED_POSTS:
+        yield from read(id=first_rows[-1][0], limit=_MAX_CONTINUATIONS - MAX_CONTINUED_POSTS)
 
 
 @cache
@@ -129,18 +133,24 @@ def _select_continuations() -> str:
 
 
 def list_replies(
-    parent_ids: Collection[int], *, each: int, key: int | None = None, newest_first: bool = False
+    parent_ids: Collection[int],
+    *,
+    per_parent: int,
+    key: int | None = None,
+    newest_first: bool = False,
 ) -> list[Reply]:
-    """Returns up to `each` replies to each tweet, after the id `key`. Reads no further rows."""
+    """Returns up to `per_parent` replies to each tweet, after the id `key`. Reads no further
+    rows.
+    """
     if not parent_ids:
         return []
-    select, start = (_NEWEST, MAX_ID) if newest_first else (_OLDEST, 0)
-    statement = _REPLIES[connections[alias("tweets")].vendor].format(select)
-    rows = fetch("tweets", statement, ids=list(parent_ids), key=key or start, limit=each)
+    select, start = (_NEWEST_SQL, MAX_ID) if newest_first else (_OLDEST_SQL, 0)
+    statement = _REPLIES_SQL[connections[alias("tweets")].vendor].format(select)
+    rows = fetch("tweets", statement, ids=list(parent_ids), key=key or start, limit=per_parent)
     return sorted(map(Reply._make, rows), reverse=newest_first)
 
 
 def list_descendants(tweet_id: int, gaps: Gaps, *, limit: int) -> list[Reply]:
     """Returns the nearest replies on all levels, oldest first. A gap may be in another branch."""
-    rows = fetch("tweets", _DESCENDANTS, ids=[tweet_id, *gaps.parents], limit=limit)
+    rows = fetch("tweets", _DESCENDANTS_SQL, ids=[tweet_id, *gaps.parents], limit=limit)
     return sorted(map(Reply._make, rows))

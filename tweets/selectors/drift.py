@@ -17,7 +17,7 @@ from tweets.selectors.origins import find_untagged
 Counter = Literal["num_likes", "num_replies", "num_reposts", "num_quotes"]
 
 # An earlier version stored no root, and for the replies to such a reply the parent as the root.
-_REPLIES_ABOVE = """
+_REPLIES_ABOVE_SQL = """
 WITH RECURSIVE above (id, parent_id, root_id) AS (
     SELECT id, parent_id, root_id FROM tweets_tweet WHERE id IN ({ids}) AND parent_id IS NOT NULL
     UNION
@@ -85,7 +85,7 @@ def thread_drift(tweets: Collection[Tweet]) -> dict[int, int]:
         return {}
     ids = ", ".join(str(tweet.id) for tweet in tweets)
     with connections[alias("tweets")].cursor() as cursor:
-        cursor.execute(_REPLIES_ABOVE.format(ids=ids))
+        cursor.execute(_REPLIES_ABOVE_SQL.format(ids=ids))
         stored = {id: (parent_id, root_id) for id, parent_id, root_id in cursor.fetchall()}
     roots: dict[int, int] = {}
     for id in stored:

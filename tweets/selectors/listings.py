@@ -24,12 +24,12 @@ from tweets.selectors.unions import select_newest
 
 MAX_FOLDERS = 100
 # `top_replies_to` ranks only this many of a tweet's first replies.
-MAX_RANKED = 10_000
+MAX_RANKED_REPLIES = 10_000
 KEY = Param("key")
 
-_PINNED = "SELECT tweet_id FROM tweets_pin WHERE user_id = %(author_id)s ORDER BY id DESC"
+_PINNED_SQL = "SELECT tweet_id FROM tweets_pin WHERE user_id = %(author_id)s ORDER BY id DESC"
 # The subquery hides the limit from the planner, which would sort all replies to find the first.
-_RANKED = """
+_RANKED_SQL = """
 SELECT id FROM (
     SELECT id, num_likes + num_replies + num_reposts + num_quotes AS reactions FROM tweets_tweet
     WHERE parent_id IN ({}) ORDER BY parent_id, id LIMIT (SELECT %s)
@@ -37,7 +37,7 @@ SELECT id FROM (
 """
 
 
-class Listed(NamedTuple):
+class ListedEntry(NamedTuple):
     """An entry, and its key in the list's order."""
 
     key: int
@@ -51,19 +51,19 @@ def list_bookmarked_ids(user_id: int, *, limit: int) -> list[int]:
 
 def pinned_by(author_id: int) -> list[int]:
     """Returns the ids of the author's pinned tweets, most recently pinned first."""
-    return [id for (id,) in fetch("tweets", _PINNED, author_id=author_id)]
+    return [id for (id,) in fetch("tweets", _PINNED_SQL, author_id=author_id)]
 
 
 def public(
     key: int | None, limit: int, *, with_threads: bool = False, only_media: bool = False
-) -> list[Listed]:
+) -> list[ListedEntry]:
     """Lists all public tweets, without replies, reposts and imported tweets.
 
     `with_threads` adds the replies of authors to their own tweets. With `only_media`, a tweet
     without media keeps its place, so that the query stays bounded, but names no entry.
     """
     rows = fetch("tweets", _select_public(with_threads), key=key or MAX_ID, limit=limit)
-    return [Listed(id, id if has_media or not only_media else 0) for id, has_media in rows]
+    return [ListedEntry(id, id if has_media or not only_media else 0) for id, has_media in rows]
 
 
 @cache
@@ -75,7 +75,7 @@ def _select_public(with_threads: bool) -> str:
     )
 
 
-def tagged(tag: str, key: int | None, limit: int) -> list[Listed]:
+def tagged(tag: str, key: int | None, limit: int) -> list[ListedEntry]:
     return fetch_below(_select_of_tag(), key, limit, tag=tag)
 
 
@@ -85,10 +85,11 @@ def _select_of_tag() -> str:
     return select_page(by_index(rows, "tag", Param("tag"), ("-tag", "-tweet_id")), "tweet_id")
 
 
-def tagged_with_any(tags: Collection[str], key: int | None, limit: int) -> list[Listed]:
+def tagged_with_any(tags: Collection[str], key: int | None, limit: int) -> list[ListedEntry]:
     querysets = (select_tagged(FollowedTag(tag=tag, after_id=0), key) for tag in tags)
     return [
-        Listed(id, id) for (id,) in execute("tweets", *select_newest(querysets, "tweet_id", limit))
+        ListedEntry(id, id)
+        for (id,) in execute("tweets", *select_newest(querysets, "tweet_id", limit))
     ]
 
 
@@ -97,17 +98,17 @@ def select_tagged(tag: FollowedTag, before_id: int | None) -> QuerySet[TweetTag]
     return by_index(rows, "tag", tag.tag, ("-tag", "-tweet_id"))
 
 
-def quotes_of(tweet_id: int, key: int | None, limit: int) -> list[Listed]:
+def quotes_of(tweet_id: int, key: int | None, limit: int) -> list[ListedEntry]:
     quotes = newest_of(Tweet.objects.filter(id__lt=key or MAX_ID), "quote_of", tweet_id)
-    return [Listed(id, id) for id in quotes.values_list("id", flat=True)[:limit]]
+    return [ListedEntry(id, id) for id in quotes.values_list("id", flat=True)[:limit]]
 
 
 def bookmarked_by(
     user_id: int, key: int | None, limit: int, *, folder: str | None = None
-) -> list[Listed]:
+) -> list[ListedEntry]:
     """Lists the user's bookmarks, newest first. Without a `folder`, it lists all of them."""
     marks = Bookmark.objects.all() if folder is None else Bookmark.objects.filter(folder=folder)
-    return _marked(newest_of(marks, "user_id", user_id), key, limit)
+    return _list_marks(newest_of(marks, "user_id", user_id), key, limit)
 
 
 def list_folders(user_id: int) -> list[str]:
@@ -117,9 +118,9 @@ def list_folders(user_id: int) -> list[str]:
     return list(names[:MAX_FOLDERS])
 
 
-def liked_by(user_id: int, key: int | None, limit: int) -> list[Listed]:
+def liked_by(user_id: int, key: int | None, limit: int) -> list[ListedEntry]:
     """Lists the tweets that the user likes, most recently liked first."""
-    return _marked(newest_of(Like.objects.all(), "user_id", user_id), key, limit)
+    return _list_marks(newest_of(Like.objects.all(), "user_id", user_id), key, limit)
 
 
 def select_replies(tweet_id: int) -> QuerySet[Tweet]:
@@ -127,40 +128,44 @@ def select_replies(tweet_id: int) -> QuerySet[Tweet]:
     return by_index(Tweet.objects.all(), "parent_id", tweet_id, ("parent_id", "id"))
 
 
-def top_replies_to(tweet_ids: Collection[int], key: int | None, limit: int) -> list[Listed]:
+def top_replies_to(tweet_ids: Collection[int], key: int | None, limit: int) -> list[ListedEntry]:
     """Lists replies by their sum of likes, replies, reposts and quotes. The key is a position.
 
-    The replies after the first `MAX_RANKED` follow in the order of their time. Ranks change while a
-    client reads, so a later page may repeat or miss a reply.
+    The replies after the first `MAX_RANKED_REPLIES` follow in the order of their time. Ranks change
+    while a client reads, so a later page may repeat or miss a reply.
     """
     offset = key or 0
     placeholders = ", ".join(["%s"] * len(tweet_ids))
-    parameters = [*tweet_ids, MAX_RANKED, limit, offset]
+    parameters = [*tweet_ids, MAX_RANKED_REPLIES, limit, offset]
     rows = (
-        execute("tweets", _RANKED.format(placeholders), parameters) if offset < MAX_RANKED else []
+        execute("tweets", _RANKED_SQL.format(placeholders), parameters)
+        if offset < MAX_RANKED_REPLIES
+        else []
     )
     ids = [id for (id,) in rows]
-    if offset + len(ids) >= MAX_RANKED:
+    if offset + len(ids) >= MAX_RANKED_REPLIES:
         replies = Tweet.objects.filter(parent_id__in=tweet_ids).order_by("parent_id", "id")
         ids += replies.values_list("id", flat=True)[offset + len(ids) : offset + limit]
-    return [Listed(position, id) for position, id in enumerate(ids, start=offset + 1)]
+    return [ListedEntry(position, id) for position, id in enumerate(ids, start=offset + 1)]
 
 
 def select_page(rows: QuerySet[Any], *columns: str) -> str:
     return f"{to_sql(rows.values_list(*columns))} LIMIT %(limit)s"
 
 
-def fetch_below(statement: str, key: int | None, limit: int, **values: int | str) -> list[Listed]:
+def fetch_below(
+    statement: str, key: int | None, limit: int, **values: int | str
+) -> list[ListedEntry]:
     """Runs a statement that selects the ids of entries below `KEY`."""
     rows = fetch("tweets", statement, key=key or MAX_ID, limit=limit, **values)
-    return [Listed(id, id) for (id,) in rows]
+    return [ListedEntry(id, id) for (id,) in rows]
 
 
-def _marked(
+def _list_marks(
     marks: QuerySet[Bookmark] | QuerySet[Like], key: int | None, limit: int
-) -> list[Listed]:
+) -> list[ListedEntry]:
     rows = marks.filter(id__lt=key or MAX_ID).values_list("id", "tweet_id")
-    return [Listed(id, tweet_id) for id, tweet_id in rows[:limit]]
+    return [ListedEntry(id, tweet_id) for id, tweet_id in rows[:limit]]
 
 
 def find_authors(entry_ids: Collection[int], condition: Q | None = None) -> dict[int, int]:

@@ -10,18 +10,20 @@ from grpc_services.clients import accounts
 from grpc_services.clients.own_data import Row, serialize_attachment
 from hydration.polls import NO_BALLOT, find_ballot, serialize_poll
 from tweets.models import ChatMember, ChatMute, ChatTweet
-from tweets.selectors.chats import find_written
+from tweets.selectors.chats import find_newest_by_member
 from tweets.selectors.readable import get_readable
 
 
 def select_received(user_id: int) -> QuerySet[Any]:
-    """Selects others' messages in the user's chats. `show_received` omits unreadable messages."""
+    """Selects others' messages in the user's chats. `serialize_received` omits unreadable
+    messages.
+    """
     chat_ids = ChatMember.objects.filter(user_id=user_id).values("chat_id")
     rows = ChatTweet.objects.filter(chat_id__in=chat_ids).exclude(user_id=user_id)
     return rows.annotate(reader_id=Value(user_id, BigIntegerField()))
 
 
-def show_received(rows: Sequence[Any]) -> Iterator[Row]:
+def serialize_received(rows: Sequence[Any]) -> Iterator[Row]:
     """Omits `visibility`, so that no version's import mistakes these rows for own tweets."""
     if not rows:
         return
@@ -47,9 +49,9 @@ def show_received(rows: Sequence[Any]) -> Iterator[Row]:
         }
 
 
-def show_muted_chats(mutes: Sequence[ChatMute]) -> Iterator[Row]:
+def serialize_muted_chats(mutes: Sequence[ChatMute]) -> Iterator[Row]:
     """Yields a row for each mute. A chat without messages has no `users`."""
-    members = find_written([mute.chat_id for mute in mutes])
+    members = find_newest_by_member([mute.chat_id for mute in mutes])
     people = find_people(id for ids in members.values() for id in ids)
     for mute in mutes:
         others = [people[id] for id in members.get(mute.chat_id, ()) if id != mute.user_id]

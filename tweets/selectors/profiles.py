@@ -22,31 +22,31 @@ from common.index_order import newest_of
 from common.queries import Param
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC, UNLISTED
 from tweets.models import ChatTweet, Tweet, TweetTag
-from tweets.models.tweets import ADDRESSES_SOMEBODY, MAY_BE_A_NOTE, TABS
-from tweets.recipients import addresses_viewer, spell
+from tweets.models.tweets import FOLLOWERS_ONLY_WITH_RECIPIENTS, MAY_BE_A_NOTE, TABS
+from tweets.recipients import addresses_viewer, json_markers
 from tweets.selectors.conditions import IN_OWN_THREAD, WITHOUT
-from tweets.selectors.listings import KEY, Listed, fetch_below, select_page
+from tweets.selectors.listings import KEY, ListedEntry, fetch_below, select_page
 
 PUBLIC_DEPTH = 10_000  # how many of an author's newest entries are searched for public tweets
 TAG_USES_DEPTH = 10_000  # how many of an author's newest entries are searched for hashtags
 EXCEPTIONS_DEPTH = 10_000  # how many tweets a page searches for exceptions
 
 # The tabs of a profile. Tweets include reposts. No tab has messages.
-Only = Literal["tweets", "replies", "media"]
+ProfileTab = Literal["tweets", "replies", "media"]
 _Viewer = Literal["anonymous", "stranger", "follower", "author"]
 
 _AUTHOR = Param("author_id")
 
 # The exceptions are searched for only as far down as the page reaches without them.
-_WITH_EXCEPTIONS = """
+_WITH_EXCEPTIONS_SQL = """
 WITH usual (id) AS ({usual})
 SELECT id FROM usual UNION ALL SELECT * FROM ({exceptions}) exceptions
 ORDER BY 1 DESC LIMIT %(limit)s
 """
-_END_OF_PAGE = "SELECT CASE WHEN count(*) < %s THEN 0 ELSE min(id) END FROM usual"
+_END_OF_PAGE_SQL = "SELECT CASE WHEN count(*) < %s THEN 0 ELSE min(id) END FROM usual"
 
 # The subqueries hide their values from the planner, which then reads only as far as the page needs.
-_PUBLIC = """
+_PUBLIC_SQL = """
 SELECT id FROM (
     SELECT id, visibility, repost_of_id FROM tweets_tweet
     WHERE user_id = (SELECT %s) AND NOT imported ORDER BY id DESC LIMIT (SELECT %s)
@@ -63,9 +63,9 @@ def of_author(
     viewer_id: int | None,
     follows: bool,
     is_locked: bool = False,
-    only: Only | None = None,
+    only: ProfileTab | None = None,
     with_replies: bool = True,
-) -> list[Listed]:
+) -> list[ListedEntry]:
     """Lists tweets, replies and reposts. `follows` says whether the viewer follows the author.
 
     Reposts of a locked account are for its followers. Without `with_replies`, the author's own
@@ -77,13 +77,13 @@ def of_author(
     statement = _select(viewer, is_locked, only, with_replies, EXCEPTIONS_DEPTH)
     viewer_id = viewer_id or 0
     return fetch_below(
-        statement, key, limit, author_id=author_id, viewer_id=viewer_id, **spell(viewer_id)
+        statement, key, limit, author_id=author_id, viewer_id=viewer_id, **json_markers(viewer_id)
     )
 
 
 @cache
 def _select(
-    viewer: _Viewer, is_locked: bool, only: Only | None, with_replies: bool, depth: int
+    viewer: _Viewer, is_locked: bool, only: ProfileTab | None, with_replies: bool, depth: int
 ) -> str:
     is_own, has_follower_access = viewer == "author", viewer in ("author", "follower")
     entries = Tweet.objects.filter(id__lt=KEY)
@@ -117,11 +117,11 @@ def _select(
         ]
     if not exceptions:
         return indexed_sql
-    is_in_page = Q(id__gt=RawSQL(_END_OF_PAGE, [Param("limit")]))  # noqa: S611 a constant
+    is_in_page = Q(id__gt=RawSQL(_END_OF_PAGE_SQL, [Param("limit")]))  # noqa: S611 a constant
     exceptions_sql = _merge(
         _cap(rows.filter(is_in_page), depth).filter(condition) for rows, condition in exceptions
     )
-    return _WITH_EXCEPTIONS.format(usual=indexed_sql, exceptions=exceptions_sql)
+    return _WITH_EXCEPTIONS_SQL.format(usual=indexed_sql, exceptions=exceptions_sql)
 
 
 def _merge(querysets: Iterable[QuerySet[Tweet]]) -> str:
@@ -136,7 +136,7 @@ def _cap(rows: QuerySet[Tweet], depth: int) -> QuerySet[Tweet]:
 
 
 def _exceptions(
-    entries: QuerySet[Tweet], viewer: _Viewer, only: Only | None
+    entries: QuerySet[Tweet], viewer: _Viewer, only: ProfileTab | None
 ) -> Iterator[tuple[QuerySet[Tweet], Q]]:
     """Yields the entries that the viewer may read for another reason than their visibility.
 
@@ -144,7 +144,7 @@ def _exceptions(
     """
     in_tab = TABS[only] if only else Q()
     if viewer == "stranger":
-        addressing = newest_of(entries.filter(ADDRESSES_SOMEBODY), "user_id", _AUTHOR)
+        addressing = newest_of(entries.filter(FOLLOWERS_ONLY_WITH_RECIPIENTS), "user_id", _AUTHOR)
         yield addressing, in_tab & addresses_viewer()
     if viewer == "author" and only:
         in_no_chat = Q(~Exists(ChatTweet.objects.filter(id=OuterRef("id"))))
@@ -155,10 +155,10 @@ def _exceptions(
             yield newest_of(author_entries.filter(tab), "visibility", MENTIONED), addresses_viewer()
 
 
-def public_of_author(author_id: int, key: int | None, limit: int) -> list[Listed]:
+def public_of_author(author_id: int, key: int | None, limit: int) -> list[ListedEntry]:
     """Lists the author's public tweets and replies, without reposts and imported tweets."""
-    rows = execute("tweets", _PUBLIC, [author_id, PUBLIC_DEPTH, PUBLIC, key or MAX_ID, limit])
-    return [Listed(id, id) for (id,) in rows]
+    rows = execute("tweets", _PUBLIC_SQL, [author_id, PUBLIC_DEPTH, PUBLIC, key or MAX_ID, limit])
+    return [ListedEntry(id, id) for (id,) in rows]
 
 
 def count_tag_uses(author_id: int, tags: Collection[str]) -> dict[str, tuple[int, int]]:

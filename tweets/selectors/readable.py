@@ -15,7 +15,7 @@ from hydration.messages import is_message
 from hydration.read import hydrate_tweets, load_people
 from hydration.visibility import audience_of
 from tweets.selectors.reading import get_tweets
-from tweets.selectors.versions import turn_back
+from tweets.selectors.versions import get_versions_at
 
 
 def get_readable(entry_ids: Collection[int], *, viewer_id: int | None) -> list[Tweet]:
@@ -44,7 +44,9 @@ def get_readable_tweet(entry_id: int, *, viewer_id: int | None) -> Tweet:
     raise no_such("tweet")
 
 
-def reveal_kept(tweets: Sequence[HydratedTweet], viewer_id: int | None) -> list[HydratedTweet]:
+def reveal_blocked_messages(
+    tweets: Sequence[HydratedTweet], viewer_id: int | None
+) -> list[HydratedTweet]:
     """Makes visible the messages that the viewer may still read. Costs nothing for other tweets."""
     ids = [tweet.entry_id for tweet in tweets if not tweet.is_visible and is_message(tweet)]
     if not ids or viewer_id is None:
@@ -75,4 +77,4 @@ def _as_before_blocks(messages: Sequence[Tweet], viewer_id: int) -> list[Tweet]:
             times[replace(tweet, addressed_ids=tweet.recipient_ids)] = blocked_at
         else:
             unchanged.append(tweet)
-    return unchanged + turn_back(times, viewer_id)
+    return unchanged + get_versions_at(times, viewer_id)

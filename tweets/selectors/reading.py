@@ -19,7 +19,7 @@ from tweets.selectors.polls import find_choices
 class MarkedTweet(NamedTuple):
     id: int
     root_id: int  # the first tweet of its thread
-    shown: TweetRecord | None  # None if the viewer may not see it, or it does not exist
+    record: TweetRecord | None  # None if the viewer may not see it, or it does not exist
 
 
 def get_tweets(entry_ids: Collection[int], *, viewer_id: int | None = None) -> list[TweetRecord]:
@@ -71,21 +71,21 @@ def find_marked(entry_id: int, *, viewer_id: int) -> MarkedTweet:
     """
     tweet = find_tweet(entry_id, viewer_id=viewer_id)
     if tweet is None:
-        return MarkedTweet(id=entry_id, root_id=entry_id, shown=None)
+        return MarkedTweet(id=entry_id, root_id=entry_id, record=None)
     is_shown = is_visible(tweet, viewer_id=viewer_id)
     return MarkedTweet(
-        id=tweet.id, root_id=tweet.root_id or tweet.id, shown=tweet if is_shown else None
+        id=tweet.id, root_id=tweet.root_id or tweet.id, record=tweet if is_shown else None
     )
 
 
 def list_tweets(*, after_id: int | None = None, limit: int) -> list[TweetRecord]:
     """Returns the tweets (no reposts) above `after_id` in order of id."""
-    return [row.tweet for row in _read(_AFTER, None, after_id=after_id or 0, limit=limit)]
+    return [row.tweet for row in _read(_AFTER_ID_SQL, None, after_id=after_id or 0, limit=limit)]
 
 
 def find_marks(pairs: Collection[MarkKey]) -> dict[MarkKey, Marks]:
     """Returns the marks of each pair that has a mark or a vote, in one query, or two with polls."""
-    rows = execute_with_values("tweets", _MARKED, pairs)
+    rows = execute_with_values("tweets", _MARKS_SQL, pairs)
     stored_polls = {tweet_id: poll for tweet_id, _, poll, *_ in rows}
     polls_by_tweet = {id: poll for id, json in stored_polls.items() if (poll := polls.load(json))}
     choices = (
@@ -94,7 +94,7 @@ def find_marks(pairs: Collection[MarkKey]) -> dict[MarkKey, Marks]:
     return {
         MarkKey(tweet_id, user_id): Marks(
             choices=choices.get(MarkKey(tweet_id, user_id), ()),
-            **dict(zip(_MARKS, map(bool, flags), strict=True)),
+            **dict(zip(_MARK_COLUMNS, map(bool, flags), strict=True)),
         )
         for tweet_id, user_id, _, *flags in rows
         if any(flags) or MarkKey(tweet_id, user_id) in choices
@@ -109,7 +109,7 @@ class _Row(NamedTuple):
 def _find_rows(ids: Collection[int], viewer_id: int | None) -> dict[int, _Row]:
     if not ids:
         return {}
-    return {row.tweet.id: row for row in _read(_BY_IDS, viewer_id, ids=list(ids))}
+    return {row.tweet.id: row for row in _read(_BY_IDS_SQL, viewer_id, ids=list(ids))}
 
 
 def _add_choices(rows: dict[int, _Row], viewer_id: int) -> None:
@@ -118,7 +118,7 @@ def _add_choices(rows: dict[int, _Row], viewer_id: int) -> None:
             rows[id] = _Row(replace(rows[id].tweet, choices=choices), None)
 
 
-def _is_marked(table: str, tweet_id: str = "mark.tweet_id = tweet.id") -> str:
+def _is_marked_sql(table: str, tweet_id: str = "mark.tweet_id = tweet.id") -> str:
     """Builds a subquery without `EXISTS`, for which PostgreSQL might read all the viewer's
     marks.
     """
@@ -127,40 +127,50 @@ def _is_marked(table: str, tweet_id: str = "mark.tweet_id = tweet.id") -> str:
 
 
 # The viewer's marks of a shown tweet. Each takes the viewer as a parameter.
-_MARKS = {
-    "liked": _is_marked("tweets_like"),
-    "reposted": _is_marked("tweets_tweet", "mark.repost_of_id = tweet.id"),
-    "bookmarked": _is_marked("tweets_bookmark"),
-    "pinned": _is_marked("tweets_pin"),
-    "muted": _is_marked("tweets_threadmute", "mark.tweet_id = COALESCE(tweet.root_id, tweet.id)"),
+_MARK_COLUMNS = {
+    "liked": _is_marked_sql("tweets_like"),
+    "reposted": _is_marked_sql("tweets_tweet", "mark.repost_of_id = tweet.id"),
+    "bookmarked": _is_marked_sql("tweets_bookmark"),
+    "pinned": _is_marked_sql("tweets_pin"),
+    "muted": _is_marked_sql(
+        "tweets_threadmute", "mark.tweet_id = COALESCE(tweet.root_id, tweet.id)"
+    ),
 }
-_MARKED = f"""
+_MARKS_SQL = f"""
 WITH pair (tweet_id, viewer_id) AS ({{rows}})
-SELECT id, viewer_id, poll, {", ".join(_MARKS.values()).replace("%(viewer_id)s", "viewer_id")}
+SELECT id, viewer_id, poll, {", ".join(_MARK_COLUMNS.values()).replace("%(viewer_id)s", "viewer_id")}
 FROM pair JOIN tweets_tweet tweet ON id = tweet_id
 """  # noqa: S608 our names
 # The computed fields, all booleans.
-_COMPUTED = {
+_COMPUTED_COLUMNS = {
     "parent_deleted": """parent_id IS NOT NULL
         AND (SELECT 1 FROM tweets_tweet parent WHERE parent.id = tweet.parent_id) IS NULL""",
-    **_MARKS,
+    **_MARK_COLUMNS,
 }
-_DERIVED = ("entry_id", "reposted_by_id", "entities", "choices", "addressed_ids")
+_DERIVED_FIELDS = ("entry_id", "reposted_by_id", "entities", "choices", "addressed_ids")
 # The other fields are columns of the same names.
-_STORED = (
-    *(field.name for field in fields(TweetRecord) if field.name not in {*_COMPUTED, *_DERIVED}),
+_STORED_FIELDS = (
+    *(
+        field.name
+        for field in fields(TweetRecord)
+        if field.name not in {*_COMPUTED_COLUMNS, *_DERIVED_FIELDS}
+    ),
     "mentions",
     "recipients",
 )
-_SELECTED = (*_STORED, *_COMPUTED)
+_SELECTED_FIELDS = (*_STORED_FIELDS, *_COMPUTED_COLUMNS)
 # SQLite may return these as numbers.
-_FLAGS = tuple({*_COMPUTED, *(field.name for field in fields(TweetRecord) if field.type is bool)})
+_FLAGS = tuple(
+    {*_COMPUTED_COLUMNS, *(field.name for field in fields(TweetRecord) if field.type is bool)}
+)
 # Written by hand: the ORM takes 15 times as long to compile this statement as the database takes to
 # execute it.
-_COLUMNS = ", ".join(["repost_of_id", *_STORED, *_COMPUTED.values()])
-_SELECT = " ".join(["SELECT", _COLUMNS, "FROM tweets_tweet tweet WHERE "])
-_BY_IDS = _SELECT + "id = ANY(%(ids)s)"
-_AFTER = _SELECT + "repost_of_id IS NULL AND id > %(after_id)s ORDER BY id LIMIT %(limit)s"
+_COLUMNS = ", ".join(["repost_of_id", *_STORED_FIELDS, *_COMPUTED_COLUMNS.values()])
+_SELECT_SQL = " ".join(["SELECT", _COLUMNS, "FROM tweets_tweet tweet WHERE "])
+_BY_IDS_SQL = _SELECT_SQL + "id = ANY(%(ids)s)"
+_AFTER_ID_SQL = (
+    _SELECT_SQL + "repost_of_id IS NULL AND id > %(after_id)s ORDER BY id LIMIT %(limit)s"
+)
 _NO_VIEWER = 0
 
 
@@ -170,11 +180,11 @@ def _read(statement: str, viewer_id: int | None, **values: int | list[int]) -> l
 
 
 def _row(columns: Sequence[Any], repost_of_id: int | None, viewer_id: int | None) -> _Row:
-    values = dict(zip(_SELECTED, columns, strict=True))
+    values = dict(zip(_SELECTED_FIELDS, columns, strict=True))
     for name in _FLAGS:
         values[name] = bool(values[name])
     if viewer_id is None:
-        values |= dict.fromkeys(_MARKS)
+        values |= dict.fromkeys(_MARK_COLUMNS)
     values["media"] = media.load(values["media"])
     values["poll"] = polls.load(values["poll"])
     values["link_preview"] = link_previews.load(values["link_preview"])

@@ -11,15 +11,15 @@ from common.text.tags import find_hashtags
 from grpc_services.clients.calls import MAX_IDS
 from hydration.read import load_people
 
-_NEWEST = 30
+_MAX_USES = 30
 # The subqueries hide their values from the planner: see `common.index_order`.
-_USES_OF_ONE = """
+_USES_OF_TAG_SQL = """
 SELECT * FROM (
     SELECT tag, tweet_id FROM tweets_tweettag
     WHERE tag = (SELECT %s) ORDER BY tweet_id DESC LIMIT (SELECT %s)
 ) newest
 """
-_FIND = """
+_CONTENTS_SQL = """
 SELECT tag, user_id, content FROM ({uses}) uses JOIN tweets_tweet ON tweets_tweet.id = tweet_id
 ORDER BY tweet_id
 """
@@ -46,8 +46,8 @@ def find_spellings(tags: Collection[str], *, viewer_id: int | None) -> dict[str,
 
 def _find_contents(tags: Collection[str]) -> dict[tuple[str, int], str]:
     """Returns the newest content by hashtag and author."""
-    limit = min(_NEWEST, MAX_IDS // len(tags))
-    statement = _FIND.format(uses="UNION ALL".join([_USES_OF_ONE] * len(tags)))
+    limit = min(_MAX_USES, MAX_IDS // len(tags))
+    statement = _CONTENTS_SQL.format(uses="UNION ALL".join([_USES_OF_TAG_SQL] * len(tags)))
     with connections[alias("tweets")].cursor() as cursor:
         cursor.execute(statement, [value for tag in tags for value in (tag, limit)])
         return {(tag, author_id): content for tag, author_id, content in cursor.fetchall()}

@@ -10,7 +10,7 @@ from hydration.read import load_people
 # Looks up one hashtag after the other in the index, however many tweets have it. A collation may
 # sort other hashtags between those with the same prefix, so the statement reads more than it finds.
 # Each hashtag comes with its newest author who is not hidden.
-_FIND = """
+_FIND_SQL = """
 WITH RECURSIVE found(tag, number) AS (
     SELECT (SELECT min(tag) FROM tweets_tweettag WHERE tag >= %s), 1
     UNION ALL
@@ -25,11 +25,11 @@ SELECT tag, (
 )
 FROM found WHERE tag IS NOT NULL
 """
-_READ = 100
+_MAX_TAGS_READ = 100
 # One of this many newest uses of a hashtag must have a visible author.
-_NEWEST = 100
+_MAX_USES = 100
 # Each round finds hidden authors, which the next round leaves out.
-_ROUNDS = 5
+_MAX_ROUNDS = 5
 
 
 def find_tags(prefix: str, *, viewer_id: int) -> list[str]:
@@ -39,7 +39,7 @@ def find_tags(prefix: str, *, viewer_id: int) -> list[str]:
     """
     hidden_ids = {0}  # SQL's IN needs at least one value
     tags: list[str] = []
-    for _ in range(_ROUNDS):
+    for _ in range(_MAX_ROUNDS):
         authors = _find(prefix, hidden_ids)
         people = load_people(set(authors.values()), viewer_id=viewer_id)
         new_hidden_ids = {
@@ -54,10 +54,10 @@ def find_tags(prefix: str, *, viewer_id: int) -> list[str]:
     return tags
 
 
-def _find(prefix: str, hidden: Collection[int]) -> dict[str, int]:
+def _find(prefix: str, hidden_ids: Collection[int]) -> dict[str, int]:
     """Returns each hashtag with the author of its newest use."""
-    statement = _FIND.format(hidden=", ".join(["%s"] * len(hidden)))
+    statement = _FIND_SQL.format(hidden=", ".join(["%s"] * len(hidden_ids)))
     with connections[alias("tweets")].cursor() as cursor:
-        cursor.execute(statement, [prefix, _READ, _NEWEST, *hidden])
+        cursor.execute(statement, [prefix, _MAX_TAGS_READ, _MAX_USES, *hidden_ids])
         rows: list[tuple[str, int | None]] = cursor.fetchall()
     return {tag: id for tag, id in rows if id is not None and tag.startswith(prefix)}

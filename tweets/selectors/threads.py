@@ -20,13 +20,13 @@ from tweets.selectors.listings import select_replies
 MAX_ANCESTORS = 40
 
 # The columns by which an entry refers to a tweet.
-_INVOLVING = ("repost_of", "quote_of", "parent_id")
+_REFERRING_COLUMNS = ("repost_of", "quote_of", "parent_id")
 
 Kind = Literal["likes", "reposts"]
 
 # The first subquery looks each reaction up by the index. PostgreSQL may execute a join with many
 # reactions by reading the whole table.
-_MISSING = """
+_MISSING_SQL = """
 WITH asked (tweet_id, user_id) AS ({{rows}})
 SELECT tweet_id, user_id
 FROM asked
@@ -37,13 +37,13 @@ WHERE (
     SELECT id FROM tweets_tweet WHERE id IN (SELECT tweet_id FROM asked)
 )
 """
-_UNDONE: dict[ReactionKind, str] = {
-    "like": _MISSING.format(table="tweets_like", tweet="tweet_id"),
-    "repost": _MISSING.format(table="tweets_tweet", tweet="repost_of_id"),
+_UNDONE_SQL: dict[ReactionKind, str] = {
+    "like": _MISSING_SQL.format(table="tweets_like", tweet="tweet_id"),
+    "repost": _MISSING_SQL.format(table="tweets_tweet", tweet="repost_of_id"),
 }
 
 # The order keeps PostgreSQL on the index of the gaps, even if most of them are in one thread.
-_PLACE = """
+_POSITION_SQL = """
 SELECT id, user_id, parent_id, root_id, (
     SELECT root_id FROM tweets_gap
     WHERE root_id BETWEEN COALESCE(tweet.root_id, tweet.id) AND COALESCE(tweet.root_id, tweet.id)
@@ -52,7 +52,7 @@ SELECT id, user_id, parent_id, root_id, (
 FROM tweets_tweet tweet
 WHERE id = (SELECT COALESCE(repost_of_id, id) FROM tweets_tweet WHERE id = %(id)s)
 """
-_THREAD_MUTES = """
+_THREAD_MUTES_SQL = """
 WITH asked (tweet_id, user_id) AS ({rows})
 SELECT asked.tweet_id, asked.user_id, visibility, (
     SELECT 1 FROM tweets_threadmute mute
@@ -61,7 +61,7 @@ SELECT asked.tweet_id, asked.user_id, visibility, (
 FROM asked JOIN tweets_tweet tweet ON tweet.id = asked.tweet_id
 """
 
-_ANCESTORS = """
+_ANCESTORS_SQL = """
 WITH RECURSIVE chain (id, parent_id, depth) AS (
     SELECT id, parent_id, 0 FROM tweets_tweet WHERE id = %(id)s
     UNION ALL
@@ -72,7 +72,7 @@ SELECT id FROM chain WHERE depth > 0 ORDER BY depth DESC
 """
 
 
-class Place(NamedTuple):
+class ThreadPosition(NamedTuple):
     """The position of a tweet in its thread."""
 
     entry_id: int  # the requested id, which may be a repost's
@@ -93,18 +93,18 @@ class Ancestors(NamedTuple):
     has_more: bool
 
 
-def get_place(entry_id: int) -> Place:
+def get_thread_position(entry_id: int) -> ThreadPosition:
     """Raises `NotFound` for a deleted tweet. The caller checks that the viewer may see it."""
-    for row in fetch("tweets", _PLACE, id=entry_id):
-        return Place(entry_id, *row)
+    for row in fetch("tweets", _POSITION_SQL, id=entry_id):
+        return ThreadPosition(entry_id, *row)
     raise no_such("tweet")
 
 
-def find_ancestors(tweet: Place) -> Ancestors:
+def find_ancestors(tweet: ThreadPosition) -> Ancestors:
     """Returns the tweet's ancestors up to the first deleted tweet, in one query at most."""
     if tweet.parent_id is None:
         return Ancestors([], has_more=False)
-    ids = [id for (id,) in fetch("tweets", _ANCESTORS, id=tweet.id, depth=MAX_ANCESTORS)]
+    ids = [id for (id,) in fetch("tweets", _ANCESTORS_SQL, id=tweet.id, depth=MAX_ANCESTORS)]
     return Ancestors(ids[-MAX_ANCESTORS:], len(ids) > MAX_ANCESTORS)
 
 
@@ -114,7 +114,7 @@ def find_thread_mutes(pairs: Collection[ThreadMute]) -> list[ThreadMute]:
     Takes one query, and two more if there are messages.
     """
     rows = execute_frequent(
-        "tweets", _THREAD_MUTES, [(pair.tweet_id, pair.user_id) for pair in pairs]
+        "tweets", _THREAD_MUTES_SQL, [(pair.tweet_id, pair.user_id) for pair in pairs]
     )
     muted_pairs = {ThreadMute(*pair) for *pair, _, is_muted in rows if is_muted}
     if messages := [ThreadMute(*pair) for *pair, visibility, _ in rows if visibility == MENTIONED]:
@@ -139,7 +139,7 @@ def find_undone(kind: ReactionKind, reactions: Collection[tuple[int, int]]) -> s
         return set()
     return {
         (tweet_id, user_id)
-        for tweet_id, user_id in execute_frequent("tweets", _UNDONE[kind], reactions)
+        for tweet_id, user_id in execute_frequent("tweets", _UNDONE_SQL[kind], reactions)
     }
 
 
@@ -163,7 +163,7 @@ def list_involved_ids(tweet_id: int, *, before_id: int | None, limit: int) -> Pa
 
 def find_involved_ids(tweet_id: int, *, among: Collection[int], before_id: int | None) -> list[int]:
     """Returns the users in `among` who reposted, quoted or replied to the tweet."""
-    refers_to_tweet = Q(*((column, tweet_id) for column in _INVOLVING), _connector=Q.OR)
+    refers_to_tweet = Q(*((column, tweet_id) for column in _REFERRING_COLUMNS), _connector=Q.OR)
     entries = Tweet.objects.filter(refers_to_tweet, user_id__in=among, id__lt=before_id or MAX_ID)
     return list(entries.values_list("user_id", flat=True).distinct())
 

@@ -11,7 +11,7 @@ from common.db import alias, execute
 from common.ids import MAX_ID
 from grpc_services.clients.tweets import MENTIONED, Entry, FollowedTag
 from tweets.models import Tweet
-from tweets.recipients import concerns
+from tweets.recipients import involves_user
 from tweets.selectors.listings import select_tagged
 from tweets.selectors.unions import select_newest
 
@@ -22,7 +22,7 @@ _COLUMNS = ("id", "user_id", "repost_of_id")
 # show how far down the result can reach, and only the authors with more above that are read
 # further. The subqueries hide the limits from the planner, which would sort all of an author's
 # entries.
-_OF_AUTHORS = """
+_OF_AUTHORS_SQL = """
 WITH
 first AS (
     SELECT entry.* FROM unnest(%s::bigint[]) author (id), LATERAL ({first} LIMIT (SELECT %s)) entry
@@ -51,7 +51,7 @@ def list_entries(
     Messages are left out, unless the viewer wrote or received them.
     """
     entries = Tweet.objects.filter(imported=False).order_by("-id")
-    visible_entries = entries.filter(~Q(visibility=MENTIONED) | concerns(viewer_id))
+    visible_entries = entries.filter(~Q(visibility=MENTIONED) | involves_user(viewer_id))
     rows = (
         _of_authors(visible_entries, set(author_ids), before_id or MAX_ID, limit)
         if author_ids
@@ -86,7 +86,7 @@ def _of_authors(
         limit - per_author,
         limit,
     ]
-    return execute("tweets", _OF_AUTHORS.format(first=first, rest=rest), values)
+    return execute("tweets", _OF_AUTHORS_SQL.format(first=first, rest=rest), values)
 
 
 def _tagged(tags: Iterable[FollowedTag], before_id: int | None, limit: int) -> list[int]:

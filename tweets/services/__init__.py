@@ -17,7 +17,7 @@ from tweets.services.chats import (
 from tweets.services.counters import repair_counters
 from tweets.services.deletion import (
     allow_import,
-    clear_remains,
+    delete_dependent_rows,
     delete_tweet,
     publish_next_removals,
     remove_likes,
@@ -30,14 +30,14 @@ from tweets.services.editing import edit_tweet
 from tweets.services.hidden_trends import (
     hide_trend,
     hide_trending_tweet,
-    show_trending_tweets,
-    show_trends,
+    unhide_trending_tweets,
+    unhide_trends,
 )
 from tweets.services.likes import like, unlike
 from tweets.services.link_previews import (
-    announce_links,
     remove_own_preview,
     remove_previews,
+    request_previews,
     store_previews,
 )
 from tweets.services.marks import (

@@ -16,10 +16,10 @@ from tweets.services.editing import write_edit
 from tweets.services.media_edits import find_new_descriptions
 
 # The number of uploads in one transaction.
-BATCH = 200
+BATCH_SIZE = 200
 
 # `bulk_update` takes twice as long.
-_UPDATE = """
+_UPDATE_SQL = """
 WITH copies (id, media) AS ({rows})
 UPDATE tweets_tweet SET media = (SELECT media FROM copies WHERE copies.id = tweets_tweet.id)
 WHERE id IN (SELECT id FROM copies)
@@ -28,7 +28,7 @@ WHERE id IN (SELECT id FROM copies)
 
 def refresh_media(media_ids: Collection[int]) -> None:
     """Updates the copies. Only a changed description counts as an edit. Idempotent."""
-    for ids in batched(media_ids, BATCH):
+    for ids in batched(media_ids, BATCH_SIZE):
         if tweet_ids := selectors.find_ids_by_media(ids):
             _refresh(tweet_ids, ids)
 
@@ -46,7 +46,7 @@ def _refresh(tweet_ids: Collection[int], media_ids: Collection[int]) -> None:
             tweet.media = media.dump(new_copies)
             if len(new_copies) < len(copies):
                 amended_ids.append(tweet.id)
-        execute_with_values("tweets", _UPDATE, [(tweet.id, tweet.media) for tweet in tweets])
+        execute_with_values("tweets", _UPDATE_SQL, [(tweet.id, tweet.media) for tweet in tweets])
         if amended_ids:
             publish(TweetsAmended(ids=tuple(amended_ids), at=timezone.now()), service="tweets")
     drop(Change(entries=tweet_ids))

@@ -23,7 +23,7 @@ from messaging.events import TweetsAmended
 from messaging.outbox import publish
 from messaging.watches import Now
 from tweets import selectors
-from tweets.entities import dump_mentions, find_tags, resolve_late
+from tweets.entities import dump_mentions, find_tags, resolve_old_mentions
 from tweets.models import Completion, Recount, ThreadMute, Tweet
 from tweets.services.chats import file_in_chats
 from tweets.services.hashtags import replace_tags
@@ -32,20 +32,20 @@ from tweets.services.hashtags import replace_tags
 # tweets are then read again. Workers of format 3 take messages with stored recipients out of chats.
 VERSION = 3
 
-PAGE = 500
+PAGE_SIZE = 500
 # The number of tweets that one transaction locks.
-BATCH = 100
+BATCH_SIZE = 100
 # One call works for this long, so that the database gets pauses.
-SECONDS = 1.0
+STEP_SECONDS = 1.0
 # This is longer than a page takes. If a process is killed, another takes over after this time.
-CLAIM = timedelta(minutes=1)
+LEASE_DURATION = timedelta(minutes=1)
 # During an upgrade, processes of the earlier version still write incomplete tweets.
-UPGRADE = timedelta(days=1)
+UPGRADE_WINDOW = timedelta(days=1)
 # A tweet's row commits at most this long after the time in its id.
-VISIBLE = timedelta(seconds=30)
+COMMIT_DELAY = timedelta(seconds=30)
 
 # `bulk_update` takes several times as long.
-_UPDATE = """
+_UPDATE_SQL = """
 WITH facts (id, root_id, parent_user_id, mentions) AS ({rows})
 UPDATE tweets_tweet SET (root_id, parent_user_id, mentions) = (
     SELECT NULLIF(root_id, 0), NULLIF(parent_user_id, 0), mentions
@@ -57,17 +57,17 @@ WHERE id IN (SELECT id FROM facts)
 
 def backfill_tweets(*, tweet_ids: Collection[int]) -> None:
     """Fills in the missing data of the tweets, and of the replies above them. Idempotent."""
-    for batch in batched(tweet_ids, PAGE):
+    for batch in batched(tweet_ids, PAGE_SIZE):
         _backfill(list(Tweet.objects.tweets().filter(id__in=batch)))
 
 
-def _unread_in_upgrade(now: Now) -> QuerySet[Tweet]:
-    upgrade = Completion.objects.filter(version=VERSION, started_at__gt=now - UPGRADE)
+def _pending_during_upgrade(now: Now) -> QuerySet[Tweet]:
+    upgrade = Completion.objects.filter(version=VERSION, started_at__gt=now - UPGRADE_WINDOW)
     return Tweet.objects.tweets().filter(id__gte=upgrade.values("next_id")[:1]).order_by("id")
 
 
 @periodic.when(
-    lambda now: Completion.objects.filter(version=VERSION, first_id__gt=0), _unread_in_upgrade
+    lambda now: Completion.objects.filter(version=VERSION, first_id__gt=0), _pending_during_upgrade
 )
 def complete_old_tweets() -> None:
     """Backfills some pages of tweets, unless another process does. A crash repeats one page.
@@ -78,11 +78,11 @@ def complete_old_tweets() -> None:
     rows = Completion.objects.filter(version=VERSION)
     if _next_page(rows.first() or _start(now)) is None:
         return
-    lease_until = now + CLAIM
+    lease_until = now + LEASE_DURATION
     if not rows.filter(claimed_until__lte=now).update(claimed_until=lease_until):
         return
     leased_rows = rows.filter(claimed_until=lease_until)
-    ends_at = time.monotonic() + SECONDS
+    ends_at = time.monotonic() + STEP_SECONDS
     try:
         while (progress := leased_rows.first()) and (page := _next_page(progress)):
             backfill_tweets(tweet_ids=page.tweet_ids)
@@ -94,7 +94,7 @@ def complete_old_tweets() -> None:
 
 
 def _start(now: datetime) -> Completion:
-    first_id = first_id_at(now - VISIBLE)
+    first_id = first_id_at(now - COMMIT_DELAY)
     values = {"started_at": now, "claimed_until": now, "first_id": first_id, "next_id": first_id}
     with atomic("tweets"):
         progress, is_new = Completion.objects.get_or_create(version=VERSION, defaults=values)
@@ -115,19 +115,19 @@ class _Page:
 def _next_page(progress: Completion) -> _Page | None:
     """Returns a page of new tweets, or else of old tweets, newest first, or None for now."""
     tweets = Tweet.objects.tweets()
-    until = min(timezone.now() - VISIBLE, progress.started_at + UPGRADE)
+    until = min(timezone.now() - COMMIT_DELAY, progress.started_at + UPGRADE_WINDOW)
     new_tweets = tweets.filter(id__gte=progress.next_id, id__lt=first_id_at(until)).order_by("id")
-    if ids := list(new_tweets.values_list("id", flat=True)[:PAGE]):
+    if ids := list(new_tweets.values_list("id", flat=True)[:PAGE_SIZE]):
         return _Page(tweet_ids=ids, first_id=progress.first_id, next_id=ids[-1] + 1)
     if not progress.first_id:
         return None
     old_tweets = tweets.filter(id__lt=progress.first_id).order_by("-id")
-    ids = list(old_tweets.values_list("id", flat=True)[:PAGE])
+    ids = list(old_tweets.values_list("id", flat=True)[:PAGE_SIZE])
     return _Page(tweet_ids=ids, first_id=min(ids, default=0), next_id=progress.next_id)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class _Facts:
+class _MissingValues:
     """The values that the rows lack, by tweet."""
 
     contents: Mapping[int, str]  # the texts in which the mentions were found
@@ -137,10 +137,10 @@ class _Facts:
 
 
 def _backfill(tweets: Sequence[Tweet]) -> None:
-    facts = _Facts(
+    facts = _MissingValues(
         contents={tweet.id: tweet.content for tweet in tweets},
         # earlier versions had public tweets only
-        mentions=resolve_late(
+        mentions=resolve_old_mentions(
             [
                 tweet
                 for tweet in tweets
@@ -152,14 +152,16 @@ def _backfill(tweets: Sequence[Tweet]) -> None:
     )
     changed_ids = {*facts.mentions, *facts.root_ids, *facts.parent_user_ids}
     changed_ids.update(selectors.hashtag_drift(tweets))
-    for batch in batched(sorted(changed_ids), BATCH):
+    for batch in batched(sorted(changed_ids), BATCH_SIZE):
         with atomic("tweets"):
             _write(Tweet.objects.lock(batch), facts)
-    for batch in batched((tweet.id for tweet in tweets if tweet.visibility == MENTIONED), BATCH):
+    for batch in batched(
+        (tweet.id for tweet in tweets if tweet.visibility == MENTIONED), BATCH_SIZE
+    ):
         file_in_chats(batch)
 
 
-def _write(tweets: Mapping[int, Tweet], facts: _Facts) -> None:
+def _write(tweets: Mapping[int, Tweet], facts: _MissingValues) -> None:
     """Stores the missing values. The caller has locked the tweets."""
     replace_tags({id: find_tags(tweet.content, tweet.visibility) for id, tweet in tweets.items()})
     rows = []
@@ -174,17 +176,17 @@ def _write(tweets: Mapping[int, Tweet], facts: _Facts) -> None:
         ):  # fmt: skip
             rows.append((id, root_id or 0, parent_user_id or 0, mentions))
     if rows:
-        execute_with_values("tweets", _UPDATE, rows)
+        execute_with_values("tweets", _UPDATE_SQL, rows)
         ids = tuple(id for id, *_ in rows)
         publish(TweetsAmended(ids=ids, at=timezone.now()), service="tweets")
         # If this fails, the old fragments expire within an hour.
         drop_after_commit("tweets", Change(entries=ids))
     moved_ids = facts.root_ids.keys() & tweets.keys()
     for mute in ThreadMute.objects.filter(tweet_id__in=moved_ids):
-        _move(mute, facts.root_ids[mute.tweet_id])
+        _move_mute(mute, facts.root_ids[mute.tweet_id])
 
 
-def _move(mute: ThreadMute, root_id: int) -> None:
+def _move_mute(mute: ThreadMute, root_id: int) -> None:
     """Moves a mute to the thread's first tweet, where mutes are stored."""
     if ThreadMute.objects.filter(user_id=mute.user_id, tweet_id=root_id).exists():
         mute.delete()

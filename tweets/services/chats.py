@@ -30,7 +30,7 @@ def file_in_chats(tweet_ids: Collection[int], *, is_scheduled: bool = False) -> 
         tweets = Tweet.objects.lock(tweet_ids)
         if misfiled_ids := find_misfiled(tweet_ids, tweets.values()):
             chat_ids = _move(misfiled_ids, [tweets[id] for id in misfiled_ids & tweets.keys()])
-            _mark_written(chat_ids, misfiled_ids, is_scheduled=is_scheduled)
+            _mark_read_for_authors(chat_ids, misfiled_ids, is_scheduled=is_scheduled)
 
 
 def mark_chat_read(*, chat_id: int, user_id: int, up_to: int) -> None:
@@ -89,7 +89,7 @@ def _move(tweet_ids: Collection[int], tweets: Collection[Tweet]) -> Collection[i
     return list(members)
 
 
-def _mark_written(
+def _mark_read_for_authors(
     chat_ids: Collection[int], tweet_ids: Collection[int], *, is_scheduled: bool
 ) -> None:
     """Marks the chats as read for the authors of the tweets. `_move` has locked their rows."""

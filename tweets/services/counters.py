@@ -17,7 +17,7 @@ from tweets.models import Tweet
 from tweets.selectors import Counter
 
 
-def uncount(
+def decrement_counter(
     tweet_ids: Collection[int], counter: Counter, number: int = 1, *, viewer: int | None = None
 ) -> None:
     """Subtracts from the counters, but not below zero, since a counter may have drifted.
@@ -39,7 +39,7 @@ def write_and_count(
     tweet is deleted.
     """
     increment = Increment(model=Tweet, id=tweet_id, counter=counter)
-    count = _write(rows, event=event, counted=increment, viewer=viewer)
+    count = _write(rows, event=event, increment=increment, viewer=viewer)
     if count is None:
         raise no_such("tweet")
     return count
@@ -61,15 +61,15 @@ def write_reply(*rows: Row, event: TweetCreated, parent_id: int) -> bool:
     increment = Increment(
         model=Tweet, id=parent_id, counter="num_replies", raised=("last_reply_id", event.id)
     )
-    return _write(rows, event=event, counted=increment) is not None
+    return _write(rows, event=event, increment=increment) is not None
 
 
 def _write(
-    rows: Sequence[Row], *, event: Event, counted: Increment, viewer: int | None = None
+    rows: Sequence[Row], *, event: Event, increment: Increment, viewer: int | None = None
 ) -> int | None:
-    count = write_and_publish(*rows, event=event, service="tweets", counted=counted)
+    count = write_and_publish(*rows, event=event, service="tweets", counted=increment)
     if count is not None:
-        drop_after_commit("tweets", Change(entries=[counted.id], viewer=viewer))
+        drop_after_commit("tweets", Change(entries=[increment.id], viewer=viewer))
     return count
 
 

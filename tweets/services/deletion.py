@@ -1,7 +1,7 @@
 """Deletion of tweets, and of the rows of deleted accounts.
 
 Each request and each message deletes a bounded number of rows. A request deletes a tweet and up to
-`BATCH` of its likes and reposts each, and nearly every tweet has fewer. The worker deletes the
+`BATCH_SIZE` of its likes and reposts each, and nearly every tweet has fewer. The worker deletes the
 rest in batches. They are invisible until then, since a repost without its original is never shown.
 """
 
@@ -46,15 +46,15 @@ from tweets.models import (
 from tweets.recipients import recipients_of
 from tweets.selectors.versions import list_media_ids
 from tweets.services.chats import file_in_chats
-from tweets.services.counters import uncount
+from tweets.services.counters import decrement_counter
 from tweets.services.drafts import remove_drafts_of
 from tweets.services.likes import unlike_locked
 from tweets.services.polls import remove_votes
 from tweets.services.reposts import delete_entries, undo_reposts_locked
 
 # The maximum number of rows of a kind that one transaction deletes.
-BATCH = 200
-MARKS = (Bookmark, Pin, ThreadMute)
+BATCH_SIZE = 200
+MARK_MODELS = (Bookmark, Pin, ThreadMute)
 
 
 def delete_tweet(*, tweet_id: int, user_id: int, deletes_media: bool = False) -> None:
@@ -71,11 +71,13 @@ def delete_tweet(*, tweet_id: int, user_id: int, deletes_media: bool = False) ->
 
 def remove_tweets(tweet_ids: Collection[int], *, by_moderator: bool = False) -> int:
     """Deletes tweets of any author, in batches. Returns the number that existed."""
-    batches = batched(sorted(set(tweet_ids), reverse=True), BATCH)
+    batches = batched(sorted(set(tweet_ids), reverse=True), BATCH_SIZE)
     return sum(_remove(batch, by_moderator) for batch in batches)
 
 
-def clear_remains(authors: Mapping[int, int], batches: int, replies_before: int = MAX_ID) -> None:
+def delete_dependent_rows(
+    authors: Mapping[int, int], batches: int, replies_before: int = MAX_ID
+) -> None:
     """Deletes the likes and reposts of deleted tweets, and drops their cached replies.
 
     A cached reply still says that its parent exists. `authors` maps tweets to their authors; tweets
@@ -96,9 +98,9 @@ def _drop_replies(parent_ids: Collection[int], batches: int, before_id: int) -> 
     """Drops the newest replies from the cache. Returns the id below which others follow, or 0."""
     for _ in range(batches):
         replies = Tweet.objects.filter(parent_id__in=parent_ids, id__lt=before_id)
-        ids = list(replies.order_by("-id").values_list("id", flat=True)[:BATCH])
+        ids = list(replies.order_by("-id").values_list("id", flat=True)[:BATCH_SIZE])
         drop(Change(entries=ids))
-        if len(ids) < BATCH:
+        if len(ids) < BATCH_SIZE:
             return 0
         before_id = ids[-1]
     return before_id
@@ -123,27 +125,31 @@ def remove_user_batch(user_id: int) -> bool:
     """Deletes a batch of the user's tweets, likes or marks. Returns False if nothing is left.
 
     The counters of others' tweets are exact after each batch. Likes and reposts of deleted tweets
-    are left to `clear_remains`.
+    are left to `delete_dependent_rows`.
     """
     tweets = newest_of(Tweet.objects.tweets(), "user_id", user_id)
-    if ids := list(tweets.values_list("id", flat=True)[:BATCH]):
+    if ids := list(tweets.values_list("id", flat=True)[:BATCH_SIZE]):
         remove_tweets(ids)
         return True
     reposts = Tweet.objects.reposts().filter(user_id=user_id, repost_of__user_id__isnull=False)
-    if ids := list(reposts.values_list("repost_of_id", flat=True)[:BATCH]):
+    if ids := list(reposts.values_list("repost_of_id", flat=True)[:BATCH_SIZE]):
         remove_reposts(user_id, ids)
         return True
     likes = Like.objects.filter(user_id=user_id, tweet__user_id__isnull=False)
-    if ids := list(likes.values_list("tweet_id", flat=True)[:BATCH]):
+    if ids := list(likes.values_list("tweet_id", flat=True)[:BATCH_SIZE]):
         remove_likes(user_id, ids)
         return True
-    if ids := list(Vote.objects.filter(user_id=user_id).values_list("tweet_id", flat=True)[:BATCH]):
+    if ids := list(
+        Vote.objects.filter(user_id=user_id).values_list("tweet_id", flat=True)[:BATCH_SIZE]
+    ):
         remove_votes(user_id, ids)
         return True
     if remove_drafts_of(user_id):
         return True
-    for model in (*MARKS, Origin, ChatMember, ChatMute):
-        if ids := list(model.objects.filter(user_id=user_id).values_list("id", flat=True)[:BATCH]):
+    for model in (*MARK_MODELS, Origin, ChatMember, ChatMute):
+        if ids := list(
+            model.objects.filter(user_id=user_id).values_list("id", flat=True)[:BATCH_SIZE]
+        ):
             model.objects.filter(id__in=ids).delete()
             return True
     return False
@@ -195,15 +201,15 @@ def _remove(tweet_ids: Collection[int], by_moderator: bool, deletes_media: bool 
         drop_after_commit("tweets", Change(entries=removed_ids))
         # `parent_deleted` changes in the replies. The worker drops those beyond the first batch.
         drop_after_commit(
-            "tweets", Change(entries=selectors.list_reply_ids(removed_ids, limit=BATCH))
+            "tweets", Change(entries=selectors.list_reply_ids(removed_ids, limit=BATCH_SIZE))
         )
         media_ids = list_media_ids(tweets)
         TweetMedia.objects.filter(tweet_id__in=[id for id in media_ids if media_ids[id]]).delete()
         OpenPoll.objects.filter(tweet_id__in=[tweet.id for tweet in tweets if tweet.poll]).delete()
         TweetTag.objects.filter(tweet_id__in=removed_ids).delete()
         TweetVersion.objects.filter(tweet_id__in=removed_ids).delete()
-        _uncount([tweet.parent_id for tweet in tweets], "num_replies")
-        _uncount([tweet.quote_of for tweet in tweets], "num_quotes")
+        _decrement_counters([tweet.parent_id for tweet in tweets], "num_replies")
+        _decrement_counters([tweet.quote_of for tweet in tweets], "num_quotes")
         _clear_batch({tweet.id: tweet.user_id for tweet in tweets})
         now = timezone.now()
         events = (_event(tweet, now, by_moderator, media_ids[tweet.id]) for tweet in tweets)
@@ -255,26 +261,28 @@ def _event(
     )
 
 
-def _uncount(tweet_ids: Iterable[int | None], counter: selectors.Counter) -> None:
+def _decrement_counters(tweet_ids: Iterable[int | None], counter: selectors.Counter) -> None:
     decrements = Counter(id for id in tweet_ids if id is not None)
     for number in set(decrements.values()):
-        uncount([id for id in decrements if decrements[id] == number], counter, number)
+        decrement_counter([id for id in decrements if decrements[id] == number], counter, number)
 
 
 def _clear_batch(authors: Mapping[int, int]) -> bool:
     """Deletes a batch, skipping locked rows. Returns whether there may be more."""
     likes = Like.objects.filter(tweet_id__in=list(authors)).select_for_update(skip_locked=True)
-    like_ids = list(likes.values_list("id", flat=True)[:BATCH])
+    like_ids = list(likes.values_list("id", flat=True)[:BATCH_SIZE])
     Like.objects.filter(id__in=like_ids).delete()
     reposts = Tweet.objects.filter(repost_of__in=list(authors)).select_for_update(skip_locked=True)
-    entries = list(reposts[:BATCH])
+    entries = list(reposts[:BATCH_SIZE])
     delete_entries(entries, authors)
     counts = [len(like_ids), len(entries)]
     for marks in _marks_of(authors):
-        ids = list(marks.select_for_update(skip_locked=True).values_list("id", flat=True)[:BATCH])
+        ids = list(
+            marks.select_for_update(skip_locked=True).values_list("id", flat=True)[:BATCH_SIZE]
+        )
         marks.model.objects.filter(id__in=ids).delete()
         counts.append(len(ids))
-    return BATCH in counts
+    return BATCH_SIZE in counts
 
 
 def _marks_of(tweet_ids: Collection[int]) -> list[QuerySet[Any]]:

@@ -9,7 +9,7 @@ from common.errors import Invalid, NotFound, Unavailable
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC, Visibility
 from grpc_services.words import narrowest
 from tweets import selectors
-from tweets.audience import usual_visibility
+from tweets.audience import default_visibility
 from tweets.models import Draft
 
 
@@ -21,7 +21,7 @@ def set_audience(draft: Draft, *, visibility: str | None, reply_to: int | None) 
     ):
         draft.visibility, draft.widest = explicit_visibility, ""
         return
-    widest = draft.ceiling
+    widest = draft.widest_visibility
     if earlier_parent and earlier_parent != reply_to and not (widest or draft.visibility):
         widest = _find_visibility(earlier_parent, draft.user_id)
         if widest is None:
@@ -33,7 +33,7 @@ def set_audience(draft: Draft, *, visibility: str | None, reply_to: int | None) 
         draft.visibility = draft.widest = ""  # the author must choose, as above
         return
     try:
-        user_default = usual_visibility(draft.user_id)
+        user_default = default_visibility(draft.user_id)
     except Unavailable:  # people can write while accounts is down
         user_default = widest or FOLLOWERS
     draft.widest = narrowest(user_default, widest or "", parent_visibility or "")

@@ -21,20 +21,20 @@ from tweets.models import AddressedDraft, Draft, DraftMedia, TweetMedia
 from tweets.selectors.drafts import get_own
 from tweets.services import threads
 from tweets.services.draft_audience import set_audience
-from tweets.services.posting import used_upload
-from tweets.services.repeats import Record, create_once
-from tweets.services.threads import Address
+from tweets.services.posting import upload_in_use_error
+from tweets.services.repeats import RecordIds, create_once
+from tweets.services.threads import ThreadAudience
 
 # These limits are per user. Scheduled tweets count as drafts.
 MAX_DRAFTS = 300
-MAX_AHEAD = timedelta(days=730)
+MAX_SCHEDULE_AHEAD = timedelta(days=730)
 # The limit on tweets scheduled within a minute of a new one. More would flood feeds and delay other
 # people's.
-MAX_IN_A_MINUTE = 60
+MAX_SCHEDULED_PER_MINUTE = 60
 _MINUTE = timedelta(minutes=1)
 
 
-class Fields(TypedDict, total=False):
+class DraftFields(TypedDict, total=False):
     """The columns of a draft that its author chooses."""
 
     parts: Sequence[Json]
@@ -46,14 +46,14 @@ class Fields(TypedDict, total=False):
 
 
 def save_draft(
-    *, user_id: int, idempotency_key: str | None = None, **fields: Unpack[Fields]
+    *, user_id: int, idempotency_key: str | None = None, **fields: Unpack[DraftFields]
 ) -> Draft:
     """Saves a draft. A repeated key returns its current state, or raises `NotFound` if it is
     gone.
     """
     draft = Draft(user_id=user_id)
 
-    def insert(id: int, record: Record) -> list[int]:
+    def insert(id: int, record: RecordIds) -> list[int]:
         draft.id = id
         with atomic("tweets"):
             _lock_drafts_of(user_id)
@@ -65,19 +65,19 @@ def save_draft(
             record([id])
         return [id]
 
-    def create(record: Record) -> list[int]:
+    def create(record: RecordIds) -> list[int]:
         _check_time(fields.get("scheduled_at"))
         _apply(draft, fields)
-        _check_parts(draft)
+        _check_posts(draft)
         if draft.scheduled_at:
-            threads.count_parts(user_id, draft.parts)
+            threads.check_post_rate(user_id, draft.parts)
         return with_new_id(lambda id: insert(id, record), model=Draft)
 
     [id] = create_once(create, user_id=user_id, key=idempotency_key, request=["draft", fields])
     return draft if id == draft.id else get_own(id, user_id=user_id)
 
 
-def change_draft(*, draft_id: int, user_id: int, **changes: Unpack[Fields]) -> Draft:
+def change_draft(*, draft_id: int, user_id: int, **changes: Unpack[DraftFields]) -> Draft:
     """Changes the draft, and clears its failure."""
     draft = get_own(draft_id, user_id=user_id)
     num_counted = len(draft.parts) if draft.scheduled_at else 0
@@ -86,13 +86,13 @@ def change_draft(*, draft_id: int, user_id: int, **changes: Unpack[Fields]) -> D
     _check_time(changes.get("scheduled_at"))
     _apply(draft, changes)
     if draft.scheduled_at or "parts" in changes:  # cancelling a time needs no other service
-        _check_parts(draft)
+        _check_posts(draft)
     if draft.scheduled_at:
-        threads.count_parts(user_id, draft.parts[num_counted:])
+        threads.check_post_rate(user_id, draft.parts[num_counted:])
     with atomic("tweets"):
         _lock_drafts_of(user_id)
         if not draft.if_unchanged().select_for_update().exists():
-            raise _changed()
+            raise _conflict_error()
         _clear_failure(draft)
         _store(draft, is_new=False)
     return draft
@@ -106,10 +106,10 @@ def delete_draft(*, draft_id: int, user_id: int) -> None:
 def post_draft(*, draft_id: int, user_id: int, idempotency_key: str | None = None) -> list[int]:
     """Posts the draft now. Returns the ids of the tweets."""
 
-    def create(record: Record) -> list[int]:
+    def create(record: RecordIds) -> list[int]:
         draft = get_own(draft_id, user_id=user_id)
         unsaved_tweets = prepare(draft)
-        threads.count_parts(user_id, draft.parts)
+        threads.check_post_rate(user_id, draft.parts)
         with atomic("tweets"):
             ids = replace_by_tweets(draft, unsaved_tweets)
             record(ids)
@@ -123,15 +123,15 @@ def prepare(draft: Draft, author: People | None = None) -> list[Tweet]:
 
     Refuses a scheduled private draft if one of its @names now belongs to another account.
     """
-    audience = Address(
+    audience = ThreadAudience(
         reply_to=draft.reply_to,
-        visibility="" if draft.ceiling or draft.recipient_ids else draft.visibility,
-        widest=draft.ceiling or PUBLIC,
+        visibility="" if draft.widest_visibility or draft.recipient_ids else draft.visibility,
+        widest=draft.widest_visibility or PUBLIC,
         recipient_ids=draft.recipient_ids or (),
     )
     tweets = threads.prepare(draft.user_id, draft.parts, audience, author)
     if draft.scheduled_at and draft.meanings and tweets[0].visibility in (FOLLOWERS, MENTIONED):
-        for name, user_id in _find_meanings(tweets).items():
+        for name, user_id in _find_name_owners(tweets).items():
             if draft.meanings.get(name, user_id) != user_id:
                 raise Invalid(
                     f"@{name} no longer means the same account as when you scheduled this; "
@@ -163,14 +163,16 @@ def remove_drafts_of(user_id: int) -> bool:
     return True
 
 
-def _apply(draft: Draft, fields: Fields) -> None:
+def _apply(draft: Draft, fields: DraftFields) -> None:
     draft.parts = fields.get("parts", draft.parts)
     draft.scheduled_at = fields.get("scheduled_at", draft.scheduled_at)
     reply_to = fields.get("reply_to", draft.reply_to)
     visibility = fields.get("visibility")
     draft.recipient_ids = fields.get("recipient_ids", draft.recipient_ids) or None
     if draft.recipient_ids:
-        addressing.check_list(draft.recipient_ids, author_id=draft.user_id, visibility=visibility)
+        addressing.check_recipient_list(
+            draft.recipient_ids, author_id=draft.user_id, visibility=visibility
+        )
         visibility = MENTIONED
     draft.widest = fields.get("widest", draft.widest)
     set_audience(draft, visibility=visibility, reply_to=reply_to)
@@ -180,17 +182,17 @@ def _check_time(moment: datetime | None) -> None:
     now = timezone.now()
     if moment and moment <= now:
         raise Invalid.of_field("scheduled_at", "must be in the future")
-    if moment and moment > now + MAX_AHEAD:
-        raise Invalid.of_field("scheduled_at", f"must be within {MAX_AHEAD.days} days")
+    if moment and moment > now + MAX_SCHEDULE_AHEAD:
+        raise Invalid.of_field("scheduled_at", f"must be within {MAX_SCHEDULE_AHEAD.days} days")
 
 
-def _check_parts(draft: Draft) -> None:
+def _check_posts(draft: Draft) -> None:
     """Requires a scheduled draft to be valid now. Other drafts may be unfinished.
 
     It claims the new uploads of both kinds, so that media prunes none before the draft is written.
     """
     if draft.scheduled_at:
-        draft.meanings = _find_meanings(prepare(draft))
+        draft.meanings = _find_name_owners(prepare(draft))
         return
     claimed_ids = set(
         DraftMedia.objects.filter(draft_id=draft.id or 0).values_list("pk", flat=True)
@@ -199,11 +201,11 @@ def _check_parts(draft: Draft) -> None:
         ids = list(map(int, post.get("media_ids", ())))
         # a lost upload must not keep another post from being saved
         if not claimed_ids.issuperset(ids):
-            with threads.naming_part(index):
+            with threads.errors_of_post(index):
                 media.claim(ids, owner_id=draft.user_id, purpose="tweet")
 
 
-def _find_meanings(tweets: Sequence[Tweet]) -> dict[str, int | None]:
+def _find_name_owners(tweets: Sequence[Tweet]) -> dict[str, int | None]:
     # In a message with stored recipients, @names are plain text.
     tweets = [tweet for tweet in tweets if tweet.addressed_ids is None]
     ids = {
@@ -237,8 +239,8 @@ def _find_position(draft: Draft, moment: datetime) -> int:
     nearby_drafts = Draft.objects.filter(
         user_id=draft.user_id, scheduled_at__gt=moment - _MINUTE, scheduled_at__lt=moment + _MINUTE
     ).exclude(id=draft.id)
-    if sum(len(other.parts) for other in (draft, *nearby_drafts)) > MAX_IN_A_MINUTE:
-        problem = f"must be another minute: at most {MAX_IN_A_MINUTE} of your tweets fit into one"
+    if sum(len(other.parts) for other in (draft, *nearby_drafts)) > MAX_SCHEDULED_PER_MINUTE:
+        problem = f"must be another minute: at most {MAX_SCHEDULED_PER_MINUTE} of your tweets fit into one"
         raise Invalid.of_field("scheduled_at", problem)
     if draft.position and created_at(draft.position) == moment:
         return draft.position  # an edit keeps the order
@@ -254,9 +256,9 @@ def _hold_media(draft: Draft) -> None:
     posted_ids = set(TweetMedia.objects.filter(pk__in=to_post).values_list("pk", flat=True))
     for index, post in enumerate(draft.parts):
         post_media_ids = set(map(int, post.get("media_ids", ())))
-        with threads.naming_part(index):
+        with threads.errors_of_post(index):
             if post_media_ids & posted_ids:
-                raise used_upload()
+                raise upload_in_use_error()
             if post_media_ids & drafted_ids:
                 problem = "another draft or part has this upload; upload the file again"
                 raise Invalid.of_field("media_ids", problem)
@@ -267,7 +269,7 @@ def _hold_media(draft: Draft) -> None:
 def _remove(draft: Draft) -> None:
     num_deleted, _ = draft.if_unchanged().delete()
     if not num_deleted:
-        raise _changed()
+        raise _conflict_error()
     if draft.recipient_ids:
         AddressedDraft.objects.filter(draft_id=draft.id).delete()
     if draft.media_ids:
@@ -282,5 +284,5 @@ def _clear_failure(draft: Draft) -> None:
         publish(event, service="tweets")
 
 
-def _changed() -> Conflict:
+def _conflict_error() -> Conflict:
     return Conflict("the draft was posted, changed or deleted just now; load it again")

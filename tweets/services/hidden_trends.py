@@ -17,14 +17,14 @@ def hide_trend(tag: str, *, moderator: str) -> HiddenTrend:
     with atomic("tweets"):
         row, is_new = HiddenTrend.objects.get_or_create(tag=tag)
         if is_new:
-            _announce("hide_trend", moderator, tag=row.tag)
+            _publish_action("hide_trend", moderator, tag=row.tag)
     return row
 
 
-def show_trends(ids: Collection[int], *, moderator: str) -> None:
+def unhide_trends(ids: Collection[int], *, moderator: str) -> None:
     with atomic("tweets"):
         for row in HiddenTrend.objects.filter(id__in=ids).order_by("id").select_for_update():
-            _announce("show_trend", moderator, tag=row.tag)
+            _publish_action("show_trend", moderator, tag=row.tag)
         HiddenTrend.objects.filter(id__in=ids).delete()
 
 
@@ -32,18 +32,20 @@ def hide_trending_tweet(tweet_id: int, *, moderator: str) -> None:
     """Keeps a tweet out of the trends. Idempotent."""
     with atomic("tweets"):
         if HiddenTrendingTweet.objects.get_or_create(id=tweet_id)[1]:
-            _announce("hide_trend", moderator, tweet_id=tweet_id)
+            _publish_action("hide_trend", moderator, tweet_id=tweet_id)
 
 
-def show_trending_tweets(tweet_ids: Collection[int], *, moderator: str) -> None:
+def unhide_trending_tweets(tweet_ids: Collection[int], *, moderator: str) -> None:
     rows = HiddenTrendingTweet.objects.filter(id__in=tweet_ids)
     with atomic("tweets"):
         for row in rows.order_by("id").select_for_update():
-            _announce("show_trend", moderator, tweet_id=row.id)
+            _publish_action("show_trend", moderator, tweet_id=row.id)
         rows.delete()
 
 
-def _announce(kind: str, moderator: str, *, tag: str = "", tweet_id: int | None = None) -> None:
+def _publish_action(
+    kind: str, moderator: str, *, tag: str = "", tweet_id: int | None = None
+) -> None:
     event = TrendModerated(
         id=new_id(), moderator=moderator, kind=kind, tag=tag, tweet_id=tweet_id, at=timezone.now()
     )

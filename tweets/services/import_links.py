@@ -7,9 +7,9 @@ from grpc_services.clients.imports import ImportedTweet
 from tweets.models import Tweet
 
 # An archive's values are not validated yet. Pages link to this URL.
-_URL = re.compile(r"https?://[\w.-]+(:\d+)?(/[!#-;=?-~]*)?")
-_MAX_URL = 500
-_NAME = re.compile(r"[\w.-]{1,64}(@[\w.:-]{1,100})?")
+_URL_PATTERN = re.compile(r"https?://[\w.-]+(:\d+)?(/[!#-;=?-~]*)?")
+_MAX_URL_LENGTH = 500
+_NAME_PATTERN = re.compile(r"[\w.-]{1,64}(@[\w.:-]{1,100})?")
 
 
 def link_parent(row: Tweet, parent: Tweet) -> None:
@@ -24,8 +24,8 @@ def link_parent(row: Tweet, parent: Tweet) -> None:
 def mark_as_reply(row: Tweet, tweet: ImportedTweet) -> None:
     """Records the URL and the author of a parent that is not on this site, if there is one."""
     if (url := tweet.parent_url) is not None:
-        row.parent_url = url if len(url) <= _MAX_URL and _URL.fullmatch(url) else ""
-        row.parent_name = tweet.parent_name if _NAME.fullmatch(tweet.parent_name) else ""
+        row.parent_url = url if len(url) <= _MAX_URL_LENGTH and _URL_PATTERN.fullmatch(url) else ""
+        row.parent_name = tweet.parent_name if _NAME_PATTERN.fullmatch(tweet.parent_name) else ""
 
 
 def link_quote(row: Tweet, quoted: Tweet) -> None:

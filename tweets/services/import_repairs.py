@@ -16,7 +16,7 @@ from grpc_services.clients import media
 from grpc_services.clients.imports import MAX_CONTENT_LENGTH, ImportedTweet
 from tweets.entities import find_tags
 from tweets.models import Gap, ThreadMute, Tweet, TweetMedia
-from tweets.services.editing import keep_version
+from tweets.services.editing import save_version
 from tweets.services.hashtags import replace_tags
 from tweets.services.import_links import content_of, link_parent, link_quote, mark_as_reply
 
@@ -25,8 +25,8 @@ COLUMNS = (
     *("content", "media", "sensitive", "quote_of", "quote_user_id", "edited_at"),
     *("parent_id", "parent_user_id", "root_id", "parent_url", "parent_name"),
 )
-_LINKS = re.compile(r"\s*https?://\S+(\s+https?://\S+)?")
-_MAX_THREAD = 500  # per thread that gets another root
+_LINKS_PATTERN = re.compile(r"\s*https?://\S+(\s+https?://\S+)?")
+_MAX_MOVED_REPLIES = 500  # per thread that gets another root
 
 
 def repair(
@@ -65,7 +65,7 @@ def repair(
 
     changed_columns = {name for name in COLUMNS if getattr(row, name) != getattr(before, name)}
     if changed_columns & {"content", "media", "quote_of"} and _has_reactions(row):
-        keep_version(before, changes_media="media" in changed_columns)
+        save_version(before, changes_media="media" in changed_columns)
         row.edited_at = timezone.now()
     return [row, *replies] if changed_columns else []
 
@@ -93,11 +93,11 @@ def _complete_text(row: Tweet, content: str, *, may_lose_link: bool) -> None:
     continues = content.startswith(beginning) and content[len(beginning) :].lstrip()[:1] not in "…"
     is_better = (
         content.startswith(row.content)
-        or (beginning and continues and (not end or _LINKS.fullmatch(end)))
+        or (beginning and continues and (not end or _LINKS_PATTERN.fullmatch(end)))
         or (
             may_lose_link
             and row.content.startswith(content)
-            and _LINKS.fullmatch(row.content, len(content))
+            and _LINKS_PATTERN.fullmatch(row.content, len(content))
         )
     )
     if is_better and content != row.content and len(content) <= MAX_CONTENT_LENGTH:
@@ -115,7 +115,7 @@ def _lock_own_thread(root: Tweet) -> list[Tweet] | None:
         root_id=root.id, user_id=root.user_id, parent_user_id=F("user_id")
     )
     replies = Tweet.objects.lock(
-        list(self_replies.values_list("id", flat=True)[:_MAX_THREAD])
+        list(self_replies.values_list("id", flat=True)[:_MAX_MOVED_REPLIES])
     ).values()
     can_move = (
         sum(tweet.num_replies for tweet in (root, *replies)) == len(replies)

@@ -35,22 +35,22 @@ from tweets.selectors.origins import find_known, find_repairable
 from tweets.services import import_repairs, marks
 from tweets.services.import_links import content_of, link_parent, link_quote, mark_as_reply
 
-MAX_IMPORTED = 500_000  # per user
-OLDEST = datetime(2006, 1, 1, tzinfo=UTC)  # Twitter's first year
+MAX_IMPORTED_TWEETS = 500_000  # per user
+EARLIEST_DATE = datetime(2006, 1, 1, tzinfo=UTC)  # Twitter's first year
 # Tweets that are dated less than this before their import stay off the pages of hashtags.
 # Otherwise an import could fill those pages, at no rate limit.
-RECENT = timedelta(days=7)
+RECENT_WINDOW = timedelta(days=7)
 
 # At this rate, all years before the epoch of ids fit into the ids of its first day.
 _IDS_PER_OLD_MS = 800
 # The ranges of an id's random part. A batch that meets a taken id tries the next range.
 _SPREADS = (2**9, 2**13, 2**17, 2**20, 2**22)
-_TAKEN = ("tweets_tweet_pkey", "tweets_tweet.id", "tweets_origin_pkey", "tweets_origin.id")
-_LANGUAGE = re.compile("[a-z]{2,3}")
+_ID_CONSTRAINTS = ("tweets_tweet_pkey", "tweets_tweet.id", "tweets_origin_pkey", "tweets_origin.id")
+_LANGUAGE_PATTERN = re.compile("[a-z]{2,3}")
 _MAX_LENGTHS = {column.name: column.max_length for column in Tweet._meta.fields}
 _COUNTERS = ("num_replies", "last_reply_id", "num_quotes")
 
-_Claimed = Mapping[int, media.Attachment]
+_ClaimedMedia = Mapping[int, media.Attachment]
 
 
 def import_tweets(tweets: Sequence[ImportedTweet], *, user_id: int) -> ImportResult:
@@ -64,12 +64,12 @@ def import_tweets(tweets: Sequence[ImportedTweet], *, user_id: int) -> ImportRes
                 lock("tweets", f"imports of {user_id}")
                 return _write(tweets, media_by_key, user_id, spread)
         except IntegrityError as error:
-            if not violated(error, *_TAKEN):
+            if not violated(error, *_ID_CONSTRAINTS):
                 raise
     raise Unavailable("the tweets' ids were taken: try again")
 
 
-def _claim(tweet: ImportedTweet, user_id: int) -> _Claimed:
+def _claim(tweet: ImportedTweet, user_id: int) -> _ClaimedMedia:
     """Claims the uploads that no tweet has. Returns nothing if any of them has been removed."""
     used_ids = TweetMedia.objects.filter(media_id__in=tweet.media_ids).values_list("pk", flat=True)
     if ids := [id for id in tweet.media_ids if id not in used_ids]:
@@ -82,7 +82,10 @@ def _claim(tweet: ImportedTweet, user_id: int) -> _Claimed:
 
 
 def _write(
-    tweets: Sequence[ImportedTweet], media_by_key: Mapping[str, _Claimed], user_id: int, spread: int
+    tweets: Sequence[ImportedTweet],
+    media_by_key: Mapping[str, _ClaimedMedia],
+    user_id: int,
+    spread: int,
 ) -> ImportResult:
     keys = {
         key
@@ -161,7 +164,7 @@ def _if_older(other: Tweet | None, row: Tweet) -> Tweet | None:
 def _repair(
     row: Tweet,
     tweet: ImportedTweet,
-    claimed_media: _Claimed,
+    claimed_media: _ClaimedMedia,
     batch_rows: Iterable[Tweet],
     **links: Tweet | None,
 ) -> list[Tweet]:
@@ -182,7 +185,7 @@ def _origin(row: Tweet, tweet: ImportedTweet, number: int) -> Origin:
         key=tweet.key,
         alias=tweet.alias or None,
         number=number,
-        was_recent=row.created_at > timezone.now() - RECENT,
+        was_recent=row.created_at > timezone.now() - RECENT_WINDOW,
     )
 
 
@@ -191,10 +194,10 @@ def _find_refusal(
 ) -> str:
     if is_deleted:
         return "this tweet was on this site before, and was deleted"
-    if number >= MAX_IMPORTED:
-        return f"you can import at most {MAX_IMPORTED:,} tweets"
-    if not OLDEST <= tweet.created_at <= timezone.now():
-        return f"the date is before {OLDEST.year} or in the future"
+    if number >= MAX_IMPORTED_TWEETS:
+        return f"you can import at most {MAX_IMPORTED_TWEETS:,} tweets"
+    if not EARLIEST_DATE <= tweet.created_at <= timezone.now():
+        return f"the date is before {EARLIEST_DATE.year} or in the future"
     if copies is None:
         return "a picture of this tweet was removed, or another tweet has it"
     if len(tweet.content) > MAX_CONTENT_LENGTH:
@@ -211,7 +214,7 @@ def _draw_id(moment: datetime, predecessors: Iterable[Tweet | None], spread: int
     if moment >= EPOCH:
         first = first_id_at(moment)
     else:
-        first = (moment - OLDEST) // timedelta(milliseconds=1) * _IDS_PER_OLD_MS
+        first = (moment - EARLIEST_DATE) // timedelta(milliseconds=1) * _IDS_PER_OLD_MS
     first = max([first, *(row.id for row in predecessors if row and row.created_at <= moment)])
     return first + random.randint(1, spread)  # noqa: S311 ids are not secret
 
@@ -232,7 +235,7 @@ def _row(tweet: ImportedTweet, id: int, user_id: int, copies: str) -> Tweet:
 def _storable_attributes(tweet: ImportedTweet) -> dict[str, Any]:
     """Cuts each text to fit its column, because no serializer has validated the archive."""
     values = attributes_of(tweet)
-    if not _LANGUAGE.fullmatch(tweet.language):
+    if not _LANGUAGE_PATTERN.fullmatch(tweet.language):
         values["language"] = ""
     return {
         name: storable(value)[: _MAX_LENGTHS[name]] if isinstance(value, str) else value

@@ -13,7 +13,7 @@ from messaging.events import TweetLiked, TweetUnliked
 from messaging.outbox import publish
 from tweets import selectors
 from tweets.models import Like, Tweet
-from tweets.services.counters import uncount, write_and_count
+from tweets.services.counters import decrement_counter, write_and_count
 
 
 def like(*, tweet_id: int, user_id: int) -> TweetRecord:
@@ -45,7 +45,7 @@ def unlike(*, tweet_id: int, user_id: int) -> TweetRecord | None:
     target = selectors.find_marked(tweet_id, viewer_id=user_id)
     with atomic("tweets"):
         unlike_locked(Tweet.objects.lock([target.id]), user_id)
-    return target.shown and selectors.find_tweet(target.id, viewer_id=user_id)
+    return target.record and selectors.find_tweet(target.id, viewer_id=user_id)
 
 
 def unlike_locked(tweets: Mapping[int, Tweet], user_id: int) -> None:
@@ -55,7 +55,7 @@ def unlike_locked(tweets: Mapping[int, Tweet], user_id: int) -> None:
     if not liked_ids:
         return
     likes.delete()
-    uncount(liked_ids, "num_likes", viewer=user_id)
+    decrement_counter(liked_ids, "num_likes", viewer=user_id)
     now = timezone.now()
     publish(
         *(

@@ -19,7 +19,7 @@ from tweets.links import find_links
 from tweets.models import Tweet
 
 
-def announce_links(tweet_ids: Collection[int]) -> None:
+def request_previews(tweet_ids: Collection[int]) -> None:
     """Requests previews for new tweets. The worker calls it, so previews don't slow posting."""
     if settings.LINK_PREVIEWS and tweet_ids:
         tweets = filter(find_links, Tweet.objects.filter(id__in=tweet_ids))
@@ -29,7 +29,7 @@ def announce_links(tweet_ids: Collection[int]) -> None:
         )
 
 
-def follow_edit(tweet: Tweet, *, content: str, media: str) -> None:
+def update_preview_after_edit(tweet: Tweet, *, content: str, media: str) -> None:
     """Drops an outdated preview and requests a new one, in the edit's transaction."""
     if not (settings.LINK_PREVIEWS or tweet.link_preview):
         return
@@ -54,11 +54,11 @@ def store_previews(previews: Mapping[int, LinkPreview | None]) -> None:
     with atomic("tweets"):
         for tweet in Tweet.objects.lock(previews).values():
             preview = previews[tweet.id]
-            if preview is None or _is_wanted(preview, tweet):
+            if preview is None or _should_store(preview, tweet):
                 _write(tweet, preview)
 
 
-def _is_wanted(preview: LinkPreview, tweet: Tweet) -> bool:
+def _should_store(preview: LinkPreview, tweet: Tweet) -> bool:
     """Returns whether the tweet has the preview's link, and no preview of an earlier link."""
     urls, current_preview = find_links(tweet), link_previews.load(tweet.link_preview)
     return preview.url in urls and not (

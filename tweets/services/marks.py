@@ -42,7 +42,7 @@ def bookmark_imported(tweet_id: int, folder: str, *, user_id: int) -> None:
 def remove_bookmark(*, tweet_id: int, user_id: int) -> TweetRecord | None:
     target = selectors.find_marked(tweet_id, viewer_id=user_id)
     _unmark(Bookmark, target.id, user_id)
-    return target.shown and replace(target.shown, bookmarked=False)
+    return target.record and replace(target.record, bookmarked=False)
 
 
 def pin(*, tweet_id: int, user_id: int) -> TweetRecord:
@@ -62,13 +62,13 @@ def pin_imported(tweet_ids: Sequence[int], *, user_id: int) -> None:
             Pin(id=id, user_id=user_id, tweet_id=tweet_id)
             for id, tweet_id in zip(new_ids(free_slots), tweet_ids, strict=False)
         )
-        _announce(user_id)
+        _publish_marks_changed(user_id)
 
 
 def unpin(*, tweet_id: int, user_id: int) -> TweetRecord | None:
     target = selectors.find_marked(tweet_id, viewer_id=user_id)
     _unmark(Pin, target.id, user_id)
-    return target.shown and replace(target.shown, pinned=False)
+    return target.record and replace(target.record, pinned=False)
 
 
 def mute_thread(*, tweet_id: int, user_id: int) -> TweetRecord:
@@ -81,7 +81,7 @@ def mute_thread(*, tweet_id: int, user_id: int) -> TweetRecord:
 def unmute_thread(*, tweet_id: int, user_id: int) -> TweetRecord | None:
     target = selectors.find_marked(tweet_id, viewer_id=user_id)
     _unmark(ThreadMute, target.root_id, user_id)
-    return target.shown and replace(target.shown, muted=False)
+    return target.record and replace(target.record, muted=False)
 
 
 def _mark(
@@ -101,7 +101,7 @@ def _mark(
                 create_defaults={"id": id, **values},
             )
             if is_new:
-                _announce(user_id)
+                _publish_marks_changed(user_id)
 
     with_new_id(write, model=model)
 
@@ -121,9 +121,9 @@ def _check_pin(tweet_id: int, user_id: int) -> None:
 def _unmark(model: type[Bookmark | Pin | ThreadMute], tweet_id: int, user_id: int) -> None:
     with atomic("tweets"):
         if model.objects.filter(user_id=user_id, tweet_id=tweet_id).delete()[0]:
-            _announce(user_id)
+            _publish_marks_changed(user_id)
 
 
-def _announce(user_id: int) -> None:
+def _publish_marks_changed(user_id: int) -> None:
     drop_after_commit("tweets", Change(marks_of=user_id))
     publish(MarksChanged(user_id=user_id, at=timezone.now()), service="tweets")

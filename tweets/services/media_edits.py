@@ -13,12 +13,12 @@ from grpc_services.clients import media
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.tweets import Tweet as TweetRecord
 from tweets.models import Tweet, TweetMedia
-from tweets.services.posting import used_upload
+from tweets.services.posting import upload_in_use_error
 
-Current = Mapping[int, Attachment | None]
+CurrentMedia = Mapping[int, Attachment | None]
 
 
-def read_attachments(tweet: TweetRecord, media_ids: Sequence[int] | None) -> Current:
+def read_attachments(tweet: TweetRecord, media_ids: Sequence[int] | None) -> CurrentMedia:
     """Claims the new list, and fetches the descriptions that were changed just before the edit."""
     ids = [attachment.id for attachment in tweet.media]
     if media_ids and list(media_ids) != ids:
@@ -30,7 +30,7 @@ def read_attachments(tweet: TweetRecord, media_ids: Sequence[int] | None) -> Cur
         return {}
 
 
-def find_new_descriptions(tweet: Tweet, current: Current) -> dict[str, object]:
+def find_new_descriptions(tweet: Tweet, current: CurrentMedia) -> dict[str, object]:
     """Returns the new value of the column `media`, if a description has changed."""
     copies = media.load(tweet.media)
     new_copies = media.refresh_copies(copies, current)
@@ -39,7 +39,9 @@ def find_new_descriptions(tweet: Tweet, current: Current) -> dict[str, object]:
     return {"media": media.dump(new_copies)} if is_changed else {}
 
 
-def change_media(tweet: Tweet, ids: Sequence[int] | None, current: Current) -> dict[str, object]:
+def change_media(
+    tweet: Tweet, ids: Sequence[int] | None, current: CurrentMedia
+) -> dict[str, object]:
     """Returns the locked tweet's new column `media`, if it changes. `ids=None` keeps the list."""
     copies = media.load(tweet.media)
     if ids is None or list(ids) == [copy.id for copy in copies]:
@@ -48,7 +50,7 @@ def change_media(tweet: Tweet, ids: Sequence[int] | None, current: Current) -> d
     attachments = [attachment for id in ids if (attachment := by_id.get(id))]
     if len(attachments) < len(ids):  # another request has just changed the tweet
         raise Invalid.of_field("media_ids", "has an upload that was just removed; try again")
-    _hold(tweet.id, ids)
+    _reserve_uploads(tweet.id, ids)
     return {"media": media.dump(attachments)}
 
 
@@ -71,13 +73,13 @@ def keep_for_history(tweet: Tweet, ids: Collection[int]) -> None:
             media.keep_for_history(ids, tweet_id=tweet.id, visibility=tweet.visibility)
 
 
-def _hold(tweet_id: int, ids: Collection[int]) -> None:
+def _reserve_uploads(tweet_id: int, ids: Collection[int]) -> None:
     # Posting inserts in the same order, which prevents deadlocks.
     rows = [TweetMedia(media_id=id, tweet_id=tweet_id) for id in sorted(ids)]
     TweetMedia.objects.bulk_create(rows, ignore_conflicts=True)
     reserved_ids = set(TweetMedia.objects.filter(tweet_id=tweet_id).values_list("pk", flat=True))
     if not reserved_ids.issuperset(ids):
-        raise used_upload()
+        raise upload_in_use_error()
     if len(reserved_ids) > MAX_PER_HISTORY:
         problem = f"the versions of a tweet may have {MAX_PER_HISTORY} uploads in all"
         raise Invalid.of_field("media_ids", f"{problem}; post a new tweet instead")

@@ -13,7 +13,7 @@ from messaging.outbox import publish
 from messaging.staff import RemovedItem, publish_removals
 from tweets.models import SensitiveMark, Tweet
 from tweets.selectors.versions import list_media_ids
-from tweets.services.deletion import BATCH, prevent_import, remove_tweets
+from tweets.services.deletion import BATCH_SIZE, prevent_import, remove_tweets
 from tweets.services.link_previews import decline_previews
 
 
@@ -50,7 +50,7 @@ def remove_for_moderator(tweet_ids: Collection[int], *, user_id: int | None) -> 
 
 def remove_as_staff(tweet_ids: Collection[int], *, moderator: str) -> None:
     """Deletes tweets for the admin's list. Moderation logs it and notifies the authors."""
-    for ids in batched(tweet_ids, BATCH):
+    for ids in batched(tweet_ids, BATCH_SIZE):
         with atomic("tweets"):
             tweets = Tweet.objects.tweets().filter(id__in=ids).order_by("-id")
             media_ids = list_media_ids(tweets)
@@ -71,7 +71,7 @@ def remove_previews_as_staff(tweet_ids: Collection[int], *, moderator: str) -> N
     """Removes previews for the admin. Moderation logs it, notifies the authors and bans the
     links.
     """
-    for ids in batched(tweet_ids, BATCH):
+    for ids in batched(tweet_ids, BATCH_SIZE):
         with atomic("tweets"):
             tweets = [tweet for tweet in Tweet.objects.lock(ids).values() if tweet.link_preview]
             removals = [

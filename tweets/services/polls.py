@@ -24,9 +24,9 @@ from tweets.polls import check_vote, count_vote, is_over
 from tweets.selectors.polls import recount
 
 # The number of polls that one transaction ends.
-BATCH = 200
+BATCH_SIZE = 200
 
-_UPDATE = """
+_UPDATE_SQL = """
 WITH change (id, poll) AS ({rows})
 UPDATE tweets_tweet SET poll = change.poll FROM change WHERE tweets_tweet.id = change.id
 """
@@ -86,7 +86,7 @@ def remove_votes(user_id: int, tweet_ids: Collection[int]) -> None:
 def end_polls() -> None:
     """Ends the expired polls. Each poll ends once, however many relays call this."""
     due_polls = OpenPoll.objects.filter(expires_at__lte=timezone.now()).order_by("expires_at")
-    while ids := list(due_polls.values_list("tweet_id", flat=True)[:BATCH]):
+    while ids := list(due_polls.values_list("tweet_id", flat=True)[:BATCH_SIZE]):
         _end(ids)
 
 
@@ -143,6 +143,6 @@ def _save_votes(changed_polls: Mapping[int, Poll], user_id: int) -> None:
 
 def _save(changed_polls: Mapping[int, Poll], *, voter_id: int | None = None) -> None:
     execute_with_values(
-        "tweets", _UPDATE, [(id, polls.dump(poll)) for id, poll in changed_polls.items()]
+        "tweets", _UPDATE_SQL, [(id, polls.dump(poll)) for id, poll in changed_polls.items()]
     )
     drop_after_commit("tweets", Change(entries=list(changed_polls), viewer=voter_id))

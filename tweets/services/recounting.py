@@ -22,12 +22,12 @@ from messaging.codec import decode
 from messaging.events import TweetCreated, TweetDeleted, TweetImported
 from messaging.models import OutboxEvent
 from tweets import selectors
-from tweets.counting import Counted, increments_of
+from tweets.counting import CountedEvent, increments_of
 from tweets.models import Recount
-from tweets.services.backfill import CLAIM, SECONDS, UPGRADE, VISIBLE
+from tweets.services.backfill import COMMIT_DELAY, LEASE_DURATION, STEP_SECONDS, UPGRADE_WINDOW
 
-USERS = 100
-EVENTS = 1000
+USERS_PER_STEP = 100
+EVENTS_PER_STEP = 1000
 
 _ROUTING_KEYS = [event.routing_key for event in (TweetCreated, TweetDeleted, TweetImported)]
 
@@ -39,11 +39,11 @@ def recount_tweets() -> None:
     The function's name is public: it labels this loop in the relay's metrics and alerts.
     """
     now = timezone.now()
-    due_rows, lease_until = Recount.objects.filter(due_at__lte=now), now + CLAIM
+    due_rows, lease_until = Recount.objects.filter(due_at__lte=now), now + LEASE_DURATION
     if not (due_rows.exists() and due_rows.update(due_at=lease_until)):
         return
     leased_rows = Recount.objects.filter(due_at=lease_until)
-    ends_at = time.monotonic() + SECONDS
+    ends_at = time.monotonic() + STEP_SECONDS
     try:
         while progress := leased_rows.first():
             _step(progress, leased_rows)
@@ -56,11 +56,11 @@ def recount_tweets() -> None:
 def _step(progress: Recount, leased_rows: QuerySet[Recount]) -> None:
     outbox = OutboxEvent.objects.using(alias("tweets")).filter(id__gt=progress.event_id)
     # A younger event may still commit with a lower id than one that is visible.
-    committed_events = outbox.filter(id__lt=first_id_at(timezone.now() - VISIBLE))
-    if events := list(committed_events.order_by("id")[:EVENTS]):
+    committed_events = outbox.filter(id__lt=first_id_at(timezone.now() - COMMIT_DELAY))
+    if events := list(committed_events.order_by("id")[:EVENTS_PER_STEP]):
         accounts.increment_tweets(increments_of(_decode(events)))
         leased_rows.update(event_id=events[-1].id)
-    if len(events) == EVENTS:
+    if len(events) == EVENTS_PER_STEP:
         return
 
     recent_events = outbox.filter(
@@ -72,7 +72,7 @@ def _step(progress: Recount, leased_rows: QuerySet[Recount]) -> None:
     elif progress.is_second_pass:
         leased_rows.delete()
     else:
-        leased_rows.update(is_second_pass=True, user_id=0, due_at=timezone.now() + UPGRADE)
+        leased_rows.update(is_second_pass=True, user_id=0, due_at=timezone.now() + UPGRADE_WINDOW)
 
 
 def _recount_page(after_id: int, recent_events: QuerySet[OutboxEvent]) -> int | None:
@@ -82,10 +82,10 @@ def _recount_page(after_id: int, recent_events: QuerySet[OutboxEvent]) -> int | 
     row. So a user without a new event between the two reads of `recent_events` has no event in
     flight.
     """
-    user_ids = tweet_counts.list_stored(after_id=after_id, limit=USERS).keys()
+    user_ids = tweet_counts.list_stored(after_id=after_id, limit=USERS_PER_STEP).keys()
     earlier_events = [event for event in _decode(recent_events.all()) if event.user_id in user_ids]
     accounts.increment_tweets(increments_of(earlier_events))
-    stored_counts = tweet_counts.list_stored(after_id=after_id, limit=USERS)
+    stored_counts = tweet_counts.list_stored(after_id=after_id, limit=USERS_PER_STEP)
     if not stored_counts:
         return None
     actual_counts = selectors.count_tweets(stored_counts.keys())
@@ -110,7 +110,7 @@ def _recount_page(after_id: int, recent_events: QuerySet[OutboxEvent]) -> int | 
     return min(retry_ids) - 1 if retry_ids else max(stored_counts)
 
 
-def _decode(rows: Iterable[OutboxEvent]) -> Sequence[Counted]:
+def _decode(rows: Iterable[OutboxEvent]) -> Sequence[CountedEvent]:
     relevant_rows = (row for row in rows if row.routing_key in _ROUTING_KEYS)
     events = (decode(row.routing_key, row.body.encode()) for row in relevant_rows)
-    return [event for event in events if isinstance(event, Counted)]
+    return [event for event in events if isinstance(event, CountedEvent)]

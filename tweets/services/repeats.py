@@ -11,11 +11,11 @@ from common.errors import ServiceError
 from common.idempotency import check_key, reused_key
 from tweets.models import IdempotencyKey
 
-Record: TypeAlias = Callable[[Sequence[int]], None]
+RecordIds: TypeAlias = Callable[[Sequence[int]], None]
 
 
 def create_once(
-    create: Callable[[Record], list[int]], *, user_id: int, key: str | None, request: object
+    create: Callable[[RecordIds], list[int]], *, user_id: int, key: str | None, request: object
 ) -> list[int]:
     """Calls `create` and returns its ids, or returns those of an earlier request with the key.
 

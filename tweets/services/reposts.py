@@ -17,7 +17,7 @@ from messaging.outbox import publish
 from tweets import permissions, selectors
 from tweets.events import tweet_reposted
 from tweets.models import Tweet
-from tweets.services.counters import uncount, write_and_count
+from tweets.services.counters import decrement_counter, write_and_count
 
 
 def repost(*, tweet_id: int, user_id: int) -> TweetRecord:
@@ -57,7 +57,7 @@ def undo_repost(*, tweet_id: int, user_id: int) -> TweetRecord | None:
     target = selectors.find_marked(tweet_id, viewer_id=user_id)
     with atomic("tweets"):
         undo_reposts_locked(Tweet.objects.lock([target.id]), user_id)
-    return target.shown and selectors.find_tweet(target.id, viewer_id=user_id)
+    return target.record and selectors.find_tweet(target.id, viewer_id=user_id)
 
 
 def undo_reposts_locked(tweets: Mapping[int, Tweet], user_id: int) -> None:
@@ -65,7 +65,7 @@ def undo_reposts_locked(tweets: Mapping[int, Tweet], user_id: int) -> None:
     entries = list(Tweet.objects.filter(user_id=user_id, repost_of__in=list(tweets)))
     delete_entries(entries, {id: tweet.user_id for id, tweet in tweets.items()})
     tweet_ids = [entry.repost_of_id for entry in entries if entry.repost_of_id]
-    uncount(tweet_ids, "num_reposts", viewer=user_id)
+    decrement_counter(tweet_ids, "num_reposts", viewer=user_id)
 
 
 def delete_entries(entries: Collection[Tweet], authors: Mapping[int, int]) -> None:

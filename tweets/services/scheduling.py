@@ -27,9 +27,9 @@ from messaging.watches import Now
 from tweets.models import Draft
 from tweets.services import drafts, threads
 
-BATCH = 100
+BATCH_SIZE = 100
 # One call ends after this many batches, so that a relay can stop.
-BATCHES = 20
+MAX_BATCHES = 20
 # A draft that needs a service that is down waits this long, behind the drafts that don't.
 RETRY_AFTER = timedelta(seconds=1)
 
@@ -49,9 +49,9 @@ def post_due_drafts() -> None:
     SCHEDULED_OVERDUE.set((now - oldest).total_seconds() if oldest else 0)
     if oldest is None:
         return
-    for _ in range(BATCHES):
+    for _ in range(MAX_BATCHES):
         due_drafts = list(
-            Draft.objects.filter(due_at__lte=now).order_by("due_at", "position")[:BATCH]
+            Draft.objects.filter(due_at__lte=now).order_by("due_at", "position")[:BATCH_SIZE]
         )
         if not due_drafts:
             return
@@ -70,14 +70,14 @@ def _post_batch(due_drafts: Sequence[Draft]) -> None:
         elif draft.user_id in hidden_ids:
             _fail(draft, "your account was suspended at that time")
     allowed_drafts = (draft for draft in due_drafts if draft.user_id not in hidden_ids)
-    for is_batchable, group in groupby(allowed_drafts, _is_plain):
+    for is_batchable, group in groupby(allowed_drafts, _is_batchable):
         batch = list(group)
         if not (is_batchable and _post_together(batch, authors)):
             for draft in batch:
                 _post(draft, authors)
 
 
-def _is_plain(draft: Draft) -> bool:
+def _is_batchable(draft: Draft) -> bool:
     """Returns whether the draft is one tweet that locks no other tweet or chat, without uploads."""
     is_single = len(draft.parts) == 1 and draft.visibility != MENTIONED
     return is_single and not (draft.reply_to or draft.media_ids or "quote_of" in draft.parts[0])

@@ -20,12 +20,12 @@ from tweets import addressing, selectors
 from tweets.length import check_content
 from tweets.models import Tweet
 from tweets.services.chats import file_in_chats
-from tweets.services.posting import ONE_USE, used_upload, write_tweet
-from tweets.services.repeats import Record, create_once
-from tweets.services.unsaved import Options, complete, unsaved_of, with_id
+from tweets.services.posting import MEDIA_CONSTRAINTS, upload_in_use_error, write_tweet
+from tweets.services.repeats import RecordIds, create_once
+from tweets.services.unsaved import Options, build_unsaved_tweet, complete, with_id
 
 
-class Address(NamedTuple):
+class ThreadAudience(NamedTuple):
     """The values that decide who can read the thread."""
 
     reply_to: int | None = None
@@ -45,11 +45,11 @@ def post_thread(
 ) -> list[int]:
     """Posts a thread and returns its ids. Each item of `parts` is a validated `PartBody`."""
 
-    def create(record: Record) -> list[int]:
+    def create(record: RecordIds) -> list[int]:
         unsaved_tweets = prepare(
-            user_id, parts, Address(reply_to, visibility, recipient_ids=recipient_ids)
+            user_id, parts, ThreadAudience(reply_to, visibility, recipient_ids=recipient_ids)
         )
-        count_parts(user_id, parts)
+        check_post_rate(user_id, parts)
         with atomic("tweets"):
             ids = write(unsaved_tweets)
             record(ids)
@@ -59,30 +59,32 @@ def post_thread(
     return create_once(create, user_id=user_id, key=idempotency_key, request=request)
 
 
-def count_parts(user_id: int, posts: Sequence[Json]) -> None:
+def check_post_rate(user_id: int, posts: Sequence[Json]) -> None:
     """Counts each post against the rate limit for tweets."""
     count_items("tweet", str(user_id), len(posts), field="parts")
 
 
 def prepare(
-    user_id: int, parts: Sequence[Json], address: Address, author: People | None = None
+    user_id: int, posts: Sequence[Json], audience: ThreadAudience, author: People | None = None
 ) -> list[TweetRecord]:
     """Checks the posts and asks the other services, so that `write` need not."""
-    if recipient_ids := address.recipient_ids:
-        addressing.check_list(recipient_ids, author_id=user_id, visibility=address.visibility)
-    if address.reply_to is not None:
+    if recipient_ids := audience.recipient_ids:
+        addressing.check_recipient_list(
+            recipient_ids, author_id=user_id, visibility=audience.visibility
+        )
+    if audience.reply_to is not None:
         try:
-            selectors.get_visible_tweet(address.reply_to, viewer_id=user_id)
+            selectors.get_visible_tweet(audience.reply_to, viewer_id=user_id)
         except NotFound:
             raise _unavailable("reply_to", "the tweet to answer") from None
     unsaved_tweets: list[TweetRecord] = []
-    for index, post in enumerate(parts):
-        with naming_part(index):
-            tweet = _prepare_part(user_id, post, address, author)
+    for index, post in enumerate(posts):
+        with errors_of_post(index):
+            tweet = _prepare_post(user_id, post, audience, author)
             if tweet.visibility == MENTIONED and not recipient_ids:
-                tweet = _address_part(tweet, above=unsaved_tweets[-1] if index else None)
+                tweet = _with_recipients(tweet, previous=unsaved_tweets[-1] if index else None)
         unsaved_tweets.append(tweet)
-        address = address._replace(reply_to=None, visibility=tweet.visibility)
+        audience = audience._replace(reply_to=None, visibility=tweet.visibility)
     if recipient_ids:
         addressing.check_addressed(unsaved_tweets[0], recipient_ids)
     return unsaved_tweets
@@ -96,9 +98,9 @@ def write(unsaved_tweets: Sequence[TweetRecord], *, is_scheduled: bool = False) 
         Tweet.objects.lock(referenced_ids)  # all at once, to keep the order of locks
     saved_tweets: list[TweetRecord] = []
     for index, tweet in enumerate(unsaved_tweets):
-        with naming_part(index):
+        with errors_of_post(index):
             saved_tweets.append(
-                _write_part(_below(saved_tweets[-1], tweet) if saved_tweets else tweet)
+                _write_post(_as_reply_to(saved_tweets[-1], tweet) if saved_tweets else tweet)
             )
     if saved_tweets[0].addressed_ids is None:
         inheriting_ids = [tweet.id for tweet in saved_tweets if tweet.addressed_ids]
@@ -108,7 +110,7 @@ def write(unsaved_tweets: Sequence[TweetRecord], *, is_scheduled: bool = False) 
 
 
 @contextmanager
-def naming_part(index: int) -> Iterator[None]:
+def errors_of_post(index: int) -> Iterator[None]:
     """Makes errors in this block name the post's field, such as `parts[1].content`."""
     try:
         yield
@@ -126,26 +128,30 @@ def _unavailable(field: str, subject: str) -> NotFound:
     return NotFound(f"there is no such tweet for {field}", fields=fields)
 
 
-def _prepare_part(
-    user_id: int, post: Json, audience: Address, author: People | None
+def _prepare_post(
+    user_id: int, post: Json, audience: ThreadAudience, author: People | None
 ) -> TweetRecord:
     may_be_empty = bool(post.get("media_ids") or post.get("quote_of"))
     is_addressed = bool(audience.recipient_ids)
     content = check_content(post["content"], may_be_empty=may_be_empty, is_addressed=is_addressed)
     options = _options_of(post, audience)
-    tweet = unsaved_of(user_id, content, audience.reply_to, options)
+    tweet = build_unsaved_tweet(user_id, content, audience.reply_to, options)
     return complete(tweet, options, author, widest=audience.widest)
 
 
-def _address_part(message: TweetRecord, *, above: TweetRecord | None) -> TweetRecord:
+def _with_recipients(message: TweetRecord, *, previous: TweetRecord | None) -> TweetRecord:
     """Gives a direct message without any `@` word the recipients of the previous post."""
-    if above and above.recipient_ids and not find_whole_names(message.content, with_attached=True):
-        return replace(message, addressed_ids=above.recipient_ids)
+    if (
+        previous
+        and previous.recipient_ids
+        and not find_whole_names(message.content, with_attached=True)
+    ):
+        return replace(message, addressed_ids=previous.recipient_ids)
     addressing.check_mentioned(message)
     return message
 
 
-def _options_of(post: Json, audience: Address) -> Options:
+def _options_of(post: Json, audience: ThreadAudience) -> Options:
     options = {name: value for name, value in post.items() if name != "content"}
     options["visibility"] = audience.visibility or None
     options["recipient_ids"] = audience.recipient_ids
@@ -155,12 +161,12 @@ def _options_of(post: Json, audience: Address) -> Options:
     return cast(Options, options)
 
 
-def _below(parent: TweetRecord, tweet: TweetRecord) -> TweetRecord:
+def _as_reply_to(parent: TweetRecord, tweet: TweetRecord) -> TweetRecord:
     root_id = parent.root_id or parent.id
     return replace(tweet, parent_id=parent.id, parent_user_id=parent.user_id, root_id=root_id)
 
 
-def _write_part(tweet: TweetRecord) -> TweetRecord:
+def _write_post(tweet: TweetRecord) -> TweetRecord:
     def attempt(id: int) -> TweetRecord:
         after = tweet.parent_id or 0  # the parent's id may come from a clock that is ahead
         return write_tweet(with_id(tweet, id if id > after else new_id(after=after)))
@@ -168,6 +174,6 @@ def _write_part(tweet: TweetRecord) -> TweetRecord:
     try:
         return with_new_id(attempt, model=Tweet)
     except IntegrityError as error:
-        if violated(error, *ONE_USE):
-            raise used_upload() from error
+        if violated(error, *MEDIA_CONSTRAINTS):
+            raise upload_in_use_error() from error
         raise

@@ -12,9 +12,9 @@ from grpc_services.clients.tweets import MENTIONED, PUBLIC, Tweet, Visibility
 from grpc_services.words import narrowest
 from hydration.visibility import People
 from tweets import permissions, selectors
-from tweets.audience import usual_visibility
+from tweets.audience import default_visibility
 from tweets.entities import entities_of, resolve_mentions
-from tweets.polls import AskedPoll, start_poll
+from tweets.polls import PollRequest, start_poll
 
 
 class Options(AttributeArguments, total=False):
@@ -24,11 +24,13 @@ class Options(AttributeArguments, total=False):
     visibility: Visibility | None  # None for the default, see `tweets.audience`
     recipient_ids: Sequence[int]  # makes it a direct message
     media_ids: list[int]
-    poll: AskedPoll | None
+    poll: PollRequest | None
     without_preview: bool
 
 
-def unsaved_of(user_id: int, content: str, parent_id: int | None, options: Options) -> Tweet:
+def build_unsaved_tweet(
+    user_id: int, content: str, parent_id: int | None, options: Options
+) -> Tweet:
     """Builds the new tweet from the request alone, as its author sees it, without an id."""
     attributes: dict[str, Any] = {
         name: value for name, value in options.items() if name in ATTRIBUTES
@@ -86,7 +88,7 @@ def complete(
         tweet = replace(tweet, quote_of=quoted.id, quote_user_id=quoted.user_id)
     visibility = tweet.visibility
     if not (options.get("visibility") or tweet.addressed_ids):
-        visibility = usual_visibility(user_id, parent=parent, author=author)
+        visibility = default_visibility(user_id, parent=parent, author=author)
     if widest != PUBLIC:
         visibility = narrowest(visibility, widest)
     if visibility != PUBLIC:

@@ -18,7 +18,7 @@ from messaging.codec import decode
 from messaging.events import RemovalSliced
 from messaging.models import OutboxEvent
 from tweets.models import ChatMember, Draft, Like, Origin, Tweet, Vote
-from tweets.services.deletion import MARKS
+from tweets.services.deletion import MARK_MODELS
 from upkeep.auditing.checks import Check, Checked, Finding
 
 PAGE = 1000
@@ -44,7 +44,7 @@ _KINDS: dict[str, tuple[Callable[[], QuerySet[Any]], str]] = {
         f"{model.__name__}.{column}": (model._base_manager.all, column)
         for model, column, _ in UNCOUNTED_TABLES
     },
-    **{model.__name__: (model._base_manager.all, "user_id") for model in MARKS},
+    **{model.__name__: (model._base_manager.all, "user_id") for model in MARK_MODELS},
 }
 
 

@@ -116,9 +116,9 @@ def read_first_page(client: APIClient) -> list[int]:
 def test_a_large_account_is_deleted_in_slices(
     alice: User, tweet: Tweet, monkeypatch: pytest.MonkeyPatch, drain: Drain
 ) -> None:
-    monkeypatch.setattr(deletion, "BATCH", 1)
+    monkeypatch.setattr(deletion, "BATCH_SIZE", 1)
     monkeypatch.setattr(removal, "BATCH_SIZE", 1)
-    monkeypatch.setattr(handlers, "BATCHES", 2)
+    monkeypatch.setattr(handlers, "MAX_BATCHES", 2)
     TweetFactory.create_batch(3, user_id=alice.id)
     services.like(user_id=alice.id, tweet_id=tweet.id)
     for _ in range(3):
@@ -139,7 +139,7 @@ def test_a_large_account_is_deleted_in_slices(
 def test_deletions_beyond_the_batch_are_handled_later(
     alice: User, carol: User, tweet: Tweet, monkeypatch: pytest.MonkeyPatch, drain: Drain
 ) -> None:
-    monkeypatch.setattr(handlers, "BATCHES", 1)
+    monkeypatch.setattr(handlers, "MAX_BATCHES", 1)
     for user in (alice, carol):
         write_something(user, tweet)
         FollowFactory.create(follower=user)

@@ -186,7 +186,7 @@ def test_a_very_long_tweet_goes_on_in_replies(alice):
 
 
 def test_wrong_dates_empty_tweets_and_too_many_are_named(alice, monkeypatch):
-    monkeypatch.setattr(importing, "MAX_IMPORTED", 1)
+    monkeypatch.setattr(importing, "MAX_IMPORTED_TWEETS", 1)
     lines = [own_tweet(year, created_at=f"{year}-01-01T00:00:00Z") for year in (1900, 9999)]
     used, causes = import_file(
         alice, "".join([*lines, own_tweet(1, " "), own_tweet(2), own_tweet(3)])

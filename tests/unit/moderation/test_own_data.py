@@ -15,11 +15,11 @@ from tests.support.jobs import export, run_jobs, start_export, start_import
 from tests.support.moderation import report
 from tests.support.uploads import make_image, post_image
 from tweets.models import Tweet
-from tweets.services.importing import OLDEST, import_tweets
+from tweets.services.importing import EARLIEST_DATE, import_tweets
 
 
 def test_an_import_does_not_restore_removed_tweets(author, desk):
-    old = ImportedTweet(key="x", created_at=OLDEST, content="old pills", visibility="public")
+    old = ImportedTweet(key="x", created_at=EARLIEST_DATE, content="old pills", visibility="public")
     import_tweets([old], user_id=author.id)
     imported, posted, deleted = Tweet.objects.get().id, author.post("pills"), author.post("fine")
     archive = download_export(author)
@@ -44,7 +44,7 @@ def grant_appeal(author, desk, removal):
 
 
 def test_an_import_restores_tweets_after_a_granted_appeal(author, desk, drain):
-    old = ImportedTweet(key="x", created_at=OLDEST, content="old pills", visibility="public")
+    old = ImportedTweet(key="x", created_at=EARLIEST_DATE, content="old pills", visibility="public")
     import_tweets([old], user_id=author.id)
     imported, posted, spam = Tweet.objects.get().id, author.post("pills"), author.post("spam")
     archive = download_export(author)
@@ -91,7 +91,7 @@ def test_a_tweet_of_two_removals_needs_both_appeals(author, reporter, desk):
 
 
 def test_a_lift_does_not_let_an_import_double_an_existing_tweet(author):
-    old = ImportedTweet(key="x", created_at=OLDEST, content="old pills", visibility="public")
+    old = ImportedTweet(key="x", created_at=EARLIEST_DATE, content="old pills", visibility="public")
     import_tweets([old], user_id=author.id)
 
     enforcement.allow_import([Tweet.objects.get().id], user_id=author.id)

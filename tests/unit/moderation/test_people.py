@@ -16,7 +16,7 @@ from tests.support.factories import PASSWORD
 from tests.support.moderation import QUEUE, actions_against, report
 from tests.support.timelines import Person
 from tweets.models import Tweet
-from tweets.services.importing import OLDEST, import_tweets
+from tweets.services.importing import EARLIEST_DATE, import_tweets
 
 
 def browse(user):
@@ -55,7 +55,7 @@ def test_a_warning_names_no_message_because_its_reader_reported_it(author, repor
 
 
 def test_an_imported_tweet_is_not_dated_by_its_id(alice, author, reporter, desk):
-    old = ImportedTweet(key="x:1", created_at=OLDEST, content="pills", visibility="public")
+    old = ImportedTweet(key="x:1", created_at=EARLIEST_DATE, content="pills", visibility="public")
     import_tweets([old], user_id=alice.id)
     tweets = Tweet.objects.get().id, author.post()
     report(reporter, author, *tweets)

@@ -19,9 +19,9 @@ pytestmark = pytest.mark.embedded
 @pytest.fixture(autouse=True)
 def _one_page_a_call(monkeypatch: pytest.MonkeyPatch) -> None:
     """Pages of two tweets, which are visible at once."""
-    monkeypatch.setattr(backfill, "PAGE", 2)
-    monkeypatch.setattr(backfill, "SECONDS", 0)
-    monkeypatch.setattr(backfill, "VISIBLE", timedelta(0))
+    monkeypatch.setattr(backfill, "PAGE_SIZE", 2)
+    monkeypatch.setattr(backfill, "STEP_SECONDS", 0)
+    monkeypatch.setattr(backfill, "COMMIT_DELAY", timedelta(0))
 
 
 def tags() -> dict[str, int]:
@@ -70,7 +70,7 @@ def test_the_newest_tweets_come_first_and_a_killed_process_loses_one_page(
         patch.setattr(backfill, "replace_tags", _be_killed)
         with pytest.raises(KeyboardInterrupt):
             complete_old_tweets()
-    Completion.objects.update(claimed_until=timezone.now() + backfill.CLAIM)
+    Completion.objects.update(claimed_until=timezone.now() + backfill.LEASE_DURATION)
     complete_old_tweets()
     assert len(tags()) == 2  # the killed process might still work
 
@@ -90,7 +90,7 @@ def test_tweets_of_old_processes_are_completed_for_a_day(alice: User) -> None:
     complete_old_tweets()
     assert list(tags()) == ["during"]
 
-    Completion.objects.update(started_at=timezone.now() - backfill.UPGRADE)
+    Completion.objects.update(started_at=timezone.now() - backfill.UPGRADE_WINDOW)
     write(alice, "#after it")
     complete_old_tweets()
     assert list(tags()) == ["during"]

@@ -282,7 +282,7 @@ def test_the_queries_do_not_grow_with_chats_or_messages(
 def test_tweets_of_earlier_versions_are_filed(
     people: People, by: str, drain: Drain, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(backfill, "VISIBLE", timedelta(0))
+    monkeypatch.setattr(backfill, "COMMIT_DELAY", timedelta(0))
     now = timezone.now()
     Completion.objects.create(version=1, started_at=now, claimed_until=now, first_id=0, next_id=0)
     alice, bob, _ = people

@@ -115,15 +115,15 @@ def test_likes_and_reposts_are_deleted_with_the_tweet(alice: User, bob: User, tw
 def test_a_popular_tweets_remaining_reposts_are_hidden_until_the_worker_deletes_them(
     alice: User, tweet: Tweet
 ) -> None:
-    rows = 2 * deletion.BATCH + 1
+    rows = 2 * deletion.BATCH_SIZE + 1
     entries = make_popular(tweet, rows)
 
     services.delete_tweet(tweet_id=tweet.id, user_id=alice.id)
     left = list(Tweet.objects.values_list("id", flat=True))
-    assert len(left) == Like.objects.count() == rows - deletion.BATCH
+    assert len(left) == Like.objects.count() == rows - deletion.BATCH_SIZE
     assert selectors.get_tweets(left) == []
 
-    services.clear_remains({tweet.id: alice.id}, batches=10)
+    services.delete_dependent_rows({tweet.id: alice.id}, batches=10)
     assert (Like.objects.count(), Tweet.objects.count()) == (0, 0)
     assert sorted(event.id for event in events_of("tweet.unreposted")) == sorted(entries)
 
@@ -131,8 +131,8 @@ def test_a_popular_tweets_remaining_reposts_are_hidden_until_the_worker_deletes_
 def test_one_message_deletes_a_limited_number_of_batches(
     alice: User, bob: User, monkeypatch: pytest.MonkeyPatch, drain: Drain
 ) -> None:
-    monkeypatch.setattr(deletion, "BATCH", 2)
-    monkeypatch.setattr(handlers, "BATCHES", 2)
+    monkeypatch.setattr(deletion, "BATCH_SIZE", 2)
+    monkeypatch.setattr(handlers, "MAX_BATCHES", 2)
     tweet = TweetFactory.create(user_id=alice.id)
     TweetFactory.create_batch(9, user_id=bob.id, parent_id=tweet.id)
     make_popular(tweet, 9)
@@ -162,9 +162,9 @@ def test_one_message_deletes_a_limited_number_of_batches(
 def test_the_likes_of_a_tweet_without_replies_go_in_several_messages(
     alice: User, monkeypatch: pytest.MonkeyPatch, drain: Drain
 ) -> None:
-    monkeypatch.setattr(deletion, "BATCH", 2)
+    monkeypatch.setattr(deletion, "BATCH_SIZE", 2)
     tweet = TweetFactory.create(user_id=alice.id)
-    make_popular(tweet, 2 * handlers.BATCHES + 5)
+    make_popular(tweet, 2 * handlers.MAX_BATCHES + 5)
     services.remove_tweets([tweet.id])
     drain()
     assert (Like.objects.count(), Tweet.objects.count()) == (0, 0)
@@ -172,7 +172,7 @@ def test_the_likes_of_a_tweet_without_replies_go_in_several_messages(
 
 def test_the_number_of_queries_does_not_grow_with_likes_and_reposts(alice: User) -> None:
     numbers = set()
-    for rows in (deletion.BATCH, 3 * deletion.BATCH):
+    for rows in (deletion.BATCH_SIZE, 3 * deletion.BATCH_SIZE):
         tweet = TweetFactory.create(user_id=alice.id)
         make_popular(tweet, rows)
         with CaptureQueriesContext(connections[alias("tweets")]) as queries:
@@ -200,7 +200,7 @@ def test_the_number_of_queries_does_not_grow_with_answered_tweets(alice: User, b
 def test_clear_remains_skips_a_tweet_that_exists(alice: User, bob: User, tweet: Tweet) -> None:
     services.like(tweet_id=tweet.id, user_id=bob.id)
     services.repost(tweet_id=tweet.id, user_id=bob.id)
-    services.clear_remains({tweet.id: alice.id}, batches=10)
+    services.delete_dependent_rows({tweet.id: alice.id}, batches=10)
     assert (Like.objects.count(), Tweet.objects.count()) == (1, 2)
 
 
@@ -210,11 +210,11 @@ def test_removing_many_replies_updates_their_parents_counter(alice: User, bob: U
         services.reply(user_id=bob.id, parent_id=parent.id, content="hi").id for _ in range(5)
     ]
     grandchild = services.reply(user_id=alice.id, parent_id=replies[0], content="ho")
-    ids = TweetFactory.create_batch(deletion.BATCH, user_id=bob.id)
+    ids = TweetFactory.create_batch(deletion.BATCH_SIZE, user_id=bob.id)
 
     removed = services.remove_tweets([*replies[:3], *(tweet.id for tweet in ids), 7])
 
-    assert removed == deletion.BATCH + 3
+    assert removed == deletion.BATCH_SIZE + 3
     parent.refresh_from_db()
     assert parent.num_replies == 2
     assert selectors.get_tweet(grandchild.id).parent_deleted
@@ -255,7 +255,7 @@ def test_tweets_reposts_and_likes_are_deleted_with_the_account(
 def test_removing_a_user_works_in_batches_and_is_idempotent(
     alice: User, bob: User, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(deletion, "BATCH", 3)
+    monkeypatch.setattr(deletion, "BATCH_SIZE", 3)
     tweets = TweetFactory.create_batch(8, user_id=bob.id)
     TweetFactory.create_batch(8, user_id=alice.id)
     for tweet in tweets:
@@ -281,7 +281,7 @@ def test_a_repeated_removal_resumes_an_interrupted_one(alice: User, bob: User) -
     TweetFactory.create(user_id=alice.id)
 
     services.remove_user(alice.id)
-    services.clear_remains({gone.id: bob.id}, batches=10)
+    services.delete_dependent_rows({gone.id: bob.id}, batches=10)
 
     assert [tweet.id for tweet in Tweet.objects.all()] == [kept.id]
     assert not Like.objects.exists()

@@ -80,7 +80,7 @@ def test_a_time_has_a_zone_and_is_in_the_next_two_years(as_alice: APIClient) -> 
 
 def test_a_person_has_limits(as_alice: APIClient, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(drafts, "MAX_DRAFTS", 2)
-    monkeypatch.setattr(drafts, "MAX_IN_A_MINUTE", 3)
+    monkeypatch.setattr(drafts, "MAX_SCHEDULED_PER_MINUTE", 3)
     time = schedule(as_alice, "a", "b")["scheduled_at"]
     crowded = as_alice.post(SCHEDULED, body_of("c", "d", scheduled_at=time))
     assert_refused(crowded, 422, "scheduled_at")

@@ -122,7 +122,7 @@ def test_trends_leave_out_the_hashtags_that_the_viewer_mutes(
 
 def test_two_people_make_no_trend_and_hide_none(people: list[User]) -> None:
     use("snow", *people, age=timedelta(hours=5))
-    for number in range(trends.SHOWN):
+    for number in range(trends.MAX_TRENDS):
         use(f"buy{number}", *people[:2], *people[:2])
     assert trends.calculate() == [Trend("snow", 4)]
 
@@ -140,13 +140,13 @@ def test_sensitive_tweets_and_suspended_authors_make_no_trend(
     spammers = UserFactory.create_batch(3)
     use("snow", *people, spammers[0])
     use("nude", *people, sensitive=True)
-    for number in range(trends.SHOWN + 1):
+    for number in range(trends.MAX_TRENDS + 1):
         use(f"spam{number}", *people[:2], *spammers)
     for user in spammers:
         accounts_services.suspend(user_id=user.id)
     assert trends.calculate() == [Trend("snow", 4)]
     accounts_down()
-    assert len(trends.calculate()) == trends.SHOWN
+    assert len(trends.calculate()) == trends.MAX_TRENDS
 
 
 def test_one_request_a_minute_calculates_the_trends(

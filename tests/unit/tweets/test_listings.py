@@ -62,7 +62,7 @@ def concerns(row: Tweet, viewer_id: int | None) -> bool:
 
 @pytest.mark.parametrize("only", [None, "tweets", "replies", "media"])
 def test_a_profile_lists_the_entries_that_the_viewer_may_read(
-    rows: list[Tweet], only: profiles.Only | None
+    rows: list[Tweet], only: profiles.ProfileTab | None
 ) -> None:
     def is_in_tab(row: Tweet) -> bool:
         tabs = {"tweets": not row.parent_id, "replies": row.parent_id, "media": row.media}
@@ -144,7 +144,7 @@ def test_a_timeline_merges_busy_and_quiet_authors(rows: list[Tweet], limit: int)
 def test_replies_after_the_ranked_ones_follow_by_time(
     db: None, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(listings, "MAX_RANKED", 3)
+    monkeypatch.setattr(listings, "MAX_RANKED_REPLIES", 3)
     ids = new_ids(6)
     Tweet.objects.bulk_create(
         Tweet(id=id, user_id=AUTHOR, parent_id=1, num_likes=likes, created_at=created_at(id))

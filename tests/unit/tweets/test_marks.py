@@ -148,7 +148,7 @@ def test_a_thread_stays_muted_without_its_first_tweets(
     as_bob.post(f"/tweet/{tweet.id}/mute")
     for id in (reply.id, tweet.id):
         services.delete_tweet(tweet_id=id, user_id=alice.id)
-        services.clear_remains({id: alice.id}, batches=1)
+        services.delete_dependent_rows({id: alice.id}, batches=1)
     assert as_bob.get(f"/tweet/{inner.id}").json()["tweet"]["muted"]
 
 

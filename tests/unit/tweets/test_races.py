@@ -291,7 +291,9 @@ def test_concurrent_workers_delete_each_remaining_row_once(
         for n in range(1, 500)
     )
     services.delete_tweet(tweet_id=tweet.id, user_id=alice.id)
-    run_concurrently([partial(services.clear_remains, {tweet.id: alice.id}, batches=10)] * 4)
-    services.clear_remains({tweet.id: alice.id}, batches=10)
+    run_concurrently(
+        [partial(services.delete_dependent_rows, {tweet.id: alice.id}, batches=10)] * 4
+    )
+    services.delete_dependent_rows({tweet.id: alice.id}, batches=10)
     assert (Like.objects.count(), Tweet.objects.count()) == (0, 0)
     assert published().count("tweet.unreposted") == 499

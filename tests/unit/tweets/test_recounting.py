@@ -82,7 +82,9 @@ def test_the_last_message_of_a_deleted_account_is_removed(alice: User, bob: User
     assert not Tweet.objects.exists()
 
 
-@pytest.mark.parametrize("visible", [recounting.VISIBLE, timedelta(0)], ids=["recent", "settled"])
+@pytest.mark.parametrize(
+    "visible", [recounting.COMMIT_DELAY, timedelta(0)], ids=["recent", "settled"]
+)
 def test_the_recount_is_exact_while_events_wait_for_the_worker(
     scheduled: None,
     alice: User,
@@ -91,9 +93,9 @@ def test_the_recount_is_exact_while_events_wait_for_the_worker(
     monkeypatch: pytest.MonkeyPatch,
     visible: timedelta,
 ) -> None:
-    monkeypatch.setattr(recounting, "VISIBLE", visible)
-    monkeypatch.setattr(recounting, "USERS", 2)
-    monkeypatch.setattr(recounting, "EVENTS", 2)
+    monkeypatch.setattr(recounting, "COMMIT_DELAY", visible)
+    monkeypatch.setattr(recounting, "USERS_PER_STEP", 2)
+    monkeypatch.setattr(recounting, "EVENTS_PER_STEP", 2)
     deleted = Person(bob).post()
     work()
     for user in (alice, bob, carol):
@@ -134,13 +136,13 @@ def test_the_recount_is_exact_beside_a_post_before_any_of_its_queries(
 def test_another_process_goes_on_after_a_crash(
     scheduled: None, alice: User, bob: User, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(recounting, "USERS", 1)
-    monkeypatch.setattr(recounting, "SECONDS", 0)
+    monkeypatch.setattr(recounting, "USERS_PER_STEP", 1)
+    monkeypatch.setattr(recounting, "STEP_SECONDS", 0)
     for user in (alice, bob):
         send_as_before(user)
     recount_tweets()
     # The process dies after its correction, before it records that and ends its claim.
-    Recount.objects.update(user_id=0, due_at=timezone.now() + recounting.CLAIM)
+    Recount.objects.update(user_id=0, due_at=timezone.now() + recounting.LEASE_DURATION)
     for _ in range(3):
         recount_tweets()
     assert (num_tweets(alice), num_tweets(bob)) == (0, 1)
@@ -168,7 +170,7 @@ def test_a_second_pass_corrects_old_workers_and_is_the_last(
     recount_tweets()
     assert num_tweets(alice) == 1
 
-    Recount.objects.update(due_at=F("due_at") - recounting.UPGRADE)
+    Recount.objects.update(due_at=F("due_at") - recounting.UPGRADE_WINDOW)
     for _ in range(2):
         recount_tweets()
     assert (num_tweets(alice), num_tweets(bob), Recount.objects.count()) == (0, 0, 0)

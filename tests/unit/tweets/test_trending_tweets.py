@@ -135,7 +135,7 @@ def test_muted_words_and_deletions_apply_to_the_cached_list(people: list[Person]
 def test_only_the_newest_likes_and_entries_are_read(
     people: list[Person], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(trending_tweets, "_MOST_ROWS", 1)
+    monkeypatch.setattr(trending_tweets, "_MAX_ROWS", 1)
     alice, bob, _ = people
     early, liked, reposted = alice.post(), alice.post(), alice.post()
     Person(UserFactory.create()).like(early)

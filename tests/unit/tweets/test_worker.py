@@ -18,7 +18,7 @@ from messaging.worker import Delivery
 from tests.support.factories import TweetFactory, UserFactory
 from tests.support.fixture_types import Drain
 from tweets import services
-from tweets.handlers import BATCHES, WORKER
+from tweets.handlers import MAX_BATCHES, WORKER
 from tweets.models import Like, Tweet
 
 
@@ -179,7 +179,7 @@ def test_the_command_needs_a_broker(settings: Any) -> None:
 
 
 def test_deleted_accounts_without_rows_need_no_further_message(db: None) -> None:
-    for user in UserFactory.create_batch(BATCHES + 1):
+    for user in UserFactory.create_batch(MAX_BATCHES + 1):
         accounts_services.delete_user(user_id=user.id)
 
     assert WORKER.process(deliveries()) == set()
