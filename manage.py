@@ -10,7 +10,7 @@ def main() -> None:
     sys.path.insert(0, str(Path(__file__).parent))
     from twitter_project import quick_start
 
-    quick_start.put_off_collection()
+    quick_start.defer_collection()
     quick_start.import_without_extras()
     from twitter_project.command_line import run
 

@@ -8,7 +8,7 @@ import django
 from deploy.local import site_variables
 from twitter_project import quick_start
 
-quick_start.put_off_collection()  # as manage.py does: some rows run handlers in this process
+quick_start.defer_collection()  # as manage.py does: some rows run handlers in this process
 site_variables.unset()
 os.environ["DJANGO_SETTINGS_MODULE"] = "benchmarks.settings"  # noqa: TID251 an entry file
 django.setup()

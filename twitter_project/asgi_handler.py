@@ -18,11 +18,11 @@ class Handler:
         if scope["type"] == "http":
             await self._http(scope, receive, send)
         elif scope["type"] == "websocket":
-            await self._answer_handshake(scope, receive, send)
+            await self._handle_handshake(scope, receive, send)
 
-    async def _answer_handshake(self, scope: Scope, receive: Receive, send: Send) -> None:
+    async def _handle_handshake(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Passes a WebSocket's GET through the middleware to its view, which may refuse it."""
-        status, headers, content = await self._http.ask(scope)
+        status, headers, content = await self._http.get_response(scope)
         subscriber = getattr(content, "subscriber", None)
         if subscriber is not None:
             connect = self._connect_in_dialect if subscriber.client else self._connect

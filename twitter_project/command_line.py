@@ -17,9 +17,9 @@ from twitter_project import env_file, folders
 from upkeep.program import INSTALLED, PROGRAM
 from upkeep.version import describe_version
 
-_SETTINGS = env_file.SETTINGS
+_SETTINGS_VARIABLE = env_file.SETTINGS_VARIABLE
 # These write the installation's `.env`, so they start without settings and call `set_up` later.
-_CREATE_A_SITE = ("init", "restore")
+_SITE_CREATING_COMMANDS = ("init", "restore")
 
 
 def run(arguments: Sequence[str]) -> None:
@@ -30,13 +30,13 @@ def run(arguments: Sequence[str]) -> None:
     try:
         _execute([PROGRAM, *arguments[1:]])
     except (DatabaseError, ServiceError, *OUTAGES) as error:
-        _end_for_server(error)
+        _exit_on_server_error(error)
     except (EnvError, ImproperlyConfigured, OSError) as error:
         sys.exit(one_line(error))
     except ModuleNotFoundError as error:
-        if not f"{os.environ.get(_SETTINGS)}.".startswith(f"{error.name}."):
+        if not f"{os.environ.get(_SETTINGS_VARIABLE)}.".startswith(f"{error.name}."):
             raise
-        sys.exit(f"{_SETTINGS}: there is no module {error.name}")
+        sys.exit(f"{_SETTINGS_VARIABLE}: there is no module {error.name}")
     except KeyboardInterrupt:
         sys.exit("interrupted")
 
@@ -49,13 +49,13 @@ def set_up() -> None:
 
 def _execute(arguments: list[str]) -> None:
     command = arguments[1] if len(arguments) > 1 else None
-    if command in _CREATE_A_SITE:
+    if command in _SITE_CREATING_COMMANDS:
         env_file.load(may_be_missing=True)
         load_command_class("twitter_project", command).run_from_argv(arguments)
         return
     if command == "test":
         os.environ["ENV_FILE"] = ""
-    has_settings = _SETTINGS in os.environ
+    has_settings = _SETTINGS_VARIABLE in os.environ
     _choose_settings(may_lack_file=False)
     if (file := env_file.loaded()) and not has_settings:
         _protect_site(file, command)
@@ -68,19 +68,19 @@ def _protect_site(file: Path, command: str | None) -> None:
         folders.refuse_root(file)
     except CommandError as error:
         sys.exit(str(error))
-    if command == "seed_demo" and os.environ[_SETTINGS].endswith(".prod"):
+    if command == "seed_demo" and os.environ[_SETTINGS_VARIABLE].endswith(".prod"):
         sys.exit(
             f"{file} is that of a real site, and the demo's passwords are public: "
-            f"to add the demo there anyway, set {_SETTINGS} in your shell"
+            f"to add the demo there anyway, set {_SETTINGS_VARIABLE} in your shell"
         )
 
 
 def _choose_settings(*, may_lack_file: bool = True) -> None:
     env_file.load(may_be_missing=may_lack_file)
-    os.environ.setdefault(_SETTINGS, "twitter_project.settings.dev")
+    os.environ.setdefault(_SETTINGS_VARIABLE, "twitter_project.settings.dev")
 
 
-def _end_for_server(error: Exception) -> None:
+def _exit_on_server_error(error: Exception) -> None:
     if not apps.ready:
         sys.exit(f"a server does not answer: {one_line(error)}")
     from upkeep.unmigrated import REMEDY, is_unmigrated  # needs the settings

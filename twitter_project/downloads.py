@@ -9,7 +9,7 @@ from common.http.exceptions import RETRY_AFTER_SECONDS, error_body
 _MAX_BUFFERED_BYTES = 2 * 1024 * 1024
 
 
-def spare_threads(file: FileResponse) -> HttpResponseBase:
+def limit_download_threads(file: FileResponse) -> HttpResponseBase:
     """Returns the response to send for a file, so that slow clients can't occupy all threads."""
     if not transfers.shares_threads():
         return file

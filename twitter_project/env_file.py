@@ -14,10 +14,10 @@ from dotenv.parser import parse_stream
 
 from twitter_project import folders
 
-SETTINGS = "DJANGO_SETTINGS_MODULE"
+SETTINGS_VARIABLE = "DJANGO_SETTINGS_MODULE"
 _NEEDS_NO_QUOTES = re.compile(r"[\w@%+=:,./-]*", re.ASCII)
 
-_loaded: Path | None = None
+_loaded_file: Path | None = None
 
 
 def path() -> Path:
@@ -33,7 +33,7 @@ def load(*, may_be_missing: bool = False) -> None:
     The default file counts only if it names the settings. Compose's `.env` does not: its variables
     are meant for the containers. `may_be_missing` is for commands that create the file.
     """
-    global _loaded
+    global _loaded_file
     configured_path = os.environ.get("ENV_FILE")
     if configured_path == "":
         return
@@ -44,22 +44,22 @@ def load(*, may_be_missing: bool = False) -> None:
         if isinstance(error, FileNotFoundError | NotADirectoryError):
             if may_be_missing or not configured_path:
                 return
-        elif not configured_path and SETTINGS in os.environ:
+        elif not configured_path and SETTINGS_VARIABLE in os.environ:
             return  # systemd, for example, has read a file that only root may read
         raise _explain_unreadable(file, error) from None
     if not configured_path and not re.search(
-        rf"^\s*(export\s+)?{SETTINGS}\s*=", text, re.MULTILINE
+        rf"^\s*(export\s+)?{SETTINGS_VARIABLE}\s*=", text, re.MULTILINE
     ):
         return
     # A service has its variables already, perhaps from a line that only systemd can read.
-    for name, value in read(file, skip_malformed=SETTINGS in os.environ).items():
+    for name, value in read(file, skip_malformed=SETTINGS_VARIABLE in os.environ).items():
         os.environ.setdefault(name, value)
-    _loaded = file
+    _loaded_file = file
 
 
 def loaded() -> Path | None:
     """Returns the file that `load` has read, if any."""
-    return _loaded
+    return _loaded_file
 
 
 def read(file: Path, *, skip_malformed: bool = False) -> dict[str, str]:

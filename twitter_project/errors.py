@@ -21,7 +21,9 @@ def not_found(request: HttpRequest, exception: Exception | None = None) -> HttpR
     if match and (_is_browser(request) or match.func.__module__.startswith("web.")):
         query = request.GET.urlencode()
         return HttpResponseRedirect(escape_uri_path(page) + (f"?{query}" if query else ""))
-    return _answer(request, exceptions.not_found(request), errors.NotFound("there is no such page"))
+    return _respond(
+        request, exceptions.not_found(request), errors.NotFound("there is no such page")
+    )
 
 
 def forbidden(
@@ -31,19 +33,19 @@ def forbidden(
     error = errors.Forbidden(
         "this form is out of date or came from another site: load the page again, and retry"
     )
-    return _answer(request, exceptions.forbidden(request), error)
+    return _respond(request, exceptions.forbidden(request), error)
 
 
 def too_large(request: HttpRequest, json_response: HttpResponse) -> HttpResponseBase:
     """Responds to a request whose body or query is too large to be read."""
     request.POST = request.GET = QueryDict()
     error = errors.Malformed("that was too long to send: go back and shorten it")
-    response = _answer(request, json_response, error)
+    response = _respond(request, json_response, error)
     response.status_code = json_response.status_code
     return response
 
 
-def _answer(
+def _respond(
     request: HttpRequest, json_response: HttpResponse, error: errors.ServiceError
 ) -> HttpResponseBase:
     if not _is_browser(request):

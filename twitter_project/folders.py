@@ -33,14 +33,14 @@ def refuse_root(path: Path) -> None:
         ancestor for ancestor in (resolved_path, *resolved_path.parents) if os.path.exists(ancestor)
     )
     if os.geteuid() == 0 and (owner := existing_path.stat().st_uid) != 0:
-        name = name_user(owner)
+        name = find_username(owner)
         raise CommandError(
             f"{existing_path} belongs to {name}: "
             f"run this command as the site's user, with `sudo -u {name}`"
         )
 
 
-def name_user(uid: int) -> str:
+def find_username(uid: int) -> str:
     try:
         return pwd.getpwuid(uid).pw_name
     except KeyError:

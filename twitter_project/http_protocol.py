@@ -17,7 +17,7 @@ from uvicorn.protocols.http.httptools_impl import (
 from twitter_project.threaded_wsgi import SEND_WHOLE, Headers
 
 # A connection may be idle for this long, and a request's headers may take as long again.
-WAIT_SECONDS = 30.0
+IDLE_TIMEOUT_SECONDS = 30.0
 # The parser queues all requests that a client sends ahead, at some kilobytes each.
 MAX_PIPELINED = 100
 # Closing a connection with unread bytes resets it, and the client may lose the refusal.
@@ -36,16 +36,18 @@ class Protocol(HttpToolsProtocol):
     _head_bytes = 0  # counts the request line and the complete headers
     _pending_bytes = 0  # received since the parser last yielded a request or a part of a body
     _refusal: int | None = None  # the HTTP status of the refusal
-    _running: RequestResponseCycle | None = None  # `cycle` is the last request that has arrived
+    _running_cycle: RequestResponseCycle | None = (
+        None  # `cycle` is the last request that has arrived
+    )
 
     def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
         super().connection_made(transport)
         self._waiting_since = self.loop.time()
-        self._timer = self.loop.call_later(WAIT_SECONDS, self._close_if_overdue)
+        self._timer = self.loop.call_later(IDLE_TIMEOUT_SECONDS, self._close_if_overdue)
 
     def connection_lost(self, exc: Exception | None) -> None:
         self._timer.cancel()
-        self.cycle = self._running or self.cycle  # uvicorn reports the loss only to `cycle`
+        self.cycle = self._running_cycle or self.cycle  # uvicorn reports the loss only to `cycle`
         super().connection_lost(exc)
 
     def data_received(self, data: bytes) -> None:
@@ -119,7 +121,7 @@ class Protocol(HttpToolsProtocol):
             raise _Refused(400)
         if self.parser.should_upgrade():
             is_tunnel = b"upgrade" not in names  # CONNECT
-            if is_tunnel or (self._running and self._should_upgrade()):
+            if is_tunnel or (self._running_cycle and self._should_upgrade()):
                 raise _Refused(400)
 
     def on_body(self, body: bytes) -> None:
@@ -131,13 +133,13 @@ class Protocol(HttpToolsProtocol):
             super().on_message_complete()
 
     def _start_asgi_task(self, cycle: RequestResponseCycle, app: Any) -> None:
-        self._running = cycle
+        self._running_cycle = cycle
         cycle.scope[SEND_WHOLE] = self._send_whole  # type: ignore[literal-required]
         super()._start_asgi_task(cycle, app)
 
     def _send_whole(self, status: int, headers: Headers, body: bytes) -> bool:
         """Sends an ordinary response in one write. Returns False if uvicorn must send it."""
-        cycle = self._running
+        cycle = self._running_cycle
         assert cycle is not None
         lines = list(map(": ".join, headers))
         if (
@@ -163,7 +165,7 @@ class Protocol(HttpToolsProtocol):
         """Starts the next request. Unlike uvicorn, it starts no timer: the connection has its
         own.
         """
-        self._running, self._waiting_since = None, self.loop.time()
+        self._running_cycle, self._waiting_since = None, self.loop.time()
         if self.transport.is_closing():
             return
         self.flow.resume_reading()
@@ -174,21 +176,23 @@ class Protocol(HttpToolsProtocol):
 
     def _close_if_overdue(self) -> None:
         """Closes an idle connection, so that silent clients cannot occupy all connections."""
-        idle_seconds = 0.0 if self._running else self.loop.time() - self._waiting_since
-        if idle_seconds >= WAIT_SECONDS:
+        idle_seconds = 0.0 if self._running_cycle else self.loop.time() - self._waiting_since
+        if idle_seconds >= IDLE_TIMEOUT_SECONDS:
             self.transport.close()
         else:
-            self._timer = self.loop.call_later(WAIT_SECONDS - idle_seconds, self._close_if_overdue)
+            self._timer = self.loop.call_later(
+                IDLE_TIMEOUT_SECONDS - idle_seconds, self._close_if_overdue
+            )
 
     def _refuse(self, status: int) -> None:
         """Ends the connection with this status, after the responses to earlier requests."""
         self._refusal = status
-        if self._running is None:
+        if self._running_cycle is None:
             self._send_refusal(status)
         elif self.cycle.more_body:  # the application would wait for the rest of a broken body
-            if not self._running.response_started:
+            if not self._running_cycle.response_started:
                 self._send_refusal(status)
-            self._running.disconnected = True
+            self._running_cycle.disconnected = True
             self.transport.close()
 
     def _send_refusal(self, status: int) -> None:

@@ -12,9 +12,9 @@ from django.http import FileResponse, HttpRequest, HttpResponse, HttpResponseBas
 from django.middleware.security import SecurityMiddleware
 
 from mastodon_api import wire
-from twitter_project.downloads import spare_threads
+from twitter_project.downloads import limit_download_threads
 from twitter_project.headers import add_headers
-from twitter_project.request_limits import limit
+from twitter_project.request_limits import apply_limits
 from twitter_project.request_telemetry import observe
 from twitter_project.routes import Handler
 from twitter_project.views import HealthView, ReadyView
@@ -34,16 +34,18 @@ class EveryRequest:
         self._probes = {"/health": HealthView.as_view(), "/ready": ReadyView.as_view()}
         self._https = SecurityMiddleware(get_response)
         # Exceptions become responses here, so that the outer steps see a response.
-        self._answer = cast(Handler, convert_exception_to_response(self._redirect_or_answer))
+        self._respond = cast(Handler, convert_exception_to_response(self._redirect_or_respond))
         if settings.CORS_ALLOWED_ORIGINS:
             from twitter_project.cors import ApiCors
 
-            self._answer = cast(Handler, ApiCors(self._answer))
-        self._answer_checked = cast(Handler, convert_exception_to_response(self._check_and_answer))
+            self._respond = cast(Handler, ApiCors(self._respond))
+        self._respond_checked = cast(
+            Handler, convert_exception_to_response(self._check_and_respond)
+        )
         self._allowed_hosts: set[str] = set()
 
     def __call__(self, request: HttpRequest) -> HttpResponseBase:
-        response = self._probe(request) or observe(request, self._answer)
+        response = self._probe(request) or observe(request, self._respond)
         add_headers(request, response)
         if request.path_info.startswith(wire.PATHS):
             wire.apply(response)
@@ -60,19 +62,19 @@ class EveryRequest:
         response: HttpResponse = view(request).render()
         return response
 
-    def _redirect_or_answer(self, request: HttpRequest) -> HttpResponseBase:
+    def _redirect_or_respond(self, request: HttpRequest) -> HttpResponseBase:
         redirect = self._https.process_request(request)
-        response: Any = redirect or limit(request, self._answer_checked)
+        response: Any = redirect or apply_limits(request, self._respond_checked)
         return self._https.process_response(request, response)  # adds HSTS
 
-    def _check_and_answer(self, request: HttpRequest) -> HttpResponseBase:
+    def _check_and_respond(self, request: HttpRequest) -> HttpResponseBase:
         """Checks the host, calls the view and sets Content-Length."""
         self._check_host(request)
         response = self._get_response(request)
         if isinstance(response, HttpResponse) and "Content-Length" not in response.headers:
             response.headers["Content-Length"] = str(len(response.content))
         elif isinstance(response, FileResponse):
-            return spare_threads(response)
+            return limit_download_threads(response)
         return response
 
     def _check_host(self, request: HttpRequest) -> None:

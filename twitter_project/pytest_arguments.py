@@ -12,8 +12,8 @@ _OPTIONS = {
     **dict.fromkeys(["--keepdb", "--noinput", "--no-input"]),
 }
 # The word after one of these is its value, even if it looks like a label.
-_WITH_VALUE = ("-k", "-m", "-p", "--cov", "--ds")
-_VERBOSITY = re.compile(r"(?:-v|--verbosity[= ]?) ?([0-3])")
+_OPTIONS_WITH_VALUE = ("-k", "-m", "-p", "--cov", "--ds")
+_VERBOSITY_PATTERN = re.compile(r"(?:-v|--verbosity[= ]?) ?([0-3])")
 
 
 def translate(words: Sequence[str], root: Path) -> list[str]:
@@ -22,11 +22,11 @@ def translate(words: Sequence[str], root: Path) -> list[str]:
     for word in words:
         previous_word = result[-1] if result else ""
         name, equals, value = word.partition("=")
-        if previous_word in _WITH_VALUE and not word.startswith("-"):
+        if previous_word in _OPTIONS_WITH_VALUE and not word.startswith("-"):
             result.append(word)
-        elif level := _VERBOSITY.fullmatch(f"{previous_word} {word}"):
+        elif level := _VERBOSITY_PATTERN.fullmatch(f"{previous_word} {word}"):
             result[-1] = f"--verbosity={int(level[1]) - 1}"  # Django's usual level is 1, pytest's 0
-        elif level := _VERBOSITY.fullmatch(word):
+        elif level := _VERBOSITY_PATTERN.fullmatch(word):
             result.append(f"--verbosity={int(level[1]) - 1}")
         elif name in _OPTIONS:
             result += filter(None, [_OPTIONS[name], equals and value])

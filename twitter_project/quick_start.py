@@ -11,13 +11,13 @@ T = TypeVar("T")
 
 # An event for hundreds of sockets makes thousands of short-lived objects. At Python's threshold of
 # 700 they count as old, and cause full collections, which stop the process.
-THRESHOLD = 10_000
-_OBJECTS_OF_IMPORTS = 400_000
+GC_THRESHOLD = 10_000
+_STARTUP_GC_THRESHOLD = 400_000
 # A frame of just over 128 kB gets a block of 256 kB. The rest holds about a thousand calls.
 _SLOTS_OF_LARGE_FRAME = 2**14
 
 
-def put_off_collection() -> None:
+def defer_collection() -> None:
     """Defers garbage collection until the imports are done, because their objects all stay.
 
     With Python's defaults it would spend a third of a short command on them, also at the exit.
@@ -25,10 +25,10 @@ def put_off_collection() -> None:
 
     def resume(phase: str, _: object) -> None:
         if phase == "stop":
-            gc.set_threshold(THRESHOLD)
+            gc.set_threshold(GC_THRESHOLD)
             gc.callbacks.remove(resume)
 
-    gc.set_threshold(_OBJECTS_OF_IMPORTS)
+    gc.set_threshold(_STARTUP_GC_THRESHOLD)
     gc.callbacks.append(resume)
     atexit.register(gc.freeze)
 

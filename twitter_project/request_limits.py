@@ -9,20 +9,20 @@ from twitter_project import errors, request_bodies
 from twitter_project.routes import Handler
 
 
-def limit(request: HttpRequest, answer: Handler) -> HttpResponseBase:
+def apply_limits(request: HttpRequest, get_response: Handler) -> HttpResponseBase:
     """Makes the cheapest check first, and reports the rate in `RateLimit-*` headers."""
     verdict = count_ip_address("address", client_address(request))
     if verdict and verdict.wait:
         response: HttpResponseBase = _too_many(verdict)
     else:
-        response = _read_and_answer(request, answer)
+        response = _read_and_respond(request, get_response)
     if verdict and "RateLimit-Limit" not in response.headers:  # a view's limit takes precedence
         for name, value in verdict.headers().items():
             response.headers[name] = value
     return response
 
 
-def _read_and_answer(request: HttpRequest, get_response: Handler) -> HttpResponseBase:
+def _read_and_respond(request: HttpRequest, get_response: Handler) -> HttpResponseBase:
     if len(request.META.get("QUERY_STRING", "")) > settings.MAX_QUERY_BYTES:
         body = error_body("too_large", "the query is too long")
         return errors.too_large(request, JsonResponse(body, status=414))

@@ -15,8 +15,8 @@ from twitter_project.routes import Handler
 
 # Other methods, and paths that match no route, share one label: clients could make up any number.
 _METHODS = {"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"}
-_OTHER = "other"
-_REQUEST_ID = re.compile(r"[A-Za-z0-9._-]{8,64}", re.ASCII)
+_OTHER_LABEL = "other"
+_REQUEST_ID_PATTERN = re.compile(r"[A-Za-z0-9._-]{8,64}", re.ASCII)
 
 log = logging.getLogger(__name__)
 
@@ -55,19 +55,19 @@ def _trace(request: HttpRequest, get_response: Handler) -> HttpResponseBase:
 def route(request: HttpRequest) -> str:
     """Returns the URL pattern. With the path, each id would make a time series."""
     match = request.resolver_match
-    return f"/{match.route}" if match else _OTHER
+    return f"/{match.route}" if match else _OTHER_LABEL
 
 
 def _request_id(request: HttpRequest) -> str:
     client_id: str = request.META.get("HTTP_X_REQUEST_ID", "")
-    if client_id and _REQUEST_ID.fullmatch(client_id):
+    if client_id and _REQUEST_ID_PATTERN.fullmatch(client_id):
         return client_id
     # unique, not secret: the system's generator would release the GIL
     return f"{random.getrandbits(64):016x}"
 
 
 def _method(request: HttpRequest) -> str:
-    return request.method if request.method in _METHODS else _OTHER
+    return request.method if request.method in _METHODS else _OTHER_LABEL
 
 
 def _log(request: HttpRequest, response: HttpResponseBase, seconds: float) -> None:

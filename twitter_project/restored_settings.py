@@ -13,27 +13,33 @@ from django.core.management.base import CommandError
 from twitter_project import command_line, env_file, folders
 from upkeep.backups.manifest import ENV, Manifest
 
-_PRODUCTION = "twitter_project.settings.prod"
+_PRODUCTION_SETTINGS = "twitter_project.settings.prod"
 _ALL_SERVICES = "accounts,tweets,feed,search,notifications,media,live,web"
-_SHARED = ("REDIS_URL", "RABBITMQ_URL", "ELASTICSEARCH_URL", "MEDIA_DIR", "S3_BUCKET")
+_SHARED_BACKEND_VARIABLES = (
+    "REDIS_URL",
+    "RABBITMQ_URL",
+    "ELASTICSEARCH_URL",
+    "MEDIA_DIR",
+    "S3_BUCKET",
+)
 # The variables that say where the data is.
-_PLACES = re.compile(
+_LOCATION_VARIABLES = re.compile(
     r"(\w+_)?DATABASE_URL|(REDIS|RABBITMQ|ELASTICSEARCH)_URL|ELASTICSEARCH_INDEX|S3_\w+"
     r"|DATA_DIR|MEDIA_DIR"
 )
 
 
 @dataclass(frozen=True, kw_only=True)
-class Chosen:
+class EnvChoice:
     file: Path  # the installation's `.env`
     new_text: str | None  # that file's text, if the restore creates it
     differences: list[str]  # the variables that differ between the existing file and the backup
 
 
-def set_up(backup: Path, manifest: Manifest) -> Chosen:
+def set_up(backup: Path, manifest: Manifest) -> EnvChoice:
     """Loads the settings, and writes no `.env` yet: the restore may still be refused."""
     if file := env_file.loaded():
-        _refuse_half_a_site(env_file.read(file))
+        _refuse_mixed_sites(env_file.read(file))
     choice = _choose(backup / ENV, manifest)
     folders.refuse_root(folders.find_data_folder())
     if not apps.ready:
@@ -45,26 +51,26 @@ def set_up(backup: Path, manifest: Manifest) -> Chosen:
     return choice
 
 
-def _choose(backup_file: Path, manifest: Manifest) -> Chosen:
+def _choose(backup_file: Path, manifest: Manifest) -> EnvChoice:
     file = env_file.path()
     if not backup_file.exists() or os.environ.get("ENV_FILE") == "":
-        return Chosen(file=file, new_text=None, differences=[])
+        return EnvChoice(file=file, new_text=None, differences=[])
     backup_variables = env_file.read(backup_file)
     if os.path.lexists(file):
         site_variables = env_file.read(file) if env_file.loaded() else os.environ
         differences = sorted(
             name for name in backup_variables if backup_variables[name] != site_variables.get(name)
         )
-        return Chosen(file=file, new_text=None, differences=differences)
+        return EnvChoice(file=file, new_text=None, differences=differences)
 
     # The site must later start with the same values as this command, so shell values are saved.
     variables = (
-        {env_file.SETTINGS: _PRODUCTION} if manifest.is_production else {}
+        {env_file.SETTINGS_VARIABLE: _PRODUCTION_SETTINGS} if manifest.is_production else {}
     ) | backup_variables
     variables |= {
         name: value
         for name, value in os.environ.items()
-        if name in variables or _PLACES.fullmatch(name)
+        if name in variables or _LOCATION_VARIABLES.fullmatch(name)
     }
     os.environ |= variables
     text = (
@@ -72,10 +78,10 @@ def _choose(backup_file: Path, manifest: Manifest) -> Chosen:
         if variables == backup_variables
         else env_file.render(variables)
     )
-    return Chosen(file=file, new_text=text, differences=[])
+    return EnvChoice(file=file, new_text=text, differences=[])
 
 
-def _refuse_half_a_site(site_variables: Mapping[str, str]) -> None:
+def _refuse_mixed_sites(site_variables: Mapping[str, str]) -> None:
     """Refuses another DATA_DIR with the servers of `.env`, whose site might be running
     unnoticed.
     """
@@ -83,7 +89,7 @@ def _refuse_half_a_site(site_variables: Mapping[str, str]) -> None:
     site_folder = Path(site_variables.get("DATA_DIR") or folders.BASE_DIR / "var").resolve()
     shared_names = [
         name
-        for name in _SHARED
+        for name in _SHARED_BACKEND_VARIABLES
         if site_variables.get(name) and site_variables[name] == os.environ.get(name)
     ]
     if shared_names and folder not in (site_folder, env_file.path().resolve().parent):

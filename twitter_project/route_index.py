@@ -23,21 +23,21 @@ def resolve(root: URLResolver, path: str) -> ResolverMatch:
 
 @lru_cache(512)
 def _find(root: URLResolver, path: str) -> ResolverMatch:
-    prefix = _compile_beginnings(root).match(path, 1)
+    prefix = _compile_prefixes(root).match(path, 1)
     return _narrow(root, prefix[0] if prefix else "").resolve(path)
 
 
 @cache
-def _compile_beginnings(root: URLResolver) -> re.Pattern[str]:
-    longest_first = sorted(set(_list_beginnings(root)), key=len, reverse=True)
+def _compile_prefixes(root: URLResolver) -> re.Pattern[str]:
+    longest_first = sorted(set(_list_prefixes(root)), key=len, reverse=True)
     return re.compile("|".join(map(re.escape, longest_first)))
 
 
-def _list_beginnings(group: URLResolver) -> Iterator[str]:
+def _list_prefixes(group: URLResolver) -> Iterator[str]:
     for route in group.url_patterns:
-        yield (route_prefix := _beginning_of(route))
+        yield (route_prefix := _prefix_of(route))
         if isinstance(route, URLResolver) and route_prefix == str(route.pattern):
-            yield from (route_prefix + nested_prefix for nested_prefix in _list_beginnings(route))
+            yield from (route_prefix + nested_prefix for nested_prefix in _list_prefixes(route))
 
 
 @cache
@@ -45,7 +45,7 @@ def _narrow(group: URLResolver, prefix: str) -> URLResolver:
     """Copies the group without the routes that cannot match a path with this prefix."""
     routes: list[URLPattern | URLResolver] = []
     for route in group.url_patterns:
-        route_prefix = _beginning_of(route)
+        route_prefix = _prefix_of(route)
         if not prefix.startswith(route_prefix):
             continue
         if isinstance(route, URLResolver) and route_prefix == str(route.pattern):
@@ -55,6 +55,6 @@ def _narrow(group: URLResolver, prefix: str) -> URLResolver:
     return URLResolver(group.pattern, routes, group.default_kwargs, group.app_name, group.namespace)
 
 
-def _beginning_of(route: URLPattern | URLResolver) -> str:
+def _prefix_of(route: URLPattern | URLResolver) -> str:
     """Returns the text before the first parameter. A regular expression may begin with anything."""
     return str(route.pattern).partition("<")[0] if isinstance(route.pattern, RoutePattern) else ""

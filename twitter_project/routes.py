@@ -24,13 +24,15 @@ def route_middleware(*middleware: Callable[..., Any]) -> Decorator:
     def decorate(view: View) -> View:
         for factory in reversed(middleware):
             has_hooks = isinstance(factory, type) and issubclass(factory, MiddlewareMixin)
-            view = (decorator_from_middleware if has_hooks else _around)(factory)(view)
+            view = (decorator_from_middleware if has_hooks else _wrap_with_middleware)(factory)(
+                view
+            )
         return view
 
     return decorate
 
 
-def _around(factory: Callable[..., Any]) -> Decorator:
+def _wrap_with_middleware(factory: Callable[..., Any]) -> Decorator:
     """Adapts middleware without hooks. It is created for each request, with the view's
     arguments.
     """

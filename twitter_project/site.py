@@ -32,7 +32,7 @@ from upkeep.version import describe_version
 
 View = TypeVar("View", bound=Callable[..., Any])
 
-_APPS = ("moderation", "accounts", "tweets", "media")
+_APP_ORDER = ("moderation", "accounts", "tweets", "media")
 
 
 class SignInForm(OTPAdminAuthenticationForm):  # type: ignore[misc]
@@ -100,13 +100,13 @@ class OwnPasswordForm(AdminPasswordChangeForm):
 
     def __init__(self, *args: Any, request: HttpRequest, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self._address = client_address(request)
+        self._ip_address = client_address(request)
 
     def clean_old_password(self) -> str:
         password: str = self.cleaned_data["old_password"]
         try:
             services.check_own_password(
-                user_id=self.user.id, password=password, ip_address=self._address
+                user_id=self.user.id, password=password, ip_address=self._ip_address
             )
         except TooMany as error:
             raise _too_many(error) from None
@@ -145,7 +145,7 @@ class Site(AdminSite):
 
     def get_app_list(self, request: HttpRequest, app_label: str | None = None) -> list[Any]:
         """Lists the moderators' pages first."""
-        order = {label: position for position, label in enumerate(_APPS)}
+        order = {label: position for position, label in enumerate(_APP_ORDER)}
         apps = super().get_app_list(request, app_label)
         return sorted(apps, key=lambda app: order.get(app["app_label"], len(order)))
 

@@ -23,14 +23,14 @@ from django.utils.cache import get_conditional_response, set_response_etag
 from whitenoise.compress import Compressor
 from whitenoise.middleware import WhiteNoiseMiddleware
 
-KEPT_VERSIONS = 3  # kept per folder, for pages that were opened before an upgrade
+MAX_VERSIONS = 3  # kept per folder, for pages that were opened before an upgrade
 _HASH_LENGTH = 12
-_HASH = re.compile(rf"\.[0-9a-f]{{{_HASH_LENGTH}}}(?=/|$)")
-_IGNORED = [".*", "*~"]
+_HASH_PATTERN = re.compile(rf"\.[0-9a-f]{{{_HASH_LENGTH}}}(?=/|$)")
+_IGNORE_PATTERNS = [".*", "*~"]
 # The files are public, and different users may collect and serve them.
 _FILE_MODE, _FOLDER_MODE = 0o644, 0o755
 # Only a sheet of the same folder matches, so its relative URLs stay valid.
-_IMPORT = re.compile(rb'^@import url\("([\w-]+\.css)"\);', re.MULTILINE)
+_IMPORT_PATTERN = re.compile(rb'^@import url\("([\w-]+\.css)"\);', re.MULTILINE)
 
 
 def _read_joined(source: Path) -> bytes:
@@ -38,7 +38,9 @@ def _read_joined(source: Path) -> bytes:
     content = source.read_bytes()
     if source.suffix != ".css":
         return content
-    return _IMPORT.sub(lambda match: _read_joined(source.with_name(match[1].decode())), content)
+    return _IMPORT_PATTERN.sub(
+        lambda match: _read_joined(source.with_name(match[1].decode())), content
+    )
 
 
 class HashedStorage(StaticFilesStorage):
@@ -81,7 +83,7 @@ class HashedStorage(StaticFilesStorage):
         """The apps' files, by their top folder and their path in it."""
         sources: dict[str, dict[str, Path]] = defaultdict(dict)
         for finder in finders.get_finders():
-            for name, storage in finder.list(_IGNORED):
+            for name, storage in finder.list(_IGNORE_PATTERNS):
                 folder, _, rest = name.partition("/")
                 if rest:
                     sources[folder].setdefault(rest, Path(storage.path(name)))
@@ -121,10 +123,10 @@ class HashedStorage(StaticFilesStorage):
         older_versions = [
             path
             for path in Path(self.location).glob(f"{folder}.*")
-            if path.name != current and _HASH.sub("", path.name) == folder
+            if path.name != current and _HASH_PATTERN.sub("", path.name) == folder
         ]
         older_versions.sort(key=lambda path: path.stat().st_mtime_ns, reverse=True)
-        for path in older_versions[KEPT_VERSIONS - 1 :]:
+        for path in older_versions[MAX_VERSIONS - 1 :]:
             shutil.rmtree(path)
 
 
@@ -139,7 +141,7 @@ class StaticFiles(WhiteNoiseMiddleware):  # type: ignore[misc]
         During an upgrade, a page may come from a process with another version.
         """
         path = request.path_info
-        for candidate in (path, _HASH.sub("", path, count=1)):
+        for candidate in (path, _HASH_PATTERN.sub("", path, count=1)):
             if file := self.files.get(candidate):
                 if not self.immutable_file_test("", candidate):
                     if joined_response := self._serve_joined(candidate, request):
@@ -156,7 +158,7 @@ class StaticFiles(WhiteNoiseMiddleware):  # type: ignore[misc]
     def _serve_joined(self, url: str, request: HttpRequest) -> HttpResponse | None:
         """Joins a style sheet from its current sources. Returns None for a file without imports."""
         source = url.endswith(".css") and finders.find(url.removeprefix(self.static_prefix))
-        if not source or not _IMPORT.search(Path(source).read_bytes()):
+        if not source or not _IMPORT_PATTERN.search(Path(source).read_bytes()):
             return None
         response = HttpResponse(_read_joined(Path(source)), 'text/css; charset="utf-8"')
         self.add_cache_headers(response.headers, source, url)
@@ -164,4 +166,6 @@ class StaticFiles(WhiteNoiseMiddleware):  # type: ignore[misc]
         return get_conditional_response(request, etag=response["ETag"], response=response)
 
     def immutable_file_test(self, path: str, url: str) -> bool:
-        return _HASH.search(url.removeprefix(self.static_prefix).partition("/")[0]) is not None
+        return (
+            _HASH_PATTERN.search(url.removeprefix(self.static_prefix).partition("/")[0]) is not None
+        )

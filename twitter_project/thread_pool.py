@@ -22,7 +22,7 @@ class ThreadPool:
     def __init__(self, size: int, name: str) -> None:
         self._size = size
         self._name = name
-        self._started = 0
+        self._thread_count = 0
         self._lock = Lock()
         self._idle: list[SimpleQueue[_Call]] = []  # the inboxes of threads without a call
         self._backlog: deque[_Call] = deque()
@@ -34,7 +34,7 @@ class ThreadPool:
         with self._lock:
             if self._idle:
                 inbox = self._idle.pop()
-            elif self._started < self._size:
+            elif self._thread_count < self._size:
                 inbox = self._start_thread()
             else:
                 self._backlog.append(call)
@@ -44,9 +44,9 @@ class ThreadPool:
 
     def _start_thread(self) -> SimpleQueue[_Call]:
         inbox: SimpleQueue[_Call] = SimpleQueue()
-        name = f"{self._name}_{self._started}"
+        name = f"{self._name}_{self._thread_count}"
         Thread(target=self._work, args=[inbox], name=name, daemon=True).start()
-        self._started += 1
+        self._thread_count += 1
         return inbox
 
     def _work(self, inbox: SimpleQueue[_Call]) -> None:

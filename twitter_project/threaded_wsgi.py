@@ -54,7 +54,7 @@ MAX_WAITING_FILES = 500
 _LINGER_SECONDS = 5.0
 _DROP_PAUSE_SECONDS = 0.002
 
-_CONSTANT = {
+_CONSTANT_ENVIRON = {
     "SCRIPT_NAME": "",
     "wsgi.errors": sys.stderr,
     "wsgi.input_terminated": True,
@@ -66,7 +66,7 @@ _CONSTANT = {
 }
 
 
-class Answer(NamedTuple):
+class Response(NamedTuple):
     status: int
     headers: Headers
     content: Any  # a list of bytes, or Django's streaming response
@@ -80,7 +80,7 @@ class ThreadedWSGI:
         self._file_pool = ThreadPool(_FILE_THREADS, "file")
         self._file_paths = re.compile(settings.FILE_PATHS)
         self._waiting_files = 0
-        self._dropping = asyncio.Lock()
+        self._drop_lock = asyncio.Lock()
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         send_whole = scope.pop(SEND_WHOLE, None)  # it refers to the scope, which makes a cycle
@@ -97,7 +97,7 @@ class ThreadedWSGI:
             pool = self._upload_pool if is_upload else self._pool
             status, headers, content = await pool.run(self._run, scope, body)
         if is_large and body.has_more:
-            await self._refuse_upload(Answer(status, headers, content), receive, send)
+            await self._refuse_upload(Response(status, headers, content), receive, send)
             return
         if (
             send_whole
@@ -111,13 +111,13 @@ class ThreadedWSGI:
         elif content.is_async:
             await _send_until_disconnected(content, receive, send)
         else:
-            await _send_parts(content, pool, receive, send)
+            await _send_chunks(content, pool, receive, send)
 
-    async def ask(self, scope: Scope) -> Answer:
+    async def get_response(self, scope: Scope) -> Response:
         """Returns the response to a request without a body, as soon as a thread is free."""
         return await self._pool.run(self._run, scope, BytesIO())
 
-    async def _open_file(self, scope: Scope, body: Any) -> Answer:
+    async def _open_file(self, scope: Scope, body: Any) -> Response:
         if self._waiting_files >= MAX_WAITING_FILES:
             STORAGE_FAILURES.inc()
             return _refuse_file()
@@ -127,26 +127,26 @@ class ThreadedWSGI:
         finally:
             self._waiting_files -= 1
 
-    def _run(self, scope: Scope, body: Any) -> Answer:
+    def _run(self, scope: Scope, body: Any) -> Response:
         status_and_headers: list[Any] = []
         content = self._application(
             make_environ(scope, body),
             lambda status, headers: status_and_headers.extend((status, headers)),
         )
         status, headers = status_and_headers
-        return Answer(int(status[:3]), headers, content)
+        return Response(int(status[:3]), headers, content)
 
-    async def _refuse_upload(self, response: Answer, receive: Receive, send: Send) -> None:
+    async def _refuse_upload(self, response: Response, receive: Receive, send: Send) -> None:
         """Responds at once, and drops the rest of the body for some seconds.
 
         Closing a connection with unread bytes resets it, and the client may lose the response.
         """
         await _send_head(response.status, [*response.headers, ("Connection", "close")], send)
-        await _send_part(b"".join(response.content), send)
+        await _send_chunk(b"".join(response.content), send)
         with suppress(TimeoutError):
             async with asyncio.timeout(_LINGER_SECONDS):
                 while (await receive()).get("more_body"):
-                    async with self._dropping:
+                    async with self._drop_lock:
                         await asyncio.sleep(_DROP_PAUSE_SECONDS)
         await send({"type": "http.response.body"})
 
@@ -161,24 +161,24 @@ async def _send_head(status: int, headers: Headers, send: Send) -> None:
     await send({"type": "http.response.start", "status": status, "headers": encoded})
 
 
-async def _send_parts(response: Any, pool: ThreadPool, receive: Receive, send: Send) -> None:
+async def _send_chunks(response: Any, pool: ThreadPool, receive: Receive, send: Send) -> None:
     chunks: Iterator[bytes] = iter(response)
     disconnect = asyncio.create_task(_wait_for_disconnect(receive))
     try:
         while chunk := await pool.run(_join_next, chunks):
             if disconnect.done():
                 return
-            await _send_part(chunk, send)
+            await _send_chunk(chunk, send)
         await send({"type": "http.response.body"})
     finally:
         disconnect.cancel()
         await pool.run(response.close)
 
 
-def _refuse_file() -> Answer:
+def _refuse_file() -> Response:
     body = json.dumps(error_body("unavailable", "too many files are being read: try again"))
     headers = [("Content-Type", "application/json"), ("Retry-After", str(RETRY_AFTER_SECONDS))]
-    return Answer(503, headers, [body.encode()])
+    return Response(503, headers, [body.encode()])
 
 
 def _is_upload(scope: Scope) -> bool:
@@ -204,7 +204,7 @@ async def _send_until_disconnected(response: Any, receive: Receive, send: Send) 
     async def send_all() -> None:
         async with aclosing(response.streaming_content) as chunks:
             async for chunk in chunks:
-                await _send_part(chunk, send)
+                await _send_chunk(chunk, send)
         await send({"type": "http.response.body"})
 
     send_task = asyncio.create_task(send_all())
@@ -218,7 +218,7 @@ async def _send_until_disconnected(response: Any, receive: Receive, send: Send) 
         response.close()
 
 
-async def _send_part(chunk: bytes, send: Send) -> None:
+async def _send_chunk(chunk: bytes, send: Send) -> None:
     async with asyncio.timeout(STALLED_SECONDS):
         await send({"type": "http.response.body", "body": chunk, "more_body": True})
 
@@ -232,7 +232,7 @@ def make_environ(scope: Scope, body: Any) -> dict[str, Any]:
     """Builds the environment as granian does: if a header is repeated, its last value counts."""
     server, client = scope.get("server") or ("", 0), scope.get("client") or ("", 0)
     environ: dict[str, Any] = {
-        **_CONSTANT,
+        **_CONSTANT_ENVIRON,
         "REQUEST_METHOD": scope.get("method", "GET"),
         "PATH_INFO": scope["path"].encode().decode("latin-1"),
         "QUERY_STRING": scope["query_string"].decode("latin-1"),
@@ -304,7 +304,7 @@ class _Upload(RawIOBase):
     """A large body that is still arriving. It ends early if the client disconnects."""
 
     def __init__(self, receive: Receive) -> None:
-        self._left = b""
+        self._unread_bytes = b""
         self._receive = receive
         self._loop = asyncio.get_running_loop()
         self.has_more = True
@@ -313,10 +313,10 @@ class _Upload(RawIOBase):
         return True
 
     def readinto(self, buffer: Any) -> int:
-        while not self._left and self.has_more:
+        while not self._unread_bytes and self.has_more:
             message = asyncio.run_coroutine_threadsafe(_receive(self._receive), self._loop).result()
-            self._left = message.get("body", b"")
+            self._unread_bytes = message.get("body", b"")
             self.has_more = message.get("more_body", False)
-        size = min(len(buffer), len(self._left))
-        buffer[:size], self._left = self._left[:size], self._left[size:]
+        size = min(len(buffer), len(self._unread_bytes))
+        buffer[:size], self._unread_bytes = self._unread_bytes[:size], self._unread_bytes[size:]
         return size

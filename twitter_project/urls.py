@@ -31,13 +31,13 @@ web_urls, _, _ = decorated(
 )
 
 # The resolver tries patterns in order: the routes with the most traffic come first.
-_BY_TRAFFIC = (
+_SERVICES_BY_TRAFFIC = (
     *("feed", "tweets", "media", "search", "notifications", "web", "accounts", "live"),
     *("moderation", "archives"),
 )
 
 
-def _list_api_of_apps() -> list[Any]:
+def _list_mastodon_routes() -> list[Any]:
     """Returns Mastodon's API routes. They share one prefix, so other requests pay one
     comparison.
     """
@@ -51,10 +51,10 @@ def _list_api_of_apps() -> list[Any]:
 
 
 urlpatterns = [
-    path("api/", include(_list_api_of_apps())),
+    path("api/", include(_list_mastodon_routes())),
     *(
         pattern
-        for service in _BY_TRAFFIC
+        for service in _SERVICES_BY_TRAFFIC
         if service in settings.SERVICES
         for pattern in (
             web_urls if service == "web" else import_string(f"{service}.urls.urlpatterns")

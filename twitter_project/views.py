@@ -112,7 +112,7 @@ class HealthView(MonitoringView):
         return Response({"status": "ok"})
 
 
-_PARTS = {"database": "ok", "redis": "ok", "broker": "ok", "search": "ok"}
+_EXAMPLE_BACKENDS = {"database": "ok", "redis": "ok", "broker": "ok", "search": "ok"}
 
 
 class ReadyView(MonitoringView):
@@ -124,17 +124,17 @@ class ReadyView(MonitoringView):
         examples=[
             OpenApiExample(
                 "all parts answer",
-                value={"status": "ok", "parts": _PARTS},
+                value={"status": "ok", "parts": _EXAMPLE_BACKENDS},
                 status_codes=["200"],
             ),
             OpenApiExample(
                 "search is down, the rest works",
-                value={"status": "degraded", "parts": {**_PARTS, "search": "down"}},
+                value={"status": "degraded", "parts": {**_EXAMPLE_BACKENDS, "search": "down"}},
                 status_codes=["200"],
             ),
             OpenApiExample(
                 "nothing works without the database",
-                value={"status": "down", "parts": {**_PARTS, "database": "down"}},
+                value={"status": "down", "parts": {**_EXAMPLE_BACKENDS, "database": "down"}},
                 status_codes=["503"],
             ),
         ],
@@ -143,7 +143,7 @@ class ReadyView(MonitoringView):
         """Responds with 503 only while its own database is down or the server is stopping."""
         database_probes = probes.databases()
         is_up = probes.ask({**database_probes, **probes.others()})
-        status = _status(is_up, own=set(database_probes))
+        status = _status(is_up, database_names=set(database_probes))
         is_unready = status in ("down", "stopping")
         backends = {
             name: "ok" if is_backend_up else "down" for name, is_backend_up in is_up.items()
@@ -155,9 +155,9 @@ class ReadyView(MonitoringView):
         )
 
 
-def _status(is_up: dict[str, bool], *, own: set[str]) -> str:
+def _status(is_up: dict[str, bool], *, database_names: set[str]) -> str:
     if lifecycle.is_stopping():
         return "stopping"
-    if not all(is_up[name] for name in own):
+    if not all(is_up[name] for name in database_names):
         return "down"
     return "ok" if all(is_up.values()) else "degraded"

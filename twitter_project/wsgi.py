@@ -45,6 +45,6 @@ if "search" in settings.SERVICES:
 # Objects loaded here live as long as the process: exempt them from garbage collection.
 gc.collect()
 gc.freeze()
-gc.set_threshold(quick_start.THRESHOLD)
+gc.set_threshold(quick_start.GC_THRESHOLD)
 
 startup.start()

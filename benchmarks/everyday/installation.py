@@ -14,7 +14,7 @@ from deploy.local import claims, conditions, ports
 from deploy.local.errors import DeployError
 from deploy.local.processes import Process, Processes, ProcessFailed
 from deploy.local.readiness import web_url
-from twitter_project.installing.variables import PRODUCTION
+from twitter_project.installing.variables import PRODUCTION_SETTINGS
 
 _COMMAND_SECONDS = 300
 _HAS_WORK_SQL = """
@@ -68,7 +68,7 @@ def _run(processes: Processes, *arguments: str) -> None:
 def list_variables(database_url: str, redis_url: str, data_folder: Path) -> dict[str, str]:
     """Returns the site's environment. Requests are logged and counted, but never rate-limited."""
     return {
-        "DJANGO_SETTINGS_MODULE": PRODUCTION,
+        "DJANGO_SETTINGS_MODULE": PRODUCTION_SETTINGS,
         "SINGLE_PROCESS": "on",
         "DATABASE_URL": database_url,
         "REDIS_URL": redis_url,

@@ -7,7 +7,7 @@ import pytest
 
 from twitter_project import quick_start
 
-quick_start.put_off_collection()  # before pytest imports the other plugins
+quick_start.defer_collection()  # before pytest imports the other plugins
 
 
 @pytest.hookimpl(tryfirst=True)
@@ -20,4 +20,4 @@ def pytest_cmdline_main(config: pytest.Config) -> int:
 def pytest_collection_finish() -> None:
     """Modules and test items live as long as the run: exempts them from garbage collection."""
     gc.freeze()
-    gc.set_threshold(quick_start.THRESHOLD)
+    gc.set_threshold(quick_start.GC_THRESHOLD)

@@ -11,7 +11,7 @@ from deploy.local import ports
 from deploy.local.conditions import wait_until
 from tests.support.commands import ROOT
 from tests.support.programs import need
-from twitter_project.installing.system_files import BACKUPS, Installation, render
+from twitter_project.installing.system_files import BACKUP_FOLDER, Installation, render
 
 # Caddy contacts no certificate authority, and installs no root certificate.
 _CADDY_ON_LOOPBACK = """{{
@@ -46,7 +46,7 @@ def describe_installation(domain: str = "example.com", port: int = 8000) -> Inst
         domains=[domain],
         port=port,
         static_files=home / "var/static",
-        backups=BACKUPS,
+        backups=BACKUP_FOLDER,
     )
 
 

@@ -10,13 +10,13 @@ from pathlib import Path
 from django.core.management.base import CommandError
 
 from twitter_project import env_file
-from twitter_project.folders import name_user
+from twitter_project.folders import find_username
 from twitter_project.installing.questions import Questions
-from twitter_project.installing.variables import NO_MAIL, OF_FLAGS, PRODUCTION
+from twitter_project.installing.variables import NO_MAIL, PRODUCTION_SETTINGS, VARIABLE_BY_FLAG
 
-_OF_SEVERAL_PROCESSES = re.compile(r"RABBITMQ_URL|SERVICES|[A-Z]+_GRPC")
+_MULTI_PROCESS_VARIABLES = re.compile(r"RABBITMQ_URL|SERVICES|[A-Z]+_GRPC")
 # The service would not get these from the shell, and would look for its data elsewhere.
-_OF_OTHER_SERVERS = re.compile(r"ELASTICSEARCH_URL|[A-Z]+_DATABASE_URL")
+_OTHER_SERVER_VARIABLES = re.compile(r"ELASTICSEARCH_URL|[A-Z]+_DATABASE_URL")
 
 
 def check_owner(folder: Path) -> None:
@@ -26,33 +26,33 @@ def check_owner(folder: Path) -> None:
     if owner == os.geteuid():
         return
     if owner == 0:  # for example after a command that root ran
-        user = name_user(os.geteuid())
+        user = find_username(os.geteuid())
         raise CommandError(f"{existing_path} belongs to root; give it to {user} with `chown -R`")
-    name = name_user(owner)
+    name = find_username(owner)
     raise CommandError(f"{existing_path} belongs to {name}; run init with `sudo -u {name}`")
 
 
 def check_shell(environment: Mapping[str, str], file_variables: Mapping[str, str]) -> None:
     """Refuses shell variables that conflict with the site. `file_variables` come from `.env`."""
     for name, value in environment.items():
-        if value and _OF_SEVERAL_PROCESSES.fullmatch(name):
+        if value and _MULTI_PROCESS_VARIABLES.fullmatch(name):
             raise CommandError(f"{name}: init installs a site of one process; unset the variable")
         if file_variables.get(name, value) != value:
             raise CommandError(f"{name}: differs between your shell and .env; unset it")
-        if value and name not in file_variables and _OF_OTHER_SERVERS.fullmatch(name):
+        if value and name not in file_variables and _OTHER_SERVER_VARIABLES.fullmatch(name):
             raise CommandError(f"{name}: is set in your shell, but not for the site; unset it")
 
 
 def check_env_file(file: Path, file_variables: Mapping[str, str], questions: Questions) -> None:
     """Refuses an existing file unless it is for a single-process site and agrees with the flags."""
-    if file_variables.get(env_file.SETTINGS) != PRODUCTION or not file_variables.get(
-        "SINGLE_PROCESS"
-    ):
+    if file_variables.get(
+        env_file.SETTINGS_VARIABLE
+    ) != PRODUCTION_SETTINGS or not file_variables.get("SINGLE_PROCESS"):
         raise CommandError(
-            f"{file} exists, but lacks {env_file.SETTINGS}={PRODUCTION} or SINGLE_PROCESS=on; "
+            f"{file} exists, but lacks {env_file.SETTINGS_VARIABLE}={PRODUCTION_SETTINGS} or SINGLE_PROCESS=on; "
             "move it away, or install in another folder"
         )
-    for flag, name in OF_FLAGS.items():
+    for flag, name in VARIABLE_BY_FLAG.items():
         flag_value = questions.find_flag(flag)
         stored_value = file_variables.get(name, NO_MAIL if name == "EMAIL_URL" else "")
         if flag_value is not None and _simplify(str(flag_value)) != _simplify(stored_value):

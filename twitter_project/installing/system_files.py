@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from string import Template
 
-BACKUPS = Path("/var/backups/microblog")
-_TEMPLATES = Path(__file__).parent / "files"
+BACKUP_FOLDER = Path("/var/backups/microblog")
+_TEMPLATE_FOLDER = Path(__file__).parent / "files"
 _UNITS = ("microblog.service", "microblog-backup.service", "microblog-backup.timer")
 _HOMES = ("/home", "/root", "/run/user")  # ProtectHome=yes hides these
 
@@ -42,15 +42,15 @@ def render(installation: Installation) -> dict[str, str]:
         "optional_backups": _join(f"-{installation.backups}"),
         "sandbox": _render_sandbox(installation),
     }
-    files = {f"systemd/system/{unit}": _fill(unit, values) for unit in _UNITS}
+    files = {f"systemd/system/{unit}": _fill_template(unit, values) for unit in _UNITS}
     site = {"domains": ", ".join(installation.domains), "port": str(installation.port)}
-    return files | {"caddy/Caddyfile": _fill("Caddyfile", site)}
+    return files | {"caddy/Caddyfile": _fill_template("Caddyfile", site)}
 
 
 def find_default_backups(env_file: Path) -> Path | None:
     """Returns the folder of the nightly backup, if `init` has written its timer."""
     timer = env_file.parent / "etc/systemd/system/microblog-backup.timer"
-    return BACKUPS if os.path.exists(timer) else None
+    return BACKUP_FOLDER if os.path.exists(timer) else None
 
 
 def _render_sandbox(installation: Installation) -> str:
@@ -73,11 +73,11 @@ def _render_sandbox(installation: Installation) -> str:
         # These may be inside the data folder. With a minus sign, the path may be missing.
         "read_only": _join(code, installation.env_file, *optional_paths),
     }
-    return _fill("sandbox.conf", values)
+    return _fill_template("sandbox.conf", values)
 
 
-def _fill(template: str, values: dict[str, str]) -> str:
-    return Template((_TEMPLATES / template).read_text()).substitute(values).rstrip() + "\n"
+def _fill_template(template: str, values: dict[str, str]) -> str:
+    return Template((_TEMPLATE_FOLDER / template).read_text()).substitute(values).rstrip() + "\n"
 
 
 def _join(*words: object) -> str:

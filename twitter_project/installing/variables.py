@@ -13,11 +13,11 @@ from twitter_project.installing.questions import Questions
 from twitter_project.settings import local_keys
 from twitter_project.settings.addresses import SMTP_PORTS, check_url
 
-PRODUCTION = "twitter_project.settings.prod"
+PRODUCTION_SETTINGS = "twitter_project.settings.prod"
 NO_MAIL = "none"
 DEFAULT_URLS = {"DATABASE_URL": "postgres:///microblog", "REDIS_URL": "redis://127.0.0.1:6379/0"}
 # The variable in which `.env` keeps the value of each flag.
-OF_FLAGS = {
+VARIABLE_BY_FLAG = {
     "--domain": "ALLOWED_HOSTS",
     "--site-name": "SITE_NAME",
     "--email-url": "EMAIL_URL",
@@ -27,10 +27,10 @@ OF_FLAGS = {
     "--port": "PORT",
 }
 _LABEL = r"[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?"
-_DOMAIN = re.compile(rf"localhost|(?=.{{,253}}$)({_LABEL}\.)+(?=[a-z]){_LABEL}")
+_DOMAIN_PATTERN = re.compile(rf"localhost|(?=.{{,253}}$)({_LABEL}\.)+(?=[a-z]){_LABEL}")
 # init uses these where the shell has them, so the service must get them, too.
-_PATHS = ("DATA_DIR", "MEDIA_DIR", "BACKUP_DIR", "TLS_CA_FILE")
-_INHERITED = re.compile(r"PORT|S3_\w+")
+_PATH_VARIABLES = ("DATA_DIR", "MEDIA_DIR", "BACKUP_DIR", "TLS_CA_FILE")
+_INHERITED_VARIABLES = re.compile(r"PORT|S3_\w+")
 
 
 def ask(questions: Questions) -> dict[str, str]:
@@ -41,7 +41,7 @@ def ask(questions: Questions) -> dict[str, str]:
     }
     domain = questions.ask("--domain", "Domain, such as example.com", check_domain)
     site = {
-        env_file.SETTINGS: PRODUCTION,
+        env_file.SETTINGS_VARIABLE: PRODUCTION_SETTINGS,
         "SINGLE_PROCESS": "on",
         "ALLOWED_HOSTS": domain,
         "SITE_NAME": questions.ask("--site-name", "Name of the site", _check_name, domain),
@@ -61,7 +61,7 @@ def check_domain(name: str, value: str) -> str:
     if not value.isascii():
         raise ImproperlyConfigured(f"{name}: must be in ASCII; use the form that begins with xn--")
     domain = value.lower().removesuffix(".")
-    if not _DOMAIN.fullmatch(domain):
+    if not _DOMAIN_PATTERN.fullmatch(domain):
         raise ImproperlyConfigured(
             f"{name}: must be a domain such as example.com, without https://, a port or a path"
         )
@@ -77,7 +77,7 @@ def _check_name(name: str, value: str) -> str:
 
 def _choose_url(questions: Questions, flag: str, scheme: str) -> str:
     """Returns a server's URL and checks its scheme. The settings check the rest of the URL."""
-    variable = OF_FLAGS[flag]
+    variable = VARIABLE_BY_FLAG[flag]
     if url := questions.find_flag(flag):
         _refuse_password(flag, url, f"set {variable} to the URL instead")
     url = url or questions.environment.get(variable) or DEFAULT_URLS[variable]
@@ -141,11 +141,11 @@ def _check_sender(name: str, value: str) -> str:
 
 
 def _inherit(environment: Mapping[str, str]) -> dict[str, str]:
-    paths = {name: Path(environment[name]) for name in _PATHS if environment.get(name)}
+    paths = {name: Path(environment[name]) for name in _PATH_VARIABLES if environment.get(name)}
     if not folders.IS_CHECKOUT:  # the default depends on variables that the service lacks
         paths["DATA_DIR"] = folders.find_data_folder()
     other_variables = {
-        name: value for name, value in environment.items() if _INHERITED.fullmatch(name)
+        name: value for name, value in environment.items() if _INHERITED_VARIABLES.fullmatch(name)
     }
     variables = {name: str(path.absolute()) for name, path in paths.items()} | other_variables
     return {name: value for name, value in variables.items() if value}

@@ -12,10 +12,12 @@ from django.core.exceptions import ImproperlyConfigured
 
 SMTP_PORTS = {"smtp": 25, "smtp+tls": 587, "smtps": 465}  # the default of each scheme
 _PORTS = range(1, 65_536)
-_ENCODE = "percent-encode user and password"
-_TARGET = re.compile(r"((dns|ipv4|ipv6):(//[^/,]*/)?)?(?P<addresses>.+)")
-_ORIGIN = re.compile(r"(?P<scheme>[a-z][a-z0-9+.-]*)://(\[[0-9a-f:.]+\]|[a-z0-9._-]+)(:\d+)?")
-_ADDRESS = re.compile(r"(\[[0-9A-Fa-f:.]+\]|[^\s:/\[\]@,]+):(?P<port>\d+)")
+_ENCODING_HINT = "percent-encode user and password"
+_TARGET_PATTERN = re.compile(r"((dns|ipv4|ipv6):(//[^/,]*/)?)?(?P<addresses>.+)")
+_ORIGIN_PATTERN = re.compile(
+    r"(?P<scheme>[a-z][a-z0-9+.-]*)://(\[[0-9a-f:.]+\]|[a-z0-9._-]+)(:\d+)?"
+)
+_ADDRESS_PATTERN = re.compile(r"(\[[0-9A-Fa-f:.]+\]|[^\s:/\[\]@,]+):(?P<port>\d+)")
 
 
 def check_url(name: str, url: str, schemes: Collection[str]) -> SplitResult:
@@ -24,13 +26,13 @@ def check_url(name: str, url: str, schemes: Collection[str]) -> SplitResult:
         parts = urlsplit(url)
         port = parts.port  # raises for a port that is not a number
     except ValueError:
-        raise ImproperlyConfigured(f"{name}: is not a URL; {_ENCODE}") from None
+        raise ImproperlyConfigured(f"{name}: is not a URL; {_ENCODING_HINT}") from None
     if parts.scheme not in schemes:
         allowed = " or ".join(f"{scheme}://" for scheme in schemes)
         raise ImproperlyConfigured(f"{name}: must begin with {allowed}")
     # An unencoded #, ? or / ends the host too early.
     if not parts.hostname or any("@" in part for part in parts[2:]):
-        raise ImproperlyConfigured(f"{name}: names no host; {_ENCODE}")
+        raise ImproperlyConfigured(f"{name}: names no host; {_ENCODING_HINT}")
     if port == 0:
         raise ImproperlyConfigured(f"{name}: must have a port from 1 to 65535")
     return parts
@@ -50,7 +52,7 @@ def read_origin(name: str, origin: str) -> str:
     port.
     """
     origin = origin.strip().lower().removesuffix("/")
-    match = _ORIGIN.fullmatch(origin)
+    match = _ORIGIN_PATTERN.fullmatch(origin)
     if not match:
         raise ImproperlyConfigured(
             f"{name}: must list origins such as https://app.example.com, without a path or a *"
@@ -62,9 +64,9 @@ def check_grpc_target(name: str, target: str) -> None:
     """Raises unless the target is `host:port`, or a gRPC scheme with one or more such addresses."""
     if target.startswith(("unix:", "unix-abstract:")):
         return
-    addresses = _TARGET.fullmatch(target)
+    addresses = _TARGET_PATTERN.fullmatch(target)
     for address in addresses["addresses"].split(",") if addresses else [target]:
-        match = _ADDRESS.fullmatch(address)
+        match = _ADDRESS_PATTERN.fullmatch(address)
         if not match or int(match["port"]) not in _PORTS:
             raise ImproperlyConfigured(
                 f"{name}: must be HOST:PORT, dns:///HOST:PORT or ipv4:HOST:PORT,HOST:PORT"

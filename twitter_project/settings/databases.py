@@ -25,7 +25,7 @@ def read_database_url(name: str, url: str) -> dict[str, Any]:
             },
         }
     parameters = _read_libpq_url(name, url)
-    if parameters.get("sslrootcert", tls.SYSTEM) != tls.SYSTEM:
+    if parameters.get("sslrootcert", tls.SYSTEM_AUTHORITIES) != tls.SYSTEM_AUTHORITIES:
         tls.check_authority(name, parameters["sslrootcert"])
     # A postgres:// URL has no scheme that asks for TLS, so TLS_CA_FILE asks for it. The URL's own
     # sslmode and sslrootcert take precedence.

@@ -22,14 +22,14 @@ class Keys(TypedDict):
 def keys(path: Path) -> Keys:
     """Returns the keys in this file. If processes start together, the first one writes it."""
     try:
-        return _keep(path)
+        return _read_or_create(path)
     except OSError as error:
         raise ImproperlyConfigured(
             f"DATA_DIR: can't write to {path.parent} ({error.strerror}); choose another folder"
         ) from None
 
 
-def _keep(path: Path) -> Keys:
+def _read_or_create(path: Path) -> Keys:
     if not path.exists():
         path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
         with tempfile.NamedTemporaryFile(

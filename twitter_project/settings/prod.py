@@ -12,36 +12,36 @@ from .base import *
 IS_PRODUCTION = True
 
 
-def _need(name: str) -> str:
+def _require(name: str) -> str:
     value: str = env.str(name, "")
     if not value:
         raise ImproperlyConfigured(f"{name}: is required in production; set it in the environment")
     return value
 
 
-def _need_key(name: str, kind: str) -> str:
+def _require_key(name: str, kind: str) -> str:
     """Returns a key in PEM. The variable may hold only its middle line, to fit a `.env` file."""
-    key = _need(name)
+    key = _require(name)
     if key == "none" or "-----BEGIN" in key:
         return key
     return f"-----BEGIN {kind} KEY-----\n{key}\n-----END {kind} KEY-----\n"
 
 
 for _name in ("DATABASE_URL", "REDIS_URL"):
-    _need(_name)
+    _require(_name)
 # One process can keep the queues in PostgreSQL and the search index in DATA_DIR. The operator must
 # ask for it, because several processes without these URLs would each have an index of their own.
 if not env.bool("SINGLE_PROCESS", False):
-    _need("RABBITMQ_URL")
+    _require("RABBITMQ_URL")
     if "search" in SERVICES:
-        _need("ELASTICSEARCH_URL")
+        _require("ELASTICSEARCH_URL")
 
-SECRET_KEY = _need("SECRET_KEY")
-_signing_key = _need_key("JWT_SIGNING_KEY", "PRIVATE") if "accounts" in SERVICES else "none"
+SECRET_KEY = _require("SECRET_KEY")
+_signing_key = _require_key("JWT_SIGNING_KEY", "PRIVATE") if "accounts" in SERVICES else "none"
 # "none" in processes that don't serve accounts, and so sign no tokens
 SIMPLE_JWT["SIGNING_KEY"] = "" if _signing_key == "none" else _signing_key
-SIMPLE_JWT["VERIFYING_KEY"] = _need_key("JWT_VERIFYING_KEY", "PUBLIC")
-ALLOWED_HOSTS = _need("ALLOWED_HOSTS").split(",")
+SIMPLE_JWT["VERIFYING_KEY"] = _require_key("JWT_VERIFYING_KEY", "PUBLIC")
+ALLOWED_HOSTS = _require("ALLOWED_HOSTS").split(",")
 
 if not (GRPC_TLS or GRPC_TOKEN_KEYS):
     for _address in (*GRPC_TARGETS.values(), *GRPC_LISTEN.values()):

@@ -11,12 +11,12 @@ from django.core.exceptions import ImproperlyConfigured
 from . import tls
 from .addresses import check_url
 
-_CLUSTER = "+cluster"
+_CLUSTER_SUFFIX = "+cluster"
 _SCHEMES = ("redis", "rediss")
 
 
 def is_cluster(url: str) -> bool:
-    return url.partition("://")[0] in [f"{scheme}{_CLUSTER}" for scheme in _SCHEMES]
+    return url.partition("://")[0] in [f"{scheme}{_CLUSTER_SUFFIX}" for scheme in _SCHEMES]
 
 
 def read_nodes(name: str, url: str, authority: str | None) -> list[str]:
@@ -29,7 +29,7 @@ def read_nodes(name: str, url: str, authority: str | None) -> list[str]:
 
 def _split(url: str) -> list[str]:
     """Returns a URL per host. Since a security fix, `urlsplit` refuses IPv6 among several hosts."""
-    scheme, _, rest = url.partition(f"{_CLUSTER}://")
+    scheme, _, rest = url.partition(f"{_CLUSTER_SUFFIX}://")
     location, *path = re.split(r"(?=[/?#])", rest, maxsplit=1)
     user, at, hosts = location.rpartition("@")
     return [f"{scheme}://{user}{at}{host.strip()}{''.join(path)}" for host in hosts.split(",")]
@@ -38,7 +38,11 @@ def _split(url: str) -> list[str]:
 def _check(name: str, url: str, *, is_cluster: bool) -> None:
     from redis import ConnectionPool  # embedded backends need no client
 
-    schemes = _SCHEMES if is_cluster else (*_SCHEMES, f"redis{_CLUSTER}", f"rediss{_CLUSTER}")
+    schemes = (
+        _SCHEMES
+        if is_cluster
+        else (*_SCHEMES, f"redis{_CLUSTER_SUFFIX}", f"rediss{_CLUSTER_SUFFIX}")
+    )
     parts = check_url(name, url, schemes)
     if not re.fullmatch(r"(/\d*)?", parts.path):
         raise ImproperlyConfigured(

@@ -10,10 +10,10 @@ from urllib.parse import parse_qs, urlencode, urlsplit, urlunsplit
 
 from django.core.exceptions import ImproperlyConfigured
 
-SYSTEM = "system"  # libpq: the authorities that the operating system trusts
+SYSTEM_AUTHORITIES = "system"  # libpq: the authorities that the operating system trusts
 
 # The parameter for the authority, by URL scheme. pika's is a dict in Python syntax.
-_PARAMETERS = {"rediss": "ssl_ca_certs", "amqps": "ssl_options"}
+_CA_PARAMETERS = {"rediss": "ssl_ca_certs", "amqps": "ssl_options"}
 
 
 def check_authority(name: str, file: object) -> None:
@@ -28,7 +28,7 @@ def check_authority(name: str, file: object) -> None:
 def with_authority(name: str, url: str, file: str | None) -> str:
     """Adds the CA file to a URL that asks for TLS and names no authority itself."""
     parts = urlsplit(url)
-    parameter = _PARAMETERS.get(parts.scheme)
+    parameter = _CA_PARAMETERS.get(parts.scheme)
     if parameter is None:
         return url
     url_values = parse_qs(parts.query).get(parameter)

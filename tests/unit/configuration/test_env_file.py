@@ -18,7 +18,7 @@ OF_A_SITE = "DJANGO_SETTINGS_MODULE=twitter_project.settings.prod\nSITE_NAME='My
 def variables(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Iterator[dict[str, str]]:
     """The environment of a command in the clone `tmp_path`."""
     monkeypatch.setattr(folders, "BASE_DIR", tmp_path)
-    monkeypatch.setattr(env_file, "_loaded", None)
+    monkeypatch.setattr(env_file, "_loaded_file", None)
     with monkeypatch.context() as during_the_test:
         empty: dict[str, str] = {}
         during_the_test.setattr(os, "environ", empty)

@@ -157,12 +157,12 @@ def test_a_request_that_offers_http_2_keeps_its_body() -> None:
 def test_a_silent_client_is_disconnected(
     monkeypatch: pytest.MonkeyPatch, sent: bytes, expected: list[int]
 ) -> None:
-    monkeypatch.setattr(http_protocol, "WAIT_SECONDS", 0.3)
+    monkeypatch.setattr(http_protocol, "IDLE_TIMEOUT_SECONDS", 0.3)
     assert statuses(exchange(sent)) == expected
 
 
 def test_a_running_request_outlasts_a_silent_client(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(http_protocol, "WAIT_SECONDS", 0.3)
+    monkeypatch.setattr(http_protocol, "IDLE_TIMEOUT_SECONDS", 0.3)
 
     async def talk() -> bytes:
         async with connect() as (reader, writer):

@@ -9,7 +9,7 @@ from django.core.management import call_command
 from django.http import HttpResponseBase, HttpResponseNotFound
 from django.test import RequestFactory
 
-from twitter_project.static_files import KEPT_VERSIONS, HashedStorage, StaticFiles
+from twitter_project.static_files import MAX_VERSIONS, HashedStorage, StaticFiles
 
 APP = 'import "./dialog.js";\n//# sourceMappingURL=missing.map\n' + "// padding\n" * 100
 A_YEAR = "max-age=31536000, public, immutable"
@@ -89,11 +89,11 @@ def test_an_unknown_version_gets_the_current_file_for_a_minute() -> None:
 
 
 def test_old_versions_are_deleted(sources: Path, settings) -> None:
-    for number in range(KEPT_VERSIONS + 2):
+    for number in range(MAX_VERSIONS + 2):
         (sources / "app.js").write_text(str(number))
         url = collect()
 
-    assert len(list(settings.STATIC_ROOT.glob("web.*"))) == KEPT_VERSIONS
+    assert len(list(settings.STATIC_ROOT.glob("web.*"))) == MAX_VERSIONS
     assert get(url)[0]["Cache-Control"] == A_YEAR
 
 

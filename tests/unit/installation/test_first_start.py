@@ -20,7 +20,7 @@ from media import files
 from media.models import Media
 from messaging.models import OutboxEvent
 from tests.support.factories import UserFactory
-from twitter_project.management.commands.serve import greet
+from twitter_project.management.commands.serve import format_greeting
 from upkeep.seeding import journal
 
 pytestmark = [pytest.mark.embedded, pytest.mark.django_db]
@@ -123,7 +123,9 @@ def offers() -> tuple[bool, bool]:
     """Whether the greeting and the front page name alice's log-in."""
     page = Client().get("/", headers={"Accept": "text/html"})
     assert page.status_code == 200
-    return SIGN_IN in greet("http://site", with_demo=True), b"alice@example.com" in page.content
+    return SIGN_IN in format_greeting(
+        "http://site", with_demo=True
+    ), b"alice@example.com" in page.content
 
 
 @pytest.mark.parametrize(
@@ -156,7 +158,7 @@ def test_the_greeting_names_the_others_whose_logins_work(others: list[str], endi
     for name in ("alice", *others):
         demo_user(name)
 
-    assert SIGN_IN + ending in greet("http://site", with_demo=True).splitlines()
+    assert SIGN_IN + ending in format_greeting("http://site", with_demo=True).splitlines()
 
 
 def test_a_graph_is_not_written_under_the_promise_of_if_new(db: None, tmp_path: Path) -> None:

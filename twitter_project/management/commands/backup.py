@@ -16,7 +16,7 @@ from upkeep.backups.manifest import MEDIA
 from upkeep.backups.reporting import Report, describe_count, describe_size, explaining
 from upkeep.program import PROGRAM
 
-_NOT_MADE = "no backup was made, and the earlier ones are unchanged"
+_NO_BACKUP_MESSAGE = "no backup was made, and the earlier ones are unchanged"
 
 
 class Command(BaseCommand):
@@ -46,14 +46,14 @@ class Command(BaseCommand):
         report, folder = Report(self.stdout, self.stderr, options["verbosity"]), options["folder"]
         refuse_root(settings.DATA_DIR)
         try:
-            with explaining(_NOT_MADE):
+            with explaining(_NO_BACKUP_MESSAGE):
                 data_lock.share()
                 creating.check_site(folder, allow_proxy=options["allow_proxy"])
                 folder.mkdir(mode=0o700, parents=True, exist_ok=True)
                 with folders.lock_for_writing(folder):
                     self._back_up(folder, options["keep"], report)
         except Unreadable as error:
-            raise CommandError(f"{error}; {_NOT_MADE}") from None
+            raise CommandError(f"{error}; {_NO_BACKUP_MESSAGE}") from None
 
     def _back_up(self, folder: Path, keep: int | None, report: Report) -> None:
         history = creating.read_history(folder)

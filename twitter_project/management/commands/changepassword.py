@@ -9,7 +9,7 @@ from django.core.management.base import BaseCommand, CommandError
 from accounts import services
 from accounts.models import User
 
-_TRIES = 3
+_MAX_ATTEMPTS = 3
 
 
 class Command(BaseCommand):
@@ -31,7 +31,7 @@ class Command(BaseCommand):
         self.stdout.write(f"Changed the password of {user} and ended all sessions.")
 
     def _read_password(self, user: User) -> str:
-        for _ in range(_TRIES):
+        for _ in range(_MAX_ATTEMPTS):
             try:
                 password = getpass.getpass(f"New password of {user}: ")
                 confirmation = getpass.getpass("Again: ")
@@ -46,4 +46,4 @@ class Command(BaseCommand):
                 self.stderr.write(" ".join(error.messages))
                 continue
             return password
-        raise CommandError(f"the password of {user} is unchanged after {_TRIES} tries")
+        raise CommandError(f"the password of {user} is unchanged after {_MAX_ATTEMPTS} tries")

@@ -156,7 +156,7 @@ def _describe_installation(file: Path) -> system_files.Installation:
         raise CommandError(f"ALLOWED_HOSTS: names no domain; add the site's domain in {file}")
     assert settings.STATIC_ROOT  # the production settings set it
     return system_files.Installation(
-        user=folders.name_user(os.geteuid()),
+        user=folders.find_username(os.geteuid()),
         python=Path(sys.executable),
         script=folders.BASE_DIR / ("manage.py" if folders.IS_CHECKOUT else "__main__.py"),
         env_file=file,
@@ -164,5 +164,5 @@ def _describe_installation(file: Path) -> system_files.Installation:
         domains=list(dict.fromkeys(hosts)),
         port=settings.PORT,
         static_files=settings.STATIC_ROOT.absolute(),
-        backups=(settings.BACKUP_DIR or system_files.BACKUPS).absolute(),
+        backups=(settings.BACKUP_DIR or system_files.BACKUP_FOLDER).absolute(),
     )

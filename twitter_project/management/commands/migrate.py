@@ -9,16 +9,16 @@ from django.db import DatabaseError, OperationalError
 from upkeep.pairing import give_site_id
 
 _PAUSE_SECONDS = 2.0  # lets the requests that waited behind the migration finish
-_TRIES = 300
+_MAX_ATTEMPTS = 300
 _LOCK_NOT_AVAILABLE, _DEADLOCK = "55P03", "40P01"  # PostgreSQL's codes
-_BUSY = "another transaction holds a lock that the migration needs"
+_BUSY_MESSAGE = "another transaction holds a lock that the migration needs"
 
 
 class Command(migrate.Command):
     """Repeats a migration that did not get a table's lock (`common/postgresql/schema.py`)."""
 
     def handle(self, *args: Any, **options: Any) -> None:
-        for _ in range(_TRIES):
+        for _ in range(_MAX_ATTEMPTS):
             try:
                 super().handle(*args, **options)
             except OperationalError as error:
@@ -26,14 +26,16 @@ class Command(migrate.Command):
                     raise
             else:
                 if not (options["check_unapplied"] or options["plan"]):
-                    _give_site_id()
+                    _assign_site_id()
                 return
-            self.stderr.write(f"{_BUSY}: trying again in {_PAUSE_SECONDS:g} s")
+            self.stderr.write(f"{_BUSY_MESSAGE}: trying again in {_PAUSE_SECONDS:g} s")
             time.sleep(_PAUSE_SECONDS)
-        raise CommandError(f"{_BUSY}: find it in pg_stat_activity and end it, then migrate again")
+        raise CommandError(
+            f"{_BUSY_MESSAGE}: find it in pg_stat_activity and end it, then migrate again"
+        )
 
 
-def _give_site_id() -> None:
+def _assign_site_id() -> None:
     """Does nothing until all databases are migrated, so that they get the same id."""
     with suppress(DatabaseError):
         give_site_id()

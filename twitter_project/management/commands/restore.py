@@ -12,7 +12,7 @@ from upkeep.backups import folder as folders
 from upkeep.backups.manifest import ENV, Damaged, Manifest, verify
 from upkeep.backups.reporting import Report, describe_count, describe_size, explaining
 
-_UNCHANGED = "nothing was changed"
+_UNCHANGED_MESSAGE = "nothing was changed"
 
 
 class Command(BaseCommand):
@@ -55,7 +55,7 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         report, folder = Report(self.stdout, self.stderr, options["verbosity"]), options["folder"]
-        with explaining(_UNCHANGED):
+        with explaining(_UNCHANGED_MESSAGE):
             if options["list"]:
                 self._list(folder)
                 return
@@ -89,7 +89,7 @@ def _choose_and_verify(folder: Path, name: str | None, report: Report) -> tuple[
             verify(backup, manifest, advance)
     except Damaged as error:
         raise CommandError(
-            f"{error}; {_UNCHANGED}. Copy it again, or choose another with --list and --backup"
+            f"{error}; {_UNCHANGED_MESSAGE}. Copy it again, or choose another with --list and --backup"
         ) from None
     return backup, manifest
 

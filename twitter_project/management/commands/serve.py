@@ -91,7 +91,7 @@ class Command(BaseCommand):
             raise CommandError("embedded parts live in one process: set their URLs, or --workers 1")
         port = find_free_port(host, port)  # before migrating and seeding
         url = prepare(host, port, migrate=options["migrate"], seed=options["seed"])
-        greeting = greet(url, with_demo=_seeds(options["seed"]))
+        greeting = format_greeting(url, with_demo=_should_seed(options["seed"]))
         connections.close_all()  # before the fork
         request_bodies.leave_one_free(options["threads"], for_files_too=not self.keeps_connections)
 
@@ -127,9 +127,9 @@ class Command(BaseCommand):
         self.stdout.flush()
 
 
-def greet(address: str, *, with_demo: bool) -> str:
+def format_greeting(url: str, *, with_demo: bool) -> str:
     """Returns the lines that a server prints once it listens. They name only working log-ins."""
-    lines = [f"Serving on {address} (the API: {address}/docs). Ctrl-C stops."]
+    lines = [f"Serving on {url} (the API: {url}/docs). Ctrl-C stops."]
     if settings.EMBEDDED_DATABASE:
         lines.append(f"The data is in {settings.DATA_DIR.resolve()}")
     if with_demo and find_logins(["alice"]):
@@ -138,7 +138,7 @@ def greet(address: str, *, with_demo: bool) -> str:
         lines += [
             f"Sign in as alice: e-mail alice@example.com, password password{others_note}.",
             "Try this line:",
-            f"  curl -s {address}/users/login -H 'Content-Type: application/json' "
+            f"  curl -s {url}/users/login -H 'Content-Type: application/json' "
             """-d '{"email": "alice@example.com", "password": "password"}'""",
         ]
     return "\n".join(lines)
@@ -158,7 +158,7 @@ def prepare(host: str, port: int | str, *, migrate: bool, seed: bool | None) -> 
     check_databases()
     if migrate:
         call_command("migrate_databases", verbosity=0)
-    if _seeds(seed):
+    if _should_seed(seed):
         embedded_database.seed(is_public=is_public, if_new=not seed)
     if is_public:
         from upkeep.seeding import demo  # has metrics: import after share_metrics
@@ -168,7 +168,7 @@ def prepare(host: str, port: int | str, *, migrate: bool, seed: bool | None) -> 
     return url
 
 
-def _seeds(option: bool | None) -> bool:
+def _should_seed(option: bool | None) -> bool:
     return bool(settings.EMBEDDED_DATABASE) if option is None else option
 
 

@@ -9,7 +9,7 @@ from django.core.management.base import BaseCommand, CommandError
 
 from twitter_project.pytest_arguments import translate
 
-_SETTINGS = "DJANGO_SETTINGS_MODULE"
+_SETTINGS_VARIABLE = "DJANGO_SETTINGS_MODULE"
 _TEST_SETTINGS = ("settings.test", "twitter_project.settings.test")
 
 
@@ -41,7 +41,7 @@ class Command(BaseCommand):
         command = [sys.executable, "-m", "pytest", *translate(args, settings.BASE_DIR)]
         environment = dict(os.environ)  # noqa: TID251 for pytest
         # The variable takes precedence over pytest.ini, and tests empty the servers that they use.
-        if not environment.get(_SETTINGS, "").startswith(_TEST_SETTINGS):
-            environment.pop(_SETTINGS, None)
+        if not environment.get(_SETTINGS_VARIABLE, "").startswith(_TEST_SETTINGS):
+            environment.pop(_SETTINGS_VARIABLE, None)
         os.chdir(settings.BASE_DIR)
         os.execve(sys.executable, command, environment)  # noqa: S606 this interpreter
