@@ -14,7 +14,7 @@ from environs import EnvError
 
 from common.errors import OUTAGES, ServiceError, one_line
 from twitter_project import env_file, folders
-from upkeep.program import INSTALLED, PROGRAM
+from upkeep.program import INSTALLED_NAME, PROGRAM
 from upkeep.version import describe_version
 
 _SETTINGS_VARIABLE = env_file.SETTINGS_VARIABLE
@@ -24,7 +24,7 @@ _SITE_CREATING_COMMANDS = ("init", "restore")
 
 def run(arguments: Sequence[str]) -> None:
     """Reports Ctrl-C and errors of the environment or a server in one line, not in a traceback."""
-    if PROGRAM.startswith(INSTALLED) and "--version" in arguments:
+    if PROGRAM.startswith(INSTALLED_NAME) and "--version" in arguments:
         print(describe_version())  # noqa: T201 Django would print its own
         return
     try:
@@ -83,10 +83,10 @@ def _choose_settings(*, may_lack_file: bool = True) -> None:
 def _exit_on_server_error(error: Exception) -> None:
     if not apps.ready:
         sys.exit(f"a server does not answer: {one_line(error)}")
-    from upkeep.unmigrated import REMEDY, is_unmigrated  # needs the settings
+    from upkeep.unmigrated import UNMIGRATED_MESSAGE, is_unmigrated  # needs the settings
 
     if is_unmigrated():
-        sys.exit(REMEDY)
+        sys.exit(UNMIGRATED_MESSAGE)
     if isinstance(error, DatabaseError) and not isinstance(error, OUTAGES):
         raise error
     sys.exit(f"a server does not answer: {one_line(error)}")

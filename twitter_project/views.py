@@ -142,7 +142,7 @@ class ReadyView(MonitoringView):
     def get(self, request: Request) -> Response:
         """Responds with 503 only while its own database is down or the server is stopping."""
         database_probes = probes.databases()
-        is_up = probes.ask({**database_probes, **probes.others()})
+        is_up = probes.run_probes({**database_probes, **probes.other_backends()})
         status = _status(is_up, database_names=set(database_probes))
         is_unready = status in ("down", "stopping")
         backends = {

@@ -20,14 +20,14 @@ def find_marker() -> Path:
     return Path(settings.DATA_DIR, "restoring.json")
 
 
-def share() -> None:
+def lock_shared() -> None:
     """Holds the lock until this process and its forks end. Raises during an unfinished restore."""
     with suppress(FileNotFoundError, PermissionError):
         _lock(fcntl.LOCK_SH, f"a restore is running in {settings.DATA_DIR}: wait for it")
-    require_whole()
+    refuse_unfinished_restore()
 
 
-def require_whole() -> None:
+def refuse_unfinished_restore() -> None:
     if os.path.exists(find_marker()):
         raise CommandError(
             f"a restore into {settings.DATA_DIR} was interrupted: run {PROGRAM} restore again"
@@ -35,7 +35,7 @@ def require_whole() -> None:
 
 
 @contextmanager
-def exclusively() -> Iterator[None]:
+def lock_exclusive() -> Iterator[None]:
     settings.DATA_DIR.mkdir(mode=0o700, parents=True, exist_ok=True)
     descriptor = _lock(
         fcntl.LOCK_EX,

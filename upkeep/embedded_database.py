@@ -8,18 +8,18 @@ from django.conf import settings
 from django.core.management import call_command
 from django.core.management.base import CommandError
 
-_claim: IO[str] | None = None
+_lock_file: IO[str] | None = None
 
 
-def claim(address: str) -> None:
+def claim(url: str) -> None:
     """Locks the data for this process and its forks until they end.
 
     Timelines and wake-ups are in one process's memory, so a second process would serve stale data.
     The lock file holds the server's URL, for `doctor`.
     """
-    global _claim
+    global _lock_file
     settings.DATA_DIR.mkdir(mode=0o700, parents=True, exist_ok=True)
-    file = _lock().open("a")
+    file = _lock_path().open("a")
     try:
         fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
     except BlockingIOError:
@@ -29,28 +29,28 @@ def claim(address: str) -> None:
             "stop it, or give this one a folder of its own with DATA_DIR=…"
         ) from None
     file.truncate(0)
-    file.write(address)
+    file.write(url)
     file.flush()
-    _claim = file
+    _lock_file = file
 
 
 def release() -> None:
     """Lets another process claim the data."""
-    global _claim
-    if _claim is not None:
-        _claim.close()
-        _claim = None
+    global _lock_file
+    if _lock_file is not None:
+        _lock_file.close()
+        _lock_file = None
 
 
-def last_address() -> str | None:
+def last_url() -> str | None:
     """Returns the URL of the process that claimed the data, whether or not it still runs."""
     try:
-        return _lock().read_text() or None
+        return _lock_path().read_text() or None
     except FileNotFoundError:
         return None
 
 
-def _lock() -> Path:
+def _lock_path() -> Path:
     return Path(settings.DATA_DIR, "serving.lock")
 
 

@@ -14,9 +14,9 @@ from tweets.models import Tweet
 _REQUIREMENTS: dict[str, Callable[[], None]] = {"storage": storage.require, "index": index.require}
 
 
-def give_site_id() -> None:
+def assign_site_id() -> None:
     """Gives an id to the databases that have none. They must all be migrated."""
-    has_content = User.objects.exists() or _has_tweets_or_pictures()
+    has_content = User.objects.exists() or _has_tweets_or_media()
     databases.assign_id(list(connections), began_empty=not has_content)
 
 
@@ -37,8 +37,8 @@ def adopt_all() -> None:
 
 def lacks_accounts() -> bool:
     """Returns whether tweets or media exist although no account does."""
-    return _has_tweets_or_pictures() and not User.objects.exists()
+    return _has_tweets_or_media() and not User.objects.exists()
 
 
-def _has_tweets_or_pictures() -> bool:
+def _has_tweets_or_media() -> bool:
     return Tweet.objects.exists() or Media.objects.exists()

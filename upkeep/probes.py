@@ -48,32 +48,32 @@ _TIMEOUT_SECONDS = 2.0
 _NODE_TIMEOUT_SECONDS = 1.0  # for a cluster, whose nodes are asked one after the other
 
 _lock = threading.Lock()
-_parts: dict[str, "_ProbeRunner"] = {}
+_runners: dict[str, "_ProbeRunner"] = {}
 
 
-def ask(parts: Mapping[str, Probe]) -> dict[str, bool]:
+def run_probes(probes: Mapping[str, Probe]) -> dict[str, bool]:
     """Returns whether each backend is up. A probe without a result by the deadline counts as
     down.
     """
     with _lock:
-        runners = {name: _parts.get(name) or _ProbeRunner(name) for name in parts}
-        _parts.update(runners)
-        have_results = all(runner.is_known() for runner in runners.values())
-        results = [runners[name].ask(probe) for name, probe in parts.items()]
+        runners = {name: _runners.get(name) or _ProbeRunner(name) for name in probes}
+        _runners.update(runners)
+        have_results = all(runner.has_result() for runner in runners.values())
+        results = [runners[name].start_probe(probe) for name, probe in probes.items()]
     wait(results, timeout=_REFRESH_SECONDS if have_results else DEADLINE_SECONDS)
     return {name: runner.is_up() for name, runner in runners.items()}
 
 
-def forget() -> None:
+def reset() -> None:
     """Drops all results and threads. A forked process has results without the threads."""
     global _lock
     _lock = threading.Lock()
-    for runner in _parts.values():
+    for runner in _runners.values():
         runner.stop()
-    _parts.clear()
+    _runners.clear()
 
 
-os.register_at_fork(after_in_child=forget)
+os.register_at_fork(after_in_child=reset)
 
 
 class _ProbeRunner:
@@ -82,28 +82,28 @@ class _ProbeRunner:
     def __init__(self, name: str) -> None:
         self._queue: SimpleQueue[tuple[Probe, Future[bool]] | None] = SimpleQueue()
         self._result: Future[bool] | None = None
-        self._asked_at = float("-inf")
-        self._answered_at = float("-inf")
+        self._started_at = float("-inf")
+        self._finished_at = float("-inf")
         self._was_up = False
         threading.Thread(target=self._run_probes, name=f"probe-{name}", daemon=True).start()
 
-    def ask(self, probe: Probe) -> Future[bool]:
+    def start_probe(self, probe: Probe) -> Future[bool]:
         now = time.monotonic()
         result = self._result
-        if result is None or (result.done() and now - self._answered_at > FRESH_SECONDS):
+        if result is None or (result.done() and now - self._finished_at > FRESH_SECONDS):
             self._result = result = Future()
-            self._asked_at = now
+            self._started_at = now
             self._queue.put((probe, result))
         return result
 
-    def is_known(self) -> bool:
-        return time.monotonic() - self._answered_at < VALID_SECONDS
+    def has_result(self) -> bool:
+        return time.monotonic() - self._finished_at < VALID_SECONDS
 
     def is_up(self) -> bool:
         result = self._result
         if result is not None and result.done():
             return result.result()
-        return self._was_up and time.monotonic() - self._asked_at < VALID_SECONDS
+        return self._was_up and time.monotonic() - self._started_at < VALID_SECONDS
 
     def stop(self) -> None:
         self._queue.put(None)
@@ -117,7 +117,7 @@ class _ProbeRunner:
                 self._was_up = False
             else:
                 self._was_up = True
-            self._answered_at = time.monotonic()
+            self._finished_at = time.monotonic()
             result.set_result(self._was_up)
         connections.close_all()
 
@@ -136,7 +136,7 @@ def databases() -> dict[str, Probe]:
     }
 
 
-def others() -> dict[str, Probe]:
+def other_backends() -> dict[str, Probe]:
     return {name: _build(**options) for name, options in settings.PROBES.items()}
 
 
@@ -165,10 +165,10 @@ def rabbitmq(url: str) -> None:
     address = (host, parts.port or (5671 if is_secure else 5672))
     with socket.create_connection(address, timeout=_TIMEOUT_SECONDS) as connection:
         if is_secure:
-            _context(url).wrap_socket(connection, server_hostname=host).close()
+            _tls_context(url).wrap_socket(connection, server_hostname=host).close()
 
 
-def _context(url: str) -> ssl.SSLContext:
+def _tls_context(url: str) -> ssl.SSLContext:
     import pika  # web processes need it here alone
 
     options = pika.URLParameters(url).ssl_options

@@ -3,7 +3,7 @@
 import sys
 from pathlib import Path
 
-INSTALLED = "microblog"
+INSTALLED_NAME = "microblog"
 
 
 def find_program(script: Path) -> str:
@@ -11,7 +11,7 @@ def find_program(script: Path) -> str:
     if script.name == "__main__.py":  # python -m microblog
         script = script.parent
     # pipx can install it with a suffix
-    return script.name if script.name.startswith(INSTALLED) else "manage.py"
+    return script.name if script.name.startswith(INSTALLED_NAME) else "manage.py"
 
 
 PROGRAM = find_program(Path(sys.argv[0]))

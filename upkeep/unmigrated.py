@@ -6,7 +6,7 @@ from django.db.utils import Error
 
 from upkeep.program import PROGRAM
 
-REMEDY = f"the database lacks migrations: run {PROGRAM} migrate_databases"
+UNMIGRATED_MESSAGE = f"the database lacks migrations: run {PROGRAM} migrate_databases"
 
 
 def is_unmigrated() -> bool:

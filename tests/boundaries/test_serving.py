@@ -220,7 +220,7 @@ def test_only_one_process_serves_a_data_folder(own_data: Path) -> None:
 
     assert "\n" not in str(refused.value)
     assert str(own_data) in str(refused.value)
-    assert embedded_database.last_address() == "http://127.0.0.1:8000"
+    assert embedded_database.last_url() == "http://127.0.0.1:8000"
 
 
 def ids(tweets: list[dict[str, str]]) -> list[str]:

@@ -8,16 +8,16 @@ from archives.services import pruning
 from archives.services.pruning import BATCH_SIZE
 from common.batches import batched
 from grpc_services.clients import accounts
-from upkeep.auditing.checks import Check, Checked, Finding, pages
+from upkeep.auditing.checks import Check, CheckedPage, Finding, pages
 
-_LEFT = "belongs to a deleted account"
+_OWNER_DELETED = "belongs to a deleted account"
 
 
-def find() -> Iterator[Checked]:
+def find() -> Iterator[CheckedPage]:
     for jobs in pages(Job.objects.all(), BATCH_SIZE):
-        yield Checked(len(jobs), _compare_jobs(jobs))
+        yield CheckedPage(len(jobs), _compare_jobs(jobs))
     for ids in batched(files.list_job_ids(), BATCH_SIZE):
-        yield Checked(0, _compare_folders(ids))
+        yield CheckedPage(0, _compare_folders(ids))
 
 
 def recheck(findings: Sequence[Finding]) -> list[Finding]:
@@ -44,7 +44,7 @@ def _compare_jobs(jobs: Collection[Job]) -> list[Finding]:
     for job in jobs:
         is_ready = job.kind == Kind.EXPORT and job.state == State.DONE
         if job.user_id in deleted_ids:
-            findings.append(Finding(str(job), _LEFT, job.id))
+            findings.append(Finding(str(job), _OWNER_DELETED, job.id))
         elif is_ready and not files.is_complete(job.id, job.run, job.size):
             findings.append(Finding(str(job), "has no file", job.id))
     return findings
@@ -61,8 +61,8 @@ CHECK = Check(
     find=find,
     recheck=recheck,
     repair=repair,
-    waits_for=lambda finding: ["archives"] if finding.problem == _LEFT else [],
+    waits_for=lambda finding: ["archives"] if finding.problem == _OWNER_DELETED else [],
     # An export can be made again, and the worker deletes folders without a job anyway.
-    deletes=lambda finding: "jobs" if finding.problem == _LEFT else "",
+    deletes=lambda finding: "jobs" if finding.problem == _OWNER_DELETED else "",
     paired_with="storage",
 )

@@ -3,12 +3,12 @@
 from collections.abc import Iterable, Iterator, Sequence
 
 from hydration import audit
-from upkeep.auditing.checks import Check, Checked, Finding
+from upkeep.auditing.checks import Check, CheckedPage, Finding
 
 
-def find() -> Iterator[Checked]:
+def find() -> Iterator[CheckedPage]:
     for names in audit.iter_cached():
-        yield Checked(len(names), _findings(audit.find_stale(names)))
+        yield CheckedPage(len(names), _findings(audit.find_stale(names)))
 
 
 def recheck(findings: Sequence[Finding]) -> list[Finding]:

@@ -9,21 +9,21 @@ from grpc_services.clients.tweets import MENTIONED
 from tweets.models import ChatTweet, Tweet
 from tweets.selectors.chats import find_misfiled
 from tweets.services import file_in_chats
-from upkeep.auditing.checks import Check, Checked, Finding, pages
+from upkeep.auditing.checks import Check, CheckedPage, Finding, pages
 
-PAGE = 200
+PAGE_SIZE = 200
 
 
-def find() -> Iterator[Checked]:
+def find() -> Iterator[CheckedPage]:
     direct_messages = Tweet.objects.filter(visibility=MENTIONED).only("id")
     surplus_rows = ChatTweet.objects.exclude(Exists(direct_messages.filter(id=OuterRef("id"))))
     for rows in (direct_messages, surplus_rows):
-        for page in pages(rows, PAGE):
-            yield Checked(len(page), _compare([row.id for row in page]))
+        for page in pages(rows, PAGE_SIZE):
+            yield CheckedPage(len(page), _compare([row.id for row in page]))
 
 
 def repair(findings: Sequence[Finding]) -> None:
-    for batch in batched(findings, PAGE):
+    for batch in batched(findings, PAGE_SIZE):
         file_in_chats([finding.id for finding in batch])
 
 

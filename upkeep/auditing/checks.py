@@ -25,7 +25,7 @@ class Finding:
 
 
 @dataclass(frozen=True, slots=True)
-class Checked:
+class CheckedPage:
     """One page of a check: the number of units it covers, and its findings."""
 
     count: int
@@ -49,7 +49,7 @@ class Check:
     name: str
     unit: str
     count: Callable[[], int | None] = lambda: None  # counts all units; None if unknown
-    find: Callable[[], Iterator[Checked]]
+    find: Callable[[], Iterator[CheckedPage]]
     recheck: Callable[[Sequence[Finding]], Sequence[Finding]]  # which of the findings remain
     repair: Callable[[Sequence[Finding]], None]
     # The workers whose pending events can cause such a finding, by their names in WORKERS.

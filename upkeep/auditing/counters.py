@@ -14,42 +14,42 @@ from common.db import atomic
 from common.drift import Drift, find_drift
 from common.http.pagination import Page
 from tweets.models import Tweet
-from upkeep.auditing.checks import Check, Checked, Finding, pages
+from upkeep.auditing.checks import Check, CheckedPage, Finding, pages
 
-PAGE = 1000
+PAGE_SIZE = 1000
 
 # The counters are grouped by the rows that they count.
-_OF_FOLLOWS = ("num_followers", "num_following")
-_OF_TWEETS = ("num_tweets",)
-_OF_REACTIONS: tuple[str, ...] = get_args(tweets.selectors.Counter)
+_FOLLOW_COUNTERS = ("num_followers", "num_following")
+_TWEET_COUNTERS = ("num_tweets",)
+_REACTION_COUNTERS: tuple[str, ...] = get_args(tweets.selectors.Counter)
 
-_LOCKED = 100  # users or tweets that one transaction locks
+_MAX_LOCKED_ROWS = 100  # users or tweets that one transaction locks
 
 
 def count() -> int:
     """Returns the number of pages. Users are read twice: for their follows and for their tweets."""
     num_users: int = User.objects.count()
     num_tweets: int = Tweet.objects.tweets().count()
-    return 2 * ceil(num_users / PAGE) + ceil(num_tweets / PAGE)
+    return 2 * ceil(num_users / PAGE_SIZE) + ceil(num_tweets / PAGE_SIZE)
 
 
-def find() -> Iterator[Checked]:
+def find() -> Iterator[CheckedPage]:
     for follows in _drift_pages(accounts.selectors.find_follow_drift):
-        yield Checked(1, _findings(follows.items))
-    for users in pages(User.objects.only("num_tweets"), PAGE):
-        yield Checked(1, _findings(_num_tweets_drift(users)))
+        yield CheckedPage(1, _findings(follows.items))
+    for users in pages(User.objects.only("num_tweets"), PAGE_SIZE):
+        yield CheckedPage(1, _findings(_num_tweets_drift(users)))
     for reactions in _drift_pages(tweets.selectors.find_counter_drift):
-        yield Checked(1, _findings(reactions.items))
+        yield CheckedPage(1, _findings(reactions.items))
 
 
 def recheck(findings: Sequence[Finding]) -> list[Finding]:
     """Counts again. A user's or tweet's row is locked meanwhile, except for `num_tweets`."""
     drift: list[Drift] = []
-    for ids in _ids(findings, _OF_FOLLOWS):
+    for ids in _id_batches(findings, _FOLLOW_COUNTERS):
         with atomic("accounts"):
             drift += accounts.selectors.follow_drift(list(User.objects.lock(*ids).values()))
     drift += _recount_num_tweets(findings)
-    for ids in _ids(findings, _OF_REACTIONS):
+    for ids in _id_batches(findings, _REACTION_COUNTERS):
         with atomic("tweets"):
             drift += tweets.selectors.counter_drift(list(Tweet.objects.lock(ids).values()))
     return _findings(drift)
@@ -57,13 +57,13 @@ def recheck(findings: Sequence[Finding]) -> list[Finding]:
 
 def repair(findings: Sequence[Finding]) -> None:
     """Counts again before it writes, because the numbers may have changed."""
-    for ids in _ids(findings, _OF_FOLLOWS):
+    for ids in _id_batches(findings, _FOLLOW_COUNTERS):
         accounts.services.repair_follow_counters(user_ids=ids)
     for mismatch in _recount_num_tweets(findings):
         accounts.services.repair_num_tweets(
             user_id=mismatch.id, stored=mismatch.stored, counted=mismatch.counted
         )
-    for ids in _ids(findings, _OF_REACTIONS):
+    for ids in _id_batches(findings, _REACTION_COUNTERS):
         tweets.services.repair_counters(tweet_ids=ids)
 
 
@@ -71,13 +71,13 @@ def waits_for(finding: Finding) -> Collection[str]:
     """Names the worker that updates `num_tweets`. Other counters change together with their
     rows.
     """
-    return ["tweets"] if finding.problem in _OF_TWEETS else []
+    return ["tweets"] if finding.problem in _TWEET_COUNTERS else []
 
 
 def _drift_pages(find: Callable[..., Page[Drift]]) -> Iterator[Page[Drift]]:
     after_id = 0
     while True:
-        page = find(after_id=after_id, limit=PAGE)
+        page = find(after_id=after_id, limit=PAGE_SIZE)
         yield page
         if page.next is None:
             return
@@ -85,7 +85,7 @@ def _drift_pages(find: Callable[..., Page[Drift]]) -> Iterator[Page[Drift]]:
 
 
 def _recount_num_tweets(findings: Iterable[Finding]) -> Iterator[Drift]:
-    for ids in _ids(findings, _OF_TWEETS):
+    for ids in _id_batches(findings, _TWEET_COUNTERS):
         yield from _num_tweets_drift(list(User.objects.only("num_tweets").filter(id__in=ids)))
 
 
@@ -94,10 +94,11 @@ def _num_tweets_drift(users: Sequence[User]) -> list[Drift]:
     return find_drift("user", users, {"num_tweets": actual_counts})
 
 
-def _ids(findings: Iterable[Finding], counters: Collection[str]) -> Iterator[list[int]]:
+def _id_batches(findings: Iterable[Finding], counters: Collection[str]) -> Iterator[list[int]]:
     """Returns batches of the ids of users or tweets that have a finding about these counters."""
     return batched(
-        sorted({finding.id for finding in findings if finding.problem in counters}), _LOCKED
+        sorted({finding.id for finding in findings if finding.problem in counters}),
+        _MAX_LOCKED_ROWS,
     )
 
 

@@ -4,12 +4,12 @@ from collections.abc import Iterator, Sequence
 
 from messaging.broker import broker, dead_queue
 from messaging.worker import Worker, workers
-from upkeep.auditing.checks import Check, Checked, Finding
+from upkeep.auditing.checks import Check, CheckedPage, Finding
 
 
-def find() -> Iterator[Checked]:
+def find() -> Iterator[CheckedPage]:
     for worker in workers().values():
-        yield Checked(1, _findings(worker))
+        yield CheckedPage(1, _findings(worker))
 
 
 def recheck(findings: Sequence[Finding]) -> list[Finding]:

@@ -19,11 +19,11 @@ from messaging.events import RemovalSliced
 from messaging.models import OutboxEvent
 from tweets.models import ChatMember, Draft, Like, Origin, Tweet, Vote
 from tweets.services.deletion import MARK_MODELS
-from upkeep.auditing.checks import Check, Checked, Finding
+from upkeep.auditing.checks import Check, CheckedPage, Finding
 
-PAGE = 1000
+PAGE_SIZE = 1000
 # One slice of a removal takes less time than this. Each slice publishes the message for the next.
-_SLICE_TIME = timedelta(minutes=5)
+_MAX_SLICE_DURATION = timedelta(minutes=5)
 
 # Maps each kind to its rows and their user column. Likes and reposts of deleted tweets are left
 # out, because the deletion of the tweet removes them.
@@ -48,10 +48,10 @@ _KINDS: dict[str, tuple[Callable[[], QuerySet[Any]], str]] = {
 }
 
 
-def find() -> Iterator[Checked]:
+def find() -> Iterator[CheckedPage]:
     after_id = 0
-    while user_ids := _users(after_id):
-        yield Checked(len(user_ids), _findings(user_ids))
+    while user_ids := _next_user_ids(after_id):
+        yield CheckedPage(len(user_ids), _findings(user_ids))
         after_id = user_ids[-1]
 
 
@@ -66,21 +66,21 @@ def repair(findings: Sequence[Finding]) -> None:
             pass
 
 
-def _users(after_id: int) -> list[int]:
+def _next_user_ids(after_id: int) -> list[int]:
     """Returns the next users, by id, who have a tweet, repost, like, mark or relation."""
     tables = {(rows().model, user_column) for rows, user_column in _KINDS.values()}
     user_ids: set[int] = set()
     for model, user_column in tables:
         rows = model._base_manager.filter(**{f"{user_column}__gt": after_id}).order_by(user_column)
-        user_ids.update(rows.values_list(user_column, flat=True).distinct()[:PAGE])
-    return sorted(user_ids)[:PAGE]
+        user_ids.update(rows.values_list(user_column, flat=True).distinct()[:PAGE_SIZE])
+    return sorted(user_ids)[:PAGE_SIZE]
 
 
 def _being_removed() -> set[int]:
     """Returns the users whose rows a worker may still be removing."""
     key = RemovalSliced.routing_key
     recent_events = OutboxEvent.objects.using(alias("tweets")).filter(
-        routing_key=key, id__gt=first_id_at(timezone.now() - _SLICE_TIME)
+        routing_key=key, id__gt=first_id_at(timezone.now() - _MAX_SLICE_DURATION)
     )
     return {cast(RemovalSliced, decode(key, row.body.encode())).user_id for row in recent_events}
 
@@ -89,7 +89,9 @@ def _findings(user_ids: Collection[int]) -> list[Finding]:
     deleted_ids = accounts.selectors.find_deleted(user_ids)
     if not deleted_ids:
         return []
-    remaining_kinds = {id: _left(id) for id in sorted(deleted_ids - _being_removed())}
+    remaining_kinds = {
+        id: _find_remaining_kinds(id) for id in sorted(deleted_ids - _being_removed())
+    }
     return [
         Finding(f"user {id}", "is deleted but has", id, detail=", ".join(kinds))
         for id, kinds in remaining_kinds.items()
@@ -97,7 +99,7 @@ def _findings(user_ids: Collection[int]) -> list[Finding]:
     ]
 
 
-def _left(user_id: int) -> list[str]:
+def _find_remaining_kinds(user_id: int) -> list[str]:
     return [
         kind
         for kind, (rows, user_column) in _KINDS.items()

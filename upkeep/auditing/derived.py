@@ -5,12 +5,12 @@ from collections.abc import Callable, Collection, Iterator, Sequence
 import tweets.selectors
 import tweets.services
 from tweets.models import Tweet
-from upkeep.auditing.checks import Check, Checked, Finding, pages
+from upkeep.auditing.checks import Check, CheckedPage, Finding, pages
 
-PAGE = 1000
+PAGE_SIZE = 1000
 
 
-def _check(
+def _make_check(
     name: str,
     problem: str,
     find_wrong: Callable[[Sequence[Tweet]], Collection[int]],
@@ -21,9 +21,9 @@ def _check(
         wrong_ids = {tweet.id for tweet in page}.intersection(find_wrong(page))
         return [Finding(f"tweet {id}", problem, id) for id in sorted(wrong_ids)]
 
-    def find() -> Iterator[Checked]:
-        for page in pages(Tweet.objects.tweets(), PAGE):
-            yield Checked(len(page), compare(page))
+    def find() -> Iterator[CheckedPage]:
+        for page in pages(Tweet.objects.tweets(), PAGE_SIZE):
+            yield CheckedPage(len(page), compare(page))
 
     return Check(
         name=name,
@@ -40,7 +40,9 @@ def _ids(findings: Sequence[Finding]) -> list[int]:
     return [finding.id for finding in findings]
 
 
-HASHTAGS = _check("hashtags", "has other hashtags than its content", tweets.selectors.hashtag_drift)
-THREADS = _check(
+HASHTAGS = _make_check(
+    "hashtags", "has other hashtags than its content", tweets.selectors.hashtag_drift
+)
+THREADS = _make_check(
     "threads", "has another first tweet than its thread", tweets.selectors.thread_drift
 )

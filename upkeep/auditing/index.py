@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from search import audit
 from search.rebuild import rebuild
 from tweets.models import Tweet
-from upkeep.auditing.checks import Check, Checked, Finding
+from upkeep.auditing.checks import Check, CheckedPage, Finding
 
 
 def count() -> int:
@@ -13,9 +13,9 @@ def count() -> int:
     return 2 * Tweet.objects.tweets().count()
 
 
-def find() -> Iterator[Checked]:
+def find() -> Iterator[CheckedPage]:
     for count, differences in audit.find():
-        yield Checked(count, _findings(differences))
+        yield CheckedPage(count, _findings(differences))
 
 
 def recheck(findings: Sequence[Finding]) -> list[Finding]:

@@ -13,25 +13,25 @@ from media.services.links import refresh_links
 from tweets.links import get_links
 from tweets.models import Tweet
 from tweets.services import store_previews
-from upkeep.auditing.checks import Check, Checked, Finding, pages
+from upkeep.auditing.checks import Check, CheckedPage, Finding, pages
 
-PAGE = 200
+PAGE_SIZE = 200
 
 
-def find() -> Iterator[Checked]:
-    for uses in pages(LinkUse.objects.only("id"), PAGE):
-        yield Checked(len(uses), _compare([use.id for use in uses]))
-    for tweets in pages(Tweet.objects.exclude(link_preview="").only("id"), PAGE):
+def find() -> Iterator[CheckedPage]:
+    for uses in pages(LinkUse.objects.only("id"), PAGE_SIZE):
+        yield CheckedPage(len(uses), _compare([use.id for use in uses]))
+    for tweets in pages(Tweet.objects.exclude(link_preview="").only("id"), PAGE_SIZE):
         ids = {tweet.id for tweet in tweets}
-        yield Checked(0, _compare(ids - LinkUse.objects.in_bulk(ids).keys()))
+        yield CheckedPage(0, _compare(ids - LinkUse.objects.in_bulk(ids).keys()))
 
 
 def recheck(findings: Sequence[Finding]) -> list[Finding]:
-    return [finding for ids in batched(_ids_of(findings), PAGE) for finding in _compare(ids)]
+    return [finding for ids in batched(_ids_of(findings), PAGE_SIZE) for finding in _compare(ids)]
 
 
 def repair(findings: Sequence[Finding]) -> None:
-    for ids in batched(_ids_of(findings), PAGE):
+    for ids in batched(_ids_of(findings), PAGE_SIZE):
         refresh_links(ids)
         apply_suspensions({links.user_id for links in get_links(ids).values()})
         store_previews(dict.fromkeys(ids))  # a wrong copy may be that of an earlier link

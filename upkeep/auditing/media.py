@@ -17,34 +17,39 @@ from media.services import changes, claims, pruning, remaking
 from media.services.changes import BATCH_SIZE
 from tweets.models import Tweet
 from tweets.services import refresh_media
-from upkeep.auditing.checks import Check, Checked, Finding, pages
+from upkeep.auditing.checks import Check, CheckedPage, Finding, pages
 
 _NO_FILE = "has no file"
 _NO_PREVIEW = "has no preview"
 _ONLY_PREVIEW = "has only its preview"
 _DAMAGED = "has a file of the wrong size"
 _NO_ROW = "has no row"
-_LEFT = "belongs to a deleted account"
-_SUSPENSION = "differs from its owner's suspension"
-_HOLDER = "has a wrong record of its use"
+_OWNER_DELETED = "belongs to a deleted account"
+_WRONG_SUSPENSION = "differs from its owner's suspension"
+_WRONG_HOLDER = "has a wrong record of its use"
 _UNUSED = "has a wrong record of its use: nothing shows it"
 _STALE = "has an outdated copy in"
 _GONE = "is gone, and still shown by"
 
 # An upload that nothing shows is deleted a day after its repair.
-_LOSSES = {_NO_ROW: "files", _NO_FILE: "pictures", _LEFT: "pictures", _UNUSED: "pictures"}
-_OF_FILES = (_NO_FILE, _NO_PREVIEW, _ONLY_PREVIEW, _DAMAGED, _NO_ROW)
+_DELETED_BY_REPAIR = {
+    _NO_ROW: "files",
+    _NO_FILE: "pictures",
+    _OWNER_DELETED: "pictures",
+    _UNUSED: "pictures",
+}
+_FILE_PROBLEMS = (_NO_FILE, _NO_PREVIEW, _ONLY_PREVIEW, _DAMAGED, _NO_ROW)
 
 
-def find() -> Iterator[Checked]:
+def find() -> Iterator[CheckedPage]:
     for rows in pages(Media.objects.exclude(state=State.REMOVED), BATCH_SIZE):
-        yield Checked(len(rows), _compare_rows(rows))
+        yield CheckedPage(len(rows), _compare_rows(rows))
     for folder in (files.FOLDER, uploads.FOLDER):
         for keys in batched(files.iter_keys(folder), BATCH_SIZE):
-            yield Checked(0, _compare_files(keys))
+            yield CheckedPage(0, _compare_files(keys))
     for holders in _holders():
         for page in pages(holders, BATCH_SIZE):
-            yield Checked(0, _compare_holders(page))
+            yield CheckedPage(0, _compare_holders(page))
 
 
 def recheck(findings: Sequence[Finding]) -> list[Finding]:
@@ -69,11 +74,11 @@ def repair(findings: Sequence[Finding]) -> None:
         row = Media.objects.filter(id=finding.id)
         if finding.problem == _NO_ROW:
             files.delete([finding.subject])
-        elif finding.problem == _SUSPENSION:
+        elif finding.problem == _WRONG_SUSPENSION:
             changes.apply_suspensions(list(row.values_list("user_id", flat=True)))
-        elif finding.problem in (_HOLDER, _UNUSED):
+        elif finding.problem in (_WRONG_HOLDER, _UNUSED):
             claims.reconcile(row)
-        elif finding.problem in (_LEFT, _NO_FILE):
+        elif finding.problem in (_OWNER_DELETED, _NO_FILE):
             changes.remove(row)
         elif finding.problem in (_NO_PREVIEW, _ONLY_PREVIEW):
             _remake(row.filter(state=State.READY).first(), finding.problem)
@@ -103,7 +108,11 @@ def _remake(media: Media | None, problem: str) -> None:
 
 def _deletes(finding: Finding) -> str:
     """Names the content that the repair deletes. Abandoned uploads are deleted anyway."""
-    return "" if finding.subject.startswith(uploads.FOLDER) else _LOSSES.get(finding.problem, "")
+    return (
+        ""
+        if finding.subject.startswith(uploads.FOLDER)
+        else _DELETED_BY_REPAIR.get(finding.problem, "")
+    )
 
 
 def _holders() -> list[QuerySet[Any]]:
@@ -126,10 +135,10 @@ def _compare_rows(rows: Collection[Media]) -> list[Finding]:
     for row in rows:
         use = uses.get(row.id)
         problems = {
-            _LEFT: row.user_id in deleted_ids,
-            _SUSPENSION: row.user_id in existing_ids
+            _OWNER_DELETED: row.user_id in deleted_ids,
+            _WRONG_SUSPENSION: row.user_id in existing_ids
             and row.is_hidden != (row.user_id in hidden_ids),
-            _HOLDER if use and (use.holder_id or use.former_holder_id) else _UNUSED: (
+            _WRONG_HOLDER if use and (use.holder_id or use.former_holder_id) else _UNUSED: (
                 use and not row.claimed_at and not _is_recorded(use, row)
             ),
         }
@@ -202,7 +211,7 @@ CHECK = Check(
     find=find,
     recheck=recheck,
     repair=repair,
-    waits_for=lambda finding: [] if finding.problem in _OF_FILES else ["media", "tweets"],
+    waits_for=lambda finding: [] if finding.problem in _FILE_PROBLEMS else ["media", "tweets"],
     deletes=_deletes,
     paired_with="storage",
 )

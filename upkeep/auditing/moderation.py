@@ -9,30 +9,34 @@ from moderation.models import TWEET_KINDS, Action, Case, Kind, Report
 from moderation.services.enforcing import enforce
 from moderation.services.pruning import forget_user
 from tweets.models import SensitiveMark, Tweet
-from upkeep.auditing.checks import Check, Checked, Finding, pages
+from upkeep.auditing.checks import Check, CheckedPage, Finding, pages
 
-PAGE = 1000
+PAGE_SIZE = 1000
 # Each action may name a thousand tweets.
-_ACTIONS = 25
+_ACTION_PAGE_SIZE = 25
 _NO_EFFECT = "differs from its effect"
-_LEFT = "is deleted but has a case or is a reporter"
+_DELETED_USER_REMAINS = "is deleted but has a case or is a reporter"
 
 
-def find() -> Iterator[Checked]:
-    for actions in pages(Action.objects.exclude(kind__in=(Kind.DISMISS, Kind.WARN)), _ACTIONS):
-        yield Checked(len(actions), _compare(actions))
-    for cases in pages(Case.objects.all(), PAGE):
-        yield Checked(0, _find_left({case.id for case in cases}))
-    for reports in pages(Report.objects.only("reporter_id"), PAGE):
-        yield Checked(
-            0, _find_left({report.reporter_id for report in reports if report.reporter_id})
+def find() -> Iterator[CheckedPage]:
+    for actions in pages(
+        Action.objects.exclude(kind__in=(Kind.DISMISS, Kind.WARN)), _ACTION_PAGE_SIZE
+    ):
+        yield CheckedPage(len(actions), _compare(actions))
+    for cases in pages(Case.objects.all(), PAGE_SIZE):
+        yield CheckedPage(0, _find_deleted_users({case.id for case in cases}))
+    for reports in pages(Report.objects.only("reporter_id"), PAGE_SIZE):
+        yield CheckedPage(
+            0, _find_deleted_users({report.reporter_id for report in reports if report.reporter_id})
         )
 
 
 def recheck(findings: Sequence[Finding]) -> list[Finding]:
-    current_findings = _find_left({finding.id for finding in findings if finding.problem == _LEFT})
+    current_findings = _find_deleted_users(
+        {finding.id for finding in findings if finding.problem == _DELETED_USER_REMAINS}
+    )
     for actions in pages(
-        Action.objects.filter(id__in=[finding.id for finding in findings]), _ACTIONS
+        Action.objects.filter(id__in=[finding.id for finding in findings]), _ACTION_PAGE_SIZE
     ):
         current_findings += _compare(actions)
     return current_findings
@@ -40,7 +44,7 @@ def recheck(findings: Sequence[Finding]) -> list[Finding]:
 
 def repair(findings: Sequence[Finding]) -> None:
     for finding in findings:
-        if finding.problem == _LEFT:
+        if finding.problem == _DELETED_USER_REMAINS:
             forget_user(finding.id)
         elif action := Action.objects.filter(id=finding.id).first():
             enforce(action)
@@ -89,7 +93,7 @@ def _compare(actions: Collection[Action]) -> list[Finding]:
     ]
 
 
-def _find_left(user_ids: Collection[int]) -> list[Finding]:
+def _find_deleted_users(user_ids: Collection[int]) -> list[Finding]:
     deleted_ids = find_deleted(user_ids)
     case_ids = Case.objects.filter(id__in=deleted_ids, is_deleted=False).values_list(
         "id", flat=True
@@ -97,7 +101,10 @@ def _find_left(user_ids: Collection[int]) -> list[Finding]:
     reporter_ids = Report.objects.filter(reporter_id__in=deleted_ids).values_list(
         "reporter_id", flat=True
     )
-    return [Finding(f"user {id}", _LEFT, id) for id in deleted_ids & {*case_ids, *reporter_ids}]
+    return [
+        Finding(f"user {id}", _DELETED_USER_REMAINS, id)
+        for id in deleted_ids & {*case_ids, *reporter_ids}
+    ]
 
 
 CHECK = Check(

@@ -12,19 +12,19 @@ from grpc_services.clients.notifications import Kind
 from notifications import audit, services
 from notifications.expected import BATCH_SIZE, Key
 from notifications.models import Notification
-from upkeep.auditing.checks import Check, Checked, Finding
+from upkeep.auditing.checks import Check, CheckedPage, Finding
 
 _MISCOUNTED = "has wrong counters:"
-_LEFT = "belongs to a deleted account"
+_OWNER_DELETED = "belongs to a deleted account"
 
 
-def find() -> Iterator[Checked]:
+def find() -> Iterator[CheckedPage]:
     for keys in audit.iter_stored():
-        yield Checked(len(keys), _compare(keys))
+        yield CheckedPage(len(keys), _compare(keys))
     for keys in audit.iter_recent():
-        yield Checked(0, _compare(keys))
+        yield CheckedPage(0, _compare(keys))
     for user_ids in chain(audit.iter_inboxes(), audit.iter_without_inbox()):
-        yield Checked(0, _compare_inboxes(user_ids))
+        yield CheckedPage(0, _compare_inboxes(user_ids))
 
 
 def recheck(findings: Sequence[Finding]) -> list[Finding]:
@@ -41,7 +41,7 @@ def repair(findings: Sequence[Finding]) -> None:
     for finding in findings:
         if finding.problem == _MISCOUNTED:
             audit.recount(finding.id)
-        elif finding.problem == _LEFT:
+        elif finding.problem == _OWNER_DELETED:
             services.delete_received(finding.id)
 
 
@@ -73,7 +73,7 @@ def _compare_inboxes(user_ids: Collection[int]) -> list[Finding]:
             Finding(f"inbox {id}", _MISCOUNTED, id, detail="; ".join(problems))
             for id, problems in problems_by_user.items()
         ),
-        *(Finding(f"inbox {id}", _LEFT, id) for id in audit.find_orphaned(user_ids)),
+        *(Finding(f"inbox {id}", _OWNER_DELETED, id) for id in audit.find_orphaned(user_ids)),
     ]
 
 

@@ -25,13 +25,13 @@ from messaging.relay import relay_all
 from tweets.entities import load_mentions
 from tweets.events import tweet_created, tweet_reposted
 from tweets.models import Tweet
-from upkeep.auditing.checks import Check, Checked, Finding, pages
+from upkeep.auditing.checks import Check, CheckedPage, Finding, pages
 
-PAGE = 1000
+PAGE_SIZE = 1000
 # Older rows may have lost their event to pruning.
 MAX_AGE = EVENT_RETENTION - timedelta(minutes=10)
 # The ids of a row and its event are generated within this time. `recheck` looks further.
-_NEAR = timedelta(seconds=10)
+_MAX_ID_GAP = timedelta(seconds=10)
 
 _UNSENT = "is not sent"
 _UNPUBLISHED = "was not published:"
@@ -92,28 +92,30 @@ def count() -> int:
     return sum(source.rows().filter(id__gt=_oldest_id()).count() for source in _SOURCES)
 
 
-def find() -> Iterator[Checked]:
+def find() -> Iterator[CheckedPage]:
     for using in aliases():
-        for events in pages(OutboxEvent.objects.using(using).pending(), PAGE):
-            yield Checked(0, [_unsent(event) for event in events])
+        for events in pages(OutboxEvent.objects.using(using).pending(), PAGE_SIZE):
+            yield CheckedPage(0, [_unsent_finding(event) for event in events])
     for source in _SOURCES:
-        for rows in pages(source.rows(), PAGE, after_id=_oldest_id()):
-            until_id = first_id_at(created_at(rows[-1].id) + _NEAR)
+        for rows in pages(source.rows(), PAGE_SIZE, after_id=_oldest_id()):
+            until_id = first_id_at(created_at(rows[-1].id) + _MAX_ID_GAP)
             published_keys = set(_iter_published(source, rows[0].id, until_id))
             unpublished_rows = [row for row in rows if source.row_key(row) not in published_keys]
-            yield Checked(len(rows), [_unpublished(source, row) for row in unpublished_rows])
+            yield CheckedPage(
+                len(rows), [_unpublished_finding(source, row) for row in unpublished_rows]
+            )
 
 
 def recheck(findings: Sequence[Finding]) -> list[Finding]:
     unsent_ids = [finding.id for finding in findings if finding.problem == _UNSENT]
     current_findings = [
-        _unsent(event)
+        _unsent_finding(event)
         for using in aliases()
         for event in OutboxEvent.objects.using(using).pending().filter(id__in=unsent_ids)
     ]
     for source in _SOURCES:
         current_findings += [
-            _unpublished(source, row) for row in _find_unpublished(source, findings)
+            _unpublished_finding(source, row) for row in _find_unpublished(source, findings)
         ]
     return current_findings
 
@@ -149,11 +151,11 @@ def _find_unpublished(source: _Source, findings: Sequence[Finding]) -> list[Any]
 def _iter_published(source: _Source, row_id: int, until_id: int) -> Iterator[Hashable]:
     """Yields the keys of the events from shortly before the row to the event `until_id`."""
     # The clocks of several machines may differ a little.
-    since_id = first_id_at(created_at(row_id) - _NEAR)
+    since_id = first_id_at(created_at(row_id) - _MAX_ID_GAP)
     events = OutboxEvent.objects.using(alias(source.service)).filter(
         routing_key=source.event.routing_key, id__range=(since_id, until_id)
     )
-    for page in pages(events.only("id", "body"), PAGE):
+    for page in pages(events.only("id", "body"), PAGE_SIZE):
         for event in page:
             body = orjson.loads(event.body)
             yield tuple(int(body[name]) for name in source.key)
@@ -163,12 +165,12 @@ def _oldest_id() -> int:
     return first_id_at(timezone.now() - MAX_AGE)
 
 
-def _unsent(event: OutboxEvent) -> Finding:
+def _unsent_finding(event: OutboxEvent) -> Finding:
     detail = f"since {event.created_at:%Y-%m-%d %H:%M:%S} UTC"
     return Finding(f"{event.routing_key} {event.id}", _UNSENT, event.id, detail=detail)
 
 
-def _unpublished(source: _Source, row: Any) -> Finding:
+def _unpublished_finding(source: _Source, row: Any) -> Finding:
     detail = f"no {source.event.routing_key} in the outbox"
     return Finding(f"{source.name} {row.id}", _UNPUBLISHED, row.id, detail=detail)
 

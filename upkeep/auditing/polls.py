@@ -10,27 +10,27 @@ from grpc_services.clients import polls
 from tweets.models import OpenPoll, Tweet, Vote
 from tweets.selectors.polls import recount
 from tweets.services import repair_polls
-from upkeep.auditing.checks import Check, Checked, Finding, pages
+from upkeep.auditing.checks import Check, CheckedPage, Finding, pages
 
-PAGE = 200
+PAGE_SIZE = 200
 
-_LEFT_BEHIND = Vote.objects.exclude(Exists(Tweet.objects.filter(id=OuterRef("tweet_id"))))
+_ORPHANED_VOTES = Vote.objects.exclude(Exists(Tweet.objects.filter(id=OuterRef("tweet_id"))))
 
 
-def find() -> Iterator[Checked]:
-    for page in pages(Tweet.objects.exclude(poll="").only("id"), PAGE):
-        yield Checked(len(page), list(_compare([tweet.id for tweet in page])))
-    deleted_ids = _LEFT_BEHIND.order_by("tweet_id").values_list("tweet_id", flat=True).distinct()
+def find() -> Iterator[CheckedPage]:
+    for page in pages(Tweet.objects.exclude(poll="").only("id"), PAGE_SIZE):
+        yield CheckedPage(len(page), list(_compare([tweet.id for tweet in page])))
+    deleted_ids = _ORPHANED_VOTES.order_by("tweet_id").values_list("tweet_id", flat=True).distinct()
     after_id = 0
-    while ids := list(deleted_ids.filter(tweet_id__gt=after_id)[:PAGE]):
-        yield Checked(len(ids), list(_compare(ids)))
+    while ids := list(deleted_ids.filter(tweet_id__gt=after_id)[:PAGE_SIZE]):
+        yield CheckedPage(len(ids), list(_compare(ids)))
         after_id = ids[-1]
 
 
 def repair(findings: Sequence[Finding]) -> None:
-    for ids in batched({finding.id for finding in findings}, PAGE):
+    for ids in batched({finding.id for finding in findings}, PAGE_SIZE):
         repair_polls(ids)
-        while prune(_LEFT_BEHIND.filter(tweet_id__in=ids), by="tweet_id"):
+        while prune(_ORPHANED_VOTES.filter(tweet_id__in=ids), by="tweet_id"):
             pass
 
 
@@ -45,7 +45,7 @@ def _compare(ids: Collection[int]) -> Iterator[Finding]:
             yield Finding(f"poll {id}", "has other numbers than its votes", id)
         if not recounted_poll.ended and end_times.get(id) != recounted_poll.expires_at:
             yield Finding(f"poll {id}", "will not end at its time", id)
-    orphaned_votes = _LEFT_BEHIND.filter(tweet_id__in=set(ids) - stored_polls.keys())
+    orphaned_votes = _ORPHANED_VOTES.filter(tweet_id__in=set(ids) - stored_polls.keys())
     for id in orphaned_votes.values_list("tweet_id", flat=True).distinct():
         yield Finding(f"poll {id}", "is deleted but has votes", id)
 

@@ -11,14 +11,14 @@ from django.conf import settings
 import accounts.selectors
 import accounts.services
 from common.http import revocation
-from upkeep.auditing.checks import Check, Checked, Finding
+from upkeep.auditing.checks import Check, CheckedPage, Finding
 
 
-def find() -> Iterator[Checked]:
+def find() -> Iterator[CheckedPage]:
     if not settings.REDIS_URL:
         return
     for expiries in accounts.selectors.iter_revocations():
-        yield Checked(len(expiries), _findings(expiries))
+        yield CheckedPage(len(expiries), _findings(expiries))
 
 
 def recheck(findings: Sequence[Finding]) -> list[Finding]:

@@ -26,7 +26,7 @@ from upkeep.auditing import (
     timelines,
 )
 from upkeep.auditing.checks import Check, Finding
-from upkeep.auditing.losses import Losses
+from upkeep.auditing.losses import DeletionGuard
 
 # The outbox comes first: a lost event causes other differences, and publishing it repairs them.
 CHECKS: tuple[Check, ...] = (
@@ -76,9 +76,9 @@ def run(
     `seconds` limits the wait for pending events, and then the rechecks, of each result.
     Raises `MassDeletion` after the last result, and has deleted no stored content then.
     """
-    guard = Losses(check)
+    guard = DeletionGuard(check)
     for suspects in _find_suspects(check, advance):
-        damage, uncertain = _judge(check, suspects, seconds)
+        damage, uncertain = _classify(check, suspects, seconds)
         remaining = damage
         if repair:
             remaining = _repair(check, damage if allow_mass_deletion else guard.hold_back(damage))
@@ -101,7 +101,7 @@ def _find_suspects(check: Check, advance: Callable[[int], object]) -> Iterator[l
         yield suspects
 
 
-def _judge(
+def _classify(
     check: Check, suspects: Sequence[Finding], seconds: float
 ) -> tuple[list[Finding], list[Finding]]:
     """Splits the suspects into real damage and differences that pending events may explain."""

@@ -3,12 +3,12 @@
 from collections.abc import Iterable, Iterator, Sequence
 
 from feed import differences, keys, reads, rebuilding
-from upkeep.auditing.checks import Check, Checked, Finding
+from upkeep.auditing.checks import Check, CheckedPage, Finding
 
 
-def find() -> Iterator[Checked]:
+def find() -> Iterator[CheckedPage]:
     for user_id in reads.iter_materialised():
-        yield Checked(1, _compare(user_id))
+        yield CheckedPage(1, _compare(user_id))
 
 
 def recheck(findings: Sequence[Finding]) -> list[Finding]:

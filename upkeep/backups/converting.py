@@ -20,12 +20,12 @@ from psycopg2.extras import execute_values
 from common.errors import one_line
 from upkeep.backups import sqlite
 from upkeep.backups.databases import Commit
-from upkeep.backups.postgresql import OBJECTS, STAGING_SCHEMA, Postgresql
+from upkeep.backups.postgresql import OBJECTS_SQL, STAGING_SCHEMA, Postgresql
 from upkeep.backups.reporting import Advance
 
-_ROWS = 500
-_DROP_STAGING = f"DROP SCHEMA IF EXISTS {STAGING_SCHEMA} CASCADE"
-_SEQUENCES = """
+_ROWS_PER_STATEMENT = 500
+_DROP_STAGING_SQL = f"DROP SCHEMA IF EXISTS {STAGING_SCHEMA} CASCADE"
+_SEQUENCES_SQL = """
     SELECT attname, pg_get_serial_sequence(%(table)s, attname) FROM pg_attribute
     WHERE attrelid = %(table)s::regclass AND attnum > 0 AND NOT attisdropped
 """
@@ -42,7 +42,7 @@ def load(
 
     def commit(_: object) -> None:
         with connection.cursor() as cursor:
-            cursor.execute(OBJECTS.format(schema=f"'{STAGING_SCHEMA}'"))
+            cursor.execute(OBJECTS_SQL.format(schema=f"'{STAGING_SCHEMA}'"))
             moves = [f'ALTER {kind} {name} SET SCHEMA "{schema}";' for kind, name in cursor]
             cursor.execute(f"{drops} {' '.join(moves)}")  # one query is one transaction
 
@@ -74,12 +74,12 @@ def _in_staging_schema(alias: str) -> Iterator[None]:
     connection.settings_dict["OPTIONS"] = options | {"options": staging_options}
     try:
         with connection.cursor() as cursor:
-            cursor.execute(f"{_DROP_STAGING}; CREATE SCHEMA {STAGING_SCHEMA}")
+            cursor.execute(f"{_DROP_STAGING_SQL}; CREATE SCHEMA {STAGING_SCHEMA}")
         yield
     finally:
         connection.close()  # rolls back
         with suppress(Error), connection.cursor() as cursor:
-            cursor.execute(_DROP_STAGING)
+            cursor.execute(_DROP_STAGING_SQL)
         connection.close()
         connection.settings_dict["OPTIONS"] = options
 
@@ -115,8 +115,13 @@ def _copy_rows(source: sqlite3.Connection, cursor: Any, table: str, advance: Adv
     rows = source.execute(f'SELECT * FROM "{table}"')  # noqa: S608 our names
     columns = ", ".join(f'"{column[0]}"' for column in rows.description)
     insert = f'INSERT INTO "{table}" ({columns}) VALUES %s'  # noqa: S608 our names
-    while page := rows.fetchmany(_ROWS):
-        execute_values(cursor, insert, [[*map(_as_literal, row)] for row in page], page_size=_ROWS)
+    while page := rows.fetchmany(_ROWS_PER_STATEMENT):
+        execute_values(
+            cursor,
+            insert,
+            [[*map(_as_literal, row)] for row in page],
+            page_size=_ROWS_PER_STATEMENT,
+        )
         advance(len(cursor.query))
 
 
@@ -130,7 +135,7 @@ def _set_sequence(source: sqlite3.Connection, cursor: Any, table: str) -> None:
     last_id_row = source.execute(
         "SELECT seq FROM sqlite_sequence WHERE name = ?", [table]
     ).fetchone()
-    cursor.execute(_SEQUENCES, {"table": f'"{table}"'})
+    cursor.execute(_SEQUENCES_SQL, {"table": f'"{table}"'})
     for column, sequence in cursor.fetchall():
         if sequence:
             max_id_sql = f'SELECT max("{column}") FROM "{table}"'  # noqa: S608 our names

@@ -29,17 +29,17 @@ from upkeep.backups.databases import (
     read_identity,
 )
 from upkeep.backups.manifest import Manifest
-from upkeep.backups.media_files import MediaCopy, Outdated, require_files
+from upkeep.backups.media_files import MediaCopy, SnapshotOutdated, require_files
 from upkeep.backups.reporting import Report, describe_count
 from upkeep.backups.writing import Writer
 from upkeep.program import PROGRAM
 
-_TRIES = 10
-_WRONG_SETTINGS = "run this command in the site's folder, with the site's .env or variables"
+_MAX_ATTEMPTS = 10
+_WRONG_SETTINGS_REMEDY = "run this command in the site's folder, with the site's .env or variables"
 
 
 @dataclass(frozen=True, kw_only=True)
-class Created:
+class NewBackup:
     path: Path
     manifest: Manifest
     new_bytes: int  # the bytes that share no space with another backup
@@ -50,12 +50,14 @@ class History:
     """The backups that a folder has already."""
 
     newest: Path | None  # this site's newest backup
-    of_replaced_sites: list[Path]
+    replaced_site_backups: list[Path]
 
 
 class ForeignFolder(CommandError):
     def __init__(self, problem: str) -> None:
-        super().__init__(f"{problem}: {_WRONG_SETTINGS}, or move those backups to another folder")
+        super().__init__(
+            f"{problem}: {_WRONG_SETTINGS_REMEDY}, or move those backups to another folder"
+        )
         self.problem = problem
 
 
@@ -66,7 +68,9 @@ def check_site(folder: Path, *, allow_proxy: bool) -> None:
         database.check_backup(allow_proxy=allow_proxy)
         with database.snapshot() as snapshot:
             if not list_migrations(snapshot):
-                raise CommandError(f"{database.place} is missing or empty: {_WRONG_SETTINGS}")
+                raise CommandError(
+                    f"{database.place} is missing or empty: {_WRONG_SETTINGS_REMEDY}"
+                )
     _check_pairing(databases)
     if folder.resolve().is_relative_to(Path(settings.MEDIA_ROOT).resolve()):
         raise CommandError(f"{folder} is inside the media folder: choose another folder")
@@ -97,7 +101,7 @@ def _check_pairing(databases: Mapping[str, Database]) -> None:
     if not is_own:
         raise CommandError(
             f"{storage.describe()} belongs to another site than {database.place}: "
-            f"{_WRONG_SETTINGS}, and only if they are right, run `{PROGRAM} adopt storage`"
+            f"{_WRONG_SETTINGS_REMEDY}, and only if they are right, run `{PROGRAM} adopt storage`"
         )
     with database.snapshot() as snapshot:
         require_files(snapshot)
@@ -107,7 +111,7 @@ def read_history(folder: Path) -> History:
     """Raises `ForeignFolder` if the folder has only backups of sites that never ran here."""
     all_manifests = folders.read_manifests(folder)
     if not all_manifests:
-        return History(newest=None, of_replaced_sites=[])
+        return History(newest=None, replaced_site_backups=[])
     accounts = list_databases()[settings.SERVICE_DATABASES["accounts"]]
     with accounts.snapshot() as snapshot:
         identity, count = read_identity(snapshot), count_accounts(snapshot)
@@ -118,7 +122,7 @@ def read_history(folder: Path) -> History:
         if backup not in replaced_backups
     }
     if not other_manifests:
-        return History(newest=None, of_replaced_sites=replaced_backups)
+        return History(newest=None, replaced_site_backups=replaced_backups)
     site_backups = [
         backup
         for backup, manifest in other_manifests.items()
@@ -134,30 +138,30 @@ def read_history(folder: Path) -> History:
             f"{describe_count(newest_manifest.accounts, 'account')}) than that in {accounts.place} "
             f"({describe_count(count, 'account')})"
         )
-    return History(newest=previous_backup, of_replaced_sites=replaced_backups)
+    return History(newest=previous_backup, replaced_site_backups=replaced_backups)
 
 
-def create(folder: Path, env: Path | None, earlier: Path | None, report: Report) -> Created:
+def create(folder: Path, env: Path | None, earlier_media: Path | None, report: Report) -> NewBackup:
     """Creates a backup. The caller holds the folder's lock.
 
-    `earlier` is a media folder whose files the backup may hard-link.
+    `earlier_media` is a media folder whose files the backup may hard-link.
     """
     folders.delete_unfinished(folder)
     try:
-        with only_for_owner():
-            writer = Writer(folder / folders.UNFINISHED)
+        with private_umask():
+            writer = Writer(folder / folders.UNFINISHED_NAME)
             _write_secrets(writer, env)
-            manifest = _write_data(writer, earlier, report)
+            manifest = _write_data(writer, earlier_media, report)
             writer.finish(manifest)
-        path = writer.folder.rename(folders.name_next(folder))
+        path = writer.folder.rename(folders.next_backup_path(folder))
         sync_folder(folder)
     finally:
         folders.delete_unfinished(folder)  # the site may need the space
-    return Created(path=path, manifest=manifest, new_bytes=writer.bytes - writer.linked_bytes)
+    return NewBackup(path=path, manifest=manifest, new_bytes=writer.bytes - writer.linked_bytes)
 
 
 @contextmanager
-def only_for_owner() -> Iterator[None]:
+def private_umask() -> Iterator[None]:
     previous_umask = os.umask(0o077)
     try:
         yield
@@ -194,7 +198,7 @@ def _write_data(writer: Writer, earlier_media: Path | None, report: Report) -> M
         with report.step(f"Copying the media files in {settings.MEDIA_ROOT}") as advance:
             media.copy_all(advance)
     media_alias = settings.SERVICE_DATABASES["media"]
-    for _ in range(_TRIES):
+    for _ in range(_MAX_ATTEMPTS):
         with ExitStack() as stack:
             now = timezone.now()
             snapshots = {
@@ -205,11 +209,11 @@ def _write_data(writer: Writer, earlier_media: Path | None, report: Report) -> M
                 lost_count = (
                     media.complete(snapshots[media_alias], databases[media_alias]) if media else 0
                 )
-            except Outdated:
+            except SnapshotOutdated:
                 continue
             for alias, database in databases.items():
                 with report.step(f"Copying {database.place}") as advance:
-                    name = manifests.name_database(alias, database.vendor)
+                    name = manifests.database_file_name(alias, database.vendor)
                     snapshots[alias].dump(writer, name, advance)
             accounts = snapshots[settings.SERVICE_DATABASES["accounts"]]
             return Manifest(

@@ -13,7 +13,7 @@ from messaging.broker import broker, list_queues
 from messaging.worker import workers
 
 # This matches every key that any version writes. Other programs may use the same Redis database.
-OUR_KEY = re.compile(
+SITE_KEY_PATTERN = re.compile(
     rb"""
       (feed|unfollows|authored|pulls|tweet|user) (\.\d+)? : \d+
     | .* \{(feed:\d+|live|pulled)\} .*
@@ -24,7 +24,7 @@ OUR_KEY = re.compile(
     """,
     re.VERBOSE,
 )
-_BATCH = 1000
+_BATCH_SIZE = 1000
 
 
 def check_servers() -> None:
@@ -57,8 +57,8 @@ def _find_consumed_queue(url: str) -> str | None:
 
 def empty_redis() -> None:
     if settings.REDIS_URL:
-        site_keys = filter(OUR_KEY.fullmatch, redis_client().scan_iter(count=_BATCH))
-        for keys in batched(site_keys, _BATCH):
+        site_keys = filter(SITE_KEY_PATTERN.fullmatch, redis_client().scan_iter(count=_BATCH_SIZE))
+        for keys in batched(site_keys, _BATCH_SIZE):
             run_all([("UNLINK", key) for key in keys])
 
 

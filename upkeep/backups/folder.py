@@ -11,13 +11,13 @@ from pathlib import Path
 from django.core.management.base import CommandError
 
 from upkeep.backups.copying import sync_folder
-from upkeep.backups.manifest import MANIFEST, SUMS, Damaged, Identity, Manifest
+from upkeep.backups.manifest import CHECKSUMS, MANIFEST, Damaged, Identity, Manifest
 
 # A backup has this name while it is written or deleted.
-UNFINISHED = ".unfinished-backup"
-_LOCK = ".backup-lock"
+UNFINISHED_NAME = ".unfinished-backup"
+_LOCK_NAME = ".backup-lock"
 _NAME_FORMAT = "%Y-%m-%dT%H%M%SZ"
-_NAME = re.compile(r"\d{4}-\d\d-\d\dT\d{6}Z", re.ASCII)
+_NAME_PATTERN = re.compile(r"\d{4}-\d\d-\d\dT\d{6}Z", re.ASCII)
 
 
 def list_backups(folder: Path) -> list[Path]:
@@ -36,7 +36,7 @@ def read_manifests(folder: Path) -> dict[Path, Manifest]:
 
 def is_backup(folder: Path) -> bool:
     return (folder / "databases").is_dir() and any(
-        (folder / name).exists() for name in (MANIFEST, SUMS)
+        (folder / name).exists() for name in (MANIFEST, CHECKSUMS)
     )
 
 
@@ -47,8 +47,8 @@ def choose(folder: Path, name: str | None) -> Path:
     if name is None and is_backup(folder):
         return folder
     backups = {backup.name: backup for backup in list_backups(folder)}
-    if not backups and (folder / UNFINISHED).exists():
-        raise Damaged(folder / UNFINISHED, "was never finished, and there is no other backup")
+    if not backups and (folder / UNFINISHED_NAME).exists():
+        raise Damaged(folder / UNFINISHED_NAME, "was never finished, and there is no other backup")
     if not backups:
         raise CommandError(f"{folder} holds no backup: name the folder that `backup` was given")
     if name is not None:
@@ -64,7 +64,7 @@ def choose(folder: Path, name: str | None) -> Path:
     return newest
 
 
-def name_next(folder: Path) -> Path:
+def next_backup_path(folder: Path) -> Path:
     """Returns a path that sorts after all other backups, even if the clock was set back."""
     times = [time + timedelta(seconds=1) for path in folder.iterdir() if (time := _find_time(path))]
     return folder / max([datetime.now(UTC), *times]).strftime(_NAME_FORMAT)
@@ -72,8 +72,8 @@ def name_next(folder: Path) -> Path:
 
 @contextmanager
 def lock_for_writing(folder: Path) -> Iterator[None]:
-    (folder / _LOCK).touch(mode=0o600)
-    with (folder / _LOCK).open("a") as file:
+    (folder / _LOCK_NAME).touch(mode=0o600)
+    with (folder / _LOCK_NAME).open("a") as file:
         try:
             fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError:
@@ -84,7 +84,7 @@ def lock_for_writing(folder: Path) -> Iterator[None]:
 @contextmanager
 def lock_for_reading(folder: Path) -> Iterator[None]:
     """Keeps a backup from being pruned. Writes nothing, because the disk may be read-only."""
-    lock = (folder.parent if is_backup(folder) else folder) / _LOCK
+    lock = (folder.parent if is_backup(folder) else folder) / _LOCK_NAME
     if not lock.exists():
         yield
         return
@@ -107,7 +107,9 @@ def prune(folder: Path, identity: Identity, keep: int) -> list[Path]:
         if manifest.identity.is_same(identity) and not backup.is_symlink()
     ]
     for backup in site_backups[:-keep]:
-        backup.rename(folder / UNFINISHED)  # a kill must not leave half a backup under its name
+        backup.rename(
+            folder / UNFINISHED_NAME
+        )  # a kill must not leave half a backup under its name
         sync_folder(folder)
         delete_unfinished(folder)
     return site_backups[:-keep]
@@ -115,11 +117,11 @@ def prune(folder: Path, identity: Identity, keep: int) -> list[Path]:
 
 def delete_unfinished(folder: Path) -> None:
     with suppress(FileNotFoundError):
-        shutil.rmtree(folder / UNFINISHED)
+        shutil.rmtree(folder / UNFINISHED_NAME)
 
 
 def _find_time(path: Path) -> datetime | None:
-    if _NAME.fullmatch(path.name):
+    if _NAME_PATTERN.fullmatch(path.name):
         with suppress(ValueError):
             return datetime.strptime(path.name, _NAME_FORMAT).replace(tzinfo=UTC)
     return None

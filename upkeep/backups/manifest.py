@@ -21,13 +21,13 @@ from django.core.management.base import CommandError
 
 FORMAT = 1
 MANIFEST = "manifest.json"
-SUMS = "SHA256SUMS"
+CHECKSUMS = "SHA256SUMS"
 MEDIA = "media/"
 KEYS = "secrets/keys.json"
 ENV = "secrets/env"
 
-_LINE = re.compile(r"([0-9a-f]{64})  (.+)\n")
-_MAX_LINE = 5000
+_LINE_PATTERN = re.compile(r"([0-9a-f]{64})  (.+)\n")
+_MAX_LINE_LENGTH = 5000
 _MAX_MANIFEST_BYTES = 1_000_000
 
 
@@ -110,7 +110,7 @@ class Entry(NamedTuple):
         return f"{self.digest}  {self.name}\n"
 
 
-def name_database(alias: str, vendor: str) -> str:
+def database_file_name(alias: str, vendor: str) -> str:
     return f"databases/{alias}.{'sqlite3' if vendor == 'sqlite' else 'dump'}"
 
 
@@ -120,12 +120,12 @@ def is_safe(name: str) -> bool:
 
 
 def iter_entries(backup: Path) -> Iterator[Entry]:
-    file = backup / SUMS
+    file = backup / CHECKSUMS
     if not file.is_file():
         raise Damaged(file, "is missing")
     with file.open(encoding="utf-8", errors="replace", newline="\n") as stream:
-        for number, line in enumerate(iter(lambda: stream.readline(_MAX_LINE), ""), 1):
-            match = _LINE.fullmatch(line)
+        for number, line in enumerate(iter(lambda: stream.readline(_MAX_LINE_LENGTH), ""), 1):
+            match = _LINE_PATTERN.fullmatch(line)
             if match is None or not is_safe(match[2]):
                 raise Damaged(file, f"names no file of the backup in line {number}")
             yield Entry(match[1], match[2])
@@ -136,7 +136,7 @@ def verify(backup: Path, manifest: Manifest, advance: Callable[[int], object]) -
     backup = backup.resolve()
     required_names = {MANIFEST, KEYS}
     required_names |= {
-        name_database(alias, database.vendor) for alias, database in manifest.databases.items()
+        database_file_name(alias, database.vendor) for alias, database in manifest.databases.items()
     }
     if (backup / ENV).exists():
         required_names.add(ENV)
@@ -153,7 +153,7 @@ def verify(backup: Path, manifest: Manifest, advance: Callable[[int], object]) -
         required_names.discard(entry.name)
         count += 1
     if required_names or count != manifest.files + 1:
-        raise Damaged(backup / SUMS, "does not list all files")
+        raise Damaged(backup / CHECKSUMS, "does not list all files")
 
 
 def hash_file(file: Path) -> str:

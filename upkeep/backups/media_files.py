@@ -24,16 +24,16 @@ from upkeep.backups.manifest import MEDIA, Damaged, hash_file, is_safe, iter_ent
 from upkeep.backups.reporting import Advance, Report
 from upkeep.backups.writing import Writer
 
-_PAGE = 1000
+_PAGE_SIZE = 1000
 _MAX_WARNINGS = 20
 _COLUMNS = "id, state, due_at, upload_key, file_key, preview_key, file_bytes, preview_bytes"
 
 
-class Outdated(Exception):
+class SnapshotOutdated(Exception):
     """The site has deleted a file that the snapshot names."""
 
 
-class _Needed(NamedTuple):
+class _RequiredFile(NamedTuple):
     media_id: int
     key: str
     size: int
@@ -54,7 +54,7 @@ def require_files(snapshot: Snapshot) -> None:
     """Raises if rows name files, but the media folder has neither files nor the site's id."""
     root = Path(settings.MEDIA_ROOT)
     if not ((root / SITE_ID).exists() or any(iter_keys(root, FILES))) and any(
-        _iter_needed(snapshot)
+        _iter_required_files(snapshot)
     ):
         raise CommandError(
             f"the database names media files, but {root} has none: "
@@ -67,8 +67,8 @@ class MediaCopy:
 
     def __init__(self, writer: Writer, earlier_folder: Path | None, report: Report) -> None:
         self._root = Path(settings.MEDIA_ROOT)
-        self._writer, self._earlier, self._report = writer, earlier_folder, report
-        self._warnings = 0
+        self._writer, self._earlier_folder, self._report = writer, earlier_folder, report
+        self._warning_count = 0
 
     def copy_all(self, advance: Advance) -> None:
         """Copies all files except `uploads/`, where a photo may still hold its GPS position."""
@@ -77,12 +77,12 @@ class MediaCopy:
                 advance(self._copy(key) or 0)
 
     def complete(self, snapshot: Snapshot, database: Database) -> int:
-        """Copies the missing files that the snapshot names. Raises `Outdated`.
+        """Copies the missing files that the snapshot names. Raises `SnapshotOutdated`.
 
         Returns the number of lost or truncated files without a good copy.
         """
         lost_count = 0
-        for required_file in _iter_needed(snapshot):
+        for required_file in _iter_required_files(snapshot):
             if self._writer.find_size(MEDIA + required_file.key) == required_file.size:
                 continue
             if self._copy(required_file.key) == required_file.size:
@@ -90,9 +90,11 @@ class MediaCopy:
             with database.snapshot() as current_snapshot:
                 if (
                     required_file
-                    not in _read_needed(current_snapshot, "id = %s", required_file.media_id)[0]
+                    not in _read_required_files(
+                        current_snapshot, "id = %s", required_file.media_id
+                    )[0]
                 ):
-                    raise Outdated
+                    raise SnapshotOutdated
             lost_count += not self._carry_over(required_file)
         for key in iter_keys(self._root, ARCHIVES):
             self._copy(key)
@@ -137,7 +139,7 @@ class MediaCopy:
             return False
         if key.startswith(f"{FILES}/") and earlier_digest == self._earlier_sums.get(MEDIA + key):
             self._warn(f"{self._root / key} is damaged, so the backup takes it from {earlier_file}")
-            self._take(earlier_file, MEDIA + key)
+            self._link_or_copy(earlier_file, MEDIA + key)
             return True
         self._warn(f"{self._root / key} differs from {earlier_file}: one of them is damaged")
         return False
@@ -147,13 +149,13 @@ class MediaCopy:
         """The earlier backup's checksums. They are read only to tell which of two copies is
         intact.
         """
-        assert self._earlier
+        assert self._earlier_folder
         try:
-            return {entry.name: entry.digest for entry in iter_entries(self._earlier.parent)}
+            return {entry.name: entry.digest for entry in iter_entries(self._earlier_folder.parent)}
         except Damaged:
             return {}
 
-    def _carry_over(self, required_file: _Needed) -> bool:
+    def _carry_over(self, required_file: _RequiredFile) -> bool:
         """Takes a lost or truncated file from the earlier backup. Returns whether it could.
 
         Otherwise pruning would delete the last good copy.
@@ -172,45 +174,51 @@ class MediaCopy:
         self._warn(f"{file} {problem}, so the backup takes it from {earlier_file}")
         if size is not None:
             self._writer.remove(name)
-        self._take(earlier_file, name)
+        self._link_or_copy(earlier_file, name)
         return True
 
-    def _take(self, earlier_file: Path, name: str) -> None:
+    def _link_or_copy(self, earlier_file: Path, name: str) -> None:
         if not self._writer.link(name, earlier_file, hash_file(earlier_file)):
             with earlier_file.open("rb") as source:
                 self._writer.write(name, source)
 
     def _find_earlier(self, key: str, size: int) -> Path | None:
         with suppress(OSError):
-            if self._earlier and is_safe(key) and (self._earlier / key).stat().st_size == size:
-                return self._earlier / key
+            if (
+                self._earlier_folder
+                and is_safe(key)
+                and (self._earlier_folder / key).stat().st_size == size
+            ):
+                return self._earlier_folder / key
         return None
 
     def _warn(self, text: str) -> None:
-        self._warnings += 1
-        if self._warnings <= _MAX_WARNINGS:
+        self._warning_count += 1
+        if self._warning_count <= _MAX_WARNINGS:
             self._report.warn(text)
 
 
-def _iter_needed(snapshot: Snapshot) -> Iterator[_Needed]:
+def _iter_required_files(snapshot: Snapshot) -> Iterator[_RequiredFile]:
     """Yields the files that rows name. The newest come first, because they are not copied yet."""
     before_id: int | None = 2**63 - 1
     while before_id is not None and "media_media" in snapshot.tables:
-        required_files, before_id = _read_needed(snapshot, "id < %s", before_id)
+        required_files, before_id = _read_required_files(snapshot, "id < %s", before_id)
         yield from required_files
 
 
-def _read_needed(snapshot: Snapshot, condition: str, id: int) -> tuple[list[_Needed], int | None]:
+def _read_required_files(
+    snapshot: Snapshot, condition: str, id: int
+) -> tuple[list[_RequiredFile], int | None]:
     """Returns the files of a page of rows, and its last id. A waiting video needs its original."""
     rows = snapshot.query(
-        f"SELECT {_COLUMNS} FROM media_media WHERE {condition} ORDER BY id DESC LIMIT {_PAGE}",  # noqa: S608 our names
+        f"SELECT {_COLUMNS} FROM media_media WHERE {condition} ORDER BY id DESC LIMIT {_PAGE_SIZE}",  # noqa: S608 our names
         [id],
     )
     required_files = []
     for media_id, state, due_at, upload, file, preview, file_bytes, preview_bytes in rows:
         if state == State.READY:
-            required_files += [_Needed(media_id, file, file_bytes)]
-            required_files += [_Needed(media_id, preview, preview_bytes)]
+            required_files += [_RequiredFile(media_id, file, file_bytes)]
+            required_files += [_RequiredFile(media_id, preview, preview_bytes)]
         elif state == State.PROCESSING and due_at:
-            required_files += [_Needed(media_id, upload, file_bytes)]
+            required_files += [_RequiredFile(media_id, upload, file_bytes)]
     return [file for file in required_files if file.key], rows[-1][0] if rows else None

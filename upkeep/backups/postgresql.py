@@ -21,19 +21,21 @@ from upkeep.backups.writing import Writer
 STAGING_SCHEMA = "microblog_restoring"
 # The server may need this long to notice that a stopped process has gone.
 _CLOSING_SECONDS = 3.0
-_LOADED = b"the backup is loaded"
+_LOADED_MARKER = b"the backup is loaded"
 
-_NO_TIMEOUTS = "SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 0"
-_TABLES = "SELECT tablename FROM pg_tables WHERE schemaname = current_schema()"
+_NO_TIMEOUTS_SQL = (
+    "SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 0"
+)
+_TABLES_SQL = "SELECT tablename FROM pg_tables WHERE schemaname = current_schema()"
 # Sessions of other roles, such as a monitor's, are not the site.
-_OTHER_SESSIONS = """
+_OTHER_SESSIONS_SQL = """
     SELECT count(*) FROM pg_stat_activity JOIN pg_database ON pg_database.oid = datid
     WHERE pg_database.datname = current_database() AND pid <> pg_backend_pid()
         AND backend_type = 'client backend' AND (usename = current_user OR usesysid = datdba)
 """
 # The tables and functions of a schema, without those of extensions. Indexes, sequences and
 # triggers belong to their tables.
-OBJECTS = """
+OBJECTS_SQL = """
     SELECT kind, name FROM (
         SELECT 'TABLE', format('%I.%I', nspname, relname), pg_class.oid, nspname
         FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace WHERE relkind = 'r'
@@ -51,9 +53,9 @@ class PostgresqlSnapshot:
     def __init__(self, connection: Any) -> None:
         self.connection = connection
         connection.set_session(isolation_level="REPEATABLE READ", readonly=True)
-        self.query(f"{_NO_TIMEOUTS}; SET LOCAL TIME ZONE 'UTC'")
+        self.query(f"{_NO_TIMEOUTS_SQL}; SET LOCAL TIME ZONE 'UTC'")
         self.schema: str = self.query("SELECT current_schema()")[0][0]
-        self.tables = {name for (name,) in self.query(_TABLES)}
+        self.tables = {name for (name,) in self.query(_TABLES_SQL)}
 
     def query(self, statement: str, values: Sequence[Any] = ()) -> list[Row]:
         with self.connection.cursor() as cursor:
@@ -64,12 +66,12 @@ class PostgresqlSnapshot:
         [(snapshot,)] = self.query("SELECT pg_export_snapshot()")
         options = f"--snapshot={snapshot}", f"--exclude-schema={STAGING_SCHEMA}"
         with self.start("pg_dump", "--format=custom", *options) as dump:
-            writer.write(name, cast(IO[bytes], _Counting(dump.output, advance)))
+            writer.write(name, cast(IO[bytes], _CountingReader(dump.output, advance)))
             dump.finish()
         if not writer.find_size(name):
             raise CommandError("pg_dump wrote nothing: check which program PATH names")
 
-    def start(self, name: str, *arguments: str) -> AbstractContextManager[programs.Running]:
+    def start(self, name: str, *arguments: str) -> AbstractContextManager[programs.RunningProgram]:
         """Connects a program to the same server. Other users can read its command line."""
         info = self.connection.info
         parameters = {
@@ -90,7 +92,7 @@ class PostgresqlSnapshot:
 
     def list_drops(self) -> str:
         """Returns the statements that empty the schema."""
-        objects = self.query(OBJECTS.format(schema="current_schema()"))
+        objects = self.query(OBJECTS_SQL.format(schema="current_schema()"))
         return "".join(f"DROP {kind} IF EXISTS {name} CASCADE;\n" for kind, name in objects)
 
 
@@ -129,7 +131,7 @@ class Postgresql:
             for name in ("pg_restore", "psql") if vendor == self.vendor else ():
                 programs.require(name, snapshot.version)
             deadline = time.monotonic() + _CLOSING_SECONDS
-            while count := snapshot.query(_OTHER_SESSIONS)[0][0]:
+            while count := snapshot.query(_OTHER_SESSIONS_SQL)[0][0]:
                 if time.monotonic() > deadline:
                     raise CommandError(
                         f"other connections ({count}) use {self.place}: "
@@ -163,12 +165,14 @@ class Postgresql:
             psql = snapshot.start("psql", *options, "--set=ON_ERROR_STOP=1")
         with psql as session:
             with suppress(BrokenPipeError):  # psql has failed, and `finish` says why
-                begin = f"BEGIN; {_NO_TIMEOUTS}; SET LOCAL client_min_messages = error;\n{drops}"
+                begin = (
+                    f"BEGIN; {_NO_TIMEOUTS_SQL}; SET LOCAL client_min_messages = error;\n{drops}"
+                )
                 session.input.write(begin.encode())
                 _send_dump(file, schema, session.input)
-                session.input.write(b"\nSELECT '%s';\n" % _LOADED)
+                session.input.write(b"\nSELECT '%s';\n" % _LOADED_MARKER)
                 session.input.flush()
-            if not any(line.strip() == _LOADED for line in session.output):
+            if not any(line.strip() == _LOADED_MARKER for line in session.output):
                 session.finish()
                 raise CommandError("psql ended early: check which program PATH names")
             advance(file.stat().st_size)
@@ -194,7 +198,7 @@ def _send_dump(file: Path, schema: str, output: IO[bytes]) -> None:
         restore.finish()
 
 
-class _Counting(RawIOBase):
+class _CountingReader(RawIOBase):
     def __init__(self, stream: IO[bytes], advance: Advance) -> None:
         self._stream, self._advance = stream, advance
 

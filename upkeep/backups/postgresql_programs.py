@@ -35,7 +35,7 @@ def require(name: str, server_version: int) -> None:
         )
 
 
-class Running:
+class RunningProgram:
     def __init__(self, name: str, process: "subprocess.Popen[bytes]", errors: IO[bytes]) -> None:
         self._name, self._process, self._errors = name, process, errors
         self.input = cast(IO[bytes], process.stdin)
@@ -52,7 +52,7 @@ class Running:
 
 
 @contextmanager
-def start(name: str, *arguments: str, variables: Mapping[str, str]) -> Iterator[Running]:
+def start(name: str, *arguments: str, variables: Mapping[str, str]) -> Iterator[RunningProgram]:
     """Starts a program and kills it at the end of the block. If this process dies, its pipes end
     it.
     """
@@ -64,7 +64,7 @@ def start(name: str, *arguments: str, variables: Mapping[str, str]) -> Iterator[
             stderr=errors,
             env={**os.environ, **variables},  # noqa: TID251 the child inherits it
         )
-        program = Running(name, process, errors)
+        program = RunningProgram(name, process, errors)
         try:
             yield program
         finally:

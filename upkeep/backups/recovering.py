@@ -31,7 +31,7 @@ from upkeep.program import PROGRAM
 from web.models import Session
 
 # Events that were published this shortly before the backup may still have been in RabbitMQ.
-_IN_FLIGHT = timedelta(minutes=1)
+_IN_FLIGHT_WINDOW = timedelta(minutes=1)
 
 
 def recover(manifest: Manifest, report: Report, *, keep_sessions: bool) -> None:
@@ -54,17 +54,17 @@ def recover(manifest: Manifest, report: Report, *, keep_sessions: bool) -> None:
         index_pairing.adopt()
     with report.step("Handling the backup's events, and recounting"):
         if manifest.has_rabbitmq:
-            _publish_again(datetime.fromisoformat(manifest.created_at) - _IN_FLIGHT)
+            _publish_again(datetime.fromisoformat(manifest.created_at) - _IN_FLIGHT_WINDOW)
         has_all_files = not (manifest.bucket or settings.S3_BUCKET)
         _repair(with_files=has_all_files)
     _analyze(report)
     if manifest.bucket:
-        report.say(
+        report.info(
             f"The backup has no media files, because they were in the bucket {manifest.bucket}. "
             f"Make sure that {storage.describe()} has them."
         )
     if not has_all_files:
-        report.say(f"No file was deleted. `{PROGRAM} audit` compares the files with the rows.")
+        report.info(f"No file was deleted. `{PROGRAM} audit` compares the files with the rows.")
     if settings.STATIC_ROOT:
         _collect_static_files(report)
     for finding in check_demo_accounts():

@@ -22,7 +22,7 @@ class Report:
     stderr: OutputWrapper
     verbosity: int
 
-    def say(self, text: str) -> None:
+    def info(self, text: str) -> None:
         if self.verbosity:
             self.stdout.write(text)
             self.stdout.flush()
@@ -35,7 +35,7 @@ class Report:
         """Prints the step. A terminal also gets a bar, which the yielded function advances by
         bytes.
         """
-        self.say(f"{text} …")
+        self.info(f"{text} …")
         if not (self.verbosity and self.stderr.isatty()):
             yield lambda _: None
             return
@@ -55,7 +55,7 @@ def describe_size(size: int) -> str:
 
 
 @contextmanager
-def explaining(consequence: str) -> Iterator[None]:
+def explain_errors(consequence: str) -> Iterator[None]:
     """Turns errors of disks and servers into one sentence, which ends with `consequence`."""
     try:
         yield

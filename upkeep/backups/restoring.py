@@ -26,12 +26,12 @@ from upkeep import data_lock
 from upkeep.backups import creating, media_loading, recovering, replaced_sites, targets
 from upkeep.backups.copying import replace_text
 from upkeep.backups.databases import Commit, Database, Unreadable, list_databases, read_identity
-from upkeep.backups.manifest import KEYS, Manifest, name_database
-from upkeep.backups.reporting import Advance, Report, describe_count, explaining
+from upkeep.backups.manifest import KEYS, Manifest, database_file_name
+from upkeep.backups.reporting import Advance, Report, describe_count, explain_errors
 from upkeep.backups.sqlite import Sqlite
 from upkeep.program import PROGRAM
 
-_AGAIN = "the restore is unfinished: remove the cause, and run it again"
+_UNFINISHED_MESSAGE = "the restore is unfinished: remove the cause, and run it again"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -57,24 +57,24 @@ class _Marker:
 
 def restore(request: Request, report: Report) -> None:
     databases = list_databases()
-    with data_lock.exclusively():
+    with data_lock.lock_exclusive():
         targets.check(databases, request.manifest, allow_proxy=request.allow_proxy)
         existing = targets.find_existing(databases, request.manifest)
         marker = _find_marker(databases) or _prepare(request, databases, existing, report)
         with ExitStack() as stack:
-            stack.callback(_forget_unless_begun, marker)
+            stack.callback(_delete_unneeded_undo_backup, marker)
             commits = _load(request, databases, stack, report)
             if request.new_env is not None:
                 request.env.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
                 replace_text(request.env, request.new_env)
-                report.say(f"Wrote {request.env} from the backup.")
+                report.info(f"Wrote {request.env} from the backup.")
             has_keys = _restore_keys(request, is_same_site=existing.is_same_site)
             if request.replace and existing.identity and not existing.is_same_site:
                 replaced_sites.record(existing.identity)
             replace_text(data_lock.find_marker(), json.dumps(asdict(marker)))
-            with explaining(_AGAIN):
+            with explain_errors(_UNFINISHED_MESSAGE):
                 _commit(commits, marker)
-        with explaining(_AGAIN):
+        with explain_errors(_UNFINISHED_MESSAGE):
             _finish(request, marker, report, has_keys=has_keys)
 
 
@@ -95,7 +95,10 @@ def _list_places(databases: Mapping[str, Database]) -> list[str]:
 
 
 def _prepare(
-    request: Request, databases: Mapping[str, Database], existing: targets.Existing, report: Report
+    request: Request,
+    databases: Mapping[str, Database],
+    existing: targets.ExistingData,
+    report: Report,
 ) -> _Marker:
     if existing.refusal:
         raise CommandError(existing.refusal)
@@ -142,7 +145,7 @@ def _save_old_data(request: Request, report: Report) -> str:
             return ""
 
 
-def _forget_unless_begun(marker: _Marker) -> None:
+def _delete_unneeded_undo_backup(marker: _Marker) -> None:
     """Deletes the backup of the old data if that data is still in place."""
     if marker.saved and not data_lock.find_marker().exists():
         shutil.rmtree(marker.saved)
@@ -170,7 +173,7 @@ def _load_database(
 ) -> AbstractContextManager[Commit]:
     backup_databases = request.manifest.databases
     alias = targets.find_source(database.alias, request.manifest)
-    file = request.backup / name_database(alias, backup_databases[alias].vendor)
+    file = request.backup / database_file_name(alias, backup_databases[alias].vendor)
     if backup_databases[alias].vendor == database.vendor:
         return database.load(file, advance)
     from upkeep.backups import converting  # SQLite needs no psycopg2
@@ -218,13 +221,13 @@ def _finish(request: Request, marker: _Marker, report: Report, *, has_keys: bool
     _retire_sqlite(marker, manifest, report)
     for folder in _list_old_folders(marker):
         if marker.keeps_old:
-            report.say(f"The replaced files are in {folder}. Delete it when you need it no more.")
+            report.info(f"The replaced files are in {folder}. Delete it when you need it no more.")
         else:
             shutil.rmtree(folder)
     data_lock.find_marker().unlink()
     if marker.saved:
         flag = " --allow-missing-files" if _lacks_files(Path(marker.saved)) else ""
-        report.say(
+        report.info(
             f"To undo this restore, run: {PROGRAM} restore {marker.saved} --replace{flag}\n"
             "Delete that folder when you need it no more."
         )
@@ -253,7 +256,7 @@ def _retire_sqlite(marker: _Marker, manifest: Manifest, report: Report) -> None:
         folder = file.with_name(f"sqlite-{marker.old_name}")
         folder.mkdir(mode=0o700, exist_ok=True)
         old_database.move_away(lambda _: folder)
-        report.say(f"The SQLite database is no longer used, and has moved to {folder}.")
+        report.info(f"The SQLite database is no longer used, and has moved to {folder}.")
 
 
 def _list_old_folders(marker: _Marker) -> list[Path]:

@@ -13,7 +13,7 @@ from upkeep.backups.databases import Commit, Row, Unreadable
 from upkeep.backups.reporting import Advance
 from upkeep.backups.writing import Writer
 
-_PAGES = 2048
+_PAGES_PER_STEP = 2048
 _TIMEOUT_SECONDS = 20
 # The database comes last: a log that stayed without it would corrupt the next database.
 _SUFFIXES = ("-wal", "-shm", "-journal", "")
@@ -43,7 +43,9 @@ class SqliteSnapshot:
         [(pages,)], [(size,)] = self.query("PRAGMA page_count"), self.query("PRAGMA page_size")
         copying.require_room(file.parent, pages * size)
         with closing(sqlite3.connect(file, isolation_level=None)) as copy:
-            self._connection.backup(copy, pages=_PAGES, progress=lambda *_: advance(_PAGES * size))
+            self._connection.backup(
+                copy, pages=_PAGES_PER_STEP, progress=lambda *_: advance(_PAGES_PER_STEP * size)
+            )
             copy.execute("PRAGMA journal_mode = DELETE")  # one file, readable on a read-only disk
             [(result,)] = copy.execute("PRAGMA quick_check(1)")
         if result != "ok":

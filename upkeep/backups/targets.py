@@ -22,13 +22,18 @@ from upkeep.backups.sqlite import Sqlite
 _OUR_TABLES = {
     *("messaging_outboxevent", "accounts_spentrefresh", "archives_problem", "media_media")
 }
-_FIRST_TABLES = ("django_", "auth_", "sqlite_")
+_FRAMEWORK_TABLE_PREFIXES = ("django_", "auth_", "sqlite_")
 # A database without rows in these has nothing that a restore could destroy.
-_CONTENT = ("tweets_tweet", "media_media", "notifications_notification", "moderation_logentry")
+_CONTENT_TABLES = (
+    "tweets_tweet",
+    "media_media",
+    "notifications_notification",
+    "moderation_logentry",
+)
 
 
 @dataclass
-class Existing:
+class ExistingData:
     data: list[str] = field(default_factory=list)  # a phrase for each backend that has data
     refusal: str = ""  # the error about a backend that even `--replace` must not touch
     has_rows: bool = False
@@ -65,7 +70,7 @@ def check(databases: Mapping[str, Database], manifest: Manifest, *, allow_proxy:
     try:
         emptying.check_servers()
     except (Unavailable, *OUTAGES) as error:
-        raise _is_down(error) from None
+        raise _outage_error(error) from None
 
 
 def find_source(alias: str, manifest: Manifest) -> str:
@@ -103,8 +108,8 @@ def _check_layout(databases: Mapping[str, Database], manifest: Manifest) -> None
     )
 
 
-def find_existing(databases: Mapping[str, Database], manifest: Manifest) -> Existing:
-    existing = Existing()
+def find_existing(databases: Mapping[str, Database], manifest: Manifest) -> ExistingData:
+    existing = ExistingData()
     for database in databases.values():
         try:
             with database.snapshot() as snapshot:
@@ -114,14 +119,16 @@ def find_existing(databases: Mapping[str, Database], manifest: Manifest) -> Exis
     try:
         _examine_paired(manifest, existing)
     except Unavailable as error:
-        raise _is_down(error) from None
+        raise _outage_error(error) from None
     return existing
 
 
 def _examine(
-    database: Database, snapshot: Snapshot, manifest: Manifest, existing: Existing
+    database: Database, snapshot: Snapshot, manifest: Manifest, existing: ExistingData
 ) -> None:
-    app_tables = [name for name in snapshot.tables if not name.startswith(_FIRST_TABLES)]
+    app_tables = [
+        name for name in snapshot.tables if not name.startswith(_FRAMEWORK_TABLE_PREFIXES)
+    ]
     if app_tables and not _OUR_TABLES & snapshot.tables:
         existing.refusal = (
             f"{database.place} belongs to another application, which has the table "
@@ -132,7 +139,7 @@ def _examine(
         existing.data.append(f"{database.place} has {describe_count(accounts, 'account')}")
     elif any(
         snapshot.query(f"SELECT 1 FROM {table} LIMIT 1")  # noqa: S608 our names
-        for table in snapshot.tables.intersection(_CONTENT)
+        for table in snapshot.tables.intersection(_CONTENT_TABLES)
     ):
         existing.has_rows = True
         existing.data.append(f"{database.place} is not empty")
@@ -141,7 +148,7 @@ def _examine(
         existing.is_same_site = existing.identity.is_same(manifest.identity)
 
 
-def _examine_paired(manifest: Manifest, existing: Existing) -> None:
+def _examine_paired(manifest: Manifest, existing: ExistingData) -> None:
     own_ids = (None, manifest.identity.site_id, existing.identity and existing.identity.site_id)
     if settings.S3_BUCKET or manifest.bucket:  # the restore deletes no file then
         if storage.read_id() not in own_ids and any(files.iter_keys(files.FOLDER)):
@@ -154,7 +161,7 @@ def _examine_paired(manifest: Manifest, existing: Existing) -> None:
         existing.data.append(f"{index_pairing.describe()} belongs to another site")
 
 
-def _is_down(error: Exception) -> CommandError:
+def _outage_error(error: Exception) -> CommandError:
     return CommandError(
         f"a server of the site does not answer ({one_line(error)}): start it, or correct its URL; "
         "nothing was changed"

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import IO
 
 from upkeep.backups import copying
-from upkeep.backups.manifest import MANIFEST, SUMS, Entry, Manifest, hash_file, iter_entries
+from upkeep.backups.manifest import CHECKSUMS, MANIFEST, Entry, Manifest, hash_file, iter_entries
 
 
 class Writer:
@@ -22,40 +22,40 @@ class Writer:
         return None
 
     def write(self, name: str, source: IO[bytes]) -> None:
-        self._list(Entry(copying.write(source, self.folder / name), name))
+        self._add_entry(Entry(copying.write(source, self.folder / name), name))
 
-    def link(self, name: str, earlier: Path, digest: str) -> bool:
+    def link(self, name: str, earlier_file: Path, digest: str) -> bool:
         """Works like `copying.link_if_equal`."""
-        if not copying.link_if_equal(earlier, self.folder / name, digest):
+        if not copying.link_if_equal(earlier_file, self.folder / name, digest):
             return False
-        self.linked_bytes += self._list(Entry(digest, name))
+        self.linked_bytes += self._add_entry(Entry(digest, name))
         return True
 
     def add(self, name: str) -> None:
         """Lists a file that the caller has written into the folder."""
-        self._list(Entry(hash_file(self.folder / name), name))
+        self._add_entry(Entry(hash_file(self.folder / name), name))
 
     def remove(self, name: str) -> None:
         """Deletes a file. It rewrites the whole list, so it is for rare cases."""
-        temporary_file = self.folder / f"{SUMS}.new"
+        temporary_file = self.folder / f"{CHECKSUMS}.new"
         with temporary_file.open("w", encoding="utf-8") as stream:
             stream.writelines(
                 entry.render() for entry in iter_entries(self.folder) if entry.name != name
             )
-        temporary_file.replace(self.folder / SUMS)
+        temporary_file.replace(self.folder / CHECKSUMS)
         self.files -= 1
         self.bytes -= self.find_size(name) or 0
         (self.folder / name).unlink()
 
     def finish(self, manifest: Manifest) -> None:
         self.write(MANIFEST, BytesIO(manifest.render().encode()))
-        with (self.folder / SUMS).open("rb") as stream:
+        with (self.folder / CHECKSUMS).open("rb") as stream:
             os.fsync(stream.fileno())
         copying.sync_folders(self.folder)
 
-    def _list(self, entry: Entry) -> int:
+    def _add_entry(self, entry: Entry) -> int:
         """Adds the entry to the list of checksums. Returns the file's size."""
-        with (self.folder / SUMS).open("a", encoding="utf-8") as stream:
+        with (self.folder / CHECKSUMS).open("a", encoding="utf-8") as stream:
             stream.write(entry.render())
         size = (self.folder / entry.name).stat().st_size
         self.files += 1

@@ -13,7 +13,7 @@ from common import uploads
 from common.s3 import Storage, error_code
 from upkeep.doctor.findings import Finding
 
-_PART = "storage"
+_COMPONENT = "storage"
 _MANUAL = "docs/operations/data.md"
 
 
@@ -26,10 +26,12 @@ def check_bucket(storage: Storage) -> Iterator[Finding]:
     client.put_object(Bucket=storage.bucket_name, Key=key, Body=b"doctor")
     try:
         if code := _find_refusal(lambda: _read(storage, key)):
-            yield Finding(_PART, f"{place} gives no files: {code}", _allow("s3:GetObject"))
+            yield Finding(
+                _COMPONENT, f"{place} gives no files: {code}", _permission_remedy("s3:GetObject")
+            )
         if code := _find_refusal(lambda: client.list_objects(**in_bucket)):
             text = f"{place} can't be listed, so expired files stay: {code}"
-            yield Finding(_PART, text, _allow("s3:ListBucket"))
+            yield Finding(_COMPONENT, text, _permission_remedy("s3:ListBucket"))
     finally:
         is_versioned = storage.hide(key)
 
@@ -37,11 +39,11 @@ def check_bucket(storage: Storage) -> Iterator[Finding]:
     if is_versioned or _has_versioning(storage):
         yield from _check_versions(storage, key, rules)
     else:
-        yield Finding(_PART, f"{place} keeps no old versions")
+        yield Finding(_COMPONENT, f"{place} keeps no old versions")
     code = _find_refusal(lambda: client.list_multipart_uploads(**in_bucket))
     if code and not any("AbortIncompleteMultipartUpload" in rule for rule in rules):
         text = f"{place} may keep unfinished multipart uploads: {code}"
-        yield Finding(_PART, text, f"add the lifecycle rule of {_MANUAL}", is_warning=True)
+        yield Finding(_COMPONENT, text, f"add the lifecycle rule of {_MANUAL}", is_warning=True)
 
 
 def _check_versions(storage: Storage, key: str, rules: list[Any]) -> Iterator[Finding]:
@@ -49,13 +51,15 @@ def _check_versions(storage: Storage, key: str, rules: list[Any]) -> Iterator[Fi
     expires = any("NoncurrentVersionExpiration" in rule for rule in rules)
     if code := _find_refusal(lambda: storage.erase_versions(key)):
         text = f"{place} is versioned, and keeps raw uploads with their locations: {code}"
-        remedy = _allow("s3:ListBucketVersions and s3:DeleteObjectVersion")
-        yield Finding(_PART, text, remedy, is_warning=expires)
+        remedy = _permission_remedy("s3:ListBucketVersions and s3:DeleteObjectVersion")
+        yield Finding(_COMPONENT, text, remedy, is_warning=expires)
     if expires:
-        yield Finding(_PART, f"{place} is versioned, and a lifecycle rule deletes old versions")
+        yield Finding(
+            _COMPONENT, f"{place} is versioned, and a lifecycle rule deletes old versions"
+        )
     else:
         text = f"{place} is versioned, and no lifecycle rule is seen to expire deleted pictures"
-        yield Finding(_PART, text, f"add the rule of {_MANUAL}", is_warning=True)
+        yield Finding(_COMPONENT, text, f"add the rule of {_MANUAL}", is_warning=True)
 
 
 def _read(storage: Storage, key: str) -> None:
@@ -86,5 +90,5 @@ def _find_refusal(call: Callable[[], object]) -> str:
     return ""
 
 
-def _allow(permissions: str) -> str:
+def _permission_remedy(permissions: str) -> str:
     return f"give S3_ACCESS_KEY {permissions} (see {_MANUAL})"

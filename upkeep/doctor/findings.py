@@ -14,7 +14,7 @@ TIMEOUT_SECONDS = 3.0  # for a server's response
 
 @dataclass(frozen=True)
 class Finding:
-    part: str
+    component: str
     text: str
     remedy: str = ""
     is_warning: bool = False  # the installation may be meant this way

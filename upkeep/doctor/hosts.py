@@ -26,8 +26,11 @@ from upkeep.program import PROGRAM
 
 _MAX_KEEPALIVE_SECONDS = 60
 _QUORUM_NODES = 3  # the fewest that have a majority after a loss
-_HEALING_RABBITMQ = (4, 2)  # the first version that keeps its metadata with Raft by default
-_FAILOVER = """
+_SELF_HEALING_RABBITMQ_VERSION = (
+    4,
+    2,
+)  # the first version that keeps its metadata with Raft by default
+_FAILOVER_SQL = """
 SELECT (SELECT count(*) FROM pg_stat_replication),
     current_setting('synchronous_standby_names') <> ''
         AND current_setting('synchronous_commit') NOT IN ('off', 'local'),
@@ -60,7 +63,7 @@ def check_processes() -> Iterator[Finding]:
 
 def check_postgresql(component: str, using: str) -> Iterator[Finding]:
     with connections[using].cursor() as cursor:
-        cursor.execute(_FAILOVER)
+        cursor.execute(_FAILOVER_SQL)
         standbys, is_synchronous, has_timeout, keepalive_seconds, sees_standbys = cursor.fetchone()
     if not (standbys or has_several_hosts()):
         return
@@ -120,7 +123,7 @@ def check_queue_members() -> Iterator[Finding]:
             yield _warn("rabbitmq", text, "set RABBITMQ_MANAGEMENT_URL")
         return
     parameters = pika.URLParameters(settings.RABBITMQ_URL)
-    fetch_json = partial(_ask_management, parameters)
+    fetch_json = partial(_fetch_management_json, parameters)
     nodes = len(fetch_json("nodes?columns=name"))
     if nodes >= _QUORUM_NODES:
         yield from check_cluster(fetch_json, parameters.virtual_host, nodes=nodes)
@@ -147,7 +150,7 @@ def check_cluster(fetch_json: FetchJson, virtual_host: str, *, nodes: int) -> It
         yield _warn("rabbitmq", text, "run rabbitmq-queues grow NODE all for each new node")
     else:
         yield Finding("rabbitmq", f"a cluster of {nodes} nodes")
-    has_status = parse_version(version) >= _HEALING_RABBITMQ
+    has_status = parse_version(version) >= _SELF_HEALING_RABBITMQ_VERSION
     if lagging_queues := find_lagging_queues(fetch_json, site_queues, has_status=has_status):
         text = (
             "queues with a member that is offline or behind: "
@@ -157,12 +160,12 @@ def check_cluster(fetch_json: FetchJson, virtual_host: str, *, nodes: int) -> It
 
 
 def check_cluster_version(version: str) -> Iterator[Finding]:
-    if parse_version(version) < _HEALING_RABBITMQ:
+    if parse_version(version) < _SELF_HEALING_RABBITMQ_VERSION:
         text = f"a node of version {version} may not rejoin after a network partition"
         yield _warn("rabbitmq", text, "upgrade to RabbitMQ 4.2 or newer")
 
 
-def _ask_management(parameters: Any, path: str) -> Any:
+def _fetch_management_json(parameters: Any, path: str) -> Any:
     """Calls the management API as the user of RABBITMQ_URL, who needs the tag `monitoring`."""
     login = f"{parameters.credentials.username}:{parameters.credentials.password}"
     url = f"{str(settings.RABBITMQ_MANAGEMENT_URL).rstrip('/')}/api/{path}"

@@ -10,13 +10,13 @@ from common.live import presence
 from common.live.log import TICK_SECONDS, read_last_time
 from upkeep.doctor.findings import Finding
 
-_PART = "live updates"
+_COMPONENT = "live updates"
 
 
 def check_live() -> Iterator[Finding]:
     """Reports no outage of Redis, which has a check of its own."""
     if not settings.REDIS_URL:
-        yield Finding(_PART, "embedded")
+        yield Finding(_COMPONENT, "embedded")
         return
     try:
         user_count, last_record_at = presence.count_connected(), read_last_time()
@@ -26,7 +26,7 @@ def check_live() -> Iterator[Finding]:
     if user_count and not is_served:
         remedy = "start run_live_server, and let the proxy send /live and /api/v1/streaming there"
         yield Finding(
-            _PART, f"{user_count} users have a page open, and no process serves them", remedy
+            _COMPONENT, f"{user_count} users have a page open, and no process serves them", remedy
         )
     else:
-        yield Finding(_PART, f"{user_count} users connected in the last minutes")
+        yield Finding(_COMPONENT, f"{user_count} users connected in the last minutes")

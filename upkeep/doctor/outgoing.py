@@ -13,8 +13,8 @@ from notifications.models import Push, Subscription
 from upkeep.doctor.findings import Finding
 from upkeep.program import PROGRAM
 
-_LATE = timedelta(minutes=5)
-_SAMPLE = 20  # this many of the newest link previews are checked
+_MAX_DELAY = timedelta(minutes=5)
+_SAMPLE_SIZE = 20  # this many of the newest link previews are checked
 
 
 def check_push() -> Iterator[Finding]:
@@ -34,7 +34,7 @@ def check_link_previews() -> Iterator[Finding]:
 def _check_pushes() -> Iterator[Finding]:
     yield Finding("push", f"{Subscription.objects.count()} devices are subscribed")
 
-    if num_late := Push.objects.filter(due_at__lt=timezone.now() - _LATE).count():
+    if num_late := Push.objects.filter(due_at__lt=timezone.now() - _MAX_DELAY).count():
         text = f"{num_late} pushes have been due for over five minutes"
         yield Finding("push", text, f"start the site, or {PROGRAM} run_notifications_worker")
     # These are only warnings, because any user can subscribe with a service that refuses or never
@@ -55,13 +55,13 @@ def _check_pushes() -> Iterator[Finding]:
 
 def _check_fetches() -> Iterator[Finding]:
     component = "link previews"
-    if num_late := LinkPreview.objects.filter(due_at__lt=timezone.now() - _LATE).count():
+    if num_late := LinkPreview.objects.filter(due_at__lt=timezone.now() - _MAX_DELAY).count():
         text = f"{num_late} have been due for over five minutes"
         yield Finding(component, text, f"start the site, or {PROGRAM} run_media_worker")
-    newest_previews = LinkPreview.objects.filter(due_at=None).order_by("-id")[:_SAMPLE]
+    newest_previews = LinkPreview.objects.filter(due_at=None).order_by("-id")[:_SAMPLE_SIZE]
     if (
         settings.LINK_PREVIEWS
-        and list(newest_previews.values_list("title", flat=True)) == [""] * _SAMPLE
+        and list(newest_previews.values_list("title", flat=True)) == [""] * _SAMPLE_SIZE
     ):
         remedy = "check that the media worker can reach the internet on ports 80 and 443"
-        yield Finding(component, f"the last {_SAMPLE} links got none", remedy, is_warning=True)
+        yield Finding(component, f"the last {_SAMPLE_SIZE} links got none", remedy, is_warning=True)

@@ -13,7 +13,7 @@ from messaging.pairing.rules import Mismatch
 from search import pairing as index
 from upkeep.doctor.findings import Finding
 
-_PART = "site id"
+_COMPONENT = "site id"
 
 
 def check_pairing() -> Iterator[Finding]:
@@ -31,9 +31,9 @@ def _compare(name: str, is_paired: Callable[[], bool]) -> Iterator[Finding]:
         try:
             text = "has it" if is_paired() else "gets it when the site runs"
         except Mismatch as mismatch:
-            yield Finding(_PART, f"{mismatch.problem}, so nothing is deleted", mismatch.remedy)
+            yield Finding(_COMPONENT, f"{mismatch.problem}, so nothing is deleted", mismatch.remedy)
         else:
-            yield Finding(_PART, f"{name} {text}")
+            yield Finding(_COMPONENT, f"{name} {text}")
 
 
 def _are_databases_paired() -> bool:

@@ -77,7 +77,7 @@ def check_grpc() -> Iterator[Finding]:
 
 def check_server() -> Iterator[Finding]:
     """Asks the process that serves the embedded database about the backends in its memory."""
-    url = embedded_database.last_address() if settings.EMBEDDED_DATABASE else None
+    url = embedded_database.last_url() if settings.EMBEDDED_DATABASE else None
     if url is None:
         return
     try:

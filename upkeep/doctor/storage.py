@@ -21,8 +21,8 @@ from media.models import Media, State
 from upkeep.doctor.findings import Finding
 from upkeep.program import PROGRAM
 
-_PART = "storage"
-_NEWEST = 50  # enough recent uploads to have come through every machine
+_COMPONENT = "storage"
+_SAMPLE_SIZE = 50  # enough recent uploads to have come through every machine
 _MIN_FREE_BYTES = 2 * MAX_VIDEO_BYTES  # an upload is copied once
 _LATE_MINUTES = 15
 
@@ -37,12 +37,12 @@ def check_storage() -> Iterator[Finding]:
             default_storage.delete(default_storage.save(key, ContentFile(b"doctor")))
     except Unavailable as error:
         text = f"{place} takes no files: {one_line(error.__cause__ or error)[:200]}"
-        yield Finding(_PART, text, "correct MEDIA_DIR and its owner, or the S3_… variables")
+        yield Finding(_COMPONENT, text, "correct MEDIA_DIR and its owner, or the S3_… variables")
         return
     if settings.S3_BUCKET:
         from upkeep.doctor.bucket import check_bucket  # imports boto3
 
-        yield Finding(_PART, f"{place} takes files")
+        yield Finding(_COMPONENT, f"{place} takes files")
         yield from check_bucket(cast(Any, default_storage))
     else:
         yield _check_space()
@@ -55,17 +55,17 @@ def check_storage() -> Iterator[Finding]:
 def _check_space() -> Finding:
     free_bytes = shutil.disk_usage(settings.MEDIA_ROOT).free
     text = f"{settings.MEDIA_ROOT} has {free_bytes // MEGABYTE:,} MB free"
-    return Finding(_PART, text, "" if free_bytes >= _MIN_FREE_BYTES else "give it more space")
+    return Finding(_COMPONENT, text, "" if free_bytes >= _MIN_FREE_BYTES else "give it more space")
 
 
 def _check_shared(place: str) -> Iterator[Finding]:
-    newest_uploads = Media.objects.filter(state=State.READY).order_by("-id")[:_NEWEST]
+    newest_uploads = Media.objects.filter(state=State.READY).order_by("-id")[:_SAMPLE_SIZE]
     if missing_count := sum(not default_storage.exists(media.file_key) for media in newest_uploads):
         remedy = (
             "give all machines the same S3_BUCKET or one shared MEDIA_DIR; "
             f"{PROGRAM} audit --only media lists the pictures"
         )
-        yield Finding(_PART, f"{place} lacks {missing_count} of the newest pictures", remedy)
+        yield Finding(_COMPONENT, f"{place} lacks {missing_count} of the newest pictures", remedy)
 
 
 def _check_videos() -> Iterator[Finding]:

@@ -43,18 +43,18 @@ from upkeep.seeding.rows import (
     id_at,
 )
 
-TEXT = Path(__file__).with_name("demo.txt")
+TEXT_FILE = Path(__file__).with_name("demo.txt")
 _SEED = 2020
 _JOINED_AGO = timedelta(days=30)
 _FOLLOWED_AGO = timedelta(days=8)
 _WRITTEN_WITHIN = timedelta(days=7)
 
 # Each person starts with this many unread notifications.
-_UNREAD = 3
+_UNREAD_COUNT = 3
 
-_PERSON = re.compile(r"@(\w+) \| ([^|]+) \| ([^|]+)(?: \| follows (.+))?")
-_HASHTAG = re.compile(r"#(\w+)")
-_LINE = re.compile(r"((?:    )*)(> )?(\w+): (.+)")
+_PERSON_PATTERN = re.compile(r"@(\w+) \| ([^|]+) \| ([^|]+)(?: \| follows (.+))?")
+_HASHTAG_PATTERN = re.compile(r"#(\w+)")
+_TWEET_PATTERN = re.compile(r"((?:    )*)(> )?(\w+): (.+)")
 
 
 @dataclass(frozen=True)
@@ -71,7 +71,7 @@ class Thread:
 
     author: str
     content: str
-    answers: list["FollowUp"] = field(default_factory=list)
+    follow_ups: list["FollowUp"] = field(default_factory=list)
 
 
 class FollowUp(NamedTuple):
@@ -86,14 +86,14 @@ class FollowUp(NamedTuple):
 def read() -> tuple[list[Person], list[Thread]]:
     people: list[Person] = []
     threads: list[Thread] = []
-    for line in TEXT.read_text("utf-8").splitlines():
-        if person := _PERSON.fullmatch(line):
+    for line in TEXT_FILE.read_text("utf-8").splitlines():
+        if person := _PERSON_PATTERN.fullmatch(line):
             username, display_name, bio, follows = person.groups()
             people.append(Person(username, display_name, bio, (follows or "").split()))
-        elif tweet_match := _LINE.fullmatch(line):
+        elif tweet_match := _TWEET_PATTERN.fullmatch(line):
             indent, is_quote, author, content = tweet_match.groups()
             if level := len(indent) // 4:
-                threads[-1].answers.append(FollowUp(author, content, bool(is_quote), level))
+                threads[-1].follow_ups.append(FollowUp(author, content, bool(is_quote), level))
             else:
                 threads.append(Thread(author, content))
     return people, threads
@@ -174,7 +174,7 @@ def write(now: datetime, progress: Progress, *, with_admin: bool) -> None:
                 Media.objects.bulk_create(media_rows)
                 demo_links.save(links)
                 times = _notifications(follows, posts, likes, reposts)
-                add_notifications(times, tweets, rng, unread=_UNREAD)
+                add_notifications(times, tweets, rng, unread=_UNREAD_COUNT)
                 add_reports(users, tweets, now, rng)
                 progress.advance(task)
 
@@ -241,7 +241,7 @@ def _tweets(
         root = _tweet(users, thread.author, thread.content, id_at(at, rng))
         tweets.append(root)
         last_of_level = {0: root}
-        for author, content, is_quote, level in thread.answers:
+        for author, content, is_quote, level in thread.follow_ups:
             tweet = last_of_level[level - 1]
             pause = (now - at) * rng.uniform(0.002, 0.1)
             is_same_author = users[author].id == tweet.user_id
@@ -309,7 +309,9 @@ def _bookmarks(likes: Iterable[Like], rng: random.Random) -> list[Bookmark]:
             id=id_at(like.created_at, rng),
             user_id=like.user_id,
             tweet_id=like.tweet.id,
-            folder=tag[1].capitalize() if (tag := _HASHTAG.search(like.tweet.content)) else "",
+            folder=tag[1].capitalize()
+            if (tag := _HASHTAG_PATTERN.search(like.tweet.content))
+            else "",
         )
         for like in likes
         if rng.random() < 0.3

@@ -45,17 +45,17 @@ _PAGES = {
 }
 
 
-class Prepared(NamedTuple):
+class PreparedLinks(NamedTuple):
     """Unsaved rows, and files by key."""
 
     uses: list[LinkUse]
-    pictures: list[Media]
+    images: list[Media]
     contents: dict[str, bytes]
 
 
-def attach(tweets: Sequence[Tweet]) -> Prepared:
+def attach(tweets: Sequence[Tweet]) -> PreparedLinks:
     """Gives the unsaved tweets their links and link previews."""
-    links = Prepared([], [], {})
+    links = PreparedLinks([], [], {})
     for words, page in _PAGES.items():
         tweet = next(tweet for tweet in tweets if tweet.content.startswith(words))
         host = urlsplit(page.url).netloc
@@ -72,7 +72,7 @@ def attach(tweets: Sequence[Tweet]) -> Prepared:
         if page.draw:
             row = Media(id=new_id(), user_id=NO_OWNER, purpose=LINK_PURPOSE)
             links.contents.update(encode(page.draw(), row))
-            links.pictures.append(row)
+            links.images.append(row)
             preview.picture_id, image = row.id, attachment_of(row)
         use = LinkUse(id=tweet.id, url=page.url, preview=preview, user_id=tweet.user_id)
         links.uses.append(use)
@@ -81,13 +81,13 @@ def attach(tweets: Sequence[Tweet]) -> Prepared:
     return links
 
 
-def save(links: Prepared) -> None:
+def save(links: PreparedLinks) -> None:
     """Saves the rows. First deletes an interrupted run's rows, whose files the journal deletes."""
     leftovers = LinkPreview.objects.filter(url__in=[page.url for page in _PAGES.values()], key=None)
     LinkUse.objects.filter(preview__in=leftovers).delete()
     Media.objects.filter(id__in=leftovers.values("picture_id")).delete()
     leftovers.delete()
-    Media.objects.bulk_create(links.pictures)
+    Media.objects.bulk_create(links.images)
     for use in links.uses:
         use.preview.save()
         use.save(force_insert=True)

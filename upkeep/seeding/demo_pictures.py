@@ -32,7 +32,7 @@ _PORTRAITS = {
 _HEADERS = {"alice": ("dusk", "lake"), "bob": ("night", "train"), "heidi": ("day", "lake")}
 
 # The keys are the first words of a tweet, and then each image's alt text.
-PICTURES: dict[str, dict[str, Callable[[], Image.Image]]] = {
+TWEET_IMAGES: dict[str, dict[str, Callable[[], Image.Image]]] = {
     "Baked two loaves": {
         "A long golden loaf with five cuts, on a white plate": partial(loaf, "#c9853b", 34),
         "A round dark loaf with three cuts": partial(loaf, "#7b4a28", 23),
@@ -93,7 +93,7 @@ def attach(
     for name, scene in _HEADERS.items():
         user = users[name]
         user.header = dump_one(add(landscape(*scene, size=(900, 300)), "header", user))
-    for words, drawings in PICTURES.items():
+    for words, drawings in TWEET_IMAGES.items():
         tweet = next(tweet for tweet in tweets if tweet.content.startswith(words))
         tweet.media = dump([add(draw(), "tweet", tweet, alt) for alt, draw in drawings.items()])
     return rows, contents

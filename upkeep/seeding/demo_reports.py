@@ -12,7 +12,7 @@ from moderation.services.reporting import store
 from tweets.models import Tweet
 from upkeep.seeding.rows import id_at
 
-_REPORTED = "New personal best"  # the start of a tweet by dave
+_REPORTED_TWEET = "New personal best"  # the start of a tweet by dave
 _TEXTS = {
     "frank": "He has now told me this time on three sites and at my front door.",
     "judy": "I am happy for him, but is this advertising?",
@@ -22,7 +22,7 @@ _TEXTS = {
 def add_reports(
     users: Mapping[str, User], tweets: Iterable[Tweet], now: datetime, rng: random.Random
 ) -> None:
-    tweet = next(tweet for tweet in tweets if tweet.content.startswith(_REPORTED))
+    tweet = next(tweet for tweet in tweets if tweet.content.startswith(_REPORTED_TWEET))
     dave = users["dave"]
     for name, text in _TEXTS.items():
         id = id_at(now - timedelta(minutes=rng.uniform(5, 60)), rng)

@@ -9,7 +9,7 @@ from PIL import Image, ImageDraw, ImageOps
 _OVERSAMPLING = 2  # Pillow draws without antialiasing
 
 # The sky's top and bottom, the sun or moon, and three ridges from far to near.
-LIGHTS = {
+PALETTES = {
     "dawn": ("#8e9fd6", "#ffd9b8", "#fff6dc", "#b79ac0", "#82729f", "#4b4a73"),
     "day": ("#5aa9e6", "#e2f4fb", "#fffbe0", "#9cc5c9", "#5f9f86", "#356b54"),
     "dusk": ("#6b4488", "#ffab5e", "#ffe9a8", "#c8637a", "#8a4269", "#472a52"),
@@ -53,7 +53,7 @@ class _Canvas:
 def landscape(light: str, *details: str, size: tuple[int, int] = (640, 400)) -> Image.Image:
     """Draws a landscape. The details are any of: lake, boat, birds, train."""
     rng = random.Random(f"{light} {details} {size}")  # noqa: S311 not for security
-    top, bottom, sun, *ridges = LIGHTS[light]
+    top, bottom, sun, *ridges = PALETTES[light]
     canvas = _Canvas(size, top, bottom)
     height, sun_x = canvas.height, rng.uniform(40, 70)
     for _ in range(50 if light == "night" else 0):

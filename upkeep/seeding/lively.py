@@ -23,14 +23,14 @@ from grpc_services.people import acting
 from hydration.shapes import Json
 from tweets import operations as tweets
 
-TEXT = Path(__file__).with_name("lively.txt")
+TEXT_FILE = Path(__file__).with_name("lively.txt")
 # Visitors sign in as these, so nobody else speaks for them.
 _VISITORS = {"alice", "bob", "carol"}
-_ANSWER, _WELCOME = "?", "!"
-_ADDRESS = "127.0.0.1"
-_PAUSE = (2.0, 7.0)  # seconds, between two actions
-_NEWEST = 25  # tweets and newcomers that people look at
-_CHOICE = re.compile(r"\[([^]]+)\]")
+_REPLY_KEY, _WELCOME_KEY = "?", "!"
+_IP_ADDRESS = "127.0.0.1"
+_PAUSE_RANGE_SECONDS = (2.0, 7.0)  # seconds, between two actions
+_RECENT_COUNT = 25  # tweets and newcomers that people look at
+_CHOICE_PATTERN = re.compile(r"\[([^]]+)\]")
 
 _Action = Callable[[str, random.Random], None]
 
@@ -48,7 +48,7 @@ def _run(stop: threading.Event) -> None:
     rng = random.Random()  # noqa: S311 a demo
     tokens: dict[str, str] = {}
     action: _Action | None = _post  # so that a visitor soon sees that the site is lively
-    while not stop.wait(rng.uniform(*_PAUSE)):
+    while not stop.wait(rng.uniform(*_PAUSE_RANGE_SECONDS)):
         close_old_connections()
         try:
             act_once(rng, tokens, action)
@@ -62,31 +62,31 @@ def act_once(rng: random.Random, tokens: dict[str, str], action: _Action | None 
 
     Only people whose log-in works act: failed log-ins would count against this machine's address.
     """
-    names = demo.find_logins(name for name in _read() if name.isalpha())
+    names = demo.find_logins(name for name in _read_lines() if name.isalpha())
     if not names:
         return
     name = rng.choice(names)
     if name not in tokens:
-        with acting(token=None, address=_ADDRESS):
+        with acting(token=None, address=_IP_ADDRESS):
             session = accounts.log_in(email=email_of(name), password=PASSWORD)
         tokens[name] = session["token"]
     if action is None:
         [action] = rng.choices([*_ACTIONS], weights=[*_ACTIONS.values()])
     try:
-        with acting(token=tokens[name], address=_ADDRESS):
+        with acting(token=tokens[name], address=_IP_ADDRESS):
             action(name, rng)
     except Unauthenticated:
         del tokens[name]  # it has expired, so the next action logs in again
 
 
 def _post(name: str, rng: random.Random) -> None:
-    tweets.post(_write(name, rng))
+    tweets.post(_compose(name, rng))
 
 
-def _answer(name: str, rng: random.Random) -> None:
+def _reply(name: str, rng: random.Random) -> None:
     if tweet := _find_tweet(name, rng):
-        is_known = tweet["author"]["username"] in _VISITORS | _read().keys()
-        text = _write(_ANSWER if is_known else rng.choice([_ANSWER, _WELCOME]), rng)
+        is_known = tweet["author"]["username"] in _VISITORS | _read_lines().keys()
+        text = _compose(_REPLY_KEY if is_known else rng.choice([_REPLY_KEY, _WELCOME_KEY]), rng)
         tweets.reply(tweet["id"], text)
 
 
@@ -102,9 +102,9 @@ def _repost(name: str, rng: random.Random) -> None:
 
 def _welcome(name: str, rng: random.Random) -> None:
     """Follows somebody who is new here."""
-    demo_names = _VISITORS | _read().keys()
+    demo_names = _VISITORS | _read_lines().keys()
     newest_names = (
-        User.objects.active().order_by("-id").values_list("username", flat=True)[:_NEWEST]
+        User.objects.active().order_by("-id").values_list("username", flat=True)[:_RECENT_COUNT]
     )
     if newcomers := [username for username in newest_names if username not in demo_names]:
         accounts.follow_user(rng.choice(newcomers))
@@ -113,7 +113,7 @@ def _welcome(name: str, rng: random.Random) -> None:
 # The relative frequency of each action.
 _ACTIONS: Mapping[_Action, int] = {
     _post: 5,
-    _answer: 4,
+    _reply: 4,
     _like: 8,
     _repost: 1,
     _welcome: 4,
@@ -124,23 +124,23 @@ def _find_tweet(name: str, rng: random.Random) -> Json | None:
     """Picks a recent tweet by somebody else, and prefers authors outside the demo."""
     candidates = [
         tweet
-        for tweet in tweets.list_public(limit=_NEWEST)["tweets"]
+        for tweet in tweets.list_public(limit=_RECENT_COUNT)["tweets"]
         if tweet["author"] and tweet["author"]["username"] != name
     ]
-    weights = [1 if tweet["author"]["username"] in _read() else 6 for tweet in candidates]
+    weights = [1 if tweet["author"]["username"] in _read_lines() else 6 for tweet in candidates]
     return rng.choices(candidates, weights)[0] if candidates else None
 
 
-def _write(author: str, rng: random.Random) -> str:
-    line = rng.choice(_read()[author])
-    return _CHOICE.sub(lambda match: rng.choice(match[1].split("|")), line)
+def _compose(author: str, rng: random.Random) -> str:
+    line = rng.choice(_read_lines()[author])
+    return _CHOICE_PATTERN.sub(lambda match: rng.choice(match[1].split("|")), line)
 
 
 @cache
-def _read() -> Mapping[str, Sequence[str]]:
+def _read_lines() -> Mapping[str, Sequence[str]]:
     """Returns the lines of each author."""
     lines: dict[str, list[str]] = {}
-    for line in TEXT.read_text("utf-8").splitlines():
+    for line in TEXT_FILE.read_text("utf-8").splitlines():
         if line and line[0] != "#":
             author, _, text = line.partition(": ")
             lines.setdefault(author, []).append(text)

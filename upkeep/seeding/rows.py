@@ -52,8 +52,8 @@ def add_users(users: Sequence[User]) -> None:
 def add_follows(follows: Sequence[Follow]) -> None:
     """Inserts the follows, and updates `num_followers` and `num_following`."""
     Follow.objects.bulk_create(follows)
-    _count("num_followers", (follow.following_id for follow in follows))
-    _count("num_following", (follow.follower_id for follow in follows))
+    _increment_counter("num_followers", (follow.following_id for follow in follows))
+    _increment_counter("num_following", (follow.follower_id for follow in follows))
     outbox.publish(*map(user_followed, follows), service="accounts")
 
 
@@ -146,7 +146,7 @@ def add_notifications(
     )
 
 
-def _count(counter: str, user_ids: Iterable[int]) -> None:
+def _increment_counter(counter: str, user_ids: Iterable[int]) -> None:
     by_delta: dict[int, list[int]] = {}
     for user_id, delta in Counter(user_ids).items():
         by_delta.setdefault(delta, []).append(user_id)

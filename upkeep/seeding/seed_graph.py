@@ -29,7 +29,7 @@ from upkeep.seeding.rows import PASSWORD, add_follows, add_tweets, add_users, id
 
 T = TypeVar("T")
 
-BATCH = 500  # rows, each with an event, in one transaction
+BATCH_SIZE = 500  # rows, each with an event, in one transaction
 _SEED = 98
 _JOINED_AGO = timedelta(days=30)
 _WRITTEN_WITHIN = timedelta(days=28)
@@ -83,7 +83,7 @@ def _write_users(nodes: Sequence[str], since: datetime, progress: Progress) -> d
     password = make_password(PASSWORD)  # slow on purpose, so hashed once
     rng = random.Random(_SEED)  # noqa: S311 not for security
     users: dict[str, int] = {}
-    for batch in _advancing(nodes, progress, "users"):
+    for batch in _batches_with_progress(nodes, progress, "users"):
         names = {f"{GRAPH_PREFIX}{node}": node for node in batch}
         with atomic("accounts"):
             existing_users = User.objects.filter(username__in=names).values_list("username", "id")
@@ -107,7 +107,7 @@ def _write_users(nodes: Sequence[str], since: datetime, progress: Progress) -> d
 def _write_follows(
     edges: Sequence[tuple[str, str]], users: dict[str, int], progress: Progress
 ) -> None:
-    for batch in _advancing(edges, progress, "follows", size=BATCH // 2):
+    for batch in _batches_with_progress(edges, progress, "follows", size=BATCH_SIZE // 2):
         pairs = {(users[a], users[b]) for edge in batch for a, b in (edge, edge[::-1])}
         with atomic("accounts"):
             rows = Follow.objects.filter(follower__in={follower for follower, _ in pairs})
@@ -140,15 +140,15 @@ def _write_tweets(contents: Sequence[str], authors: Sequence[int], progress: Pro
         planned_tweets.append(
             Tweet(id=id, user_id=author, content=content, created_at=created_at(id))
         )
-    for batch in _advancing(planned_tweets, progress, "tweets"):
+    for batch in _batches_with_progress(planned_tweets, progress, "tweets"):
         with atomic("tweets"):
             ids = [tweet.id for tweet in batch]
             existing_ids = set(Tweet.objects.filter(id__in=ids).values_list("id", flat=True))
             add_tweets([tweet for tweet in batch if tweet.id not in existing_ids])
 
 
-def _advancing(
-    items: Sequence[T], progress: Progress, name: str, size: int = BATCH
+def _batches_with_progress(
+    items: Sequence[T], progress: Progress, name: str, size: int = BATCH_SIZE
 ) -> Iterator[list[T]]:
     task = progress.add_task(name, total=len(items))
     for batch in batched(items, size):

@@ -192,7 +192,7 @@ def test_the_audit_accepts_active_and_suspended_accounts(
 def test_the_audit_reads_users_by_pages(
     alice: User, tweet: Tweet, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("upkeep.auditing.deletions.PAGE", 1)
+    monkeypatch.setattr("upkeep.auditing.deletions.PAGE_SIZE", 1)
     TweetFactory.create_batch(3)
     write_something(alice, tweet)
     User.objects.filter(id=alice.id).delete()

@@ -109,7 +109,7 @@ def test_events_in_progress_hold_back_num_tweets_only(
 def test_it_reads_by_pages(
     counted: User, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setattr(counters, "PAGE", 1)
+    monkeypatch.setattr(counters, "PAGE_SIZE", 1)
     User.objects.filter(id=counted.id).update(num_tweets=9)
 
     with pytest.raises(CommandError, match="1 differences"):

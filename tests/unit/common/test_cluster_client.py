@@ -106,7 +106,7 @@ def test_each_client_speaks_tls_and_verifies_the_nodes(tmp_path: Path, has_autho
         make_cluster(replicas=0, security=security) as servers,
         on_cluster(servers, TLS_CA_FILE=authority),
     ):
-        for use in (use_client, probes.others()["redis"], check_by_doctor):
+        for use in (use_client, probes.other_backends()["redis"], check_by_doctor):
             if has_authority:
                 use()
             else:

@@ -83,7 +83,7 @@ def index(_: object) -> None:
 
 
 def probe(name: str) -> Client:
-    return lambda _: probes.others()[name]()
+    return lambda _: probes.other_backends()[name]()
 
 
 def examine(check: Callable[[], Iterator[doctor.Finding]]) -> Client:
@@ -141,7 +141,7 @@ def test_doctor_names_the_remedy_for_a_certificate(servers: Servers) -> None:
     with configured(servers.urls() | {"TLS_CA_FILE": servers.other_authority}):
         found = [finding for part in checks for finding in doctor.run_check(part, checks[part])]
 
-    assert [finding.part for finding in found] == list(checks)
+    assert [finding.component for finding in found] == list(checks)
     assert all("TLS_CA_FILE" in finding.remedy for finding in found)
 
 

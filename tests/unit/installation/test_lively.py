@@ -16,7 +16,7 @@ from upkeep.seeding import demo, lively
 
 def test_every_line_is_a_valid_tweet_of_the_demos_people() -> None:
     people = {person.username for person in demo.read()[0]}
-    lines = [line for line in lively.TEXT.read_text().splitlines() if line and line[0] != "#"]
+    lines = [line for line in lively.TEXT_FILE.read_text().splitlines() if line and line[0] != "#"]
 
     for line in lines:
         author, _, text = line.partition(": ")

@@ -91,7 +91,7 @@ def test_the_folders_of_unknown_jobs_keep_a_storage_from_being_paired(db: None) 
 
 def test_a_database_with_content_does_not_count_as_new(alice: User) -> None:
     SiteId.objects.all().delete()
-    pairing.give_site_id()
+    pairing.assign_site_id()
     assert not databases.get_site("accounts").began_empty
 
 

@@ -48,9 +48,9 @@ def test_every_line_of_the_text_is_parsed() -> None:
     assert {"alice", "bob", "carol"} < names
     assert all(set(person.follows) < names for person in people)
     assert {thread.author for thread in threads} == names
-    assert {author for thread in threads for author, *_ in thread.answers} <= names
-    lines = [line for line in demo.TEXT.read_text().splitlines() if line and line[0] != "#"]
-    read = len(people) + sum(1 + len(thread.answers) for thread in threads)
+    assert {author for thread in threads for author, *_ in thread.follow_ups} <= names
+    lines = [line for line in demo.TEXT_FILE.read_text().splitlines() if line and line[0] != "#"]
+    read = len(people) + sum(1 + len(thread.follow_ups) for thread in threads)
     assert read == len(lines)
 
 
@@ -58,7 +58,7 @@ def test_every_tweet_is_valid_content() -> None:
     _, threads = demo.read()
 
     for thread in threads:
-        for content in (thread.content, *(answer.content for answer in thread.answers)):
+        for content in (thread.content, *(answer.content for answer in thread.follow_ups)):
             check_content(content)
 
 
@@ -153,7 +153,7 @@ def test_a_graph_becomes_mutual_follows_and_tweets_with_their_events(
 def test_an_interrupted_graph_is_completed_by_the_next_run(
     db: None, friends: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(seed_graph, "BATCH", 2)
+    monkeypatch.setattr(seed_graph, "BATCH_SIZE", 2)
     call_command("seed_demo", *friends)
     whole = count_rows()
     tweets = set(Tweet.objects.values_list("id", "user_id", "content"))

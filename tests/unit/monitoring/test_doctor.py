@@ -66,10 +66,12 @@ def test_a_server_that_is_down_stops_no_other_check(
     findings = list(doctor.run_checks())
 
     [problem] = problems(findings)
-    assert problem.part == part
+    assert problem.component == part
     assert "does not answer" in problem.text
     assert all("\n" not in finding.text for finding in findings)
-    assert {"secrets", "accounts by gRPC", "settings"} <= {finding.part for finding in findings}
+    assert {"secrets", "accounts by gRPC", "settings"} <= {
+        finding.component for finding in findings
+    }
 
 
 def test_a_storage_that_takes_no_files(settings: Settings, tmp_path: Path) -> None:
@@ -206,7 +208,7 @@ def test_dead_letters_of_the_embedded_broker(db: None, settings: Settings) -> No
 
     [problem] = problems(doctor.check_database("default"))
 
-    assert (problem.part, problem.text) == ("general_tweets", "1 dead letters")
+    assert (problem.component, problem.text) == ("general_tweets", "1 dead letters")
     assert problem.remedy == "manage.py dead_letters show general_tweets"
 
 
@@ -229,7 +231,7 @@ def test_dead_letters_and_a_queue_without_a_worker(empty_queues: None, settings:
         channel.confirm_delivery()
         channel.basic_publish("", "general_tweets.dead", b"{}")
 
-    found = {(problem.part, problem.remedy) for problem in problems(doctor.check_rabbitmq())}
+    found = {(problem.component, problem.remedy) for problem in problems(doctor.check_rabbitmq())}
 
     assert ("general_tweets", "manage.py dead_letters show general_tweets") in found
     assert ("search_tweets", "start run_search_worker") in found
@@ -256,7 +258,7 @@ def test_an_index_without_its_template(settings: Settings) -> None:
 
     [problem] = problems(doctor.check_elasticsearch())
 
-    assert problem.part == "doctor-has-none"
+    assert problem.component == "doctor-has-none"
     assert problem.remedy == "start run_search_worker"
 
 

@@ -29,9 +29,9 @@ PARTS = {"database", "redis", "broker", "search", "accounts", "tweets"}
 def no_results(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
     """A busy machine may not run a probe's thread within the usual deadline."""
     monkeypatch.setattr(probes, "DEADLINE_SECONDS", 30.0)
-    probes.forget()
+    probes.reset()
     yield
-    probes.forget()
+    probes.reset()
 
 
 @pytest.fixture
@@ -131,7 +131,7 @@ def test_ready_is_degraded_while_an_embedded_part_exists_twice(
     others = {name: {"BACKEND": "upkeep.probes.embedded"} for name in settings.PROBES}
     settings.PROBES = {**others, part: backend}
     assert Client().get("/ready").json()["parts"][part] == "ok"
-    probes.forget()
+    probes.reset()
 
     twice = [threading.Event(), threading.Event()]
     for each in twice:
@@ -161,14 +161,14 @@ def test_ready_is_degraded_while_the_embedded_broker_has_dead_letters(
     backend = {"BACKEND": "upkeep.probes.embedded_broker"}
     settings.PROBES = {**settings.PROBES, "broker": backend}
     assert Client().get("/ready").json()["parts"]["broker"] == "ok"
-    probes.forget()
+    probes.reset()
 
     QueuedMessage.objects.create(
         queue="general_tweets.dead", message_id="1", routing_key="tweet.created", body=b"{}"
     )
 
     assert Client().get("/ready").json()["status"] == "degraded"
-    assert probes.ask(probes.others())["broker"] is False
+    assert probes.run_probes(probes.other_backends())["broker"] is False
 
 
 def test_ready_answers_503_while_the_server_is_stopping(db: None, stopping: None) -> None:
@@ -190,7 +190,7 @@ def test_the_grpc_probe_fails_once_the_server_stops(users_grpc: str, settings: S
 
 
 def test_a_part_that_hangs_is_down_and_probed_only_once(monkeypatch: pytest.MonkeyPatch) -> None:
-    assert probes.ask({"quick": probes.embedded}) == {"quick": True}
+    assert probes.run_probes({"quick": probes.embedded}) == {"quick": True}
     monkeypatch.setattr(probes, "DEADLINE_SECONDS", 0.05)
     asked: list[None] = []
     may_answer = threading.Event()
@@ -200,7 +200,7 @@ def test_a_part_that_hangs_is_down_and_probed_only_once(monkeypatch: pytest.Monk
         may_answer.wait(10)
 
     for _ in range(3):
-        assert probes.ask({"slow": hang, "quick": probes.embedded}) == {
+        assert probes.run_probes({"slow": hang, "quick": probes.embedded}) == {
             "slow": False,
             "quick": True,
         }
@@ -208,7 +208,7 @@ def test_a_part_that_hangs_is_down_and_probed_only_once(monkeypatch: pytest.Monk
 
     may_answer.set()
     monkeypatch.setattr(probes, "DEADLINE_SECONDS", 10)
-    assert probes.ask({"slow": hang}) == {"slow": True}
+    assert probes.run_probes({"slow": hang}) == {"slow": True}
 
 
 def test_callers_share_a_fresh_result(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -216,7 +216,7 @@ def test_callers_share_a_fresh_result(monkeypatch: pytest.MonkeyPatch) -> None:
     asked: list[None] = []
 
     for _ in range(3):
-        assert probes.ask({"part": lambda: asked.append(None)}) == {"part": True}
+        assert probes.run_probes({"part": lambda: asked.append(None)}) == {"part": True}
 
     assert len(asked) == 1
 
@@ -231,13 +231,13 @@ def test_a_part_that_was_up_stays_up_while_the_next_probe_is_slow(
     def answer() -> None:
         may_answer.wait(10)
 
-    assert probes.ask({"busy": answer}) == {"busy": True}
+    assert probes.run_probes({"busy": answer}) == {"busy": True}
     may_answer.clear()
-    assert probes.ask({"busy": answer}) == {"busy": True}
+    assert probes.run_probes({"busy": answer}) == {"busy": True}
 
     monkeypatch.setattr(probes, "DEADLINE_SECONDS", 0.05)
     monkeypatch.setattr(probes, "VALID_SECONDS", 0.0)
-    assert probes.ask({"busy": answer}) == {"busy": False}
+    assert probes.run_probes({"busy": answer}) == {"busy": False}
     may_answer.set()
 
 
@@ -250,7 +250,7 @@ def test_the_database_probe_reuses_its_connection(db: None, never_fresh: None) -
         drivers.append(connections[using].connection)
 
     for _ in range(2):
-        assert probes.ask({"database": ask}) == {"database": True}
+        assert probes.run_probes({"database": ask}) == {"database": True}
     assert drivers[0] is drivers[1]
 
 
@@ -264,18 +264,18 @@ def test_the_database_probe_replaces_a_broken_connection(db: None, never_fresh: 
             wire.shutdown(socket.SHUT_RDWR)
 
     for _ in range(2):
-        assert probes.ask({"database": ask}) == {"database": True}
+        assert probes.run_probes({"database": ask}) == {"database": True}
 
 
 def test_a_forked_process_probes_with_threads_of_its_own(never_fresh: None) -> None:
     """The web server's monitor may have probed before its workers are forked."""
-    probes.ask({"part": probes.embedded})
+    probes.run_probes({"part": probes.embedded})
     asked: list[None] = []
 
     child = os.fork()
     if child == 0:
         try:
-            probes.ask({"part": lambda: asked.append(None)})
+            probes.run_probes({"part": lambda: asked.append(None)})
         finally:
             os._exit(len(asked))
     _, status = os.waitpid(child, 0)

@@ -34,7 +34,7 @@ def _healed(cluster: RedisClusterServers) -> Iterator[None]:
 
 
 def problems() -> list[str]:
-    return [f"{each.part}: {each.text}" for each in doctor.check_redis() if each.is_problem]
+    return [f"{each.component}: {each.text}" for each in doctor.check_redis() if each.is_problem]
 
 
 def measure() -> dict[tuple[str, ...], float]:
@@ -50,7 +50,7 @@ def measure() -> dict[tuple[str, ...], float]:
 
 def is_ready() -> bool:
     try:
-        probes.others()["redis"]()
+        probes.other_backends()["redis"]()
     except Exception:
         return False
     return True
@@ -102,7 +102,7 @@ def test_a_silent_replica_is_behind(cluster: RedisClusterServers) -> None:
     warning = (f"redis {master.address}", f"its replica {replica.address} is behind")
 
     def list_warnings() -> list[tuple[str, str]]:
-        return [(each.part, each.text) for each in doctor.check_redis() if each.is_warning]
+        return [(each.component, each.text) for each in doctor.check_redis() if each.is_warning]
 
     os.kill(replica.pid, signal.SIGSTOP)
     try:

@@ -98,7 +98,7 @@ def _forget() -> None:
     connection.breaker.cache_clear()
     elasticsearch.BREAKER.reset()
     revocation.revocations.reset()
-    probes.forget()
+    probes.reset()
     breaker.cache_clear()
 
 

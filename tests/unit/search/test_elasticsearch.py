@@ -147,7 +147,7 @@ def test_an_answer_that_lacks_a_shard_is_an_outage(ask: Callable[[], object]) ->
 
 def test_only_our_own_red_index_fails_the_probe(elasticsearch: Elasticsearch) -> None:
     other = f"{INDEX}_of_another_program"
-    probe = probes.others()["search"]
+    probe = probes.other_backends()["search"]
     create_without_shards(elasticsearch, other)
     try:
         assert elasticsearch.cluster.health()["status"] == "red"

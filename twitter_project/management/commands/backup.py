@@ -13,7 +13,7 @@ from upkeep.backups import creating, replaced_sites
 from upkeep.backups import folder as folders
 from upkeep.backups.databases import Unreadable
 from upkeep.backups.manifest import MEDIA
-from upkeep.backups.reporting import Report, describe_count, describe_size, explaining
+from upkeep.backups.reporting import Report, describe_count, describe_size, explain_errors
 from upkeep.program import PROGRAM
 
 _NO_BACKUP_MESSAGE = "no backup was made, and the earlier ones are unchanged"
@@ -46,8 +46,8 @@ class Command(BaseCommand):
         report, folder = Report(self.stdout, self.stderr, options["verbosity"]), options["folder"]
         refuse_root(settings.DATA_DIR)
         try:
-            with explaining(_NO_BACKUP_MESSAGE):
-                data_lock.share()
+            with explain_errors(_NO_BACKUP_MESSAGE):
+                data_lock.lock_shared()
                 creating.check_site(folder, allow_proxy=options["allow_proxy"])
                 folder.mkdir(mode=0o700, parents=True, exist_ok=True)
                 with folders.lock_for_writing(folder):
@@ -60,22 +60,22 @@ class Command(BaseCommand):
         earlier_media = history.newest and history.newest / MEDIA
         backup = creating.create(folder, env_file.loaded(), earlier_media, report)
         manifest = backup.manifest
-        report.say(
+        report.info(
             f"Backed up {describe_count(manifest.accounts, 'account')} to {backup.path}: "
             f"{manifest.files:,} files with {describe_size(manifest.bytes)}, "
             f"of which {describe_size(backup.new_bytes)} take new space."
         )
-        if history.of_replaced_sites:
-            with explaining("the new backup is complete, but those of the replaced site stay"):
-                subfolder = replaced_sites.move_aside(history.of_replaced_sites)
-            report.say(f"Moved the backups of the site that a restore replaced to {subfolder}.")
+        if history.replaced_site_backups:
+            with explain_errors("the new backup is complete, but those of the replaced site stay"):
+                subfolder = replaced_sites.move_aside(history.replaced_site_backups)
+            report.info(f"Moved the backups of the site that a restore replaced to {subfolder}.")
         if manifest.bucket:
-            report.say(
+            report.info(
                 f"The images, videos and exports in the bucket {manifest.bucket} are NOT in this "
                 "backup. Copy the bucket with its provider's tools, or with rclone."
             )
         if settings.IS_PRODUCTION and not env_file.loaded():
-            report.say(
+            report.info(
                 "No .env was read, so the backup has the site's keys, but not its other variables."
             )
         if manifest.lost_files:
@@ -85,6 +85,6 @@ class Command(BaseCommand):
                 f"check MEDIA_DIR, and run {PROGRAM} audit"
             )
         if keep:
-            with explaining("the new backup is complete, but old ones were not deleted"):
+            with explain_errors("the new backup is complete, but old ones were not deleted"):
                 for old_backup in folders.prune(folder, manifest.identity, keep):
-                    report.say(f"Deleted the old backup {old_backup.name}.")
+                    report.info(f"Deleted the old backup {old_backup.name}.")

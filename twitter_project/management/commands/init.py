@@ -93,7 +93,7 @@ class Command(BaseCommand):
 
         environ.update({"EMAIL_URL": "", "EMAIL_FROM": ""} | site_variables)
         command_line.set_up()
-        data_lock.share()
+        data_lock.lock_shared()
         servers.check_database(must_be_empty=True)
         servers.check_redis(must_be_empty=True)
         if "EMAIL_URL" in site_variables:
@@ -111,7 +111,7 @@ class Command(BaseCommand):
         existing.check_env_file(file, file_variables, questions)
         existing.check_shell(environ, file_variables)
         command_line.set_up()
-        data_lock.share()
+        data_lock.lock_shared()
         servers.check_database(must_be_empty=False)
         servers.check_redis(must_be_empty=False)
         self.stdout.write(f"Kept {file}")

@@ -6,7 +6,7 @@ from django.core.management.base import CommandError
 from django.core.management.commands import migrate
 from django.db import DatabaseError, OperationalError
 
-from upkeep.pairing import give_site_id
+from upkeep.pairing import assign_site_id
 
 _PAUSE_SECONDS = 2.0  # lets the requests that waited behind the migration finish
 _MAX_ATTEMPTS = 300
@@ -38,4 +38,4 @@ class Command(migrate.Command):
 def _assign_site_id() -> None:
     """Does nothing until all databases are migrated, so that they get the same id."""
     with suppress(DatabaseError):
-        give_site_id()
+        assign_site_id()

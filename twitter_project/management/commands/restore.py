@@ -10,7 +10,7 @@ from common.errors import OUTAGES
 from twitter_project import env_file, restored_settings
 from upkeep.backups import folder as folders
 from upkeep.backups.manifest import ENV, Damaged, Manifest, verify
-from upkeep.backups.reporting import Report, describe_count, describe_size, explaining
+from upkeep.backups.reporting import Report, describe_count, describe_size, explain_errors
 
 _UNCHANGED_MESSAGE = "nothing was changed"
 
@@ -55,14 +55,14 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         report, folder = Report(self.stdout, self.stderr, options["verbosity"]), options["folder"]
-        with explaining(_UNCHANGED_MESSAGE):
+        with explain_errors(_UNCHANGED_MESSAGE):
             if options["list"]:
                 self._list(folder)
                 return
             with folders.lock_for_reading(folder):
                 backup, manifest = _choose_and_verify(folder, options["backup"], report)
                 if options["check"]:
-                    report.say(f"All {manifest.files:,} files match their checksums.")
+                    report.info(f"All {manifest.files:,} files match their checksums.")
                 else:
                     _restore(backup, manifest, options, report)
 
@@ -97,7 +97,7 @@ def _choose_and_verify(folder: Path, name: str | None, report: Report) -> tuple[
 def _restore(backup: Path, manifest: Manifest, options: dict[str, Any], report: Report) -> None:
     env_choice = restored_settings.set_up(backup, manifest)
     if env_choice.new_text is not None:
-        report.say(
+        report.info(
             f"There is no {env_choice.file}, so the backup's is used. Variables override it."
         )
     from upkeep.backups import restoring  # needs the settings
@@ -117,11 +117,11 @@ def _restore(backup: Path, manifest: Manifest, options: dict[str, Any], report: 
         _prepare_redis(report)
     restoring.restore(request, report)
     if env_choice.differences:
-        report.say(
+        report.info(
             f"{env_choice.file} was kept. The backup's {backup / ENV} has other values for "
             f"{', '.join(env_choice.differences)}."
         )
-    report.say(f"Restored the site as it was at {manifest.created_at}. You can start it now.")
+    report.info(f"Restored the site as it was at {manifest.created_at}. You can start it now.")
 
 
 def _prepare_redis(report: Report) -> None:
@@ -130,7 +130,7 @@ def _prepare_redis(report: Report) -> None:
 
     with suppress(*OUTAGES):  # the restore reports it
         if not settings.REDIS_IS_CLUSTER and (note := servers.turn_off_snapshots()):
-            report.say(note)
+            report.info(note)
 
 
 def _describe(manifest: Manifest) -> str:

@@ -152,7 +152,7 @@ def prepare(host: str, port: int | str, *, migrate: bool, seed: bool | None) -> 
     location = f"[{host}]:{port}" if ":" in host else f"{host}:{port}"
     url, is_public = f"http://{location}", not is_loopback(location)
     settings.SITE_URL = settings.SITE_URL or url
-    data_lock.share()
+    data_lock.lock_shared()
     if settings.EMBEDDED_DATABASE:
         embedded_database.claim(url)
     check_databases()
@@ -239,7 +239,7 @@ def _is_alive(worker: WorkerProcess) -> bool:
 def _ready() -> dict[str, bool]:
     from upkeep import probes  # has metrics: import after share_metrics
 
-    return {**probes.ask(probes.databases()), "server": not lifecycle.is_stopping()}
+    return {**probes.run_probes(probes.databases()), "server": not lifecycle.is_stopping()}
 
 
 def _resolve(host: str) -> str:

@@ -14,12 +14,12 @@ from upkeep.auditing import runner
 from upkeep.auditing.checks import Check
 from upkeep.auditing.losses import MAX_PERCENT, MassDeletion
 from upkeep.progress_bars import progress
-from upkeep.unmigrated import REMEDY, is_unmigrated
+from upkeep.unmigrated import UNMIGRATED_MESSAGE, is_unmigrated
 
-DAMAGED = 1
-UNCERTAIN = 2
+EXIT_DAMAGED = 1
+EXIT_UNCERTAIN = 2
 
-_ALLOW = (
+_MASS_DELETION_REMEDY = (
     "Check that the database and the storage are the right ones and complete. "
     "To delete all of it, add --allow-mass-deletion"
 )
@@ -65,7 +65,7 @@ class Command(BaseCommand):
         checks = [
             check for check in runner.CHECKS if not options["only"] or check.name in options["only"]
         ]
-        data_lock.require_whole()
+        data_lock.refuse_unfinished_restore()
         self.damage = self.remaining = self.uncertain = 0
         try:
             pairing.require({check.paired_with for check in checks} - {""})
@@ -76,14 +76,14 @@ class Command(BaseCommand):
                 for check in checks:
                     self._check(check, options, bars, tasks[check.name])
         except Mismatch as mismatch:
-            raise CommandError(str(mismatch), returncode=DAMAGED) from None
+            raise CommandError(str(mismatch), returncode=EXIT_DAMAGED) from None
         except MassDeletion as deletion:
             raise CommandError(
-                f"{deletion}, so it has stopped. {_ALLOW}", returncode=DAMAGED
+                f"{deletion}, so it has stopped. {_MASS_DELETION_REMEDY}", returncode=EXIT_DAMAGED
             ) from None
         except (Unavailable, *OUTAGES, ProgrammingError) as error:
-            text = REMEDY if is_unmigrated() else f"a server is down: {one_line(error)}"
-            raise CommandError(text, returncode=UNCERTAIN) from None
+            text = UNMIGRATED_MESSAGE if is_unmigrated() else f"a server is down: {one_line(error)}"
+            raise CommandError(text, returncode=EXIT_UNCERTAIN) from None
         self._conclude(repair=options["repair"])
 
     def _check(self, check: Check, options: dict[str, Any], bars: Progress, task: TaskID) -> None:
@@ -122,11 +122,11 @@ class Command(BaseCommand):
                 f"{self.remaining} of {self.damage} differences remain: run again"
                 if repair
                 else f"{self.damage} differences: run again with --repair",
-                returncode=DAMAGED,
+                returncode=EXIT_DAMAGED,
             )
         if self.uncertain:
             raise CommandError(
-                "the result is uncertain: events are in progress", returncode=UNCERTAIN
+                "the result is uncertain: events are in progress", returncode=EXIT_UNCERTAIN
             )
         self.stdout.write(
             f"{self.damage} differences repaired" if self.damage else "no differences"

@@ -23,11 +23,15 @@ class Command(BaseCommand):
         for finding in doctor.run_checks():
             problems += finding.is_problem
             if finding.is_problem:
-                self.stdout.write(f"PROBLEM  {finding.part}: {finding.text} → {finding.remedy}")
+                self.stdout.write(
+                    f"PROBLEM  {finding.component}: {finding.text} → {finding.remedy}"
+                )
             elif finding.is_warning and not options["quiet"]:
-                self.stdout.write(f"warning  {finding.part}: {finding.text} → {finding.remedy}")
+                self.stdout.write(
+                    f"warning  {finding.component}: {finding.text} → {finding.remedy}"
+                )
             elif not options["quiet"]:
-                self.stdout.write(f"ok       {finding.part}: {finding.text}")
+                self.stdout.write(f"ok       {finding.component}: {finding.text}")
             self.stdout.flush()
         if problems:
             raise CommandError(f"{problems} problem{'s' if problems > 1 else ''} found")
