@@ -10,7 +10,7 @@ from common import errors
 from common.http import exceptions
 from twitter_project.headers import WEB_HEADERS
 from web.middleware import Sessions
-from web.pages import show_error
+from web.pages import render_error
 from web.visitors import Request
 
 
@@ -51,7 +51,7 @@ def _respond(
     if not _is_browser(request):
         return json_response
     # Django calls this outside the middleware of the pages.
-    response = Sessions(lambda page_request: show_error(cast(Request, page_request), error))(
+    response = Sessions(lambda page_request: render_error(cast(Request, page_request), error))(
         request
     )
     for name, value in WEB_HEADERS.items():

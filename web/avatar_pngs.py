@@ -6,9 +6,9 @@ from io import BytesIO
 
 from PIL import Image, ImageDraw
 
-from web.avatars import Colour, colours_of, face_of, hills_of
+from web.avatars import Colour, colours_of, hills_of, shape_of
 
-_INK = "#1b1f24"
+_LINE_COLOUR = "#1b1f24"
 _SCALE = 8  # pixels per SVG unit; the image is then halved, which smooths its edges
 # From OKLab's cone responses to linear sRGB:
 # https://www.w3.org/TR/css-color-4/#color-conversion-code
@@ -24,7 +24,7 @@ _Point = tuple[float, float]
 
 @lru_cache(256)
 def draw_avatar(user_id: int) -> bytes:
-    shape, (background, body) = face_of(user_id), map(_to_rgb, colours_of(user_id))
+    shape, (background, body) = shape_of(user_id), map(_to_rgb, colours_of(user_id))
     image = Image.new("RGB", (48 * _SCALE, 48 * _SCALE), background)
     pen = ImageDraw.Draw(image)
 
@@ -34,18 +34,18 @@ def draw_avatar(user_id: int) -> bytes:
         x, y = shape.x + shape.radius + right * inner, shape.y + shape.radius + down * inner
         for angle in map(math.radians, range(90 * quarter, 90 * quarter + 91, 5)):
             outline.append((x + shape.radius * math.cos(angle), y + shape.radius * math.sin(angle)))
-    pen.polygon([_place(point, shape.turn) for point in outline], body)
+    pen.polygon([_transform(point, shape.turn) for point in outline], body)
 
     steps = [step / 12 for step in range(13)]
     curve = [(24 + shape.width * (t - 0.5), 28 + 2 * shape.smile * t * (1 - t)) for t in steps]
-    mouth = [_place(point, shape.tilt, shape.dx, shape.dy) for point in curve]
+    mouth = [_transform(point, shape.tilt, shape.dx, shape.dy) for point in curve]
     if shape.mouth != "none":
-        pen.polygon(mouth, _INK)
-    pen.line(mouth, _INK, round(1.6 * _SCALE), "curve")
+        pen.polygon(mouth, _LINE_COLOUR)
+    pen.line(mouth, _LINE_COLOUR, round(1.6 * _SCALE), "curve")
     for end in (mouth[0], mouth[-1]):
-        pen.circle(end, 0.75 * _SCALE, _INK)
+        pen.circle(end, 0.75 * _SCALE, _LINE_COLOUR)
     for x in (24 - shape.gap, 24 + shape.gap):
-        pen.circle(_place((x, 22), shape.tilt, shape.dx, shape.dy), 1.7 * _SCALE, _INK)
+        pen.circle(_transform((x, 22), shape.tilt, shape.dx, shape.dy), 1.7 * _SCALE, _LINE_COLOUR)
     return _encode(image)
 
 
@@ -59,7 +59,7 @@ def draw_banner(user_id: int) -> bytes:
     return _encode(image)
 
 
-def _place(point: _Point, degrees: int, dx: int = 0, dy: int = 0) -> _Point:
+def _transform(point: _Point, degrees: int, dx: int = 0, dy: int = 0) -> _Point:
     """Rotates the point around the centre, moves it, and converts it to pixels."""
     rotation = complex(math.cos(math.radians(degrees)), math.sin(math.radians(degrees)))
     placed = (complex(point[0] - 24, point[1] - 24) * rotation + complex(24 + dx, 24 + dy)) * _SCALE

@@ -10,13 +10,13 @@ from django.utils.safestring import SafeString
 from hydration.shapes import Json
 
 # Browsers keep a drawn avatar for a year. Raise this number when the drawing changes.
-VERSION = 2
+DRAWING_VERSION = 2
 
-_BANNER = """<svg class="banner" viewBox="0 0 600 128" preserveAspectRatio="xMidYMid slice"
+_BANNER_SVG = """<svg class="banner" viewBox="0 0 600 128" preserveAspectRatio="xMidYMid slice"
  aria-hidden="true"><rect width="600" height="128" fill="{back}"/><g fill="{body}">
 <circle cx="{far}" cy="270" r="230" opacity=".35"/><circle cx="{near}" cy="230" r="170"/>
 </g></svg>"""
-_SVG = """<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 48 48" width="96" height="96">
+_AVATAR_SVG = """<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 48 48" width="96" height="96">
 <rect width="48" height="48" fill="{back}"/>
 <rect x="{x}" y="{y}" width="48" height="48" rx="{radius}" fill="{body}"
  transform="rotate({turn} 24 24)"/>
@@ -34,7 +34,7 @@ def avatar_of(user: Json) -> str:
 
 
 def drawn_avatar_of(user_id: int | str) -> str:
-    return f"/avatars/{user_id}.svg?v={VERSION}"
+    return f"/avatars/{user_id}.svg?v={DRAWING_VERSION}"
 
 
 class Colour(NamedTuple):
@@ -48,7 +48,7 @@ class Colour(NamedTuple):
         return f"oklch({self.lightness}% {self.chroma} {self.hue})"
 
 
-class Face(NamedTuple):
+class AvatarShape(NamedTuple):
     """The geometry of a 48 by 48 avatar. Its values are picked at random in this order."""
 
     gap: int  # from the middle to an eye
@@ -65,10 +65,10 @@ class Face(NamedTuple):
 
 
 @lru_cache(1024)
-def draw(user_id: int) -> str:
+def draw_avatar(user_id: int) -> str:
     """Returns an SVG of about 700 bytes."""
-    shape, (background, body) = face_of(user_id), colours_of(user_id)
-    return _SVG.format(
+    shape, (background, body) = shape_of(user_id), colours_of(user_id)
+    return _AVATAR_SVG.format(
         back=background,
         body=body,
         left=24 - shape.gap,
@@ -82,12 +82,12 @@ def draw(user_id: int) -> str:
 def draw_banner(user_id: int) -> SafeString:
     """Returns an SVG element in the colours of the avatar."""
     (background, body), (far, near) = colours_of(user_id), hills_of(user_id)
-    return format_html(_BANNER, back=str(background), body=str(body), far=far, near=near)
+    return format_html(_BANNER_SVG, back=str(background), body=str(body), far=far, near=near)
 
 
-def face_of(user_id: int) -> Face:
+def shape_of(user_id: int) -> AvatarShape:
     generator = random.Random(user_id)  # noqa: S311 not used for security
-    return Face(
+    return AvatarShape(
         gap=generator.randint(5, 8),
         width=generator.randint(6, 10),
         x=generator.randint(-8, 8),

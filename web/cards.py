@@ -13,26 +13,26 @@ from hydration.shapes import Json
 from web.linked_tweets import add_linked
 from web.lookups import find_users
 
-Undo = Literal["unlike", "undo_repost", "remove_bookmark"]
-_UNDO: dict[Undo, str] = {
+UndoAction = Literal["unlike", "undo_repost", "remove_bookmark"]
+_UNDO_LABELS: dict[UndoAction, str] = {
     "unlike": "Unlike",
     "undo_repost": "Undo repost",
     "remove_bookmark": "Remove bookmark",
 }
 # The number of cards that a process memoizes. Each takes about 6 kB.
-_MEMOIZED = 4096
+_CACHE_SIZE = 4096
 
 
-def show_cards(tweets: Iterable[Json | None], *, viewer_id: int | None, **options: str) -> Markup:
-    """Renders a card for each tweet, and passes `options` to `show_card`."""
+def render_cards(tweets: Iterable[Json | None], *, viewer_id: int | None, **options: str) -> Markup:
+    """Renders a card for each tweet, and passes `options` to `render_card`."""
     page = list(tweets)
     add_linked(page)
     names = {} if options.get("placement") else find_parent_authors(page)
     cards = [
-        show_card(
+        render_card(
             tweet,
             viewer_id=viewer_id,
-            answered=names.get(tweet["parent_user_id"], "") if tweet else "",
+            parent_username=names.get(tweet["parent_user_id"], "") if tweet else "",
             **options,
         )
         for tweet in page
@@ -50,13 +50,13 @@ def find_parent_authors(tweets: Sequence[Json | None]) -> dict[str, str]:
     return names | {id: user["username"] for id, user in find_users(missing_ids).items()}
 
 
-def show_card(
+def render_card(
     tweet: Json | None,
     *,
     viewer_id: int | None,
-    among: str = "",
+    placement: str = "",
     label: str = "",
-    answered: str = "",
+    parent_username: str = "",
 ) -> Markup:
     """Renders one tweet, or a placeholder for None, which is a tweet that the viewer may not see.
 
@@ -66,29 +66,29 @@ def show_card(
     if tweet is None:
         return _render("web/unavailable.html", b"null", is_own=False)
     is_own = tweet["user_id"] == str(viewer_id)
-    return _render("web/tweet.html", orjson.dumps(tweet), is_own, among, label, answered)
+    return _render("web/tweet.html", orjson.dumps(tweet), is_own, placement, label, parent_username)
 
 
-def show_unavailable(tweet_ids: Iterable[str], undo: Undo) -> Markup:
+def render_unavailable(tweet_ids: Iterable[str], undo: UndoAction) -> Markup:
     """Renders placeholders for marked tweets that are now hidden, each with an undo button."""
     template = get_template("web/unavailable.html")
-    label = _UNDO[undo]
+    label = _UNDO_LABELS[undo]
     cards = [template.render({"id": id, "undo": undo, "label": label}) for id in tweet_ids]
     return Markup("".join(cards))  # noqa: S704 templates escape
 
 
-def show_actions(tweet: Json, *, viewer_id: int | None) -> Markup:
+def render_actions(tweet: Json, *, viewer_id: int | None) -> Markup:
     return _render("web/actions.html", orjson.dumps(tweet), tweet["user_id"] == str(viewer_id))
 
 
-@lru_cache(_MEMOIZED)
+@lru_cache(_CACHE_SIZE)
 def _render(
     template: str,
     json: bytes,
     is_own: bool,
     placement: str = "",
     label: str = "",
-    answered: str = "",
+    parent_username: str = "",
 ) -> Markup:
     tweet = orjson.loads(json)
     context = {
@@ -98,6 +98,6 @@ def _render(
         "in_thread": bool(placement),
         "is_focus": placement == "focus",
         "label": label,
-        "answered": answered,
+        "answered": parent_username,
     }
     return Markup(get_template(template).render(context))  # noqa: S704 templates escape

@@ -11,15 +11,24 @@ from common.times import parse_time
 from hydration.shapes import Json
 
 # After a pause of this length, the next message shows its time. chat_log.js has the same value.
-_PAUSE = timedelta(minutes=15)
-_TEXT = ("content", "content_warning", "sensitive", "media", "poll", "quoted", "linked", "filtered")
+_TIMESTAMP_GAP = timedelta(minutes=15)
+_CONTENT_FIELDS = (
+    "content",
+    "content_warning",
+    "sensitive",
+    "media",
+    "poll",
+    "quoted",
+    "linked",
+    "filtered",
+)
 
 
 def present_row(chat: Json) -> Json:
     """Prepares a chat for the list. `num_gone` counts its suspended and deleted members."""
     last = chat["last_tweet"]
     num_gone = len(last["recipient_ids"]) - len(chat["users"])
-    return chat | {"last_tweet": without_names(last), "num_gone": num_gone}
+    return chat | {"last_tweet": strip_leading_mentions(last), "num_gone": num_gone}
 
 
 def present_chat(chat: Json) -> Json:
@@ -48,12 +57,16 @@ def present_messages(
     for tweet, previous in reversed(list(pairwise([*tweets, None]))):
         assert tweet
         sent_at = parse_time(tweet["created_at"])
-        is_later = not previous or sent_at - parse_time(previous["created_at"]) >= _PAUSE
+        is_later = not previous or sent_at - parse_time(previous["created_at"]) >= _TIMESTAMP_GAP
         is_trusted = tweet["user_id"] in trusted_ids or tweet["id"] in revealed_ids
-        content_values = [is_trusted, bool(chat["unreachable_ids"]), *map(tweet.get, _TEXT)]
+        content_values = [
+            is_trusted,
+            bool(chat["unreachable_ids"]),
+            *map(tweet.get, _CONTENT_FIELDS),
+        ]
         messages.append(
             {
-                "tweet": without_names(tweet),
+                "tweet": strip_leading_mentions(tweet),
                 "sent_at": sent_at,
                 "is_own": tweet["user_id"] == viewer_id,
                 "is_later": is_later,
@@ -76,7 +89,7 @@ def _list_media(tweet: Json) -> list[Json]:
     return [*tweet["media"], *(tweet.get("quoted") or tweet.get("linked") or {}).get("media", ())]
 
 
-def without_names(tweet: Json) -> Json:
+def strip_leading_mentions(tweet: Json) -> Json:
     """Returns the tweet without its leading mentions, unless it has nothing else.
 
     Only a message that was sent without `recipient_ids` has mentions.

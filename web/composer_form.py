@@ -14,15 +14,15 @@ from common.errors import OUTAGES, Invalid, Malformed, NotFound, ServiceError, U
 from hydration.shapes import ATTRIBUTE_FIELDS, Json
 from tweets import operations as tweets
 from web import languages, recipients, uploading
-from web.composer import TYPED, composer
+from web.composer import FORM_FIELDS, composer_context
 from web.polls import check_poll, read_poll
 from web.recipients import Recipient
 from web.visitors import Request, was_locked
 
-_CHECK = "not sent yet: check the To line"
+_CHECK_RECIPIENTS_MESSAGE = "not sent yet: check the To line"
 
 
-class Address(NamedTuple):
+class Destination(NamedTuple):
     """The parent, visibility and recipients of a form's tweet or thread."""
 
     reply_to: str  # empty if the tweet is not a reply
@@ -34,14 +34,14 @@ class Address(NamedTuple):
         return [recipient.id for recipient in self.to]
 
 
-def read_part(request: Request, attachments: list[Json]) -> Json:
+def read_post(request: Request, attachments: list[Json]) -> Json:
     """Returns the tweet in the API's fields, without its audience and parent.
 
     Uploads the form's files, and appends them to `attachments`.
     """
     form = request.POST
     uploading.attach_files(request, attachments)
-    uploading.describe(attachments)
+    uploading.save_descriptions(attachments)
     poll = read_poll(form)
     check_poll(poll)
     options = {
@@ -54,62 +54,63 @@ def read_part(request: Request, attachments: list[Json]) -> Json:
         "without_preview": bool(form.get("without_preview")),
     }
     content = form.get("content", "").replace("\r\n", "\n").strip()
-    hidden_attributes = _read_unshown(form)
+    hidden_attributes = _read_hidden_attributes(form)
     if attachments:  # the form shows the checkbox now
         hidden_attributes.pop("sensitive", None)
     filled_options = {name: value for name, value in options.items() if value}
     return {"content": content} | hidden_attributes | filled_options
 
 
-def read_address(request: Request) -> Address:
-    """Refuses a message with an empty To line. `fill_again` fills that from the text's names.
+def read_destination(request: Request) -> Destination:
+    """Refuses a message with an empty To line. `resubmission_context` fills that from the text's
+    names.
 
     A message whose recipients do not include the parent's author is posted without a parent.
     """
     form, viewer_id = request.POST, request.viewer_id
-    destination = Address(form.get("reply", ""), form.get("visibility", ""))
+    destination = Destination(form.get("reply", ""), form.get("visibility", ""))
     if destination.visibility != "mentioned":
         return destination
-    destination = destination._replace(to=recipients.read_line(form, viewer_id))
+    destination = destination._replace(to=recipients.read_to_line(form, viewer_id))
     if not destination.to:
-        recipients.take_leading(form.get("content", ""), viewer_id)
-        raise Invalid.of_field("check", _CHECK)
+        recipients.split_leading_names(form.get("content", ""), viewer_id)
+        raise Invalid.of_field("check", _CHECK_RECIPIENTS_MESSAGE)
     parent = _find_tweet(destination.reply_to, may_be_gone=True)
     is_reply = parent and parent["user_id"] in (str(viewer_id), *destination.recipient_ids)
     return destination if is_reply else destination._replace(reply_to="")
 
 
-def dump_unshown(request: Request, part: Json) -> str:
+def dump_hidden_attributes(request: Request, post: Json) -> str:
     """Returns the attributes of a draft's post that the form cannot show, for a hidden field.
 
     The form carries them, so they also survive if the draft is changed or deleted elsewhere.
     """
-    visible_fields = {name for name in TYPED if name in part}
-    if not part.get("media_ids"):
+    visible_fields = {name for name in FORM_FIELDS if name in post}
+    if not post.get("media_ids"):
         visible_fields.discard("sensitive")  # its checkbox appears only beside attachments
-    if languages.choose(request, part.get("language", "")) != part.get("language"):
+    if languages.choose(request, post.get("language", "")) != post.get("language"):
         visible_fields.discard("language")  # the menu lacks it, and shows "Other"
     hidden_attributes = {
-        name: part[name] for name in ATTRIBUTE_FIELDS if name in part and name not in visible_fields
+        name: post[name] for name in ATTRIBUTE_FIELDS if name in post and name not in visible_fields
     }
     return orjson.dumps(hidden_attributes).decode() if hidden_attributes else ""
 
 
-def find_key(form: QueryDict, part: Json, destination: Address) -> str | None:
+def make_idempotency_key(form: QueryDict, post: Json, destination: Destination) -> str | None:
     """Derives the idempotency key from the form's own key and all its values.
 
     A form that is sent twice therefore posts once, even if the first response was an error, while a
     changed text makes another tweet. Line breaks are normalized, because scripts send LF and
     browsers send CRLF. Only the ids of attachments and recipients count.
     """
-    ignored_prefixes = ("file_", "alt_", "media_", recipients.FIELD)
+    ignored_prefixes = ("file_", "alt_", "media_", recipients.CHECKBOX_FIELD)
     fields = [pair for pair in form.items() if not pair[0].startswith(ignored_prefixes)]
-    ids = [*part.get("media_ids", ()), *sorted(destination.recipient_ids)]
+    ids = [*post.get("media_ids", ()), *sorted(destination.recipient_ids)]
     text = urlencode(fields).replace("%0D%0A", "%0A") + ",".join(ids)
     return sha256(text.encode()).hexdigest() if form.get("key") else None
 
 
-def fill(
+def form_context(
     request: Request,
     form: Mapping[str, Any],
     *,
@@ -118,17 +119,17 @@ def fill(
     draft: Json | None = None,
 ) -> Json:
     """Returns the composer's context with the form's texts, but without attachments and poll."""
-    return composer(
+    return composer_context(
         request,
         reply_to=_find_tweet(form.get("reply"), may_be_gone),
         quoted=_find_tweet(form.get("quote"), may_be_gone),
         is_locked=is_locked,
-        typed={name: form[name] for name in TYPED if name in form},
+        values={name: form[name] for name in FORM_FIELDS if name in form},
         draft=draft,
     )
 
 
-def fill_again(
+def resubmission_context(
     request: Request,
     form: QueryDict,
     attachments: list[Json],
@@ -137,14 +138,14 @@ def fill_again(
     draft: Json | None = None,
 ) -> Json:
     """Returns the composer's context with everything from a refused or unsent form."""
-    context = fill(request, form, is_locked=is_locked, draft=draft)
-    context |= uploading.show_again(form, attachments) | _fill_line(request, form)
+    context = form_context(request, form, is_locked=is_locked, draft=draft)
+    context |= uploading.attachments_context(form, attachments) | _to_line_context(request, form)
     if request.method == "POST" and "key" in form:
         context["key"] = form["key"]
     return context | {"poll": read_poll(form), "unshown": form.get("unshown", "")}
 
 
-def ask_locked(request: Request) -> bool:
+def fetch_is_locked(request: Request) -> bool:
     try:
         return bool(accounts.get_user(str(request.viewer_id))["user"]["locked"])
     except Unauthenticated:
@@ -153,18 +154,18 @@ def ask_locked(request: Request) -> bool:
         return was_locked(request)
 
 
-def _fill_line(request: Request, form: QueryDict) -> Json:
+def _to_line_context(request: Request, form: QueryDict) -> Json:
     """The names that begin a message become its To line, if that is empty."""
-    to, typed_names = recipients.read_ticked(form), form.get(recipients.TYPED, "")
+    to, typed_names = recipients.read_ticked(form), form.get(recipients.NAMES_FIELD, "")
     if form.get("visibility") == "mentioned" and not (to or typed_names.strip()):
         with suppress(ServiceError, *OUTAGES):
-            to, content = recipients.take_leading(form.get("content", ""), request.viewer_id)
+            to, content = recipients.split_leading_names(form.get("content", ""), request.viewer_id)
             return {"to": to, "content": content, "opening": ""}
     return {"to": to, "to_names": typed_names}
 
 
-def _read_unshown(form: QueryDict) -> Json:
-    """Reads the result of `dump_unshown`. The operation validates the values."""
+def _read_hidden_attributes(form: QueryDict) -> Json:
+    """Reads the result of `dump_hidden_attributes`. The operation validates the values."""
     with suppress(orjson.JSONDecodeError):
         if isinstance(values := orjson.loads(form.get("unshown") or "{}"), dict):
             return {name: value for name, value in values.items() if name in ATTRIBUTE_FIELDS}

@@ -14,31 +14,37 @@ from hydration.shapes import Json
 from web.linked_tweets import find_own_tweet_id
 from web.lookups import get_users_named
 
-_SHOWN_URL = 34  # characters
+_VISIBLE_URL_LENGTH = 34  # characters
 _URL_START = re.compile(r"(https?://)?(www\.)?", re.IGNORECASE)
-_EXTERNAL = SafeString(' rel="nofollow noopener ugc" target="_blank"')
+_EXTERNAL_ATTRIBUTES = SafeString(' rel="nofollow noopener ugc" target="_blank"')
 _EMPTY_LINES = re.compile(r"\n(\s*\n){2,}")  # one is enough to separate paragraphs
 
 
-def show_content(tweet: Json) -> SafeString:
+def render_content(tweet: Json) -> SafeString:
     """Renders the text with its links. Search results have no entities while tweets is down."""
-    html = "".join(_parts(tweet["content"] or "", tweet["entities"] or {}, _LINKS))
+    html = "".join(_render_pieces(tweet["content"] or "", tweet["entities"] or {}, _LINK_RENDERERS))
     return mark_safe(_EMPTY_LINES.sub("\n\n", html))  # noqa: S308 escaped
 
 
-def show_text(text: str, usernames: Collection[str]) -> SafeString:
+def render_text(text: str, usernames: Collection[str]) -> SafeString:
     """Renders a text without stored entities, such as a bio. Links only the given usernames."""
 
     def mention(link: Json, text: str) -> str:
-        return (_mention if link["username"].lower() in usernames else _isolate)(link, text)
+        return (_render_mention if link["username"].lower() in usernames else _render_isolated)(
+            link, text
+        )
 
-    html = "".join(_parts(text, _find_entities(text), _LINKS | {"mentions": mention}))
+    html = "".join(
+        _render_pieces(text, _find_entities(text), _LINK_RENDERERS | {"mentions": mention})
+    )
     return mark_safe(_EMPTY_LINES.sub("\n\n", html))  # noqa: S308 escaped
 
 
-def show_unlinked(text: str) -> SafeString:
+def render_unlinked(text: str) -> SafeString:
     """Renders a text without links. As in a tweet, its entities don't decide its direction."""
-    html = "".join(_parts(text, _find_entities(text), dict.fromkeys(_LINKS, _isolate)))
+    html = "".join(
+        _render_pieces(text, _find_entities(text), dict.fromkeys(_LINK_RENDERERS, _render_isolated))
+    )
     return mark_safe(html)  # noqa: S308 escaped
 
 
@@ -53,14 +59,14 @@ def _find_entities(text: str) -> Json:
     finders = {"mentions": find_mentions, "hashtags": find_hashtags, "urls": find_urls}
     return {
         kind: [
-            {"start": start, "end": end, _NAMES[kind]: text[start + 1 : end]}
+            {"start": start, "end": end, _ENTITY_KEYS[kind]: text[start + 1 : end]}
             for start, end in find(text)
         ]
         for kind, find in finders.items()
     }
 
 
-def _parts(
+def _render_pieces(
     content: str, entities: Json, renderers: Mapping[str, Callable[[Json, str], str]]
 ) -> Iterator[str]:
     links_with_kinds = [(link, kind) for kind, links in entities.items() for link in links]
@@ -74,24 +80,24 @@ def _parts(
     yield escape(content[position:])
 
 
-def _mention(link: Json, text: str) -> str:
+def _render_mention(link: Json, text: str) -> str:
     return format_html('<a href="/@{}" class="mention" dir="auto">{}</a>', link["username"], text)
 
 
-def _hashtag(link: Json, text: str) -> str:
+def _render_hashtag(link: Json, text: str) -> str:
     return format_html('<a href="/tags/{}" dir="auto">{}</a>', quote(link["tag"], safe=""), text)
 
 
-def _url(link: Json, text: str) -> str:
+def _render_url(link: Json, text: str) -> str:
     return external_link(text)
 
 
-def _isolate(link: Json, text: str) -> str:
+def _render_isolated(link: Json, text: str) -> str:
     return format_html("<bdi>{}</bdi>", text)
 
 
-_NAMES = {"mentions": "username", "hashtags": "tag", "urls": "url"}
-_LINKS = {"mentions": _mention, "hashtags": _hashtag, "urls": _url}
+_ENTITY_KEYS = {"mentions": "username", "hashtags": "tag", "urls": "url"}
+_LINK_RENDERERS = {"mentions": _render_mention, "hashtags": _render_hashtag, "urls": _render_url}
 
 
 def external_link(url: str) -> SafeString:
@@ -103,22 +109,22 @@ def external_link(url: str) -> SafeString:
         target, attributes = f"/t/{tweet_id}", SafeString()
     else:
         target = url if url.lower().startswith(("http://", "https://")) else f"http://{url}"
-        attributes = _EXTERNAL
+        attributes = _EXTERNAL_ATTRIBUTES
     rest = _URL_START.sub("", url, count=1)
     label = rest.rstrip("/")
-    is_long = len(label) > _SHOWN_URL
+    is_long = len(label) > _VISIBLE_URL_LENGTH
     if is_long:
-        label = label[: _SHOWN_URL - 1]
+        label = label[: _VISIBLE_URL_LENGTH - 1]
     return format_html(
         '<a href="{}" class="{}" dir="auto"{}>{}{}{}</a>',
         target,
         "shortened" if is_long else "",
         attributes,
-        _unseen(url.removesuffix(rest)),
+        _render_invisible(url.removesuffix(rest)),
         label,
-        _unseen(rest.removeprefix(label)),
+        _render_invisible(rest.removeprefix(label)),
     )
 
 
-def _unseen(text: str) -> str:
+def _render_invisible(text: str) -> str:
     return format_html('<span class="unseen">{}</span>', text) if text else ""

@@ -11,7 +11,7 @@ from hydration.shapes import Json
 from web import recipients
 from web.lookups import find_users
 
-_FIELD = re.compile(r"(?:parts\[(?P<index>\d+)\]\.?)?(?P<name>\w*): ")
+_FIELD_PATTERN = re.compile(r"(?:parts\[(?P<index>\d+)\]\.?)?(?P<name>\w*): ")
 # The API's errors have no subject, as in "must not be empty". These words supply it for each field.
 _SUBJECTS = {
     "content": "the text ",
@@ -46,13 +46,13 @@ def _present(draft: Json, zone: ZoneInfo, users: Mapping[str, Json]) -> Json:
         for post in draft["parts"]
     ]
     time, failure = draft["scheduled_at"], draft["failure"]
-    to = recipients.of_ids(draft["recipient_ids"] or (), users)
+    to = recipients.from_ids(draft["recipient_ids"] or (), users)
     if failure:
         failure = recipients.explain_refusal(failure, to) or _explain(
             failure, is_thread=len(posts) > 1
         )
     return draft | {
-        "page": page_of(draft),
+        "page": draft_url(draft),
         "parts": posts,
         "local_time": time and parse_time(time).astimezone(zone),
         "failure": failure,
@@ -61,11 +61,11 @@ def _present(draft: Json, zone: ZoneInfo, users: Mapping[str, Json]) -> Json:
     }
 
 
-def page_of(draft: Json) -> str:
+def draft_url(draft: Json) -> str:
     return f"/drafts/{draft['id']}"
 
 
-def list_of(draft: Json) -> str:
+def draft_list_url(draft: Json) -> str:
     return "/drafts/scheduled" if draft["scheduled_at"] else "/drafts"
 
 
@@ -73,14 +73,14 @@ def explain(error: ServiceError, *, is_thread: bool) -> str:
     return _explain(_first_problem(error), is_thread=is_thread)
 
 
-def find_place(error: ServiceError) -> int:
+def find_post_index(error: ServiceError) -> int:
     """Returns the index of the post that the error names, or 0."""
-    field = _FIELD.match(_first_problem(error))
+    field = _FIELD_PATTERN.match(_first_problem(error))
     return int(field["index"] or 0) if field else 0
 
 
 @contextmanager
-def explaining(*, is_thread: bool) -> Iterator[None]:
+def explaining_errors(*, is_thread: bool) -> Iterator[None]:
     """Re-raises the API's field errors in words for the page."""
     try:
         yield
@@ -98,7 +98,7 @@ def _first_problem(error: ServiceError) -> str:
 
 def _explain(problem: str, *, is_thread: bool) -> str:
     """Turns `parts[1].content: must not be empty` into `in part 2, the text must not be empty`."""
-    field = _FIELD.match(problem)
+    field = _FIELD_PATTERN.match(problem)
     if field is None:
         return problem
     prefix = f"in part {int(field['index']) + 1}, " if is_thread and field["index"] else ""

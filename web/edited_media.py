@@ -14,7 +14,7 @@ def list_rows(tweet: Json, form: QueryDict) -> list[Json]:
     descriptions.
     """
     current_by_id = {attachment["id"]: attachment for attachment in tweet["media"]}
-    attachments = uploading.list_attached(form)
+    attachments = uploading.list_attachments(form)
     if "lists_media" not in form:
         alts = {attachment["id"]: attachment["alt"] for attachment in attachments}
         return [
@@ -24,14 +24,14 @@ def list_rows(tweet: Json, form: QueryDict) -> list[Json]:
     return [
         (
             current_by_id.get(attachment["id"])
-            or {"preview_url": uploading.find_preview(attachment["id"])}
+            or {"preview_url": uploading.find_preview_url(attachment["id"])}
         )
         | attachment
         for attachment in _in_chosen_order(attachments, form)
     ]
 
 
-def prepare(request: Request, tweet: Json, rows: list[Json]) -> Json:
+def read_changes(request: Request, tweet: Json, rows: list[Json]) -> Json:
     """Appends the form's files to `rows`. Returns the arguments of the edit that concern media."""
     if "lists_media" not in request.POST:
         return {}
@@ -40,19 +40,19 @@ def prepare(request: Request, tweet: Json, rows: list[Json]) -> Json:
     finally:
         for row in rows:
             if "preview_url" not in row:
-                row["preview_url"] = uploading.find_preview(row["id"])
+                row["preview_url"] = uploading.find_preview_url(row["id"])
     ids, current_ids = (
         [row["id"] for row in rows],
         [attachment["id"] for attachment in tweet["media"]],
     )
-    uploading.describe([row for row in rows if row["id"] not in current_ids])
+    uploading.save_descriptions([row for row in rows if row["id"] not in current_ids])
     changes: Json = {"media_ids": ids} if ids != current_ids else {}
     if rows and ("sensitive" in request.POST) != tweet["sensitive"]:
         changes["sensitive"] = not tweet["sensitive"]
     return changes
 
 
-def describe(tweet: Json, rows: list[Json]) -> None:
+def save_descriptions(tweet: Json, rows: list[Json]) -> None:
     """Saves the changed descriptions. The edit shows them at once, before the worker would."""
     alts = {row["id"]: row["alt"] for row in rows}
     changed_ids = [

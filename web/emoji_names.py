@@ -6,7 +6,7 @@ from functools import cache
 
 from common.text.emoji import PICTOGRAPHS, SEQUENCE
 
-_AS_EMOJI = "\N{VARIATION SELECTOR-16}"
+_EMOJI_SELECTOR = "\N{VARIATION SELECTOR-16}"
 
 
 def search_emoji(start: str, *, limit: int) -> dict[str, str]:
@@ -37,7 +37,9 @@ def _load() -> dict[str, str]:
         if _is_coloured(character)
     }
     emoji_by_name = {
-        _normalize(name): emoji if len(emoji) > 1 or _is_coloured(emoji) else emoji + _AS_EMOJI
+        _normalize(name): emoji
+        if len(emoji) > 1 or _is_coloured(emoji)
+        else emoji + _EMOJI_SELECTOR
         for name, emoji in (official | EMOJI).items()
         if name and SEQUENCE.fullmatch(emoji)
     }

@@ -12,7 +12,7 @@ from web.visitors import COOKIE_LIFETIME
 
 _COOKIE = "language"
 # Django's languages without their regional forms, and major languages that it lacks.
-_KNOWN = {code: name for code, name in LANGUAGES if "-" not in code} | {
+_UNSORTED_NAMES = {code: name for code, name in LANGUAGES if "-" not in code} | {
     "am": "Amharic",
     "gu": "Gujarati",
     "ha": "Hausa",
@@ -20,14 +20,14 @@ _KNOWN = {code: name for code, name in LANGUAGES if "-" not in code} | {
     "yo": "Yoruba",
     "zh": "Chinese",
 }
-_NAMES = dict(sorted(_KNOWN.items(), key=lambda pair: pair[1])) | {"": "Other"}
+_NAMES = dict(sorted(_UNSORTED_NAMES.items(), key=lambda pair: pair[1])) | {"": "Other"}
 _CODE_END = re.compile("[-,;]")
 
 
-def choose(request: HttpRequest, typed: str | None) -> str:
+def choose(request: HttpRequest, form_value: str | None) -> str:
     """Returns the language of the form, the last tweet or the browser. It may be empty."""
     browser_code = _CODE_END.split(request.META.get("HTTP_ACCEPT_LANGUAGE", ""), maxsplit=1)[0]
-    code = request.COOKIES.get(_COOKIE, browser_code) if typed is None else typed
+    code = request.COOKIES.get(_COOKIE, browser_code) if form_value is None else form_value
     return code if code in _NAMES else ""
 
 
@@ -36,7 +36,7 @@ def remember(response: HttpResponse, code: str) -> None:
 
 
 @cache
-def show_options(selected_code: str) -> SafeString:
+def render_options(selected_code: str) -> SafeString:
     rows = (
         (code, " selected" if code == selected_code else "", name) for code, name in _NAMES.items()
     )

@@ -10,10 +10,12 @@ from common.http import multipart
 from common.http.throttling import client_address
 from grpc_services.people import acting
 from web import unsent
-from web.pages import IS_DOWN, show_error
+from web.pages import OUTAGE_ERROR, render_error
 from web.visitors import Request, acting_after_upload, find_token, read_visitor
 
-_IS_OTHERS = Forbidden("this page was opened by another account: load it again, and retry")
+_OTHER_ACCOUNT_ERROR = Forbidden(
+    "this page was opened by another account: load it again, and retry"
+)
 
 
 class Sessions:
@@ -36,32 +38,32 @@ class Sessions:
         except (ServiceError, *OUTAGES):
             token, request.awaits_token = None, True
         if request.awaits_token and "X-Visitor" in request.headers:
-            return show_error(request, IS_DOWN)  # the open page stays as it is
+            return render_error(request, OUTAGE_ERROR)  # the open page stays as it is
         if token:
             request.visitor = read_visitor(token)
             request.viewer_id = request.visitor.id
         with acting(token=token, address=client_address(request)):
             if multipart.IS_UPLOAD in request.META:
-                return self._receive_and_answer(request)
-            return self._answer(request)
+                return self._receive_and_respond(request)
+            return self._respond(request)
 
-    def _receive_and_answer(self, request: Request) -> HttpResponseBase:
+    def _receive_and_respond(self, request: Request) -> HttpResponseBase:
         try:
             with multipart.receiving(request, request.viewer_id), acting_after_upload(request):
-                return self._answer(request)
+                return self._respond(request)
         except ServiceError as error:
             # The check of the form's origin has not run yet. Another site's text must not be kept.
             origin_check = ModernCsrfViewMiddleware(self._get_response)
             rejection: HttpResponseBase | None = origin_check.process_view(request, None, (), {})
             return rejection or unsent.refuse_upload(request, error)
 
-    def _answer(self, request: Request) -> HttpResponseBase:
-        if request.method == "POST" and _is_others(request):
-            return show_error(request, _IS_OTHERS)
+    def _respond(self, request: Request) -> HttpResponseBase:
+        if request.method == "POST" and _is_from_other_account(request):
+            return render_error(request, _OTHER_ACCOUNT_ERROR)
         return self._get_response(request)
 
 
-def _is_others(request: Request) -> bool:
+def _is_from_other_account(request: Request) -> bool:
     """Returns whether the form is from a page of somebody who was signed in before the visitor."""
     sender = request.headers.get("X-Visitor") or request.POST.get("visitor")
     return bool(sender and request.viewer_id and sender != str(request.viewer_id))

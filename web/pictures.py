@@ -8,26 +8,26 @@ _NOUNS = {"gif": "GIF", "video": "Video"}
 # https://github.com/woltapp/blurhash/blob/master/Algorithm.md
 _BASE83 = f"{digits}{ascii_uppercase}{ascii_lowercase}#$%*+,-.:;=?@[]^_{{|}}~"
 # A single attachment is cropped if its ratio of width to height is outside this range.
-_TALLEST, _WIDEST = 0.8, 3.0
+_MIN_ASPECT_RATIO, _MAX_ASPECT_RATIO = 0.8, 3.0
 # Beyond this ratio of its sides, the short side of a preview is too small for a card.
-_LONGEST = 2
+_MAX_PREVIEW_RATIO = 2
 
 
-def noun(attachment: Json) -> str:
+def kind_label(attachment: Json) -> str:
     return _NOUNS.get(attachment["kind"], "Picture")
 
 
-def name_pictures(tweet: Json) -> str:
+def describe_media(tweet: Json) -> str:
     """Returns a text in place of the attachments. A sensitive tweet's description is left out."""
     attachments = tweet.get("media")
     if not attachments:
         return ""
-    name = f"{len(attachments)} pictures" if len(attachments) > 1 else noun(attachments[0])
+    name = f"{len(attachments)} pictures" if len(attachments) > 1 else kind_label(attachments[0])
     alt = attachments[0]["alt"]
     return f"{name}: {alt}" if alt and not tweet["sensitive"] else name
 
 
-def open_pictures(tweet: Json) -> list[Json]:
+def embeddable_media(tweet: Json) -> list[Json]:
     """Returns the attachments that other sites may show without a warning."""
     return [] if tweet["sensitive"] or tweet["content_warning"] else tweet.get("media", [])
 
@@ -35,12 +35,14 @@ def open_pictures(tweet: Json) -> list[Json]:
 def card_source(attachment: Json, is_large: bool = False) -> str:
     """Returns the URL of the image in a card."""
     short, long = sorted((attachment["width"], attachment["height"]))
-    return str(attachment["url" if is_large or long > _LONGEST * short else "preview_url"])
+    return str(
+        attachment["url" if is_large or long > _MAX_PREVIEW_RATIO * short else "preview_url"]
+    )
 
 
 def frame_ratio(attachment: Json) -> float:
     ratio: float = attachment["width"] / attachment["height"]
-    return round(min(max(ratio, _TALLEST), _WIDEST), 3)
+    return round(min(max(ratio, _MIN_ASPECT_RATIO), _MAX_ASPECT_RATIO), 3)
 
 
 def focus_classes(attachment: Json) -> str:

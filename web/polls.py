@@ -7,13 +7,13 @@ from common.errors import Invalid
 from grpc_services.words import MAX_POLL_OPTIONS, MIN_POLL_OPTIONS
 from hydration.shapes import Json
 
-_OPTIONS = tuple(f"poll_{number}" for number in range(1, MAX_POLL_OPTIONS + 1))
+_OPTION_FIELDS = tuple(f"poll_{number}" for number in range(1, MAX_POLL_OPTIONS + 1))
 _FLAGS = ("multiple", "hide_totals")
 
 
 def read_poll(form: Mapping[str, Any]) -> Json | None:
     """Returns None if no option is filled in. The operation validates the rest."""
-    options = [text for name in _OPTIONS if (text := form.get(name, "").strip())]
+    options = [text for name in _OPTION_FIELDS if (text := form.get(name, "").strip())]
     if not options:
         return None
     poll: Json = {"options": options} | {name: bool(form.get(f"poll_{name}")) for name in _FLAGS}

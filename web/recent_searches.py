@@ -9,8 +9,8 @@ from django.http import HttpResponse
 from web.visitors import SEARCHES_COOKIE, SEARCHES_PATH, Request, cookie_name
 
 MAX_SEARCHES = 6
-_KEPT = timedelta(days=30)
-_MAX_COOKIE = 2000
+_COOKIE_LIFETIME = timedelta(days=30)
+_MAX_COOKIE_BYTES = 2000
 
 
 def read(request: Request) -> list[str]:
@@ -43,11 +43,11 @@ def _write(request: Request, response: HttpResponse, texts: Sequence[str]) -> No
     """Sets the cookie, without the oldest searches if it would be too long."""
     for number in range(len(texts), 0, -1):
         value = signing.dumps(texts[:number], salt=_salt(request), compress=True)
-        if len(value) <= _MAX_COOKIE:
+        if len(value) <= _MAX_COOKIE_BYTES:
             response.set_cookie(
                 SEARCHES_COOKIE,
                 value,
-                max_age=_KEPT,
+                max_age=_COOKIE_LIFETIME,
                 path=SEARCHES_PATH,
                 httponly=True,
                 samesite="Lax",

@@ -17,12 +17,12 @@ from grpc_services.words import MAX_RECIPIENTS
 from hydration.shapes import Json
 from web.lookups import get_users_named
 
-FIELD = "to"  # a checkbox for each recipient
-TYPED = "to_names"  # further names
+CHECKBOX_FIELD = "to"  # a checkbox for each recipient
+NAMES_FIELD = "to_names"  # further names
 
-_SIGNS = "@＠"  # noqa: RUF001 a sign of East Asian keyboards
-_LEADING = re.compile(rf"\s*(?:[{_SIGNS}][^\s,]+[\s,]*)*")
-_REFUSED = re.compile(r"recipient_ids\[(\d+)\]")
+_AT_SIGNS = "@＠"  # noqa: RUF001 a sign of East Asian keyboards
+_LEADING_NAMES_PATTERN = re.compile(rf"\s*(?:[{_AT_SIGNS}][^\s,]+[\s,]*)*")
+_RECIPIENT_FIELD_PATTERN = re.compile(r"recipient_ids\[(\d+)\]")
 
 
 class Recipient(NamedTuple):
@@ -39,29 +39,29 @@ class Recipient(NamedTuple):
         return f"@{self.username}" if self.username else "Unavailable account"
 
 
-def of_ids(ids: Iterable[str], users: Mapping[str, Json]) -> list[Recipient]:
+def from_ids(ids: Iterable[str], users: Mapping[str, Json]) -> list[Recipient]:
     return [Recipient(id, users[id]["username"] if id in users else "") for id in ids]
 
 
-def of_parent(parent: Json, viewer_id: int | None) -> list[Recipient]:
+def from_parent(parent: Json, viewer_id: int | None) -> list[Recipient]:
     """Returns the author of the parent, followed by its recipients or mentions."""
     mentioned = {mention["user_id"]: mention for mention in parent["entities"]["mentions"]}
     users = {user["id"]: user for user in (parent["author"], *parent.get("recipients", ())) if user}
     ids = [parent["user_id"], *parent.get("recipient_ids", mentioned)]
-    return _others(of_ids(ids, mentioned | users), viewer_id)
+    return _without_viewer(from_ids(ids, mentioned | users), viewer_id)
 
 
-def of_texts(texts: Sequence[str], parent: Json | None, viewer_id: int | None) -> list[Recipient]:
+def from_texts(texts: Sequence[str], parent: Json | None, viewer_id: int | None) -> list[Recipient]:
     """Infers a draft's recipients from its texts: the users for whom every post is meant."""
     first, *later = map(find_whole_names, texts)
     users = [parent and parent["author"], *get_users_named(first[:MAX_RECIPIENTS]).values()]
     people = [Recipient(user["id"], user["username"]) for user in users if user]
     for names in filter(None, later):
         people = [recipient for recipient in people if recipient.username.lower() in names]
-    return _others(people, viewer_id)
+    return _without_viewer(people, viewer_id)
 
 
-def are_mixed(texts: Sequence[str], people: Sequence[Recipient]) -> bool:
+def differ_between_posts(texts: Sequence[str], people: Sequence[Recipient]) -> bool:
     """Returns whether a post of the thread mentions somebody who is not among `people`."""
     mentioned_names = {name for text in texts for name in find_whole_names(text)}
     return len(texts) > 1 and not mentioned_names <= {
@@ -70,39 +70,43 @@ def are_mixed(texts: Sequence[str], people: Sequence[Recipient]) -> bool:
 
 
 def read_ticked(form: QueryDict) -> list[Recipient]:
-    return [Recipient(*value.split(":", 1)) for value in form.getlist(FIELD)]
+    return [Recipient(*value.split(":", 1)) for value in form.getlist(CHECKBOX_FIELD)]
 
 
-def read_line(form: QueryDict, viewer_id: int | None) -> list[Recipient]:
+def read_to_line(form: QueryDict, viewer_id: int | None) -> list[Recipient]:
     """Returns the ticked and the typed recipients. Raises `Invalid`."""
-    people = _others([*read_ticked(form), *get_named(form.get(TYPED, ""), viewer_id)], viewer_id)
+    people = _without_viewer(
+        [*read_ticked(form), *get_named(form.get(NAMES_FIELD, ""), viewer_id)], viewer_id
+    )
     _check_number(len(people))
     return people
 
 
 def get_named(text: str, viewer_id: int | None) -> list[Recipient]:
     """Resolves a list of usernames. Raises the same `Invalid` for hidden and unknown users."""
-    names = [word.lstrip(_SIGNS).rstrip(".:;!?") for word in text.replace(",", " ").split()]
+    names = [word.lstrip(_AT_SIGNS).rstrip(".:;!?") for word in text.replace(",", " ").split()]
     names = list(dict.fromkeys(filter(None, names)))
     _check_number(len(names))
     names = [drop_own_host(f"@{name}")[1:] for name in names]
     users = get_users_named(names)
     if unknown := [f"@{name}" for name in names if name.lower() not in users]:
-        raise Invalid.of_field(FIELD, f"nobody you can write to has the name {unknown[0][:50]}")
-    people = _others(
+        raise Invalid.of_field(
+            CHECKBOX_FIELD, f"nobody you can write to has the name {unknown[0][:50]}"
+        )
+    people = _without_viewer(
         (Recipient(user["id"], user["username"]) for user in users.values()), viewer_id
     )
     if names and not people:
-        raise Invalid.of_field(FIELD, "a message must be for somebody else")
+        raise Invalid.of_field(CHECKBOX_FIELD, "a message must be for somebody else")
     return people
 
 
-def take_leading(content: str, viewer_id: int | None) -> tuple[list[Recipient], str]:
+def split_leading_names(content: str, viewer_id: int | None) -> tuple[list[Recipient], str]:
     """Returns the users named at the start of the text, and the rest. Raises `Invalid` for none."""
-    leading = _LEADING.match(content)
+    leading = _LEADING_NAMES_PATTERN.match(content)
     assert leading  # it may be empty
     if not (people := get_named(leading[0], viewer_id)):
-        raise Invalid.of_field(FIELD, "add a name to the To line")
+        raise Invalid.of_field(CHECKBOX_FIELD, "add a name to the To line")
     return people, content[leading.end() :]
 
 
@@ -113,13 +117,13 @@ def naming_refused(people: Sequence[Recipient]) -> Iterator[None]:
         yield
     except Invalid as error:
         if problem := explain_refusal(" ".join(error.fields), people):
-            raise Invalid.of_field(FIELD, problem) from error
+            raise Invalid.of_field(CHECKBOX_FIELD, problem) from error
         raise
 
 
 def explain_refusal(fields: str, people: Sequence[Recipient]) -> str | None:
     """Returns a message that names each user in a field `recipient_ids[i]`, or None."""
-    indexes = set(map(int, _REFUSED.findall(fields)))
+    indexes = set(map(int, _RECIPIENT_FIELD_PATTERN.findall(fields)))
     refused = (recipient for index, recipient in enumerate(people) if index in indexes)
     names = ", ".join(
         recipient.name if recipient.username else "an unavailable account" for recipient in refused
@@ -129,7 +133,7 @@ def explain_refusal(fields: str, people: Sequence[Recipient]) -> str | None:
     return f"{names} cannot get this message. To go on without them, remove them from the To line"
 
 
-def _others(people: Iterable[Recipient], viewer_id: int | None) -> list[Recipient]:
+def _without_viewer(people: Iterable[Recipient], viewer_id: int | None) -> list[Recipient]:
     return list(
         {recipient.id: recipient for recipient in people if recipient.id != str(viewer_id)}.values()
     )
@@ -137,4 +141,6 @@ def _others(people: Iterable[Recipient], viewer_id: int | None) -> list[Recipien
 
 def _check_number(number: int) -> None:
     if number > MAX_RECIPIENTS:
-        raise Invalid.of_field(FIELD, f"a message can have at most {MAX_RECIPIENTS} recipients")
+        raise Invalid.of_field(
+            CHECKBOX_FIELD, f"a message can have at most {MAX_RECIPIENTS} recipients"
+        )

@@ -5,13 +5,13 @@ from collections.abc import Collection, Mapping, Sequence
 from markupsafe import Markup
 
 from hydration.shapes import Json
-from web.cards import find_parent_authors, show_card
+from web.cards import find_parent_authors, render_card
 from web.linked_tweets import add_linked
 
-_GAP = Markup('<a class="rest" href="/t/{}">Show this thread</a>')
+_THREAD_LINK = Markup('<a class="rest" href="/t/{}">Show this thread</a>')
 
 
-def show_stories(feed: Json, *, viewer_id: int | None) -> Markup:
+def render_conversations(feed: Json, *, viewer_id: int | None) -> Markup:
     """Renders a response of `GET /feed?view=conversations`."""
     tweets = {tweet["id"]: tweet for tweet in feed["tweets"]}
     add_linked(feed["tweets"])
@@ -21,7 +21,7 @@ def show_stories(feed: Json, *, viewer_id: int | None) -> Markup:
         {"tweet_ids": [id], "gaps_after": []} for id in tweets
     ]
     blocks = [
-        _show_story(
+        _render_conversation(
             [tweets[id] for id in conversation["tweet_ids"]],
             conversation["gaps_after"],
             names,
@@ -32,7 +32,7 @@ def show_stories(feed: Json, *, viewer_id: int | None) -> Markup:
     return Markup("".join(blocks))  # noqa: S704 cards are HTML
 
 
-def _show_story(
+def _render_conversation(
     tweets: Sequence[Json],
     gaps_after: Collection[str],
     names: Mapping[str, str],
@@ -43,13 +43,15 @@ def _show_story(
     previous_id = ""
     for tweet in tweets:
         if tweet["parent_id"] == previous_id or previous_id in gaps_after:
-            chains[-1].append(show_card(tweet, viewer_id=viewer_id, among="thread"))
+            chains[-1].append(render_card(tweet, viewer_id=viewer_id, placement="thread"))
         else:
             parent_username = names.get(tweet["parent_user_id"], "")
-            chains.append([show_card(tweet, viewer_id=viewer_id, answered=parent_username)])
+            chains.append(
+                [render_card(tweet, viewer_id=viewer_id, parent_username=parent_username)]
+            )
         previous_id = tweet["id"]
         if previous_id in gaps_after:
-            chains[-1].append(_GAP.format(previous_id))
+            chains[-1].append(_THREAD_LINK.format(previous_id))
     if len(tweets) == 1:
         return chains[0][0]
     joined = "".join(f"<div>{''.join(chain)}</div>" for chain in chains)

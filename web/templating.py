@@ -20,10 +20,10 @@ from common.times import parse_time
 from hydration.shapes import Json
 from web import pictures
 from web.avatars import avatar_of, draw_banner, drawn_avatar_of
-from web.content import external_link, show_content, show_text, show_unlinked
+from web.content import external_link, render_content, render_text, render_unlinked
 from web.scripts import load_module
 
-_AUDIENCES = {
+_AUDIENCE_LABELS = {
     "unlisted": "Everyone, but not in searches",
     "followers": "Followers and the mentioned only",
     "mentioned": "Direct message",
@@ -60,7 +60,7 @@ def environment(**options: Any) -> Environment:
     """
     jinja = _Environment(**options | {"undefined": ChainableUndefined, "extensions": [_JoinLines]})
     jinja.filters |= {
-        "address": address,
+        "address": tweet_url,
         "audience": audience,
         "average_colour": pictures.average_colour,
         "badge": badge,
@@ -68,17 +68,17 @@ def environment(**options: Any) -> Environment:
         "byline": byline,
         "capfirst": capfirst,
         "card_source": pictures.card_source,
-        "content": show_content,
+        "content": render_content,
         "drawn_avatar": drawn_avatar_of,
         "avatar": avatar_of,
         "focus_classes": pictures.focus_classes,
         "frame_ratio": pictures.frame_ratio,
         "icon": icon,
         "link": external_link,
-        "linked": show_text,
+        "linked": render_text,
         "module": load_module,
-        "noun": pictures.noun,
-        "open_pictures": pictures.open_pictures,
+        "noun": pictures.kind_label,
+        "open_pictures": pictures.embeddable_media,
         "pluralize": pluralize,
         "preview": preview,
         "quote": partial(quote, safe=""),
@@ -87,7 +87,7 @@ def environment(**options: Any) -> Environment:
         "time": time,
         "truncatechars": truncatechars,
         "warning": warning_of,
-        "unlinked": show_unlinked,
+        "unlinked": render_unlinked,
     }
     # Importing a macro in each template would take a fiftieth of a page's time.
     jinja.globals["fresh"] = vars(jinja.get_template("web/fresh.html").module)["fresh"]
@@ -122,15 +122,15 @@ def time(moment: str | None) -> str:
     )
 
 
-def address(tweet: Json) -> str:
+def tweet_url(tweet: Json) -> str:
     author = tweet.get("author")
     return f"/@{author['username']}/{tweet['id']}" if author else f"/t/{tweet['id']}"
 
 
-def place_of(tweet: Json) -> str:
+def chat_or_tweet_url(tweet: Json) -> str:
     """Returns the URL of a direct message's chat, or of any other tweet's page."""
     chat_id = tweet.get("conversation_id")
-    return f"/messages/{chat_id}" if chat_id else address(tweet)
+    return f"/messages/{chat_id}" if chat_id else tweet_url(tweet)
 
 
 def byline(user: Json | None) -> str:
@@ -147,7 +147,7 @@ def preview(tweet: Json) -> str:
     """Returns a plain-text summary of the tweet, or the warning that hides it."""
     if warning := warning_of(tweet):
         return f"Content warning: {warning}"
-    text: str = tweet["content"] or pictures.name_pictures(tweet)
+    text: str = tweet["content"] or pictures.describe_media(tweet)
     return text or ("Quote" if tweet.get("quote_of") else "")
 
 
@@ -166,4 +166,4 @@ def badge(number: int | None) -> str:
 
 
 def audience(visibility: str) -> str:
-    return _AUDIENCES.get(visibility, "Everyone")
+    return _AUDIENCE_LABELS.get(visibility, "Everyone")

@@ -15,17 +15,17 @@ from django.urls import is_valid_path
 
 from common.errors import ServiceError, TooMany, Unauthenticated
 from common.http import multipart
-from web.pages import TEMPORARY, is_part, show, show_error, signed_in
+from web.pages import RETRYABLE_STATUSES, is_partial, render_error, render_page, signed_in
 from web.visitors import Request
 
 _COOKIE = "unsent"
-_KEPT_SECONDS = 3600
-_MAX_COOKIE = 2800  # by default nginx allows 4 kB for all headers of a response
+_COOKIE_SECONDS = 3600
+_MAX_COOKIE_BYTES = 2800  # by default nginx allows 4 kB for all headers of a response
 # Marks a saved form whose files were lost. The pressed button is lost too, so the composer shows
 # such a form again instead of posting it.
-LOST_FILES = "lost_files"
-_ADD_FILES_AGAIN = "Your text is kept. Add your files and their descriptions again."
-_LOG_IN_BESIDE = "Your session has ended. Log in in another tab, then send this again."
+LOST_FILES_FIELD = "lost_files"
+_LOST_FILES_MESSAGE = "Your text is kept. Add your files and their descriptions again."
+_SESSION_ENDED_MESSAGE = "Your session has ended. Log in in another tab, then send this again."
 
 
 def form_page(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
@@ -33,18 +33,18 @@ def form_page(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
 
     @signed_in
     def signed_in_view(request: Request, **kwargs: Any) -> HttpResponse:
-        if LOST_FILES in request.unsent and request.method != "POST":
-            messages.info(request, _ADD_FILES_AGAIN)
+        if LOST_FILES_FIELD in request.unsent and request.method != "POST":
+            messages.info(request, _LOST_FILES_MESSAGE)
         return view(request, **kwargs)
 
     @wraps(view)
     def wrapper(request: Request, **kwargs: Any) -> HttpResponse:
         request.form_path = request.path
-        request.unsent = QueryDict() if is_part(request) else _read(request)
+        request.unsent = QueryDict() if is_partial(request) else _read(request)
         response = signed_in_view(request, **kwargs)
         if _must_wait(request, response):
             if request.method == "POST":
-                return _keep(request, request.POST, response)
+                return _save_form(request, request.POST, response)
         elif request.unsent:
             response.delete_cookie(_COOKIE)
         return response
@@ -59,20 +59,20 @@ def refuse_upload(request: Request, error: ServiceError) -> HttpResponse:
     Only the fields that precede the files are kept, so templates put the file fields last.
     """
     route = is_valid_path(request.path_info)
-    keeps_text = route and hasattr(route.func, "keeps_text") and not is_part(request)
+    keeps_text = route and hasattr(route.func, "keeps_text") and not is_partial(request)
     if not (keeps_text and isinstance(error, Unauthenticated | TooMany)):
-        return show_error(request, error)
+        return render_error(request, error)
     form = (request.POST or multipart.read_leading_fields(request)).copy()
     if not form:
-        return show_error(request, error)
-    form[LOST_FILES] = "yes"
+        return render_error(request, error)
+    form[LOST_FILES_FIELD] = "yes"
     if isinstance(error, Unauthenticated) and not request.awaits_token:
         request.form_path = request.path
-        return _keep(request, form, show_error(request, error))
+        return _save_form(request, form, render_error(request, error))
     value = _dump(request, form)
     reason = error.message if isinstance(error, TooMany) else "a part of the site is down"
     status = 429 if isinstance(error, TooMany) else 503
-    response = _show_unsent(request, form, status=status, reason=reason, is_kept=bool(value))
+    response = _render_unsent(request, form, status=status, reason=reason, is_kept=bool(value))
     return _set_cookie(response, value)
 
 
@@ -81,38 +81,40 @@ def _must_wait(request: Request, response: HttpResponse) -> bool:
 
     During an outage, a script keeps the text itself.
     """
-    if response.status_code in TEMPORARY:
-        return not is_part(request)
+    if response.status_code in RETRYABLE_STATUSES:
+        return not is_partial(request)
     return response.status_code == 401 or response.get("Location", "").startswith("/login?")
 
 
-def _keep(request: Request, form: QueryDict, response: HttpResponse) -> HttpResponse:
+def _save_form(request: Request, form: QueryDict, response: HttpResponse) -> HttpResponse:
     value = _dump(request, form)
-    if value or response.status_code in TEMPORARY:  # the page of an outage has the form
+    if value or response.status_code in RETRYABLE_STATUSES:  # the page of an outage has the form
         return _set_cookie(response, value)
-    if is_part(request):  # after a 401, the script would leave the page
-        response.status_code, response["X-Reason"] = 403, _LOG_IN_BESIDE
+    if is_partial(request):  # after a 401, the script would leave the page
+        response.status_code, response["X-Reason"] = 403, _SESSION_ENDED_MESSAGE
         return response
-    page = _show_unsent(
+    page = _render_unsent(
         request, form, status=403, reason="your session has ended", must_log_in=True
     )
     page.cookies = response.cookies
     return page
 
 
-def _show_unsent(request: Request, form: QueryDict, **context: Any) -> HttpResponse:
-    return show(request, "unsent.html", form=form, has_lost_files=LOST_FILES in form, **context)
+def _render_unsent(request: Request, form: QueryDict, **context: Any) -> HttpResponse:
+    return render_page(
+        request, "unsent.html", form=form, has_lost_files=LOST_FILES_FIELD in form, **context
+    )
 
 
 def _dump(request: Request, form: QueryDict) -> str:
     """Returns the cookie's value, which is empty if the form is too long."""
     value = signing.dumps([request.path, form.urlencode()], compress=True)
-    return value if len(value) < _MAX_COOKIE else ""
+    return value if len(value) < _MAX_COOKIE_BYTES else ""
 
 
 def _set_cookie(response: HttpResponse, value: str) -> HttpResponse:
     if value:
-        response.set_cookie(_COOKIE, value, max_age=_KEPT_SECONDS, httponly=True, samesite="Lax")
+        response.set_cookie(_COOKIE, value, max_age=_COOKIE_SECONDS, httponly=True, samesite="Lax")
     return response
 
 
@@ -121,7 +123,7 @@ def _read(request: Request) -> QueryDict:
     form.
     """
     try:
-        path, text = signing.loads(request.COOKIES.get(_COOKIE, ""), max_age=_KEPT_SECONDS)
+        path, text = signing.loads(request.COOKIES.get(_COOKIE, ""), max_age=_COOKIE_SECONDS)
     except signing.BadSignature:
         return QueryDict()
     form = QueryDict(text)

@@ -11,7 +11,7 @@ from hydration.shapes import Json
 from media import operations as media
 from web.visitors import Request
 
-_PLACES = range(1, media_limits.MAX_PER_TWEET + 1)
+_FILE_FIELD_NUMBERS = range(1, media_limits.MAX_PER_TWEET + 1)
 
 
 def upload_file(file: Any, **options: Any) -> Json:
@@ -26,7 +26,7 @@ def upload_file(file: Any, **options: Any) -> Json:
     return uploaded
 
 
-def list_attached(form: QueryDict) -> list[Json]:
+def list_attachments(form: QueryDict) -> list[Json]:
     """Returns the `id` and the typed `alt` of each upload that a composer names, in its order."""
     pairs = zip(form.getlist("media_id"), form.getlist("media_alt"), strict=False)
     removed = form.getlist("media_removed")
@@ -39,12 +39,12 @@ def list_attached(form: QueryDict) -> list[Json]:
 def attach_files(request: Request, attachments: list[Json]) -> None:
     """Uploads the form's files and appends them. If one fails, it raises after trying the rest."""
     errors: list[ServiceError] = []
-    for number in _PLACES:
+    for number in _FILE_FIELD_NUMBERS:
         file = request.FILES.get(f"file_{number}")
         if file is None:
             continue
         alt = _clean(request.POST.get(f"alt_{number}", ""))
-        key = _find_key(request.POST.get("key"), number, file)
+        key = _make_idempotency_key(request.POST.get("key"), number, file)
         try:
             uploaded = upload_file(file, idempotency_key=key)
         except Unauthenticated:
@@ -57,7 +57,7 @@ def attach_files(request: Request, attachments: list[Json]) -> None:
         raise errors[0]
 
 
-def describe(attachments: list[Json]) -> None:
+def save_descriptions(attachments: list[Json]) -> None:
     """Saves the descriptions. Raises `Invalid` if an upload can't be posted now."""
     for number, attachment in enumerate(attachments, 1):
         try:
@@ -72,20 +72,20 @@ def describe(attachments: list[Json]) -> None:
             media.update_media(attachment["id"], alt=attachment["alt"])
 
 
-def show_again(form: QueryDict, attachments: list[Json]) -> Json:
+def attachments_context(form: QueryDict, attachments: list[Json]) -> Json:
     """Returns the attachments for composer.html, and the `alts` of the refused files."""
-    typed_alts = [_clean(form.get(f"alt_{number}", "")) for number in _PLACES]
+    typed_alts = [_clean(form.get(f"alt_{number}", "")) for number in _FILE_FIELD_NUMBERS]
     used_alts = {attachment["alt"] for attachment in attachments}
     return {
         "attached": [
-            attachment | {"preview_url": find_preview(attachment["id"])}
+            attachment | {"preview_url": find_preview_url(attachment["id"])}
             for attachment in attachments
         ],
         "alts": [alt for alt in typed_alts if alt and alt not in used_alts],
     }
 
 
-def find_preview(media_id: str) -> str | None:
+def find_preview_url(media_id: str) -> str | None:
     """Returns None on any error, because the form must still be shown with its text."""
     try:
         url: str | None = media.get_media(media_id)["media"]["preview_url"]
@@ -98,7 +98,7 @@ def _clean(alt: str) -> str:
     return alt.replace("\r\n", "\n").strip()
 
 
-def _find_key(form_key: str | None, number: int, file: Any) -> str | None:
+def _make_idempotency_key(form_key: str | None, number: int, file: Any) -> str | None:
     """A form that is sent twice gets the same uploads, and so makes one tweet."""
     if not form_key:
         return None

@@ -42,11 +42,11 @@ from web.views import (
 )
 
 
-class Username(StringConverter):
+class UsernameConverter(StringConverter):
     regex = USERNAME_PATTERN
 
 
-class Id(StringConverter):
+class IdConverter(StringConverter):
     regex = r"[0-9]{1,19}"
 
     def to_python(self, value: str) -> str:
@@ -54,15 +54,15 @@ class Id(StringConverter):
         return str(int(value)) if len(value) == 19 else value
 
 
-register_converter(Username, "username")
-register_converter(Id, "tweet")
-register_converter(Id, "draft")
+register_converter(UsernameConverter, "username")
+register_converter(IdConverter, "tweet")
+register_converter(IdConverter, "draft")
 
-_PERSON = "@<username:name>"
-_TWEET = f"{_PERSON}/<tweet:tweet_id>"
+_PROFILE = "@<username:name>"
+_TWEET = f"{_PROFILE}/<tweet:tweet_id>"
 
 # The views are grouped by the methods that they accept. These accept only GET and HEAD.
-READ: Mapping[str, Callable[..., HttpResponseBase]] = {
+PAGES: Mapping[str, Callable[..., HttpResponseBase]] = {
     "": timelines.index,
     "home": timelines.home,
     "sidebar": timelines.sidebar,
@@ -96,16 +96,16 @@ READ: Mapping[str, Callable[..., HttpResponseBase]] = {
     "avatars/me": people.own_avatar,
     "avatars/<int:user_id>.svg": people.avatar,
     "t/<tweet:tweet_id>": threads.by_id,
-    _PERSON: people.profile,
-    f"{_PERSON}/replies": people.replies,
-    f"{_PERSON}/media": people.media,
-    f"{_PERSON}/rss": site.rss,
+    _PROFILE: people.profile,
+    f"{_PROFILE}/replies": people.replies,
+    f"{_PROFILE}/media": people.media,
+    f"{_PROFILE}/rss": site.rss,
     "tags/<str:tag>/rss": site.hashtag_rss,
     _TWEET: threads.thread,
     f"{_TWEET}/quotes": tweets.quotes,
     f"{_TWEET}/history": tweets.history,
 }
-LISTS: Mapping[str, tuple[Callable[..., HttpResponseBase], str]] = {
+PAGES_WITH_KIND: Mapping[str, tuple[Callable[..., HttpResponseBase], str]] = {
     "drafts": (drafts.overview, "drafts"),
     "drafts/scheduled": (drafts.overview, "scheduled"),
     "about/rules": (site_pages.site_page, "rules"),
@@ -116,10 +116,10 @@ LISTS: Mapping[str, tuple[Callable[..., HttpResponseBase], str]] = {
     "requests": (people.own_list, "follow_requests"),
     "blocks": (people.own_list, "blocks"),
     "mutes": (people.own_list, "mutes"),
-    f"{_PERSON}/followers": (people.related, "followers"),
-    f"{_PERSON}/following": (people.related, "following"),
-    f"{_TWEET}/likes": (people.reactors, "likes"),
-    f"{_TWEET}/reposts": (people.reactors, "reposts"),
+    f"{_PROFILE}/followers": (people.follow_list, "followers"),
+    f"{_PROFILE}/following": (people.follow_list, "following"),
+    f"{_TWEET}/likes": (people.reaction_list, "likes"),
+    f"{_TWEET}/reposts": (people.reaction_list, "reposts"),
     **{route: (app_links.forward, route) for route in app_links.PAGES},
 }
 FORMS = {
@@ -158,12 +158,12 @@ FORMS = {
     "settings/data": own_data.overview,
     "settings/data/import": own_data.upload,
     "settings/data/<int:job_id>": own_data.job,
-    f"{_PERSON}/block": people.block,
-    f"{_PERSON}/report": moderation.report,
-    f"{_PERSON}/unfollow": people.unfollow,
-    f"{_PERSON}/mute": people.mute,
-    f"{_PERSON}/lists": lists.of_person,
-    f"{_PERSON}/note": people.note,
+    f"{_PROFILE}/block": people.block,
+    f"{_PROFILE}/report": moderation.report,
+    f"{_PROFILE}/unfollow": people.unfollow,
+    f"{_PROFILE}/mute": people.mute,
+    f"{_PROFILE}/lists": lists.choose_for_user,
+    f"{_PROFILE}/note": people.note,
     f"{_TWEET}/edit": tweets.edit,
     f"{_TWEET}/delete": tweets.delete,
 }
@@ -179,7 +179,7 @@ ACTIONS = {
     "logout": sessions.log_out,
     "settings/email/pending": emails.pending,
     "settings/notifications/renew": push.renew,
-    "notifications/requests/<int:request_id>/<str:action>": notification_requests.answer,
+    "notifications/requests/<int:request_id>/<str:action>": notification_requests.decide,
     "settings/sessions": settings.end_sessions,
     "settings/apps/<int:app_id>/remove": apps.remove,
     "settings/theme": settings.theme,
@@ -187,7 +187,7 @@ ACTIONS = {
     "l/<int:list_id>/members/<username:name>": lists.change_member,
     "t/<tweet:tweet_id>/vote": polls.vote,
     "t/<tweet:tweet_id>/<str:action>": tweets.act,
-    f"{_PERSON}/<str:action>": people.act,
+    f"{_PROFILE}/<str:action>": people.act,
 }
 
 
@@ -197,7 +197,7 @@ def _routes(
     return [path(route, decorator(view)) for route, view in views.items()]
 
 
-def _require_press(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpResponseBase]:
+def _require_form_post(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpResponseBase]:
     """Accepts only POST. A visitor who opens the URL gets a 404 instead of a 405."""
     post_view = require_POST(view)
 
@@ -211,8 +211,11 @@ def _require_press(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpR
 
 
 urlpatterns = [
-    *_routes(require_safe, READ),
-    *(path(route, require_safe(view), {"kind": kind}) for route, (view, kind) in LISTS.items()),
+    *_routes(require_safe, PAGES),
+    *(
+        path(route, require_safe(view), {"kind": kind})
+        for route, (view, kind) in PAGES_WITH_KIND.items()
+    ),
     *_routes(require_http_methods(["GET", "HEAD", "POST"]), FORMS),
-    *_routes(_require_press, ACTIONS),
+    *_routes(_require_form_post, ACTIONS),
 ]

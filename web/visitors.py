@@ -33,15 +33,15 @@ from hydration.shapes import Json
 from notifications import operations as notifications
 from web.models import Session
 
-LIFETIME: timedelta = settings.SIMPLE_JWT["REFRESH_TOKEN_LIFETIME"]
+SESSION_LIFETIME: timedelta = settings.SIMPLE_JWT["REFRESH_TOKEN_LIFETIME"]
 # Browsers keep no cookie longer. The session ends earlier, unless it is used.
 COOKIE_LIFETIME = timedelta(days=400)
 # How long a browser remembers where `own_avatar_url` leads.
-AVATAR_SECONDS = 300
+AVATAR_CACHE_SECONDS = 300
 # See `web.recent_searches`.
 SEARCHES_COOKIE, SEARCHES_PATH = "searches", "/explore"
-_EARLY = timedelta(seconds=60)
-_REMEMBERED = timedelta(seconds=30)
+_REFRESH_MARGIN = timedelta(seconds=60)
+_TOKEN_CACHE_DURATION = timedelta(seconds=30)
 
 
 class Tokens(NamedTuple):
@@ -83,10 +83,10 @@ def cookie_name(request: HttpRequest) -> str:
     return "__Host-session" if request.is_secure() else "session"
 
 
-def sign_in(request: HttpRequest, response: HttpResponse, answer: Json) -> None:
+def sign_in(request: HttpRequest, response: HttpResponse, login: Json) -> None:
     """Begins a session with the tokens from the response to a log-in."""
-    secret, tokens = secrets.token_urlsafe(32), Tokens(answer["token"], answer["refresh"])
-    Session.objects.create(key=_find_key(secret), **_fields(secret, tokens))
+    secret, tokens = secrets.token_urlsafe(32), Tokens(login["token"], login["refresh"])
+    Session.objects.create(key=_hash_secret(secret), **_session_fields(secret, tokens))
     response.set_cookie(
         cookie_name(request),
         secret,
@@ -96,8 +96,8 @@ def sign_in(request: HttpRequest, response: HttpResponse, answer: Json) -> None:
         secure=request.is_secure(),
     )
     forget_account(response)  # the previous session may have ended without a log-out
-    remember_locked(response, answer["user"]["locked"])
-    remember_moderator(response, answer["user"])
+    remember_locked(response, login["user"]["locked"])
+    remember_moderator(response, login["user"])
 
 
 def forget_account(response: HttpResponse) -> None:
@@ -158,7 +158,7 @@ def own_avatar_url(request: Request) -> str:
 def renew_avatar(response: HttpResponse) -> None:
     """Changes `own_avatar_url`, so this browser shows a new avatar at once."""
     response.set_cookie(
-        "face", secrets.token_hex(4), max_age=AVATAR_SECONDS, httponly=True, samesite="Lax"
+        "face", secrets.token_hex(4), max_age=AVATAR_CACHE_SECONDS, httponly=True, samesite="Lax"
     )
 
 
@@ -173,7 +173,7 @@ def sign_out(request: HttpRequest, response: HttpResponse) -> None:
 
 def end_session(request: HttpRequest) -> None:
     secret = request.COOKIES.get(cookie_name(request), "")
-    key = _find_key(secret)
+    key = _hash_secret(secret)
     caches["process"].delete(key)
     session = Session.objects.filter(key=key).first()
     if session is not None:
@@ -187,7 +187,7 @@ def end_session(request: HttpRequest) -> None:
 
 def prune_sessions() -> int:
     """Deletes a batch of sessions whose refresh tokens have expired. Returns their number."""
-    old = Session.objects.filter(refreshed_at__lt=timezone.now() - LIFETIME)
+    old = Session.objects.filter(refreshed_at__lt=timezone.now() - SESSION_LIFETIME)
     return prune(old, by="refreshed_at")
 
 
@@ -196,18 +196,18 @@ def find_token(request: HttpRequest) -> str | None:
     secret = request.COOKIES.get(cookie_name(request))
     if not secret:
         return None
-    key = _find_key(secret)
+    key = _hash_secret(secret)
     if cached_token := caches["process"].get(key):
         return str(cached_token)
     session = Session.objects.filter(key=key).first()
     if session is None:
         return None
-    time_left = session.expires_at - _EARLY - timezone.now()
+    time_left = session.expires_at - _REFRESH_MARGIN - timezone.now()
     if time_left <= timedelta():
         with acting(token=None, address=client_address(request)):
             return _refresh(secret, session)
     token = read_tokens(secret, session).token
-    caches["process"].set(key, token, min(time_left, _REMEMBERED).total_seconds())
+    caches["process"].set(key, token, min(time_left, _TOKEN_CACHE_DURATION).total_seconds())
     return token
 
 
@@ -230,7 +230,7 @@ def _refresh(secret: str, session: Session) -> str | None:
         if session.expires_at > timezone.now():
             return old.token
         raise
-    stored.update(**_fields(secret, tokens))
+    stored.update(**_session_fields(secret, tokens))
     return tokens.token
 
 
@@ -241,7 +241,7 @@ def _ask_for_tokens(refresh: str) -> Json:
     return accounts.refresh_session(refresh)
 
 
-def _fields(secret: str, tokens: Tokens) -> dict[str, Any]:
+def _session_fields(secret: str, tokens: Tokens) -> dict[str, Any]:
     """Returns the session's fields after it got these tokens."""
     text = f"{tokens.token} {tokens.refresh}"
     return {
@@ -257,7 +257,7 @@ def read_tokens(secret: str, session: Session) -> Tokens:
     return Tokens(token, refresh)
 
 
-def _find_key(secret: str) -> str:
+def _hash_secret(secret: str) -> str:
     return hashlib.sha256(secret.encode()).hexdigest()
 
 

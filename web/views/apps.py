@@ -13,17 +13,17 @@ from django.utils.text import get_text_list
 
 from accounts import operations as accounts
 from common.scopes import SUBJECTS, covers
-from web.pages import View, page, show, signed_in, to_log_in
+from web.pages import View, page, redirect_to_login, render_page, signed_in
 from web.visitors import Request, sign_out
 
-_PATH = "/oauth/authorize"
-_OUT_OF_BAND = ("urn:ietf:wg:oauth:2.0:oob", "urn:ietf:wg:oauth:2.0:oob:auto")
+_CONSENT_PATH = "/oauth/authorize"
+_OUT_OF_BAND_URIS = ("urn:ietf:wg:oauth:2.0:oob", "urn:ietf:wg:oauth:2.0:oob:auto")
 # It has no `form-action`, which Chromium applies to every redirect after the form.
-_POLICY = (
+_CONTENT_SECURITY_POLICY = (
     "default-src 'none'; style-src 'self'; img-src 'self' data:; base-uri 'none'; "
     "frame-ancestors 'none'"
 )
-_WHOLE_SCOPES = {
+_BROAD_SCOPE_TEXTS = {
     "profile": "Read your profile",
     "read": "Read everything that you can see, including your direct messages",
     "write": "Post, send messages, and change your profile and everything else in your name",
@@ -31,7 +31,7 @@ _WHOLE_SCOPES = {
     "push": "Receive your notifications, with the beginning of each tweet or direct message",
 }
 # Their endpoints respond with whole tweets, which may be direct messages.
-_SHOWING_MESSAGES = (
+_SCOPES_THAT_REVEAL_MESSAGES = (
     *("read:bookmarks", "read:favourites", "read:notifications"),
     *("write:accounts", "write:bookmarks", "write:conversations"),
     *("write:favourites", "write:mutes", "write:statuses"),
@@ -48,7 +48,7 @@ def keeps_opener(view: View) -> View:
     def respond(request: Request, **kwargs: Any) -> HttpResponse:
         response = view(request, **kwargs)
         targets = (request.path, request.GET.get("next", ""), request.POST.get("next", ""))
-        if any(target.startswith(_PATH) for target in targets):
+        if any(target.startswith(_CONSENT_PATH) for target in targets):
             response["Cross-Origin-Opener-Policy"] = "unsafe-none"
         return response
 
@@ -63,7 +63,7 @@ def authorize(request: Request) -> HttpResponse:
     app_request = accounts.read_app_request(parameters)
     request.form_path = request.get_full_path()  # a log-in leads back here
     if not request.visitor:
-        return to_log_in(request)
+        return redirect_to_login(request)
     if "switch" in request.POST:
         response = HttpResponseRedirect(f"/login?{urlencode({'next': request.form_path})}")
         sign_out(request, response)
@@ -71,27 +71,33 @@ def authorize(request: Request) -> HttpResponse:
 
     name, uri = app_request["app"]["name"], app_request["redirect_uri"]
     if request.method != "POST":
-        destination = None if uri in _OUT_OF_BAND else _name_destination(uri)
-        return _show(
+        destination = None if uri in _OUT_OF_BAND_URIS else _name_destination(uri)
+        return _render_consent_page(
             request,
             app=app_request["app"],
-            abilities=describe(app_request["scopes"]),
+            abilities=describe_scopes(app_request["scopes"]),
             destination=destination,
         )
     decision = accounts.decide_app_request(parameters, allow="allow" in request.POST)
-    if uri in _OUT_OF_BAND:
-        return _show(request, app={"name": name}, is_decided=True, code=decision["code"])
+    if uri in _OUT_OF_BAND_URIS:
+        return _render_consent_page(
+            request, app={"name": name}, is_decided=True, code=decision["code"]
+        )
     if form := decision.get("form"):
-        return _show(request, app={"name": name}, form=form, target=decision["location"])
+        return _render_consent_page(
+            request, app={"name": name}, form=form, target=decision["location"]
+        )
     # Django's redirects refuse the schemes of apps.
     return HttpResponse(status=302, headers={"Location": decision["location"]})
 
 
 @signed_in
 def overview(request: Request) -> HttpResponse:
-    apps = [app | {"abilities": describe(app["scopes"])} for app in accounts.list_apps()["apps"]]
+    apps = [
+        app | {"abilities": describe_scopes(app["scopes"])} for app in accounts.list_apps()["apps"]
+    ]
     site_url = request.build_absolute_uri("/")
-    return show(request, "settings_apps.html", apps=apps, host=urlsplit(site_url).netloc)
+    return render_page(request, "settings_apps.html", apps=apps, host=urlsplit(site_url).netloc)
 
 
 @signed_in
@@ -101,16 +107,16 @@ def remove(request: Request, app_id: int) -> HttpResponse:
     return redirect("/settings/apps")
 
 
-def describe(scopes: Sequence[str]) -> list[str]:
+def describe_scopes(scopes: Sequence[str]) -> list[str]:
     """Returns one sentence for each kind of access. Scopes that grant nothing have none."""
-    sentences = [sentence for scope, sentence in _WHOLE_SCOPES.items() if scope in scopes]
+    sentences = [sentence for scope, sentence in _BROAD_SCOPE_TEXTS.items() if scope in scopes]
     for kind, verb in (("read", "Read"), ("write", "Create and change")):
         subjects: list[Any] = [
             words for name, words in SUBJECTS.items() if f"{kind}:{name}" in scopes
         ]
         if subjects and kind not in scopes:
             sentences.append(f"{verb} your {get_text_list(subjects, 'and')}")
-    shows_messages = any(covers(scopes, scope) for scope in _SHOWING_MESSAGES)
+    shows_messages = any(covers(scopes, scope) for scope in _SCOPES_THAT_REVEAL_MESSAGES)
     if shows_messages and not covers(scopes, "read:statuses"):
         sentences.append("Read the tweets that this involves, including direct messages")
     return sentences
@@ -126,8 +132,8 @@ def _name_destination(uri: str) -> str:
     )
 
 
-def _show(request: Request, **context: Any) -> HttpResponse:
-    response = show(request, "authorize.html", **context)
-    response["Content-Security-Policy"] = _POLICY
+def _render_consent_page(request: Request, **context: Any) -> HttpResponse:
+    response = render_page(request, "authorize.html", **context)
+    response["Content-Security-Policy"] = _CONTENT_SECURITY_POLICY
     response["Cache-Control"] = "no-store"
     return response

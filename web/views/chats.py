@@ -13,7 +13,7 @@ from grpc_services.words import MAX_RECIPIENTS
 from hydration.shapes import Json
 from tweets import operations as tweets
 from web.chats import present_row
-from web.pages import back, is_part, show, show_list, signed_in
+from web.pages import is_partial, redirect_back, render_list, render_page, signed_in
 from web.visitors import Request, remember_unread_chats
 
 _CHANGES: Mapping[str, Json] = {
@@ -28,7 +28,9 @@ _CHANGES: Mapping[str, Json] = {
 def chats(request: Request) -> HttpResponse:
     """For the list beside a chat, `open` is the id of that chat."""
     context = read_list(request.GET.get("open", ""), cursor=request.GET.get("cursor"))
-    response = show(request, "chats_part.html" if is_part(request) else "chats.html", **context)
+    response = render_page(
+        request, "chats_part.html" if is_partial(request) else "chats.html", **context
+    )
     return remember_unread_chats(request, response, context["unread_messages"])
 
 
@@ -61,7 +63,7 @@ def change(request: Request, chat_id: int, action: str) -> HttpResponse:
         messages.success(request, "The chat is hidden until its next message.")
     if action in ("hide", "unread"):
         return redirect("/messages")
-    return back(request, f"/messages/{chat_id}")
+    return redirect_back(request, f"/messages/{chat_id}")
 
 
 @signed_in
@@ -80,7 +82,7 @@ def choose(request: Request) -> HttpResponse:
         for user in page["users"]
         if user["username"] not in chosen_names and user["id"] != str(request.viewer_id)
     ]
-    return show_list(
+    return render_list(
         request,
         "chat_new.html",
         "chat_new.html",

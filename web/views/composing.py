@@ -16,26 +16,26 @@ from hydration.shapes import Json
 from media import operations as media
 from tweets import operations as tweets
 from web import languages, recipients, uploading
-from web.cards import show_card
-from web.composer import TYPED
+from web.cards import render_card
+from web.composer import FORM_FIELDS
 from web.composer_form import (
-    Address,
-    ask_locked,
-    fill,
-    fill_again,
-    find_key,
-    read_address,
-    read_part,
+    Destination,
+    fetch_is_locked,
+    form_context,
+    make_idempotency_key,
+    read_destination,
+    read_post,
+    resubmission_context,
 )
 from web.emoji_names import search_emoji
 from web.linked_tweets import add_linked
-from web.pages import is_part, problems, show, signed_in
-from web.templating import place_of
-from web.unsent import LOST_FILES, form_page
+from web.pages import errors_by_field, is_partial, render_page, signed_in
+from web.templating import chat_or_tweet_url
+from web.unsent import LOST_FILES_FIELD, form_page
 from web.views import drafting
 from web.visitors import Request, remember_locked
 
-_OPTIONS = 6
+_MAX_SUGGESTIONS = 6
 
 
 @takes_files
@@ -43,16 +43,20 @@ _OPTIONS = 6
 def compose(request: Request) -> HttpResponse:
     if request.method == "POST":
         return _post(request)
-    is_locked = ask_locked(request)
+    is_locked = fetch_is_locked(request)
     if unsent := request.unsent:
-        context = fill_again(request, unsent, uploading.list_attached(unsent), is_locked=is_locked)
+        context = resubmission_context(
+            request, unsent, uploading.list_attachments(unsent), is_locked=is_locked
+        )
     else:
-        context = fill(request, request.GET, is_locked=is_locked, may_be_gone=False)
-        if request.GET.keys() & TYPED:  # a link's text and audience must not replace those of Home
+        context = form_context(request, request.GET, is_locked=is_locked, may_be_gone=False)
+        if (
+            request.GET.keys() & FORM_FIELDS
+        ):  # a link's text and audience must not replace those of Home
             digest = sha256(request.GET.urlencode().encode()).hexdigest()[:12]
             context |= {"autosave": f"link-{digest}", "is_stored": True}
-    template = "compose_dialog.html" if is_part(request) else "compose.html"
-    response = show(request, template, **context)
+    template = "compose_dialog.html" if is_partial(request) else "compose.html"
+    response = render_page(request, template, **context)
     remember_locked(response, is_locked)
     return response
 
@@ -72,7 +76,7 @@ def preview_link(request: Request) -> HttpResponse:
     response = media.preview_link(request.POST.get("content", ""))
     if response["state"] != "ready":
         return HttpResponse(status=202 if response["state"] == "waiting" else 204)
-    return show(request, "link_preview.html", link=response["link_preview"])
+    return render_page(request, "link_preview.html", link=response["link_preview"])
 
 
 @signed_in
@@ -82,7 +86,7 @@ def name_recipients(request: Request) -> HttpResponse:
     if "names" in form:
         to = recipients.get_named(form["names"], request.viewer_id)
     else:
-        to, rest = recipients.take_leading(form.get("content", ""), request.viewer_id)
+        to, rest = recipients.split_leading_names(form.get("content", ""), request.viewer_id)
     html = render_to_string("web/recipients.html", {"to": to, "answered": form.get("answered")})
     return JsonResponse({"html": html, "rest": rest})
 
@@ -92,26 +96,30 @@ def complete(request: Request) -> HttpResponse:
     """Suggests people for `@al`, hashtags for `#sn`, and emoji for `:thumbs`."""
     text = request.GET.get("text", "")
     sign, name = text[:1], text[1:]
-    return show(
+    return render_page(
         request,
         "options.html",
-        people=accounts.search_people(name, limit=_OPTIONS)["users"]
+        people=accounts.search_people(name, limit=_MAX_SUGGESTIONS)["users"]
         if sign == "@" and name
         else (),
-        tags=tweets.search_tags(name, limit=_OPTIONS)["names"] if sign == "#" and name else (),
-        emoji=search_emoji(name, limit=_OPTIONS) if sign == ":" else {},
+        tags=tweets.search_tags(name, limit=_MAX_SUGGESTIONS)["names"]
+        if sign == "#" and name
+        else (),
+        emoji=search_emoji(name, limit=_MAX_SUGGESTIONS) if sign == ":" else {},
     )
 
 
 def _post(request: Request) -> HttpResponse:
     """Responds with the new card, or goes to the next page. A refused text is shown again."""
     form = request.POST
-    attachments = uploading.list_attached(form)
-    if LOST_FILES in form:
-        return show(request, "compose.html", **fill_again(request, form, attachments))
+    attachments = uploading.list_attachments(form)
+    if LOST_FILES_FIELD in form:
+        return render_page(
+            request, "compose.html", **resubmission_context(request, form, attachments)
+        )
     try:
-        fields = read_part(request, attachments)
-        destination = read_address(request)
+        fields = read_post(request, attachments)
+        destination = read_destination(request)
         with recipients.naming_refused(destination.to):
             response = (drafting.begin if form.get("do") else _post_now)(
                 request, fields, destination
@@ -119,15 +127,18 @@ def _post(request: Request) -> HttpResponse:
     except Unauthenticated:
         raise
     except ServiceError as error:
-        if is_part(request):
+        if is_partial(request):
             raise
-        context, errors = fill_again(request, form, attachments), problems(error, "content")
-        return show(request, "compose.html", status=422, errors=errors, **context)
+        context, errors = (
+            resubmission_context(request, form, attachments),
+            errors_by_field(error, "content"),
+        )
+        return render_page(request, "compose.html", status=422, errors=errors, **context)
     languages.remember(response, form.get("language", ""))
     return response
 
 
-def _post_now(request: Request, fields: Json, destination: Address) -> HttpResponse:
+def _post_now(request: Request, fields: Json, destination: Destination) -> HttpResponse:
     post = partial(tweets.reply, destination.reply_to) if destination.reply_to else tweets.post
     visibility: Any = destination.visibility or None  # the operation validates it
     try:
@@ -135,23 +146,23 @@ def _post_now(request: Request, fields: Json, destination: Address) -> HttpRespo
             **fields,
             visibility=visibility,
             recipient_ids=destination.recipient_ids or None,
-            idempotency_key=find_key(request.POST, fields, destination),
+            idempotency_key=make_idempotency_key(request.POST, fields, destination),
         )["tweet"]
     except NotFound:
         if not (destination.to and destination.reply_to):
             raise
         # A block hides the parent. Without it, the refusal names the person.
         return _post_now(request, fields, destination._replace(reply_to=""))
-    response = _show_posted(request, tweet)
+    response = _respond_with_tweet(request, tweet)
     if not visibility and tweet["visibility"] == "followers" and not tweet["parent_id"]:
         remember_locked(response, True)
     return response
 
 
-def _show_posted(request: Request, tweet: Json) -> HttpResponse:
-    if is_part(request):  # only a thread shows a new reply at once
+def _respond_with_tweet(request: Request, tweet: Json) -> HttpResponse:
+    if is_partial(request):  # only a thread shows a new reply at once
         add_linked([tweet])
         placement = "thread" if tweet["parent_id"] else ""
-        card = show_card(tweet, viewer_id=request.viewer_id, among=placement)
-        return HttpResponse(card, headers={"X-Posted": place_of(tweet)})
-    return redirect(place_of(tweet))
+        card = render_card(tweet, viewer_id=request.viewer_id, placement=placement)
+        return HttpResponse(card, headers={"X-Posted": chat_or_tweet_url(tweet)})
+    return redirect(chat_or_tweet_url(tweet))

@@ -10,30 +10,30 @@ from django.http import HttpResponse
 from common.errors import NotFound
 from hydration.shapes import AUTHOR_EXAMPLE, RELATION, TWEET_EXAMPLE, USER_EXAMPLE, Json, example
 from web.avatars import drawn_avatar_of
-from web.cards import show_cards
-from web.composer import composer
-from web.pages import page, show
+from web.cards import render_cards
+from web.composer import composer_context
+from web.pages import page, render_page
 from web.visitors import Request, Visitor
 
-_SOMEONE = Visitor(1, "you")
-_PERSON = USER_EXAMPLE | {"relation": example(RELATION)}
-_TAGGED = "Snow, at last. #winter"
+_SAMPLE_VISITOR = Visitor(1, "you")
+_SAMPLE_USER = USER_EXAMPLE | {"relation": example(RELATION)}
+_TEXT_WITH_HASHTAG = "Snow, at last. #winter"
 
 
 @page
 def design(request: Request) -> HttpResponse:
     if settings.IS_PRODUCTION:
         raise NotFound("there is no such page")
-    return show(
+    return render_page(
         request,
         "design.html",
         themes=[_samples(theme, number) for number, theme in enumerate(("light", "dark"))],
-        colours=_find("base.css", r"--([\w-]+): light-dark"),
-        icons=_find("icons.css", r"^\.i\.(\w+)"),
-        someone=_SOMEONE,
-        own_avatar_url=drawn_avatar_of(_SOMEONE.id),
-        person=_PERSON,
-        **composer(request),
+        colours=_find_in_stylesheet("base.css", r"--([\w-]+): light-dark"),
+        icons=_find_in_stylesheet("icons.css", r"^\.i\.(\w+)"),
+        someone=_SAMPLE_VISITOR,
+        own_avatar_url=drawn_avatar_of(_SAMPLE_VISITOR.id),
+        person=_SAMPLE_USER,
+        **composer_context(request),
     )
 
 
@@ -44,7 +44,7 @@ def _samples(theme: str, number: int) -> Json:
     first, second = ({"id": str(1 + 2 * number + n)} for n in range(2))
     tag = {"tag": "winter", "start": 15, "end": 22}
     tagged = TWEET_EXAMPLE | first
-    tagged |= {"content": _TAGGED, "liked": True, "num_likes": 1200}
+    tagged |= {"content": _TEXT_WITH_HASHTAG, "liked": True, "num_likes": 1200}
     tagged["entities"] = TWEET_EXAMPLE["entities"] | {"hashtags": [tag]}
     quoting = TWEET_EXAMPLE | second
     quoting |= {"quote_of": "1", "quoted": TWEET_EXAMPLE, "visibility": "followers"}
@@ -55,11 +55,11 @@ def _samples(theme: str, number: int) -> Json:
         "email": f"email-{theme}",
         "username": f"username-{theme}",
         "errors": ["is taken by another account; choose another"],
-        "cards": show_cards([tagged, quoting, None], viewer_id=None),
+        "cards": render_cards([tagged, quoting, None], viewer_id=None),
         "notices": [notice | {"tweet": TWEET_EXAMPLE}],
     }
 
 
-def _find(file: str, pattern: str) -> list[str]:
+def _find_in_stylesheet(file: str, pattern: str) -> list[str]:
     text = Path(str(finders.find(f"web/{file}"))).read_text()
     return re.findall(pattern, text, re.MULTILINE)

@@ -20,29 +20,34 @@ from media import operations as media
 from tweets import operations as tweets
 from web import recipients, uploading, zones
 from web.composer_form import (
-    Address,
-    ask_locked,
-    dump_unshown,
-    fill,
-    fill_again,
-    find_key,
-    read_address,
-    read_part,
+    Destination,
+    dump_hidden_attributes,
+    fetch_is_locked,
+    form_context,
+    make_idempotency_key,
+    read_destination,
+    read_post,
+    resubmission_context,
 )
-from web.drafts import explaining, list_of, page_of, present
+from web.drafts import draft_list_url, draft_url, explaining_errors, present
 from web.lookups import find_users
-from web.pages import is_part, problems, show
-from web.unsent import LOST_FILES, form_page
+from web.pages import errors_by_field, is_partial, render_page
+from web.unsent import LOST_FILES_FIELD, form_page
 from web.views.drafts import publish
 from web.visitors import Request
 
 # The field `opened` has the digest of the open post, or this value if the post is not stored yet.
-_NEW = "new"
-_OPENED = re.compile(_NEW + "|[0-9a-f]{12}")
-_INHERITED = ("content_warning", "language")  # a new post copies these from the previous post
-_EMPTY = "write something first"
-_GONE = "That draft has been posted or deleted meanwhile. Your text is kept in this new one."
-_CHANGED = (
+_NEW_POST = "new"
+_OPENED_PATTERN = re.compile(_NEW_POST + "|[0-9a-f]{12}")
+_INHERITED_FIELDS = (
+    "content_warning",
+    "language",
+)  # a new post copies these from the previous post
+_EMPTY_MESSAGE = "write something first"
+_GONE_MESSAGE = (
+    "That draft has been posted or deleted meanwhile. Your text is kept in this new one."
+)
+_CONFLICT_MESSAGE = (
     "This draft was changed elsewhere. Both versions are kept: remove the one you don't want."
 )
 
@@ -53,51 +58,57 @@ def edit(request: Request, draft_id: str) -> HttpResponse:
     form = request.POST or request.unsent
     if not form:
         return _open(request, tweets.get_draft(draft_id)["draft"])
-    draft, attachments = _find(draft_id), uploading.list_attached(form)
-    if request.method != "POST" or LOST_FILES in form:
-        return _show(request, draft, form, fill_again(request, form, attachments, draft=draft))
+    draft, attachments = _find_draft(draft_id), uploading.list_attachments(form)
+    if request.method != "POST" or LOST_FILES_FIELD in form:
+        return _render_draft(
+            request, draft, form, resubmission_context(request, form, attachments, draft=draft)
+        )
     try:
         is_removed = form.get("do") == "remove"
-        post = {"content": ""} if is_removed else read_part(request, attachments)
-        destination = read_address(request)
+        post = {"content": ""} if is_removed else read_post(request, attachments)
+        destination = read_destination(request)
         if draft is None:
-            return _rescue(request, draft_id, post, destination)
+            return _handle_missing_draft(request, draft_id, post, destination)
         return _save(request, draft, post, destination)
     except Unauthenticated:
         raise
     except ServiceError as error:
-        if is_part(request):
+        if is_partial(request):
             raise
-        context = fill_again(request, form, attachments, draft=draft) | {"errors": problems(error)}
-        return _show(request, draft, form, context, status=422)
+        context = resubmission_context(request, form, attachments, draft=draft) | {
+            "errors": errors_by_field(error)
+        }
+        return _render_draft(request, draft, form, context, status=422)
 
 
-def begin(request: Request, part: Json, address: Address) -> HttpResponse:
+def begin(request: Request, post: Json, destination: Destination) -> HttpResponse:
     """Makes a draft of a new tweet's form."""
-    return _go_on(_create(request.POST, part, address), request.POST.get("do", ""), following=1)
+    return _redirect_after_save(
+        _create(request.POST, post, destination), request.POST.get("do", ""), next_index=1
+    )
 
 
-def _create(form: QueryDict, part: Json, destination: Address) -> Json:
-    if _is_blank(part):
-        raise Invalid(_EMPTY)
-    with explaining(is_thread=False):
+def _create(form: QueryDict, post: Json, destination: Destination) -> Json:
+    if _is_blank(post):
+        raise Invalid(_EMPTY_MESSAGE)
+    with explaining_errors(is_thread=False):
         draft: Json = tweets.save_draft(
-            parts=[part],
+            parts=[post],
             reply_to=destination.reply_to or None,
             visibility=destination.visibility or None,
             recipient_ids=destination.recipient_ids or None,
-            idempotency_key=find_key(form, part, destination),
+            idempotency_key=make_idempotency_key(form, post, destination),
         )["draft"]
     return draft
 
 
-def _save(request: Request, draft: Json, part: Json, destination: Address) -> HttpResponse:
+def _save(request: Request, draft: Json, post: Json, destination: Destination) -> HttpResponse:
     """Replaces only the post that was opened, so an outdated page overwrites no newer text."""
     form, posts = request.POST, draft["parts"]
-    index, is_new = _read_place(form, len(posts)), form.get("opened") == _NEW
-    submitted_posts = [] if _is_blank(part) else [part]
+    index, is_new = _read_post_index(form, len(posts)), form.get("opened") == _NEW_POST
+    submitted_posts = [] if _is_blank(post) else [post]
     stored = posts[index] if index < len(posts) else None
-    replaces = stored == part or _digest(stored) == form.get("opened")
+    replaces = stored == post or _digest(stored) == form.get("opened")
     before, after = posts[:index], posts[index + replaces :]
     new_posts = [
         *before,
@@ -105,9 +116,9 @@ def _save(request: Request, draft: Json, part: Json, destination: Address) -> Ht
         *after,
     ]
     if not new_posts:
-        raise Invalid(_EMPTY)
+        raise Invalid(_EMPTY_MESSAGE)
 
-    with explaining(is_thread=len(new_posts) > 1), recipients.naming_refused(destination.to):
+    with explaining_errors(is_thread=len(new_posts) > 1), recipients.naming_refused(destination.to):
         tweets.change_draft(
             draft["id"],
             parts=new_posts,
@@ -118,95 +129,100 @@ def _save(request: Request, draft: Json, part: Json, destination: Address) -> Ht
 
     if not (replaces or is_new):
         if submitted_posts:
-            messages.error(request, _CHANGED)
-        return redirect(f"{page_of(draft)}?part={index}")
+            messages.error(request, _CONFLICT_MESSAGE)
+        return redirect(f"{draft_url(draft)}?part={index}")
     action = form.get("do") or form.get("usual", "")
     if action == "post":
         return publish(
-            request, draft["id"], key=find_key(form, part, destination), known=destination.to
+            request,
+            draft["id"],
+            key=make_idempotency_key(form, post, destination),
+            form_recipients=destination.to,
         )
-    return _go_on(draft, action, following=index + len(submitted_posts))
+    return _redirect_after_save(draft, action, next_index=index + len(submitted_posts))
 
 
-def _go_on(draft: Json, action: str, *, following: int) -> HttpResponse:
+def _redirect_after_save(draft: Json, action: str, *, next_index: int) -> HttpResponse:
     """`next_index` is the index of the post after the saved post."""
-    page = page_of(draft)
+    page = draft_url(draft)
     if other := re.fullmatch(r"(before|after)-([0-9]{1,2})", action):
-        return redirect(f"{page}?part={int(other[2]) + (following if other[1] == 'after' else 0)}")
+        return redirect(f"{page}?part={int(other[2]) + (next_index if other[1] == 'after' else 0)}")
     targets = {
-        "add": f"{page}?part={following}&opened={_NEW}",
-        "remove": f"{page}?part={max(following - 1, 0)}",
+        "add": f"{page}?part={next_index}&opened={_NEW_POST}",
+        "remove": f"{page}?part={max(next_index - 1, 0)}",
         "schedule": f"{page}/schedule",
     }
-    return redirect(targets.get(action, list_of(draft)))
+    return redirect(targets.get(action, draft_list_url(draft)))
 
 
-def _rescue(request: Request, draft_id: str, part: Json, destination: Address) -> HttpResponse:
+def _handle_missing_draft(
+    request: Request, draft_id: str, post: Json, destination: Destination
+) -> HttpResponse:
     """The draft is gone: this form has posted it before, or its text needs a new draft."""
     with suppress(NotFound, Invalid):
-        return publish(request, draft_id, key=find_key(request.POST, part, destination))
-    if _is_blank(part):
+        return publish(request, draft_id, key=make_idempotency_key(request.POST, post, destination))
+    if _is_blank(post):
         return redirect("/drafts")
-    draft = _create(request.POST, part, destination)
-    messages.error(request, _GONE)
-    return redirect(page_of(draft))
+    draft = _create(request.POST, post, destination)
+    messages.error(request, _GONE_MESSAGE)
+    return redirect(draft_url(draft))
 
 
 def _open(request: Request, draft: Json) -> HttpResponse:
-    posts, is_new = draft["parts"], request.GET.get("opened") == _NEW
-    index = _read_place(request.GET, len(posts) if is_new else len(posts) - 1)
+    posts, is_new = draft["parts"], request.GET.get("opened") == _NEW_POST
+    index = _read_post_index(request.GET, len(posts) if is_new else len(posts) - 1)
     previous = posts[max(index - 1, 0)]
-    post = {name: previous.get(name, "") for name in _INHERITED} if is_new else posts[index]
+    post = {name: previous.get(name, "") for name in _INHERITED_FIELDS} if is_new else posts[index]
     form = {"language": "", **post, "quote": post.get("quote_of")}
     visibility = None if draft["widest_visibility"] else draft["visibility"]
     form |= {"reply": draft["reply_to"], "visibility": visibility}
-    context = fill(request, form, is_locked=ask_locked(request), draft=draft)
+    context = form_context(request, form, is_locked=fetch_is_locked(request), draft=draft)
     if ids := draft["recipient_ids"]:
-        context["to"] = recipients.of_ids(ids, find_users(ids))
+        context["to"] = recipients.from_ids(ids, find_users(ids))
     elif context["chosen_audience"].value == "mentioned":
         texts = [other["content"] for other in posts]
-        context["to"] = recipients.of_texts(texts, context["reply_to"], request.viewer_id)
-        context["has_mixed_parts"] = recipients.are_mixed(texts, context["to"])
+        context["to"] = recipients.from_texts(texts, context["reply_to"], request.viewer_id)
+        context["has_mixed_parts"] = recipients.differ_between_posts(texts, context["to"])
     context |= {
-        "attached": [_find_picture(draft, id) for id in post.get("media_ids", ())],
+        "attached": [_find_attachment(draft, id) for id in post.get("media_ids", ())],
         "poll": post.get("poll"),
-        "unshown": dump_unshown(request, post),
+        "unshown": dump_hidden_attributes(request, post),
         "opening": "",
         "lost_quote": form["quote"] and not context["quoted"],
         "is_stored": True,
     }
-    if _OPENED.fullmatch(request.GET.get("opened", "")):
+    if _OPENED_PATTERN.fullmatch(request.GET.get("opened", "")):
         # The URL names an autosave, which may be older than the draft's current posts.
-        return _show(request, draft, request.GET, context)
-    return _show(request, draft, {"part": str(index), "opened": _digest(post)}, context)
+        return _render_draft(request, draft, request.GET, context)
+    return _render_draft(request, draft, {"part": str(index), "opened": _digest(post)}, context)
 
 
-def _show(
+def _render_draft(
     request: Request, draft: Json | None, form: Json, context: Json, status: int = 200
 ) -> HttpResponse:
     if draft is None:
-        return show(request, "compose.html", status=status, **context)
+        return render_page(request, "compose.html", status=status, **context)
     presented_draft = present(draft, zones.choose(request))
-    index, opened = _read_place(form, len(draft["parts"])), form.get("opened", "")
+    index, opened = _read_post_index(form, len(draft["parts"])), form.get("opened", "")
     before, after = (
         presented_draft["parts"][:index],
-        presented_draft["parts"][index + (opened != _NEW) :],
+        presented_draft["parts"][index + (opened != _NEW_POST) :],
     )
     context |= {
         "draft": presented_draft,
-        "back": list_of(draft),
+        "back": draft_list_url(draft),
         "opened": opened,
         "before": before,
         "after": after,
         "is_full": len(before + after) + 1 >= MAX_THREAD_POSTS,
-        "autosave": f"{draft['id']}-{_read_place(form, MAX_THREAD_POSTS)}-{opened}",
+        "autosave": f"{draft['id']}-{_read_post_index(form, MAX_THREAD_POSTS)}-{opened}",
     }
     if index:
         context["label"] = "Continue your thread"
-    return show(request, "draft.html", status=status, **context)
+    return render_page(request, "draft.html", status=status, **context)
 
 
-def _find(draft_id: str) -> Json | None:
+def _find_draft(draft_id: str) -> Json | None:
     try:
         draft: Json = tweets.get_draft(draft_id)["draft"]
     except NotFound:
@@ -214,7 +230,7 @@ def _find(draft_id: str) -> Json | None:
     return draft
 
 
-def _find_picture(draft: Json, media_id: str) -> Json:
+def _find_attachment(draft: Json, media_id: str) -> Json:
     """Raises `Unavailable` while media is down: saving the form would erase the description."""
     media_by_id = {attachment["id"]: attachment for attachment in draft["media"]}
     try:
@@ -224,22 +240,22 @@ def _find_picture(draft: Json, media_id: str) -> Json:
     return attachment
 
 
-def _without_uploads_of(others: list[Json], part: Json) -> Json:
+def _without_uploads_of(others: list[Json], post: Json) -> Json:
     """Removes the attachments that other posts have, because an upload can be used only once."""
-    if "media_ids" not in part:
-        return part
+    if "media_ids" not in post:
+        return post
     used_ids = {id for other in others for id in other.get("media_ids", ())}
-    return part | {"media_ids": [id for id in part["media_ids"] if id not in used_ids]}
+    return post | {"media_ids": [id for id in post["media_ids"] if id not in used_ids]}
 
 
-def _read_place(form: Json, max_index: int) -> int:
+def _read_post_index(form: Json, max_index: int) -> int:
     text = form.get("part", "")
     return min(int(text), max_index) if re.fullmatch("[0-9]{1,2}", text) else 0
 
 
-def _is_blank(part: Json) -> bool:
-    return not any(part.get(name) for name in ("content", "media_ids", "poll", "quote_of"))
+def _is_blank(post: Json) -> bool:
+    return not any(post.get(name) for name in ("content", "media_ids", "poll", "quote_of"))
 
 
-def _digest(part: Json | None) -> str:
-    return sha256(orjson.dumps(part, option=orjson.OPT_SORT_KEYS)).hexdigest()[:12]
+def _digest(post: Json | None) -> str:
+    return sha256(orjson.dumps(post, option=orjson.OPT_SORT_KEYS)).hexdigest()[:12]

@@ -15,18 +15,18 @@ from hydration.shapes import Json
 from tweets import operations as tweets
 from web import zones
 from web.drafts import (
+    draft_list_url,
+    draft_url,
     explain,
-    explaining,
-    find_place,
+    explaining_errors,
+    find_post_index,
     lacks_recipients,
-    list_of,
-    page_of,
     present,
     present_all,
 )
-from web.pages import show_list, signed_in, submit
+from web.pages import handle_form, render_list, signed_in
 from web.recipients import Recipient, explain_refusal, naming_refused
-from web.templating import place_of
+from web.templating import chat_or_tweet_url
 from web.visitors import Request
 
 
@@ -35,7 +35,7 @@ def overview(request: Request, kind: str) -> HttpResponse:
     read = tweets.list_scheduled if kind == "scheduled" else tweets.list_drafts
     page, zone = read(cursor=request.GET.get("cursor")), zones.choose(request)
     drafts = present_all(page[kind], zone)
-    return show_list(
+    return render_list(
         request, "drafts.html", "drafts_part.html", cursor=page["next"], drafts=drafts, kind=kind
     )
 
@@ -53,7 +53,7 @@ def schedule(request: Request, draft_id: str) -> HttpResponse:
         if lacks_recipients(draft):
             return _ask_for_recipients(request, draft)
         moment = zones.read_time(form.get("time", ""), form.get("zone", ""))
-        with explaining(is_thread=len(draft["parts"]) > 1), naming_refused(draft["to"]):
+        with explaining_errors(is_thread=len(draft["parts"]) > 1), naming_refused(draft["to"]):
             tweets.change_draft(draft_id, scheduled_at=format_time(moment))
         messages.success(request, "It is scheduled.")
         response = redirect("/drafts/scheduled")
@@ -62,12 +62,12 @@ def schedule(request: Request, draft_id: str) -> HttpResponse:
 
     soon = (timezone.now() + timedelta(hours=2)).replace(minute=0)
     suggested = draft["local_time"] or soon.astimezone(zone)
-    return submit(
+    return handle_form(
         request,
         "draft_schedule.html",
         save,
         draft=draft,
-        back=list_of(draft),
+        back=draft_list_url(draft),
         suggested=None if form else format_time(suggested),
         time=form.get("time", f"{suggested:%Y-%m-%dT%H:%M}"),
         zone=form.get("zone", zone.key),
@@ -82,9 +82,9 @@ def delete(request: Request, draft_id: str) -> HttpResponse:
     def save() -> HttpResponse:
         tweets.delete_draft(draft_id)
         messages.success(request, "It is deleted.")
-        return redirect(list_of(draft))
+        return redirect(draft_list_url(draft))
 
-    return submit(request, "draft_delete.html", save, draft=draft, back=list_of(draft))
+    return handle_form(request, "draft_delete.html", save, draft=draft, back=draft_list_url(draft))
 
 
 @signed_in
@@ -100,7 +100,7 @@ def post_now(request: Request, draft_id: str) -> HttpResponse:
 
 
 def publish(
-    request: Request, draft_id: str, *, key: str | None, known: Sequence[Recipient] = ()
+    request: Request, draft_id: str, *, key: str | None, form_recipients: Sequence[Recipient] = ()
 ) -> HttpResponse:
     """Posts the draft, and redirects to the tweet or to the post that was refused.
 
@@ -112,18 +112,18 @@ def publish(
         raise
     except ServiceError as error:
         draft = present(tweets.get_draft(draft_id)["draft"], zones.choose(request))
-        by_id = {recipient.id: recipient for recipient in known}
+        by_id = {recipient.id: recipient for recipient in form_recipients}
         refusal = explain_refusal(
             " ".join(error.fields),
             [by_id.get(recipient.id, recipient) for recipient in draft["to"]],
         )
         reason = refusal or explain(error, is_thread=len(draft["parts"]) > 1)
         messages.error(request, f"Saved, but not posted: {reason}.")
-        return redirect(f"/drafts/{draft_id}?part={find_place(error)}")
+        return redirect(f"/drafts/{draft_id}?part={find_post_index(error)}")
     # a repeat may find them deleted
-    return redirect(place_of(new_tweets[0]) if new_tweets else "/home")
+    return redirect(chat_or_tweet_url(new_tweets[0]) if new_tweets else "/home")
 
 
 def _ask_for_recipients(request: Request, draft: Json) -> HttpResponse:
     messages.error(request, "Check the To line of this message first.")
-    return redirect(page_of(draft))
+    return redirect(draft_url(draft))

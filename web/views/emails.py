@@ -6,7 +6,7 @@ from django.shortcuts import redirect
 
 from accounts import operations as accounts
 from common.errors import Invalid, TooMany
-from web.pages import page, signed_in, submit
+from web.pages import handle_form, page, signed_in
 from web.visitors import Request, end_session, sign_in
 
 
@@ -20,7 +20,7 @@ def email(request: Request) -> HttpResponse:
         return redirect("/settings/email")
 
     context = accounts.get_email() | {"sends_email": accounts.get_site()["sends_email"]}
-    return submit(request, "settings_email.html", save, typed=new_email, **context)
+    return handle_form(request, "settings_email.html", save, typed=new_email, **context)
 
 
 @signed_in
@@ -56,7 +56,7 @@ def confirm(request: Request) -> HttpResponse:
         sign_in(request, response, session)
         return response
 
-    return submit(request, "confirm_email.html", save, link=link)
+    return handle_form(request, "confirm_email.html", save, link=link)
 
 
 @page
@@ -69,7 +69,7 @@ def release(request: Request) -> HttpResponse:
         messages.success(request, "Your address is off that account, and free for you to use.")
         return redirect("/signup")
 
-    return submit(request, "release_email.html", save, link=link)
+    return handle_form(request, "release_email.html", save, link=link)
 
 
 def _read_link(request: Request) -> str:

@@ -12,17 +12,17 @@ from hydration.shapes import Json
 from search import operations as search
 from tweets import operations as tweets
 from web import recent_searches, zones
-from web.pages import is_part, page, problems, show
-from web.views.timelines import show_tweets
+from web.pages import errors_by_field, is_partial, page, render_page
+from web.views.timelines import render_tweets
 from web.visitors import Request
 
 _TABS = ("top", "newest", "people")
-_LONGEST_NAME = 50
+_MAX_NAME_LENGTH = 50
 # `times.js` stores the time zone in which it shows the dates of tweets.
 _ZONE_COOKIE = "browser_zone"
-_SUGGESTED = 5
-_ABOVE_TWEETS = 3
-_IN_THEIR_TAB = 50
+_NUM_SUGGESTIONS = 5
+_NUM_PEOPLE_ABOVE_TWEETS = 3
+_NUM_PEOPLE_IN_TAB = 50
 
 
 @page
@@ -32,61 +32,65 @@ def explore(request: Request) -> HttpResponse:
         return _forget(request)
     query = " ".join(request.GET.get("q", "").split())
     if not query:
-        return _show_news(request)
+        return _render_overview(request)
     if (url := parse_tweet_url(query)) and url.host == request.get_host().lower():
         return redirect(f"/t/{url.tweet_id}")  # works even for a tweet that is not indexed
     if (profile := parse_profile_url(query)) and profile.host == request.get_host().lower():
         return redirect(f"/@{profile.username}")
     if request.visitor is None:
-        return show(request, "search.html", words=query)
-    response = _show_results(request, query)
-    if not is_part(request):
+        return render_page(request, "search.html", words=query)
+    response = _render_results(request, query)
+    if not is_partial(request):
         recent_searches.add(request, response, query)
     return response
 
 
-def _show_news(request: Request) -> HttpResponse:
+def _render_overview(request: Request) -> HttpResponse:
     is_trending = request.GET.get("tab") == "trending"
     read = tweets.list_trending_tweets if is_trending else tweets.list_public
     tweet_page = read(cursor=request.GET.get("cursor"))
     context: dict[str, Any] = {"is_trending": is_trending}
-    if is_part(request):
-        return show_tweets(request, "explore.html", tweet_page, **context)
+    if is_partial(request):
+        return render_tweets(request, "explore.html", tweet_page, **context)
     context |= {
         "trends": tweets.list_trends()["trends"][:8],
         "recent": recent_searches.read(request),
     }
     if request.visitor:
-        context["suggestions"] = accounts.suggest(limit=_SUGGESTED)["suggestions"]
-    return show_tweets(request, "explore.html", tweet_page, **context)
+        context["suggestions"] = accounts.suggest(limit=_NUM_SUGGESTIONS)["suggestions"]
+    return render_tweets(request, "explore.html", tweet_page, **context)
 
 
-def _show_results(request: Request, words: str) -> HttpResponse:
+def _render_results(request: Request, query: str) -> HttpResponse:
     tab, cursor = request.GET.get("tab", ""), request.GET.get("cursor")
     if tab not in _TABS:
         tab = "top"
     context: dict[str, Any] = {
-        "words": words,
+        "words": query,
         "tab": tab,
         "tabs": _TABS,
         "zone": _find_zone(request),
         "recent": recent_searches.read(request),
     }
     if tab == "people":
-        return show(request, "search.html", people=_find_people(words, _IN_THEIR_TAB), **context)
+        return render_page(
+            request, "search.html", people=_find_people(query, _NUM_PEOPLE_IN_TAB), **context
+        )
     try:
         results = search.search(
-            words, cursor=cursor, sort=tab, partial="true", time_zone=context["zone"]
+            query, cursor=cursor, sort=tab, partial="true", time_zone=context["zone"]
         )
     except Invalid as error:
-        if is_part(request):
+        if is_partial(request):
             raise
-        return show(request, "search.html", status=422, errors=problems(error, "q"), **context)
+        return render_page(
+            request, "search.html", status=422, errors=errors_by_field(error, "q"), **context
+        )
     context |= {name: results.get(name) for name in ("partial", "unknown_operators")}
     if tab == "top" and not cursor:
-        context["people"] = _find_people(words, _ABOVE_TWEETS)
+        context["people"] = _find_people(query, _NUM_PEOPLE_ABOVE_TWEETS)
     tweet_page = {"tweets": results["results"], "next": results["next"]}
-    return show_tweets(request, "search.html", tweet_page, total=results["total"], **context)
+    return render_tweets(request, "search.html", tweet_page, total=results["total"], **context)
 
 
 def _find_zone(request: Request) -> str:
@@ -94,11 +98,11 @@ def _find_zone(request: Request) -> str:
     return name if name in zones.list_names() else "UTC"
 
 
-def _find_people(words: str, limit: int) -> list[Json]:
+def _find_people(query: str, limit: int) -> list[Json]:
     """Skips hashtags and excluded words, which the fuzzy search would take for misspelt names."""
-    if len(words) > _LONGEST_NAME or words.startswith(("#", "-")):
+    if len(query) > _MAX_NAME_LENGTH or query.startswith(("#", "-")):
         return []
-    return list(accounts.search_people(words, limit=limit)["users"])
+    return list(accounts.search_people(query, limit=limit)["users"])
 
 
 def _forget(request: Request) -> HttpResponse:

@@ -11,20 +11,20 @@ from common.errors import Malformed, NotFound
 from common.http.pagination import MAX_LIMIT
 from hydration.shapes import Json
 from tweets import operations as tweets
-from web.pages import back, find_origin, signed_in, submit
+from web.pages import find_return_url, handle_form, redirect_back, signed_in
 from web.unsent import form_page
-from web.views.people import DURATIONS
+from web.views.people import MUTE_DURATIONS
 from web.visitors import Request
 
-_PAGE = "/settings/filters"
-_PLACES = {
+_PAGE_URL = "/settings/filters"
+_CONTEXT_LABELS = {
     "home": "Home and lists",
     "notifications": "Notifications",
     "threads": "Threads",
     "public": "Explore, hashtags and search",
 }
-_NEW: Json = {"whole_word": True, "contexts": list(_PLACES), "action": "hide"}
-_KEEP = "keep"  # this choice leaves the filter's end unchanged
+_DEFAULTS: Json = {"whole_word": True, "contexts": list(_CONTEXT_LABELS), "action": "hide"}
+_KEEP_DURATION = "keep"  # this choice leaves the filter's end unchanged
 
 
 @form_page
@@ -34,13 +34,13 @@ def overview(request: Request) -> HttpResponse:
     def save() -> HttpResponse:
         new_filter = accounts.create_filter(**_read_fields(request))["filter"]
         messages.success(request, f"You muted “{new_filter['phrase']}”.")
-        return back(request, _PAGE)
+        return redirect_back(request, _PAGE_URL)
 
     tweet = _find_tweet(request)
     tags = [f"#{hashtag['tag']}" for hashtag in tweet["entities"]["hashtags"]] if tweet else []
-    origin = find_origin(request) if tweet or request.POST else ""
+    origin = find_return_url(request) if tweet or request.POST else ""
     page = accounts.list_filters(cursor=request.GET.get("cursor"), limit=MAX_LIMIT)
-    return submit(
+    return handle_form(
         request,
         "filters.html",
         save,
@@ -49,7 +49,7 @@ def overview(request: Request) -> HttpResponse:
         tweet=tweet,
         next=origin,
         back=origin,
-        **_form(request, _NEW | {"phrase": tags[0] if tags else ""}),
+        **_form_context(request, _DEFAULTS | {"phrase": tags[0] if tags else ""}),
     )
 
 
@@ -58,10 +58,12 @@ def edit(request: Request, filter_id: int) -> HttpResponse:
     def save() -> HttpResponse:
         accounts.update_filter(str(filter_id), **_read_fields(request))
         messages.success(request, "Your change is saved.")
-        return redirect(_PAGE)
+        return redirect(_PAGE_URL)
 
     stored = accounts.get_filter(str(filter_id))["filter"]
-    return submit(request, "filter_edit.html", save, back=_PAGE, **_form(request, stored))
+    return handle_form(
+        request, "filter_edit.html", save, back=_PAGE_URL, **_form_context(request, stored)
+    )
 
 
 @signed_in
@@ -70,7 +72,7 @@ def delete(request: Request, filter_id: int) -> HttpResponse:
         phrase = accounts.get_filter(str(filter_id))["filter"]["phrase"]
         accounts.delete_filter(str(filter_id))
         messages.success(request, f"You unmuted “{phrase}”.")
-    return redirect(_PAGE)
+    return redirect(_PAGE_URL)
 
 
 def _find_tweet(request: Request) -> Json | None:
@@ -81,17 +83,17 @@ def _find_tweet(request: Request) -> Json | None:
     return tweet
 
 
-def _form(request: Request, stored: Json) -> Json:
+def _form_context(request: Request, stored: Json) -> Json:
     """Returns the context of `filter_fields.html`."""
-    keep_option = {_KEEP: "As before"} if stored.get("until") else {}
+    keep_option = {_KEEP_DURATION: "As before"} if stored.get("until") else {}
     return {
-        "form": _read_typed(request) if request.POST or request.unsent else stored,
-        "places": _PLACES,
-        "durations": (keep_option | DURATIONS).items(),
+        "form": _read_form(request) if request.POST or request.unsent else stored,
+        "places": _CONTEXT_LABELS,
+        "durations": (keep_option | MUTE_DURATIONS).items(),
     }
 
 
-def _read_typed(request: Request) -> Json:
+def _read_form(request: Request) -> Json:
     form = request.POST or request.unsent
     return {
         "phrase": form.get("phrase", ""),
@@ -103,10 +105,10 @@ def _read_typed(request: Request) -> Json:
 
 
 def _read_fields(request: Request) -> Json:
-    fields = _read_typed(request)
+    fields = _read_form(request)
     duration = fields.pop("duration")
-    if duration == _KEEP:
+    if duration == _KEEP_DURATION:
         return fields
-    if duration not in DURATIONS:
+    if duration not in MUTE_DURATIONS:
         raise Malformed.of_field("duration", "is not one of the choices")
     return fields | {"duration": int(duration or 0)}

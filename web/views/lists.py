@@ -8,12 +8,12 @@ from accounts import operations as accounts
 from feed import operations as feed
 from grpc_services.words import MAX_LISTS
 from hydration.shapes import Json
-from web.pages import back, is_part, show, show_list, signed_in, submit
-from web.stories import show_stories
+from web.pages import handle_form, is_partial, redirect_back, render_list, render_page, signed_in
+from web.stories import render_conversations
 from web.unsent import form_page
 from web.visitors import Request
 
-_LONGEST_NAME = 50
+_MAX_NAME_LENGTH = 50
 
 
 @form_page
@@ -23,15 +23,15 @@ def overview(request: Request) -> HttpResponse:
     def save() -> HttpResponse:
         return redirect(f"/l/{accounts.create_list(name)['list']['id']}/members")
 
-    return submit(request, "lists.html", save, lists=_read_lists(), typed=name)
+    return handle_form(request, "lists.html", save, lists=_read_lists(), typed=name)
 
 
 @signed_in
 def read(request: Request, list_id: int) -> HttpResponse:
     page = feed.read_list_feed(str(list_id), view="conversations", cursor=request.GET.get("cursor"))
-    context = {} if is_part(request) else accounts.get_list(str(list_id))
-    cards = show_stories(page, viewer_id=request.viewer_id)
-    return show_list(
+    context = {} if is_partial(request) else accounts.get_list(str(list_id))
+    cards = render_conversations(page, viewer_id=request.viewer_id)
+    return render_list(
         request, "list_tweets.html", "cards.html", cursor=page["next"], cards=cards, **context
     )
 
@@ -40,7 +40,7 @@ def read(request: Request, list_id: int) -> HttpResponse:
 def members(request: Request, list_id: int) -> HttpResponse:
     """Shows the members, or the results of a search. An empty list offers the followed users."""
     people_list = accounts.get_list(str(list_id))["list"]
-    query, cursor = request.GET.get("q", "").strip()[:_LONGEST_NAME], request.GET.get("cursor")
+    query, cursor = request.GET.get("q", "").strip()[:_MAX_NAME_LENGTH], request.GET.get("cursor")
     if query:
         source, page = "search", {**accounts.search_people(query), "next": None}
     elif "following" in request.GET:
@@ -58,7 +58,7 @@ def members(request: Request, list_id: int) -> HttpResponse:
         listed_users = accounts.list_members(people_list["id"], among=user_ids, limit=len(users))[
             "users"
         ]
-    return show_list(
+    return render_list(
         request,
         "list_members.html",
         "list_people.html",
@@ -77,11 +77,13 @@ def change_member(request: Request, list_id: int, name: str) -> HttpResponse:
     is_added = "remove" not in request.POST
     change = accounts.add_member if is_added else accounts.remove_member
     user = change(str(list_id), name)["user"]
-    if not is_part(request):
-        return back(request, f"/l/{list_id}/members")
+    if not is_partial(request):
+        return redirect_back(request, f"/l/{list_id}/members")
     people_list = accounts.get_list(str(list_id))["list"]
     member_ids = [user["id"]] if is_added else []
-    return show(request, "list_changed.html", list=people_list, user=user, member_ids=member_ids)
+    return render_page(
+        request, "list_changed.html", list=people_list, user=user, member_ids=member_ids
+    )
 
 
 @form_page
@@ -93,7 +95,7 @@ def edit(request: Request, list_id: int) -> HttpResponse:
         accounts.rename_list(people_list["id"], name)
         return redirect(f"/l/{list_id}")
 
-    return submit(
+    return handle_form(
         request, "list_edit.html", save, list=people_list, typed=name, back=f"/l/{list_id}"
     )
 
@@ -107,11 +109,11 @@ def delete(request: Request, list_id: int) -> HttpResponse:
         messages.success(request, f"You deleted the list “{people_list['name']}”.")
         return redirect("/lists")
 
-    return submit(request, "list_delete.html", save, list=people_list, back=f"/l/{list_id}")
+    return handle_form(request, "list_delete.html", save, list=people_list, back=f"/l/{list_id}")
 
 
 @form_page
-def of_person(request: Request, name: str) -> HttpResponse:
+def choose_for_user(request: Request, name: str) -> HttpResponse:
     """Chooses the lists on which a person is, and makes a new one."""
     user = accounts.get_user(name)["user"]
     current_ids = {people_list["id"] for people_list in _read_lists(member_id=user["id"])}
@@ -130,7 +132,7 @@ def of_person(request: Request, name: str) -> HttpResponse:
         return redirect(f"/@{user['username']}")
 
     context = {"user": user, "lists": _read_lists(), "chosen": chosen_ids, "typed": new_name}
-    return submit(request, "list_choice.html", save, back=f"/@{name}", **context)
+    return handle_form(request, "list_choice.html", save, back=f"/@{name}", **context)
 
 
 def _read_lists(member_id: str | None = None) -> list[Json]:

@@ -18,7 +18,7 @@ from web import uploading
 from web.chats import checksum, present_chat, present_messages
 from web.linked_tweets import add_linked
 from web.lookups import get_users_named
-from web.pages import is_part, problems, show, signed_in
+from web.pages import errors_by_field, is_partial, render_page, signed_in
 from web.unsent import form_page
 from web.views.chats import find_shared_id, read_list
 from web.visitors import Request, remember_unread_chats
@@ -76,8 +76,8 @@ def _open_with(request: Request, user_ids: Collection[str]) -> HttpResponse:
     try:
         response = _read_page(request, chat["id"])
     except NotFound:
-        return _show_or_send(request, chat)
-    if request.method != "POST" and not request.unsent and not is_part(request):
+        return _render_or_send(request, chat)
+    if request.method != "POST" and not request.unsent and not is_partial(request):
         tweet_id = find_shared_id(request)
         return redirect(f"/messages/{chat['id']}" + (f"?tweet={tweet_id}" if tweet_id else ""))
     return _open(request, response)
@@ -93,10 +93,10 @@ def _open(request: Request, response: Json) -> HttpResponse:
     chat, page = response["conversation"], response["tweets"]
     if (chat["unread"] or chat["muted"]) and page and not cursor:
         tweets.mark_conversation_read(chat["id"], page[0]["id"])
-    return _show_or_send(request, chat, page, response["next"])
+    return _render_or_send(request, chat, page, response["next"])
 
 
-def _show_or_send(
+def _render_or_send(
     request: Request, conversation: Json, page: Sequence[Json] = (), cursor: str | None = None
 ) -> HttpResponse:
     """A form with `carry` comes from another chat. Its text is shown here, and not sent."""
@@ -105,9 +105,9 @@ def _show_or_send(
     error = ""
     try:
         if request.method != "POST":
-            attachments = uploading.list_attached(form)
+            attachments = uploading.list_attachments(form)
         elif "carry" in form:
-            attachments = uploading.list_attached(form)
+            attachments = uploading.list_attachments(form)
             uploading.attach_files(request, attachments)
         else:
             # A name in the URL may have changed hands since the form was shown.
@@ -115,9 +115,9 @@ def _show_or_send(
             tweet = _send(request, recipient_ids, attachments)
             return redirect(f"/messages/{tweet['conversation_id']}")
     except ServiceError as refusal:
-        if isinstance(refusal, Unauthenticated) or is_part(request):
+        if isinstance(refusal, Unauthenticated) or is_partial(request):
             raise
-        error = next(iter(problems(refusal).values()))[0]
+        error = next(iter(errors_by_field(refusal).values()))[0]
 
     add_linked(page)
     revealed_ids = request.GET.get("reveal", "").split(",")
@@ -131,10 +131,10 @@ def _show_or_send(
         "may_grow": 0 < len(chat["reachable"]) < MAX_RECIPIENTS,
         "checksum": checksum,
     }
-    if is_part(request):
-        return show(request, "chat_part.html", **context)
-    context |= read_list(chat["id"]) | uploading.show_again(form, attachments)
-    response = show(
+    if is_partial(request):
+        return render_page(request, "chat_part.html", **context)
+    context |= read_list(chat["id"]) | uploading.attachments_context(form, attachments)
+    response = render_page(
         request,
         "chat.html",
         status=422 if error else 200,
@@ -157,9 +157,9 @@ def _link_to_shared(request: Request) -> str:
 def _send(request: Request, recipient_ids: list[str], attachments: list[Json]) -> Json:
     """Fills `attachments`, so that a refused form keeps its uploads. The same form posts once."""
     form = request.POST
-    attachments += uploading.list_attached(form)
+    attachments += uploading.list_attachments(form)
     uploading.attach_files(request, attachments)
-    uploading.describe(attachments)
+    uploading.save_descriptions(attachments)
     content = form.get("content", "").replace("\r\n", "\n").strip()
     if not content and not attachments:
         raise Invalid("write a message, or add a picture")

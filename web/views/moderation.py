@@ -22,17 +22,25 @@ from grpc_services.words import USERNAME_PATTERN
 from hydration.shapes import Json
 from moderation import operations as moderation
 from tweets import operations as tweets
-from web.pages import count_waiting, find_origin, is_part, page, show, signed_in, submit
+from web.pages import (
+    count_waiting,
+    find_return_url,
+    handle_form,
+    is_partial,
+    page,
+    render_page,
+    signed_in,
+)
 from web.unsent import form_page
 from web.visitors import Request, remember_moderator
 
-_SUSPENDED = "/suspended"
+_SUSPENDED_URL = "/suspended"
 _COOKIE = "suspension"
-_TWEET_LINK = re.compile(r"(?:^|/)([0-9]{1,19})/?(?:[?#].*)?$")
-_OFFERED = 20  # as many tweets as a report takes
-_READ = 100  # the form searches this many chats and messages for the reported user
+_TWEET_LINK_PATTERN = re.compile(r"(?:^|/)([0-9]{1,19})/?(?:[?#].*)?$")
+_MAX_OFFERED_TWEETS = 20  # as many tweets as a report takes
+_CHAT_SEARCH_LIMIT = 100  # the form searches this many chats and messages for the reported user
 # The heading of each kind of action, and its consequence.
-_KINDS = {
+_ACTION_TEXTS = {
     "warn": ("You were warned", "Your account works as before."),
     "sensitive": (
         "Tweets were marked as sensitive",
@@ -59,7 +67,7 @@ def choose(request: Request) -> HttpResponse:
     name = value.strip().removeprefix("@")
     if re.fullmatch(USERNAME_PATTERN, name):
         return redirect(f"/@{name}/report")
-    return show(request, "report_whom.html", typed=value)
+    return render_page(request, "report_whom.html", typed=value)
 
 
 @form_page
@@ -72,8 +80,8 @@ def report(request: Request, name: str) -> HttpResponse:
     form = request.POST or request.unsent or request.GET
     context: Json = {"user": user, "back": f"/@{name}" if user["id"] else "/report"}
     if "sent" in request.GET:
-        return show(request, "reported.html", **context)
-    context["next"] = find_origin(request)
+        return render_page(request, "reported.html", **context)
+    context["next"] = find_return_url(request)
     reported_id = form.get("tweet", "")
     chosen_ids = form.getlist("tweet_ids") if "key" in form else [reported_id]
 
@@ -86,11 +94,11 @@ def report(request: Request, name: str) -> HttpResponse:
             text=form.get("text", ""),
             idempotency_key=form.get("key"),
         )
-        if is_part(request):
-            return show(request, "reported.html", **context)
+        if is_partial(request):
+            return render_page(request, "reported.html", **context)
         return redirect(f"{request.path}?sent=1")
 
-    return submit(
+    return handle_form(
         request,
         "report.html",
         save,
@@ -109,40 +117,42 @@ def report(request: Request, name: str) -> HttpResponse:
 def _read_link(text: str) -> list[str]:
     if not text.strip():
         return []
-    if match := _TWEET_LINK.search(text.strip()):
+    if match := _TWEET_LINK_PATTERN.search(text.strip()):
         return [match[1]]
     raise Invalid.of_field("link", "this is not the link of a tweet")
 
 
-def _offer_tweets(request: Request, user: Json, first: str) -> list[Json]:
+def _offer_tweets(request: Request, user: Json, reported_id: str) -> list[Json]:
     """Returns the user's tweets that the report can include. After a block, these are messages.
 
     A visitor who blocks the user also gets the tweets that everybody can read without an account.
     """
     candidates, name = [], user["username"].lower()
     is_blocking = (user.get("relation") or {}).get("blocking")
-    if first:
+    if reported_id:
         with suppress(NotFound):
-            candidates.append(tweets.get_thread(first, limit=1)["tweet"])
+            candidates.append(tweets.get_thread(reported_id, limit=1)["tweet"])
     chat_id = candidates[0].get("conversation_id") if candidates else None
     is_hidden = not user["id"] or is_blocking
     if chat_id := chat_id or (is_hidden and _find_chat_id(name)):
         with suppress(NotFound):
-            candidates += tweets.get_conversation(chat_id, limit=_READ)["tweets"]
+            candidates += tweets.get_conversation(chat_id, limit=_CHAT_SEARCH_LIMIT)["tweets"]
     if not is_hidden:
-        candidates += tweets.list_of_user(user["id"], limit=_OFFERED)["tweets"]
+        candidates += tweets.list_of_user(user["id"], limit=_MAX_OFFERED_TWEETS)["tweets"]
     elif is_blocking:
         with acting(token=None, address=client_address(request)):
             with suppress(NotFound):
-                candidates[:0] = [tweets.get_thread(first, limit=1)["tweet"]] if first else []
-            candidates += tweets.list_of_user(user["id"], limit=_OFFERED)["tweets"]
+                candidates[:0] = (
+                    [tweets.get_thread(reported_id, limit=1)["tweet"]] if reported_id else []
+                )
+            candidates += tweets.list_of_user(user["id"], limit=_MAX_OFFERED_TWEETS)["tweets"]
     users_tweets = {tweet["id"]: tweet for tweet in candidates if _is_named(tweet["author"], name)}
-    return list(users_tweets.values())[:_OFFERED]
+    return list(users_tweets.values())[:_MAX_OFFERED_TWEETS]
 
 
 def _find_chat_id(name: str) -> str | None:
     """Returns the visitor's most recent chat with this user."""
-    chats = tweets.list_conversations(limit=_READ)["conversations"]
+    chats = tweets.list_conversations(limit=_CHAT_SEARCH_LIMIT)["conversations"]
     shared_chats = (chat for chat in chats if any(_is_named(user, name) for user in chat["users"]))
     return next((chat["id"] for chat in shared_chats), None)
 
@@ -154,7 +164,7 @@ def _is_named(user: Json | None, name: str) -> bool:
 @form_page
 def decisions(request: Request) -> HttpResponse:
     account = accounts.get_account()["user"]
-    response = _show_decisions(
+    response = _render_decisions(
         request,
         moderation.list_actions,
         moderation.answer_action,
@@ -183,24 +193,24 @@ def queue(request: Request) -> HttpResponse:
 @signed_in
 def count(request: Request) -> HttpResponse:
     """Renders the number of open cases for the navigation."""
-    return show(request, "waiting.html", waiting=count_waiting())
+    return render_page(request, "waiting.html", waiting=count_waiting())
 
 
 @signed_in
 def own_reports(request: Request) -> HttpResponse:
     reports = moderation.list_reports(cursor=request.GET.get("cursor") or None)
-    return show(request, "own_reports.html", reasons=moderation.REASONS, **reports)
+    return render_page(request, "own_reports.html", reasons=moderation.REASONS, **reports)
 
 
 def enter_suspended(request: Request, *, email: str, password: str) -> HttpResponse:
     """Follows a log-in that was refused because the account is suspended."""
     token = accounts.log_in_suspended(email=email, password=password)["token"]
-    response = redirect(_SUSPENDED)
+    response = redirect(_SUSPENDED_URL)
     response.set_cookie(
         _COOKIE,
         token,
         max_age=suspension.TOKEN_LIFETIME,
-        path=_SUSPENDED,
+        path=_SUSPENDED_URL,
         httponly=True,
         samesite="Lax",
         secure=request.is_secure(),
@@ -215,9 +225,9 @@ def suspended(request: Request) -> HttpResponse:
         with suppress(Unauthenticated):
             read = partial(moderation.list_actions_suspended, token=token)
             appeal = partial(moderation.answer_action_suspended, token=token)
-            return _show_decisions(request, read, appeal)
+            return _render_decisions(request, read, appeal)
     response = redirect("/login?next=/settings/moderation")
-    response.delete_cookie(_COOKIE, path=_SUSPENDED)
+    response.delete_cookie(_COOKIE, path=_SUSPENDED_URL)
     return response
 
 
@@ -227,7 +237,7 @@ def _find_time(tweet_id: str) -> str | None:
     return None if moment.date() == EPOCH.date() else format_time(moment)
 
 
-def _show_decisions(
+def _render_decisions(
     request: Request, read: Callable[..., Json], appeal: Callable[..., Json], **context: object
 ) -> HttpResponse:
     actions = read(cursor=request.GET.get("cursor") or None)
@@ -238,13 +248,13 @@ def _show_decisions(
         appeal(action_id, text=text)
         return redirect(request.get_full_path())
 
-    return submit(
+    return handle_form(
         request,
         "decisions.html",
         save,
         actions=actions["actions"],
         cursor=actions["next"],
-        kinds=_KINDS,
+        kinds=_ACTION_TEXTS,
         posted_at=_find_time,
         now=format_time(timezone.now()),
         reasons=moderation.REASONS,

@@ -8,11 +8,11 @@ from django.shortcuts import redirect
 
 from common.errors import NotFound
 from notifications import operations as notifications
-from web.pages import back, show_list, signed_in, submit
+from web.pages import handle_form, redirect_back, render_list, signed_in
 from web.views.notifications import present_items
 from web.visitors import Request
 
-_LIST = "/notifications/requests"
+_LIST_URL = "/notifications/requests"
 # The label and the explanation of each rule.
 _RULES = {
     "not_following": ("People you don't follow", ""),
@@ -27,8 +27,8 @@ _RULES = {
     ),
     "limited_accounts": ("Accounts that moderators have hidden", "Unless you follow them."),
 }
-_VERDICTS = {"show": "Notify me", "hold": "Let them wait", "drop": "Discard them"}
-_ANSWERS = {
+_VERDICT_LABELS = {"show": "Notify me", "hold": "Let them wait", "drop": "Discard them"}
+_DECISIONS = {
     "accept": (notifications.accept_requests, "Their notifications are in your list."),
     "dismiss": (notifications.dismiss_requests, "Their notifications are deleted."),
 }
@@ -44,15 +44,20 @@ def policy(request: Request) -> HttpResponse:
         return redirect(request.path)
 
     values = notifications.get_policy()["policy"] | changes
-    return submit(
-        request, "notification_policy.html", save, rules=_RULES, verdicts=_VERDICTS, chosen=values
+    return handle_form(
+        request,
+        "notification_policy.html",
+        save,
+        rules=_RULES,
+        verdicts=_VERDICT_LABELS,
+        chosen=values,
     )
 
 
 @signed_in
 def overview(request: Request) -> HttpResponse:
     page = notifications.list_requests(cursor=request.GET.get("cursor"))
-    return show_list(
+    return render_list(
         request,
         "notification_requests.html",
         "notification_requests_part.html",
@@ -69,7 +74,7 @@ def read(request: Request, request_id: int) -> HttpResponse:
     page = notifications.list_notifications(
         actor_id=held_request["actor"]["id"], held="true", cursor=request.GET.get("cursor")
     )
-    return show_list(
+    return render_list(
         request,
         "notification_request.html",
         "notices.html",
@@ -80,13 +85,13 @@ def read(request: Request, request_id: int) -> HttpResponse:
 
 
 @signed_in
-def answer(request: Request, request_id: int, action: str) -> HttpResponse:
-    if action not in _ANSWERS:
+def decide(request: Request, request_id: int, action: str) -> HttpResponse:
+    if action not in _DECISIONS:
         raise NotFound("there is no such page")
-    operation, message = _ANSWERS[action]
+    operation, message = _DECISIONS[action]
     if operation([str(request_id)])["answered"]:
         messages.success(request, message)
-    return back(request, _LIST)
+    return redirect_back(request, _LIST_URL)
 
 
 @signed_in
@@ -96,6 +101,6 @@ def dismiss_all(request: Request, request_id: int) -> HttpResponse:
     def save() -> HttpResponse:
         notifications.dismiss_all_requests(str(request_id))
         messages.success(request, "The requests are dismissed.")
-        return redirect(_LIST)
+        return redirect(_LIST_URL)
 
-    return submit(request, "notification_requests_dismiss.html", save, back=_LIST)
+    return handle_form(request, "notification_requests_dismiss.html", save, back=_LIST_URL)

@@ -13,10 +13,10 @@ from common.errors import Forbidden, Invalid, NotFound, ServiceError, Unauthenti
 from common.http.multipart import takes_files
 from common.http.pagination import MAX_LIMIT
 from common.media_limits import MAX_ARCHIVE_BYTES
-from web.pages import is_part, problems, show, show_list, signed_in
+from web.pages import errors_by_field, is_partial, render_list, render_page, signed_in
 from web.visitors import Request, acting_after_upload
 
-_PAGE = "/settings/data"
+_PAGE_URL = "/settings/data"
 
 
 @signed_in
@@ -27,7 +27,9 @@ def overview(request: Request) -> HttpResponse:
         except Forbidden as error:
             raise Invalid.of_field("password", error.message) from None
 
-    return _submit(request, "export", start) if request.method == "POST" else _show(request)
+    return (
+        _submit(request, "export", start) if request.method == "POST" else _render_overview(request)
+    )
 
 
 @signed_in
@@ -48,7 +50,7 @@ def upload(request: Request) -> HttpResponse:
         with uploads.stored(files[0], is_archive=True) as key, acting_after_upload(request):
             archives.start_import(key, files[0].name or "", **options)
 
-    return _submit(request, "import", start) if request.method == "POST" else redirect(_PAGE)
+    return _submit(request, "import", start) if request.method == "POST" else redirect(_PAGE_URL)
 
 
 @signed_in
@@ -56,20 +58,20 @@ def job(request: Request, job_id: int) -> HttpResponse:
     """Shows a job's problems, or its progress for a script. POST removes the job."""
     if request.method == "POST":
         archives.remove_job(str(job_id))
-        return redirect(_PAGE)
-    if is_part(request):
-        return _show_progress(request, str(job_id))
+        return redirect(_PAGE_URL)
+    if is_partial(request):
+        return _render_progress(request, str(job_id))
     stored_job = archives.get_job(str(job_id))["job"]
     page = archives.list_problems(str(job_id), request.GET.get("cursor"), MAX_LIMIT)
     template = "settings_job.html"
-    return show_list(
+    return render_list(
         request, template, template, cursor=page["next"], job=stored_job, problems=page["problems"]
     )
 
 
-def _show_progress(request: Request, job_id: str) -> HttpResponse:
+def _render_progress(request: Request, job_id: str) -> HttpResponse:
     try:
-        return show(request, "job.html", job=archives.get_job(job_id)["job"])
+        return render_page(request, "job.html", job=archives.get_job(job_id)["job"])
     except NotFound:  # another tab removed the job; an error would keep this tab polling
         return HttpResponse()
 
@@ -80,10 +82,12 @@ def _submit(request: Request, form: str, start: Callable[[], None]) -> HttpRespo
     except Unauthenticated:
         raise
     except ServiceError as error:
-        return _show(request, status=422, errors=problems(error, form), chosen=request.POST.dict())
-    return redirect(_PAGE)
+        return _render_overview(
+            request, status=422, errors=errors_by_field(error, form), chosen=request.POST.dict()
+        )
+    return redirect(_PAGE_URL)
 
 
-def _show(request: Request, **context: Any) -> HttpResponse:
+def _render_overview(request: Request, **context: Any) -> HttpResponse:
     jobs = archives.list_jobs(limit=MAX_LIMIT)["jobs"]
-    return show(request, "settings_data.html", jobs=jobs, **context)
+    return render_page(request, "settings_data.html", jobs=jobs, **context)

@@ -4,8 +4,8 @@ from django.http import HttpResponse
 
 from common.errors import Conflict, Invalid
 from tweets import operations as tweets
-from web.pages import back, is_part, show, signed_in
-from web.templating import address
+from web.pages import is_partial, redirect_back, render_page, signed_in
+from web.templating import tweet_url
 from web.visitors import Request
 
 
@@ -25,11 +25,11 @@ def vote(request: Request, tweet_id: str) -> HttpResponse:
     try:
         tweet = tweets.vote(tweet_id, choices, round)["tweet"]
     except Conflict as error:  # the page shows an outdated poll
-        if not is_part(request):
+        if not is_partial(request):
             raise
         tweet, refusal = tweets.get_thread(tweet_id, limit=1)["tweet"], error.message
-    if is_part(request):
-        return show(request, "poll.html", tweet=tweet, refusal=refusal)
-    response = back(request, address(tweet))
+    if is_partial(request):
+        return render_page(request, "poll.html", tweet=tweet, refusal=refusal)
+    response = redirect_back(request, tweet_url(tweet))
     response["Location"] += f"#t{tweet['id']}"
     return response

@@ -11,10 +11,10 @@ from django.shortcuts import redirect
 from common.errors import Invalid, Malformed, NotFound
 from hydration.shapes import Json
 from notifications import operations as notifications
-from web.pages import signed_in, submit
+from web.pages import handle_form, signed_in
 from web.visitors import Request
 
-_PAGE = "/settings/notifications"
+_PAGE_URL = "/settings/notifications"
 
 
 class _Choice(NamedTuple):
@@ -58,7 +58,7 @@ def choose(request: Request) -> HttpResponse:
             messages.success(request, "Your choice is saved.")
         else:
             raise Invalid("push notifications are off on this device: turn them on first")
-        return redirect(_PAGE)
+        return redirect(_PAGE_URL)
 
     if request.method == "POST":
         chosen_names = request.POST.getlist("choice")
@@ -66,7 +66,7 @@ def choose(request: Request) -> HttpResponse:
         chosen_names = [
             name for name, choice in _CHOICES.items() if _is_chosen(choice, subscription)
         ]
-    return submit(
+    return handle_form(
         request,
         "settings_notifications.html",
         save,

@@ -16,19 +16,19 @@ from common.suspension import SUSPENDED_MESSAGE
 from grpc_services.people import acting
 from grpc_services.words import USERNAME_PATTERN
 from hydration.shapes import Json
-from web.pages import back, page, problems, show
+from web.pages import errors_by_field, page, redirect_back, render_page
 from web.views.apps import keeps_opener
 from web.views.moderation import enter_suspended
 from web.visitors import Request, sign_in, sign_out
 
-_CODE_LENGTH = 100
+_MAX_INVITATION_LENGTH = 100
 
 
 @keeps_opener
 @page
 def sign_up(request: Request) -> HttpResponse:
     invitation = (request.POST.get("invitation") or request.GET.get("invitation", ""))[
-        :_CODE_LENGTH
+        :_MAX_INVITATION_LENGTH
     ]
     try:
         site_context = accounts.get_site(invitation=invitation if invitation.isprintable() else "?")
@@ -40,7 +40,7 @@ def sign_up(request: Request) -> HttpResponse:
     elif invitation and site_context["registration"] != "open":
         site_context["has_old_invitation"] = True
     names = ("username", "email", "password", "reason", "invitation")
-    return _enter(
+    return _handle_login_form(
         request, "signup.html", accounts.register, names, start="/welcome", **site_context
     )
 
@@ -48,7 +48,9 @@ def sign_up(request: Request) -> HttpResponse:
 @keeps_opener
 @page
 def log_in(request: Request) -> HttpResponse:
-    return _enter(request, "login.html", accounts.log_in, ("email", "password"), start="/home")
+    return _handle_login_form(
+        request, "login.html", accounts.log_in, ("email", "password"), start="/home"
+    )
 
 
 @page
@@ -57,12 +59,14 @@ def forgot(request: Request) -> HttpResponse:
     if link := request.POST.get("link") or request.GET.get("link"):
         return _choose_password(request, link)
     if request.method != "POST":
-        return show(request, "forgot.html", is_sent="sent" in request.GET)
+        return render_page(request, "forgot.html", is_sent="sent" in request.GET)
     email = request.POST.get("email", "")
     try:
         accounts.forgot_password(email=email)
     except ServiceError as error:
-        return show(request, "forgot.html", status=422, errors=problems(error), email=email)
+        return render_page(
+            request, "forgot.html", status=422, errors=errors_by_field(error), email=email
+        )
     return redirect("/forgot?sent=1")
 
 
@@ -75,18 +79,20 @@ def log_out(request: Request) -> HttpResponse:
 
 def _choose_password(request: Request, link: str) -> HttpResponse:
     if request.method != "POST":
-        return show(request, "reset.html", link=link)
+        return render_page(request, "reset.html", link=link)
     try:
         new = request.POST.get("new_password", "")
         session = accounts.reset_password(link=link, new_password=new)
     except ServiceError as error:
-        return show(request, "reset.html", status=422, errors=problems(error), link=link)
+        return render_page(
+            request, "reset.html", status=422, errors=errors_by_field(error), link=link
+        )
     response = redirect("/home")
     sign_in(request, response, session)
     return response
 
 
-def _enter(
+def _handle_login_form(
     request: Request,
     template: str,
     operation: Callable[..., Json],
@@ -98,11 +104,11 @@ def _enter(
     """Handles the log-in or the sign-up. A refused form keeps all values but the password."""
     if request.visitor:
         return redirect("/home")
-    intent = _read_purpose(request)
+    intent = _read_intent(request)
     # The links between the log-in and the sign-up keep `next` and `follow`.
     context: Json = {**site_context, **intent, "onward": f"?{urlencode(intent)}" if intent else ""}
     if request.method != "POST":
-        return show(request, template, **context)
+        return render_page(request, template, **context)
     values = {name: request.POST.get(name, "") for name in names}
     try:
         session = operation(**values)
@@ -110,12 +116,14 @@ def _enter(
         if error.message == SUSPENDED_MESSAGE:
             return enter_suspended(request, email=values["email"], password=values["password"])
         values["password"] = ""
-        return show(request, template, status=422, errors=problems(error), **context, **values)
+        return render_page(
+            request, template, status=422, errors=errors_by_field(error), **context, **values
+        )
     if "awaits_approval" in session:
         return redirect("/signup?sent=1")
     if "follow" in intent:
         _follow(request, intent["follow"], token=session["token"])
-    response = back(request, "/welcome" if _is_new_applicant(session["user"]) else start)
+    response = redirect_back(request, "/welcome" if _is_new_applicant(session["user"]) else start)
     sign_in(request, response, session)
     return response
 
@@ -127,7 +135,7 @@ def _is_new_applicant(user: Json) -> bool:
     return settings.REGISTRATION == "approval" and not (has_begun or has_name)
 
 
-def _read_purpose(request: Request) -> dict[str, str]:
+def _read_intent(request: Request) -> dict[str, str]:
     """Returns the page that comes `next`, and the person to `follow`, if the request names them."""
     values = {name: request.POST.get(name) or request.GET.get(name) for name in ("next", "follow")}
     if not re.fullmatch(USERNAME_PATTERN, values["follow"] or ""):

@@ -10,19 +10,19 @@ from accounts import operations as accounts
 from common.errors import Invalid
 from common.http.multipart import takes_files
 from hydration.shapes import Json
-from web.pages import back, page, show, signed_in, submit
-from web.profile_pictures import read_pictures, upload_pictures
+from web.pages import handle_form, page, redirect_back, render_page, signed_in
+from web.profile_pictures import read_images, upload_images
 from web.unsent import form_page
 from web.visitors import Request, remember_locked, renew_avatar, sign_out
 
 _THEMES = {"": "Those of the device", "light": "Light", "dark": "Dark"}
-_TEXTS = ("display_name", "bio", "website", "location")
+_TEXT_FIELDS = ("display_name", "bio", "website", "location")
 _MAX_FIELDS = 4
 
 
 @page
 def overview(request: Request) -> HttpResponse:
-    return show(request, "settings.html", themes=_THEMES.items())
+    return render_page(request, "settings.html", themes=_THEMES.items())
 
 
 @takes_files
@@ -33,17 +33,17 @@ def profile(request: Request) -> HttpResponse:
         names, values = form.getlist("field_name"), form.getlist("field_value")
         pairs = zip_longest(names, values, fillvalue="")
         fields = [{"name": name, "value": value} for name, value in pairs if name or value]
-        user |= {name: form.get(name, "") for name in _TEXTS}
+        user |= {name: form.get(name, "") for name in _TEXT_FIELDS}
         if user["website"] and "://" not in user["website"]:
             user["website"] = f"https://{user['website']}"
         user |= {"fields": fields, "bot": "bot" in form}
-    image_ids = read_pictures(form, user)
+    image_ids = read_images(form, user)
 
     def save() -> HttpResponse:
-        upload_pictures(request, image_ids, user)
+        upload_images(request, image_ids, user)
         if not all(field["name"] for field in user["fields"]):
             raise Invalid("", fields={"fields": ["give each fact a name"]})
-        names = (*_TEXTS, "fields", "bot")
+        names = (*_TEXT_FIELDS, "fields", "bot")
         image_fields = {f"{purpose}_id": id for purpose, id in image_ids.items()}
         accounts.update_profile(**{name: user[name] for name in names} | image_fields)
         messages.success(request, "Your profile is saved.")
@@ -52,7 +52,7 @@ def profile(request: Request) -> HttpResponse:
         return response
 
     empty_rows = range(_MAX_FIELDS - len(user["fields"]))
-    return submit(
+    return handle_form(
         request, "settings_profile.html", save, user=user, chosen=image_ids, empty_fields=empty_rows
     )
 
@@ -73,7 +73,7 @@ def privacy(request: Request) -> HttpResponse:
         return response
 
     user, discoverable = accounts.get_account()["user"], accounts.get_preferences()["discoverable"]
-    return submit(request, "settings_privacy.html", save, user=user, discoverable=discoverable)
+    return handle_form(request, "settings_privacy.html", save, user=user, discoverable=discoverable)
 
 
 def _read_switch(request: Request, name: str) -> bool | None:
@@ -90,16 +90,16 @@ def password(request: Request) -> HttpResponse:
         old, new = (request.POST.get(name, "") for name in ("password", "new_password"))
         accounts.change_password(password=old, new_password=new)
         messages.success(request, "Your password is changed. Log in with the new one.")
-        return _leave(request, "/login")
+        return _sign_out_and_redirect(request, "/login")
 
-    return submit(request, "settings_password.html", save)
+    return handle_form(request, "settings_password.html", save)
 
 
 @signed_in
 def end_sessions(request: Request) -> HttpResponse:
     accounts.end_sessions()
     messages.success(request, "You are logged out everywhere.")
-    return _leave(request, "/login")
+    return _sign_out_and_redirect(request, "/login")
 
 
 @signed_in
@@ -107,15 +107,15 @@ def delete(request: Request) -> HttpResponse:
     def save() -> HttpResponse:
         accounts.delete_account(password=request.POST.get("password", ""))
         messages.success(request, "Your account is deleted.")
-        return _leave(request, "/")
+        return _sign_out_and_redirect(request, "/")
 
-    return submit(request, "settings_delete.html", save)
+    return handle_form(request, "settings_delete.html", save)
 
 
 @page
 def theme(request: Request) -> HttpResponse:
     """Saves the theme in a cookie, so it needs no account."""
-    response = back(request, "/settings")
+    response = redirect_back(request, "/settings")
     theme_name = request.POST.get("theme", "")
     if theme_name and theme_name in _THEMES:
         response.set_cookie("theme", theme_name, max_age=365 * 24 * 3600, samesite="Lax")
@@ -124,7 +124,7 @@ def theme(request: Request) -> HttpResponse:
     return response
 
 
-def _leave(request: Request, target: str) -> HttpResponse:
+def _sign_out_and_redirect(request: Request, target: str) -> HttpResponse:
     response = redirect(target)
     sign_out(request, response)
     return response

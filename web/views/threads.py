@@ -14,31 +14,31 @@ from common.ids import possible_tweet_ids
 from hydration.messages import is_in_chat
 from hydration.shapes import Json
 from tweets import operations as tweets
-from web.cards import show_card
+from web.cards import render_card
 from web.chats import present_chat
-from web.composer import composer
+from web.composer import composer_context
 from web.linked_tweets import add_linked
-from web.pages import is_part, page, show_list
-from web.templating import address
+from web.pages import is_partial, page, render_list
+from web.templating import tweet_url
 from web.visitors import Request
 
-_SORTS = {"oldest": "Oldest", "newest": "Newest", "top": "Most liked"}
-_DEPTH = 3
+_SORT_LABELS = {"oldest": "Oldest", "newest": "Newest", "top": "Most liked"}
+_REPLY_DEPTH = 3
 # The number of direct replies on the first page, and after "Show more replies". A branch is loaded
 # from its beginning, so the second number exceeds what a branch can show at first.
-_FIRST, _MORE = 12, 40
+_FIRST_PAGE_SIZE, _NEXT_PAGE_SIZE = 12, 40
 
 
 @page
 def by_id(request: Request, tweet_id: str) -> HttpResponse:
     """Redirects to the tweet's page. A script gets the tweet's card instead."""
     tweet = _get_thread(tweet_id, limit=1)["tweet"]
-    if is_part(request):
+    if is_partial(request):
         add_linked([tweet])
         placement = "thread" if "thread" in request.GET else ""
-        return HttpResponse(show_card(tweet, viewer_id=request.viewer_id, among=placement))
+        return HttpResponse(render_card(tweet, viewer_id=request.viewer_id, placement=placement))
     if tweet["author"]:
-        return redirect(address(tweet))
+        return redirect(tweet_url(tweet))
     return thread(request, name="", tweet_id=tweet_id)
 
 
@@ -51,33 +51,35 @@ def thread(request: Request, name: str, tweet_id: str) -> HttpResponse:
     sort: Any = request.GET.get("sort", "oldest")
     cursor = request.GET.get("cursor")
     is_later_page = bool(cursor) or "branch" in request.GET
-    limit = _MORE if is_later_page else _FIRST
-    response = _get_thread(tweet_id, sort=sort, cursor=cursor, limit=limit, depth=_DEPTH)
+    limit = _NEXT_PAGE_SIZE if is_later_page else _FIRST_PAGE_SIZE
+    response = _get_thread(tweet_id, sort=sort, cursor=cursor, limit=limit, depth=_REPLY_DEPTH)
     tweet, viewer_id = response["tweet"], request.viewer_id
-    if tweet["author"] and address(tweet) != request.path and not is_part(request):
-        return redirect(address(tweet))
+    if tweet["author"] and tweet_url(tweet) != request.path and not is_partial(request):
+        return redirect(tweet_url(tweet))
     add_linked([tweet, *response["ancestors"], *response["replies"]])
     tweet = mark_read_only(tweet)
     continuation, replies = (
-        ([], response["replies"]) if is_later_page else _split(response["replies"], tweet)
+        ([], response["replies"])
+        if is_later_page
+        else _split_continuation(response["replies"], tweet)
     )
     ancestors = response["ancestors"]
     top_ancestor = next(filter(None, ancestors), None)
-    return show_list(
+    return render_list(
         request,
         "thread.html",
         "replies.html",
         cursor=response["next"],
         tweet=tweet,
         above=list(_mark_gaps(ancestors, tweet)),
-        earlier=address(top_ancestor) if response["ancestors_more"] and top_ancestor else "",
-        card=partial(_show_beside, tweet, viewer_id=viewer_id),
+        earlier=tweet_url(top_ancestor) if response["ancestors_more"] and top_ancestor else "",
+        card=partial(_render_in_thread, tweet, viewer_id=viewer_id),
         parts=continuation,
         replies=replies,
         more=response.get("more", 0),
         sort=sort,
-        sorts=_SORTS.items() if len(replies) > 1 and not is_later_page else (),
-        **composer(request, reply_to=tweet),
+        sorts=_SORT_LABELS.items() if len(replies) > 1 and not is_later_page else (),
+        **composer_context(request, reply_to=tweet),
     )
 
 
@@ -100,27 +102,29 @@ def _get_thread(tweet_id: str, **arguments: Any) -> Json:
     raise no_such("tweet")
 
 
-def _show_beside(focus: Json, tweet: Json, *, viewer_id: int | None, among: str = "thread") -> str:
+def _render_in_thread(
+    focus: Json, tweet: Json, *, viewer_id: int | None, placement: str = "thread"
+) -> str:
     """The other messages of a read-only message's chat are read-only, too."""
     if focus.get("is_read_only") and tweet.get("conversation_id") == focus["conversation_id"]:
         tweet = tweet | {"is_read_only": True}
-    return show_card(tweet, viewer_id=viewer_id, among=among)
+    return render_card(tweet, viewer_id=viewer_id, placement=placement)
 
 
-def _split(replies: Iterable[Json], tweet: Json) -> tuple[list[Json], list[Json]]:
+def _split_continuation(replies: Iterable[Json], tweet: Json) -> tuple[list[Json], list[Json]]:
     """Returns the posts in which the author continues the tweet, and the other replies."""
     continuation, others = [], []
     for reply in replies:
         if reply["user_id"] == reply["parent_user_id"] == tweet["user_id"]:
-            later_posts, nested_replies = _split(reply.get("replies", ()), tweet)
+            later_posts, nested_replies = _split_continuation(reply.get("replies", ()), tweet)
             continuation += [reply | {"replies": nested_replies}, *later_posts]
         else:
             others.append(reply)
     return continuation, others
 
 
-def _mark_gaps(above: Iterable[Json | None], tweet: Json) -> Iterator[tuple[Json | None, bool]]:
+def _mark_gaps(ancestors: Iterable[Json | None], tweet: Json) -> Iterator[tuple[Json | None, bool]]:
     """Yields each ancestor, and whether it is deleted. Missing tweets in a row are one gap."""
-    for ancestor, child in pairwise([*above, tweet]):
+    for ancestor, child in pairwise([*ancestors, tweet]):
         if ancestor or child:
             yield ancestor, bool(child and child["parent_deleted"])

@@ -8,12 +8,12 @@ from common.http.multipart import takes_files
 from common.http.pagination import MAX_LIMIT
 from hydration.shapes import Json
 from tweets import operations as tweets
-from web.pages import show, signed_in, submit
-from web.profile_pictures import read_pictures, upload_pictures
+from web.pages import handle_form, render_page, signed_in
+from web.profile_pictures import read_images, upload_images
 from web.unsent import form_page
 from web.visitors import Request, renew_avatar
 
-_OFFERED = 8
+_NUM_SUGGESTIONS = 8
 
 
 @takes_files
@@ -23,27 +23,27 @@ def profile(request: Request) -> HttpResponse:
     form = request.POST or request.unsent
     has_name = user["display_name"] != user["username"]
     name = form.get("display_name", user["display_name"] if has_name else "")
-    image_ids = read_pictures(form, user)
+    image_ids = read_images(form, user)
 
     def save() -> HttpResponse:
-        upload_pictures(request, image_ids, user)
+        upload_images(request, image_ids, user)
         changes: Json = {f"{purpose}_id": id for purpose, id in image_ids.items()}
         accounts.update_profile(display_name=name, **changes)
         response = redirect("/welcome/people")
         renew_avatar(response)
         return response
 
-    return submit(request, "welcome.html", save, user=user, chosen=image_ids, name=name)
+    return handle_form(request, "welcome.html", save, user=user, chosen=image_ids, name=name)
 
 
 @signed_in
 def people(request: Request) -> HttpResponse:
-    suggestions = accounts.suggest(limit=_OFFERED)["suggestions"]
-    if len(suggestions) < _OFFERED:
+    suggestions = accounts.suggest(limit=_NUM_SUGGESTIONS)["suggestions"]
+    if len(suggestions) < _NUM_SUGGESTIONS:
         suggestions += _find_authors(
             {str(request.viewer_id), *(suggestion["user"]["id"] for suggestion in suggestions)}
         )
-    return show(request, "welcome_people.html", offered=suggestions[:_OFFERED])
+    return render_page(request, "welcome_people.html", offered=suggestions[:_NUM_SUGGESTIONS])
 
 
 def _find_authors(excluded_ids: set[str]) -> list[Json]:

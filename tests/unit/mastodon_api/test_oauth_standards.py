@@ -14,7 +14,7 @@ from tests.unit.mastodon_api.logging_in import PKCE, VERIFIER, allow, ask_for_to
 from tests.unit.mastodon_api.scenario import ENDPOINTS
 from tests.unit.mastodon_api.test_visibility import has_status
 from tests.unit.web.conftest import Visit
-from web.views.apps import describe
+from web.views.apps import describe_scopes
 
 pytestmark = pytest.mark.django_db
 
@@ -160,7 +160,9 @@ def test_the_consent_names_messages_for_each_scope_that_reads_them() -> None:
     }
 
     silent = {
-        scope for scope in showing_statuses if "direct messages" not in str(describe([scope]))
+        scope
+        for scope in showing_statuses
+        if "direct messages" not in str(describe_scopes([scope]))
     }
 
     # A list has no messages, and a search finds them only with `read:statuses`.

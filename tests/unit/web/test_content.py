@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from accounts.models import User
 from tests.unit.web.conftest import Visit
-from web.content import external_link, show_content
+from web.content import external_link, render_content
 
 ATTACKS = ["<script>alert(1)</script>", '"><img src=x onerror=alert(1)>', "{{ 7 + 7 }}", "&amp;"]
 
@@ -21,7 +21,7 @@ def test_no_text_becomes_markup(text: str, start: int, end: int) -> None:
     link: dict[str, Any] = {"start": start, "end": end, "tag": text[start:end]}
     entities = {"hashtags": [link], "urls": [], "mentions": []}
 
-    html = show_content({"content": text, "entities": entities})
+    html = render_content({"content": text, "entities": entities})
 
     assert re.sub(r'<a href="/tags/[^"<>]*" dir="auto">|</a>', "", html).count("<") == 0
 
@@ -65,6 +65,6 @@ def test_links_keep_their_direction_among_words_from_right_to_left() -> None:
     text = "שלום @bob"
     mention = {"start": 5, "end": 9, "username": "bob"}
 
-    html = show_content({"content": text, "entities": {"mentions": [mention]}})
+    html = render_content({"content": text, "entities": {"mentions": [mention]}})
 
     assert 'dir="auto">@bob</a>' in html

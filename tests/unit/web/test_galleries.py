@@ -17,7 +17,7 @@ from tests.unit.web.conftest import Visit
 from tests.unit.web.test_sharing import read_preview
 from tweets.services import post_tweet
 from web import avatars
-from web.cards import show_card
+from web.cards import render_card
 
 
 def post(user: User, **options: Any) -> Tweet:
@@ -64,10 +64,10 @@ def test_a_card_takes_the_json_of_an_older_process() -> None:
     old = TWEET_EXAMPLE | {"content": "", "author": dict(AUTHOR_EXAMPLE)}
     del old["media"], old["author"]["avatar_url"]
 
-    card = show_card(old | {"quote_of": "1", "quoted": old}, viewer_id=None)
+    card = render_card(old | {"quote_of": "1", "quoted": old}, viewer_id=None)
 
     assert avatars.drawn_avatar_of(old["user_id"]) in card
 
 
 def test_a_new_drawing_needs_a_new_version() -> None:
-    assert (avatars.VERSION, crc32(avatars.draw(1).encode())) == (2, 3122175516)
+    assert (avatars.DRAWING_VERSION, crc32(avatars.draw_avatar(1).encode())) == (2, 3122175516)

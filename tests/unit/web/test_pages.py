@@ -14,7 +14,7 @@ from tests.support.channels import network, reset_channels
 from tests.support.factories import PASSWORD, TweetFactory
 from tests.unit.web.conftest import Visit
 from tweets.models import Tweet
-from web.cards import show_card
+from web.cards import render_card
 
 
 def read(answer: Any) -> str:
@@ -304,7 +304,7 @@ def test_a_search_finds_people_by_their_names(alice: User, bob: User, visit: Vis
 
 
 def test_a_card_of_a_hidden_tweet_says_so() -> None:
-    assert "unavailable" in show_card(None, viewer_id=None)
+    assert "unavailable" in render_card(None, viewer_id=None)
 
 
 def test_the_design_page_shows_both_themes_in_development_alone(

@@ -22,7 +22,7 @@ from tests.support.uploading import AFTER_FILE, BEFORE_FILE, CONTENT_TYPE
 from tests.unit.web.conftest import Visit
 from web.avatars import drawn_avatar_of
 from web.models import Session
-from web.visitors import LIFETIME, prune_sessions, read_tokens
+from web.visitors import SESSION_LIFETIME, prune_sessions, read_tokens
 
 
 def is_signed_in(client: Client) -> bool:
@@ -43,7 +43,7 @@ def test_the_cookie_is_out_of_reach_and_its_secret_is_not_stored(alice: User, vi
 
     assert cookie["httponly"]
     assert cookie["samesite"] == "Lax"
-    assert cookie["max-age"] > 2 * LIFETIME.total_seconds()  # a session in use goes on
+    assert cookie["max-age"] > 2 * SESSION_LIFETIME.total_seconds()  # a session in use goes on
     assert cookie.value not in f"{stored.key} {bytes(stored.tokens)!r}"
     for token in read_tokens(cookie.value, stored):
         assert token.encode() not in bytes(stored.tokens)
@@ -182,7 +182,7 @@ def test_another_browsers_cookie_needs_its_secret(alice: User, visit: Visit) -> 
 def test_old_sessions_are_deleted(alice: User, visit: Visit) -> None:
     visit(alice)
     assert prune_sessions() == 0
-    expire(refreshed_at=LIFETIME + timedelta(minutes=1))
+    expire(refreshed_at=SESSION_LIFETIME + timedelta(minutes=1))
 
     assert prune_sessions() == 1
     assert not Session.objects.exists()
