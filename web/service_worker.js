@@ -1,10 +1,10 @@
-// Served as /sw.js. It shows pushes, and keeps one page for the time without a connection. It stores nothing private.
-const CACHE = "offline";
-const OFFLINE = "/about/offline";
+// This worker is served as /sw.js. It shows pushes and caches the offline page. It stores nothing private.
+const CACHE_NAME = "offline";
+const OFFLINE_URL = "/about/offline";
 
 addEventListener("install", (event) => {
-  const request = new Request(OFFLINE, { credentials: "omit" });
-  event.waitUntil(caches.open(CACHE).then((cache) => cache.add(request)).then(() => skipWaiting()));
+  const request = new Request(OFFLINE_URL, { credentials: "omit" });
+  event.waitUntil(caches.open(CACHE_NAME).then((cache) => cache.add(request)).then(() => skipWaiting()));
 });
 
 addEventListener("activate", (event) => {
@@ -13,37 +13,38 @@ addEventListener("activate", (event) => {
 });
 
 addEventListener("fetch", (event) => {
-  if (event.request.mode === "navigate" && event.request.method === "GET") event.respondWith(load(event));
+  if (event.request.mode === "navigate" && event.request.method === "GET") event.respondWith(loadPage(event));
 });
 
-async function load({ request, preloadResponse }) {
+async function loadPage({ request, preloadResponse }) {
   try {
     return (await preloadResponse) ?? (await fetch(request));
   } catch {
-    return (await caches.match(OFFLINE)) ?? Response.error();
+    return (await caches.match(OFFLINE_URL)) ?? Response.error();
   }
 }
 
-// Every push shows a notification, even an unreadable one: Safari ends a subscription after silent ones.
-let showing = Promise.resolve(); // one push at a time, so each finds the notification of the one before
+// Even an unreadable push shows a notification, because Safari ends a subscription after silent pushes.
+let pushQueue = Promise.resolve(); // one push at a time, so each finds the previous notification
 addEventListener("push", (event) => {
-  const push = read(event.data);
-  showing = showing.catch(() => {}).then(() => notify(push));
-  event.waitUntil(showing);
+  const push = parsePush(event.data);
+  pushQueue = pushQueue.catch(() => {}).then(() => notify(push));
+  event.waitUntil(pushQueue);
 });
 
-// The pushes of a chat or a sender have one tag, so each replaces the one before. Only a chat's new message rings again.
+// The pushes of a chat or a sender share a tag, so they replace each other. Only a new message in a chat alerts the
+// user again.
 async function notify({ id, tag = id, title = "You have a new notification", body, icon, url = "/notifications" }) {
-  const [shown] = tag ? await registration.getNotifications({ tag }).catch(() => []) : [];
+  const [previous] = tag ? await registration.getNotifications({ tag }).catch(() => []) : [];
   // Pushes arrive in any order, and some arrive twice.
-  if (shown?.data.id && BigInt(shown.data.id) > BigInt(id)) {
-    return registration.showNotification(shown.title, { body: shown.body, icon: shown.icon, tag, data: shown.data });
+  if (previous?.data.id && BigInt(previous.data.id) > BigInt(id)) {
+    return registration.showNotification(previous.title, { body: previous.body, icon: previous.icon, tag, data: previous.data });
   }
-  const renotify = Boolean(tag?.startsWith("chat-")) && shown?.data.id !== id;
+  const renotify = Boolean(tag?.startsWith("chat-")) && previous?.data.id !== id;
   return registration.showNotification(title, { body, icon, tag, renotify, data: { id, url } });
 }
 
-function read(data) {
+function parsePush(data) {
   try {
     return data.json() ?? {};
   } catch {
@@ -53,14 +54,14 @@ function read(data) {
 
 addEventListener("notificationclick", (event) => {
   event.notification.close();
-  event.waitUntil(show(new URL(event.notification.data.url, location.origin).href));
+  event.waitUntil(openUrl(new URL(event.notification.data.url, location.origin).href));
 });
 
-// An open window is reused. The composer's autosave keeps what was typed there.
-async function show(url) {
+// Reuses an open window. The composer's autosave keeps any text that was typed there.
+async function openUrl(url) {
   const windows = await clients.matchAll({ type: "window" });
-  const open = windows.find((one) => one.url === url) ?? windows[0];
-  if (!open) return clients.openWindow(url);
-  const results = await Promise.allSettled([open.focus(), open.navigate(url)]);
+  const target = windows.find((client) => client.url === url) ?? windows[0];
+  if (!target) return clients.openWindow(url);
+  const results = await Promise.allSettled([target.focus(), target.navigate(url)]);
   if (results[1].status === "rejected") await clients.openWindow(url);
 }

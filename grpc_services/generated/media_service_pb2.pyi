@@ -54,7 +54,7 @@ class KeepForHistoryReq(_message.Message):
     VISIBILITY_FIELD_NUMBER: _builtins.int
     tweet_id: _builtins.str
     visibility: _builtins.str
-    """the tweet's"""
+    """the tweet's visibility"""
     @_builtins.property
     def ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
     def __init__(
@@ -241,7 +241,7 @@ class RemoveMediaReq(_message.Message):
     IDS_FIELD_NUMBER: _builtins.int
     IS_LIFTED_FIELD_NUMBER: _builtins.int
     is_lifted: _builtins.bool
-    """ends the ban for good, and removes nothing"""
+    """ends the ban permanently, and removes nothing"""
     @_builtins.property
     def ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
     def __init__(
@@ -282,7 +282,7 @@ class BanLinksReq(_message.Message):
     IS_LIFTED_FIELD_NUMBER: _builtins.int
     action_id: _builtins.str
     is_lifted: _builtins.bool
-    """ends the action's bans for good"""
+    """ends the action's bans permanently"""
     @_builtins.property
     def keys(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]:
         """see grpc_services/link_previews.py"""

@@ -27,7 +27,7 @@ if _version_not_supported:
 
 
 class MediaStub:
-    """Gives tweets and profiles their pictures. Ids are decimal strings.
+    """Provides the media of tweets and profiles. Ids are decimal strings.
     """
 
     def __init__(self, channel):
@@ -79,11 +79,11 @@ class MediaStub:
 
 
 class MediaServicer:
-    """Gives tweets and profiles their pictures. Ids are decimal strings.
+    """Provides the media of tweets and profiles. Ids are decimal strings.
     """
 
     def Claim(self, request, context):
-        """Checks that uploads may be used, and keeps them for a while. Refuses all or none.
+        """Checks that uploads may be used, and keeps them for a while. It claims all of them or none.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -97,29 +97,29 @@ class MediaServicer:
         raise NotImplementedError('Method not implemented!')
 
     def ImportUpload(self, request, context):
-        """Takes a file of a user's archive as POST /media does. Repeat the call until it is ready.
+        """Uploads a file from a user's archive as POST /media does. Repeat the call until it is ready.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def GetOwnData(self, request, context):
-        """A user's own rows, private ones included, for an export.
+        """Returns a user's own rows, including private rows, for an export.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def GetAttachments(self, request, context):
-        """The current state of those that are ready; 1,000 ids at most.
+        """Returns the current state of the uploads that are ready; 1,000 ids at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def GetFileKeys(self, request, context):
-        """For an export: the storage keys of those that are ready and not hidden; 1,000 ids at most. The
-        caller checks who may have them.
+        """Returns the storage keys of the uploads that are ready and not hidden, for an export; 1,000 ids
+        at most. The caller checks who may have them.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -191,7 +191,7 @@ def add_MediaServicer_to_server(servicer, server):
 
  # This class is part of an EXPERIMENTAL API.
 class Media:
-    """Gives tweets and profiles their pictures. Ids are decimal strings.
+    """Provides the media of tweets and profiles. Ids are decimal strings.
     """
 
     @staticmethod

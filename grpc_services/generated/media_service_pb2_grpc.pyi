@@ -28,25 +28,25 @@ GRPC_GENERATED_VERSION: str
 GRPC_VERSION: str
 
 class MediaStub:
-    """Gives tweets and profiles their pictures. Ids are decimal strings."""
+    """Provides the media of tweets and profiles. Ids are decimal strings."""
 
     @_typing.overload
     def __new__(cls, channel: _grpc.Channel) -> _Self: ...
     @_typing.overload
     def __new__(cls, channel: _aio.Channel) -> MediaAsyncStub: ...
     Claim: _grpc.UnaryUnaryMultiCallable[_media_service_pb2.ClaimReq, _media_service_pb2.AttachmentsRes]
-    """Checks that uploads may be used, and keeps them for a while. Refuses all or none."""
+    """Checks that uploads may be used, and keeps them for a while. It claims all of them or none."""
     KeepForHistory: _grpc.UnaryUnaryMultiCallable[_media_service_pb2.KeepForHistoryReq, _media_service_pb2.KeepForHistoryRes]
     """Records that an edit has added these uploads to a tweet or removed them; 1,000 ids at most."""
     ImportUpload: _grpc.UnaryUnaryMultiCallable[_media_service_pb2.ImportUploadReq, _media_service_pb2.ImportUploadRes]
-    """Takes a file of a user's archive as POST /media does. Repeat the call until it is ready."""
+    """Uploads a file from a user's archive as POST /media does. Repeat the call until it is ready."""
     GetOwnData: _grpc.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]
-    """A user's own rows, private ones included, for an export."""
+    """Returns a user's own rows, including private rows, for an export."""
     GetAttachments: _grpc.UnaryUnaryMultiCallable[_media_service_pb2.GetAttachmentsReq, _media_service_pb2.AttachmentsRes]
-    """The current state of those that are ready; 1,000 ids at most."""
+    """Returns the current state of the uploads that are ready; 1,000 ids at most."""
     GetFileKeys: _grpc.UnaryUnaryMultiCallable[_media_service_pb2.GetAttachmentsReq, _media_service_pb2.FileKeysRes]
-    """For an export: the storage keys of those that are ready and not hidden; 1,000 ids at most. The
-    caller checks who may have them.
+    """Returns the storage keys of the uploads that are ready and not hidden, for an export; 1,000 ids
+    at most. The caller checks who may have them.
     """
     RemoveMedia: _grpc.UnaryUnaryMultiCallable[_media_service_pb2.RemoveMediaReq, _media_service_pb2.RemoveMediaRes]
     """Removes uploads for a moderator, and bans their files for their owners; 1,000 ids at most."""
@@ -55,22 +55,22 @@ class MediaStub:
 
 @_typing.type_check_only
 class MediaAsyncStub(MediaStub):
-    """Gives tweets and profiles their pictures. Ids are decimal strings."""
+    """Provides the media of tweets and profiles. Ids are decimal strings."""
 
     def __init__(self, channel: _aio.Channel) -> None: ...
     Claim: _aio.UnaryUnaryMultiCallable[_media_service_pb2.ClaimReq, _media_service_pb2.AttachmentsRes]  # type: ignore[assignment]
-    """Checks that uploads may be used, and keeps them for a while. Refuses all or none."""
+    """Checks that uploads may be used, and keeps them for a while. It claims all of them or none."""
     KeepForHistory: _aio.UnaryUnaryMultiCallable[_media_service_pb2.KeepForHistoryReq, _media_service_pb2.KeepForHistoryRes]  # type: ignore[assignment]
     """Records that an edit has added these uploads to a tweet or removed them; 1,000 ids at most."""
     ImportUpload: _aio.UnaryUnaryMultiCallable[_media_service_pb2.ImportUploadReq, _media_service_pb2.ImportUploadRes]  # type: ignore[assignment]
-    """Takes a file of a user's archive as POST /media does. Repeat the call until it is ready."""
+    """Uploads a file from a user's archive as POST /media does. Repeat the call until it is ready."""
     GetOwnData: _aio.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]  # type: ignore[assignment]
-    """A user's own rows, private ones included, for an export."""
+    """Returns a user's own rows, including private rows, for an export."""
     GetAttachments: _aio.UnaryUnaryMultiCallable[_media_service_pb2.GetAttachmentsReq, _media_service_pb2.AttachmentsRes]  # type: ignore[assignment]
-    """The current state of those that are ready; 1,000 ids at most."""
+    """Returns the current state of the uploads that are ready; 1,000 ids at most."""
     GetFileKeys: _aio.UnaryUnaryMultiCallable[_media_service_pb2.GetAttachmentsReq, _media_service_pb2.FileKeysRes]  # type: ignore[assignment]
-    """For an export: the storage keys of those that are ready and not hidden; 1,000 ids at most. The
-    caller checks who may have them.
+    """Returns the storage keys of the uploads that are ready and not hidden, for an export; 1,000 ids
+    at most. The caller checks who may have them.
     """
     RemoveMedia: _aio.UnaryUnaryMultiCallable[_media_service_pb2.RemoveMediaReq, _media_service_pb2.RemoveMediaRes]  # type: ignore[assignment]
     """Removes uploads for a moderator, and bans their files for their owners; 1,000 ids at most."""
@@ -78,7 +78,7 @@ class MediaAsyncStub(MediaStub):
     """Keeps links from getting a preview in further tweets, for a moderator; 1,000 keys at most."""
 
 class MediaServicer(metaclass=_abc_1.ABCMeta):
-    """Gives tweets and profiles their pictures. Ids are decimal strings."""
+    """Provides the media of tweets and profiles. Ids are decimal strings."""
 
     @_abc_1.abstractmethod
     def Claim(
@@ -86,7 +86,7 @@ class MediaServicer(metaclass=_abc_1.ABCMeta):
         request: _media_service_pb2.ClaimReq,
         context: _ServicerContext,
     ) -> _typing.Union[_media_service_pb2.AttachmentsRes, _abc.Awaitable[_media_service_pb2.AttachmentsRes]]:
-        """Checks that uploads may be used, and keeps them for a while. Refuses all or none."""
+        """Checks that uploads may be used, and keeps them for a while. It claims all of them or none."""
 
     @_abc_1.abstractmethod
     def KeepForHistory(
@@ -102,7 +102,7 @@ class MediaServicer(metaclass=_abc_1.ABCMeta):
         request: _media_service_pb2.ImportUploadReq,
         context: _ServicerContext,
     ) -> _typing.Union[_media_service_pb2.ImportUploadRes, _abc.Awaitable[_media_service_pb2.ImportUploadRes]]:
-        """Takes a file of a user's archive as POST /media does. Repeat the call until it is ready."""
+        """Uploads a file from a user's archive as POST /media does. Repeat the call until it is ready."""
 
     @_abc_1.abstractmethod
     def GetOwnData(
@@ -110,7 +110,7 @@ class MediaServicer(metaclass=_abc_1.ABCMeta):
         request: _own_data_pb2.OwnDataReq,
         context: _ServicerContext,
     ) -> _typing.Union[_own_data_pb2.OwnDataRes, _abc.Awaitable[_own_data_pb2.OwnDataRes]]:
-        """A user's own rows, private ones included, for an export."""
+        """Returns a user's own rows, including private rows, for an export."""
 
     @_abc_1.abstractmethod
     def GetAttachments(
@@ -118,7 +118,7 @@ class MediaServicer(metaclass=_abc_1.ABCMeta):
         request: _media_service_pb2.GetAttachmentsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_media_service_pb2.AttachmentsRes, _abc.Awaitable[_media_service_pb2.AttachmentsRes]]:
-        """The current state of those that are ready; 1,000 ids at most."""
+        """Returns the current state of the uploads that are ready; 1,000 ids at most."""
 
     @_abc_1.abstractmethod
     def GetFileKeys(
@@ -126,8 +126,8 @@ class MediaServicer(metaclass=_abc_1.ABCMeta):
         request: _media_service_pb2.GetAttachmentsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_media_service_pb2.FileKeysRes, _abc.Awaitable[_media_service_pb2.FileKeysRes]]:
-        """For an export: the storage keys of those that are ready and not hidden; 1,000 ids at most. The
-        caller checks who may have them.
+        """Returns the storage keys of the uploads that are ready and not hidden, for an export; 1,000 ids
+        at most. The caller checks who may have them.
         """
 
     @_abc_1.abstractmethod

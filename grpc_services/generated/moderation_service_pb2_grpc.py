@@ -27,7 +27,7 @@ if _version_not_supported:
 
 
 class ModerationStub:
-    """Answers questions about reports. Ids are decimal strings.
+    """Provides information about reports. Ids are decimal strings.
     """
 
     def __init__(self, channel):
@@ -54,25 +54,25 @@ class ModerationStub:
 
 
 class ModerationServicer:
-    """Answers questions about reports. Ids are decimal strings.
+    """Provides information about reports. Ids are decimal strings.
     """
 
     def FindReportedMedia(self, request, context):
-        """Those among the pictures that a report shows; 1,000 ids at most.
+        """Returns the given uploads that appear in a report; 1,000 ids at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def CountWaiting(self, request, context):
-        """The size of the queue. It counts up to 1,000 accounts.
+        """Returns the size of the queue. It counts up to 1,000 accounts.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def GetOwnData(self, request, context):
-        """A page of a section of a user's export.
+        """Returns a page of a section of a user's export.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -105,7 +105,7 @@ def add_ModerationServicer_to_server(servicer, server):
 
  # This class is part of an EXPERIMENTAL API.
 class Moderation:
-    """Answers questions about reports. Ids are decimal strings.
+    """Provides information about reports. Ids are decimal strings.
     """
 
     @staticmethod

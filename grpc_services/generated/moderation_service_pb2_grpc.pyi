@@ -28,33 +28,33 @@ GRPC_GENERATED_VERSION: str
 GRPC_VERSION: str
 
 class ModerationStub:
-    """Answers questions about reports. Ids are decimal strings."""
+    """Provides information about reports. Ids are decimal strings."""
 
     @_typing.overload
     def __new__(cls, channel: _grpc.Channel) -> _Self: ...
     @_typing.overload
     def __new__(cls, channel: _aio.Channel) -> ModerationAsyncStub: ...
     FindReportedMedia: _grpc.UnaryUnaryMultiCallable[_moderation_service_pb2.FindReportedMediaReq, _moderation_service_pb2.FindReportedMediaRes]
-    """Those among the pictures that a report shows; 1,000 ids at most."""
+    """Returns the given uploads that appear in a report; 1,000 ids at most."""
     CountWaiting: _grpc.UnaryUnaryMultiCallable[_moderation_service_pb2.CountWaitingReq, _moderation_service_pb2.CountWaitingRes]
-    """The size of the queue. It counts up to 1,000 accounts."""
+    """Returns the size of the queue. It counts up to 1,000 accounts."""
     GetOwnData: _grpc.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]
-    """A page of a section of a user's export."""
+    """Returns a page of a section of a user's export."""
 
 @_typing.type_check_only
 class ModerationAsyncStub(ModerationStub):
-    """Answers questions about reports. Ids are decimal strings."""
+    """Provides information about reports. Ids are decimal strings."""
 
     def __init__(self, channel: _aio.Channel) -> None: ...
     FindReportedMedia: _aio.UnaryUnaryMultiCallable[_moderation_service_pb2.FindReportedMediaReq, _moderation_service_pb2.FindReportedMediaRes]  # type: ignore[assignment]
-    """Those among the pictures that a report shows; 1,000 ids at most."""
+    """Returns the given uploads that appear in a report; 1,000 ids at most."""
     CountWaiting: _aio.UnaryUnaryMultiCallable[_moderation_service_pb2.CountWaitingReq, _moderation_service_pb2.CountWaitingRes]  # type: ignore[assignment]
-    """The size of the queue. It counts up to 1,000 accounts."""
+    """Returns the size of the queue. It counts up to 1,000 accounts."""
     GetOwnData: _aio.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]  # type: ignore[assignment]
-    """A page of a section of a user's export."""
+    """Returns a page of a section of a user's export."""
 
 class ModerationServicer(metaclass=_abc_1.ABCMeta):
-    """Answers questions about reports. Ids are decimal strings."""
+    """Provides information about reports. Ids are decimal strings."""
 
     @_abc_1.abstractmethod
     def FindReportedMedia(
@@ -62,7 +62,7 @@ class ModerationServicer(metaclass=_abc_1.ABCMeta):
         request: _moderation_service_pb2.FindReportedMediaReq,
         context: _ServicerContext,
     ) -> _typing.Union[_moderation_service_pb2.FindReportedMediaRes, _abc.Awaitable[_moderation_service_pb2.FindReportedMediaRes]]:
-        """Those among the pictures that a report shows; 1,000 ids at most."""
+        """Returns the given uploads that appear in a report; 1,000 ids at most."""
 
     @_abc_1.abstractmethod
     def CountWaiting(
@@ -70,7 +70,7 @@ class ModerationServicer(metaclass=_abc_1.ABCMeta):
         request: _moderation_service_pb2.CountWaitingReq,
         context: _ServicerContext,
     ) -> _typing.Union[_moderation_service_pb2.CountWaitingRes, _abc.Awaitable[_moderation_service_pb2.CountWaitingRes]]:
-        """The size of the queue. It counts up to 1,000 accounts."""
+        """Returns the size of the queue. It counts up to 1,000 accounts."""
 
     @_abc_1.abstractmethod
     def GetOwnData(
@@ -78,6 +78,6 @@ class ModerationServicer(metaclass=_abc_1.ABCMeta):
         request: _own_data_pb2.OwnDataReq,
         context: _ServicerContext,
     ) -> _typing.Union[_own_data_pb2.OwnDataRes, _abc.Awaitable[_own_data_pb2.OwnDataRes]]:
-        """A page of a section of a user's export."""
+        """Returns a page of a section of a user's export."""
 
 def add_ModerationServicer_to_server(servicer: ModerationServicer, server: _typing.Union[_grpc.Server, _aio.Server]) -> None: ...

@@ -48,7 +48,7 @@ class UnreadStruct(_message.Message):
     user_id: _builtins.str
     num_unread: _builtins.int
     num_messages: _builtins.int
-    """Those among them that are of direct messages."""
+    """The number of unread notifications that are about direct messages."""
     def __init__(
         self,
         *,

@@ -27,7 +27,7 @@ if _version_not_supported:
 
 
 class NotificationStub:
-    """Reads what users are notified of. Ids are decimal strings.
+    """Reads users' notifications. Ids are decimal strings.
     """
 
     def __init__(self, channel):
@@ -59,33 +59,33 @@ class NotificationStub:
 
 
 class NotificationServicer:
-    """Reads what users are notified of. Ids are decimal strings.
+    """Reads users' notifications. Ids are decimal strings.
     """
 
     def GetUnread(self, request, context):
-        """The numbers of unread notifications, of users who have any; 1,000 users at most.
+        """Returns the unread count of each user who has unread notifications; 1,000 users at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def ShowNotifications(self, request, context):
-        """Notifications as the HTTP API shows them to their recipients, without those that these may not
-        see now; 1,000 ids at most.
+        """Serializes notifications as the HTTP API does. Omits notifications that their recipients may
+        not see now; 1,000 ids at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def FindAddressed(self, request, context):
-        """Those of the users who have a notification of a tweet that addresses them; 1,000 at most.
+        """Returns the given users who have a notification of a tweet that addresses them; 1,000 at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def GetOwnData(self, request, context):
-        """A page of a section of a user's export.
+        """Returns a page of a section of a user's export.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -123,7 +123,7 @@ def add_NotificationServicer_to_server(servicer, server):
 
  # This class is part of an EXPERIMENTAL API.
 class Notification:
-    """Reads what users are notified of. Ids are decimal strings.
+    """Reads users' notifications. Ids are decimal strings.
     """
 
     @staticmethod

@@ -28,41 +28,41 @@ GRPC_GENERATED_VERSION: str
 GRPC_VERSION: str
 
 class NotificationStub:
-    """Reads what users are notified of. Ids are decimal strings."""
+    """Reads users' notifications. Ids are decimal strings."""
 
     @_typing.overload
     def __new__(cls, channel: _grpc.Channel) -> _Self: ...
     @_typing.overload
     def __new__(cls, channel: _aio.Channel) -> NotificationAsyncStub: ...
     GetUnread: _grpc.UnaryUnaryMultiCallable[_notification_service_pb2.GetUnreadReq, _notification_service_pb2.GetUnreadRes]
-    """The numbers of unread notifications, of users who have any; 1,000 users at most."""
+    """Returns the unread count of each user who has unread notifications; 1,000 users at most."""
     ShowNotifications: _grpc.UnaryUnaryMultiCallable[_notification_service_pb2.ShowNotificationsReq, _notification_service_pb2.ShowNotificationsRes]
-    """Notifications as the HTTP API shows them to their recipients, without those that these may not
-    see now; 1,000 ids at most.
+    """Serializes notifications as the HTTP API does. Omits notifications that their recipients may
+    not see now; 1,000 ids at most.
     """
     FindAddressed: _grpc.UnaryUnaryMultiCallable[_notification_service_pb2.FindAddressedReq, _notification_service_pb2.FindAddressedRes]
-    """Those of the users who have a notification of a tweet that addresses them; 1,000 at most."""
+    """Returns the given users who have a notification of a tweet that addresses them; 1,000 at most."""
     GetOwnData: _grpc.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]
-    """A page of a section of a user's export."""
+    """Returns a page of a section of a user's export."""
 
 @_typing.type_check_only
 class NotificationAsyncStub(NotificationStub):
-    """Reads what users are notified of. Ids are decimal strings."""
+    """Reads users' notifications. Ids are decimal strings."""
 
     def __init__(self, channel: _aio.Channel) -> None: ...
     GetUnread: _aio.UnaryUnaryMultiCallable[_notification_service_pb2.GetUnreadReq, _notification_service_pb2.GetUnreadRes]  # type: ignore[assignment]
-    """The numbers of unread notifications, of users who have any; 1,000 users at most."""
+    """Returns the unread count of each user who has unread notifications; 1,000 users at most."""
     ShowNotifications: _aio.UnaryUnaryMultiCallable[_notification_service_pb2.ShowNotificationsReq, _notification_service_pb2.ShowNotificationsRes]  # type: ignore[assignment]
-    """Notifications as the HTTP API shows them to their recipients, without those that these may not
-    see now; 1,000 ids at most.
+    """Serializes notifications as the HTTP API does. Omits notifications that their recipients may
+    not see now; 1,000 ids at most.
     """
     FindAddressed: _aio.UnaryUnaryMultiCallable[_notification_service_pb2.FindAddressedReq, _notification_service_pb2.FindAddressedRes]  # type: ignore[assignment]
-    """Those of the users who have a notification of a tweet that addresses them; 1,000 at most."""
+    """Returns the given users who have a notification of a tweet that addresses them; 1,000 at most."""
     GetOwnData: _aio.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]  # type: ignore[assignment]
-    """A page of a section of a user's export."""
+    """Returns a page of a section of a user's export."""
 
 class NotificationServicer(metaclass=_abc_1.ABCMeta):
-    """Reads what users are notified of. Ids are decimal strings."""
+    """Reads users' notifications. Ids are decimal strings."""
 
     @_abc_1.abstractmethod
     def GetUnread(
@@ -70,7 +70,7 @@ class NotificationServicer(metaclass=_abc_1.ABCMeta):
         request: _notification_service_pb2.GetUnreadReq,
         context: _ServicerContext,
     ) -> _typing.Union[_notification_service_pb2.GetUnreadRes, _abc.Awaitable[_notification_service_pb2.GetUnreadRes]]:
-        """The numbers of unread notifications, of users who have any; 1,000 users at most."""
+        """Returns the unread count of each user who has unread notifications; 1,000 users at most."""
 
     @_abc_1.abstractmethod
     def ShowNotifications(
@@ -78,8 +78,8 @@ class NotificationServicer(metaclass=_abc_1.ABCMeta):
         request: _notification_service_pb2.ShowNotificationsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_notification_service_pb2.ShowNotificationsRes, _abc.Awaitable[_notification_service_pb2.ShowNotificationsRes]]:
-        """Notifications as the HTTP API shows them to their recipients, without those that these may not
-        see now; 1,000 ids at most.
+        """Serializes notifications as the HTTP API does. Omits notifications that their recipients may
+        not see now; 1,000 ids at most.
         """
 
     @_abc_1.abstractmethod
@@ -88,7 +88,7 @@ class NotificationServicer(metaclass=_abc_1.ABCMeta):
         request: _notification_service_pb2.FindAddressedReq,
         context: _ServicerContext,
     ) -> _typing.Union[_notification_service_pb2.FindAddressedRes, _abc.Awaitable[_notification_service_pb2.FindAddressedRes]]:
-        """Those of the users who have a notification of a tweet that addresses them; 1,000 at most."""
+        """Returns the given users who have a notification of a tweet that addresses them; 1,000 at most."""
 
     @_abc_1.abstractmethod
     def GetOwnData(
@@ -96,6 +96,6 @@ class NotificationServicer(metaclass=_abc_1.ABCMeta):
         request: _own_data_pb2.OwnDataReq,
         context: _ServicerContext,
     ) -> _typing.Union[_own_data_pb2.OwnDataRes, _abc.Awaitable[_own_data_pb2.OwnDataRes]]:
-        """A page of a section of a user's export."""
+        """Returns a page of a section of a user's export."""
 
 def add_NotificationServicer_to_server(servicer: NotificationServicer, server: _typing.Union[_grpc.Server, _aio.Server]) -> None: ...

@@ -18,7 +18,7 @@ DESCRIPTOR: _descriptor.FileDescriptor
 
 @_typing.final
 class OwnDataReq(_message.Message):
-    """Asks for a page of one part of a user's own data: see grpc_services/clients/own_data.py."""
+    """Requests a page of one section of a user's own data: see grpc_services/clients/own_data.py."""
 
     DESCRIPTOR: _descriptor.Descriptor
 
@@ -29,7 +29,7 @@ class OwnDataReq(_message.Message):
     user_id: _builtins.str
     part: _builtins.str
     after_id: _builtins.str
-    """next of the previous page"""
+    """`next` of the previous page"""
     count_only: _builtins.bool
     def __init__(
         self,

@@ -199,7 +199,7 @@ class ResetPasswordReq(_message.Message):
     LINK_FIELD_NUMBER: _builtins.int
     NEW_PASSWORD_FIELD_NUMBER: _builtins.int
     link: _builtins.str
-    """the value of `link` in the mailed address"""
+    """the value of `link` in the mailed URL"""
     new_password: _builtins.str
     def __init__(
         self,
@@ -249,7 +249,7 @@ class GetProfileReq(_message.Message):
 
     NAME_FIELD_NUMBER: _builtins.int
     name: _builtins.str
-    """an id or a username; empty for the person's own account"""
+    """an id or a username; empty for the caller's own account"""
     def __init__(
         self,
         *,
@@ -403,9 +403,9 @@ class ActOnUserReq(_message.Message):
     or write_note
     """
     duration: _builtins.int
-    """of a mute, in seconds"""
+    """a mute's duration in seconds"""
     notifications: _builtins.bool
-    """whether a mute hides them, too"""
+    """whether a mute hides notifications, too"""
     note: _builtins.str
     def __init__(
         self,
@@ -444,7 +444,7 @@ class ListUsersReq(_message.Message):
     LIMIT_FIELD_NUMBER: _builtins.int
     CURSOR_FIELD_NUMBER: _builtins.int
     list: _builtins.str
-    """followers or following of a user; the person's own follow_requests, blocks or mutes"""
+    """followers or following of a user; the caller's own follow_requests, blocks or mutes"""
     of: _builtins.str
     """the user's id or username"""
     limit: _builtins.int
@@ -580,7 +580,7 @@ class PostReq(_message.Message):
     visibility: _builtins.str
     quote_of: _builtins.str
     parent_id: _builtins.str
-    """the tweet to answer, or empty"""
+    """the tweet to reply to, or empty"""
     idempotency_key: _builtins.str
     """a repeated key posts no second tweet"""
     def __init__(
@@ -708,7 +708,7 @@ class ActReq(_message.Message):
     unmute_thread
     """
     folder: _builtins.str
-    """of a bookmark"""
+    """the bookmark's folder"""
     def __init__(
         self,
         *,
@@ -736,7 +736,7 @@ class GetThreadReq(_message.Message):
     CURSOR_FIELD_NUMBER: _builtins.int
     tweet_id: _builtins.str
     sort: _builtins.str
-    """of the replies: oldest, newest or top"""
+    """the order of the replies: oldest, newest or top"""
     limit: _builtins.int
     cursor: _builtins.str
     def __init__(
@@ -812,7 +812,7 @@ class ListReq(_message.Message):
     of: _builtins.str
     """the user's id or username, the hashtag, or the quoted tweet's id"""
     folder: _builtins.str
-    """of the bookmarks"""
+    """the bookmarks' folder"""
     limit: _builtins.int
     cursor: _builtins.str
     def __init__(
@@ -1069,7 +1069,7 @@ class MarkReadReq(_message.Message):
 
     UP_TO_FIELD_NUMBER: _builtins.int
     up_to: _builtins.str
-    """the id of the newest notification that the person has seen"""
+    """the id of the newest notification that the caller has seen"""
     def __init__(
         self,
         *,
@@ -1093,7 +1093,7 @@ class DeleteNotificationReq(_message.Message):
     GROUPED_FIELD_NUMBER: _builtins.int
     notification_id: _builtins.str
     grouped: _builtins.str
-    """true also deletes the older ones of its group"""
+    """true also deletes the older notifications of its group"""
     def __init__(
         self,
         *,

@@ -26,9 +26,9 @@ if _version_not_supported:
 
 
 class AccountsStub:
-    """The operations of the HTTP API, for gateways that call them for a person. The metadata names the
-    person (grpc_services/people.py). Ids, usernames and cursors are texts, as in the HTTP API, and the
-    same rules apply to each field. A field that is not set keeps its default.
+    """The operations of the HTTP API, for gateways that call them for a user. The metadata identifies
+    this caller (grpc_services/people.py). Ids, usernames and cursors are strings, as in the HTTP
+    API, and the same rules apply to each field. A field that is not set keeps its default.
 
     Calls without side effects are retried when a server goes away.
 
@@ -128,9 +128,9 @@ class AccountsStub:
 
 
 class AccountsServicer:
-    """The operations of the HTTP API, for gateways that call them for a person. The metadata names the
-    person (grpc_services/people.py). Ids, usernames and cursors are texts, as in the HTTP API, and the
-    same rules apply to each field. A field that is not set keeps its default.
+    """The operations of the HTTP API, for gateways that call them for a user. The metadata identifies
+    this caller (grpc_services/people.py). Ids, usernames and cursors are strings, as in the HTTP
+    API, and the same rules apply to each field. A field that is not set keeps its default.
 
     Calls without side effects are retried when a server goes away.
 
@@ -149,7 +149,7 @@ class AccountsServicer:
         raise NotImplementedError('Method not implemented!')
 
     def Refresh(self, request, context):
-        """Spends the refresh token and returns a new pair.
+        """Consumes the refresh token and returns a new pair.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -176,7 +176,7 @@ class AccountsServicer:
         raise NotImplementedError('Method not implemented!')
 
     def ForgotPassword(self, request, context):
-        """Mails a link, if the address has an account.
+        """Mails a link, if the e-mail address has an account.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -208,7 +208,7 @@ class AccountsServicer:
         raise NotImplementedError('Method not implemented!')
 
     def Act(self, request, context):
-        """Returns the other user as the person sees them after the action.
+        """Returns the other user as the caller sees them after the action.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -341,9 +341,9 @@ def add_AccountsServicer_to_server(servicer, server):
 
  # This class is part of an EXPERIMENTAL API.
 class Accounts:
-    """The operations of the HTTP API, for gateways that call them for a person. The metadata names the
-    person (grpc_services/people.py). Ids, usernames and cursors are texts, as in the HTTP API, and the
-    same rules apply to each field. A field that is not set keeps its default.
+    """The operations of the HTTP API, for gateways that call them for a user. The metadata identifies
+    this caller (grpc_services/people.py). Ids, usernames and cursors are strings, as in the HTTP
+    API, and the same rules apply to each field. A field that is not set keeps its default.
 
     Calls without side effects are retried when a server goes away.
 

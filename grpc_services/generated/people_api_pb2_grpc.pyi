@@ -27,9 +27,9 @@ GRPC_GENERATED_VERSION: str
 GRPC_VERSION: str
 
 class AccountsStub:
-    """The operations of the HTTP API, for gateways that call them for a person. The metadata names the
-    person (grpc_services/people.py). Ids, usernames and cursors are texts, as in the HTTP API, and the
-    same rules apply to each field. A field that is not set keeps its default.
+    """The operations of the HTTP API, for gateways that call them for a user. The metadata identifies
+    this caller (grpc_services/people.py). Ids, usernames and cursors are strings, as in the HTTP
+    API, and the same rules apply to each field. A field that is not set keeps its default.
 
     Calls without side effects are retried when a server goes away.
     """
@@ -41,21 +41,21 @@ class AccountsStub:
     Register: _grpc.UnaryUnaryMultiCallable[_people_api_pb2.RegisterReq, _people_api_pb2.Answer]
     LogIn: _grpc.UnaryUnaryMultiCallable[_people_api_pb2.LogInReq, _people_api_pb2.Answer]
     Refresh: _grpc.UnaryUnaryMultiCallable[_people_api_pb2.RefreshReq, _people_api_pb2.Answer]
-    """Spends the refresh token and returns a new pair."""
+    """Consumes the refresh token and returns a new pair."""
     LogOut: _grpc.UnaryUnaryMultiCallable[_people_api_pb2.RefreshReq, _people_api_pb2.Answer]
     ChangePassword: _grpc.UnaryUnaryMultiCallable[_people_api_pb2.ChangePasswordReq, _people_api_pb2.Answer]
     """Ends all sessions."""
     EndSessions: _grpc.UnaryUnaryMultiCallable[_people_api_pb2.EndSessionsReq, _people_api_pb2.Answer]
     """Ends all sessions."""
     ForgotPassword: _grpc.UnaryUnaryMultiCallable[_people_api_pb2.ForgotPasswordReq, _people_api_pb2.Answer]
-    """Mails a link, if the address has an account."""
+    """Mails a link, if the e-mail address has an account."""
     ResetPassword: _grpc.UnaryUnaryMultiCallable[_people_api_pb2.ResetPasswordReq, _people_api_pb2.Answer]
     """Ends all sessions, and starts a new one."""
     DeleteAccount: _grpc.UnaryUnaryMultiCallable[_people_api_pb2.DeleteAccountReq, _people_api_pb2.Answer]
     GetProfile: _grpc.UnaryUnaryMultiCallable[_people_api_pb2.GetProfileReq, _people_api_pb2.Answer]
     UpdateProfile: _grpc.UnaryUnaryMultiCallable[_people_api_pb2.UpdateProfileReq, _people_api_pb2.Answer]
     Act: _grpc.UnaryUnaryMultiCallable[_people_api_pb2.ActOnUserReq, _people_api_pb2.Answer]
-    """Returns the other user as the person sees them after the action."""
+    """Returns the other user as the caller sees them after the action."""
     ListPeople: _grpc.UnaryUnaryMultiCallable[_people_api_pb2.ListUsersReq, _people_api_pb2.Answer]
     GetSuggestions: _grpc.UnaryUnaryMultiCallable[_people_api_pb2.GetSuggestionsReq, _people_api_pb2.Answer]
     SearchPeople: _grpc.UnaryUnaryMultiCallable[_people_api_pb2.SearchPeopleReq, _people_api_pb2.Answer]
@@ -64,9 +64,9 @@ class AccountsStub:
 
 @_typing.type_check_only
 class AccountsAsyncStub(AccountsStub):
-    """The operations of the HTTP API, for gateways that call them for a person. The metadata names the
-    person (grpc_services/people.py). Ids, usernames and cursors are texts, as in the HTTP API, and the
-    same rules apply to each field. A field that is not set keeps its default.
+    """The operations of the HTTP API, for gateways that call them for a user. The metadata identifies
+    this caller (grpc_services/people.py). Ids, usernames and cursors are strings, as in the HTTP
+    API, and the same rules apply to each field. A field that is not set keeps its default.
 
     Calls without side effects are retried when a server goes away.
     """
@@ -75,21 +75,21 @@ class AccountsAsyncStub(AccountsStub):
     Register: _aio.UnaryUnaryMultiCallable[_people_api_pb2.RegisterReq, _people_api_pb2.Answer]  # type: ignore[assignment]
     LogIn: _aio.UnaryUnaryMultiCallable[_people_api_pb2.LogInReq, _people_api_pb2.Answer]  # type: ignore[assignment]
     Refresh: _aio.UnaryUnaryMultiCallable[_people_api_pb2.RefreshReq, _people_api_pb2.Answer]  # type: ignore[assignment]
-    """Spends the refresh token and returns a new pair."""
+    """Consumes the refresh token and returns a new pair."""
     LogOut: _aio.UnaryUnaryMultiCallable[_people_api_pb2.RefreshReq, _people_api_pb2.Answer]  # type: ignore[assignment]
     ChangePassword: _aio.UnaryUnaryMultiCallable[_people_api_pb2.ChangePasswordReq, _people_api_pb2.Answer]  # type: ignore[assignment]
     """Ends all sessions."""
     EndSessions: _aio.UnaryUnaryMultiCallable[_people_api_pb2.EndSessionsReq, _people_api_pb2.Answer]  # type: ignore[assignment]
     """Ends all sessions."""
     ForgotPassword: _aio.UnaryUnaryMultiCallable[_people_api_pb2.ForgotPasswordReq, _people_api_pb2.Answer]  # type: ignore[assignment]
-    """Mails a link, if the address has an account."""
+    """Mails a link, if the e-mail address has an account."""
     ResetPassword: _aio.UnaryUnaryMultiCallable[_people_api_pb2.ResetPasswordReq, _people_api_pb2.Answer]  # type: ignore[assignment]
     """Ends all sessions, and starts a new one."""
     DeleteAccount: _aio.UnaryUnaryMultiCallable[_people_api_pb2.DeleteAccountReq, _people_api_pb2.Answer]  # type: ignore[assignment]
     GetProfile: _aio.UnaryUnaryMultiCallable[_people_api_pb2.GetProfileReq, _people_api_pb2.Answer]  # type: ignore[assignment]
     UpdateProfile: _aio.UnaryUnaryMultiCallable[_people_api_pb2.UpdateProfileReq, _people_api_pb2.Answer]  # type: ignore[assignment]
     Act: _aio.UnaryUnaryMultiCallable[_people_api_pb2.ActOnUserReq, _people_api_pb2.Answer]  # type: ignore[assignment]
-    """Returns the other user as the person sees them after the action."""
+    """Returns the other user as the caller sees them after the action."""
     ListPeople: _aio.UnaryUnaryMultiCallable[_people_api_pb2.ListUsersReq, _people_api_pb2.Answer]  # type: ignore[assignment]
     GetSuggestions: _aio.UnaryUnaryMultiCallable[_people_api_pb2.GetSuggestionsReq, _people_api_pb2.Answer]  # type: ignore[assignment]
     SearchPeople: _aio.UnaryUnaryMultiCallable[_people_api_pb2.SearchPeopleReq, _people_api_pb2.Answer]  # type: ignore[assignment]
@@ -97,9 +97,9 @@ class AccountsAsyncStub(AccountsStub):
     ListTags: _aio.UnaryUnaryMultiCallable[_people_api_pb2.ListTagsReq, _people_api_pb2.Answer]  # type: ignore[assignment]
 
 class AccountsServicer(metaclass=_abc_1.ABCMeta):
-    """The operations of the HTTP API, for gateways that call them for a person. The metadata names the
-    person (grpc_services/people.py). Ids, usernames and cursors are texts, as in the HTTP API, and the
-    same rules apply to each field. A field that is not set keeps its default.
+    """The operations of the HTTP API, for gateways that call them for a user. The metadata identifies
+    this caller (grpc_services/people.py). Ids, usernames and cursors are strings, as in the HTTP
+    API, and the same rules apply to each field. A field that is not set keeps its default.
 
     Calls without side effects are retried when a server goes away.
     """
@@ -124,7 +124,7 @@ class AccountsServicer(metaclass=_abc_1.ABCMeta):
         request: _people_api_pb2.RefreshReq,
         context: _ServicerContext,
     ) -> _typing.Union[_people_api_pb2.Answer, _abc.Awaitable[_people_api_pb2.Answer]]:
-        """Spends the refresh token and returns a new pair."""
+        """Consumes the refresh token and returns a new pair."""
 
     @_abc_1.abstractmethod
     def LogOut(
@@ -155,7 +155,7 @@ class AccountsServicer(metaclass=_abc_1.ABCMeta):
         request: _people_api_pb2.ForgotPasswordReq,
         context: _ServicerContext,
     ) -> _typing.Union[_people_api_pb2.Answer, _abc.Awaitable[_people_api_pb2.Answer]]:
-        """Mails a link, if the address has an account."""
+        """Mails a link, if the e-mail address has an account."""
 
     @_abc_1.abstractmethod
     def ResetPassword(
@@ -192,7 +192,7 @@ class AccountsServicer(metaclass=_abc_1.ABCMeta):
         request: _people_api_pb2.ActOnUserReq,
         context: _ServicerContext,
     ) -> _typing.Union[_people_api_pb2.Answer, _abc.Awaitable[_people_api_pb2.Answer]]:
-        """Returns the other user as the person sees them after the action."""
+        """Returns the other user as the caller sees them after the action."""
 
     @_abc_1.abstractmethod
     def ListPeople(

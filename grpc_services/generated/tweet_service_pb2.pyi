@@ -74,7 +74,7 @@ class TweetStruct(_message.Message):
     reposted_by_id: _builtins.str
     """empty if entry_id is the tweet's own id"""
     liked: _builtins.bool
-    """by the viewer; set if there is one, as the other marks"""
+    """this and the viewer's other marks are set only with a viewer"""
     reposted: _builtins.bool
     bookmarked: _builtins.bool
     pinned: _builtins.bool
@@ -107,7 +107,9 @@ class TweetStruct(_message.Message):
     addressed_ids: _builtins.str
     """The stored recipients of a message, as JSON: see grpc_services/recipients.py"""
     parent_url: _builtins.str
-    """Set in an imported reply whose parent is not on this site. Each is empty if it is unknown."""
+    """These are set in an imported reply whose parent is not on this site. Each is empty if it is
+    unknown.
+    """
     parent_name: _builtins.str
     link_preview: _builtins.str
     """JSON, or empty: see grpc_services/link_previews.py"""
@@ -200,7 +202,7 @@ Global___TweetStruct: _TypeAlias = TweetStruct  # noqa: Y015
 
 @_typing.final
 class EntitiesStruct(_message.Message):
-    """Parts of the content. start and end count code points."""
+    """Spans of the content. start and end count code points."""
 
     DESCRIPTOR: _descriptor.Descriptor
 
@@ -265,7 +267,7 @@ class HashtagStruct(_message.Message):
     START_FIELD_NUMBER: _builtins.int
     END_FIELD_NUMBER: _builtins.int
     tag: _builtins.str
-    """without its sign"""
+    """without the #"""
     start: _builtins.int
     end: _builtins.int
     def __init__(
@@ -478,7 +480,7 @@ class GetAuthorTweetsReq(_message.Message):
     limit: _builtins.int
     """0 means 100"""
     viewer_id: _builtins.str
-    """Tweets for the mentioned only are left out unless this user wrote them or is mentioned."""
+    """Direct messages are left out unless this user wrote them or is mentioned."""
     ids_only: _builtins.bool
     """the response has `ids` in place of `entries`"""
     @_builtins.property
@@ -507,7 +509,7 @@ Global___GetAuthorTweetsReq: _TypeAlias = GetAuthorTweetsReq  # noqa: Y015
 
 @_typing.final
 class FollowedTag(_message.Message):
-    """The public tweets with a hashtag and a greater id."""
+    """Selects the public tweets that have the hashtag and an id greater than after_id."""
 
     DESCRIPTOR: _descriptor.Descriptor
 
@@ -705,7 +707,7 @@ class MarksStruct(_message.Message):
     bookmarked: _builtins.bool
     pinned: _builtins.bool
     muted: _builtins.bool
-    """the thread"""
+    """the user has muted the thread"""
     @_builtins.property
     def choices(self) -> _containers.RepeatedScalarFieldContainer[_builtins.int]:
         """the vote in its poll"""
@@ -811,7 +813,7 @@ Global___FindMarksRes: _TypeAlias = FindMarksRes  # noqa: Y015
 
 @_typing.final
 class FindUndoneReq(_message.Message):
-    """A reaction is a tweet and a user at the same position."""
+    """The two lists are parallel: each index describes one like or repost."""
 
     DESCRIPTOR: _descriptor.Descriptor
 
@@ -874,7 +876,7 @@ class GetVoterIdsReq(_message.Message):
     after_id: _builtins.str
     """empty for the first page"""
     were_reset: _builtins.bool
-    """instead, the users whose votes an edit has reset"""
+    """if true, returns the users whose votes an edit has reset"""
     def __init__(
         self,
         *,
@@ -897,7 +899,7 @@ class GetVoterIdsRes(_message.Message):
     USER_IDS_FIELD_NUMBER: _builtins.int
     NEXT_AFTER_ID_FIELD_NUMBER: _builtins.int
     next_after_id: _builtins.int
-    """of the next page; 0 at the end"""
+    """the cursor of the next page; 0 at the end"""
     @_builtins.property
     def user_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.int]: ...
     def __init__(
@@ -1330,11 +1332,11 @@ class FindImportedRes(_message.Message):
     def keys(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
     @_builtins.property
     def without_pictures(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]:
-        """those of them whose tweets exist, and have none"""
+        """the keys whose tweets exist and have no attachments"""
 
     @_builtins.property
     def tweets(self) -> _containers.RepeatedCompositeFieldContainer[Global___KnownTweetStruct]:
-        """those of them whose tweets exist"""
+        """the existing tweets with these keys"""
 
     def __init__(
         self,
@@ -1445,7 +1447,7 @@ class GetInvolvedIdsReq(_message.Message):
     AMONG_IDS_FIELD_NUMBER: _builtins.int
     tweet_id: _builtins.str
     before_id: _builtins.str
-    """who did so by an older entry than this; empty for all"""
+    """only reposts, quotes and replies older than this id; empty for all"""
     limit: _builtins.int
     """1,000 at most; 0 means 1,000"""
     @_builtins.property
@@ -1475,7 +1477,7 @@ class GetInvolvedIdsRes(_message.Message):
     USER_IDS_FIELD_NUMBER: _builtins.int
     NEXT_BEFORE_ID_FIELD_NUMBER: _builtins.int
     next_before_id: _builtins.int
-    """of the next page; 0 at the end"""
+    """the cursor of the next page; 0 at the end"""
     @_builtins.property
     def user_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.int]: ...
     def __init__(

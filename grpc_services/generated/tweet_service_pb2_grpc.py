@@ -163,66 +163,66 @@ class TweetServicer:
     """
 
     def GetTweets(self, request, context):
-        """The entries that exist, in the order of the ids; 1,000 ids at most. The id of a repost returns
-        the original with entry_id and reposted_by_id.
+        """Returns the entries that exist, in the order of the ids; 1,000 ids at most. The id of a repost
+        returns the original with entry_id and reposted_by_id.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def GetReadableTweets(self, request, context):
-        """Those of the entries that the viewer may see, or may still read as messages under a block. Such
-        a message is as it was before the block.
+        """Returns the entries that the viewer may see, or may still read as messages under a block. Such
+        a message is returned as it was before the block.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def GetOwnData(self, request, context):
-        """A user's own rows, private ones included, for an export.
+        """Returns a user's own rows, including private rows, for an export.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def GetAuthorTweets(self, request, context):
-        """The entries of authors and of hashtags, newest first, to build timelines; none imported.
-        1,000 authors and a limit of 1,000 at most.
+        """Returns the entries of authors and hashtags, newest first, to build timelines. Omits imported
+        tweets. Takes at most 1,000 authors and a limit of 1,000.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def ListTweets(self, request, context):
-        """All tweets in order of id, without reposts; limit is 5,000 at most.
+        """Returns all tweets in order of id, without reposts; limit is 5,000 at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def FindThreadMutes(self, request, context):
-        """Which of the pairs are users who muted the tweet's thread or chat; 1,000 pairs at most.
+        """Returns the pairs whose user has muted the tweet's thread or chat; 1,000 pairs at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def FindMarks(self, request, context):
-        """How these users marked these tweets, for the pairs with any mark; 1,000 pairs at most.
+        """Returns the marks of each pair of user and tweet that has any; 1,000 pairs at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def GetBookmarkedIds(self, request, context):
-        """The tweets of the user's newest 10,000 bookmarks.
+        """Returns the tweet ids of the user's newest 10,000 bookmarks.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def FindUndone(self, request, context):
-        """Those among some likes or reposts that do not exist, also because the tweet is deleted; 1,000 at
+        """Returns the given likes or reposts that do not exist or whose tweet is deleted; 1,000 at
         most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
@@ -231,14 +231,14 @@ class TweetServicer:
 
     def ImportTweets(self, request, context):
         """Writes the tweets of a user's archive, each key once; the oldest first, 1,000 at most.
-        A tweet that was imported before gets what it lacks, unless it was edited.
+        A tweet that was imported before gets its missing data, unless it was edited.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def FindImported(self, request, context):
-        """The keys whose tweets the user has, or has imported before; 1,000 at most.
+        """Returns the keys whose tweets the user has, or has imported before; 1,000 at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -252,14 +252,15 @@ class TweetServicer:
         raise NotImplementedError('Method not implemented!')
 
     def MarkSensitive(self, request, context):
-        """Marks tweets as sensitive for a moderator, or lifts that mark for good; 1,000 ids at most.
+        """Marks tweets as sensitive for a moderator, or lifts that mark permanently; 1,000 ids at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def GetEarlierVersions(self, request, context):
-        """The first ten and the last ten earlier versions of each tweet, newest first; 1,000 ids at most.
+        """Returns the first ten and the last ten earlier versions of each tweet, newest first; 1,000 ids
+        at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -280,57 +281,58 @@ class TweetServicer:
         raise NotImplementedError('Method not implemented!')
 
     def GetInvolvedIds(self, request, context):
-        """The users who reposted, quoted or answered the tweet, the last one first. Who did so twice may
-        be there twice. With among_ids, the voters of a poll that was reset count, too.
+        """Returns the users who reposted, quoted or replied to the tweet, the most recent first. A user
+        who did so twice may appear twice. With among_ids, the voters of a poll that was reset count,
+        too.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def GetVoterIds(self, request, context):
-        """The users whose votes count in the tweet's poll, 1,000 a page, in order of id.
+        """Returns the users whose votes count in the tweet's poll, 1,000 a page, in order of id.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def FindFailedDrafts(self, request, context):
-        """Those among some drafts that were not posted at their time; 1,000 ids at most.
+        """Returns the given drafts that were not posted at their scheduled time; 1,000 ids at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def FindDraftedMedia(self, request, context):
-        """Those among some uploads that a draft has; 1,000 ids at most.
+        """Returns the given uploads that are attached to a draft; 1,000 ids at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def GetSiteId(self, request, context):
-        """The site id of tweets' database, which the search index must carry.
+        """Returns the site id of the tweets database, which the search index must carry.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def GetLinks(self, request, context):
-        """The links of these tweets that should have a preview; 1,000 ids at most.
+        """Returns the links of these tweets that should have a preview; 1,000 ids at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def GetTweetsByMedia(self, request, context):
-        """The tweets that have these pictures in any version; 1,000 ids at most.
+        """Returns the tweets that have these attachments in any version; 1,000 ids at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def GetEarlierMedia(self, request, context):
-        """The uploads that the earlier versions of these tweets have; 1,000 ids at most.
+        """Returns the uploads that the earlier versions of these tweets have; 1,000 ids at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')

@@ -35,65 +35,68 @@ class TweetStub:
     @_typing.overload
     def __new__(cls, channel: _aio.Channel) -> TweetAsyncStub: ...
     GetTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetTweetsReq, _tweet_service_pb2.GetTweetsRes]
-    """The entries that exist, in the order of the ids; 1,000 ids at most. The id of a repost returns
-    the original with entry_id and reposted_by_id.
+    """Returns the entries that exist, in the order of the ids; 1,000 ids at most. The id of a repost
+    returns the original with entry_id and reposted_by_id.
     """
     GetReadableTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetTweetsReq, _tweet_service_pb2.GetTweetsRes]
-    """Those of the entries that the viewer may see, or may still read as messages under a block. Such
-    a message is as it was before the block.
+    """Returns the entries that the viewer may see, or may still read as messages under a block. Such
+    a message is returned as it was before the block.
     """
     GetOwnData: _grpc.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]
-    """A user's own rows, private ones included, for an export."""
+    """Returns a user's own rows, including private rows, for an export."""
     GetAuthorTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetAuthorTweetsReq, _tweet_service_pb2.GetAuthorTweetsRes]
-    """The entries of authors and of hashtags, newest first, to build timelines; none imported.
-    1,000 authors and a limit of 1,000 at most.
+    """Returns the entries of authors and hashtags, newest first, to build timelines. Omits imported
+    tweets. Takes at most 1,000 authors and a limit of 1,000.
     """
     ListTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.ListTweetsReq, _tweet_service_pb2.ListTweetsRes]
-    """All tweets in order of id, without reposts; limit is 5,000 at most."""
+    """Returns all tweets in order of id, without reposts; limit is 5,000 at most."""
     FindThreadMutes: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.FindThreadMutesReq, _tweet_service_pb2.FindThreadMutesRes]
-    """Which of the pairs are users who muted the tweet's thread or chat; 1,000 pairs at most."""
+    """Returns the pairs whose user has muted the tweet's thread or chat; 1,000 pairs at most."""
     FindMarks: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.FindMarksReq, _tweet_service_pb2.FindMarksRes]
-    """How these users marked these tweets, for the pairs with any mark; 1,000 pairs at most."""
+    """Returns the marks of each pair of user and tweet that has any; 1,000 pairs at most."""
     GetBookmarkedIds: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetBookmarkedIdsReq, _tweet_service_pb2.GetBookmarkedIdsRes]
-    """The tweets of the user's newest 10,000 bookmarks."""
+    """Returns the tweet ids of the user's newest 10,000 bookmarks."""
     FindUndone: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.FindUndoneReq, _tweet_service_pb2.FindUndoneRes]
-    """Those among some likes or reposts that do not exist, also because the tweet is deleted; 1,000 at
+    """Returns the given likes or reposts that do not exist or whose tweet is deleted; 1,000 at
     most.
     """
     ImportTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.ImportTweetsReq, _tweet_service_pb2.ImportTweetsRes]
     """Writes the tweets of a user's archive, each key once; the oldest first, 1,000 at most.
-    A tweet that was imported before gets what it lacks, unless it was edited.
+    A tweet that was imported before gets its missing data, unless it was edited.
     """
     FindImported: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.FindImportedReq, _tweet_service_pb2.FindImportedRes]
-    """The keys whose tweets the user has, or has imported before; 1,000 at most."""
+    """Returns the keys whose tweets the user has, or has imported before; 1,000 at most."""
     ImportBookmarks: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.ImportBookmarksReq, _tweet_service_pb2.ImportBookmarksRes]
     """Bookmarks the tweets that the user may see; 100 at most."""
     MarkSensitive: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.MarkSensitiveReq, _tweet_service_pb2.MarkSensitiveRes]
-    """Marks tweets as sensitive for a moderator, or lifts that mark for good; 1,000 ids at most."""
+    """Marks tweets as sensitive for a moderator, or lifts that mark permanently; 1,000 ids at most."""
     GetEarlierVersions: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetEarlierVersionsReq, _tweet_service_pb2.GetEarlierVersionsRes]
-    """The first ten and the last ten earlier versions of each tweet, newest first; 1,000 ids at most."""
+    """Returns the first ten and the last ten earlier versions of each tweet, newest first; 1,000 ids
+    at most.
+    """
     RemoveTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.RemoveTweetsReq, _tweet_service_pb2.RemoveTweetsRes]
     """Deletes tweets for a moderator; 1,000 ids at most."""
     RemovePreviews: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.RemovePreviewsReq, _tweet_service_pb2.RemovePreviewsRes]
     """Removes the link previews of tweets for a moderator; 1,000 ids at most."""
     GetInvolvedIds: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetInvolvedIdsReq, _tweet_service_pb2.GetInvolvedIdsRes]
-    """The users who reposted, quoted or answered the tweet, the last one first. Who did so twice may
-    be there twice. With among_ids, the voters of a poll that was reset count, too.
+    """Returns the users who reposted, quoted or replied to the tweet, the most recent first. A user
+    who did so twice may appear twice. With among_ids, the voters of a poll that was reset count,
+    too.
     """
     GetVoterIds: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetVoterIdsReq, _tweet_service_pb2.GetVoterIdsRes]
-    """The users whose votes count in the tweet's poll, 1,000 a page, in order of id."""
+    """Returns the users whose votes count in the tweet's poll, 1,000 a page, in order of id."""
     FindFailedDrafts: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.AmongIds, _tweet_service_pb2.AmongIds]
-    """Those among some drafts that were not posted at their time; 1,000 ids at most."""
+    """Returns the given drafts that were not posted at their scheduled time; 1,000 ids at most."""
     FindDraftedMedia: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.AmongIds, _tweet_service_pb2.AmongIds]
-    """Those among some uploads that a draft has; 1,000 ids at most."""
+    """Returns the given uploads that are attached to a draft; 1,000 ids at most."""
     GetSiteId: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetSiteIdReq, _tweet_service_pb2.GetSiteIdRes]
-    """The site id of tweets' database, which the search index must carry."""
+    """Returns the site id of the tweets database, which the search index must carry."""
     GetLinks: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetLinksReq, _tweet_service_pb2.GetLinksRes]
-    """The links of these tweets that should have a preview; 1,000 ids at most."""
+    """Returns the links of these tweets that should have a preview; 1,000 ids at most."""
     GetTweetsByMedia: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetTweetsByMediaReq, _tweet_service_pb2.GetTweetsRes]
-    """The tweets that have these pictures in any version; 1,000 ids at most."""
+    """Returns the tweets that have these attachments in any version; 1,000 ids at most."""
     GetEarlierMedia: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetEarlierVersionsReq, _tweet_service_pb2.GetEarlierMediaRes]
-    """The uploads that the earlier versions of these tweets have; 1,000 ids at most."""
+    """Returns the uploads that the earlier versions of these tweets have; 1,000 ids at most."""
 
 @_typing.type_check_only
 class TweetAsyncStub(TweetStub):
@@ -101,65 +104,68 @@ class TweetAsyncStub(TweetStub):
 
     def __init__(self, channel: _aio.Channel) -> None: ...
     GetTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetTweetsReq, _tweet_service_pb2.GetTweetsRes]  # type: ignore[assignment]
-    """The entries that exist, in the order of the ids; 1,000 ids at most. The id of a repost returns
-    the original with entry_id and reposted_by_id.
+    """Returns the entries that exist, in the order of the ids; 1,000 ids at most. The id of a repost
+    returns the original with entry_id and reposted_by_id.
     """
     GetReadableTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetTweetsReq, _tweet_service_pb2.GetTweetsRes]  # type: ignore[assignment]
-    """Those of the entries that the viewer may see, or may still read as messages under a block. Such
-    a message is as it was before the block.
+    """Returns the entries that the viewer may see, or may still read as messages under a block. Such
+    a message is returned as it was before the block.
     """
     GetOwnData: _aio.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]  # type: ignore[assignment]
-    """A user's own rows, private ones included, for an export."""
+    """Returns a user's own rows, including private rows, for an export."""
     GetAuthorTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetAuthorTweetsReq, _tweet_service_pb2.GetAuthorTweetsRes]  # type: ignore[assignment]
-    """The entries of authors and of hashtags, newest first, to build timelines; none imported.
-    1,000 authors and a limit of 1,000 at most.
+    """Returns the entries of authors and hashtags, newest first, to build timelines. Omits imported
+    tweets. Takes at most 1,000 authors and a limit of 1,000.
     """
     ListTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.ListTweetsReq, _tweet_service_pb2.ListTweetsRes]  # type: ignore[assignment]
-    """All tweets in order of id, without reposts; limit is 5,000 at most."""
+    """Returns all tweets in order of id, without reposts; limit is 5,000 at most."""
     FindThreadMutes: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.FindThreadMutesReq, _tweet_service_pb2.FindThreadMutesRes]  # type: ignore[assignment]
-    """Which of the pairs are users who muted the tweet's thread or chat; 1,000 pairs at most."""
+    """Returns the pairs whose user has muted the tweet's thread or chat; 1,000 pairs at most."""
     FindMarks: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.FindMarksReq, _tweet_service_pb2.FindMarksRes]  # type: ignore[assignment]
-    """How these users marked these tweets, for the pairs with any mark; 1,000 pairs at most."""
+    """Returns the marks of each pair of user and tweet that has any; 1,000 pairs at most."""
     GetBookmarkedIds: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetBookmarkedIdsReq, _tweet_service_pb2.GetBookmarkedIdsRes]  # type: ignore[assignment]
-    """The tweets of the user's newest 10,000 bookmarks."""
+    """Returns the tweet ids of the user's newest 10,000 bookmarks."""
     FindUndone: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.FindUndoneReq, _tweet_service_pb2.FindUndoneRes]  # type: ignore[assignment]
-    """Those among some likes or reposts that do not exist, also because the tweet is deleted; 1,000 at
+    """Returns the given likes or reposts that do not exist or whose tweet is deleted; 1,000 at
     most.
     """
     ImportTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.ImportTweetsReq, _tweet_service_pb2.ImportTweetsRes]  # type: ignore[assignment]
     """Writes the tweets of a user's archive, each key once; the oldest first, 1,000 at most.
-    A tweet that was imported before gets what it lacks, unless it was edited.
+    A tweet that was imported before gets its missing data, unless it was edited.
     """
     FindImported: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.FindImportedReq, _tweet_service_pb2.FindImportedRes]  # type: ignore[assignment]
-    """The keys whose tweets the user has, or has imported before; 1,000 at most."""
+    """Returns the keys whose tweets the user has, or has imported before; 1,000 at most."""
     ImportBookmarks: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.ImportBookmarksReq, _tweet_service_pb2.ImportBookmarksRes]  # type: ignore[assignment]
     """Bookmarks the tweets that the user may see; 100 at most."""
     MarkSensitive: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.MarkSensitiveReq, _tweet_service_pb2.MarkSensitiveRes]  # type: ignore[assignment]
-    """Marks tweets as sensitive for a moderator, or lifts that mark for good; 1,000 ids at most."""
+    """Marks tweets as sensitive for a moderator, or lifts that mark permanently; 1,000 ids at most."""
     GetEarlierVersions: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetEarlierVersionsReq, _tweet_service_pb2.GetEarlierVersionsRes]  # type: ignore[assignment]
-    """The first ten and the last ten earlier versions of each tweet, newest first; 1,000 ids at most."""
+    """Returns the first ten and the last ten earlier versions of each tweet, newest first; 1,000 ids
+    at most.
+    """
     RemoveTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.RemoveTweetsReq, _tweet_service_pb2.RemoveTweetsRes]  # type: ignore[assignment]
     """Deletes tweets for a moderator; 1,000 ids at most."""
     RemovePreviews: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.RemovePreviewsReq, _tweet_service_pb2.RemovePreviewsRes]  # type: ignore[assignment]
     """Removes the link previews of tweets for a moderator; 1,000 ids at most."""
     GetInvolvedIds: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetInvolvedIdsReq, _tweet_service_pb2.GetInvolvedIdsRes]  # type: ignore[assignment]
-    """The users who reposted, quoted or answered the tweet, the last one first. Who did so twice may
-    be there twice. With among_ids, the voters of a poll that was reset count, too.
+    """Returns the users who reposted, quoted or replied to the tweet, the most recent first. A user
+    who did so twice may appear twice. With among_ids, the voters of a poll that was reset count,
+    too.
     """
     GetVoterIds: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetVoterIdsReq, _tweet_service_pb2.GetVoterIdsRes]  # type: ignore[assignment]
-    """The users whose votes count in the tweet's poll, 1,000 a page, in order of id."""
+    """Returns the users whose votes count in the tweet's poll, 1,000 a page, in order of id."""
     FindFailedDrafts: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.AmongIds, _tweet_service_pb2.AmongIds]  # type: ignore[assignment]
-    """Those among some drafts that were not posted at their time; 1,000 ids at most."""
+    """Returns the given drafts that were not posted at their scheduled time; 1,000 ids at most."""
     FindDraftedMedia: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.AmongIds, _tweet_service_pb2.AmongIds]  # type: ignore[assignment]
-    """Those among some uploads that a draft has; 1,000 ids at most."""
+    """Returns the given uploads that are attached to a draft; 1,000 ids at most."""
     GetSiteId: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetSiteIdReq, _tweet_service_pb2.GetSiteIdRes]  # type: ignore[assignment]
-    """The site id of tweets' database, which the search index must carry."""
+    """Returns the site id of the tweets database, which the search index must carry."""
     GetLinks: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetLinksReq, _tweet_service_pb2.GetLinksRes]  # type: ignore[assignment]
-    """The links of these tweets that should have a preview; 1,000 ids at most."""
+    """Returns the links of these tweets that should have a preview; 1,000 ids at most."""
     GetTweetsByMedia: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetTweetsByMediaReq, _tweet_service_pb2.GetTweetsRes]  # type: ignore[assignment]
-    """The tweets that have these pictures in any version; 1,000 ids at most."""
+    """Returns the tweets that have these attachments in any version; 1,000 ids at most."""
     GetEarlierMedia: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetEarlierVersionsReq, _tweet_service_pb2.GetEarlierMediaRes]  # type: ignore[assignment]
-    """The uploads that the earlier versions of these tweets have; 1,000 ids at most."""
+    """Returns the uploads that the earlier versions of these tweets have; 1,000 ids at most."""
 
 class TweetServicer(metaclass=_abc_1.ABCMeta):
     """Reads tweets. An entry of a timeline is a tweet or a repost of one."""
@@ -170,8 +176,8 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         request: _tweet_service_pb2.GetTweetsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.GetTweetsRes, _abc.Awaitable[_tweet_service_pb2.GetTweetsRes]]:
-        """The entries that exist, in the order of the ids; 1,000 ids at most. The id of a repost returns
-        the original with entry_id and reposted_by_id.
+        """Returns the entries that exist, in the order of the ids; 1,000 ids at most. The id of a repost
+        returns the original with entry_id and reposted_by_id.
         """
 
     @_abc_1.abstractmethod
@@ -180,8 +186,8 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         request: _tweet_service_pb2.GetTweetsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.GetTweetsRes, _abc.Awaitable[_tweet_service_pb2.GetTweetsRes]]:
-        """Those of the entries that the viewer may see, or may still read as messages under a block. Such
-        a message is as it was before the block.
+        """Returns the entries that the viewer may see, or may still read as messages under a block. Such
+        a message is returned as it was before the block.
         """
 
     @_abc_1.abstractmethod
@@ -190,7 +196,7 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         request: _own_data_pb2.OwnDataReq,
         context: _ServicerContext,
     ) -> _typing.Union[_own_data_pb2.OwnDataRes, _abc.Awaitable[_own_data_pb2.OwnDataRes]]:
-        """A user's own rows, private ones included, for an export."""
+        """Returns a user's own rows, including private rows, for an export."""
 
     @_abc_1.abstractmethod
     def GetAuthorTweets(
@@ -198,8 +204,8 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         request: _tweet_service_pb2.GetAuthorTweetsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.GetAuthorTweetsRes, _abc.Awaitable[_tweet_service_pb2.GetAuthorTweetsRes]]:
-        """The entries of authors and of hashtags, newest first, to build timelines; none imported.
-        1,000 authors and a limit of 1,000 at most.
+        """Returns the entries of authors and hashtags, newest first, to build timelines. Omits imported
+        tweets. Takes at most 1,000 authors and a limit of 1,000.
         """
 
     @_abc_1.abstractmethod
@@ -208,7 +214,7 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         request: _tweet_service_pb2.ListTweetsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.ListTweetsRes, _abc.Awaitable[_tweet_service_pb2.ListTweetsRes]]:
-        """All tweets in order of id, without reposts; limit is 5,000 at most."""
+        """Returns all tweets in order of id, without reposts; limit is 5,000 at most."""
 
     @_abc_1.abstractmethod
     def FindThreadMutes(
@@ -216,7 +222,7 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         request: _tweet_service_pb2.FindThreadMutesReq,
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.FindThreadMutesRes, _abc.Awaitable[_tweet_service_pb2.FindThreadMutesRes]]:
-        """Which of the pairs are users who muted the tweet's thread or chat; 1,000 pairs at most."""
+        """Returns the pairs whose user has muted the tweet's thread or chat; 1,000 pairs at most."""
 
     @_abc_1.abstractmethod
     def FindMarks(
@@ -224,7 +230,7 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         request: _tweet_service_pb2.FindMarksReq,
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.FindMarksRes, _abc.Awaitable[_tweet_service_pb2.FindMarksRes]]:
-        """How these users marked these tweets, for the pairs with any mark; 1,000 pairs at most."""
+        """Returns the marks of each pair of user and tweet that has any; 1,000 pairs at most."""
 
     @_abc_1.abstractmethod
     def GetBookmarkedIds(
@@ -232,7 +238,7 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         request: _tweet_service_pb2.GetBookmarkedIdsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.GetBookmarkedIdsRes, _abc.Awaitable[_tweet_service_pb2.GetBookmarkedIdsRes]]:
-        """The tweets of the user's newest 10,000 bookmarks."""
+        """Returns the tweet ids of the user's newest 10,000 bookmarks."""
 
     @_abc_1.abstractmethod
     def FindUndone(
@@ -240,7 +246,7 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         request: _tweet_service_pb2.FindUndoneReq,
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.FindUndoneRes, _abc.Awaitable[_tweet_service_pb2.FindUndoneRes]]:
-        """Those among some likes or reposts that do not exist, also because the tweet is deleted; 1,000 at
+        """Returns the given likes or reposts that do not exist or whose tweet is deleted; 1,000 at
         most.
         """
 
@@ -251,7 +257,7 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.ImportTweetsRes, _abc.Awaitable[_tweet_service_pb2.ImportTweetsRes]]:
         """Writes the tweets of a user's archive, each key once; the oldest first, 1,000 at most.
-        A tweet that was imported before gets what it lacks, unless it was edited.
+        A tweet that was imported before gets its missing data, unless it was edited.
         """
 
     @_abc_1.abstractmethod
@@ -260,7 +266,7 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         request: _tweet_service_pb2.FindImportedReq,
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.FindImportedRes, _abc.Awaitable[_tweet_service_pb2.FindImportedRes]]:
-        """The keys whose tweets the user has, or has imported before; 1,000 at most."""
+        """Returns the keys whose tweets the user has, or has imported before; 1,000 at most."""
 
     @_abc_1.abstractmethod
     def ImportBookmarks(
@@ -276,7 +282,7 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         request: _tweet_service_pb2.MarkSensitiveReq,
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.MarkSensitiveRes, _abc.Awaitable[_tweet_service_pb2.MarkSensitiveRes]]:
-        """Marks tweets as sensitive for a moderator, or lifts that mark for good; 1,000 ids at most."""
+        """Marks tweets as sensitive for a moderator, or lifts that mark permanently; 1,000 ids at most."""
 
     @_abc_1.abstractmethod
     def GetEarlierVersions(
@@ -284,7 +290,9 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         request: _tweet_service_pb2.GetEarlierVersionsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.GetEarlierVersionsRes, _abc.Awaitable[_tweet_service_pb2.GetEarlierVersionsRes]]:
-        """The first ten and the last ten earlier versions of each tweet, newest first; 1,000 ids at most."""
+        """Returns the first ten and the last ten earlier versions of each tweet, newest first; 1,000 ids
+        at most.
+        """
 
     @_abc_1.abstractmethod
     def RemoveTweets(
@@ -308,8 +316,9 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         request: _tweet_service_pb2.GetInvolvedIdsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.GetInvolvedIdsRes, _abc.Awaitable[_tweet_service_pb2.GetInvolvedIdsRes]]:
-        """The users who reposted, quoted or answered the tweet, the last one first. Who did so twice may
-        be there twice. With among_ids, the voters of a poll that was reset count, too.
+        """Returns the users who reposted, quoted or replied to the tweet, the most recent first. A user
+        who did so twice may appear twice. With among_ids, the voters of a poll that was reset count,
+        too.
         """
 
     @_abc_1.abstractmethod
@@ -318,7 +327,7 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         request: _tweet_service_pb2.GetVoterIdsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.GetVoterIdsRes, _abc.Awaitable[_tweet_service_pb2.GetVoterIdsRes]]:
-        """The users whose votes count in the tweet's poll, 1,000 a page, in order of id."""
+        """Returns the users whose votes count in the tweet's poll, 1,000 a page, in order of id."""
 
     @_abc_1.abstractmethod
     def FindFailedDrafts(
@@ -326,7 +335,7 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         request: _tweet_service_pb2.AmongIds,
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.AmongIds, _abc.Awaitable[_tweet_service_pb2.AmongIds]]:
-        """Those among some drafts that were not posted at their time; 1,000 ids at most."""
+        """Returns the given drafts that were not posted at their scheduled time; 1,000 ids at most."""
 
     @_abc_1.abstractmethod
     def FindDraftedMedia(
@@ -334,7 +343,7 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         request: _tweet_service_pb2.AmongIds,
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.AmongIds, _abc.Awaitable[_tweet_service_pb2.AmongIds]]:
-        """Those among some uploads that a draft has; 1,000 ids at most."""
+        """Returns the given uploads that are attached to a draft; 1,000 ids at most."""
 
     @_abc_1.abstractmethod
     def GetSiteId(
@@ -342,7 +351,7 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         request: _tweet_service_pb2.GetSiteIdReq,
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.GetSiteIdRes, _abc.Awaitable[_tweet_service_pb2.GetSiteIdRes]]:
-        """The site id of tweets' database, which the search index must carry."""
+        """Returns the site id of the tweets database, which the search index must carry."""
 
     @_abc_1.abstractmethod
     def GetLinks(
@@ -350,7 +359,7 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         request: _tweet_service_pb2.GetLinksReq,
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.GetLinksRes, _abc.Awaitable[_tweet_service_pb2.GetLinksRes]]:
-        """The links of these tweets that should have a preview; 1,000 ids at most."""
+        """Returns the links of these tweets that should have a preview; 1,000 ids at most."""
 
     @_abc_1.abstractmethod
     def GetTweetsByMedia(
@@ -358,7 +367,7 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         request: _tweet_service_pb2.GetTweetsByMediaReq,
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.GetTweetsRes, _abc.Awaitable[_tweet_service_pb2.GetTweetsRes]]:
-        """The tweets that have these pictures in any version; 1,000 ids at most."""
+        """Returns the tweets that have these attachments in any version; 1,000 ids at most."""
 
     @_abc_1.abstractmethod
     def GetEarlierMedia(
@@ -366,6 +375,6 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         request: _tweet_service_pb2.GetEarlierVersionsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.GetEarlierMediaRes, _abc.Awaitable[_tweet_service_pb2.GetEarlierMediaRes]]:
-        """The uploads that the earlier versions of these tweets have; 1,000 ids at most."""
+        """Returns the uploads that the earlier versions of these tweets have; 1,000 ids at most."""
 
 def add_TweetServicer_to_server(servicer: TweetServicer, server: _typing.Union[_grpc.Server, _aio.Server]) -> None: ...

@@ -58,11 +58,11 @@ class UserStruct(_message.Message):
     """JSON, or empty: see grpc_services/clients/media.py"""
     header: _builtins.str
     hides_follows: _builtins.bool
-    """from other users; GetFollowers and GetFollowing still list them"""
+    """hidden from users; GetFollowers and GetFollowing still list them"""
     last_tweeted_on: _builtins.str
     """such as 2026-11-23, in UTC, or empty"""
     limited: _builtins.bool
-    """by moderators"""
+    """moderators have limited the account"""
     @_builtins.property
     def fields(self) -> _containers.RepeatedCompositeFieldContainer[Global___ProfileFieldStruct]: ...
     def __init__(
@@ -172,7 +172,7 @@ class GetUsersReq(_message.Message):
     def user_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
     @_builtins.property
     def usernames(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]:
-        """in any case; 1,000 at most"""
+        """case-insensitive; 1,000 at most"""
 
     def __init__(
         self,
@@ -198,7 +198,7 @@ class GetUsersRes(_message.Message):
     def users(self) -> _containers.RepeatedCompositeFieldContainer[Global___UserStruct]: ...
     @_builtins.property
     def withheld_usernames(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]:
-        """Those of the usernames, in lower case, that a suspended account has or a deleted one had."""
+        """The requested usernames, in lower case, that belong to a suspended or deleted account."""
 
     def __init__(
         self,
@@ -224,7 +224,7 @@ class CheckPasswordReq(_message.Message):
     user_id: _builtins.str
     password: _builtins.str
     address: _builtins.str
-    """of the client"""
+    """the client's IP address"""
     def __init__(
         self,
         *,
@@ -268,7 +268,7 @@ class IncrementTweetsReq(_message.Message):
     """0 means 1"""
     idempotency_key: _builtins.str
     tweeted_on: _builtins.str
-    """the day of a new tweet, such as 2026-11-23, in UTC; else empty"""
+    """the day of a new tweet, such as 2026-11-23, in UTC, or empty"""
     def __init__(
         self,
         *,
@@ -462,7 +462,7 @@ class RelationStruct(_message.Message):
     followed_by: _builtins.bool
     """the user follows the viewer"""
     version: _builtins.int
-    """The newer of two answers about one viewer has the higher version. 0 is unknown."""
+    """The newer of two responses about one viewer has the higher version. 0 is unknown."""
     requested: _builtins.bool
     """the viewer asks to follow the user"""
     requested_by: _builtins.bool
@@ -482,9 +482,9 @@ class RelationStruct(_message.Message):
     filtering: _builtins.bool
     """the viewer has muted words"""
     viewer_id: _builtins.str
-    """only in FindRelationsRes"""
+    """The following fields are set only in FindRelationsRes."""
     suspended: _builtins.bool
-    """the user is"""
+    """the user is suspended"""
     deleted: _builtins.bool
     """the user has no account"""
     def __init__(
@@ -548,9 +548,9 @@ class ContactStruct(_message.Message):
     is_gone: _builtins.bool
     """the user is suspended or has no account"""
     blocked_at_ms: _builtins.int
-    """since when either blocks the other; 0 without a block"""
+    """the start of a block in either direction; 0 without a block"""
     refuses_new_chats: _builtins.bool
-    """the user takes them only from followed people, and the viewer is none"""
+    """only followed users may start a chat, and the viewer is not one"""
     following: _builtins.bool
     """the viewer follows the user"""
     def __init__(
@@ -592,7 +592,7 @@ Global___GetContactsRes: _TypeAlias = GetContactsRes  # noqa: Y015
 
 @_typing.final
 class FindRelationsReq(_message.Message):
-    """A pair is a viewer and a user at the same position."""
+    """The two lists of ids are parallel: each index describes one pair."""
 
     DESCRIPTOR: _descriptor.Descriptor
 
@@ -782,11 +782,11 @@ class OldRelationStruct(_message.Message):
     """follows, blocks, mutes, members or notes"""
     username: _builtins.str
     hides_notifications: _builtins.bool
-    """of a mute"""
+    """only for mutes"""
     list_name: _builtins.str
-    """of a member"""
+    """only for members"""
     duration: _builtins.int
-    """of a mute, in seconds from now; 0 is for ever"""
+    """a mute's duration in seconds from now; 0 is for ever"""
     note: _builtins.str
     def __init__(
         self,
@@ -866,7 +866,7 @@ class OldPreferenceStruct(_message.Message):
     text: _builtins.str
     """the name, the phrase or the hashtag"""
     whole_word: _builtins.bool
-    """Of a muted word."""
+    """The following fields apply only to muted words."""
     action: _builtins.str
     duration: _builtins.int
     """seconds from now; 0 is for ever"""
@@ -1060,7 +1060,7 @@ class StandingStruct(_message.Message):
     is_suspended: _builtins.bool
     is_limited: _builtins.bool
     is_unconfirmed: _builtins.bool
-    """it has no e-mail address that the site trusts"""
+    """the user has no e-mail address that the site trusts"""
     def __init__(
         self,
         *,
@@ -1185,7 +1185,7 @@ class FindHiddenReq(_message.Message):
     USER_IDS_FIELD_NUMBER: _builtins.int
     WITH_LIMITED_FIELD_NUMBER: _builtins.int
     with_limited: _builtins.bool
-    """also those whom search and trends leave out"""
+    """adds the limited users, whom search and trends leave out"""
     @_builtins.property
     def user_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
     def __init__(
@@ -1210,7 +1210,7 @@ class FindHiddenRes(_message.Message):
     AS_OF_US_FIELD_NUMBER: _builtins.int
     as_of_us: _builtins.int
     """Microseconds since 1970 by the clock of the accounts database, taken before the users are
-    read. The newer of two answers about a user has the higher time.
+    read. The newer of two responses about a user has the higher time.
     """
     @_builtins.property
     def user_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
@@ -1445,7 +1445,7 @@ class GetFollowerIdsReq(_message.Message):
     """0 means 10,000"""
     @_builtins.property
     def other_user_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]:
-        """1,000 at most; see others"""
+        """1,000 at most; see `others` in the response"""
 
     def __init__(
         self,
@@ -1476,8 +1476,8 @@ class GetFollowerIdsRes(_message.Message):
     def follower_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.int]: ...
     @_builtins.property
     def others(self) -> _containers.RepeatedCompositeFieldContainer[Global___FollowerIds]:
-        """On the first page, all followers of each other user with a greater id, as long as the answer
-        has at most `limit` ids. Users that are missing here need a call of their own.
+        """The first page includes all followers of each other user with a greater id, as long as the
+        response has at most `limit` ids. Users that are missing here need a call of their own.
         """
 
     def __init__(
@@ -1504,7 +1504,7 @@ class FollowerIds(_message.Message):
     user_id: _builtins.str
     @_builtins.property
     def follower_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.int]:
-        """all of them"""
+        """all of the user's followers"""
 
     def __init__(
         self,
@@ -1537,7 +1537,7 @@ class GetTagFollowerIdsReq(_message.Message):
     """0 means 10,000"""
     @_builtins.property
     def tags(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]:
-        """folded; 100 at most"""
+        """case-folded; 100 at most"""
 
     @_builtins.property
     def user_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.int]:
@@ -1573,7 +1573,7 @@ class GetTagFollowerIdsRes(_message.Message):
     def follower_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.int]: ...
     @_builtins.property
     def follow_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.int]:
-        """of each follower's first follow of the hashtags"""
+        """the id of each follower's first follow of the hashtags"""
 
     def __init__(
         self,
@@ -1597,7 +1597,7 @@ class FindFollowedTagsReq(_message.Message):
     TAGS_FIELD_NUMBER: _builtins.int
     @_builtins.property
     def tags(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]:
-        """folded; 1,000 at most"""
+        """case-folded; 1,000 at most"""
 
     def __init__(
         self,
@@ -1658,7 +1658,7 @@ class FollowedTagStruct(_message.Message):
     ID_FIELD_NUMBER: _builtins.int
     TAG_FIELD_NUMBER: _builtins.int
     id: _builtins.str
-    """of the follow: tweets with a greater id come into the feed"""
+    """the follow's id; tweets with a greater id enter the feed"""
     tag: _builtins.str
     def __init__(
         self,

@@ -27,7 +27,7 @@ if _version_not_supported:
 
 
 class UserStub:
-    """Reads and counts users. Ids are decimal strings. Answers omit unknown, suspended and deleted
+    """Reads and counts users. Ids are decimal strings. Responses omit unknown, suspended and deleted
     users. A batch holds 1,000 ids at most.
     """
 
@@ -190,13 +190,13 @@ class UserStub:
 
 
 class UserServicer:
-    """Reads and counts users. Ids are decimal strings. Answers omit unknown, suspended and deleted
+    """Reads and counts users. Ids are decimal strings. Responses omit unknown, suspended and deleted
     users. A batch holds 1,000 ids at most.
     """
 
     def GetUser(self, request, context):
-        """By username if it is set, else by id. For an unknown or malformed one, valid is false and the
-        status is OK.
+        """Finds a user by username if it is set, or else by id. For an unknown or malformed value, valid
+        is false and the status is OK.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -209,14 +209,14 @@ class UserServicer:
         raise NotImplementedError('Method not implemented!')
 
     def GetOwnData(self, request, context):
-        """A user's own rows, private ones included, for an export.
+        """Returns a user's own rows, including private rows, for an export.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def CheckPassword(self, request, context):
-        """Refuses a wrong password, and counts it as a guess.
+        """Refuses a wrong password, and counts it as a failed attempt.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -230,56 +230,59 @@ class UserServicer:
         raise NotImplementedError('Method not implemented!')
 
     def IncrementTweetsBatch(self, request, context):
-        """The same for 1,000 increments at most. An increment of an unknown user does not use its key.
+        """Applies at most 1,000 increments. An increment for an unknown user does not consume its key.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def ListTweetCounts(self, request, context):
-        """The stored numbers of tweets in order of user id, also of suspended users; limit is 1,000 at most.
+        """Returns the stored tweet counts in order of user id, including suspended users; limit is 1,000
+        at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def CorrectTweetCounts(self, request, context):
-        """Sets each number that still equals stored to counted, and returns the others; 1,000 at most.
+        """Sets each count to `counted` if it still equals `stored`, and returns the other counts; 1,000
+        at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def GetRelations(self, request, context):
-        """How the viewer and each user stand to each other now: follows, requests, blocks and mutes.
+        """Returns the current relation between the viewer and each user: follows, requests, blocks and
+        mutes.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def FindRelations(self, request, context):
-        """The same for pairs, without those who have no relation; 1,000 pairs at most.
+        """Returns the relations of pairs of users, and omits pairs that have none; 1,000 pairs at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def GetContacts(self, request, context):
-        """The facts that decide about messages between the viewer and each user.
+        """Returns the facts that decide whether the viewer and each user may exchange messages.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def GetFilters(self, request, context):
-        """The muted words of 40 users at most, newest first.
+        """Returns the muted words of 40 users at most, newest first.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def GetListMemberIds(self, request, context):
-        """The people on a list, 500 at most. NOT_FOUND unless the list is the user's.
+        """Returns a list's members, 500 at most. Fails with NOT_FOUND unless the user owns the list.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -293,63 +296,65 @@ class UserServicer:
         raise NotImplementedError('Method not implemented!')
 
     def ImportPreferences(self, request, context):
-        """Likewise makes lists, mutes words and follows hashtags. Those that exist stay as they are.
+        """Creates lists, mutes words and follows hashtags, under the same rules as ImportRelations.
+        Existing preferences stay unchanged.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def FindDeleted(self, request, context):
-        """The users who have no account. A suspended user has one.
+        """Returns the users who have no account. A suspended user has one.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def FindEndedSessions(self, request, context):
-        """Those of the sessions and apps' tokens that were ended or revoked; 1,000 at most.
+        """Returns the given sessions and app tokens that were ended or revoked; 1,000 at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def FindHidden(self, request, context):
-        """The users who are suspended or have no account, and the time of the reading.
+        """Returns the users who are suspended or have no account, and the time of the query.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def FindDiscoverable(self, request, context):
-        """The users whose tweets may trend: discoverable, and neither locked, limited nor suspended.
+        """Returns the users whose tweets may trend: discoverable, and neither locked, limited nor
+        suspended.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def GetStandings(self, request, context):
-        """The facts that moderators need, also of suspended users; 1,000 ids at most.
+        """Returns the facts that moderators need, even about suspended users; 1,000 ids at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def Restrict(self, request, context):
-        """Imposes or lifts a moderator's restriction. A lifted one is never imposed again.
+        """Imposes or lifts a moderator's restriction. A lifted restriction is never imposed again.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def AlertModerators(self, request, context):
-        """Mails moderators that reports or appeals about these users wait; 1,000 ids at most.
+        """Mails moderators that reports or appeals about these users are pending; 1,000 ids at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def RemoveFollows(self, request, context):
-        """Deletes some hundred follows of a deleted account. Call it until it finds none.
+        """Deletes a few hundred follows of a deleted account. Call it until it finds none.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -363,7 +368,7 @@ class UserServicer:
         raise NotImplementedError('Method not implemented!')
 
     def GetFollowers(self, request, context):
-        """Newest first; limit is 5,000 at most.
+        """Returns a page of follows, newest first; limit is 5,000 at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -376,28 +381,28 @@ class UserServicer:
         raise NotImplementedError('Method not implemented!')
 
     def GetFollowerIds(self, request, context):
-        """For fan-out: in order of follower id; limit is 10,000 at most.
+        """Returns follower ids for fan-out, in order of follower id; limit is 10,000 at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def GetTagFollowerIds(self, request, context):
-        """The followers of hashtags, for fan-out: in order of user id; limit is 10,000 at most.
+        """Returns the followers of hashtags for fan-out, in order of user id; limit is 10,000 at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def FindFollowedTags(self, request, context):
-        """The hashtags that anyone follows.
+        """Returns the given hashtags that have a follower.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
     def GetFollowedTags(self, request, context):
-        """The hashtags that a user follows, newest first, 100 at most.
+        """Returns the hashtags that a user follows, newest first, 100 at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -565,7 +570,7 @@ def add_UserServicer_to_server(servicer, server):
 
  # This class is part of an EXPERIMENTAL API.
 class User:
-    """Reads and counts users. Ids are decimal strings. Answers omit unknown, suspended and deleted
+    """Reads and counts users. Ids are decimal strings. Responses omit unknown, suspended and deleted
     users. A batch holds 1,000 ids at most.
     """
 

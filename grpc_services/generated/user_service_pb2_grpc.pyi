@@ -28,7 +28,7 @@ GRPC_GENERATED_VERSION: str
 GRPC_VERSION: str
 
 class UserStub:
-    """Reads and counts users. Ids are decimal strings. Answers omit unknown, suspended and deleted
+    """Reads and counts users. Ids are decimal strings. Responses omit unknown, suspended and deleted
     users. A batch holds 1,000 ids at most.
     """
 
@@ -37,136 +37,156 @@ class UserStub:
     @_typing.overload
     def __new__(cls, channel: _aio.Channel) -> UserAsyncStub: ...
     GetUser: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetUserReq, _user_service_pb2.GetUserRes]
-    """By username if it is set, else by id. For an unknown or malformed one, valid is false and the
-    status is OK.
+    """Finds a user by username if it is set, or else by id. For an unknown or malformed value, valid
+    is false and the status is OK.
     """
     GetUsers: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetUsersReq, _user_service_pb2.GetUsersRes]
     GetOwnData: _grpc.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]
-    """A user's own rows, private ones included, for an export."""
+    """Returns a user's own rows, including private rows, for an export."""
     CheckPassword: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.CheckPasswordReq, _user_service_pb2.CheckPasswordRes]
-    """Refuses a wrong password, and counts it as a guess."""
+    """Refuses a wrong password, and counts it as a failed attempt."""
     IncrementTweets: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.IncrementTweetsReq, _user_service_pb2.IncrementTweetsRes]
     """Adds to the number of a user's tweets. An idempotency_key is kept for 90 days and counts once."""
     IncrementTweetsBatch: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.IncrementTweetsBatchReq, _user_service_pb2.IncrementTweetsBatchRes]
-    """The same for 1,000 increments at most. An increment of an unknown user does not use its key."""
+    """Applies at most 1,000 increments. An increment for an unknown user does not consume its key."""
     ListTweetCounts: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.ListTweetCountsReq, _user_service_pb2.TweetCounts]
-    """The stored numbers of tweets in order of user id, also of suspended users; limit is 1,000 at most."""
+    """Returns the stored tweet counts in order of user id, including suspended users; limit is 1,000
+    at most.
+    """
     CorrectTweetCounts: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.TweetCounts, _user_service_pb2.TweetCounts]
-    """Sets each number that still equals stored to counted, and returns the others; 1,000 at most."""
+    """Sets each count to `counted` if it still equals `stored`, and returns the other counts; 1,000
+    at most.
+    """
     GetRelations: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetRelationsReq, _user_service_pb2.GetRelationsRes]
-    """How the viewer and each user stand to each other now: follows, requests, blocks and mutes."""
+    """Returns the current relation between the viewer and each user: follows, requests, blocks and
+    mutes.
+    """
     FindRelations: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.FindRelationsReq, _user_service_pb2.FindRelationsRes]
-    """The same for pairs, without those who have no relation; 1,000 pairs at most."""
+    """Returns the relations of pairs of users, and omits pairs that have none; 1,000 pairs at most."""
     GetContacts: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetRelationsReq, _user_service_pb2.GetContactsRes]
-    """The facts that decide about messages between the viewer and each user."""
+    """Returns the facts that decide whether the viewer and each user may exchange messages."""
     GetFilters: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetFiltersReq, _user_service_pb2.GetFiltersRes]
-    """The muted words of 40 users at most, newest first."""
+    """Returns the muted words of 40 users at most, newest first."""
     GetListMemberIds: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetListMemberIdsReq, _user_service_pb2.GetListMemberIdsRes]
-    """The people on a list, 500 at most. NOT_FOUND unless the list is the user's."""
+    """Returns a list's members, 500 at most. Fails with NOT_FOUND unless the user owns the list."""
     ImportRelations: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.ImportRelationsReq, _user_service_pb2.ImportRelationsRes]
     """Follows, blocks or mutes for a user, by the rules of the user's own requests; 100 at most."""
     ImportPreferences: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.ImportPreferencesReq, _user_service_pb2.ImportPreferencesRes]
-    """Likewise makes lists, mutes words and follows hashtags. Those that exist stay as they are."""
+    """Creates lists, mutes words and follows hashtags, under the same rules as ImportRelations.
+    Existing preferences stay unchanged.
+    """
     FindDeleted: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.FindDeletedReq, _user_service_pb2.FindDeletedRes]
-    """The users who have no account. A suspended user has one."""
+    """Returns the users who have no account. A suspended user has one."""
     FindEndedSessions: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.SessionsStruct, _user_service_pb2.SessionsStruct]
-    """Those of the sessions and apps' tokens that were ended or revoked; 1,000 at most."""
+    """Returns the given sessions and app tokens that were ended or revoked; 1,000 at most."""
     FindHidden: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.FindHiddenReq, _user_service_pb2.FindHiddenRes]
-    """The users who are suspended or have no account, and the time of the reading."""
+    """Returns the users who are suspended or have no account, and the time of the query."""
     FindDiscoverable: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.FindDiscoverableReq, _user_service_pb2.FindDiscoverableRes]
-    """The users whose tweets may trend: discoverable, and neither locked, limited nor suspended."""
+    """Returns the users whose tweets may trend: discoverable, and neither locked, limited nor
+    suspended.
+    """
     GetStandings: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetStandingsReq, _user_service_pb2.GetStandingsRes]
-    """The facts that moderators need, also of suspended users; 1,000 ids at most."""
+    """Returns the facts that moderators need, even about suspended users; 1,000 ids at most."""
     Restrict: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.RestrictReq, _user_service_pb2.RestrictRes]
-    """Imposes or lifts a moderator's restriction. A lifted one is never imposed again."""
+    """Imposes or lifts a moderator's restriction. A lifted restriction is never imposed again."""
     AlertModerators: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.AlertModeratorsReq, _user_service_pb2.AlertModeratorsRes]
-    """Mails moderators that reports or appeals about these users wait; 1,000 ids at most."""
+    """Mails moderators that reports or appeals about these users are pending; 1,000 ids at most."""
     RemoveFollows: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.RemoveFollowsReq, _user_service_pb2.RemoveFollowsRes]
-    """Deletes some hundred follows of a deleted account. Call it until it finds none."""
+    """Deletes a few hundred follows of a deleted account. Call it until it finds none."""
     RefreshPictures: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.RefreshPicturesReq, _user_service_pb2.RefreshPicturesRes]
     """Updates the users' copies of their avatars and headers from media; 1,000 ids at most."""
     GetFollowers: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetFollowersReq, _user_service_pb2.GetFollowersRes]
-    """Newest first; limit is 5,000 at most."""
+    """Returns a page of follows, newest first; limit is 5,000 at most."""
     GetFollowing: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetFollowersReq, _user_service_pb2.GetFollowersRes]
     GetFollowerIds: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetFollowerIdsReq, _user_service_pb2.GetFollowerIdsRes]
-    """For fan-out: in order of follower id; limit is 10,000 at most."""
+    """Returns follower ids for fan-out, in order of follower id; limit is 10,000 at most."""
     GetTagFollowerIds: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetTagFollowerIdsReq, _user_service_pb2.GetTagFollowerIdsRes]
-    """The followers of hashtags, for fan-out: in order of user id; limit is 10,000 at most."""
+    """Returns the followers of hashtags for fan-out, in order of user id; limit is 10,000 at most."""
     FindFollowedTags: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.FindFollowedTagsReq, _user_service_pb2.FindFollowedTagsRes]
-    """The hashtags that anyone follows."""
+    """Returns the given hashtags that have a follower."""
     GetFollowedTags: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetFollowedTagsReq, _user_service_pb2.GetFollowedTagsRes]
-    """The hashtags that a user follows, newest first, 100 at most."""
+    """Returns the hashtags that a user follows, newest first, 100 at most."""
 
 @_typing.type_check_only
 class UserAsyncStub(UserStub):
-    """Reads and counts users. Ids are decimal strings. Answers omit unknown, suspended and deleted
+    """Reads and counts users. Ids are decimal strings. Responses omit unknown, suspended and deleted
     users. A batch holds 1,000 ids at most.
     """
 
     def __init__(self, channel: _aio.Channel) -> None: ...
     GetUser: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetUserReq, _user_service_pb2.GetUserRes]  # type: ignore[assignment]
-    """By username if it is set, else by id. For an unknown or malformed one, valid is false and the
-    status is OK.
+    """Finds a user by username if it is set, or else by id. For an unknown or malformed value, valid
+    is false and the status is OK.
     """
     GetUsers: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetUsersReq, _user_service_pb2.GetUsersRes]  # type: ignore[assignment]
     GetOwnData: _aio.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]  # type: ignore[assignment]
-    """A user's own rows, private ones included, for an export."""
+    """Returns a user's own rows, including private rows, for an export."""
     CheckPassword: _aio.UnaryUnaryMultiCallable[_user_service_pb2.CheckPasswordReq, _user_service_pb2.CheckPasswordRes]  # type: ignore[assignment]
-    """Refuses a wrong password, and counts it as a guess."""
+    """Refuses a wrong password, and counts it as a failed attempt."""
     IncrementTweets: _aio.UnaryUnaryMultiCallable[_user_service_pb2.IncrementTweetsReq, _user_service_pb2.IncrementTweetsRes]  # type: ignore[assignment]
     """Adds to the number of a user's tweets. An idempotency_key is kept for 90 days and counts once."""
     IncrementTweetsBatch: _aio.UnaryUnaryMultiCallable[_user_service_pb2.IncrementTweetsBatchReq, _user_service_pb2.IncrementTweetsBatchRes]  # type: ignore[assignment]
-    """The same for 1,000 increments at most. An increment of an unknown user does not use its key."""
+    """Applies at most 1,000 increments. An increment for an unknown user does not consume its key."""
     ListTweetCounts: _aio.UnaryUnaryMultiCallable[_user_service_pb2.ListTweetCountsReq, _user_service_pb2.TweetCounts]  # type: ignore[assignment]
-    """The stored numbers of tweets in order of user id, also of suspended users; limit is 1,000 at most."""
+    """Returns the stored tweet counts in order of user id, including suspended users; limit is 1,000
+    at most.
+    """
     CorrectTweetCounts: _aio.UnaryUnaryMultiCallable[_user_service_pb2.TweetCounts, _user_service_pb2.TweetCounts]  # type: ignore[assignment]
-    """Sets each number that still equals stored to counted, and returns the others; 1,000 at most."""
+    """Sets each count to `counted` if it still equals `stored`, and returns the other counts; 1,000
+    at most.
+    """
     GetRelations: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetRelationsReq, _user_service_pb2.GetRelationsRes]  # type: ignore[assignment]
-    """How the viewer and each user stand to each other now: follows, requests, blocks and mutes."""
+    """Returns the current relation between the viewer and each user: follows, requests, blocks and
+    mutes.
+    """
     FindRelations: _aio.UnaryUnaryMultiCallable[_user_service_pb2.FindRelationsReq, _user_service_pb2.FindRelationsRes]  # type: ignore[assignment]
-    """The same for pairs, without those who have no relation; 1,000 pairs at most."""
+    """Returns the relations of pairs of users, and omits pairs that have none; 1,000 pairs at most."""
     GetContacts: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetRelationsReq, _user_service_pb2.GetContactsRes]  # type: ignore[assignment]
-    """The facts that decide about messages between the viewer and each user."""
+    """Returns the facts that decide whether the viewer and each user may exchange messages."""
     GetFilters: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetFiltersReq, _user_service_pb2.GetFiltersRes]  # type: ignore[assignment]
-    """The muted words of 40 users at most, newest first."""
+    """Returns the muted words of 40 users at most, newest first."""
     GetListMemberIds: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetListMemberIdsReq, _user_service_pb2.GetListMemberIdsRes]  # type: ignore[assignment]
-    """The people on a list, 500 at most. NOT_FOUND unless the list is the user's."""
+    """Returns a list's members, 500 at most. Fails with NOT_FOUND unless the user owns the list."""
     ImportRelations: _aio.UnaryUnaryMultiCallable[_user_service_pb2.ImportRelationsReq, _user_service_pb2.ImportRelationsRes]  # type: ignore[assignment]
     """Follows, blocks or mutes for a user, by the rules of the user's own requests; 100 at most."""
     ImportPreferences: _aio.UnaryUnaryMultiCallable[_user_service_pb2.ImportPreferencesReq, _user_service_pb2.ImportPreferencesRes]  # type: ignore[assignment]
-    """Likewise makes lists, mutes words and follows hashtags. Those that exist stay as they are."""
+    """Creates lists, mutes words and follows hashtags, under the same rules as ImportRelations.
+    Existing preferences stay unchanged.
+    """
     FindDeleted: _aio.UnaryUnaryMultiCallable[_user_service_pb2.FindDeletedReq, _user_service_pb2.FindDeletedRes]  # type: ignore[assignment]
-    """The users who have no account. A suspended user has one."""
+    """Returns the users who have no account. A suspended user has one."""
     FindEndedSessions: _aio.UnaryUnaryMultiCallable[_user_service_pb2.SessionsStruct, _user_service_pb2.SessionsStruct]  # type: ignore[assignment]
-    """Those of the sessions and apps' tokens that were ended or revoked; 1,000 at most."""
+    """Returns the given sessions and app tokens that were ended or revoked; 1,000 at most."""
     FindHidden: _aio.UnaryUnaryMultiCallable[_user_service_pb2.FindHiddenReq, _user_service_pb2.FindHiddenRes]  # type: ignore[assignment]
-    """The users who are suspended or have no account, and the time of the reading."""
+    """Returns the users who are suspended or have no account, and the time of the query."""
     FindDiscoverable: _aio.UnaryUnaryMultiCallable[_user_service_pb2.FindDiscoverableReq, _user_service_pb2.FindDiscoverableRes]  # type: ignore[assignment]
-    """The users whose tweets may trend: discoverable, and neither locked, limited nor suspended."""
+    """Returns the users whose tweets may trend: discoverable, and neither locked, limited nor
+    suspended.
+    """
     GetStandings: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetStandingsReq, _user_service_pb2.GetStandingsRes]  # type: ignore[assignment]
-    """The facts that moderators need, also of suspended users; 1,000 ids at most."""
+    """Returns the facts that moderators need, even about suspended users; 1,000 ids at most."""
     Restrict: _aio.UnaryUnaryMultiCallable[_user_service_pb2.RestrictReq, _user_service_pb2.RestrictRes]  # type: ignore[assignment]
-    """Imposes or lifts a moderator's restriction. A lifted one is never imposed again."""
+    """Imposes or lifts a moderator's restriction. A lifted restriction is never imposed again."""
     AlertModerators: _aio.UnaryUnaryMultiCallable[_user_service_pb2.AlertModeratorsReq, _user_service_pb2.AlertModeratorsRes]  # type: ignore[assignment]
-    """Mails moderators that reports or appeals about these users wait; 1,000 ids at most."""
+    """Mails moderators that reports or appeals about these users are pending; 1,000 ids at most."""
     RemoveFollows: _aio.UnaryUnaryMultiCallable[_user_service_pb2.RemoveFollowsReq, _user_service_pb2.RemoveFollowsRes]  # type: ignore[assignment]
-    """Deletes some hundred follows of a deleted account. Call it until it finds none."""
+    """Deletes a few hundred follows of a deleted account. Call it until it finds none."""
     RefreshPictures: _aio.UnaryUnaryMultiCallable[_user_service_pb2.RefreshPicturesReq, _user_service_pb2.RefreshPicturesRes]  # type: ignore[assignment]
     """Updates the users' copies of their avatars and headers from media; 1,000 ids at most."""
     GetFollowers: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetFollowersReq, _user_service_pb2.GetFollowersRes]  # type: ignore[assignment]
-    """Newest first; limit is 5,000 at most."""
+    """Returns a page of follows, newest first; limit is 5,000 at most."""
     GetFollowing: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetFollowersReq, _user_service_pb2.GetFollowersRes]  # type: ignore[assignment]
     GetFollowerIds: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetFollowerIdsReq, _user_service_pb2.GetFollowerIdsRes]  # type: ignore[assignment]
-    """For fan-out: in order of follower id; limit is 10,000 at most."""
+    """Returns follower ids for fan-out, in order of follower id; limit is 10,000 at most."""
     GetTagFollowerIds: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetTagFollowerIdsReq, _user_service_pb2.GetTagFollowerIdsRes]  # type: ignore[assignment]
-    """The followers of hashtags, for fan-out: in order of user id; limit is 10,000 at most."""
+    """Returns the followers of hashtags for fan-out, in order of user id; limit is 10,000 at most."""
     FindFollowedTags: _aio.UnaryUnaryMultiCallable[_user_service_pb2.FindFollowedTagsReq, _user_service_pb2.FindFollowedTagsRes]  # type: ignore[assignment]
-    """The hashtags that anyone follows."""
+    """Returns the given hashtags that have a follower."""
     GetFollowedTags: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetFollowedTagsReq, _user_service_pb2.GetFollowedTagsRes]  # type: ignore[assignment]
-    """The hashtags that a user follows, newest first, 100 at most."""
+    """Returns the hashtags that a user follows, newest first, 100 at most."""
 
 class UserServicer(metaclass=_abc_1.ABCMeta):
-    """Reads and counts users. Ids are decimal strings. Answers omit unknown, suspended and deleted
+    """Reads and counts users. Ids are decimal strings. Responses omit unknown, suspended and deleted
     users. A batch holds 1,000 ids at most.
     """
 
@@ -176,8 +196,8 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _user_service_pb2.GetUserReq,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.GetUserRes, _abc.Awaitable[_user_service_pb2.GetUserRes]]:
-        """By username if it is set, else by id. For an unknown or malformed one, valid is false and the
-        status is OK.
+        """Finds a user by username if it is set, or else by id. For an unknown or malformed value, valid
+        is false and the status is OK.
         """
 
     @_abc_1.abstractmethod
@@ -193,7 +213,7 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _own_data_pb2.OwnDataReq,
         context: _ServicerContext,
     ) -> _typing.Union[_own_data_pb2.OwnDataRes, _abc.Awaitable[_own_data_pb2.OwnDataRes]]:
-        """A user's own rows, private ones included, for an export."""
+        """Returns a user's own rows, including private rows, for an export."""
 
     @_abc_1.abstractmethod
     def CheckPassword(
@@ -201,7 +221,7 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _user_service_pb2.CheckPasswordReq,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.CheckPasswordRes, _abc.Awaitable[_user_service_pb2.CheckPasswordRes]]:
-        """Refuses a wrong password, and counts it as a guess."""
+        """Refuses a wrong password, and counts it as a failed attempt."""
 
     @_abc_1.abstractmethod
     def IncrementTweets(
@@ -217,7 +237,7 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _user_service_pb2.IncrementTweetsBatchReq,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.IncrementTweetsBatchRes, _abc.Awaitable[_user_service_pb2.IncrementTweetsBatchRes]]:
-        """The same for 1,000 increments at most. An increment of an unknown user does not use its key."""
+        """Applies at most 1,000 increments. An increment for an unknown user does not consume its key."""
 
     @_abc_1.abstractmethod
     def ListTweetCounts(
@@ -225,7 +245,9 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _user_service_pb2.ListTweetCountsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.TweetCounts, _abc.Awaitable[_user_service_pb2.TweetCounts]]:
-        """The stored numbers of tweets in order of user id, also of suspended users; limit is 1,000 at most."""
+        """Returns the stored tweet counts in order of user id, including suspended users; limit is 1,000
+        at most.
+        """
 
     @_abc_1.abstractmethod
     def CorrectTweetCounts(
@@ -233,7 +255,9 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _user_service_pb2.TweetCounts,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.TweetCounts, _abc.Awaitable[_user_service_pb2.TweetCounts]]:
-        """Sets each number that still equals stored to counted, and returns the others; 1,000 at most."""
+        """Sets each count to `counted` if it still equals `stored`, and returns the other counts; 1,000
+        at most.
+        """
 
     @_abc_1.abstractmethod
     def GetRelations(
@@ -241,7 +265,9 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _user_service_pb2.GetRelationsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.GetRelationsRes, _abc.Awaitable[_user_service_pb2.GetRelationsRes]]:
-        """How the viewer and each user stand to each other now: follows, requests, blocks and mutes."""
+        """Returns the current relation between the viewer and each user: follows, requests, blocks and
+        mutes.
+        """
 
     @_abc_1.abstractmethod
     def FindRelations(
@@ -249,7 +275,7 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _user_service_pb2.FindRelationsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.FindRelationsRes, _abc.Awaitable[_user_service_pb2.FindRelationsRes]]:
-        """The same for pairs, without those who have no relation; 1,000 pairs at most."""
+        """Returns the relations of pairs of users, and omits pairs that have none; 1,000 pairs at most."""
 
     @_abc_1.abstractmethod
     def GetContacts(
@@ -257,7 +283,7 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _user_service_pb2.GetRelationsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.GetContactsRes, _abc.Awaitable[_user_service_pb2.GetContactsRes]]:
-        """The facts that decide about messages between the viewer and each user."""
+        """Returns the facts that decide whether the viewer and each user may exchange messages."""
 
     @_abc_1.abstractmethod
     def GetFilters(
@@ -265,7 +291,7 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _user_service_pb2.GetFiltersReq,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.GetFiltersRes, _abc.Awaitable[_user_service_pb2.GetFiltersRes]]:
-        """The muted words of 40 users at most, newest first."""
+        """Returns the muted words of 40 users at most, newest first."""
 
     @_abc_1.abstractmethod
     def GetListMemberIds(
@@ -273,7 +299,7 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _user_service_pb2.GetListMemberIdsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.GetListMemberIdsRes, _abc.Awaitable[_user_service_pb2.GetListMemberIdsRes]]:
-        """The people on a list, 500 at most. NOT_FOUND unless the list is the user's."""
+        """Returns a list's members, 500 at most. Fails with NOT_FOUND unless the user owns the list."""
 
     @_abc_1.abstractmethod
     def ImportRelations(
@@ -289,7 +315,9 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _user_service_pb2.ImportPreferencesReq,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.ImportPreferencesRes, _abc.Awaitable[_user_service_pb2.ImportPreferencesRes]]:
-        """Likewise makes lists, mutes words and follows hashtags. Those that exist stay as they are."""
+        """Creates lists, mutes words and follows hashtags, under the same rules as ImportRelations.
+        Existing preferences stay unchanged.
+        """
 
     @_abc_1.abstractmethod
     def FindDeleted(
@@ -297,7 +325,7 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _user_service_pb2.FindDeletedReq,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.FindDeletedRes, _abc.Awaitable[_user_service_pb2.FindDeletedRes]]:
-        """The users who have no account. A suspended user has one."""
+        """Returns the users who have no account. A suspended user has one."""
 
     @_abc_1.abstractmethod
     def FindEndedSessions(
@@ -305,7 +333,7 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _user_service_pb2.SessionsStruct,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.SessionsStruct, _abc.Awaitable[_user_service_pb2.SessionsStruct]]:
-        """Those of the sessions and apps' tokens that were ended or revoked; 1,000 at most."""
+        """Returns the given sessions and app tokens that were ended or revoked; 1,000 at most."""
 
     @_abc_1.abstractmethod
     def FindHidden(
@@ -313,7 +341,7 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _user_service_pb2.FindHiddenReq,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.FindHiddenRes, _abc.Awaitable[_user_service_pb2.FindHiddenRes]]:
-        """The users who are suspended or have no account, and the time of the reading."""
+        """Returns the users who are suspended or have no account, and the time of the query."""
 
     @_abc_1.abstractmethod
     def FindDiscoverable(
@@ -321,7 +349,9 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _user_service_pb2.FindDiscoverableReq,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.FindDiscoverableRes, _abc.Awaitable[_user_service_pb2.FindDiscoverableRes]]:
-        """The users whose tweets may trend: discoverable, and neither locked, limited nor suspended."""
+        """Returns the users whose tweets may trend: discoverable, and neither locked, limited nor
+        suspended.
+        """
 
     @_abc_1.abstractmethod
     def GetStandings(
@@ -329,7 +359,7 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _user_service_pb2.GetStandingsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.GetStandingsRes, _abc.Awaitable[_user_service_pb2.GetStandingsRes]]:
-        """The facts that moderators need, also of suspended users; 1,000 ids at most."""
+        """Returns the facts that moderators need, even about suspended users; 1,000 ids at most."""
 
     @_abc_1.abstractmethod
     def Restrict(
@@ -337,7 +367,7 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _user_service_pb2.RestrictReq,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.RestrictRes, _abc.Awaitable[_user_service_pb2.RestrictRes]]:
-        """Imposes or lifts a moderator's restriction. A lifted one is never imposed again."""
+        """Imposes or lifts a moderator's restriction. A lifted restriction is never imposed again."""
 
     @_abc_1.abstractmethod
     def AlertModerators(
@@ -345,7 +375,7 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _user_service_pb2.AlertModeratorsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.AlertModeratorsRes, _abc.Awaitable[_user_service_pb2.AlertModeratorsRes]]:
-        """Mails moderators that reports or appeals about these users wait; 1,000 ids at most."""
+        """Mails moderators that reports or appeals about these users are pending; 1,000 ids at most."""
 
     @_abc_1.abstractmethod
     def RemoveFollows(
@@ -353,7 +383,7 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _user_service_pb2.RemoveFollowsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.RemoveFollowsRes, _abc.Awaitable[_user_service_pb2.RemoveFollowsRes]]:
-        """Deletes some hundred follows of a deleted account. Call it until it finds none."""
+        """Deletes a few hundred follows of a deleted account. Call it until it finds none."""
 
     @_abc_1.abstractmethod
     def RefreshPictures(
@@ -369,7 +399,7 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _user_service_pb2.GetFollowersReq,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.GetFollowersRes, _abc.Awaitable[_user_service_pb2.GetFollowersRes]]:
-        """Newest first; limit is 5,000 at most."""
+        """Returns a page of follows, newest first; limit is 5,000 at most."""
 
     @_abc_1.abstractmethod
     def GetFollowing(
@@ -384,7 +414,7 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _user_service_pb2.GetFollowerIdsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.GetFollowerIdsRes, _abc.Awaitable[_user_service_pb2.GetFollowerIdsRes]]:
-        """For fan-out: in order of follower id; limit is 10,000 at most."""
+        """Returns follower ids for fan-out, in order of follower id; limit is 10,000 at most."""
 
     @_abc_1.abstractmethod
     def GetTagFollowerIds(
@@ -392,7 +422,7 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _user_service_pb2.GetTagFollowerIdsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.GetTagFollowerIdsRes, _abc.Awaitable[_user_service_pb2.GetTagFollowerIdsRes]]:
-        """The followers of hashtags, for fan-out: in order of user id; limit is 10,000 at most."""
+        """Returns the followers of hashtags for fan-out, in order of user id; limit is 10,000 at most."""
 
     @_abc_1.abstractmethod
     def FindFollowedTags(
@@ -400,7 +430,7 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _user_service_pb2.FindFollowedTagsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.FindFollowedTagsRes, _abc.Awaitable[_user_service_pb2.FindFollowedTagsRes]]:
-        """The hashtags that anyone follows."""
+        """Returns the given hashtags that have a follower."""
 
     @_abc_1.abstractmethod
     def GetFollowedTags(
@@ -408,6 +438,6 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _user_service_pb2.GetFollowedTagsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.GetFollowedTagsRes, _abc.Awaitable[_user_service_pb2.GetFollowedTagsRes]]:
-        """The hashtags that a user follows, newest first, 100 at most."""
+        """Returns the hashtags that a user follows, newest first, 100 at most."""
 
 def add_UserServicer_to_server(servicer: UserServicer, server: _typing.Union[_grpc.Server, _aio.Server]) -> None: ...

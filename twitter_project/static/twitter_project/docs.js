@@ -5,5 +5,5 @@ SwaggerUIBundle({
   dom_id: "#swagger-ui",
   // Deep links stay off: Swagger UI would log an error per name with an underscore.
   persistAuthorization: true,
-  validatorUrl: null, // it would send the schema to another server
+  validatorUrl: null, // the validator would send the schema to another server
 });

@@ -1,4 +1,4 @@
-// The page works without scripts. These modules make it quicker and livelier.
+// The page works without scripts. These modules make it faster and add live updates.
 import { hasAutosave, startAutosaves } from "./autosave.js";
 import { startDialog } from "./dialog.js";
 import { startForms } from "./forms.js";
@@ -11,17 +11,20 @@ import { startThreads } from "./threads.js";
 import { startTimes } from "./times.js";
 import { toast } from "./toast.js";
 
-const parts = [startAfresh, startRestoring, startTimes, startMarks, startAutosaves, startDialog, startForms, startMenus, startPlaces, startThreads, startGalleries, startOnDemand, startKeys, startLive, startPush];
+const features = [
+  startLogOutCleanup, startRestoring, startTimes, startMarks, startAutosaves, startDialog, startForms, startMenus,
+  startNavigation, startThreads, startGalleries, startOnDemand, startKeys, startLive, startPush,
+];
 
-for (const start of parts) {
+for (const start of features) {
   try {
     start();
   } catch (error) {
-    console.warn(`${start.name} is off:`, error); // the others go on
+    console.warn(`${start.name} is off:`, error);
   }
 }
 
-// These modules load at their first use. If that fails, the page does what it does without scripts.
+// These modules load at their first use. If that fails, the page works as it does without scripts.
 function startOnDemand() {
   if (navigator.share) import("./share.js");
   if (hasAutosave("outbox")) import("./outbox.js"); // messages that an earlier page has not sent yet
@@ -33,19 +36,18 @@ function startOnDemand() {
     if (event.detail < 2) import("./viewer.js").then(({ openViewer }) => openViewer(link), () => location.assign(link.href));
   });
   document.addEventListener("change", ({ target }) => {
-    if (target.closest("[data-purpose]")) import("./crop.js").then(({ changePicture }) => changePicture(target));
+    if (target.closest("[data-purpose]")) import("./crop.js").then(({ changeProfileImage }) => changeProfileImage(target));
   });
 }
 
 function startPush() {
-  if (localStorage.getItem("push") || matchMedia("(display-mode: standalone)").matches) usePush("keepAlive");
+  if (localStorage.getItem("push") || matchMedia("(display-mode: standalone)").matches) callPush("keepAlive");
 }
 
-function usePush(name) {
+function callPush(name) {
   import("./push.js").then((push) => push[name]()).catch((error) => console.warn("push is off:", error));
 }
 
-// Menus are <details>: they close on Escape, and when something else is clicked or focused.
 function startMenus() {
   const closeOthers = (target) => {
     for (const menu of document.querySelectorAll("details.menu[open]")) {
@@ -54,8 +56,8 @@ function startMenus() {
   };
   document.addEventListener("click", (event) => {
     closeOthers(event.target);
-    const lasting = "You stop following each other, also if you unblock them later.";
-    if (event.target.closest('[formaction$="/block"]') && !confirm(`Block this person? ${lasting}`)) event.preventDefault();
+    const warning = "You stop following each other, also if you unblock them later.";
+    if (event.target.closest('[formaction$="/block"]') && !confirm(`Block this person? ${warning}`)) event.preventDefault();
     const link = event.target.closest("[data-copy]");
     if (!link || !navigator.clipboard) return;
     event.preventDefault();
@@ -63,12 +65,11 @@ function startMenus() {
     navigator.clipboard.writeText(link.href).then(() => toast("Link copied"));
   });
   document.addEventListener("focusin", (event) => closeOthers(event.target));
-  // Near the window's lower edge they open upwards.
   document.addEventListener("toggle", ({ target }) => {
     if (!target.matches("details.menu")) return;
     target.classList.remove("up");
-    const items = target.open && target.querySelector(":scope > div").getBoundingClientRect();
-    target.classList.toggle("up", items && items.bottom > innerHeight - 64 && items.height < target.getBoundingClientRect().top);
+    const menuRect = target.open && target.querySelector(":scope > div").getBoundingClientRect();
+    target.classList.toggle("up", menuRect && menuRect.bottom > innerHeight - 64 && menuRect.height < target.getBoundingClientRect().top);
   }, true);
   document.addEventListener("keydown", (event) => {
     if (event.key !== "Escape") return;
@@ -80,10 +81,10 @@ function startMenus() {
 }
 
 // The first page after a log-out clears the autosaves, lists and pages, so the next user finds none.
-function startAfresh() {
+function startLogOutCleanup() {
   if (/(^|; )left=/.test(document.cookie)) {
     document.cookie = "left=; path=/; max-age=0";
-    if (localStorage.getItem("push")) usePush("forget");
+    if (localStorage.getItem("push")) callPush("forget");
     localStorage.clear();
     sessionStorage.clear();
     localStorage.setItem("left", String(Date.now()));
@@ -93,20 +94,20 @@ function startAfresh() {
   });
 }
 
-const DOUBLE_CLICK = 300; // milliseconds that a click on text waits for a second one, which selects a word
-const INTERACTIVE = "a, button, summary, input, textarea, select, label, .gallery, .bubble, .menu, .warning:not([open])";
+const DOUBLE_CLICK_MS = 300; // a click on text waits, because a double click selects a word
+const INTERACTIVE_SELECTOR = "a, button, summary, input, textarea, select, label, .gallery, .bubble, .menu, .warning:not([open])";
 
-// A tweet opens its thread, a thread opens at its tweet, and the arrow returns to the previous page.
-function startPlaces() {
-  let opening;
-  document.addEventListener("pointerdown", () => clearTimeout(opening));
+// Opens a thread when its tweet is clicked, scrolls a thread to its tweet, and handles the back arrow.
+function startNavigation() {
+  let openTimer;
+  document.addEventListener("pointerdown", () => clearTimeout(openTimer));
   document.addEventListener("click", (event) => {
     const tweet = event.target.closest(".tweet:not(.focus), .said");
-    if (tweet && !event.target.closest(INTERACTIVE) && getSelection().isCollapsed) {
+    if (tweet && !event.target.closest(INTERACTIVE_SELECTOR) && getSelection().isCollapsed) {
       const link = tweet.querySelector("a.when");
       if (event.ctrlKey || event.metaKey) window.open(link.href);
       else if (event.pointerType === "touch" || !event.target.closest(".content")) link.click();
-      else opening = setTimeout(() => link.click(), DOUBLE_CLICK);
+      else openTimer = setTimeout(() => link.click(), DOUBLE_CLICK_MS);
     }
     const cameFromHere = document.referrer.startsWith(`${location.origin}/`) && history.length > 1;
     if (event.target.closest("[data-back]") && cameFromHere) {
@@ -114,8 +115,8 @@ function startPlaces() {
       history.back();
     }
   });
-  const isNew = performance.getEntriesByType("navigation")[0]?.type === "navigate";
-  if (isNew && !location.hash && document.querySelector("[data-above]")) {
+  const isNewVisit = performance.getEntriesByType("navigation")[0]?.type === "navigate";
+  if (isNewVisit && !location.hash && document.querySelector("[data-above]")) {
     document.getElementById("focus").scrollIntoView();
   }
 }

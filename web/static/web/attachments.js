@@ -1,28 +1,27 @@
-// The pictures of a composer. Each is a row with the form's fields `media_id` and `media_alt`.
+// The attachments of a composer. Each is a row with the form's fields `media_id` and `media_alt`.
 import { readOwnAutosave, writeAutosave } from "./autosave.js";
 import { toast } from "./toast.js";
-import { decode, showProgress, tooLarge, Upload } from "./uploads.js";
+import { decode, showProgress, findSizeProblem, Upload } from "./uploads.js";
 
 const PREVIEW_WIDTH = 480;
-const button = (action, icon) => `<button type="button" class="plain" data-do="${action}"><i class="i ${icon}" aria-hidden="true"></i></button>`;
-const ROW = `<div class="thumb"><canvas aria-hidden="true"></canvas><img alt="" hidden><progress></progress></div>
+const renderButton = (action, icon) => `<button type="button" class="plain" data-do="${action}"><i class="i ${icon}" aria-hidden="true"></i></button>`;
+const ROW_HTML = `<div class="thumb"><canvas aria-hidden="true"></canvas><img alt="" hidden><progress></progress></div>
   <input type="hidden" name="media_id">
   <textarea name="media_alt" rows="2" dir="auto" placeholder="Describe it for people who can't see it"></textarea>
   <p role="status"></p><button type="button" class="button quiet" data-do="retry">Try again</button>
-  <div class="handles">${button("up", "back")}${button("down", "back")}${button("remove", "close")}</div>`;
+  <div class="handles">${renderButton("up", "back")}${renderButton("down", "back")}${renderButton("remove", "close")}</div>`;
 
-// By a key that autosaves keep: an upload goes on when the dialog closes, and shows when it opens again.
+// Autosaves store the keys, so an upload continues when the dialog closes and reappears when it opens.
 const uploads = new Map();
 
 const listOf = (form) => form.querySelector(".attachments");
 const rowsOf = (form) => [...(listOf(form)?.children ?? [])];
 const isVideo = (file) => file?.type.startsWith("video/");
-const isMoving = ({ media, fields }) => (media?.kind ? media.kind !== "image" : isVideo(fields?.file));
+const isVideoOrGif = ({ media, fields }) => (media?.kind ? media.kind !== "image" : isVideo(fields?.file));
 
 export const uploadsOf = (form) => rowsOf(form).map((row) => uploads.get(row.dataset.key));
 
-// For an autosave.
-export function listPictures(form) {
+export function listAttachments(form) {
   return rowsOf(form).map((row) => ({
     key: row.dataset.key,
     id: row.querySelector("[name=media_id]").value,
@@ -30,9 +29,9 @@ export function listPictures(form) {
   }));
 }
 
-export function restorePictures(form, pictures = []) {
+export function restoreAttachments(form, attachments = []) {
   listOf(form).replaceChildren();
-  for (const { id, alt, key = id } of pictures) {
+  for (const { id, alt, key = id } of attachments) {
     if (!uploads.has(key)) {
       uploads.set(key, new Upload());
       if (id) uploads.get(key).follow({ id });
@@ -43,11 +42,11 @@ export function restorePictures(form, pictures = []) {
 }
 
 function addFiles(form, files) {
-  if (form.elements.content.readOnly) return; // it is being posted
+  if (form.elements.content.readOnly) return; // the form is being sent
   const limits = listOf(form).dataset;
   for (const file of files) {
     const others = uploadsOf(form);
-    if (others.length >= limits.most || others.some(isMoving) || (others.length && isVideo(file))) {
+    if (others.length >= limits.most || others.some(isVideoOrGif) || (others.length && isVideo(file))) {
       toast(`You can attach up to ${limits.most} pictures, or one video or GIF`);
       continue;
     }
@@ -55,35 +54,35 @@ function addFiles(form, files) {
     const { key } = upload;
     uploads.set(key, upload);
     const isStill = file.type.startsWith("image/") && file.type !== "image/gif";
-    const problem = tooLarge(file, isStill ? limits.imageBytes : limits.videoBytes);
+    const problem = findSizeProblem(file, isStill ? limits.imageBytes : limits.videoBytes);
     if (problem) upload.fail(problem);
     else upload.send({ file });
     upload.name = file.name;
-    upload.addEventListener("change", () => upload.media && keepId(form.dataset.autosave, key, upload.media.id));
+    upload.addEventListener("change", () => upload.media && saveMediaId(form.dataset.autosave, key, upload.media.id));
     addRow(form, key, "");
   }
   form.dispatchEvent(new Event("input"));
 }
 
 // Changes nothing else, because another form may have written the autosave since the upload began.
-function keepId(name, key, id) {
+function saveMediaId(name, key, id) {
   const autosave = readOwnAutosave(name);
-  const picture = autosave?.pictures?.find((one) => one.key === key);
-  if (!picture || picture.id) return;
-  picture.id = id;
+  const attachment = autosave?.pictures?.find((attachment) => attachment.key === key);
+  if (!attachment || attachment.id) return;
+  attachment.id = id;
   writeAutosave(name, autosave);
 }
 
 function addRow(form, key, alt) {
   const upload = uploads.get(key);
-  const row = Object.assign(document.createElement("li"), { innerHTML: ROW });
+  const row = Object.assign(document.createElement("li"), { innerHTML: ROW_HTML });
   row.dataset.key = key;
   Object.assign(row.querySelector("textarea"), { value: alt, maxLength: listOf(form).dataset.altLength });
   listOf(form).append(row);
   function update() {
     if (upload.state === "removed") row.remove();
-    else showRow(row, upload);
-    nameRows(form);
+    else updateRow(row, upload);
+    labelRows(form);
     form.dispatchEvent(new Event("uploads"));
   }
   upload.addEventListener("change", update);
@@ -98,7 +97,7 @@ async function drawPreview(canvas, file) {
   canvas.getContext("2d").drawImage(bitmap, 0, 0);
 }
 
-function showRow(row, upload) {
+function updateRow(row, upload) {
   const { state, media, canRetry, name = "" } = upload;
   showProgress(row, upload);
   row.dataset.state = state;
@@ -108,10 +107,10 @@ function showRow(row, upload) {
   if (state === "ready") Object.assign(row.querySelector("img"), { src: media.preview_url, hidden: false });
 }
 
-function nameRows(form) {
+function labelRows(form) {
   const rows = rowsOf(form);
-  rows.forEach((row, place) => {
-    const name = isMoving(uploads.get(row.dataset.key)) ? "the video" : `picture ${place + 1}`;
+  rows.forEach((row, index) => {
+    const name = isVideoOrGif(uploads.get(row.dataset.key)) ? "the video" : `picture ${index + 1}`;
     const [up, down, remove] = row.querySelectorAll(".plain");
     row.querySelector("textarea").ariaLabel = `Description of ${name}`;
     row.querySelector("progress").ariaLabel = `Upload of ${name}`;
@@ -119,14 +118,14 @@ function nameRows(form) {
     down.title = down.ariaLabel = `Move ${name} later`;
     remove.title = remove.ariaLabel = `Remove ${name}`;
     // `disabled` would lose the focus.
-    up.ariaDisabled = place === 0;
-    down.ariaDisabled = place === rows.length - 1;
+    up.ariaDisabled = index === 0;
+    down.ariaDisabled = index === rows.length - 1;
     up.hidden = down.hidden = rows.length === 1;
   });
 }
 
 // The neighbour moves, so the pressed button keeps the focus.
-function act(form, row, action) {
+function runAction(form, row, action) {
   const upload = uploads.get(row.dataset.key);
   const [before, after] = [row.previousElementSibling, row.nextElementSibling];
   if (action === "up" && before) row.after(before);
@@ -134,44 +133,43 @@ function act(form, row, action) {
   if (action === "retry") upload.send();
   if (action === "remove") upload.remove();
   if (action === "retry" || action === "remove") form.querySelector(".attach").focus();
-  nameRows(form);
+  labelRows(form);
   form.dispatchEvent(new Event("input"));
 }
 
-// Replaces the fields for browsers without scripts. The form fires "uploads" when one changes.
+// Replaces the fallback file fields. The form fires "uploads" when an upload changes.
 export function startAttaching(form) {
-  const [plain, attach] = [form.querySelector("details.files"), form.querySelector(".attach")];
-  const chooser = Object.assign(document.createElement("input"), { type: "file", multiple: true, hidden: true });
-  chooser.accept = listOf(form).dataset.accept;
-  plain.replaceWith(chooser);
+  const [fallback, attachButton] = [form.querySelector("details.files"), form.querySelector(".attach")];
+  const fileInput = Object.assign(document.createElement("input"), { type: "file", multiple: true, hidden: true });
+  fileInput.accept = listOf(form).dataset.accept;
+  fallback.replaceWith(fileInput);
   form.removeAttribute("enctype");
-  attach.hidden = false;
+  attachButton.hidden = false;
   for (const row of form.querySelectorAll("[data-posted]")) {
     const media = JSON.parse(row.dataset.posted);
     uploads.set(media.id, Object.assign(new Upload(), { state: "ready", note: "", media }));
   }
-  restorePictures(form, listPictures(form));
+  restoreAttachments(form, listAttachments(form));
 
-  attach.addEventListener("click", () => chooser.click());
-  chooser.addEventListener("change", () => {
-    addFiles(form, chooser.files);
-    chooser.value = ""; // the same file may be chosen again
+  attachButton.addEventListener("click", () => fileInput.click());
+  fileInput.addEventListener("change", () => {
+    addFiles(form, fileInput.files);
+    fileInput.value = ""; // the same file may be chosen again
   });
   form.addEventListener("paste", (event) => {
     const { files, types } = event.clipboardData;
-    if (!files.length || types.includes("text/rtf")) return; // office programs add a picture of their text
+    if (!files.length || types.includes("text/rtf")) return; // office programs add an image of their text
     event.preventDefault();
     addFiles(form, files);
   });
   listOf(form).addEventListener("click", ({ target }) => {
     const action = target.closest("[data-do]")?.dataset.do;
-    if (action) act(form, target.closest("li"), action);
+    if (action) runAction(form, target.closest("li"), action);
   });
 }
 
-// A file may be dropped anywhere on a page that has a form with this selector.
 export function startDropping(selector) {
-  let isFromPage = false; // a tweet's picture that is dragged by mistake counts as a file, too
+  let isFromPage = false; // a tweet's image that is dragged by mistake counts as a file, too
   document.addEventListener("dragstart", () => (isFromPage = true));
   document.addEventListener("dragend", () => (isFromPage = false));
   for (const name of ["dragover", "dragleave", "drop"]) {

@@ -1,73 +1,73 @@
-// The form of an open chat. It keeps what is typed, hands messages to the outbox, and shows those that wait there.
-import { listPictures, restorePictures, startAttaching, startDropping, uploadsOf } from "./attachments.js";
+// The form of an open chat. It autosaves the text, passes messages to the outbox, and shows the unsent messages.
+import { listAttachments, restoreAttachments, startAttaching, startDropping, uploadsOf } from "./attachments.js";
 import { dropAutosave, readAutosave, writeAutosave } from "./autosave.js";
 import { refresh, scrollToEnd, startLog } from "./chat_log.js";
-import { change, discard, enqueue, listUnsent, outbox, retry } from "./outbox.js";
+import { updateMessage, discard, enqueue, listUnsent, outbox, retry } from "./outbox.js";
 
-const FEW = 100; // characters left, from which on their number shows
-const COMPOSING = 229; // see complete.js
-const CARRIED = "It was written for the other chat.";
+const COUNTER_THRESHOLD = 100; // the counter appears when this many characters remain
+const IME_KEY_CODE = 229; // see complete.js
+const MOVED_MESSAGE = "It was written for the other chat.";
 
 const form = document.getElementById("chat-box");
-const { content, left, sensitive } = form.elements;
+const { content, left: counter, sensitive } = form.elements;
 const to = form.elements.to.value; // the recipients' ids, which also name the chat's autosave
 const error = document.getElementById("chat-error");
-const waiting = document.getElementById("outbox");
+const unsentList = document.getElementById("outbox");
 const isTouch = matchMedia("(pointer: coarse)").matches;
-let sent = []; // messages that the server has, and the list may not show yet
+let sentMessages = []; // messages that the server has but the list may not show yet
 
-const nameOf = (ids) => `chat-${ids}`;
-const read = () => ({ content: content.value, pictures: listPictures(form), sensitive: sensitive.checked });
+const autosaveNameOf = (ids) => `chat-${ids}`;
+const readForm = () => ({ content: content.value, pictures: listAttachments(form), sensitive: sensitive.checked });
 const isBlank = ({ content = "", pictures = [] }) => !content.trim() && !pictures.length;
-const listOwn = () => listUnsent().filter((message) => message.to === to);
-const countLeft = () => form.dataset.maxLength - [...content.value.trim().normalize("NFC")].length;
+const listUnsentInChat = () => listUnsent().filter((message) => message.to === to);
+const countRemaining = () => form.dataset.maxLength - [...content.value.trim().normalize("NFC")].length;
 
-function fill(message) {
+function fillForm(message) {
   content.value = message.content ?? "";
   sensitive.checked = Boolean(message.sensitive);
-  restorePictures(form, message.pictures);
-  keep();
+  restoreAttachments(form, message.pictures);
+  saveForm();
 }
 
-function keep() {
-  if (isBlank(read())) dropAutosave(nameOf(to));
-  else writeAutosave(nameOf(to), read());
-  left.value = countLeft();
-  left.hidden = countLeft() > FEW;
-  left.classList.toggle("error", countLeft() < 0);
+function saveForm() {
+  if (isBlank(readForm())) dropAutosave(autosaveNameOf(to));
+  else writeAutosave(autosaveNameOf(to), readForm());
+  counter.value = countRemaining();
+  counter.hidden = countRemaining() > COUNTER_THRESHOLD;
+  counter.classList.toggle("error", countRemaining() < 0);
 }
 
 function findProblem() {
   if (document.querySelector("#reach p")) return "Not sent: somebody in this chat can't get it.";
-  if (countLeft() < 0) return `Not sent: a message has at most ${form.dataset.maxLength} characters.`;
+  if (countRemaining() < 0) return `Not sent: a message has at most ${form.dataset.maxLength} characters.`;
   if (uploadsOf(form).some(({ state }) => state === "failed")) return "Not sent: an upload has failed. Remove it first.";
   return "";
 }
 
 function send() {
   content.focus();
-  if (isBlank(read())) return;
+  if (isBlank(readForm())) return;
   error.textContent = findProblem();
   if (error.textContent) return;
-  enqueue({ ...read(), content: content.value.trim(), to, url: location.pathname }, uploadsOf(form));
-  fill({});
+  enqueue({ ...readForm(), content: content.value.trim(), to, url: location.pathname }, uploadsOf(form));
+  fillForm({});
   scrollToEnd();
 }
 
-// What is unsent moves to the chat of the others, where it waits for a press.
-function carry({ value: others, formAction }) {
+// Moves unsent messages to the chat with the remaining recipients, where the user must send them again.
+function moveToChat({ value: recipientIds, formAction }) {
   const url = new URL(formAction).pathname;
-  for (const { key } of listOwn()) change(key, { to: others, url, error: CARRIED });
-  if (isBlank(readAutosave(nameOf(others)))) writeAutosave(nameOf(others), read());
-  else if (!isBlank(read())) enqueue({ ...read(), to: others, url, error: CARRIED });
-  fill({});
+  for (const { key } of listUnsentInChat()) updateMessage(key, { to: recipientIds, url, error: MOVED_MESSAGE });
+  if (isBlank(readAutosave(autosaveNameOf(recipientIds)))) writeAutosave(autosaveNameOf(recipientIds), readForm());
+  else if (!isBlank(readForm())) enqueue({ ...readForm(), to: recipientIds, url, error: MOVED_MESSAGE });
+  fillForm({});
   location.assign(url);
 }
 
 // A message returns to the form only if the form is empty, so two texts never join.
-function takeBack(key) {
-  if (!isBlank(read())) return false;
-  fill(listOwn().find((message) => message.key === key));
+function moveToForm(key) {
+  if (!isBlank(readForm())) return false;
+  fillForm(listUnsentInChat().find((message) => message.key === key));
   discard(key);
   return true;
 }
@@ -77,23 +77,23 @@ function makeBubble({ key, content, pictures }) {
   bubble.dataset.key = key;
   bubble.querySelector(".content").textContent = content;
   if (pictures.length) bubble.querySelector(".text p").textContent = `${pictures.length} attachment${pictures.length > 1 ? "s" : ""}`;
-  return waiting.appendChild(bubble);
+  return unsentList.appendChild(bubble);
 }
 
-function describe(message, isFirst) {
+function describeStatus(message, isFirst) {
   if (message.error) return `Not sent. ${message.error}`;
   if (!isFirst) return "";
   return outbox.isSignedOut ? "Your session has ended." : outbox.note || "Sending…";
 }
 
-function showWaiting() {
-  const unsent = listOwn();
-  const messages = [...sent, ...unsent];
-  for (const bubble of [...waiting.children]) if (!messages.some(({ key }) => key === bubble.dataset.key)) bubble.remove();
+function renderUnsent() {
+  const unsent = listUnsentInChat();
+  const messages = [...sentMessages, ...unsent];
+  for (const bubble of [...unsentList.children]) if (!messages.some(({ key }) => key === bubble.dataset.key)) bubble.remove();
   for (const message of messages) {
-    const bubble = waiting.querySelector(`[data-key="${message.key}"]`) ?? makeBubble(message);
+    const bubble = unsentList.querySelector(`[data-key="${message.key}"]`) ?? makeBubble(message);
     const isFirst = message === unsent[0];
-    const [status, note] = [bubble.querySelector("[role=status]"), describe(message, isFirst)];
+    const [status, note] = [bubble.querySelector("[role=status]"), describeStatus(message, isFirst)];
     if (status.textContent !== note) status.textContent = note; // screen readers repeat each write
     bubble.classList.toggle("refused", Boolean(message.error));
     bubble.classList.toggle("signed-out", isFirst && outbox.isSignedOut);
@@ -101,64 +101,65 @@ function showWaiting() {
 }
 
 function startOutbox() {
-  outbox.addEventListener("change", showWaiting);
+  outbox.addEventListener("change", renderUnsent);
   outbox.addEventListener("sent", ({ detail }) => {
-    if (detail.to === to) sent.push({ ...detail, sentAt: performance.now() });
+    if (detail.to === to) sentMessages.push({ ...detail, sentAt: performance.now() });
     refresh();
   });
   outbox.addEventListener("refused", (event) => {
-    const [message, ...others] = listOwn();
+    const [message, ...others] = listUnsentInChat();
     if (message?.key !== event.detail) return;
     event.preventDefault(); // no toast
-    if (!others.length && takeBack(message.key)) error.textContent = `Not sent. ${message.error}`;
+    if (!others.length && moveToForm(message.key)) error.textContent = `Not sent. ${message.error}`;
     refresh();
   });
   document.addEventListener("refreshed", ({ detail: startedAt }) => {
-    sent = sent.filter(({ id, sentAt }) => sentAt > startedAt && !document.getElementById(`t${id}`));
-    showWaiting();
+    sentMessages = sentMessages.filter(({ id, sentAt }) => sentAt > startedAt && !document.getElementById(`t${id}`));
+    renderUnsent();
   });
-  waiting.addEventListener("click", ({ target }) => {
+  unsentList.addEventListener("click", ({ target }) => {
     const [action, key] = [target.dataset.do, target.closest(".bubble")?.dataset.key];
     if (action === "retry") retry(key);
     if (action === "discard") discard(key);
-    if (action === "edit") error.textContent = takeBack(key) ? "" : "Send or delete the text below first.";
+    if (action === "edit") error.textContent = moveToForm(key) ? "" : "Send or delete the text below first.";
     if (action) content.focus();
   });
-  showWaiting();
+  renderUnsent();
 }
 
 startLog();
 startOutbox();
-form.dataset.autosave = nameOf(to);
+form.dataset.autosave = autosaveNameOf(to);
 form.autocomplete = "off"; // after Back, the browser would fill in a text that has been sent since
 startAttaching(form);
 startDropping(".chat-box");
-// The form may hold a text from the server, or one that was typed before this module ran. An autosave is kept beside it.
-const autosave = readAutosave(nameOf(to));
-if (!isBlank(autosave) && !isBlank(read()) && autosave.content !== content.value) {
+// The form may hold a text from the server, or a text that was typed before this module ran. An autosave is kept beside
+// it.
+const autosave = readAutosave(autosaveNameOf(to));
+if (!isBlank(autosave) && !isBlank(readForm()) && autosave.content !== content.value) {
   enqueue({ ...autosave, to, url: location.pathname, error: "You wrote it earlier." });
-} else if (!isBlank(autosave)) fill(autosave);
-keep();
+} else if (!isBlank(autosave)) fillForm(autosave);
+saveForm();
 if (location.search.includes("tweet=")) history.replaceState(null, "", location.pathname); // a reload keeps the text
 if (!isTouch && !location.hash) content.focus();
 
 window.addEventListener("pageshow", ({ persisted }) => {
   if (!persisted) return;
-  fill(readAutosave(nameOf(to))); // a later page of this chat may have sent the text
-  showWaiting();
+  fillForm(readAutosave(autosaveNameOf(to))); // a later page of this chat may have sent the text
+  renderUnsent();
   refresh();
 });
 form.addEventListener("input", () => {
   error.textContent = "";
-  keep();
+  saveForm();
 });
 form.addEventListener("submit", (event) => {
   event.preventDefault();
-  if (event.submitter?.name === "carry") carry(event.submitter);
+  if (event.submitter?.name === "carry") moveToChat(event.submitter);
   else send();
 });
 content.addEventListener("keydown", (event) => {
-  const isPlain = !event.shiftKey && !event.isComposing && event.keyCode !== COMPOSING;
+  const isPlain = !event.shiftKey && !event.isComposing && event.keyCode !== IME_KEY_CODE;
   if (event.key !== "Enter" || !isPlain || (isTouch && !event.ctrlKey && !event.metaKey)) return;
   event.preventDefault();
   send();

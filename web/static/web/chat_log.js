@@ -1,52 +1,52 @@
-// The messages of the open chat. They always stand without a gap, from the oldest that was loaded to the newest.
+// The messages of the open chat. The list has no gaps between the oldest loaded message and the newest.
 import { outbox } from "./outbox.js";
 import { toast } from "./toast.js";
-import { askUnreadChats, handlers } from "./updates.js";
+import { fetchUnreadChats, handlers } from "./updates.js";
 
-const PAUSE = 15 * 60 * 1000; // after it, a message shows its time: see web/chats.py
-const MOST_PAGES = 5; // that fill a gap; after a longer one, the older messages are dropped
-const TIMEOUT = 15000;
-const TICK = 5000;
-const SLOW_TICKS = 6;
-const NEAR = 80; // pixels from the end within which the list follows new messages
-const clock = new Intl.DateTimeFormat(undefined, { timeStyle: "short" });
-const calendar = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "short" });
+const TIMESTAMP_GAP_MS = 15 * 60 * 1000; // after such a gap, a message shows its time: see web/chats.py
+const MAX_CATCH_UP_PAGES = 5; // if a gap needs more pages, the older messages are dropped
+const TIMEOUT_MS = 15000;
+const TICK_MS = 5000;
+const TICKS_PER_POLL = 6;
+const AUTOSCROLL_PIXELS = 80; // this near its end, the list scrolls to new messages
+const timeFormat = new Intl.DateTimeFormat(undefined, { timeStyle: "short" });
+const dateFormat = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "short" });
 
 const byId = (id) => document.getElementById(id);
 const log = byId("said");
 const scroller = log.closest(".chat"); // reversed, so its end is at 0
-const toNewest = document.querySelector(".to-newest");
-const revealed = new Set(new URLSearchParams(location.search).getAll("reveal"));
+const newestButton = document.querySelector(".to-newest");
+const revealedIds = new Set(new URLSearchParams(location.search).getAll("reveal"));
 const idOf = (bubble) => BigInt(bubble.dataset.id);
 const cursorOf = (page) => page.getElementById("earlier").dataset.checksum;
-const isAtEnd = () => scroller.scrollTop > -NEAR;
+const isAtEnd = () => scroller.scrollTop > -AUTOSCROLL_PIXELS;
 let url = byId("chat-bar").dataset.url;
-let work = Promise.resolve();
-let isWaiting = false;
+let queue = Promise.resolve();
+let isRefreshQueued = false;
 let hasFailed = false;
 
 export const scrollToEnd = () => (scroller.scrollTop = 0);
-// One job at a time, so an older response never undoes a newer one.
-const inTurn = (job) => (work = work.catch(() => {}).then(job));
+// Runs one job at a time, so an older response never undoes a newer one.
+const enqueue = (job) => (queue = queue.catch(() => {}).then(job));
 
-async function load(cursor) {
-  const query = new URLSearchParams({ ...(cursor && { cursor }), reveal: [...revealed].slice(-100) });
-  const response = await fetch(`${url}?${query}`, { headers: { "HX-Request": "true" }, signal: AbortSignal.timeout(TIMEOUT) });
+async function fetchPage(cursor) {
+  const query = new URLSearchParams({ ...(cursor && { cursor }), reveal: [...revealedIds].slice(-100) });
+  const response = await fetch(`${url}?${query}`, { headers: { "HX-Request": "true" }, signal: AbortSignal.timeout(TIMEOUT_MS) });
   const { emptyUrl = url } = byId("chat-bar").dataset;
   if (response.status === 404 && url !== emptyUrl) {
     url = emptyUrl; // a chat ends with its last message
-    return load(cursor);
+    return fetchPage(cursor);
   }
   if (!response.ok) throw new Error(`no chat: ${response.status}`);
   return new DOMParser().parseFromString(await response.text(), "text/html");
 }
 
-function replaceIfChanged(shown, fresh) {
-  if (shown.dataset.checksum === fresh.dataset.checksum) return;
-  const hadFocus = shown.contains(document.activeElement);
-  shown.replaceWith(fresh);
-  activate(fresh);
-  if (hadFocus) (fresh.querySelector("[popovertarget]") ?? fresh.closest(".bubble"))?.focus({ preventScroll: true });
+function replaceIfChanged(element, replacement) {
+  if (element.dataset.checksum === replacement.dataset.checksum) return;
+  const hadFocus = element.contains(document.activeElement);
+  element.replaceWith(replacement);
+  activate(replacement);
+  if (hadFocus) (replacement.querySelector("[popovertarget]") ?? replacement.closest(".bubble"))?.focus({ preventScroll: true });
 }
 
 function activate(element) {
@@ -54,71 +54,71 @@ function activate(element) {
   window.htmx.trigger(element, "htmx:load");
 }
 
-// Makes the list agree with a page that was loaded with `cursor`. Returns the new bubbles.
+// Merges a page that was loaded with `cursor` into the list. Returns the new bubbles.
 function merge(page, cursor) {
-  const fresh = [...page.querySelectorAll(".bubble")];
-  const ids = new Set(fresh.map(idOf));
-  const from = BigInt(cursorOf(page) || 0);
+  const bubbles = [...page.querySelectorAll(".bubble")];
+  const ids = new Set(bubbles.map(idOf));
+  const fromId = BigInt(cursorOf(page) || 0);
   const oldest = log.firstElementChild;
-  if (!oldest || from <= idOf(oldest)) replaceIfChanged(byId("earlier"), page.getElementById("earlier").cloneNode(true));
+  if (!oldest || fromId <= idOf(oldest)) replaceIfChanged(byId("earlier"), page.getElementById("earlier").cloneNode(true));
   for (const bubble of [...log.children]) {
     const id = idOf(bubble);
-    if (id >= from && !(cursor && id >= BigInt(cursor)) && !ids.has(id)) bubble.remove();
+    if (id >= fromId && !(cursor && id >= BigInt(cursor)) && !ids.has(id)) bubble.remove();
   }
-  const added = fresh.filter(({ id }) => !byId(id));
-  for (const bubble of fresh) {
-    if (added.includes(bubble)) {
+  const newBubbles = bubbles.filter(({ id }) => !byId(id));
+  for (const bubble of bubbles) {
+    if (newBubbles.includes(bubble)) {
       log.insertBefore(bubble, [...log.children].find((other) => idOf(other) > idOf(bubble)) ?? null);
       activate(bubble);
     } else {
-      const parts = byId(bubble.id).querySelectorAll("[data-checksum]");
-      bubble.querySelectorAll("[data-checksum]").forEach((part, place) => replaceIfChanged(parts[place], part));
+      const elements = byId(bubble.id).querySelectorAll("[data-checksum]");
+      bubble.querySelectorAll("[data-checksum]").forEach((element, index) => replaceIfChanged(elements[index], element));
     }
   }
-  arrange();
-  return added;
+  groupBubbles();
+  return newBubbles;
 }
 
-// A time stands above a message after a pause, and one person's messages in a row are joined.
-function arrange() {
+// Shows the time above a message that follows a pause, and joins consecutive messages of one author.
+function groupBubbles() {
   for (const bubble of log.children) {
-    const before = bubble.previousElementSibling?.dataset;
+    const previous = bubble.previousElementSibling?.dataset;
     const sentAt = new Date(bubble.dataset.at);
-    const isLater = !before || sentAt - new Date(before.at) >= PAUSE;
-    bubble.classList.toggle("after-pause", isLater);
-    bubble.classList.toggle("joined", !isLater && before.author === bubble.dataset.author);
-    if (!isLater) continue;
+    const isAfterPause = !previous || sentAt - new Date(previous.at) >= TIMESTAMP_GAP_MS;
+    bubble.classList.toggle("after-pause", isAfterPause);
+    bubble.classList.toggle("joined", !isAfterPause && previous.author === bubble.dataset.author);
+    if (!isAfterPause) continue;
     const isToday = sentAt.toDateString() === new Date().toDateString();
-    const text = isToday ? `Today, ${clock.format(sentAt)}` : calendar.format(sentAt);
+    const text = isToday ? `Today, ${timeFormat.format(sentAt)}` : dateFormat.format(sentAt);
     if (bubble.firstElementChild.textContent !== text) bubble.firstElementChild.textContent = text;
   }
 }
 
 // Loads pages back to the newest message that is shown, and shows them all at once.
 async function catchUp() {
-  isWaiting = false;
+  isRefreshQueued = false;
   const startedAt = performance.now();
-  const known = log.lastElementChild && idOf(log.lastElementChild);
-  const pages = [await load()];
-  const hasGap = () => known && BigInt(cursorOf(pages.at(-1)) || 0) > known;
-  while (hasGap() && pages.length < MOST_PAGES) pages.push(await load(cursorOf(pages.at(-1))));
-  await outbox.request; // a message that is on its way may be among them, and must not show twice
+  const newestId = log.lastElementChild && idOf(log.lastElementChild);
+  const pages = [await fetchPage()];
+  const hasGap = () => newestId && BigInt(cursorOf(pages.at(-1)) || 0) > newestId;
+  while (hasGap() && pages.length < MAX_CATCH_UP_PAGES) pages.push(await fetchPage(cursorOf(pages.at(-1))));
+  await outbox.request; // a message that is being sent may be in these pages, and must not show twice
   const wasAtEnd = isAtEnd();
   if (hasGap()) log.replaceChildren();
-  const added = pages.flatMap((page, place) => merge(page, place && cursorOf(pages[place - 1])));
+  const newBubbles = pages.flatMap((page, index) => merge(page, index && cursorOf(pages[index - 1])));
   for (const id of ["chat-bar", "reach"]) replaceIfChanged(byId(id), pages[0].getElementById(id));
   byId("newer")?.remove();
-  showUrl();
+  updateUrl();
   closeNotifications();
   document.dispatchEvent(new CustomEvent("refreshed", { detail: startedAt }));
   if (wasAtEnd) scrollToEnd();
-  else if (added.some((bubble) => !bubble.matches(".own"))) toNewest.hidden = false;
-  if (added.length) askUnreadChats();
-  if (added.length) refreshList();
+  else if (newBubbles.some((bubble) => !bubble.matches(".own"))) newestButton.hidden = false;
+  if (newBubbles.length) fetchUnreadChats();
+  if (newBubbles.length) refreshList();
 }
 
 // A reload must neither send a form again nor look up names again.
-function showUrl() {
+function updateUrl() {
   url = byId("chat-bar").dataset.url;
   if (!byId("dialog").open) history.replaceState(history.state, "", url);
   document.forms.act.elements.next.value = url;
@@ -126,7 +126,7 @@ function showUrl() {
 
 function closeNotifications() {
   if (!localStorage.getItem("push")) return;
-  import("./push.js").then(({ closeShown }) => closeShown(url)).catch((error) => console.warn("push is off:", error));
+  import("./push.js").then(({ closeNotificationsFor }) => closeNotificationsFor(url)).catch((error) => console.warn("push is off:", error));
 }
 
 function refreshList() {
@@ -135,50 +135,50 @@ function refreshList() {
 
 // Loading marks the chat as read, so a hidden tab waits.
 export function refresh() {
-  if (document.hidden || isWaiting) return;
-  isWaiting = true;
-  inTurn(catchUp).then(() => (hasFailed = false), () => (hasFailed = true));
+  if (document.hidden || isRefreshQueued) return;
+  isRefreshQueued = true;
+  enqueue(catchUp).then(() => (hasFailed = false), () => (hasFailed = true));
 }
 
-const loadPage = (cursor) => inTurn(async () => merge(await load(cursor), cursor));
-const reload = ({ id }) => (byId(`t${id}`) ? loadPage(BigInt(id) + 1n).then(refreshList, () => {}) : work.catch(() => {}));
-const tellFailure = () => toast("That could not be loaded. Try again.");
+const loadPage = (cursor) => enqueue(async () => merge(await fetchPage(cursor), cursor));
+const reloadMessage = ({ id }) => (byId(`t${id}`) ? loadPage(BigInt(id) + 1n).then(refreshList, () => {}) : queue.catch(() => {}));
+const showFailure = () => toast("That could not be loaded. Try again.");
 
-function press(event) {
+function onClick(event) {
   const { target } = event;
   if (target.closest("[popover] :is(a, button)")) target.closest("[popover]").hidePopover();
-  if (target === toNewest) scrollToEnd();
+  if (target === newestButton) scrollToEnd();
   const link = target.closest("#earlier .next, .withheld");
   if (!link) return;
   event.preventDefault();
   const query = new URL(link.href).searchParams;
-  if (query.has("reveal")) revealed.add(query.get("reveal"));
+  if (query.has("reveal")) revealedIds.add(query.get("reveal"));
   const neighbour = link.closest(".bubble") ?? log.firstElementChild;
-  loadPage(query.get("cursor")).then(() => neighbour?.focus({ preventScroll: true }), tellFailure);
+  loadPage(query.get("cursor")).then(() => neighbour?.focus({ preventScroll: true }), showFailure);
 }
 
 export function startLog() {
-  arrange();
-  if (!byId("newer")) showUrl();
+  groupBubbles();
+  if (!byId("newer")) updateUrl();
   closeNotifications();
   // After a block the messages stay, and the chat says that it is read-only.
-  Object.assign(handlers, { tweet_edited: reload, counts: reload, hidden: refresh });
+  Object.assign(handlers, { tweet_edited: reloadMessage, counts: reloadMessage, hidden: refresh });
   handlers.tweet_deleted = ({ id }) => {
     byId(`t${id}`)?.remove();
-    arrange();
+    groupBubbles();
     refresh();
     refreshList();
   };
-  document.addEventListener("click", press, true);
+  document.addEventListener("click", onClick, true);
   document.addEventListener("htmx:beforeRequest", ({ target, detail }) => {
     const bubble = target.closest(".bubble");
-    if (bubble) detail.xhr.addEventListener("load", () => reload(bubble.dataset));
+    if (bubble) detail.xhr.addEventListener("load", () => reloadMessage(bubble.dataset));
   });
   document.addEventListener("chatted", refreshList);
   for (const name of ["chatted", "visibilitychange"]) document.addEventListener(name, refresh);
   window.addEventListener("online", refresh);
-  scroller.addEventListener("scroll", () => isAtEnd() && (toNewest.hidden = true));
-  // No live event announces a message in a muted chat, from a muted person, or from one's own other device.
+  scroller.addEventListener("scroll", () => isAtEnd() && (newestButton.hidden = true));
+  // No live event announces a message in a muted chat, from a muted person, or from the user's other device.
   let ticks = 0;
-  setInterval(() => (++ticks % SLOW_TICKS === 0 || hasFailed || "muted" in byId("chat-bar").dataset) && refresh(), TICK);
+  setInterval(() => (++ticks % TICKS_PER_POLL === 0 || hasFailed || "muted" in byId("chat-bar").dataset) && refresh(), TICK_MS);
 }

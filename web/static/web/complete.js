@@ -1,124 +1,125 @@
-// Offers people after "@", hashtags after "#" and emoji after ":" while one types. The focus stays in the text.
-const MENTION = /(?<![\w@＠#＃/&!$%*\p{sc=Latin}])[@＠][\p{L}\p{N}_][\p{L}\p{N}\p{M}_.-]{0,49}$/u;
-const HASHTAG = /(?<![\w@＠#＃/&\p{sc=Latin}])[#＃][\p{L}\p{N}_][\p{L}\p{N}\p{M}_]{0,99}$/u;
-// Not in a time, an address or a smiley such as ":D" and ":-)".
-const EMOJI = /(?<![\w:/\p{sc=Latin}])[:：](?:[a-z][\w-]{1,49}|[+-]1|100)$/iu;
-const ENDS_IN_WORD = /[\p{L}\p{M}\p{N}]$/u;
-const COMPOSING = 229; // the only sign of Safari's Enter that ends a composition
-const PAUSE = 150;
+// Suggests users after "@", hashtags after "#" and emoji after ":" while the user types. The field keeps the focus.
+const MENTION_PATTERN = /(?<![\w@＠#＃/&!$%*\p{sc=Latin}])[@＠][\p{L}\p{N}_][\p{L}\p{N}\p{M}_.-]{0,49}$/u;
+const HASHTAG_PATTERN = /(?<![\w@＠#＃/&\p{sc=Latin}])[#＃][\p{L}\p{N}_][\p{L}\p{N}\p{M}_]{0,99}$/u;
+// This pattern does not match in a time, a URL or a smiley such as ":D" and ":-)".
+const EMOJI_PATTERN = /(?<![\w:/\p{sc=Latin}])[:：](?:[a-z][\w-]{1,49}|[+-]1|100)$/iu;
+const WORD_END_PATTERN = /[\p{L}\p{M}\p{N}]$/u;
+const IME_KEY_CODE = 229; // in Safari, only this code identifies the Enter that ends an IME composition
+const DEBOUNCE_MS = 150;
 
-let lists = 0;
+let numLists = 0;
 
-// `typing` is the last input event, if there was one before this module loaded.
-export function startCompleting(text, typing) {
-  const list = Object.assign(document.createElement("ul"), { id: `options-${++lists}`, className: "options" });
+// `lastInput` is the last input event, if there was one before this module loaded.
+export function startCompleting(field, lastInput) {
+  const list = Object.assign(document.createElement("ul"), { id: `options-${++numLists}`, className: "options" });
   const status = Object.assign(document.createElement("p"), { className: "hidden" });
   list.role = "listbox";
   list.ariaLabel = "Suggestions";
   list.hidden = true;
   status.role = "status";
-  text.after(list, status);
-  text.setAttribute("aria-autocomplete", "list");
-  text.setAttribute("aria-haspopup", "listbox");
-  let waiting;
-  let offered;
-  let isComposing = typing?.isComposing;
-  let asking = new AbortController();
+  field.after(list, status);
+  field.setAttribute("aria-autocomplete", "list");
+  field.setAttribute("aria-haspopup", "listbox");
+  let timer;
+  let queriedWord;
+  let isComposing = lastInput?.isComposing;
+  let controller = new AbortController();
 
-  function typed() {
-    if (text.selectionStart !== text.selectionEnd) return undefined;
-    const before = text.value.slice(0, text.selectionEnd);
-    return (MENTION.exec(before) || HASHTAG.exec(before) || EMOJI.exec(before))?.[0];
+  function wordAtCaret() {
+    if (field.selectionStart !== field.selectionEnd) return undefined;
+    const before = field.value.slice(0, field.selectionEnd);
+    return (MENTION_PATTERN.exec(before) || HASHTAG_PATTERN.exec(before) || EMOJI_PATTERN.exec(before))?.[0];
   }
 
-  const chosen = () => list.querySelector("[aria-selected=true]");
+  const selectedOption = () => list.querySelector("[aria-selected=true]");
 
   function close() {
-    clearTimeout(waiting);
-    asking.abort();
+    clearTimeout(timer);
+    controller.abort();
     list.hidden = true;
-    text.removeAttribute("aria-controls");
-    text.removeAttribute("aria-activedescendant");
+    field.removeAttribute("aria-controls");
+    field.removeAttribute("aria-activedescendant");
   }
 
-  function choose(option) {
-    chosen()?.setAttribute("aria-selected", "false");
+  function select(option) {
+    selectedOption()?.setAttribute("aria-selected", "false");
     option.setAttribute("aria-selected", "true");
     option.scrollIntoView({ block: "nearest" });
-    text.setAttribute("aria-activedescendant", option.id);
+    field.setAttribute("aria-activedescendant", option.id);
   }
 
   function insert(option) {
     if (isComposing) {
-      text.blur(); // ends the composition, or the keyboard would write its word again
-      text.focus();
+      field.blur(); // ends the composition, or the keyboard would write its word again
+      field.focus();
     }
     close();
-    if (typed() !== offered) return; // the caret has moved
-    const start = text.selectionEnd - offered.length;
-    const end = text.selectionEnd + (text.value[text.selectionEnd] === " " ? 1 : 0);
-    // A mention may follow Japanese text directly, a hashtag may not.
-    const needsSpace = option.dataset.text[0] === "#" && ENDS_IN_WORD.test(text.value.slice(0, start));
-    const inserted = `${needsSpace ? " " : ""}${option.dataset.text} `;
-    text.setSelectionRange(start, end);
-    if (document.execCommand("insertText", false, inserted)) return; // the only way that Ctrl+Z undoes
-    text.setRangeText(inserted, start, end, "end");
-    text.dispatchEvent(new Event("input", { bubbles: true }));
+    if (wordAtCaret() !== queriedWord) return; // the caret has moved
+    const start = field.selectionEnd - queriedWord.length;
+    const end = field.selectionEnd + (field.value[field.selectionEnd] === " " ? 1 : 0);
+    // A mention may follow Japanese text directly, but a hashtag may not.
+    const needsSpace = option.dataset.text[0] === "#" && WORD_END_PATTERN.test(field.value.slice(0, start));
+    const completion = `${needsSpace ? " " : ""}${option.dataset.text} `;
+    field.setSelectionRange(start, end);
+    if (document.execCommand("insertText", false, completion)) return; // Ctrl+Z can undo only this method
+    field.setRangeText(completion, start, end, "end");
+    field.dispatchEvent(new Event("input", { bubbles: true }));
   }
 
-  async function offer(word) {
-    asking = new AbortController();
-    const { signal } = asking;
-    const plain = word.replace(/[！-～]/g, (wide) => wide.normalize("NFKC")); // Japanese keyboards write "＠ａ"
-    const address = `/complete?text=${encodeURIComponent(plain)}`;
-    const answer = await fetch(address, { headers: { "HX-Request": "true" }, signal });
-    const html = answer.ok ? await answer.text() : "";
-    if (signal.aborted || typed() !== word) return;
-    offered = word;
+  async function suggest(word) {
+    controller = new AbortController();
+    const { signal } = controller;
+    const query = word.replace(/[！-～]/g, (character) => character.normalize("NFKC")); // Japanese keyboards write "＠ａ"
+    const url = `/complete?text=${encodeURIComponent(query)}`;
+    const response = await fetch(url, { headers: { "HX-Request": "true" }, signal });
+    const html = response.ok ? await response.text() : "";
+    if (signal.aborted || wordAtCaret() !== word) return;
+    queriedWord = word;
     list.innerHTML = html;
-    // A mark after a name usually ends the sentence. Only names that have it there are offered.
-    const endsInMark = /[._-]$/.test(plain);
-    const hasStart = ({ dataset }) => dataset.text.toLowerCase().startsWith(plain.toLowerCase());
-    const options = [...list.children].filter((option) => !endsInMark || plain[0] !== "@" || hasStart(option));
+    // Punctuation after a name usually ends the sentence, so only names that contain it there are suggested.
+    const endsInPunctuation = /[._-]$/.test(query);
+    const startsWithQuery = ({ dataset }) => dataset.text.toLowerCase().startsWith(query.toLowerCase());
+    const options = [...list.children].filter((option) => !endsInPunctuation || query[0] !== "@" || startsWithQuery(option));
     list.replaceChildren(...options);
     if (!options.length) return close();
-    options.forEach((option, number) => (option.id = `${list.id}-${number}`));
-    Object.assign(list.style, { top: `${text.offsetTop + text.offsetHeight}px`, left: `${text.offsetLeft}px` });
+    options.forEach((option, index) => (option.id = `${list.id}-${index}`));
+    Object.assign(list.style, { top: `${field.offsetTop + field.offsetHeight}px`, left: `${field.offsetLeft}px` });
     list.hidden = false;
-    text.setAttribute("aria-controls", list.id);
+    field.setAttribute("aria-controls", list.id);
     // Enter must not replace a word that may be finished.
-    const isFinished = plain[0] === "#" || (plain[0] === ":" && plain.length < 4) || endsInMark || options.some(({ dataset }) => dataset.text.toLowerCase() === plain.toLowerCase());
-    if (!isFinished) choose(options[0]);
+    const isFinished = query[0] === "#" || (query[0] === ":" && query.length < 4) || endsInPunctuation
+      || options.some(({ dataset }) => dataset.text.toLowerCase() === query.toLowerCase());
+    if (!isFinished) select(options[0]);
     status.textContent = `${options.length} suggestions; choose with the arrow keys and Enter`;
   }
 
-  function follow(event) {
-    const word = typed();
-    if (!list.hidden && word === offered) return; // a composition has ended, perhaps by a tap on the list
+  function onInput(event) {
+    const word = wordAtCaret();
+    if (!list.hidden && word === queriedWord) return; // a composition has ended, perhaps by a tap on the list
     close();
     if (word && event.inputType !== "historyUndo") {
-      waiting = setTimeout(() => offer(word).catch(() => {}), PAUSE); // offline: no suggestions
+      timer = setTimeout(() => suggest(word).catch(() => {}), DEBOUNCE_MS); // offline: no suggestions
     }
   }
 
-  if (typing && document.activeElement === text) follow(typing);
-  text.addEventListener("compositionstart", () => (isComposing = true));
-  text.addEventListener("compositionend", () => (isComposing = false));
-  text.addEventListener("input", follow);
-  text.addEventListener("keydown", (event) => {
-    if (list.hidden || event.isComposing || event.keyCode === COMPOSING || event.ctrlKey || event.metaKey || event.altKey) return;
+  if (lastInput && document.activeElement === field) onInput(lastInput);
+  field.addEventListener("compositionstart", () => (isComposing = true));
+  field.addEventListener("compositionend", () => (isComposing = false));
+  field.addEventListener("input", onInput);
+  field.addEventListener("keydown", (event) => {
+    if (list.hidden || event.isComposing || event.keyCode === IME_KEY_CODE || event.ctrlKey || event.metaKey || event.altKey) return;
     const step = { ArrowDown: "nextElementSibling", ArrowUp: "previousElementSibling" }[event.key];
-    if (step) choose(chosen()?.[step] || (event.key === "ArrowDown" ? list.firstElementChild : list.lastElementChild));
-    else if (chosen() && (event.key === "Enter" || (event.key === "Tab" && !event.shiftKey))) insert(chosen());
+    if (step) select(selectedOption()?.[step] || (event.key === "ArrowDown" ? list.firstElementChild : list.lastElementChild));
+    else if (selectedOption() && (event.key === "Enter" || (event.key === "Tab" && !event.shiftKey))) insert(selectedOption());
     else if (event.key === "Escape") close();
     else return;
     event.preventDefault();
   });
-  text.addEventListener("blur", close);
-  // The text keeps the focus, or the list would close and move the button before the click.
-  text.form.addEventListener("mousedown", (event) => {
+  field.addEventListener("blur", close);
+  // The field keeps the focus, or the list would close and move the button before the click.
+  field.form.addEventListener("mousedown", (event) => {
     if (!list.hidden && event.target.closest(".options, a, button, label, summary")) event.preventDefault();
   });
-  text.form.addEventListener("click", close);
+  field.form.addEventListener("click", close);
   list.addEventListener("click", ({ target }) => target !== list && insert(target.closest("li")));
 }

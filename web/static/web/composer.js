@@ -1,183 +1,178 @@
-// The composer: counts as the server does, and keeps what was typed.
-import { listPictures, restorePictures, startAttaching, startDropping, uploadsOf } from "./attachments.js";
+import { listAttachments, restoreAttachments, startAttaching, startDropping, uploadsOf } from "./attachments.js";
 import { closeDialog } from "./dialog.js";
 import { dropAutosave, hasAutosave, readAutosave, readOwnAutosave, writeAutosave } from "./autosave.js";
-import { askLengths, measure } from "./length.js";
+import { fetchLengths, measure } from "./length.js";
 import { fillPoll, readPoll } from "./poll_fields.js";
 import { showOwnReply } from "./new_replies.js";
 import { toast } from "./toast.js";
 
-const MOST = 280;
-const PAUSE = 120;
-const KEPT = ["content", "visibility", "content_warning", "language", "key", "to_names"];
-const IN_DIALOG = "-dialog";
-const CHANGED = "Not posted yet, because you changed it";
-const WITHOUT_DIRECTION = /[@＠][\w.-]+|https?:\/\/\S+/g;
-const RIGHT_TO_LEFT = /^\P{L}*(?=\p{L})[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/u;
+const MAX_LENGTH = 280;
+const DEBOUNCE_MS = 120;
+const AUTOSAVE_FIELDS = ["content", "visibility", "content_warning", "language", "key", "to_names"];
+const DIALOG_SUFFIX = "-dialog";
+const CHANGED_MESSAGE = "Not posted yet, because you changed it";
+const MENTION_OR_URL_PATTERN = /[@＠][\w.-]+|https?:\/\/\S+/g;
+const RTL_PATTERN = /^\P{L}*(?=\p{L})[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/u;
 
-// The form that edits has no audience, and has the length of a message only for one.
+// The edit form has no audience field, but has `messageLength` if it edits a direct message.
 const isMessage = ({ elements: { visibility, content } }) => (visibility ? visibility.value === "mentioned" : "messageLength" in content.dataset);
-const readNames = (form) => [...form.querySelectorAll(".recipient:has(:checked)")].map((name) => name.outerHTML).join("");
-const fillNames = (form, html) => (form.querySelector(".names").innerHTML = html);
+const readRecipients = (form) => [...form.querySelectorAll(".recipient:has(:checked)")].map((name) => name.outerHTML).join("");
+const fillRecipients = (form, html) => (form.querySelector(".names").innerHTML = html);
 
-// An autosave keeps its audience, recipients and warning: a text for few must not become one for all.
-function restore(form, key) {
-  const text = form.elements.content;
-  const isFilled = text.value !== text.dataset.opening || uploadsOf(form).length;
-  if (isFilled && !form.matches("[data-stored]")) return; // the server brought back what was typed
+// An autosave keeps its audience, recipients and warning, so a private text never becomes public.
+function restoreForm(form, key) {
+  const textarea = form.elements.content;
+  const isFilled = textarea.value !== textarea.dataset.opening || uploadsOf(form).length;
+  if (isFilled && !form.matches("[data-stored]")) return; // the server has filled in the form
   const autosave = readAutosave(key);
   if (!("content" in autosave)) return;
   form.classList.add("used");
-  for (const name of KEPT) {
+  for (const name of AUTOSAVE_FIELDS) {
     const field = form.elements[name];
     const isOffered = !field.options || [...field.options].some(({ value }) => value === autosave[name]);
     if (name in autosave && isOffered) field.value = autosave[name];
   }
-  if ("to" in autosave) fillNames(form, autosave.to);
+  if ("to" in autosave) fillRecipients(form, autosave.to);
   form.elements.sensitive.checked = Boolean(autosave.sensitive);
   if (form.elements.without_preview) form.elements.without_preview.checked = Boolean(autosave.without_preview);
   fillPoll(form, autosave.poll);
-  restorePictures(form, autosave.pictures);
+  restoreAttachments(form, autosave.pictures);
 }
 
-function keep(form, key) {
-  const text = form.elements.content;
-  const pictures = listPictures(form);
+function saveForm(form, key) {
+  const textarea = form.elements.content;
+  const attachments = listAttachments(form);
   const poll = readPoll(form);
-  if (!pictures.length && !poll && (!text.value.trim() || text.value === text.dataset.opening)) return dropAutosave(key);
-  const autosave = Object.fromEntries(KEPT.map((name) => [name, form.elements[name].value]));
-  writeAutosave(key, { ...autosave, to: readNames(form), pictures, poll, sensitive: form.elements.sensitive.checked, without_preview: form.elements.without_preview?.checked });
+  if (!attachments.length && !poll && (!textarea.value.trim() || textarea.value === textarea.dataset.opening)) return dropAutosave(key);
+  const autosave = Object.fromEntries(AUTOSAVE_FIELDS.map((name) => [name, form.elements[name].value]));
+  writeAutosave(key, { ...autosave, to: readRecipients(form), pictures: attachments, poll, sensitive: form.elements.sensitive.checked, without_preview: form.elements.without_preview?.checked });
 }
 
-// The new tweet goes where the page would show it: into the home feed, or among the thread's replies.
-function show(form, xhr) {
-  const [card, address] = [xhr.responseText, xhr.getResponseHeader("X-Posted")];
-  if (location.pathname === "/compose") return location.assign(address); // there is nothing else on it
+function showPostedTweet(form, xhr) {
+  const [card, url] = [xhr.responseText, xhr.getResponseHeader("X-Posted")];
+  if (location.pathname === "/compose") return location.assign(url); // this page has only the form
   if (form.elements.reply) showOwnReply(card);
-  if (address.startsWith("/messages/")) return toast("Sent", { link: address, label: "Open the chat" });
+  if (url.startsWith("/messages/")) return toast("Sent", { link: url, label: "Open the chat" });
   if (!form.elements.reply && document.querySelector("[data-live]")?.dataset.live === "home") {
     document.querySelector("#feed > .empty")?.remove();
     window.htmx.swap("#feed", card, { swapStyle: "afterbegin" });
   }
-  toast("Posted", { link: address, label: "View" });
+  toast("Posted", { link: url, label: "View" });
 }
 
-// A draft was saved or posted. Only "Save draft" lets people go on reading.
-function goOn(address) {
-  if (/^\/(compose|drafts)/.test(location.pathname)) location.replace(address);
-  else if (address === "/drafts") toast("Draft saved", { link: address, label: "View" });
-  else location.assign(address);
+// Runs after a draft was saved or posted. Only "Save draft" stays on the page.
+function leaveDraft(url) {
+  if (/^\/(compose|drafts)/.test(location.pathname)) location.replace(url);
+  else if (url === "/drafts") toast("Draft saved", { link: url, label: "View" });
+  else location.assign(url);
 }
 
-// This field takes the keys until the form of a thread's next part is there. It is not sent.
-function offerNextPart(form) {
+// This field takes keystrokes until the form of the thread's next post has loaded. It is not sent.
+function addTypeAheadField(form) {
   if (!form.querySelector(".early")) {
-    const early = Object.assign(document.createElement("textarea"), { className: "early", ariaLabel: "Next part", dir: "auto" });
-    early.oninput = early.onkeydown = (event) => event.stopPropagation();
-    form.querySelector(".tools").before(early);
+    const typeAheadField = Object.assign(document.createElement("textarea"), { className: "early", ariaLabel: "Next part", dir: "auto" });
+    typeAheadField.oninput = typeAheadField.onkeydown = (event) => event.stopPropagation();
+    form.querySelector(".tools").before(typeAheadField);
   }
   form.querySelector(".early").focus();
 }
 
-// The names that a reply begins with are no text.
+// A reply's prefilled mentions do not count as text.
 function isEmpty(form) {
-  const text = form.elements.content;
+  const textarea = form.elements.content;
   const needsText = !form.querySelector(".attachments li, .parts, [data-optional]");
-  return needsText && ["", text.dataset.opening.trim()].includes(text.value.trim());
+  return needsText && ["", textarea.dataset.opening.trim()].includes(textarea.value.trim());
 }
 
-// The characters that are left, beside a button that works only for a text that can be posted.
-function showLeft(form) {
-  const text = form.elements.content;
+function updateCounter(form) {
+  const textarea = form.elements.content;
   const counter = form.querySelector(".counter");
-  const left = isMessage(form) ? text.dataset.messageLength - [...text.value.trim()].length : MOST - measure(text.value);
-  counter.textContent = String(left);
-  counter.classList.toggle("over", left < 0);
-  form.querySelector("button:not([type])").disabled = left < 0 || isEmpty(form) || text.readOnly;
+  const numRemaining = isMessage(form) ? textarea.dataset.messageLength - [...textarea.value.trim()].length : MAX_LENGTH - measure(textarea.value);
+  counter.textContent = String(numRemaining);
+  counter.classList.toggle("over", numRemaining < 0);
+  form.querySelector("button:not([type])").disabled = numRemaining < 0 || isEmpty(form) || textarea.readOnly;
 }
 
-// "auto" gives each paragraph the direction of its first letter, but takes that of a mention, too.
-function showWriting(form) {
-  const text = form.elements.content;
-  const isMisled = !RIGHT_TO_LEFT.test(text.value) && RIGHT_TO_LEFT.test(text.value.replace(WITHOUT_DIRECTION, ""));
-  text.dir = isMisled ? "rtl" : "auto";
-  if (form.elements.language) text.lang = form.elements.language.value;
+// "auto" gives each paragraph the direction of its first letter, even if that letter is in a mention.
+function updateDirection(form) {
+  const textarea = form.elements.content;
+  const needsRtl = !RTL_PATTERN.test(textarea.value) && RTL_PATTERN.test(textarea.value.replace(MENTION_OR_URL_PATTERN, ""));
+  textarea.dir = needsRtl ? "rtl" : "auto";
+  if (form.elements.language) textarea.lang = form.elements.language.value;
 }
 
-// Without a `label`, the button gets its own again.
-function showLabel(form, label) {
+function setLabel(form, label) {
   const button = form.querySelector("button:not([type])");
   button.dataset.label ||= button.textContent;
   button.textContent = label || (isMessage(form) && button.dataset.messageLabel) || button.dataset.label;
 }
 
-function showSending(form, isSending) {
-  showLabel(form, isSending && "Sending…");
+function setSending(form, isSending) {
+  setLabel(form, isSending && "Sending…");
   form.querySelector(".attachments").inert = isSending;
   form.elements.content.readOnly = isSending;
-  showLeft(form);
+  updateCounter(form);
 }
 
-// A press takes effect when all uploads are ready. Changing the tweet or closing its dialog cancels it.
+// Delays the submission until all uploads are ready. Changing the tweet or closing its dialog cancels it.
 function waitForUploads(form) {
-  const has = (wanted) => uploadsOf(form).some(({ state }) => state === wanted);
-  let awaited = [];
-  let pressed;
+  const hasUploadIn = (targetState) => uploadsOf(form).some(({ state }) => state === targetState);
+  let pendingUploads = [];
+  let submitter;
   function stop(message) {
-    if (!awaited.length) return;
-    awaited = [];
-    showLabel(form);
+    if (!pendingUploads.length) return;
+    pendingUploads = [];
+    setLabel(form);
     if (message) toast(message);
   }
   form.addEventListener("htmx:confirm", (event) => {
-    if (event.target !== form || !(has("failed") || has("working"))) return;
-    pressed = event.detail.triggeringEvent.submitter;
+    if (event.target !== form || !(hasUploadIn("failed") || hasUploadIn("working"))) return;
+    submitter = event.detail.triggeringEvent.submitter;
     event.preventDefault();
-    if (has("failed")) return toast("Not posted: an upload has failed. Remove it first.");
-    awaited = uploadsOf(form);
-    showLabel(form, pressed?.name || !form.matches(".composer") ? "Saves when ready…" : "Posts when ready…");
+    if (hasUploadIn("failed")) return toast("Not posted: an upload has failed. Remove it first.");
+    pendingUploads = uploadsOf(form);
+    setLabel(form, submitter?.name || !form.matches(".composer") ? "Saves when ready…" : "Posts when ready…");
     form.closest("dialog")?.addEventListener("close", () => stop("Not posted. Your text is kept."), { once: true });
   });
-  window.addEventListener("beforeunload", (event) => awaited.length && event.preventDefault());
-  form.addEventListener("input", () => stop(CHANGED));
+  window.addEventListener("beforeunload", (event) => pendingUploads.length && event.preventDefault());
+  form.addEventListener("input", () => stop(CHANGED_MESSAGE));
   form.addEventListener("uploads", () => {
-    showLeft(form);
-    if (awaited.some(({ state }) => state === "removed")) stop(CHANGED);
-    if (!awaited.length || has("working")) return;
+    updateCounter(form);
+    if (pendingUploads.some(({ state }) => state === "removed")) stop(CHANGED_MESSAGE);
+    if (!pendingUploads.length || hasUploadIn("working")) return;
     stop();
-    form.requestSubmit(pressed);
+    form.requestSubmit(submitter);
   });
 }
 
-// If its module does not load, the author can still decline the preview.
+// If link_choice.js does not load, the author can still decline the preview.
 function offerPreview(form) {
   const choice = form.querySelector(".link-choice");
   if (!choice) return;
-  let loading;
+  let moduleLoad;
   function update() {
     choice.hidden = !/:\/\/|[^\s.]\.\p{L}{2}/u.test(form.elements.content.value) && !form.elements.without_preview.checked;
-    if (!choice.hidden) loading ||= import("./link_choice.js").then(({ startLinkChoice }) => startLinkChoice(form), () => {});
+    if (!choice.hidden) moduleLoad ||= import("./link_choice.js").then(({ startLinkChoice }) => startLinkChoice(form), () => {});
   }
   form.addEventListener("input", update);
   update();
 }
 
-// Suggestions, the counter and the direction, for a new text or an edited one.
-function assist(form) {
-  const text = form.elements.content;
-  let waiting;
+function startTypingAids(form) {
+  const textarea = form.elements.content;
+  let timer;
   function update() {
-    showLeft(form);
-    showWriting(form);
-    clearTimeout(waiting);
+    updateCounter(form);
+    updateDirection(form);
+    clearTimeout(timer);
     if (isMessage(form)) return;
-    // Without an answer the estimate stays.
-    waiting = setTimeout(() => askLengths(text.value).then(() => showLeft(form), () => {}), PAUSE);
+    // If the request fails, the estimate stays.
+    timer = setTimeout(() => fetchLengths(textarea.value).then(() => updateCounter(form), () => {}), DEBOUNCE_MS);
   }
-  let typing, completing;
-  text.addEventListener("input", (event) => {
-    typing = event;
-    if (/[@#＠＃]|[:：][\w+-]/.test(text.value)) completing ||= import("./complete.js").then(({ startCompleting }) => startCompleting(text, typing), () => {});
+  let lastInput, moduleLoad;
+  textarea.addEventListener("input", (event) => {
+    lastInput = event;
+    if (/[@#＠＃]|[:：][\w+-]/.test(textarea.value)) moduleLoad ||= import("./complete.js").then(({ startCompleting }) => startCompleting(textarea, lastInput), () => {});
   });
   form.addEventListener("input", update);
   update();
@@ -193,48 +188,48 @@ function clear(form) {
   form.querySelector("details.warning").open = false;
   form.elements.content.value = form.elements.content.dataset.opening;
   form.elements.to_names.value = "";
-  fillNames(form, form.dataset.names);
+  fillRecipients(form, form.dataset.names);
   form.elements.key.value = crypto.randomUUID?.() || String(Math.random()).slice(2); // the same text may be posted again
-  showLabel(form);
-  showLeft(form);
-  showWriting(form);
+  setLabel(form);
+  updateCounter(form);
+  updateDirection(form);
 }
 
-// The posted text may have begun in the page and gone on in the dialog, or the other way round.
-function dropPosted(form) {
-  const posted = form.elements.content.value;
-  const keys = listPictures(form).map(({ key }) => key);
-  dropAutosave(form.dataset.autosave, posted); // a later dialog may have another text
-  for (const name of [form.dataset.topic, form.dataset.topic + IN_DIALOG]) {
-    const { content = "", pictures = [] } = readOwnAutosave(name) ?? {};
-    if ((content || pictures.length) && posted.startsWith(content) && pictures.every(({ key }) => keys.includes(key))) dropAutosave(name);
+// The posted text may have begun in the page and continued in the dialog, or the other way round.
+function dropPostedAutosaves(form) {
+  const postedText = form.elements.content.value;
+  const keys = listAttachments(form).map(({ key }) => key);
+  dropAutosave(form.dataset.autosave, postedText); // a later dialog may have another text
+  for (const name of [form.dataset.topic, form.dataset.topic + DIALOG_SUFFIX]) {
+    const { content = "", pictures: attachments = [] } = readOwnAutosave(name) ?? {};
+    if ((content || attachments.length) && postedText.startsWith(content) && attachments.every(({ key }) => keys.includes(key))) dropAutosave(name);
   }
 }
 
-function clearPosted(form, spared) {
-  const posted = form.elements.content.value;
-  const names = form.elements.reply && isMessage(form) && readNames(form);
+function clearPostedForms(form, skippedForm) {
+  const postedText = form.elements.content.value;
+  const recipients = form.elements.reply && isMessage(form) && readRecipients(form);
   for (const other of document.querySelectorAll(`.composer[data-topic="${form.dataset.topic}"]`)) {
-    if (other === spared) continue;
-    if (names) other.dataset.names = names; // a removed name stays out
-    const isPosted = posted.startsWith(other.elements.content.value) || isEmpty(other);
+    if (other === skippedForm) continue;
+    if (recipients) other.dataset.names = recipients; // a removed name stays out
+    const isPosted = postedText.startsWith(other.elements.content.value) || isEmpty(other);
     if (other === form || (isPosted && !readOwnAutosave(other.dataset.autosave))) clear(other);
-    else keep(other, other.dataset.autosave);
+    else saveForm(other, other.dataset.autosave);
   }
 }
 
-// If its module does not load, the To line works as it does without scripts.
-function followAudience(form) {
-  let loading;
+// If to_line.js does not load, the To line works as it does without scripts.
+function watchAudience(form) {
+  let moduleLoad;
   function update() {
-    showLabel(form);
-    if (isMessage(form)) loading ||= import("./to_line.js").then(({ startToLine }) => startToLine(form), () => {});
+    setLabel(form);
+    if (isMessage(form)) moduleLoad ||= import("./to_line.js").then(({ startToLine }) => startToLine(form), () => {});
   }
   form.elements.visibility.addEventListener("change", update);
   update();
 }
 
-// The tools for the poll and the warning lead to their fields. They hide no field that has a text.
+// The poll and warning buttons toggle their fields, but never hide a field that has text.
 function startTools(form) {
   for (const tool of form.querySelectorAll("[data-shows]")) {
     tool.addEventListener("click", (event) => {
@@ -247,34 +242,34 @@ function startTools(form) {
 }
 
 function prepare(form) {
-  const text = form.elements.content;
+  const textarea = form.elements.content;
   // The dialog may begin with the page's text, but has its own autosave: the page below may have the same composer.
   const topic = (form.dataset.topic = form.dataset.autosave);
-  if (form.closest("dialog") && !form.elements.opened) form.dataset.autosave += IN_DIALOG;
+  if (form.closest("dialog") && !form.elements.opened) form.dataset.autosave += DIALOG_SUFFIX;
   const key = form.dataset.autosave;
   if (form.elements.opened?.value === "new") import("./next_part.js").then(({ saveOnLeaving }) => saveOnLeaving(form));
-  // On a phone it stays unfolded, or the page would move under the next press.
+  // On a phone the form stays expanded, or the page would move under the next press.
   for (const name of ["focusin", "input", "uploads"]) form.addEventListener(name, () => form.classList.add("used"));
   startTools(form);
   startAttaching(form);
-  form.dataset.names = readNames(form);
-  restore(form, hasAutosave(key) ? key : topic);
-  followAudience(form);
-  if (text.autofocus) text.selectionStart = text.value.length;
-  assist(form);
+  form.dataset.names = readRecipients(form);
+  restoreForm(form, hasAutosave(key) ? key : topic);
+  watchAudience(form);
+  if (textarea.autofocus) textarea.selectionStart = textarea.value.length;
+  startTypingAids(form);
   waitForUploads(form);
-  // Another page may have written the autosave while the browser kept this one for Back.
+  // Another page may have written the autosave while the browser cached this page for Back.
   window.addEventListener("pageshow", ({ persisted }) => {
     if (!persisted || !form.isConnected || !isEmpty(form)) return;
-    restore(form, key);
-    showLeft(form);
+    restoreForm(form, key);
+    updateCounter(form);
   });
-  form.addEventListener("input", () => keep(form, key));
+  form.addEventListener("input", () => saveForm(form, key));
   form.addEventListener("keydown", (event) => {
     const isTyping = event.target.matches("textarea, input");
     if (isTyping && event.key === "Enter" && (event.ctrlKey || event.metaKey) && !isEmpty(form)) form.requestSubmit();
   });
-  // htmx names the button that has the focus, which may have moved while uploads finished.
+  // htmx submits the button that has the focus, which may have moved while uploads finished.
   form.addEventListener("htmx:configRequest", ({ detail }) => {
     const action = detail.triggeringEvent?.submitter?.value;
     if (action) detail.formData.set("do", action);
@@ -282,36 +277,36 @@ function prepare(form) {
   });
   form.addEventListener("htmx:beforeRequest", ({ target, detail }) => {
     if (target !== form) return;
-    showSending(form, true);
-    if (detail.requestConfig.formData.get("do") === "add") offerNextPart(form);
+    setSending(form, true);
+    if (detail.requestConfig.formData.get("do") === "add") addTypeAheadField(form);
   });
   form.addEventListener("htmx:afterRequest", async ({ target, detail }) => {
     if (target !== form) return;
-    showSending(form, false);
-    const early = form.querySelector(".early");
-    if (!detail.successful && early?.value === "") {
-      early.remove();
-      text.focus();
+    setSending(form, false);
+    const typeAheadField = form.querySelector(".early");
+    if (!detail.successful && typeAheadField?.value === "") {
+      typeAheadField.remove();
+      textarea.focus();
     }
     if (!detail.successful) return;
-    dropPosted(form);
-    const next = detail.xhr.getResponseHeader("X-Location");
-    const isContinued = next?.endsWith("opened=new");
+    dropPostedAutosaves(form);
+    const nextUrl = detail.xhr.getResponseHeader("X-Location");
+    const isContinued = nextUrl?.endsWith("opened=new");
     if (form.elements.opened && !isContinued) {
-      showSending(form, true); // until the next page is there
+      setSending(form, true); // until the next page has loaded
       if (form.closest("dialog")) await closeDialog();
-      return goOn(next);
+      return leaveDraft(nextUrl);
     }
     if (isContinued) {
-      clearPosted(form, form);
-      for (const child of form.children) child.inert = child !== early; // it must not be sent again
-      return import("./next_part.js").then(({ openNextPart }) => openNextPart(form, next)).catch(() => goOn(next));
+      clearPostedForms(form, form);
+      for (const child of form.children) child.inert = child !== typeAheadField; // the form must not be sent again
+      return import("./next_part.js").then(({ openNextPost }) => openNextPost(form, nextUrl)).catch(() => leaveDraft(nextUrl));
     }
     for (const upload of uploadsOf(form)) upload.remove();
-    clearPosted(form);
+    clearPostedForms(form);
     if (form.closest("dialog")) await closeDialog();
-    if (next) goOn(next);
-    else show(form, detail.xhr);
+    if (nextUrl) leaveDraft(nextUrl);
+    else showPostedTweet(form, detail.xhr);
   });
 }
 
@@ -319,7 +314,7 @@ function prepareAll(root) {
   for (const form of root.querySelectorAll("form:has(.counter):not([data-ready])")) {
     form.dataset.ready = "yes";
     if (form.matches(".composer")) prepare(form);
-    else for (const start of [startAttaching, assist, waitForUploads]) start(form);
+    else for (const start of [startAttaching, startTypingAids, waitForUploads]) start(form);
   }
 }
 

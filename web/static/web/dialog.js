@@ -1,32 +1,32 @@
 // The dialog, which shows a form above the page. It has an entry in the history, so Back closes it.
 import { toast } from "./toast.js";
 
-const LOADING = `<div class="bar"><h2 id="dialog-title">Loading…</h2>
+const LOADING_HTML = `<div class="bar"><h2 id="dialog-title">Loading…</h2>
   <button class="plain" data-close aria-label="Close"><i class="i close" aria-hidden="true"></i></button></div>
   <div class="empty"><progress aria-labelledby="dialog-title"></progress></div>`;
 
 const dialog = document.getElementById("dialog");
-let loading = new AbortController();
-let leaving = Promise.resolve();
+let controller = new AbortController();
+let backNavigation = Promise.resolve();
 let isGuarded = false;
 
-// From now on, closing the dialog would lose a text.
+// Makes the dialog ask before it closes, because text would be lost.
 export const guardDialog = () => (isGuarded = true);
 const mayClose = () => !isGuarded || confirm("Discard what you typed?");
 
 // Resolves when the history is back at the page's entry. That step would cancel an earlier navigation.
 export function closeDialog() {
   isGuarded = false;
-  loading.abort();
+  controller.abort();
   dialog.close();
   dialog.removeAttribute("aria-busy");
   if (history.state?.dialog) {
     history.replaceState(null, "");
-    // The page scrolls back after the event.
-    leaving = new Promise((resolve) => window.addEventListener("popstate", () => setTimeout(resolve), { once: true }));
+    // The page restores its scroll position after the event.
+    backNavigation = new Promise((resolve) => window.addEventListener("popstate", () => setTimeout(resolve), { once: true }));
     history.back();
   }
-  return leaving;
+  return backNavigation;
 }
 
 export async function showDialog(html) {
@@ -37,23 +37,23 @@ export async function showDialog(html) {
   return dialog;
 }
 
-async function openDialog(address) {
-  await showDialog(LOADING);
-  loading = new AbortController();
-  const { signal } = loading;
+async function openDialog(url) {
+  await showDialog(LOADING_HTML);
+  controller = new AbortController();
+  const { signal } = controller;
   dialog.setAttribute("aria-busy", "true");
   dialog.focus(); // on the close button, a space that is typed early would press it
 
   const composer = import("./composer.js").catch(() => {}); // pages without a composer don't load it
   const forms = import("./dialog_forms.js").catch(() => {});
-  const answer = await fetch(address, { headers: { "HX-Request": "true" }, signal }).catch(() => {});
-  const html = await answer?.text().catch(() => {});
+  const response = await fetch(url, { headers: { "HX-Request": "true" }, signal }).catch(() => {});
+  const html = await response?.text().catch(() => {});
   const isReady = (await forms) && (!html?.includes('class="counter"') || (await composer));
   if (signal.aborted) return;
-  if (html && isReady && answer.ok && !answer.redirected) return fill(html);
+  if (html && isReady && response.ok && !response.redirected) return fill(html);
   await closeDialog();
   if (html === undefined) toast("You seem to be offline. Try again.");
-  else location.assign(address); // the page says what is wrong
+  else location.assign(url); // the page says what is wrong
 }
 
 function fill(html) {
@@ -61,12 +61,12 @@ function fill(html) {
   dialog.removeAttribute("aria-busy");
   window.htmx.process(dialog);
   window.htmx.trigger(dialog, "htmx:load");
-  const first = dialog.querySelector("textarea, .field input, [data-cancel]");
-  first?.focus();
-  if (first?.matches("textarea")) first.setSelectionRange(first.value.length, first.value.length);
+  const firstField = dialog.querySelector("textarea, .field input, [data-cancel]");
+  firstField?.focus();
+  if (firstField?.matches("textarea")) firstField.setSelectionRange(firstField.value.length, firstField.value.length);
 }
 
-function addressOf(opener) {
+function urlOf(opener) {
   const { compose, composeQuote } = opener.dataset;
   if (composeQuote) return `/compose?quote=${composeQuote}`;
   return compose ? `/compose?reply=${compose}` : opener.href;
@@ -86,13 +86,13 @@ export function startDialog() {
     });
   }
   dialog.addEventListener("close", () => dialog.open || closeDialog());
-  let pressed; // a selection of text may end outside the dialog
-  document.addEventListener("pointerdown", ({ target }) => (pressed = target));
+  let pressTarget; // a selection of text may end outside the dialog
+  document.addEventListener("pointerdown", ({ target }) => (pressTarget = target));
   document.addEventListener("click", (event) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey || event.button) return;
-    // The second click of a double click on the opener lands beside the dialog.
-    const isBeside = event.target === dialog && pressed === dialog && event.detail < 2;
-    if (isBeside || event.target.closest("[data-close], dialog [data-cancel]")) {
+    // The second click of a double click on the opener lands on the backdrop.
+    const isOnBackdrop = event.target === dialog && pressTarget === dialog && event.detail < 2;
+    if (isOnBackdrop || event.target.closest("[data-close], dialog [data-cancel]")) {
       event.preventDefault();
       if (event.target.closest("[data-cancel]") || mayClose()) closeDialog();
     }
@@ -100,6 +100,6 @@ export function startDialog() {
     if (!opener || !document.body.dataset.visitor || !window.htmx || location.pathname === "/compose") return;
     event.preventDefault();
     opener.closest("details.menu")?.querySelector("summary").focus(); // the focus returns there
-    openDialog(addressOf(opener));
+    openDialog(urlOf(opener));
   });
 }

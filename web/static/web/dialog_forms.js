@@ -7,8 +7,8 @@ const dialog = document.getElementById("dialog");
 
 const nounOf = (id) => (document.querySelector(`[data-id="${id}"]:is(.bubble, [data-message])`) ? "message" : "tweet");
 
-// By the last part of the form's address. `id` is of the tweet or the person; `sent` has the fields.
-const DONE = {
+// Each key is the last segment of a form's URL. `id` identifies the tweet or the user.
+const SUCCESS_HANDLERS = {
   edit(id) {
     toast(`Your ${nounOf(id)} is saved`);
     handlers.tweet_edited({ id });
@@ -17,8 +17,8 @@ const DONE = {
     toast(`Your ${nounOf(id)} is deleted`);
     handlers.tweet_deleted({ id });
   },
-  folder(_, sent) {
-    const folder = sent.has("none") ? "" : sent.get("folder").trim();
+  folder(_, fields) {
+    const folder = fields.has("none") ? "" : fields.get("folder").trim();
     if (!folder) return toast("The bookmark is in no folder");
     toast(`Moved to ${folder}`, { link: `/bookmarks?${new URLSearchParams({ folder })}`, label: "View" });
   },
@@ -32,15 +32,15 @@ const DONE = {
   },
 };
 
-export async function finishInDialog(form, sent) {
+export async function finishInDialog(form, fields) {
   await closeDialog();
-  const [, subject, action] = form.getAttribute("action").match(/(.*)\/(\w+)$/);
-  const isTheirProfile = subject === location.pathname && document.querySelector(".profile");
-  if (isTheirProfile) location.reload(); // its buttons change, too
-  else DONE[action](form.dataset.about, sent);
+  const [, subjectPath, action] = form.getAttribute("action").match(/(.*)\/(\w+)$/);
+  const isOnSubjectProfile = subjectPath === location.pathname && document.querySelector(".profile");
+  if (isOnSubjectProfile) location.reload(); // its buttons change, too
+  else SUCCESS_HANDLERS[action](form.dataset.about, fields);
 }
 
-// The composer needs no question, because it has an autosave.
+// The composer needs no confirmation, because it has an autosave.
 dialog.addEventListener("input", ({ target }) => {
   if (target.matches(".form :is(textarea, input:not([type=radio], [type=checkbox]))")) guardDialog();
 });

@@ -1,8 +1,8 @@
-// A follow resets the home feed, but it may bring no tweet, or the page may have been loaded after it.
-export async function hasNews() {
-  const answer = await fetch("/home", { headers: { "HX-Request": "true" } });
-  if (!answer.ok) throw new Error(`no feed: ${answer.status}`);
-  const feed = new DOMParser().parseFromString(await answer.text(), "text/html");
+// A follow resets the home feed, but it may add no tweet, or the page may have been loaded after the follow.
+export async function hasNewTweets() {
+  const response = await fetch("/home", { headers: { "HX-Request": "true" } });
+  if (!response.ok) throw new Error(`no feed: ${response.status}`);
+  const feed = new DOMParser().parseFromString(await response.text(), "text/html");
   const isNew = ({ dataset }) => !document.querySelector(`#feed .tweet[data-id="${dataset.id}"]`);
   return [...feed.querySelectorAll(".tweet[data-id]")].some(isNew);
 }

@@ -1,9 +1,9 @@
-// Forms are sent without a new entry in the history, so Back shows none that was refused or is done.
+// Forms are sent without a new entry in the history, so Back never shows a refused or saved form.
 import { closeDialog } from "./dialog.js";
 
-const SAVED = 204;
-const SIGNED_OUT = 401;
-const REFUSED = 422;
+const SAVED_STATUS = 204;
+const SIGNED_OUT_STATUS = 401;
+const REFUSED_STATUS = 422;
 
 async function finish(form, { xhr, requestConfig }) {
   if (!form.closest("dialog")) return location.replace(xhr.getResponseHeader("X-Location"));
@@ -21,10 +21,10 @@ export function startForms() {
   document.addEventListener("htmx:beforeSwap", ({ target, detail }) => {
     if (!target.matches("form.form")) return;
     const { status } = detail.xhr;
-    if (status === REFUSED || status === SIGNED_OUT) detail.isError = false; // no toast
-    if (status === REFUSED) detail.shouldSwap = true;
-    else if (status === SIGNED_OUT) logIn(target);
-    else if (status === SAVED) finish(target, detail);
+    if (status === REFUSED_STATUS || status === SIGNED_OUT_STATUS) detail.isError = false; // no toast
+    if (status === REFUSED_STATUS) detail.shouldSwap = true;
+    else if (status === SIGNED_OUT_STATUS) logIn(target);
+    else if (status === SAVED_STATUS) finish(target, detail);
   });
   document.addEventListener("htmx:load", ({ target }) => {
     if (!target.matches?.("form.form")) return;

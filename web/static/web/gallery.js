@@ -1,11 +1,11 @@
-// Pictures in cards. A GIF plays while it is in sight, and a video stops when it is out of sight.
+// Media in cards. A GIF plays while it is in view, and a video stops when it is out of view.
 import { handlers } from "./updates.js";
 
-const stillness = matchMedia("(prefers-reduced-motion: reduce)");
-const started = new WeakSet(); // GIFs that play, or that the reader has paused
-const failed = new Set();
+const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
+const startedGifs = new WeakSet(); // GIFs that play, or that the reader has paused
+const failedUrls = new Set();
 
-const sight = new IntersectionObserver((entries) => {
+const observer = new IntersectionObserver((entries) => {
   for (const { target: video, isIntersecting } of entries) {
     if (isIntersecting) start(video);
     else stop(video);
@@ -13,8 +13,8 @@ const sight = new IntersectionObserver((entries) => {
 }, { threshold: 0.25 });
 
 function start(video) {
-  if (!video.loop || started.has(video) || stillness.matches || navigator.connection?.saveData) return;
-  started.add(video);
+  if (!video.loop || startedGifs.has(video) || reducedMotion.matches || navigator.connection?.saveData) return;
+  startedGifs.add(video);
   video.muted = true; // a copied element ignores its attribute
   video.play().catch(() => {}); // its controls still work
 }
@@ -22,18 +22,18 @@ function start(video) {
 function stop(video) {
   if (video.paused || [document.fullscreenElement, document.pictureInPictureElement].includes(video)) return;
   video.pause();
-  started.delete(video);
+  startedGifs.delete(video);
 }
 
 function watchVideos() {
-  for (const video of document.querySelectorAll(".gallery video")) sight.observe(video);
+  for (const video of document.querySelectorAll(".gallery video")) observer.observe(video);
 }
 
-// Pictures get new addresses when their tweet loses a reader. The others load its card again, once.
-export function renewCard(element, address) {
+// Media get new URLs when a reader loses access to their tweet. Other readers reload the card once.
+export function reloadCard(element, url) {
   const id = element.closest(".tweet")?.dataset.id;
-  if (!id || failed.has(address)) return;
-  failed.add(address);
+  if (!id || failedUrls.has(url)) return;
+  failedUrls.add(url);
   handlers.tweet_edited({ id }).catch(() => {}); // offline
 }
 
@@ -41,5 +41,5 @@ export function startGalleries() {
   const main = document.querySelector("main");
   watchVideos();
   new MutationObserver(watchVideos).observe(main, { childList: true, subtree: true });
-  main.addEventListener("error", ({ target }) => target.closest(".gallery") && renewCard(target, target.src), true);
+  main.addEventListener("error", ({ target }) => target.closest(".gallery") && reloadCard(target, target.src), true);
 }

@@ -1,5 +1,5 @@
 // The list of keyboard shortcuts.
-const HELP = [
+const SHORTCUTS = [
   ["j / k", "Next / previous tweet"],
   ["Enter", "Open the tweet"],
   ["o", "Open its pictures"],
@@ -17,7 +17,7 @@ const HELP = [
 
 export function showHelp() {
   const dialog = document.getElementById("dialog");
-  const rows = HELP.map(([keys, text]) => {
+  const rows = SHORTCUTS.map(([keys, text]) => {
     const row = document.createElement("div");
     row.append(Object.assign(document.createElement("dt"), { textContent: keys }));
     row.append(Object.assign(document.createElement("dd"), { textContent: text }));

@@ -1,25 +1,25 @@
 // The connection to live updates. Each page has one, which resumes after an interruption.
 import { replyTopics } from "./threads.js";
-import { countUnread, handlers, startUpdates, topic, watched } from "./updates.js";
+import { fetchUnreadCount, handlers, startUpdates, topic, watchedIds } from "./updates.js";
 
-const FIRST_PAUSE = 1000;
-const LONGEST_PAUSE = 30000;
-const LASTING = 60000;
-const TEMPORARY = ["unavailable", "too_many_requests"]; // codes of errors
-const LONGEST_SILENCE = 40000; // the server sends something every 15 seconds
+const MIN_BACKOFF_MS = 1000;
+const MAX_BACKOFF_MS = 30000;
+const STABLE_CONNECTION_MS = 60000;
+const TEMPORARY_ERRORS = ["unavailable", "too_many_requests"];
+const IDLE_TIMEOUT_MS = 40000; // the server sends something every 15 seconds
 
 let socket;
-let pause = FIRST_PAUSE;
-let silence; // a timer
-const page = document.body.dataset; // `position` is the id of the last event, first of the page itself
-let watching = "";
+let backoff = MIN_BACKOFF_MS;
+let idleTimer;
+const page = document.body.dataset; // `position` is the id of the last event, and the server sets its first value
+let watchedJson = "";
 let replies = []; // the subscriptions to replies of replies
-let isRefused = false; // one of those replies is gone, so the page follows its own tweet alone
+let isRefused = false; // a reply is gone, so the page subscribes only to its own tweet
 
-const sender = JSON.parse(document.body.getAttribute("hx-headers") || "{}");
+const visitorHeaders = JSON.parse(document.body.getAttribute("hx-headers") || "{}");
 const isOpen = () => socket?.readyState === WebSocket.OPEN;
 
-// The page shows what came before it, although its updates begin with the last event of the page before.
+// Returns whether the page already shows the event. Updates resume from the previous page's last event.
 // Clocks of servers may differ by two seconds.
 function isOnPage({ event, id, to }) {
   const isNewFollow = event === "reset" && String(to) === "home";
@@ -28,25 +28,25 @@ function isOnPage({ event, id, to }) {
 }
 
 async function connect() {
-  const answer = await fetch("/ticket", { method: "POST", headers: { ...sender, "HX-Request": "true" } });
-  if (answer.status === 204 || answer.status === 401) return; // no live updates here, or signed out
-  if (!answer.ok) throw new Error(`no ticket: ${answer.status}`);
-  const { ticket } = await answer.json();
+  const response = await fetch("/ticket", { method: "POST", headers: { ...visitorHeaders, "HX-Request": "true" } });
+  if (response.status === 204 || response.status === 401) return; // no live updates here, or signed out
+  if (!response.ok) throw new Error(`no ticket: ${response.status}`);
+  const { ticket } = await response.json();
   const scheme = location.protocol === "https:" ? "wss" : "ws";
   socket = new WebSocket(`${scheme}://${location.host}/live`, ["live", `ticket.${ticket}`]);
-  const since = Date.now();
+  const connectedAt = Date.now();
   socket.onopen = () => {
-    watching = JSON.stringify(watched());
+    watchedJson = JSON.stringify(watchedIds());
     replies = isRefused ? [] : replyTopics();
     const subscribe = topic() ? [topic(), ...replies] : [];
     const resume = page.position ? { resume: page.position } : {};
-    socket.send(JSON.stringify({ unsubscribe: ["home"], subscribe, watch: watched(), ...resume }));
+    socket.send(JSON.stringify({ unsubscribe: ["home"], subscribe, watch: watchedIds(), ...resume }));
   };
-  expectMore();
+  resetIdleTimer();
   socket.onmessage = ({ data }) => {
-    expectMore();
+    resetIdleTimer();
     const event = JSON.parse(data);
-    if (event.event === "error" && TEMPORARY.includes(event.data.code)) return socket.close(); // not subscribed
+    if (event.event === "error" && TEMPORARY_ERRORS.includes(event.data.code)) return socket.close(); // not subscribed
     if (event.event === "error" && replies.length) {
       isRefused = true;
       return socket.close();
@@ -56,26 +56,26 @@ async function connect() {
     handlers[event.event]?.(event.data, event.to);
   };
   socket.onclose = () => {
-    if (Date.now() - since > LASTING) pause = FIRST_PAUSE;
+    if (Date.now() - connectedAt > STABLE_CONNECTION_MS) backoff = MIN_BACKOFF_MS;
     retry();
   };
 }
 
 // A connection that broke unnoticed, as in a laptop that slept, stays open for minutes.
-function expectMore() {
-  clearTimeout(silence);
-  silence = setTimeout(() => {
+function resetIdleTimer() {
+  clearTimeout(idleTimer);
+  idleTimer = setTimeout(() => {
     if (socket) socket.onclose = undefined;
     socket?.close();
     retry();
-  }, LONGEST_SILENCE);
+  }, IDLE_TIMEOUT_MS);
 }
 
 function retry() {
-  clearTimeout(silence);
+  clearTimeout(idleTimer);
   socket = undefined;
-  setTimeout(start, pause * (0.5 + Math.random()));
-  pause = Math.min(2 * pause, LONGEST_PAUSE);
+  setTimeout(start, backoff * (0.5 + Math.random()));
+  backoff = Math.min(2 * backoff, MAX_BACKOFF_MS);
 }
 
 let isConnecting = false;
@@ -88,29 +88,29 @@ async function start() {
 }
 
 function watch() {
-  const ids = JSON.stringify(watched());
-  if (!isOpen() || ids === watching) return;
-  watching = ids;
+  const ids = JSON.stringify(watchedIds());
+  if (!isOpen() || ids === watchedJson) return;
+  watchedJson = ids;
   const unsubscribe = replies;
   replies = isRefused ? [] : replyTopics();
-  socket.send(JSON.stringify({ unsubscribe, subscribe: replies, watch: watched() }));
+  socket.send(JSON.stringify({ unsubscribe, subscribe: replies, watch: watchedIds() }));
 }
 
-// The next page continues from here: its live updates begin after the last event of this one.
-export function tellNextPage() {
+// Lets the next page resume its live updates after this page's last event.
+export function savePosition() {
   const { number } = document.getElementById("unread").dataset;
-  const told = [sender["X-Visitor"], number, page.position].join(".");
-  if (isOpen()) document.cookie = `live=${told}; path=/; max-age=5; samesite=lax`;
+  const value = [visitorHeaders["X-Visitor"], number, page.position].join(".");
+  if (isOpen()) document.cookie = `live=${value}; path=/; max-age=5; samesite=lax`;
 }
 
 export function startLive() {
   if (!page.visitor) return;
-  document.cookie = "live=; path=/; max-age=0"; // it was for this page alone
+  document.cookie = "live=; path=/; max-age=0"; // the cookie was only for this page
   startUpdates();
   start();
   document.addEventListener("visibilitychange", start);
   document.addEventListener("htmx:load", watch);
-  window.addEventListener("beforeunload", tellNextPage);
+  window.addEventListener("beforeunload", savePosition);
   window.addEventListener("pagehide", () => socket?.close());
-  setInterval(() => isOpen() || document.hidden || countUnread(), LONGEST_PAUSE);
+  setInterval(() => isOpen() || document.hidden || fetchUnreadCount(), MAX_BACKOFF_MS);
 }

@@ -4,9 +4,9 @@ import { toast } from "./toast.js";
 const form = document.forms.import;
 const { file, send, cancel } = form.elements;
 const bar = form.querySelector("progress");
-const REASONS = { 0: "You seem to be offline", 401: "Your session has ended. Log in again" };
+const REASONS_BY_STATUS = { 0: "You seem to be offline", 401: "Your session has ended. Log in again" };
 
-// `textOf` gives the text for the id of each line.
+// `textOf` takes the id of an error line and returns its text.
 function showErrors(textOf) {
   for (const line of form.querySelectorAll(".error")) line.textContent = textOf(line.id) || "";
   const field = form.querySelector(".error:not(:empty)")?.parentElement.querySelector("select, #file");
@@ -29,13 +29,13 @@ function finish({ target: xhr }) {
   setBusy(false);
   if (xhr.status === 204) return showJob();
   if (xhr.status === 422 && xhr.response?.forms.import) return showErrors((id) => xhr.response.getElementById(id).textContent);
-  const reason = REASONS[xhr.status] || decodeURIComponent(xhr.getResponseHeader("X-Reason") || "The upload failed");
+  const reason = REASONS_BY_STATUS[xhr.status] || decodeURIComponent(xhr.getResponseHeader("X-Reason") || "The upload failed");
   showErrors((id) => id === "import-error" && `${reason}.`);
 }
 
-const name = document.getElementById("file-name");
-const invitation = name.textContent;
-const showName = () => (name.textContent = file.files[0]?.name ?? invitation);
+const nameLabel = document.getElementById("file-name");
+const placeholder = nameLabel.textContent;
+const showName = () => (nameLabel.textContent = file.files[0]?.name ?? placeholder);
 file.addEventListener("change", showName);
 showName();
 

@@ -1,19 +1,18 @@
-// The fields of a poll in a form, or in one part of it.
-const fieldsOf = (part) => [...part.querySelectorAll(".poll-fields [name]")];
+const fieldsOf = (container) => [...container.querySelectorAll(".poll-fields [name]")];
 const propertyOf = (field) => (field.type === "checkbox" ? "checked" : "value");
 
-// For the autosave; undefined without a poll.
-export function readPoll(part) {
-  const fields = fieldsOf(part);
+// Returns the values for the autosave, or undefined without a poll.
+export function readPoll(container) {
+  const fields = fieldsOf(container);
   if (fields.some(({ type, value }) => type === "text" && value)) return fields.map((field) => field[propertyOf(field)]);
 }
 
-// Takes the result of `readPoll`. Without one, it removes the poll.
-export function fillPoll(part, values) {
-  fieldsOf(part).forEach((field, place) => {
-    if (values || !field.options) field[propertyOf(field)] = values ? values[place] : "";
+// Takes the result of `readPoll`. Without `values`, it removes the poll.
+export function fillPoll(container, values) {
+  fieldsOf(container).forEach((field, index) => {
+    if (values || !field.options) field[propertyOf(field)] = values ? values[index] : "";
   });
-  part.querySelector(".polling").open = Boolean(values);
+  container.querySelector(".polling").open = Boolean(values);
 }
 
 document.addEventListener("click", ({ target }) => {

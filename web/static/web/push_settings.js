@@ -1,36 +1,36 @@
 // The page on which a person turns this device's push notifications on and off.
-import { forget, hasPush, remember, subscribe } from "./push.js";
+import { forget, hasPush, saveSettings, subscribe } from "./push.js";
 
 const form = document.getElementById("push");
 const { key } = form.dataset;
 
-function explain(problem) {
+function showProblem(problem) {
   for (const note of form.querySelectorAll("[data-problem]")) note.hidden = note.dataset.problem !== problem;
 }
 
 async function turnOn({ target: button }) {
   button.disabled = true;
   try {
-    // Safari asks only if this is the first thing that the press does.
-    if ((await Notification.requestPermission()) !== "granted") return explain("denied");
+    // Safari asks for permission only if this is the first thing that the press does.
+    if ((await Notification.requestPermission()) !== "granted") return showProblem("denied");
     for (const [name, value] of Object.entries(await subscribe(key))) form.elements[name].value = value;
     form.requestSubmit();
   } catch (error) {
     console.warn("push is off:", error);
-    explain("failed");
+    showProblem("failed");
   } finally {
     button.disabled = false;
   }
 }
 
-if ("saved" in form.dataset) remember(key, [...form.elements.choice].filter((box) => box.defaultChecked).map((box) => box.value));
+if ("saved" in form.dataset) saveSettings(key, [...form.elements.choice].filter((checkbox) => checkbox.defaultChecked).map((checkbox) => checkbox.value));
 
-// The browser forgets first, so that no later page subscribes again.
+// The browser unsubscribes first, so that no later page subscribes again.
 form.elements.off?.addEventListener("click", () => forget().catch(console.warn));
 
-if (!isSecureContext) explain("insecure");
-else if (!hasPush) explain(navigator.standalone === false ? "install" : "unsupported"); // only iOS has `standalone`
-else if (Notification.permission === "denied") explain("denied");
+if (!isSecureContext) showProblem("insecure");
+else if (!hasPush) showProblem(navigator.standalone === false ? "install" : "unsupported"); // only iOS has `standalone`
+else if (Notification.permission === "denied") showProblem("denied");
 
 if (hasPush && form.elements.on) {
   form.elements.on.hidden = false;

@@ -1,4 +1,4 @@
-// The device's own sharing sheet. Only browsers that have one load this module.
+// The device's native share sheet. Only browsers that have one load this module.
 import { toast } from "./toast.js";
 
 document.documentElement.classList.add("can-share");

@@ -1,29 +1,29 @@
-// A thread's page: it follows its replies, and shows none twice.
+// A thread's page subscribes to its replies, and shows no reply twice.
 import { toast } from "./toast.js";
 
-const MOST_FOLLOWED = 90; // a connection has 100 subscriptions
+const MAX_REPLY_TOPICS = 90; // a connection has at most 100 subscriptions
 
 export const conversation = () => document.querySelector(".conversation");
-export const find = (id) => document.getElementById(`t${id}`);
-export const parse = (html) => new DOMParser().parseFromString(html, "text/html").body;
+export const findTweet = (id) => document.getElementById(`t${id}`);
+export const parseHtml = (html) => new DOMParser().parseFromString(html, "text/html").body;
 
-// The subscriptions that bring replies to the page's replies.
+// Returns the topics that deliver replies to the page's replies.
 export function replyTopics() {
   const replies = [...document.querySelectorAll(".branch > .tweet:not(.gone)")];
-  return replies.slice(-MOST_FOLLOWED).map((reply) => `tweet:${reply.dataset.id}`);
+  return replies.slice(-MAX_REPLY_TOPICS).map((reply) => `tweet:${reply.dataset.id}`);
 }
 
-// "Show more replies" also loads some that the page has. The first new one takes the link's focus.
+// "Show more replies" also loads replies that the page has. The first new reply takes the link's focus.
 export function startThreads() {
   document.addEventListener("htmx:beforeSwap", ({ target, detail }) => {
     if (!target.matches(".more-replies") || !detail.shouldSwap) return;
-    const loaded = parse(detail.serverResponse);
-    for (const reply of loaded.querySelectorAll(".branch > .tweet")) {
-      if (find(reply.dataset.id)) reply.parentElement.remove();
+    const partial = parseHtml(detail.serverResponse);
+    for (const reply of partial.querySelectorAll(".branch > .tweet")) {
+      if (findTweet(reply.dataset.id)) reply.parentElement.remove();
     }
-    detail.serverResponse = loaded.innerHTML;
-    const first = loaded.querySelector(".tweet")?.dataset.id;
-    if (first) setTimeout(() => find(first)?.focus({ preventScroll: true }));
+    detail.serverResponse = partial.innerHTML;
+    const firstId = partial.querySelector(".tweet")?.dataset.id;
+    if (firstId) setTimeout(() => findTweet(firstId)?.focus({ preventScroll: true }));
     else toast("The other replies are unavailable.");
   });
 }

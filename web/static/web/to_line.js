@@ -1,69 +1,69 @@
-// The To line of a direct message, loaded when a composer shows it. The server decides whom a name means.
+// The To line of a direct message, loaded when a composer shows it. The server resolves the names.
 import { startCompleting } from "./complete.js";
 
 export function startToLine(form) {
-  const { content, to_names: typed, visibility } = form.elements;
+  const { content, to_names: namesField, visibility } = form.elements;
   const line = form.querySelector(".to-line");
   const list = line.querySelector(".names");
   const isMessage = () => visibility.value === "mentioned";
   const alert = line.querySelector("[role=alert]");
-  const isEmpty = () => isMessage() && !line.querySelector(":checked") && !typed.value.trim();
-  const tell = (textContent, className = "") => Object.assign(alert, { textContent, className });
-  const keep = () => form.dispatchEvent(new Event("input"));
-  let taken = ""; // the names that have left the text
+  const isEmpty = () => isMessage() && !line.querySelector(":checked") && !namesField.value.trim();
+  const setAlert = (textContent, className = "") => Object.assign(alert, { textContent, className });
+  const triggerAutosave = () => form.dispatchEvent(new Event("input"));
+  let movedNames = ""; // the names that were moved out of the text
 
-  // Moves the names that begin the field to the line, and returns them. What was typed meanwhile stays.
-  async function take(field, name) {
+  // Moves the field's leading names to the To line, and returns them. Text that is typed meanwhile stays.
+  async function moveNames(field, name) {
     const { value } = field;
     const body = new URLSearchParams({ [name]: value, answered: line.dataset.answered });
-    const answer = await fetch("/compose/recipients", { method: "POST", headers: { "HX-Request": "true" }, body }).catch(() => {});
+    const response = await fetch("/compose/recipients", { method: "POST", headers: { "HX-Request": "true" }, body }).catch(() => {});
     if (!field.value.startsWith(value) || !isMessage() || content.readOnly) return "";
-    if (!answer?.ok) {
-      tell(`${decodeURIComponent(answer?.headers.get("X-Reason") || "That did not work. Try again")}.`, "error");
+    if (!response?.ok) {
+      setAlert(`${decodeURIComponent(response?.headers.get("X-Reason") || "That did not work. Try again")}.`, "error");
       return "";
     }
-    const { html, rest } = await answer.json();
+    const { html, rest } = await response.json();
     const names = value.slice(0, value.length - rest.length);
     field.setRangeText("", 0, names.length);
-    for (const added of new DOMParser().parseFromString(html, "text/html").querySelectorAll("input")) {
-      if (!line.querySelector(`[value="${added.value}"]`)) list.append(added.parentElement);
+    for (const checkbox of new DOMParser().parseFromString(html, "text/html").querySelectorAll("input")) {
+      if (!line.querySelector(`[value="${checkbox.value}"]`)) list.append(checkbox.parentElement);
     }
-    keep();
+    triggerAutosave();
     return names;
   }
 
-  async function followAudience() {
-    if (isEmpty() && /^\s*[@＠]/.test(content.value)) taken = await take(content, "content");
-    else if (taken && !isMessage()) {
-      content.value = taken + content.value;
-      taken = "";
+  async function onAudienceChange() {
+    if (isEmpty() && /^\s*[@＠]/.test(content.value)) movedNames = await moveNames(content, "content");
+    else if (movedNames && !isMessage()) {
+      content.value = movedNames + content.value;
+      movedNames = "";
       list.replaceChildren();
-      keep();
+      triggerAutosave();
     }
   }
 
-  for (const removed of list.querySelectorAll("input:not(:checked)")) removed.parentElement.remove();
-  if (!alert.textContent) followAudience(); // else the author must decide
-  startCompleting(typed);
-  form.addEventListener("input", () => tell(""));
+  for (const checkbox of list.querySelectorAll("input:not(:checked)")) checkbox.parentElement.remove();
+  if (!alert.textContent) onAudienceChange(); // after an alert, the author must decide
+  startCompleting(namesField);
+  form.addEventListener("input", () => setAlert(""));
   line.addEventListener("input", ({ target }) => {
-    if (target !== typed) {
+    if (target !== namesField) {
       target.parentElement.remove();
-      typed.focus();
-    } else if (/\S[\s,]$/.test(typed.value)) take(typed, "names");
-    else if (/^\w$/.test(typed.value)) typed.value = `@${typed.value}`; // for the suggestions
+      namesField.focus();
+    } else if (/\S[\s,]$/.test(namesField.value)) moveNames(namesField, "names");
+    else if (/^\w$/.test(namesField.value)) namesField.value = `@${namesField.value}`; // for the suggestions
   });
-  typed.addEventListener("keydown", ({ key, defaultPrevented }) => key === "Enter" && !defaultPrevented && take(typed, "names"));
-  visibility.addEventListener("change", followAudience);
+  namesField.addEventListener("keydown", ({ key, defaultPrevented }) => key === "Enter" && !defaultPrevented && moveNames(namesField, "names"));
+  visibility.addEventListener("change", onAudienceChange);
   form.addEventListener("reset", () => {
-    taken = "";
-    tell("");
+    movedNames = "";
+    setAlert("");
   });
   // Nothing is sent to names that the line has not shown.
   form.addEventListener("htmx:confirm", async (event) => {
     if (event.target !== form || !isEmpty()) return;
     event.preventDefault();
-    taken = await take(content, "content");
-    if (taken) tell("Not sent yet: check the To line.");
+    movedNames = await moveNames(content, "content");
+    if (movedNames) setAlert("Not sent yet: check the To line.");
   });
 }

@@ -1,22 +1,21 @@
-let shown;
+let currentToast;
 
-// Shows a message for a few seconds. Screen readers read it out.
 export function toast(text, { link, label, undo } = {}) {
-  shown?.remove();
-  shown = document.createElement("p");
-  shown.className = "toast";
-  shown.role = "status";
-  shown.textContent = text;
-  if (link) shown.append(" · ", Object.assign(document.createElement("a"), { href: link, textContent: label }));
+  currentToast?.remove();
+  currentToast = document.createElement("p");
+  currentToast.className = "toast";
+  currentToast.role = "status";
+  currentToast.textContent = text;
+  if (link) currentToast.append(" · ", Object.assign(document.createElement("a"), { href: link, textContent: label }));
   if (undo) {
     const button = Object.assign(document.createElement("button"), { textContent: "Undo" });
     button.addEventListener("click", () => {
-      shown.remove();
+      currentToast.remove();
       undo();
     });
-    shown.append(" · ", button);
+    currentToast.append(" · ", button);
   }
-  (document.querySelector("dialog[open]") || document.body).append(shown);
-  const own = shown;
-  setTimeout(() => own.remove(), 5000);
+  (document.querySelector("dialog[open]") || document.body).append(currentToast);
+  const element = currentToast;
+  setTimeout(() => element.remove(), 5000);
 }

@@ -1,69 +1,68 @@
-// Changes the page when live events arrive. Nothing moves while one reads: new tweets wait behind a button,
+// Changes the page when live events arrive. Nothing moves while the user reads: new tweets wait behind a button,
 // and a tweet that is gone leaves its place empty.
 import { conversation } from "./threads.js";
-import { showTimes } from "./times.js";
+import { formatTimes } from "./times.js";
 import { toast } from "./toast.js";
 
-const MOST_WATCHED = 100;
-const MOST_PLACED = 20; // replies that are loaded one by one; more load the thread anew
-const OWN_PAUSE = 3000; // milliseconds in which the page shows what was written here
-const short = new Intl.NumberFormat("en", { notation: "compact", maximumFractionDigits: 1 });
+const MAX_WATCHED_TWEETS = 100;
+const MAX_PLACED_REPLIES = 20; // more new replies reload the whole thread
+const OWN_TWEET_DELAY_MS = 3000; // gives the composer time to show its tweet
+const compactFormat = new Intl.NumberFormat("en", { notation: "compact", maximumFractionDigits: 1 });
 
 export const topic = () => document.querySelector("[data-live]")?.dataset.live;
 const button = () => document.querySelector(".fresh");
-const tweets = (id) => document.querySelectorAll(`.tweet[data-id="${id}"]`);
+const tweetsOf = (id) => document.querySelectorAll(`.tweet[data-id="${id}"]`);
 
-// The tweets that the page shows, the last ones if there are many.
-export function watched() {
+export function watchedIds() {
   const ids = [...document.querySelectorAll("main .tweet[data-id]")].map((tweet) => tweet.dataset.id);
-  return [...new Set(ids)].slice(-MOST_WATCHED);
+  return [...new Set(ids)].slice(-MAX_WATCHED_TWEETS);
 }
 
 function showUnread(number) {
   const badge = document.getElementById("unread");
-  const shown = number > 99 ? "99+" : String(number);
+  const label = number > 99 ? "99+" : String(number);
   badge.dataset.number = number;
   badge.hidden = !number;
-  badge.firstElementChild.textContent = shown;
-  document.title = (number ? `(${shown}) ` : "") + document.title.replace(/^\(\d+\+?\) /, "");
+  badge.firstElementChild.textContent = label;
+  document.title = (number ? `(${label}) ` : "") + document.title.replace(/^\(\d+\+?\) /, "");
 }
 
-export async function countUnread() {
-  const answer = await fetch("/notifications/unread", { headers: { "HX-Request": "true" } }).catch(() => {});
-  if (answer?.ok) showUnread((await answer.json()).unread); // offline: the next time
-  announceChats(); // events may have been missed
+export async function fetchUnreadCount() {
+  const response = await fetch("/notifications/unread", { headers: { "HX-Request": "true" } }).catch(() => {});
+  if (response?.ok) showUnread((await response.json()).unread); // the browser may be offline
+  refreshChats(); // events may have been missed
 }
 
-// Pages show the mark of Messages from a cookie, which this renews.
-export async function askUnreadChats() {
-  const answer = await fetch("/messages/unread", { headers: { "HX-Request": "true" } }).catch(() => {});
-  if (!answer?.ok) return;
-  document.getElementById("unread-messages").hidden = !(await answer.json()).unread;
+// Renews the cookie from which pages show the badge of Messages.
+export async function fetchUnreadChats() {
+  const response = await fetch("/messages/unread", { headers: { "HX-Request": "true" } }).catch(() => {});
+  if (!response?.ok) return;
+  document.getElementById("unread-messages").hidden = !(await response.json()).unread;
   document.cookie = `chats_asked=${document.body.dataset.visitor}; path=/; max-age=60; samesite=lax`;
 }
 
-function announceChats() {
-  askUnreadChats();
+function refreshChats() {
+  fetchUnreadChats();
   document.dispatchEvent(new Event("chatted"));
 }
 
-// The button that loads what arrived. Each page has one at most, for tweets, notifications or requests.
-const waiting = {
-  ids: new Map(), // what each entry shows: a tweet counts once, however many repost it
-  others: false, // some that have no number
+// New items wait behind a button. A page has at most one such button, for tweets, notifications or requests.
+const newItems = {
+  ids: new Map(), // each entry's tweet id, so reposts of a tweet count once
+  others: false, // true if there are uncounted items
 
   isFor: (kind) => button()?.dataset.event === kind,
-  add(kind, id, shown = id) {
+  add(kind, id, tweetId = id) {
     if (!this.isFor(kind) || document.getElementById(`t${id}`)) return;
-    this.ids.set(id, shown);
+    this.ids.set(id, tweetId);
     this.show();
   },
   remove(...ids) {
     for (const id of ids) this.ids.delete(id);
     this.show();
   },
-  setOthers(exist) {
-    this.others = exist;
+  setOthers(hasOthers) {
+    this.others = hasOthers;
     this.show();
   },
   show() {
@@ -74,7 +73,7 @@ const waiting = {
   },
 };
 
-// Its place stays as large as it was.
+// The hidden tweet keeps its size.
 function hide(tweet, reason) {
   if (tweet.classList.contains("gone")) return;
   if (tweet.contains(document.activeElement)) tweet.focus({ preventScroll: true });
@@ -83,7 +82,7 @@ function hide(tweet, reason) {
   tweet.append(Object.assign(document.createElement("p"), { className: "reason", textContent: reason }));
 }
 
-// A link such as "3 likes".
+// Updates a link such as "3 likes".
 export function showNumber(link, number, word) {
   link.firstElementChild.textContent = number;
   link.lastChild.textContent = ` ${word}${number === 1 ? "" : "s"}`;
@@ -92,7 +91,7 @@ export function showNumber(link, number, word) {
 function showCount(button, number) {
   const text = button?.querySelector("span");
   if (!text) return;
-  text.textContent = number ? short.format(number) : "";
+  text.textContent = number ? compactFormat.format(number) : "";
   button.setAttribute("aria-label", button.getAttribute("aria-label").replace(/\d+/, number));
 }
 
@@ -102,37 +101,37 @@ export const handlers = {
     const isForPage = to.includes(topic()) || to.includes(`tweet:${tweet.parent_id}`);
     if (tweet.reposted_by?.username === visitor || !isForPage) return;
     if (tweet.side_talk && topic() === "home") return;
-    const add = () => waiting.add("tweet", tweet.entry_id || tweet.id, tweet.id);
+    const add = () => newItems.add("tweet", tweet.entry_id || tweet.id, tweet.id);
     if (tweet.author?.username !== visitor) add();
-    else setTimeout(add, OWN_PAUSE);
+    else setTimeout(add, OWN_TWEET_DELAY_MS);
   },
   async tweet_edited({ id, filtered }) {
-    if (!tweets(id).length) return;
-    const answer = await fetch(`/t/${id}`, { headers: { "HX-Request": "true" } });
-    if (!answer.ok) return;
-    const edited = new DOMParser().parseFromString(await answer.text(), "text/html");
-    for (const tweet of tweets(id)) {
+    if (!tweetsOf(id).length) return;
+    const response = await fetch(`/t/${id}`, { headers: { "HX-Request": "true" } });
+    if (!response.ok) return;
+    const card = new DOMParser().parseFromString(await response.text(), "text/html");
+    for (const tweet of tweetsOf(id)) {
       // The card comes from the thread, where other words may be muted.
-      if ((filtered || tweet.querySelector(".filtered")) && !edited.querySelector(".filtered")) continue;
-      for (const part of [":scope > header", ":scope > .text"]) {
-        const now = edited.querySelector(".tweet").querySelector(part).cloneNode(true);
-        if (tweet.matches(".focus")) now.querySelector(".when:has(time)")?.remove(); // it is below the text
-        tweet.querySelector(part).replaceChildren(...now.childNodes);
+      if ((filtered || tweet.querySelector(".filtered")) && !card.querySelector(".filtered")) continue;
+      for (const selector of [":scope > header", ":scope > .text"]) {
+        const replacement = card.querySelector(".tweet").querySelector(selector).cloneNode(true);
+        if (tweet.matches(".focus")) replacement.querySelector(".when:has(time)")?.remove(); // it is below the text
+        tweet.querySelector(selector).replaceChildren(...replacement.childNodes);
       }
-      showTimes(tweet);
+      formatTimes(tweet);
       window.htmx.process(tweet); // the buttons of a poll
     }
   },
   tweet_deleted({ id }) {
-    for (const tweet of tweets(id)) hide(tweet, "This tweet was deleted.");
+    for (const tweet of tweetsOf(id)) hide(tweet, "This tweet was deleted.");
     const repost = document.getElementById(`t${id}`);
     if (repost) hide(repost, "This repost was undone.");
-    waiting.remove(id);
+    newItems.remove(id);
   },
   counts({ id, num_likes, num_replies, num_reposts, num_quotes, poll, link_preview }) {
-    if (poll) import("./polls.js").then(({ showPoll }) => showPoll(id, poll));
-    if ([...tweets(id)].some((tweet) => tweet.querySelector(":not(.quoted) > .link-preview")?.getAttribute("href") !== link_preview?.url)) {
-      import("./link_previews.js").then(({ showPreview }) => showPreview(id, link_preview));
+    if (poll) import("./polls.js").then(({ updatePoll }) => updatePoll(id, poll));
+    if ([...tweetsOf(id)].some((tweet) => tweet.querySelector(":not(.quoted) > .link-preview")?.getAttribute("href") !== link_preview?.url)) {
+      import("./link_previews.js").then(({ updatePreview }) => updatePreview(id, link_preview));
     }
     for (const link of document.querySelectorAll(`[data-stats="${id}"] a`)) {
       const { word } = link.dataset;
@@ -152,50 +151,50 @@ export const handlers = {
     }
   },
   muted(person) {
-    if (/^(home|public|tag:.*)$/.test(topic())) handlers.hidden(person); // elsewhere they are still shown
+    if (/^(home|public|tag:.*)$/.test(topic())) handlers.hidden(person); // other pages still show muted users
   },
   notification({ id, kind, tweet }) {
-    if (tweet?.conversation_id && ["mention", "reply", "quote"].includes(kind)) announceChats();
-    else if (waiting.isFor("notification") && !document.getElementById(`n${id}`)) waiting.setOthers(true);
+    if (tweet?.conversation_id && ["mention", "reply", "quote"].includes(kind)) refreshChats();
+    else if (newItems.isFor("notification") && !document.getElementById(`n${id}`)) newItems.setOthers(true);
   },
   follow_request({ user }) {
-    if (user.relation.requested_by) waiting.add("request", user.id);
+    if (user.relation.requested_by) newItems.add("request", user.id);
   },
   unread({ unread, messages = 0 }) {
     showUnread(unread - messages);
-    if (waiting.isFor("notification") && unread === messages) waiting.setOthers(false); // read elsewhere, or undone
+    if (newItems.isFor("notification") && unread === messages) newItems.setOthers(false); // read elsewhere, or undone
   },
   reset(_, to) {
-    delete document.getElementById("unread").dataset.number; // until the answer comes
-    if (to.includes("notifications")) countUnread();
+    delete document.getElementById("unread").dataset.number; // until the response arrives
+    if (to.includes("notifications")) fetchUnreadCount();
     if (!to.includes(topic())) return;
-    const offer = () => waiting.setOthers(true);
-    if (waiting.others || String(to) !== "home") return offer();
-    import("./feed_news.js").then(async ({ hasNews }) => (await hasNews()) && offer()).catch(offer);
+    const offer = () => newItems.setOthers(true);
+    if (newItems.others || String(to) !== "home") return offer();
+    import("./feed_news.js").then(async ({ hasNewTweets }) => (await hasNewTweets()) && offer()).catch(offer);
   },
 };
 
 // In a thread the button adds the new replies, so that open branches stay open.
 function placeReplies(event) {
-  if (event.target !== button() || !conversation() || waiting.others || waiting.ids.size > MOST_PLACED) return;
+  if (event.target !== button() || !conversation() || newItems.others || newItems.ids.size > MAX_PLACED_REPLIES) return;
   event.preventDefault();
-  const ids = [...waiting.ids.keys()];
+  const ids = [...newItems.ids.keys()];
   import("./new_replies.js")
     .then(({ showReplies }) => showReplies(ids))
-    .then(() => waiting.remove(...ids), () => toast("The replies could not be loaded. Try again."));
+    .then(() => newItems.remove(...ids), () => toast("The replies could not be loaded. Try again."));
 }
 
-// The button still offers tweets that arrive while the page loads earlier ones.
+// The button still offers tweets that arrive while the page loads earlier tweets.
 export function startUpdates() {
-  if (!document.cookie.split("; ").includes(`chats_asked=${document.body.dataset.visitor}`)) askUnreadChats();
+  if (!document.cookie.split("; ").includes(`chats_asked=${document.body.dataset.visitor}`)) fetchUnreadChats();
   document.addEventListener("htmx:confirm", placeReplies);
-  let loaded = [];
+  let loadedIds = [];
   document.addEventListener("htmx:beforeRequest", ({ target }) => {
-    if (target.matches?.(".fresh")) loaded = [...waiting.ids.keys()];
+    if (target.matches?.(".fresh")) loadedIds = [...newItems.ids.keys()];
   });
   document.addEventListener("htmx:afterRequest", ({ target, detail }) => {
     if (!target.matches?.(".fresh") || !detail.successful) return;
-    waiting.remove(...loaded);
-    waiting.setOthers(false);
+    newItems.remove(...loadedIds);
+    newItems.setOthers(false);
   });
 }

@@ -1,19 +1,19 @@
-// A file on its way to the server: it is sent, processed there, and then ready or failed.
-const ADDRESS = "/compose/media";
-const TEMPORARY = [0, 429, 502, 503, 504]; // 0: no connection
-const MOST_TRIES = 6;
-const LONGEST_PAUSE = 60; // seconds; a longer Retry-After is shown as an error
-const REASONS = {
+// An upload is sent, is processed by the server, and is then ready or failed.
+const UPLOAD_URL = "/compose/media";
+const TEMPORARY_STATUSES = [0, 429, 502, 503, 504]; // 0: no connection
+const MAX_TRIES = 6;
+const MAX_BACKOFF_SECONDS = 60; // a longer Retry-After is shown as an error
+const REASONS_BY_STATUS = {
   0: "You seem to be offline",
   401: "Your session has ended. Log in again",
   404: "This upload has expired. Add the file again",
   413: "This file is too large",
 };
 
-const pause = (seconds) => new Promise((resolve) => setTimeout(resolve, seconds * 1000));
+const sleep = (seconds) => new Promise((resolve) => setTimeout(resolve, seconds * 1000));
 let queue = Promise.resolve(); // one file at a time, so the first is ready early
 
-// Fires "change". `state` is working, ready, failed or removed, and `note` says it in words.
+// Fires "change". `state` is working, ready, failed or removed, and `note` describes the state.
 export class Upload extends EventTarget {
   state = "working";
   note = "Waiting…";
@@ -28,18 +28,18 @@ export class Upload extends EventTarget {
     for (const [name, value] of Object.entries({ key: this.key, ...fields })) body.append(name, value);
     const warn = (event) => this.state === "working" && event.preventDefault();
     window.addEventListener("beforeunload", warn);
-    queue = queue.then(() => this.#ask("POST", ADDRESS, body));
+    queue = queue.then(() => this.#requestWithRetries("POST", UPLOAD_URL, body));
     await queue;
     window.removeEventListener("beforeunload", warn);
     await this.follow(this.media);
   }
 
-  // Asks for the state of a file that the server has, until it is processed.
+  // Polls the state of a file that the server has, until it is processed.
   async follow(media) {
     this.media = media;
     for (let round = 0; this.state === "working"; round++) {
-      await pause(Math.min(round / 4, 3));
-      await this.#ask("GET", `${ADDRESS}/${media.id}`);
+      await sleep(Math.min(round / 4, 3));
+      await this.#requestWithRetries("GET", `${UPLOAD_URL}/${media.id}`);
     }
   }
 
@@ -58,19 +58,19 @@ export class Upload extends EventTarget {
     this.dispatchEvent(new Event("change"));
   }
 
-  async #ask(method, address, body) {
+  async #requestWithRetries(method, url, body) {
     for (let tries = 1; this.state === "working"; tries++) {
-      const xhr = await this.#request(method, address, body);
+      const xhr = await this.#request(method, url, body);
       const { status, response } = xhr;
       if (this.state === "removed") return;
       if (response?.media) return this.#accept(response.media);
       const seconds = Math.max(Number(xhr.getResponseHeader("Retry-After")) || 0, 2 ** (tries - 1));
-      if (!TEMPORARY.includes(status) || tries === MOST_TRIES || seconds > LONGEST_PAUSE) {
+      if (!TEMPORARY_STATUSES.includes(status) || tries === MAX_TRIES || seconds > MAX_BACKOFF_SECONDS) {
         const reason = decodeURIComponent(xhr.getResponseHeader("X-Reason") || "The upload failed");
-        return this.fail(REASONS[status] || reason, ![404, 413, 422].includes(status));
+        return this.fail(REASONS_BY_STATUS[status] || reason, ![404, 413, 422].includes(status));
       }
       this.update({ note: `${status ? "The site is busy" : "No connection"}. Trying again…` });
-      await pause(seconds + Math.random() / 2);
+      await sleep(seconds + Math.random() / 2);
     }
   }
 
@@ -81,9 +81,9 @@ export class Upload extends EventTarget {
   }
 
   // `fetch` reports no progress of a request's body.
-  #request(method, address, body) {
+  #request(method, url, body) {
     const xhr = (this.#xhr = new XMLHttpRequest());
-    xhr.open(method, address);
+    xhr.open(method, url);
     xhr.responseType = "json";
     xhr.setRequestHeader("HX-Request", "true");
     xhr.setRequestHeader("X-Visitor", document.forms.act.elements.visitor.value);
@@ -94,9 +94,9 @@ export class Upload extends EventTarget {
   }
 }
 
-// Fills the <progress> and the status line within `place`.
-export function showProgress(place, { state, note, progress }) {
-  const [bar, line] = [place.querySelector("progress"), place.querySelector("[role=status]")];
+// Fills the <progress> and the status line within `container`.
+export function showProgress(container, { state, note, progress }) {
+  const [bar, line] = [container.querySelector("progress"), container.querySelector("[role=status]")];
   bar.hidden = state !== "working";
   if (progress) bar.value = progress;
   else bar.removeAttribute("value");
@@ -104,7 +104,7 @@ export function showProgress(place, { state, note, progress }) {
   line.classList.toggle("error", state === "failed");
 }
 
-// Nothing if the browser can't read the file. The server may, as with HEIC.
+// Resolves to undefined if the browser can't read the file. The server may still read it, as with HEIC.
 export const decode = (file, width) => createImageBitmap(file, { resizeWidth: width, resizeQuality: "high" }).catch(() => {});
 
-export const tooLarge = (file, most) => file.size > most && `This file is larger than ${most / 2 ** 20} MB`;
+export const findSizeProblem = (file, maxBytes) => file.size > maxBytes && `This file is larger than ${maxBytes / 2 ** 20} MB`;

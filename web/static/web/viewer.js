@@ -1,9 +1,9 @@
-// The viewer shows a tweet's pictures in the dialog. They stand in a row that scrolls, so swiping and
-// zooming are the browser's own.
+// The viewer shows a tweet's images in the dialog. They are in a scrolling row, so the browser handles swiping and
+// zooming.
 import { closeDialog, showDialog } from "./dialog.js";
-import { renewCard } from "./gallery.js";
+import { reloadCard } from "./gallery.js";
 
-const VIEWER = `<div class="viewer">
+const VIEWER_HTML = `<div class="viewer">
   <header>
     <button class="plain" data-close aria-label="Close"><i class="i close" aria-hidden="true"></i></button>
     <h2 id="dialog-title" aria-live="polite"></h2>
@@ -13,25 +13,25 @@ const VIEWER = `<div class="viewer">
   </header>
   <div class="slides" tabindex="0" role="group" aria-label="Pictures"></div>
 </div>`;
-const STEPS = { ArrowLeft: -1, ArrowRight: 1, Home: -Infinity, End: Infinity };
+const STEPS_BY_KEY = { ArrowLeft: -1, ArrowRight: 1, Home: -Infinity, End: Infinity };
 
-const make = (tag, properties) => Object.assign(document.createElement(tag), properties);
+const createElement = (tag, properties) => Object.assign(document.createElement(tag), properties);
 
-// The card's image stands in until the whole one has loaded.
+// The card's image is shown until the full-size image has loaded.
 function makeSlide(link) {
-  const small = link.querySelector("img");
-  const image = make("img", { src: small.src, alt: small.alt });
-  make("img", { src: link.href }).decode().then(() => (image.src = link.href), () => renewCard(link, link.href));
-  const slide = make("figure");
+  const thumbnail = link.querySelector("img");
+  const image = createElement("img", { src: thumbnail.src, alt: thumbnail.alt });
+  createElement("img", { src: link.href }).decode().then(() => (image.src = link.href), () => reloadCard(link, link.href));
+  const slide = createElement("figure");
   slide.append(image);
   if (link.matches(":has(+ .described)")) {
-    slide.append(make("figcaption", { textContent: small.alt, dir: "auto", tabIndex: 0 }));
+    slide.append(createElement("figcaption", { textContent: thumbnail.alt, dir: "auto", tabIndex: 0 }));
   }
   return slide;
 }
 
-// The element fills its slide, and the picture stands in its middle.
-function isBeside({ target: image, offsetX, offsetY }) {
+// The element fills its slide, and the image is centred in it.
+function isOutsideImage({ target: image, offsetX, offsetY }) {
   const scale = Math.min(image.width / image.naturalWidth, image.height / image.naturalHeight);
   return Math.abs(2 * offsetX - image.width) > image.naturalWidth * scale
     || Math.abs(2 * offsetY - image.height) > image.naturalHeight * scale;
@@ -39,40 +39,40 @@ function isBeside({ target: image, offsetX, offsetY }) {
 
 export async function openViewer(link) {
   const links = [...(link.closest(".gallery")?.querySelectorAll("[data-view]") ?? [link])];
-  const viewer = (await showDialog(VIEWER)).firstElementChild;
+  const viewer = (await showDialog(VIEWER_HTML)).firstElementChild;
   const slides = viewer.querySelector(".slides");
-  let shown;
+  let currentIndex;
 
-  function showPlace() {
-    const place = Math.round(slides.scrollLeft / slides.clientWidth);
-    if (place === shown || !links[place]) return;
-    shown = place;
-    viewer.querySelector("h2").textContent = links.length > 1 ? `Picture ${shown + 1} of ${links.length}` : "Picture";
-    viewer.querySelector("a").href = links[shown].href;
+  function updateHeader() {
+    const index = Math.round(slides.scrollLeft / slides.clientWidth);
+    if (index === currentIndex || !links[index]) return;
+    currentIndex = index;
+    viewer.querySelector("h2").textContent = links.length > 1 ? `Picture ${currentIndex + 1} of ${links.length}` : "Picture";
+    viewer.querySelector("a").href = links[currentIndex].href;
     for (const button of viewer.querySelectorAll("[data-step]")) {
       button.hidden = links.length === 1;
-      button.ariaDisabled = String(!links[shown + Number(button.dataset.step)]); // it keeps the focus
+      button.ariaDisabled = String(!links[currentIndex + Number(button.dataset.step)]); // `disabled` would lose the focus
     }
   }
 
-  function goTo(place) {
-    slides.scrollLeft = Math.max(0, Math.min(place, links.length - 1)) * slides.clientWidth;
-    showPlace();
+  function goTo(index) {
+    slides.scrollLeft = Math.max(0, Math.min(index, links.length - 1)) * slides.clientWidth;
+    updateHeader();
   }
 
   slides.append(...links.map(makeSlide));
   goTo(links.indexOf(link));
   slides.focus();
-  slides.addEventListener("scroll", showPlace);
+  slides.addEventListener("scroll", updateHeader);
   viewer.tabIndex = -1; // a click keeps the focus inside, where the keys work
   viewer.addEventListener("keydown", (event) => {
-    if (!STEPS[event.key] || event.altKey || event.metaKey) return;
+    if (!STEPS_BY_KEY[event.key] || event.altKey || event.metaKey) return;
     event.preventDefault();
-    goTo(shown + STEPS[event.key]);
+    goTo(currentIndex + STEPS_BY_KEY[event.key]);
   });
   viewer.addEventListener("click", (event) => {
     const button = event.target.closest("[data-step]");
-    if (button) goTo(shown + Number(button.dataset.step));
-    else if (event.target.matches("img") && event.detail < 2 && isBeside(event)) closeDialog();
+    if (button) goTo(currentIndex + Number(button.dataset.step));
+    else if (event.target.matches("img") && event.detail < 2 && isOutsideImage(event)) closeDialog();
   });
 }
