@@ -48,10 +48,12 @@ def describe(result: Result) -> str:
     if result.is_by_cpu:
         line += f", {_format_figure(row, result.cpu_ratio)} of the baseline by CPU time"
     elif row.criterion is not Criterion.MAX_VALUE:
-        line += f", {_format_figure(row, result.figure)} against a baseline of {format_number(result.baseline)}"
+        line += f", {_format_figure(row, result.figure)}"
+        line += f" against a baseline of {format_number(result.baseline)}"
     if result.passed is None:
         return line
-    return f"{line}; {'holds' if result.passed else 'MISSES'} its gate of {_format_figure(row, row.gate)}"
+    verdict = "holds" if result.passed else "MISSES"
+    return f"{line}; {verdict} its gate of {_format_figure(row, row.gate)}"
 
 
 def _format_figure(row: Row, value: float | None) -> str:
@@ -59,7 +61,8 @@ def _format_figure(row: Row, value: float | None) -> str:
         return ""
     if row.criterion in (Criterion.MIN_RATIO, Criterion.MAX_RATIO):
         return f"{value:.2f}"
-    return f"{'+' if row.criterion is Criterion.MAX_OVERHEAD and value >= 0 else ''}{format_number(value)}"
+    sign = "+" if row.criterion is Criterion.MAX_OVERHEAD and value >= 0 else ""
+    return sign + format_number(value)
 
 
 def format_number(value: float | None) -> str:

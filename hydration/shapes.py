@@ -241,7 +241,7 @@ class AttachmentSerializer(ShapeSerializer):  # describes `Attachment.serialize`
 
 
 ATTACHMENTS = Kind(
-    lambda attachments: [attachment.show() for attachment in attachments],
+    lambda attachments: [attachment.serialize() for attachment in attachments],
     partial(AttachmentSerializer, many=True),
 )
 

@@ -31,7 +31,7 @@ def locked_pair(
     with atomic("accounts"):
         users = User.objects.lock(user_id, target_id)
         user, target = users.get(user_id), users.get(target_id)
-        permissions.act_on.check(user=user, target=target, is_defence=is_protective)
+        permissions.act_on.check(user=user, target=target, is_protective=is_protective)
         assert user is not None  # the rule refuses None
         assert target is not None
         relation = selectors.get_relations(user_id, [target_id])[target_id]

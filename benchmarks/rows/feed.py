@@ -164,7 +164,8 @@ ROWS = [
     ),
     Row(
         name="hiding",
-        quantity=f"feed page of 20 for readers who block {HIDDEN_USER_COUNT} people and mute {HIDDEN_USER_COUNT}",
+        quantity=f"feed page of 20 for readers who block {HIDDEN_USER_COUNT} people "
+        f"and mute {HIDDEN_USER_COUNT}",
         baseline="the same for others",
         unit="pages/s",
         criterion=Criterion.MIN_RATIO,

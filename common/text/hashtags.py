@@ -12,8 +12,8 @@ MAX_LENGTH = 280
 
 _SIGN = re.compile("[#＃]")  # noqa: RUF001 a sign of East Asian keyboards
 _SPECIAL_CHARACTERS = frozenset(
-    "_\u200c\u200d\ua67e\u05be\u05f3\u05f4～〜\u309b\u309c゠・〃\u0f0b\u0f0c·"
-)  # noqa: RUF001
+    "_\u200c\u200d\ua67e\u05be\u05f3\u05f4～〜\u309b\u309c゠・〃\u0f0b\u0f0c·"  # noqa: RUF001
+)
 _VARIATION_SELECTORS = "\ufe0e\ufe0f"  # they select the style of the emoji before them
 _KEYCAP = "\ufe0f\u20e3"
 

@@ -20,7 +20,7 @@ SCHEMATHESIS = f"""
 import sys
 sys.path.append({str(ROOT)!r})
 from twitter_project import quick_start
-quick_start.put_off_collection()
+quick_start.defer_collection()
 from schemathesis.cli import schemathesis
 quick_start.call_on_large_stack(schemathesis)
 """

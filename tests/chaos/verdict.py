@@ -23,7 +23,8 @@ _JOIN_OWNER_SQL = "JOIN accounts_user ON accounts_user.id = user_id"
 STORED_WRITES_SQL = {
     "account": "SELECT username FROM accounts_user",
     "poll": "SELECT split_part(content, ' ', 2) FROM tweets_tweet WHERE content LIKE 'poll %'",
-    "vote": f"SELECT concat_ws(' ', username, tweet_id, choices) FROM tweets_vote {_JOIN_OWNER_SQL}",
+    "vote": f"SELECT concat_ws(' ', username, tweet_id, choices) "
+    f"FROM tweets_vote {_JOIN_OWNER_SQL}",
     **{
         kind: _FIRST_POSTS_SQL.format(kind)
         for kind in ("thread", "published", "scheduled", "import")

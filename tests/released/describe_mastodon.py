@@ -113,7 +113,9 @@ def describe_value(value: Any) -> Json:
 def _describe_streaming() -> Json:
     """The parameters are those of the URL and of a WebSocket's messages. Events carry entities."""
     routes = {str(route.pattern): route.callback for route in streaming.routes(connect=None)}
-    schema = find_parameters(*routes.values(), find_token, streaming.AppClient.handle_message)
+    methods = vars(streaming.AppClient)
+    handle_message = methods.get("handle_message") or methods["obey"]  # its name in e7013a62
+    schema = find_parameters(*routes.values(), find_token, handle_message)
     streams = {"enum": list(filter(_is_stream, _STREAMS))}
     parameters = {"properties": schema["properties"] | {"stream": streams}}
     operation = {"authentication": ["any scope"], "parameters": parameters, "responses": {}}

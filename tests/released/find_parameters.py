@@ -22,8 +22,9 @@ _READERS: dict[str, Json] = {
     "texts": {"type": "array"},
     "flag": {"type": "boolean"},
 }
-_PARTS = {"part": "", "parts": "[]"}
-_OTHER_METHODS = ("refuse", "has_list")
+# e7013a62 has the names `part`, `parts` and `refuse`.
+_PARTS = {"nested": "", "nested_list": "[]", "part": "", "parts": "[]"}
+_OTHER_METHODS = ("error", "refuse", "has_list")
 _FILES = object()  # stands for `request.FILES`
 
 # The values that an expression may have. An unknown value is left out.

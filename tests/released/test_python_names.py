@@ -34,7 +34,7 @@ CALLS = {
     "mastodon_api.endpoints:endpoint": (1, "scope"),
     "messaging.outbox:publish": (1, "service"),
     "messaging.worker:Worker": (0, "queue", "handlers"),
-    "tweets.examples:tweet_response": (1,),
+    "tweets.examples:one": (1,),
     "tweets.operations:like": (1,),
     "tweets.operations:unlike": (1,),
     "twitter_project.settings.environment:ignore": (2,),

@@ -54,7 +54,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 def pytest_runtest_call() -> Iterator[None]:
     """Waits until the server reads the revocations again where a test forgets them."""
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(revocations, "forget", lambda: time.sleep(REFRESH_SECONDS + 0.2))
+        patch.setattr(revocations, "reset", lambda: time.sleep(REFRESH_SECONDS + 0.2))
         return (yield)
 
 

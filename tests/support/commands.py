@@ -17,7 +17,7 @@ _UNSET = [
     "PYTEST_XDIST_WORKER",
 ]  # fmt: skip
 # As in manage.py.
-_QUICK_START = "from twitter_project import quick_start; quick_start.put_off_collection()\n"
+_QUICK_START = "from twitter_project import quick_start; quick_start.defer_collection()\n"
 
 
 def make_command(

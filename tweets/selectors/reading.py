@@ -138,7 +138,8 @@ _MARK_COLUMNS = {
 }
 _MARKS_SQL = f"""
 WITH pair (tweet_id, viewer_id) AS ({{rows}})
-SELECT id, viewer_id, poll, {", ".join(_MARK_COLUMNS.values()).replace("%(viewer_id)s", "viewer_id")}
+SELECT id, viewer_id, poll,
+    {", ".join(_MARK_COLUMNS.values()).replace("%(viewer_id)s", "viewer_id")}
 FROM pair JOIN tweets_tweet tweet ON id = tweet_id
 """  # noqa: S608 our names
 # The computed fields, all booleans.

@@ -240,7 +240,10 @@ def _find_position(draft: Draft, moment: datetime) -> int:
         user_id=draft.user_id, scheduled_at__gt=moment - _MINUTE, scheduled_at__lt=moment + _MINUTE
     ).exclude(id=draft.id)
     if sum(len(other.parts) for other in (draft, *nearby_drafts)) > MAX_SCHEDULED_PER_MINUTE:
-        problem = f"must be another minute: at most {MAX_SCHEDULED_PER_MINUTE} of your tweets fit into one"
+        problem = (
+            "must be another minute: "
+            f"at most {MAX_SCHEDULED_PER_MINUTE} of your tweets fit into one"
+        )
         raise Invalid.of_field("scheduled_at", problem)
     if draft.position and created_at(draft.position) == moment:
         return draft.position  # an edit keeps the order

@@ -49,7 +49,8 @@ def check_env_file(file: Path, file_variables: Mapping[str, str], questions: Que
         env_file.SETTINGS_VARIABLE
     ) != PRODUCTION_SETTINGS or not file_variables.get("SINGLE_PROCESS"):
         raise CommandError(
-            f"{file} exists, but lacks {env_file.SETTINGS_VARIABLE}={PRODUCTION_SETTINGS} or SINGLE_PROCESS=on; "
+            f"{file} exists, but lacks {env_file.SETTINGS_VARIABLE}={PRODUCTION_SETTINGS} "
+            "or SINGLE_PROCESS=on; "
             "move it away, or install in another folder"
         )
     for flag, name in VARIABLE_BY_FLAG.items():

@@ -51,7 +51,8 @@ def _score(connection: sqlite3.Connection, query: Query, position: Position) -> 
     seen = {parse_id(key) for key in position.seen}
     relevance = _BM25_SQL
     if sequences := [f" {words} " for words in query.word_sequences]:
-        relevance += f" * (1 + {ADJACENCY_BOOST} * ({' OR '.join([_HAS_SEQUENCE_SQL] * len(sequences))} > 0))"
+        has_sequence = " OR ".join([_HAS_SEQUENCE_SQL] * len(sequences))
+        relevance += f" * (1 + {ADJACENCY_BOOST} * ({has_sequence} > 0))"
     from_sql, values = select_hits(connection, query)
     rows = connection.execute(
         f"SELECT {relevance}, words.created_ms, words.rowid {from_sql} LIMIT ?",

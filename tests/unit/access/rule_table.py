@@ -31,13 +31,13 @@ accounts.confirm             password_is_right=no                     forbidden
 accounts.see_follows         viewer_id=2 user_id=1 hides_follows=no   allowed
 accounts.see_follows         viewer_id=1 user_id=1 hides_follows=yes  allowed
 accounts.see_follows         viewer_id=2 user_id=1 hides_follows=yes  forbidden
-accounts.meet                blocked_by=no                            allowed
-accounts.meet                blocked_by=yes                           not_found
+accounts.see_user            blocked_by=no                            allowed
+accounts.see_user            blocked_by=yes                           not_found
 accounts.act_on_another      user_id=1 target_id=2                    allowed
 accounts.act_on_another      user_id=1 target_id=1                    bad_request
 accounts.act_on              user=active target=active                allowed
 accounts.act_on              user=active target=suspended             not_found
-accounts.act_on              user=active target=suspended is_defence=yes allowed
+accounts.act_on              user=active target=suspended is_protective=yes allowed
 accounts.act_on              user=active target=none                  not_found
 accounts.act_on              user=suspended target=active             not_authenticated
 accounts.act_on              user=none target=active                  not_authenticated

@@ -101,7 +101,7 @@ def test_an_unreported_tweet_is_removed_from_its_menu_and_its_author_reads_it(
     assert f"/moderate?tweet={tweet}" in browser.get("/@alice").text
     page = desk.client.get(browser.get(f"/moderate?tweet={tweet}")["Location"]).text
     assert f'value="{tweet}" checked' in " ".join(page.split())
-    assert "private" not in desk.client.get(desk.address, {"tweet": message}).text
+    assert "private" not in desk.client.get(desk.url, {"tweet": message}).text
 
     desk.act("remove", tweet, others, message)
 
@@ -133,7 +133,7 @@ def test_reported_tweets_stay_ticked_beside_one_from_a_menu(author, reporter, de
     threat, pills = author.post("a threat"), author.post("pills")
     report(reporter, author, threat)
 
-    page = " ".join(desk.client.get(desk.address, {"tweet": pills}).text.split())
+    page = " ".join(desk.client.get(desk.url, {"tweet": pills}).text.split())
 
     assert f'value="{threat}" checked' in page
 

@@ -49,7 +49,7 @@ def test_other_admin_pages_reach_the_log_once_in_any_order(author, desk, drain):
 def test_a_suspension_from_the_list_of_users_is_undone_in_the_queue(alice, desk, drain):
     desk.select("accounts/user", "suspend", alice.id)
     drain()
-    assert desk.address in desk.client.get(f"/admin/accounts/user/{alice.id}/change/").text
+    assert desk.url in desk.client.get(f"/admin/accounts/user/{alice.id}/change/").text
 
     desk.undo(Action.objects.get().id)
 

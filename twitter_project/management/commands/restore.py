@@ -89,7 +89,8 @@ def _choose_and_verify(folder: Path, name: str | None, report: Report) -> tuple[
             verify(backup, manifest, advance)
     except Damaged as error:
         raise CommandError(
-            f"{error}; {_UNCHANGED_MESSAGE}. Copy it again, or choose another with --list and --backup"
+            f"{error}; {_UNCHANGED_MESSAGE}. "
+            "Copy it again, or choose another with --list and --backup"
         ) from None
     return backup, manifest
 
