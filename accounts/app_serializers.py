@@ -18,7 +18,7 @@ from common.http.serializers import (
     TextField,
 )
 from grpc_services.clients.calls import MAX_IDS
-from grpc_services.words import VISIBILITIES
+from grpc_services.constants import VISIBILITIES
 from hydration.shapes import ID, TEXT, TEXTS, TIME, Field, ShapeSerializer
 
 ALLOWED_APP = (

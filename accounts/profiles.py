@@ -12,7 +12,7 @@ from common.errors import Invalid
 from common.text.invisible import breaks_line, is_invisible
 from common.text.lines import have_same_lines, in_one_line
 from grpc_services.clients.accounts import ProfileField
-from grpc_services.words import MessagesFrom
+from grpc_services.constants import MessagesFrom
 
 MAX_PROFILE_FIELDS = 4
 # The lengths of a custom field's texts, in characters.

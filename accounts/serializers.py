@@ -24,7 +24,7 @@ from common.http.serializers import (
 )
 from common.ids import MAX_USERNAME_DIGITS
 from grpc_services.clients.accounts import ProfileField
-from grpc_services.words import USERNAME_PATTERN, MessagesFrom
+from grpc_services.constants import USERNAME_PATTERN, MessagesFrom
 from hydration.shapes import (
     ID,
     TIME,

@@ -45,7 +45,7 @@ _FOLLOWERS_SQL = (
 
 
 def make_tables(testbed: Testbed, authors: Sequence[User]) -> None:
-    """Makes the tables and keys that `benchmarks.limit_urls.post` uses."""
+    """Makes the tables and keys that `benchmarks.baseline_urls.post` uses."""
     sql = testbed.sql()
     for copy, table in _TABLE_COPIES.items():
         sql.execute(f"CREATE TABLE {copy} (LIKE {table} INCLUDING ALL)")

@@ -43,7 +43,7 @@ from messaging.worker import workers
 T = TypeVar("T")
 
 SETTINGS = "benchmarks.settings"
-BASELINE_SETTINGS = "benchmarks.limit_settings"
+BASELINE_SETTINGS = "benchmarks.baseline_settings"
 
 
 class Testbed:

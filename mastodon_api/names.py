@@ -5,7 +5,7 @@ import re
 from common.errors import no_such
 from common.handles import is_own_host
 from common.ids import find_named_id
-from grpc_services.words import USERNAME_PATTERN
+from grpc_services.constants import USERNAME_PATTERN
 
 
 def find_username(handle: str, site: str) -> str | None:

@@ -13,7 +13,7 @@ from mastodon_api.endpoints import Call
 from mastodon_api.entities.accounts import Account, serialize_account
 from mastodon_api.entities.statuses import Status
 from mastodon_api.ids import PLAIN_BOUNDS, STATUS_BOUNDS, BoundCodec
-from mastodon_api.showing import serialize_raw_tweets
+from mastodon_api.presentation import serialize_raw_tweets
 
 ListOperation = Callable[..., Json]
 

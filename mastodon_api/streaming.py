@@ -24,8 +24,8 @@ from common.http.authentication import read_token
 from common.http.throttling import client_address
 from common.live.dialects import Connect, Delivery
 from common.live.log import DELETED, EDITED, NOTIFICATION, TWEET
+from grpc_services.constants import MASTODON_TYPES
 from grpc_services.people import acting
-from grpc_services.words import MASTODON_TYPES
 from hydration.shapes import Json
 from mastodon_api.endpoints import (
     PREFLIGHT_HEADERS,
@@ -39,8 +39,8 @@ from mastodon_api.entities.notifications import serialize_notification
 from mastodon_api.entities.statuses import Conversation, StatusContext, authors_of, serialize_status
 from mastodon_api.ids import status_id
 from mastodon_api.params import Params, read_json, read_query
+from mastodon_api.presentation import get_accounts, list_filters
 from mastodon_api.sessions import open_session
-from mastodon_api.showing import get_accounts, list_filters
 from mastodon_api.streams import Stream, read_stream, with_members
 
 # These limits apply to each connection. Each member of a list is a topic.

@@ -7,7 +7,7 @@ from django.db.models import Q
 
 from grpc_services.clients import accounts
 from media.models import Ban, Media, held_by
-from media.services import bans, changes, claims, link_pictures, links, url_rotation
+from media.services import bans, changes, claims, link_images, links, url_rotation
 from messaging import events
 from messaging.worker import Handler, Worker
 
@@ -81,7 +81,7 @@ def release_from_profiles(batch: Sequence[events.UserUpdated]) -> None:
 
 def apply_suspensions(batch: Sequence[events.UserSuspended | events.UserRestored]) -> None:
     changes.apply_suspensions({event.id for event in batch})
-    link_pictures.apply_suspensions({event.id for event in batch})
+    link_images.apply_suspensions({event.id for event in batch})
     suspended_ids = {event.id for event in batch if isinstance(event, events.UserSuspended)}
     links.withdraw_unposted(suspended_ids)
     for user_id in suspended_ids:
@@ -120,7 +120,7 @@ WORKER = Worker(
     periodic=(
         "media.services.claims.confirm_claims",
         "media.services.encoding.encode_videos",
-        "media.services.link_pictures.complete_uses",
+        "media.services.link_images.complete_uses",
         "media.services.links.prune_previews",
         "media.services.previewing.fetch_previews",
         "media.services.pruning.prune_media",

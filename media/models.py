@@ -9,7 +9,7 @@ from collections.abc import Collection
 from django.db import models
 from django.db.models import Q
 
-from grpc_services.words import FOLLOWERS, MENTIONED
+from grpc_services.constants import FOLLOWERS, MENTIONED
 
 # The upload's tweet is not for everyone.
 RESTRICTED = Q(visibility__in=(FOLLOWERS, MENTIONED))

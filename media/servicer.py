@@ -11,12 +11,12 @@ from common.ids import parse_id, require_id
 from common.media_limits import MAX_ALT_LENGTH
 from grpc_services.clients.imports import FILE, UPLOAD, Upload
 from grpc_services.clients.media import dump
+from grpc_services.constants import Visibility
 from grpc_services.generated import media_service_pb2 as pb
 from grpc_services.generated.media_service_pb2_grpc import MediaServicer as Base
 from grpc_services.generated.own_data_pb2 import OwnDataReq, OwnDataRes
 from grpc_services.own_data import serve_own_data
 from grpc_services.requests import check_size, read_ids, read_option
-from grpc_services.words import Visibility
 from media import selectors
 from media.models import State
 from media.selectors import OWN_DATA

@@ -19,7 +19,7 @@ from django.conf import settings
 from django.db import Error, connections
 from django.utils.module_loading import import_string
 
-from common import embedded_parts
+from common import embedded_backends
 
 CHANNEL = "outbox"
 _QUIET_SECONDS = 0.02
@@ -41,7 +41,7 @@ class InProcessWakeup:
     """Wakes a relay in the same process as the writers."""
 
     def __init__(self) -> None:
-        embedded_parts.register("wakeup", self)
+        embedded_backends.register("wakeup", self)
         self._woken: dict[str, threading.Event] = {}
 
     def wake(self, using: str) -> None:

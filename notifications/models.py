@@ -12,7 +12,7 @@ from django.db import connections, models
 from django.db.models import Q
 
 from common.single_rows import execute_frequent
-from grpc_services.words import NotificationKind as Kind
+from grpc_services.constants import NotificationKind as Kind
 
 KINDS: tuple[Kind, ...] = get_args(Kind)
 # The kinds of a tweet that addresses the recipient. Those of a direct message have a chat.

@@ -7,7 +7,7 @@ from rest_framework import serializers
 from common.http.lookups import IdsField
 from common.http.pagination import previous_field
 from common.http.serializers import FlagField, IdField, StrictSerializer
-from grpc_services.words import MAX_RECIPIENTS
+from grpc_services.constants import MAX_RECIPIENTS
 from hydration.shapes import AuthorSerializer, TweetSerializer
 from tweets.serializers import TweetsAnswer
 

@@ -4,7 +4,7 @@ from common.errors import Invalid
 from common.text.invisible import is_invisible
 from common.text.length import MAX_CHARACTERS, measure
 from common.text.storable import UNSTORABLE
-from grpc_services.words import MAX_MESSAGE_LENGTH
+from grpc_services.constants import MAX_MESSAGE_LENGTH
 
 MAX_LENGTH = 280
 

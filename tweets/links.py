@@ -3,8 +3,8 @@
 from collections.abc import Collection
 
 from grpc_services.clients.links import Links
+from grpc_services.constants import PUBLIC, UNLISTED
 from grpc_services.link_previews import list_links
-from grpc_services.words import PUBLIC, UNLISTED
 from tweets.models import Tweet
 
 

@@ -11,7 +11,7 @@ from django.core.handlers.exception import convert_exception_to_response
 from django.http import FileResponse, HttpRequest, HttpResponse, HttpResponseBase
 from django.middleware.security import SecurityMiddleware
 
-from mastodon_api import wire
+from mastodon_api import response_format
 from twitter_project.downloads import limit_download_threads
 from twitter_project.headers import add_headers
 from twitter_project.request_limits import apply_limits
@@ -47,8 +47,8 @@ class EveryRequest:
     def __call__(self, request: HttpRequest) -> HttpResponseBase:
         response = self._probe(request) or observe(request, self._respond)
         add_headers(request, response)
-        if request.path_info.startswith(wire.PATHS):
-            wire.apply(response)
+        if request.path_info.startswith(response_format.PATHS):
+            response_format.apply(response)
         return response
 
     def _probe(self, request: HttpRequest) -> HttpResponseBase | None:

@@ -24,7 +24,7 @@ from django.db import close_old_connections, connections
 from django.utils.module_loading import import_string
 from grpc_health.v1 import health_pb2, health_pb2_grpc
 
-from common import embedded_parts
+from common import embedded_backends
 from common.db import alias
 from common.redis.client import single_use_client
 from common.redis.cluster_state import read_state
@@ -231,7 +231,7 @@ def embedded_broker() -> None:
 
 def _require_one(backend: str) -> None:
     """Raises if the backend has two instances, each of which would hold some of the data."""
-    if embedded_parts.count(backend) > 1:
+    if embedded_backends.count(backend) > 1:
         raise RuntimeError(f"this process has more than one {backend}")
 
 

@@ -7,7 +7,7 @@ from accounts import operations as accounts
 from common.batches import batched
 from common.errors import TooMany, Unauthenticated, Unavailable
 from common.http.pagination import MAX_LIMIT
-from grpc_services.words import USERNAME_PATTERN
+from grpc_services.constants import USERNAME_PATTERN
 from hydration.shapes import Json
 from tweets import operations as tweets
 

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from common.errors import Invalid
-from grpc_services.words import MAX_POLL_OPTIONS, MIN_POLL_OPTIONS
+from grpc_services.constants import MAX_POLL_OPTIONS, MIN_POLL_OPTIONS
 from hydration.shapes import Json
 
 _OPTION_FIELDS = tuple(f"poll_{number}" for number in range(1, MAX_POLL_OPTIONS + 1))

@@ -13,7 +13,7 @@ from django.http import QueryDict
 
 from common.errors import Invalid
 from common.handles import drop_own_host, find_whole_names
-from grpc_services.words import MAX_RECIPIENTS
+from grpc_services.constants import MAX_RECIPIENTS
 from hydration.shapes import Json
 from web.lookups import get_users_named
 

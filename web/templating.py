@@ -18,7 +18,7 @@ from jinja2.lexer import TOKEN_DATA, Token, TokenStream
 from common import media_limits
 from common.times import parse_time
 from hydration.shapes import Json
-from web import pictures
+from web import gallery
 from web.avatars import avatar_of, draw_banner, drawn_avatar_of
 from web.content import external_link, render_content, render_text, render_unlinked
 from web.scripts import load_module
@@ -62,23 +62,23 @@ def environment(**options: Any) -> Environment:
     jinja.filters |= {
         "address": tweet_url,
         "audience": audience,
-        "average_colour": pictures.average_colour,
+        "average_colour": gallery.average_colour,
         "badge": badge,
         "banner": draw_banner,
         "byline": byline,
         "capfirst": capfirst,
-        "card_source": pictures.card_source,
+        "card_source": gallery.card_source,
         "content": render_content,
         "drawn_avatar": drawn_avatar_of,
         "avatar": avatar_of,
-        "focus_classes": pictures.focus_classes,
-        "frame_ratio": pictures.frame_ratio,
+        "focus_classes": gallery.focus_classes,
+        "frame_ratio": gallery.frame_ratio,
         "icon": icon,
         "link": external_link,
         "linked": render_text,
         "module": load_module,
-        "noun": pictures.kind_label,
-        "open_pictures": pictures.embeddable_media,
+        "noun": gallery.kind_label,
+        "open_pictures": gallery.embeddable_media,
         "pluralize": pluralize,
         "preview": preview,
         "quote": partial(quote, safe=""),
@@ -147,7 +147,7 @@ def preview(tweet: Json) -> str:
     """Returns a plain-text summary of the tweet, or the warning that hides it."""
     if warning := warning_of(tweet):
         return f"Content warning: {warning}"
-    text: str = tweet["content"] or pictures.describe_media(tweet)
+    text: str = tweet["content"] or gallery.describe_media(tweet)
     return text or ("Quote" if tweet.get("quote_of") else "")
 
 

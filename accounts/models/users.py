@@ -186,7 +186,7 @@ class User(AbstractBaseUser, PermissionsMixin):
     hides_follows = models.BooleanField(default=False, db_default=False)
     # the user declares that a program writes its tweets
     bot = models.BooleanField(default=False, db_default=False)
-    # the users who may start a chat with this one: see `grpc_services.words.MessagesFrom`
+    # the users who may start a chat with this one: see `grpc_services.constants.MessagesFrom`
     messages_from = models.CharField(max_length=9, default="everyone", db_default="everyone")
     # posted minus deleted tweets, updated by tweets' worker; briefly negative if a deletion is
     # counted before its creation

@@ -31,7 +31,6 @@ from accounts.services.filters import create_filter, delete_filter, end_filters,
 from accounts.services.follows import follow, remove_follower, unfollow
 from accounts.services.lists import add_member, create_list, delete_list, remove_member, rename_list
 from accounts.services.mailing import prune_mails, send_mails
-from accounts.services.pictures import refresh_profile_images
 from accounts.services.preferences import (
     dismiss_suggestion,
     feature_tag,
@@ -39,6 +38,7 @@ from accounts.services.preferences import (
     unfeature_tag,
     update_preferences,
 )
+from accounts.services.profile_images import refresh_profile_images
 from accounts.services.recovery import forgot_password, mail_links, reset_password
 from accounts.services.registration import (
     approve_application,

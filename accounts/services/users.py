@@ -9,7 +9,7 @@ from accounts import permissions
 from accounts.models import Alert, FormerUsername, QueuedMail, User
 from accounts.profiles import Profile, check_profile, dump_fields, is_unchanged
 from accounts.services.admission import withdraw_invitations
-from accounts.services.pictures import PROFILE_IMAGES, claim_profile_image
+from accounts.services.profile_images import PROFILE_IMAGES, claim_profile_image
 from accounts.services.revocations import revoke
 from accounts.services.sessions import check_own_password
 from common.db import atomic

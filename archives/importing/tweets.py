@@ -5,7 +5,7 @@ from dataclasses import replace
 from functools import cache, partial
 from typing import Any, NamedTuple
 
-from archives.importing import pictures
+from archives.importing import attachments
 from archives.importing.outcomes import Outcome
 from archives.reading.records import MISSING_MEDIA_MESSAGE, Tweet
 from common.errors import TooMany
@@ -15,7 +15,7 @@ from grpc_services.clients import imports
 from grpc_services.clients.accounts import User
 from grpc_services.clients.imports import MAX_CONTENT_LENGTH, ImportedTweet, KnownTweet
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC
-from grpc_services.words import VISIBILITIES
+from grpc_services.constants import VISIBILITIES
 
 _DELETED_MESSAGE = (
     "you deleted this tweet after the export; to restore it, choose that and import again"
@@ -48,7 +48,7 @@ def apply(
 ) -> None:
     keys = {key for tweet in tweets for key in (tweet.key, tweet.alias) if key}
     earlier_imports = imports.find_known(keys, user_id=user.id)
-    were_any_removed = cache(partial(pictures.were_any_removed, user.id))
+    were_any_removed = cache(partial(attachments.were_any_removed, user.id))
     posts: list[ImportedTweet] = []
     sent_tweets: list[tuple[Tweet, list[str]]] = []  # each tweet with its losses
     is_ready = True
@@ -69,7 +69,7 @@ def apply(
             is_ready &= media.is_ready
             posts += _split_into_thread(_with_links(post, tweet, media), media.groups)
             sent_tweets.append(
-                (tweet, [*tweet.losses, *media.losses, *pictures.list_truncations(tweet)])
+                (tweet, [*tweet.losses, *media.losses, *attachments.list_truncations(tweet)])
             )
         else:
             # The response says whether it was deleted.
@@ -109,9 +109,9 @@ def _import_media(
             return _Media([present_ids])
         if were_any_removed():
             return _Media(losses=[] if is_complete else [_MEDIA_REMOVED_MESSAGE])
-    uploads, losses = pictures.upload_all(tweet, user_id)
+    uploads, losses = attachments.upload_all(tweet, user_id)
     return _Media(
-        pictures.group(uploads, present_ids), losses, all(upload.is_ready for upload in uploads)
+        attachments.group(uploads, present_ids), losses, all(upload.is_ready for upload in uploads)
     )
 
 

@@ -7,7 +7,7 @@ from archives import files
 from archives.models import Job
 from archives.services import leases
 from archives.writing.archive import Archive
-from archives.writing.parts import SECTIONS
+from archives.writing.sections import SECTIONS
 from grpc_services.clients import own_data
 
 _PROGRESS_INTERVAL_SECONDS = 0.5

@@ -15,7 +15,7 @@ from jinja2 import ChainableUndefined, Environment, FileSystemLoader
 
 from archives import files
 from archives.writing import tables
-from archives.writing.parts import SECTIONS, Section
+from archives.writing.sections import SECTIONS, Section
 from common.errors import no_such
 from common.media_limits import MEGABYTE
 from common.stored_files import open_seekable

@@ -12,7 +12,7 @@ from urllib.parse import urlsplit
 import httpx
 from django.conf import settings
 
-from benchmarks import limit_urls
+from benchmarks import baseline_urls
 from benchmarks.everyday import calls
 from benchmarks.everyday.community import Community
 from benchmarks.everyday.installation import Installation, install
@@ -68,7 +68,7 @@ def _start(testbed: Testbed) -> _Site:
     for member in community.members:  # only timelines that were read get new tweets
         page = client.get(f"/feed?limit={calls.PAGE_SIZE}", headers=member.api).raise_for_status()
 
-    limit_urls.store_page(int(member.id), page.content)
+    baseline_urls.store_page(int(member.id), page.content)
     bare_url, _ = testbed.web(module=BASELINE_SETTINGS, threads=8)
     exchange = calls.Exchange(request("GET", "/feed", headers=member.api), bytes, page.content)
     return _Site(installation, community, bare_url, exchange)

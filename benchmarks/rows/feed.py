@@ -4,7 +4,7 @@ import json
 from collections.abc import Iterator, Sequence
 
 from accounts.models import Block, Mute, User
-from benchmarks import limit_urls
+from benchmarks import baseline_urls
 from benchmarks.datasets import HeavyReader, newest_entries, token
 from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.http_load import bearer, expect_bodies, request
@@ -27,7 +27,7 @@ def prepare_feed(testbed: Testbed) -> Comparison:
     bare_url, _ = testbed.web(module=BASELINE_SETTINGS, threads=4)
     pages, bodies = read_feeds(testbed, base_url, readers)
     for user, body in zip(readers, bodies, strict=True):
-        limit_urls.store_page(user.id, body)
+        baseline_urls.store_page(user.id, body)
     return Comparison(
         ours=prepare_load(testbed, base_url, pages, bodies),
         baseline=prepare_load(testbed, bare_url, pages, bodies),

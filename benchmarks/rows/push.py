@@ -26,8 +26,8 @@ from benchmarks.testbed import Testbed
 from common.db import atomic, execute
 from common.outgoing import Client
 from notifications.models import Push, Subscription
+from notifications.push.encryption import PushEncryptor
 from notifications.push.keys import from_text, to_point, to_text
-from notifications.push.sealing import PushEncryptor
 from notifications.services.push_keys import get_private_key
 from notifications.services.push_queue import find_devices, queue_pushes
 from notifications.services.push_sender import Sender

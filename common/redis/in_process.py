@@ -9,7 +9,7 @@ from typing import Any
 import redis
 from fakeredis import FakeRedisConnection, FakeServer
 
-from common import embedded_parts
+from common import embedded_backends
 
 _SERVER = FakeServer(version=(7, 0))
 _ = _SERVER.dbs[0]  # creates the database
@@ -19,7 +19,7 @@ class Connection(FakeRedisConnection):
     def __init__(self, *args: Any, **options: Any) -> None:
         server = options.setdefault("server", _SERVER)
         super().__init__(*args, **options)
-        embedded_parts.register("redis", server)
+        embedded_backends.register("redis", server)
 
     def receive(self, count: int) -> list[Any]:
         """Works like `common.redis.connection.Connection.receive`."""

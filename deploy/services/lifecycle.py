@@ -11,9 +11,9 @@ from functools import partial
 from pathlib import Path
 
 from deploy.local import ports
+from deploy.local.daemons import Process, find_recorded, spawn
 from deploy.local.errors import DeployError, ServersUnavailable
 from deploy.local.interrupts import delayed_interrupts
-from deploy.local.recorded import Process, find_recorded, spawn
 from deploy.services import installation, programs
 from deploy.services.compose import Compose, is_docker_available
 from deploy.services.launching import BASE_ENVIRONMENT

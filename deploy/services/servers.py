@@ -24,8 +24,8 @@ from http import HTTPStatus
 from pathlib import Path
 
 from deploy.local import ports
+from deploy.local.daemons import is_zombie
 from deploy.local.errors import DeployError
-from deploy.local.recorded import is_zombie
 from deploy.services import programs
 from deploy.services.launching import (
     BASE_ENVIRONMENT,

@@ -16,10 +16,10 @@ from typing import Any
 
 from deploy.local import ports
 from deploy.local.conditions import wait_until
+from deploy.local.daemons import Process, find_recorded, write_record
 from deploy.local.errors import DeployError
 from deploy.local.interrupts import Interrupted, delayed_interrupts
 from deploy.local.processes import ROOT
-from deploy.local.recorded import Process, find_recorded, write_record
 from deploy.local.redis_cluster import RedisClusterServers
 from deploy.services import lifecycle as services
 from deploy.stack import data, pgbouncer

@@ -22,9 +22,9 @@ from xmlrpc.client import Fault
 from supervisor import childutils
 from supervisor.xmlrpc import Faults
 
+from deploy.local.daemons import Process, find_recorded, write_record
 from deploy.local.errors import DeployError
 from deploy.local.processes import ROOT
-from deploy.local.recorded import Process, find_recorded, write_record
 from deploy.stack.topology import PGBOUNCER, Program
 
 # A web process drains for 2 s and a gRPC server gives calls 10 s.

@@ -5,11 +5,11 @@ from datetime import datetime
 
 import orjson
 
-from grpc_services import words
+from grpc_services import constants
 
-MAX_OPTION_LENGTH = words.MAX_POLL_OPTION_LENGTH
+MAX_OPTION_LENGTH = constants.MAX_POLL_OPTION_LENGTH
 DEFAULT_SECONDS = 24 * 3600
-MAX_SECONDS = words.MAX_POLL_SECONDS
+MAX_SECONDS = constants.MAX_POLL_SECONDS
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

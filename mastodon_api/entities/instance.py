@@ -3,7 +3,7 @@
 from typing import Literal, TypedDict
 
 from common import media_limits
-from grpc_services import words
+from grpc_services import constants
 from mastodon_api.entities.accounts import EmptyList
 
 MIME_TYPES = [
@@ -107,7 +107,7 @@ LIMITS: Limits = {
     "accounts": {
         "max_display_name_length": 50,
         "max_note_length": 160,
-        "max_featured_tags": words.MAX_FEATURED_TAGS,
+        "max_featured_tags": constants.MAX_FEATURED_TAGS,
         "max_pinned_statuses": 5,
         "max_profile_fields": 4,
         "profile_field_name_limit": 50,
@@ -128,9 +128,9 @@ LIMITS: Limits = {
         "video_matrix_limit": media_limits.MAX_VIDEO_MEGAPIXELS * 1_000_000,
     },
     "polls": {
-        "max_options": words.MAX_POLL_OPTIONS,
-        "max_characters_per_option": words.MAX_POLL_OPTION_LENGTH,
+        "max_options": constants.MAX_POLL_OPTIONS,
+        "max_characters_per_option": constants.MAX_POLL_OPTION_LENGTH,
         "min_expiration": 300,  # apps offer durations from this value up; the API accepts less
-        "max_expiration": words.MAX_POLL_SECONDS,
+        "max_expiration": constants.MAX_POLL_SECONDS,
     },
 }

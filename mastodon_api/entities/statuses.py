@@ -6,7 +6,7 @@ from typing import Literal, NotRequired, TypedDict
 
 from common.ids import created_at
 from common.times import format_time
-from grpc_services.words import FOLLOWERS, MENTIONED, PUBLIC, UNLISTED
+from grpc_services.constants import FOLLOWERS, MENTIONED, PUBLIC, UNLISTED
 from hydration.shapes import Json
 from mastodon_api.entities import html
 from mastodon_api.entities.accounts import VISIBILITIES, Account, EmptyList, Visibility

@@ -1,7 +1,6 @@
 """One module for each family of endpoints. Importing a module declares its endpoints."""
 
 from mastodon_api.views import (
-    absent,
     apps,
     conversations,
     filters,
@@ -25,4 +24,5 @@ from mastodon_api.views import (
     tags,
     timelines,
     trends,
+    unsupported,
 )

@@ -7,7 +7,7 @@ from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.statuses import Conversation
 from mastodon_api.ids import STATUS_BOUNDS
 from mastodon_api.paging import STATUS_PAGE_SIZES, read_page
-from mastodon_api.showing import Viewer, get_accounts, serialize_tweets
+from mastodon_api.presentation import Viewer, get_accounts, serialize_tweets
 from tweets import operations as tweets
 
 

@@ -14,7 +14,7 @@ from mastodon_api.entities.filters import (
     serialize_keyword,
 )
 from mastodon_api.params import Params, without_none
-from mastodon_api.showing import list_filters
+from mastodon_api.presentation import list_filters
 
 # Muted words do not apply on profiles here, so `account` has no meaning.
 _CONTEXTS = {

@@ -5,12 +5,12 @@ from functools import partial
 
 from accounts import operations as accounts
 from common.errors import Invalid
-from grpc_services.words import FOLLOWERS, MENTIONED
+from grpc_services.constants import FOLLOWERS, MENTIONED
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import OUR_VISIBILITIES
 from mastodon_api.entities.statuses import Status
-from mastodon_api.showing import get_tweet, serialize_tweet
+from mastodon_api.presentation import get_tweet, serialize_tweet
 from tweets import operations as tweets
 
 _MARKS: dict[str, tuple[Callable[[str], Json], str]] = {

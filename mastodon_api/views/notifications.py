@@ -8,7 +8,7 @@ import orjson
 
 from common.errors import no_such
 from common.ids import parse_id
-from grpc_services.words import MASTODON_TYPES
+from grpc_services.constants import MASTODON_TYPES
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import Account, serialize_account
@@ -21,6 +21,7 @@ from mastodon_api.entities.notifications import (
 )
 from mastodon_api.entities.statuses import Status
 from mastodon_api.ids import tweet_id_of
+from mastodon_api.json_templates import find_notification_template
 from mastodon_api.paging import (
     OTHER_PAGE_SIZES,
     ListOperation,
@@ -29,8 +30,7 @@ from mastodon_api.paging import (
     read_older_page,
     read_page,
 )
-from mastodon_api.rendering import find_notification_template
-from mastodon_api.showing import Viewer, fill_templates, get_accounts, serialize_tweets
+from mastodon_api.presentation import Viewer, fill_templates, get_accounts, serialize_tweets
 from notifications import operations as notifications
 
 _Flag = Literal["true", "false"]

@@ -3,7 +3,7 @@
 from common.errors import Invalid, no_such
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.statuses import Poll, serialize_poll
-from mastodon_api.showing import get_tweet
+from mastodon_api.presentation import get_tweet
 from tweets import operations as tweets
 
 

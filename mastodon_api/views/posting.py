@@ -7,7 +7,7 @@ from accounts import operations as accounts
 from common.errors import Forbidden, Invalid, no_such
 from common.handles import drop_own_host, find_whole_names
 from common.text.mentions import find_at_words
-from grpc_services.words import (
+from grpc_services.constants import (
     FOLLOWERS,
     MAX_RECIPIENTS,
     MENTIONED,
@@ -20,7 +20,7 @@ from mastodon_api.endpoints import Call, InvalidWithDetails, endpoint
 from mastodon_api.entities.accounts import OUR_VISIBILITIES
 from mastodon_api.entities.statuses import Status, spoiler_text_of
 from mastodon_api.params import Params, without_none
-from mastodon_api.showing import get_accounts, get_tweet, serialize_tweet
+from mastodon_api.presentation import get_accounts, get_tweet, serialize_tweet
 from mastodon_api.views.media import find_purpose, read_description, save_description
 from mastodon_api.views.scheduled import ScheduledStatus, read_time, serialize_scheduled
 from tweets import operations as tweets

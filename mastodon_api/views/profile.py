@@ -9,7 +9,7 @@ from django.core.files.base import ContentFile
 
 from accounts import operations as accounts
 from common.errors import Malformed
-from grpc_services.words import FOLLOWERS, MENTIONED
+from grpc_services.constants import FOLLOWERS, MENTIONED
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import (

@@ -11,14 +11,14 @@ from common.handles import is_own_host
 from common.http.pagination import MAX_LIMIT
 from common.ids import possible_tweet_ids
 from common.text.tweet_urls import parse_profile_url, parse_tweet_url
-from grpc_services.words import PUBLIC, UNLISTED
+from grpc_services.constants import PUBLIC, UNLISTED
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import Account, serialize_account
 from mastodon_api.entities.statuses import Status
 from mastodon_api.names import find_username, is_own_url, require_account_id
 from mastodon_api.paging import OTHER_PAGE_SIZES, STATUS_PAGE_SIZES, PageSizes, read_limit
-from mastodon_api.showing import get_tweet, serialize_tweets
+from mastodon_api.presentation import get_tweet, serialize_tweets
 from mastodon_api.views.tags import Tag, serialize_tags
 from search import operations as search
 from tweets import operations as tweets

@@ -11,7 +11,7 @@ from mastodon_api.entities.media import MediaAttachment, serialize_attachment
 from mastodon_api.entities.statuses import Status, is_sensitive, spoiler_text_of
 from mastodon_api.ids import status_id
 from mastodon_api.paging import read_accounts
-from mastodon_api.showing import get_tweet, serialize_tweet, serialize_tweets
+from mastodon_api.presentation import get_tweet, serialize_tweet, serialize_tweets
 from tweets import operations as tweets
 
 

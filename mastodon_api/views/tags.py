@@ -12,7 +12,7 @@ from common.http.pagination import MAX_LIMIT
 from common.scopes import covers
 from common.text.folding import fold
 from common.text.tags import require_hashtag
-from grpc_services.words import MAX_FEATURED_TAGS
+from grpc_services.constants import MAX_FEATURED_TAGS
 from hydration.shapes import Json
 from mastodon_api.endpoints import ANY_SCOPE, Call, endpoint
 from mastodon_api.entities.html import tag_url

@@ -2,12 +2,12 @@
 
 from common.errors import NotFound
 from feed import operations as feed
-from grpc_services.words import MENTIONED
+from grpc_services.constants import MENTIONED
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.statuses import Status
 from mastodon_api.names import require_account_id
 from mastodon_api.paging import read_statuses
-from mastodon_api.showing import serialize_tweets
+from mastodon_api.presentation import serialize_tweets
 from tweets import operations as tweets
 
 

@@ -10,8 +10,8 @@ from grpc_services.people import acting
 from mastodon_api.endpoints import Call, endpoint, find_token
 from mastodon_api.entities.statuses import Status
 from mastodon_api.paging import STATUS_PAGE_SIZES, read_limit
+from mastodon_api.presentation import serialize_tweets
 from mastodon_api.sessions import AppSession, open_session
-from mastodon_api.showing import serialize_tweets
 from tweets import operations as tweets
 
 

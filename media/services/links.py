@@ -24,7 +24,7 @@ from media.models import NO_OWNER, LinkPreview, LinkUse, Media
 from media.selectors import build_previews
 from media.services.bans import without_banned
 from media.services.changes import BATCH_SIZE, remove
-from media.services.link_pictures import apply_suspensions, lock_previews, update_image_visibility
+from media.services.link_images import apply_suspensions, lock_previews, update_image_visibility
 from messaging import periodic
 from messaging.events import LinkChanged, LinkPreviewed
 from messaging.outbox import publish

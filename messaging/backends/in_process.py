@@ -16,7 +16,7 @@ import orjson
 from django.db import close_old_connections, connections
 from django.db.models import QuerySet
 
-from common import embedded_parts
+from common import embedded_backends
 from common.backoff import waits
 from common.db import alias, execute, on_commit
 from common.errors import OUTAGES, Unavailable
@@ -80,7 +80,7 @@ class _Arrivals:
 
 class InProcessBroker:
     def __init__(self) -> None:
-        embedded_parts.register("broker", self)
+        embedded_backends.register("broker", self)
         self._arrivals: dict[str, _Arrivals] = {}
 
     def declare(self, workers: Sequence[Worker]) -> None:

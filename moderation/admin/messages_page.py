@@ -12,7 +12,7 @@ from common.times import parse_time
 from grpc_services.clients import enforcement
 from grpc_services.clients.own_data import Row
 from moderation.admin.forms import OpenMessagesForm, moderator_of
-from moderation.services.opening import open_messages
+from moderation.services.direct_messages import open_messages
 
 
 def respond(request: HttpRequest, object_id: str, context: dict[str, Any]) -> HttpResponse:

@@ -26,8 +26,8 @@ from moderation.models import (
 )
 from moderation.permissions import Moderator
 from moderation.services.cases import lock_case, log, open_case, request_moderators, summarize
-from moderation.services.choosing import find_subjects
 from moderation.services.enforcing import enforce
+from moderation.services.subjects import find_subjects
 
 
 def act(

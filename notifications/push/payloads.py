@@ -3,7 +3,7 @@
 import orjson
 from django.conf import settings
 
-from grpc_services.words import mastodon_type_of
+from grpc_services.constants import mastodon_type_of
 from hydration.shapes import Json
 from notifications.models import ADDRESSED_KINDS, Subscription
 

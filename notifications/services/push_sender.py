@@ -23,7 +23,7 @@ from hydration.visibility import NO_RELATION, is_listed
 from notifications.models import Push, Subscription
 from notifications.pages import serialize_for_recipients
 from notifications.push import app_tokens, payloads
-from notifications.push.sealing import TTL, PushEncryptor
+from notifications.push.encryption import TTL, PushEncryptor
 from notifications.push.selectors import find_ended_ids, find_subscriptions
 from notifications.services.push_keys import get_private_key
 from notifications.services.push_queue import delete_pushes, lease_pushes, retry_push

@@ -24,8 +24,8 @@ from notifications.selectors import (
     read_rows,
 )
 from notifications.services.app_ids import end_of_millisecond, next_app_id
+from notifications.services.fast_path import add_if_plain
 from notifications.services.push_queue import find_devices, queue_pushes
-from notifications.services.single import add_if_plain
 
 # -1 stands for null, because PostgreSQL finds no type for a column of nulls.
 _INSERT_SQL = """

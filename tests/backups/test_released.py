@@ -5,9 +5,9 @@ from pathlib import Path
 import pytest
 
 from tests.backups.installations import Installation
-from tests.formats.answers import find_losses
 from tests.formats.opening import assert_opens_intact
 from tests.formats.people import is_app
+from tests.formats.responses import find_losses
 from tests.formats.starting import NO_OUTGOING_REQUESTS, serve
 from tests.formats.stored import (
     BACKED_UP,

@@ -12,8 +12,8 @@ import pytest
 from deploy.local.conditions import wait_until
 from tests.backups.installations import Installation, list_backups, owned_database, read_manifest
 from tests.formats import postgresql
-from tests.formats.answers import find_losses
 from tests.formats.people import Site
+from tests.formats.responses import find_losses
 from tests.support import media_samples
 
 pytestmark = [pytest.mark.slow, pytest.mark.long]

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.choice_of_parts import needs_real
+from tests.support.backend_choice import needs_real
 from tests.support.commands import ROOT, run
 
 

@@ -17,8 +17,8 @@ from tests.chaos.deployment import Deployment, is_ready, process_component, wait
 from tests.chaos.faults import Targets
 from tests.chaos.outside import Outside
 from tests.support.certificates import Authority
+from tests.support.components import server_component
 from tests.support.own_postgres import postgres_url
-from tests.support.parts import server_component
 from tests.support.programs import need
 from tests.support.proxy import Proxy
 from tests.support.redis_cluster import make_cluster

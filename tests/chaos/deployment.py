@@ -16,7 +16,7 @@ from deploy.local.processes import Process
 from deploy.services.servers import PASSWORD, USER
 from tests.chaos.faults import Targets
 from tests.chaos.site import START_SECONDS, Site
-from tests.support.parts import Component
+from tests.support.components import Component
 from tests.support.system import ENVIRONMENT
 
 

@@ -14,7 +14,7 @@ from elasticsearch import Elasticsearch
 
 from deploy.local.redis_cluster import RedisClusterServers
 from deploy.services.launching import BASE_ENVIRONMENT
-from tests.support.parts import Component
+from tests.support.components import Component
 from tests.support.programs import need
 from tests.support.proxy import Proxy
 

@@ -12,8 +12,8 @@ from deploy.services.launching import BASE_ENVIRONMENT
 from deploy.services.servers import Ports, Server, list_servers
 from tests.chaos.deployment import Deployment
 from tests.chaos.site import START_SECONDS
+from tests.support.components import Component, server_component
 from tests.support.own_postgres import postgres_url
-from tests.support.parts import Component, server_component
 from tests.support.programs import need
 
 NAME = "standby"

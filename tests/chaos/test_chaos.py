@@ -32,7 +32,7 @@ from tests.chaos.verdict import (
     find_wrong_writes,
     wait_until_idle,
 )
-from tests.support.parts import Supervisor
+from tests.support.components import Supervisor
 
 pytestmark = pytest.mark.chaos
 

@@ -15,6 +15,7 @@ import pytest
 from deploy.hosts import health, machines
 from deploy.hosts.network import HOSTS, Host
 from tests.chaos.conftest import Chaos, print_line
+from tests.chaos.leak_check import LeakCheck
 from tests.chaos.ledgers import (
     compare_media,
     compare_notifications,
@@ -25,7 +26,6 @@ from tests.chaos.load import Ledger, Person
 from tests.chaos.newcomers import Newcomers
 from tests.chaos.people import seed_people
 from tests.chaos.recovery import FOLLOWER_COUNT, Probes, Times, count_lost_seconds
-from tests.chaos.secrets_kept import LeakCheck
 from tests.chaos.setting_up import SetUp
 from tests.chaos.three_hosts import FAULTS, ThreeHosts, describe_roles, web_of
 from tests.chaos.verdict import counting_losses_after_failure, find_wrong_writes, wait_until_idle

@@ -11,7 +11,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 
 from deploy.local import ports
 from notifications.models import Subscription
-from notifications.push.sealing import PushEncryptor
+from notifications.push.encryption import PushEncryptor
 from tests.clients.running import PORT_OF_SUITES, run, serving
 from tests.support.programs import need
 from tests.support.push import ENDPOINT, Device

@@ -6,8 +6,8 @@ from pathlib import Path
 
 from deploy.local.conditions import wait_until
 from tests.formats import postgresql, using
-from tests.formats.answers import find_losses
 from tests.formats.loopback import run_servers
+from tests.formats.responses import find_losses
 from tests.formats.starting import serve
 from tests.formats.stored import Vendor, find_time, read_credentials, read_responses
 

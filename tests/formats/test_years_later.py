@@ -8,13 +8,13 @@ import pytest
 
 from deploy.local.conditions import wait_until
 from tests.formats import moderating_4, postgresql, writing_4
-from tests.formats.answers import find_losses
-from tests.formats.app_answers import correct_statuses
+from tests.formats.app_responses import correct_statuses
 from tests.formats.apps_4 import HEIDI_APP
 from tests.formats.clients import Browser
 from tests.formats.credentials import Credentials
 from tests.formats.people import MODERATOR, Json, Site, email_of, password_of
 from tests.formats.reading import Read
+from tests.formats.responses import find_losses
 from tests.formats.starting import serve
 from tests.formats.stored import COMMITS, Vendor, find_time, read_credentials, unpack
 from tests.formats.using import list_readers

@@ -9,7 +9,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from deploy.local.conditions import wait_until
 from notifications.push.keys import from_text
 from tests.formats import apps_4, moderating_4, writing_3, writing_4
-from tests.formats.app_answers import correct_statuses
+from tests.formats.app_responses import correct_statuses
 from tests.formats.apps_4 import HEIDI_APP, IVAN_APP, READ_ONLY, REVOKED, WITHOUT_USER
 from tests.formats.clients import Browser, exchange_code, request_token
 from tests.formats.credentials import Credentials

@@ -14,9 +14,9 @@ from deploy.local.conditions import wait_until
 from deploy.local.processes import Processes
 from deploy.local.readiness import web_url
 from deploy.services import lifecycle, programs
+from tests.support.components import Component
 from tests.support.conditions import eventually
 from tests.support.factories import PASSWORD
-from tests.support.parts import Component
 from tests.support.people import expect, register
 from tests.support.programs import need
 from tests.support.system import RUNSERVER, System

@@ -21,7 +21,7 @@ from deploy.local.conditions import wait_until
 from deploy.local.probes import responds
 from deploy.services.servers import PASSWORD, USER, Ports, list_servers
 from tests.support.commands import ROOT
-from tests.support.parts import server_component
+from tests.support.components import server_component
 from tests.support.programs import need
 from tests.support.site_proxies import run_caddy
 

@@ -10,7 +10,7 @@ from pathlib import Path
 from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.services.servers import DATABASE, PASSWORD, USER, Ports, list_servers
-from tests.support.parts import server_component
+from tests.support.components import server_component
 from tests.support.programs import need
 
 

@@ -8,7 +8,7 @@ import pytest
 from django.conf import settings
 
 from deploy.runs import EMBEDDED_MARKERS, QUICK_FOLDERS, ROOT, SYSTEM_MARKERS, TOOL_FOLDERS
-from tests.support.choice_of_parts import REAL_MARKS
+from tests.support.backend_choice import REAL_MARKS
 
 _UNIT = ROOT / "tests/unit"
 _QUICK = tuple(f"{ROOT}/tests/{folder}/" for folder in QUICK_FOLDERS)

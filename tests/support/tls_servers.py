@@ -18,7 +18,7 @@ from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.services.servers import DATABASE, PASSWORD, USER, Ports, Server, list_servers
 from tests.support.certificates import Authority
-from tests.support.parts import server_component
+from tests.support.components import server_component
 from tests.support.programs import need
 from tests.support.proxy import Proxy
 

@@ -5,8 +5,8 @@ from django.db import models
 from django.db.models import F, Q
 from django.utils import timezone
 
+from grpc_services.constants import FOLLOWERS, MENTIONED, PUBLIC
 from grpc_services.recipients import load as load_recipients
-from grpc_services.words import FOLLOWERS, MENTIONED, PUBLIC
 
 _POSTED = Q(imported=False)
 

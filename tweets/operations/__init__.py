@@ -1,6 +1,5 @@
 """The API's operations on tweets: see `operations.declaring`."""
 
-from tweets.operations.about import get_context, get_history, list_likes, list_quotes, list_reposts
 from tweets.operations.chats import (
     change_conversation,
     count_unread_conversations,
@@ -8,6 +7,13 @@ from tweets.operations.chats import (
     get_conversation,
     list_conversations,
     mark_conversation_read,
+)
+from tweets.operations.details import (
+    get_context,
+    get_history,
+    list_likes,
+    list_quotes,
+    list_reposts,
 )
 from tweets.operations.drafts import (
     change_draft,

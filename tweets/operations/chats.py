@@ -14,7 +14,7 @@ from common.http.pagination import (
     serialize_cursors,
 )
 from common.ids import MAX_ID, require_id
-from grpc_services.words import MAX_RECIPIENTS
+from grpc_services.constants import MAX_RECIPIENTS
 from hydration.shapes import AUTHOR_EXAMPLE, TWEET_EXAMPLE, Json
 from operations.declaring import SignedIn, operation
 from tweets import chat_serializers as shapes

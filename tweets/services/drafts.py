@@ -21,8 +21,8 @@ from tweets.models import AddressedDraft, Draft, DraftMedia, TweetMedia
 from tweets.selectors.drafts import get_own
 from tweets.services import threads
 from tweets.services.draft_audience import set_audience
+from tweets.services.idempotency import RecordIds, create_once
 from tweets.services.posting import upload_in_use_error
-from tweets.services.repeats import RecordIds, create_once
 from tweets.services.threads import ThreadAudience
 
 # These limits are per user. Scheduled tweets count as drafts.

@@ -20,8 +20,8 @@ from tweets import addressing, selectors
 from tweets.length import check_content
 from tweets.models import Tweet
 from tweets.services.chats import file_in_chats
+from tweets.services.idempotency import RecordIds, create_once
 from tweets.services.posting import MEDIA_CONSTRAINTS, upload_in_use_error, write_tweet
-from tweets.services.repeats import RecordIds, create_once
 from tweets.services.unsaved import Options, build_unsaved_tweet, complete, with_id
 
 

@@ -8,7 +8,7 @@ from grpc_services.clients import accounts
 from grpc_services.link_previews import LinkPreview
 from media.models import LinkUse
 from media.selectors import build_previews
-from media.services.link_pictures import apply_suspensions
+from media.services.link_images import apply_suspensions
 from media.services.links import refresh_links
 from tweets.links import get_links
 from tweets.models import Tweet

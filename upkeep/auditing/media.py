@@ -6,7 +6,7 @@ from typing import Any
 from django.db.models import QuerySet
 
 from accounts.models import User
-from accounts.services.pictures import refresh_profile_images
+from accounts.services.profile_images import refresh_profile_images
 from common import uploads
 from common.batches import batched
 from grpc_services.clients import accounts

@@ -130,7 +130,10 @@ def refuse_known_admin() -> None:
 
 def write(now: datetime, progress: Progress, *, with_admin: bool) -> None:
     """Writes the demo in one transaction per database, and cleans up after interrupted runs."""
-    from upkeep.seeding import demo_links, demo_pictures  # they load Pillow; later starts do not
+    from upkeep.seeding import (
+        demo_images,
+        demo_links,  # they load Pillow; later starts do not
+    )
 
     people, threads = read()
     _refuse_taken(people)
@@ -147,7 +150,7 @@ def write(now: datetime, progress: Progress, *, with_admin: bool) -> None:
     tweets += poll_and_messages
 
     task = progress.add_task("demo data", total=6)
-    media_rows, contents = demo_pictures.attach(users, tweets)
+    media_rows, contents = demo_images.attach(users, tweets)
     links = demo_links.attach(tweets)
     contents |= links.contents
     user_ids = [user.id for user in users.values()]

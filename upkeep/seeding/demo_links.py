@@ -12,7 +12,7 @@ from grpc_services import link_previews
 from media.models import LINK_PURPOSE, NO_OWNER, LinkPreview, LinkUse, Media
 from media.selectors import attachment_of, build_preview
 from tweets.models import Tweet
-from upkeep.seeding.demo_pictures import encode
+from upkeep.seeding.demo_images import encode
 from upkeep.seeding.drawings import landscape
 
 

@@ -9,7 +9,7 @@ from django.shortcuts import redirect
 from accounts import operations as accounts
 from common.errors import NotFound
 from common.ids import parse_id
-from grpc_services.words import MAX_RECIPIENTS
+from grpc_services.constants import MAX_RECIPIENTS
 from hydration.shapes import Json
 from tweets import operations as tweets
 from web.chats import present_row

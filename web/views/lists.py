@@ -6,10 +6,10 @@ from django.shortcuts import redirect
 
 from accounts import operations as accounts
 from feed import operations as feed
-from grpc_services.words import MAX_LISTS
+from grpc_services.constants import MAX_LISTS
 from hydration.shapes import Json
+from web.feed_conversations import render_conversations
 from web.pages import handle_form, is_partial, redirect_back, render_list, render_page, signed_in
-from web.stories import render_conversations
 from web.unsent import form_page
 from web.visitors import Request
 

@@ -11,7 +11,7 @@ from django.shortcuts import redirect
 from accounts import operations as accounts
 from common.errors import Invalid, NotFound, ServiceError, Unauthenticated
 from common.http.multipart import takes_files
-from grpc_services.words import MAX_MESSAGE_LENGTH, MAX_RECIPIENTS
+from grpc_services.constants import MAX_MESSAGE_LENGTH, MAX_RECIPIENTS
 from hydration.shapes import Json
 from tweets import operations as tweets
 from web import uploading

@@ -17,8 +17,8 @@ from common.errors import Invalid, NotFound, Unauthenticated, Unavailable
 from common.http.throttling import client_address
 from common.ids import EPOCH, created_at
 from common.times import format_time
+from grpc_services.constants import USERNAME_PATTERN
 from grpc_services.people import acting
-from grpc_services.words import USERNAME_PATTERN
 from hydration.shapes import Json
 from moderation import operations as moderation
 from tweets import operations as tweets

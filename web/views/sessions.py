@@ -13,8 +13,8 @@ from accounts import operations as accounts
 from common.errors import ServiceError, Unavailable
 from common.http.throttling import client_address
 from common.suspension import SUSPENDED_MESSAGE
+from grpc_services.constants import USERNAME_PATTERN
 from grpc_services.people import acting
-from grpc_services.words import USERNAME_PATTERN
 from hydration.shapes import Json
 from web.pages import errors_by_field, page, redirect_back, render_page
 from web.views.apps import keeps_opener

@@ -11,7 +11,7 @@ from common.errors import Invalid
 from common.http.multipart import takes_files
 from hydration.shapes import Json
 from web.pages import handle_form, page, redirect_back, render_page, signed_in
-from web.profile_pictures import read_images, upload_images
+from web.profile_images import read_images, upload_images
 from web.unsent import form_page
 from web.visitors import Request, remember_locked, renew_avatar, sign_out
 

@@ -9,7 +9,7 @@ from common.http.pagination import MAX_LIMIT
 from hydration.shapes import Json
 from tweets import operations as tweets
 from web.pages import handle_form, render_page, signed_in
-from web.profile_pictures import read_images, upload_images
+from web.profile_images import read_images, upload_images
 from web.unsent import form_page
 from web.visitors import Request, renew_avatar
 

@@ -5,7 +5,7 @@ from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
 
-from common import embedded_parts
+from common import embedded_backends
 from common.batches import batched
 from common.http.pagination import Page, cut_page
 from common.times import from_ms
@@ -48,7 +48,7 @@ class SqliteIndex:
 
     def __init__(self, path: str, *, is_restricted: bool = False) -> None:
         if not is_restricted:
-            embedded_parts.register("search", self)
+            embedded_backends.register("search", self)
         self.restricted = (
             self if is_restricted else SqliteIndex(restricted_path(path), is_restricted=True)
         )

@@ -4,7 +4,7 @@ import re
 
 from django.conf import settings
 
-from archives.writing.parts import SECTIONS
+from archives.writing.sections import SECTIONS
 from archives.writing.tables import TABLES
 
 GUIDE = (settings.BASE_DIR / "docs/api/archives.md").read_text()

@@ -20,7 +20,7 @@ from accounts.selectors import own_data as of_accounts
 from archives import files
 from archives.models import Job
 from archives.services import pruning
-from archives.writing.parts import SECTIONS
+from archives.writing.sections import SECTIONS
 from archives.writing.tables import format_lines
 from common.chat_ids import chat_id_of
 from common.media_limits import MEGABYTE

@@ -7,7 +7,7 @@ from accounts import services as accounts
 from accounts.models import Note
 from archives.importing import applying
 from archives.reading.own_archives import NOT_IMPORTED
-from archives.writing.parts import SECTIONS
+from archives.writing.sections import SECTIONS
 from tests.support import jobs
 from tests.support.archive_samples import (
     import_file,

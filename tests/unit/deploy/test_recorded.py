@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from deploy.local import recorded
+from deploy.local import daemons
 from tests.support.programs import need
 
 
@@ -16,17 +16,17 @@ def test_a_recorded_process_is_found_until_it_ends(
 ) -> None:
     if not has_proc:
         monkeypatch.setenv("PATH", str(need("ps").parent), prepend=":")
-        monkeypatch.setattr(recorded, "PROC", tmp_path / "missing")
+        monkeypatch.setattr(daemons, "PROC", tmp_path / "missing")
     record = tmp_path / "record.json"
 
     with subprocess.Popen(["cat"], stdin=subprocess.PIPE) as child:
-        process = recorded.write_record(child.pid, record)
-        assert recorded.find_recorded(record) == process
-        assert not recorded.Process(child.pid, "an earlier process").is_alive()
-        assert not recorded.is_zombie(os.getpid())
+        process = daemons.write_record(child.pid, record)
+        assert daemons.find_recorded(record) == process
+        assert not daemons.Process(child.pid, "an earlier process").is_alive()
+        assert not daemons.is_zombie(os.getpid())
 
         process.send(signal.SIGTERM)
 
         assert process.wait_for_end(signal.SIGTERM, deadline=time.monotonic() + 30)
-        assert recorded.is_zombie(child.pid)
-    assert recorded.find_recorded(record) is None
+        assert daemons.is_zombie(child.pid)
+    assert daemons.find_recorded(record) is None

@@ -8,7 +8,7 @@ from django.utils import timezone
 from accounts import services as accounts
 from accounts.models import User
 from media.models import LinkBan, LinkUse, Media
-from media.services.link_pictures import complete_uses
+from media.services.link_images import complete_uses
 from moderation.models import Action, LogEntry
 from notifications.models import Notification
 from tests.support.link_previews import TITLE, LinkedSite, card_of, redirect

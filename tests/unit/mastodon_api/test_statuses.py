@@ -9,7 +9,7 @@ from django.utils.html import strip_tags
 
 from accounts import services
 from accounts.models import User
-from mastodon_api.showing import forget_accounts
+from mastodon_api.presentation import forget_accounts
 from tests.support.drafts import later
 from tests.support.factories import UserFactory
 from tests.support.fixture_types import Drain, SignIn

@@ -11,7 +11,7 @@ from django.db import connections
 from django.test import Client
 from pytest_django import DjangoAssertNumQueries, Settings
 
-from common import embedded_parts, lifecycle
+from common import embedded_backends, lifecycle
 from common.db import alias
 from grpc_services.channels import channel
 from grpc_services.servers import Server
@@ -135,7 +135,7 @@ def test_ready_is_degraded_while_an_embedded_part_exists_twice(
 
     twice = [threading.Event(), threading.Event()]
     for each in twice:
-        embedded_parts.register(part, each)
+        embedded_backends.register(part, each)
 
     assert Client().get("/ready").json() == {
         "status": "degraded",
@@ -150,9 +150,9 @@ def test_an_unused_embedded_part_is_not_counted() -> None:
 
     used = Part()
     for each in (used, Part()):
-        embedded_parts.register("a part", each)
+        embedded_backends.register("a part", each)
     del each
-    assert embedded_parts.count("a part") == 1
+    assert embedded_backends.count("a part") == 1
 
 
 def test_ready_is_degraded_while_the_embedded_broker_has_dead_letters(

@@ -9,7 +9,7 @@ from notifications.expected import Expected, Key
 from notifications.models import Group, Inbox, Notification, Policy, State
 from notifications.selectors import find_groups
 from notifications.services import refresh
-from notifications.services.single import add_if_plain
+from notifications.services.fast_path import add_if_plain
 from tests.support.factories import UserFactory
 from tests.support.races import run_concurrently
 from tweets.services import like

@@ -16,8 +16,8 @@ from tests.support.factories import TweetFactory, UserFactory
 from tests.support.races import kinds, run_concurrently
 from tests.support.responses import published
 from tweets import selectors, services
-from tweets.conversations import find_replies
 from tweets.models import IdempotencyKey, Like, Pin, Tweet, TweetTag, TweetVersion
+from tweets.reply_trees import find_replies
 
 pytestmark = [
     pytest.mark.real,

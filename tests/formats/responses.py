@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from deploy.local.conditions import wait_until
-from tests.formats.app_answers import correct_notifications, correct_statuses
+from tests.formats.app_responses import correct_notifications, correct_statuses
 from tests.formats.people import Site, is_app
 from tests.formats.reading import Read, read
 

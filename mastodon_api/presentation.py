@@ -16,7 +16,7 @@ from hydration.shapes import Json
 from mastodon_api.entities.accounts import Account, serialize_account
 from mastodon_api.entities.filters import Filter, serialize_filter
 from mastodon_api.entities.statuses import Status, StatusContext, authors_of, serialize_status
-from mastodon_api.rendering import Template, find_template
+from mastodon_api.json_templates import Template, find_template
 from tweets import operations as tweets
 
 # Counts and bios in statuses and notifications may be this old. A changed name, avatar or lock

@@ -3,4 +3,4 @@
 from benchmarks.settings import *  # noqa: F403
 
 MIDDLEWARE = []
-ROOT_URLCONF = "benchmarks.limit_urls"
+ROOT_URLCONF = "benchmarks.baseline_urls"

@@ -19,10 +19,10 @@ from hydration.shapes import Json, example
 from operations.declaring import OptionalAuth, operation
 from tweets import examples, selectors
 from tweets import serializers as shapes
-from tweets.conversations import read_context
 from tweets.operations.shared import Cursor, lists_tweets
 from tweets.pages import read_page
 from tweets.presentation import serialize_page, serialize_versions
+from tweets.reply_trees import read_context
 from tweets.selectors import listings
 from tweets.selectors.threads import Kind, Reactor
 

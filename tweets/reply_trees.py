@@ -14,9 +14,9 @@ from hydration.assembly import HydratedTweet
 from hydration.filters import apply_filters
 from hydration.shapes import Json
 from tweets.pages import read_entries, read_page
-from tweets.selectors import conversations, listings, reveal_blocked_messages
-from tweets.selectors.conversations import Gaps, Reply
+from tweets.selectors import listings, reply_trees, reveal_blocked_messages
 from tweets.selectors.listings import ListedEntry
+from tweets.selectors.reply_trees import Gaps, Reply
 from tweets.selectors.threads import ThreadPosition
 
 Sort = Literal["oldest", "newest", "top"]
@@ -38,13 +38,13 @@ def read_conversation(
     limit: int,
 ) -> Json:
     """Raises `NotFound` if the viewer may not see the tweet."""
-    ancestors = conversations.find_ancestors_with_gaps(tweet)
+    ancestors = reply_trees.find_ancestors_with_gaps(tweet)
     top_tweets = _serialize_with_ancestors(
         tweet, read_entries([tweet.entry_id, *ancestors.ids], viewer_id), viewer_id
     )
 
-    gaps = conversations.find_gaps(tweet)
-    post_ids = conversations.find_thread_posts(tweet, gaps)
+    gaps = reply_trees.find_gaps(tweet)
+    post_ids = reply_trees.find_thread_posts(tweet, gaps)
     find = partial(find_replies, gaps.add_to([tweet.id]), sort=sort, without=post_ids)
     page = read_page(find, viewer_id=viewer_id, context="threads", cursor=cursor, limit=limit)
 
@@ -71,9 +71,9 @@ def read_context(tweet: ThreadPosition, *, viewer_id: int | None) -> Json:
 
     As in `read_conversation`, a reply that the viewer may not see hides its branch.
     """
-    ancestors = conversations.find_ancestors_with_gaps(tweet)
-    gaps = conversations.find_gaps(tweet)
-    replies = conversations.list_descendants(tweet.id, gaps, limit=MAX_DESCENDANTS)
+    ancestors = reply_trees.find_ancestors_with_gaps(tweet)
+    gaps = reply_trees.find_gaps(tweet)
+    replies = reply_trees.list_descendants(tweet.id, gaps, limit=MAX_DESCENDANTS)
     top_ids = [tweet.entry_id, *ancestors.ids]
     entries = read_entries([*top_ids, *(reply.id for reply in replies)], viewer_id)
     top = [entry for entry in entries if entry.entry_id in top_ids]
@@ -119,7 +119,7 @@ def find_replies(
     if sort == "top":
         rows = listings.top_replies_to(parent_ids, key, fetch_limit)
     else:
-        replies = conversations.list_replies(
+        replies = reply_trees.list_replies(
             parent_ids, per_parent=fetch_limit, key=key, newest_first=sort == "newest"
         )
         rows = [ListedEntry(reply.id, reply.id) for reply in replies]
@@ -180,9 +180,7 @@ class _Tree:
         """Adds the oldest replies. Parents take turns, so that no parent uses all the capacity."""
         fetch_limit = 2 * capacity  # some may be hidden
         by_parent: dict[int, list[Reply]] = {id: [] for id in parent_ids}
-        for row in conversations.list_replies(
-            self._gaps.add_to(parent_ids), per_parent=fetch_limit
-        ):
+        for row in reply_trees.list_replies(self._gaps.add_to(parent_ids), per_parent=fetch_limit):
             by_parent[self._gaps.skip(row.parent_id)].append(row)
         rows = [row for row in chain(*zip_longest(*by_parent.values())) if row][:fetch_limit]
         visible_replies = _read_visible([row.id for row in rows], self._viewer_id, may_hide=True)
@@ -193,9 +191,7 @@ class _Tree:
         """Sets each reply's `more`. `num_replies` lacks the replies below gaps."""
         corrections: defaultdict[int, int] = defaultdict(int)
         gap_ids = set(self._gaps.add_to(self._replies_by_id)).difference(self._replies_by_id)
-        for row in conversations.list_replies(
-            gap_ids, per_parent=conversations.MAX_CONTINUED_POSTS
-        ):
+        for row in reply_trees.list_replies(gap_ids, per_parent=reply_trees.MAX_CONTINUED_POSTS):
             corrections[self._gaps.skip(row.parent_id)] += 1
         for row in self._hidden:
             corrections[self._gaps.skip(row.parent_id)] -= 1
