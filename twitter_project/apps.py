@@ -15,4 +15,4 @@ class TwitterProjectConfig(AppConfig):
 
 
 class AdminConfig(SimpleAdminConfig):
-    default_site = "twitter_project.site.Site"
+    default_site = "twitter_project.admin_site.Site"

@@ -12,8 +12,8 @@ from django_otp.plugins.otp_totp.models import TOTPDevice
 from modern_csrf.middleware import ModernCsrfViewMiddleware
 
 from twitter_project import views
-from twitter_project.headers import ADMIN_HEADERS, WEB_HEADERS, route_headers
-from twitter_project.routes import decorated, route_middleware
+from twitter_project.server.headers import ADMIN_HEADERS, WEB_HEADERS, route_headers
+from twitter_project.server.routes import decorated, route_middleware
 from web.middleware import Sessions
 
 admin.autodiscover()
@@ -70,6 +70,6 @@ urlpatterns = [
 ]
 
 handler400 = "common.http.exceptions.bad_request"
-handler403 = "twitter_project.errors.forbidden"
-handler404 = "twitter_project.errors.not_found"
+handler403 = "twitter_project.server.errors.forbidden"
+handler404 = "twitter_project.server.errors.not_found"
 handler500 = "common.http.exceptions.server_error"

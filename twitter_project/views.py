@@ -17,10 +17,10 @@ from rest_framework.response import Response
 from common import lifecycle
 from common.http.exceptions import RETRY_AFTER_SECONDS, error_body
 from common.http.views import APIView
-from twitter_project.errors import not_found
-from twitter_project.headers import route_headers
-from twitter_project.routes import View
-from twitter_project.static_files import StaticFiles
+from twitter_project.server.errors import not_found
+from twitter_project.server.headers import route_headers
+from twitter_project.server.routes import View
+from twitter_project.server.static_files import StaticFiles
 from upkeep import probes
 
 # Nothing from other origins. Swagger UI uses inline styles and images.

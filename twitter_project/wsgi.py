@@ -21,7 +21,7 @@ django.setup(set_prefix=False)
 
 from common.postgresql import deadlines  # noqa: E402 apps must be ready
 from twitter_project import startup  # noqa: E402
-from twitter_project.wsgi_handler import Handler  # noqa: E402
+from twitter_project.server.wsgi_handler import Handler  # noqa: E402
 
 application = Handler()
 

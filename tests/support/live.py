@@ -13,8 +13,8 @@ from urllib.parse import urlencode
 from accounts import tokens
 from accounts.models import User
 from live.hub import hub
-from twitter_project.asgi_handler import Handler
-from twitter_project.wsgi_handler import Handler as WSGIHandler
+from twitter_project.server.asgi_handler import Handler
+from twitter_project.server.wsgi_handler import Handler as WSGIHandler
 
 TIMEOUT_SECONDS = 30.0
 Message = dict[str, Any]

@@ -10,7 +10,7 @@ from wsgiref.util import setup_testing_defaults
 from common.http.throttling import local_tokens
 from common.http.views import APIView, PlainView
 from common.redis.client import redis_client
-from twitter_project.wsgi_handler import Handler
+from twitter_project.server.wsgi_handler import Handler
 
 
 def by_drf(view: type[PlainView]) -> type[PlainView]:

@@ -19,7 +19,7 @@ REGISTRATION: str = env.str(
     "REGISTRATION", "open", validate=validate.OneOf(["open", "approval", "closed"])
 )
 ALLOWED_HOSTS = env.list("ALLOWED_HOSTS", ["localhost", "127.0.0.1", "[::1]"])
-# Pages on these origins may call the API: see twitter_project/cors.py.
+# Pages on these origins may call the API: see twitter_project/server/cors.py.
 _origins: list[str] = env.list("CORS_ALLOWED_ORIGINS", [])
 CORS_ALLOWED_ORIGINS = [
     read_origin("CORS_ALLOWED_ORIGINS", origin) for origin in _origins if origin.strip()
@@ -38,8 +38,8 @@ ASGI_APPLICATION = "twitter_project.asgi.application"
 APPEND_SLASH = False
 
 # For every request. Sessions, sign-in, static files and the like belong to routes, which name them
-# by `route_middleware` (twitter_project/routes.py).
-MIDDLEWARE = ["twitter_project.middleware.EveryRequest"]
+# by `route_middleware` (twitter_project/server/routes.py).
+MIDDLEWARE = ["twitter_project.server.middleware.EveryRequest"]
 
 STATIC_URL = "/static/"
 WHITENOISE_USE_FINDERS = True  # serves files from the apps, without collectstatic

@@ -64,7 +64,7 @@ if not env.str("LOG_FORMAT", ""):
 BACKUP_DIR = BACKUP_DIR or system_files.find_default_backups(env_file.path())
 
 STATIC_ROOT = DATA_DIR / "static"  # filled by `manage.py collectstatic`
-STORAGES["staticfiles"] = {"BACKEND": "twitter_project.static_files.HashedStorage"}
+STORAGES["staticfiles"] = {"BACKEND": "twitter_project.server.static_files.HashedStorage"}
 SECURE_SSL_REDIRECT = env.bool("SECURE_SSL_REDIRECT", True)
 SECURE_PROXY_SSL_HEADER = ("HTTP_X_FORWARDED_PROTO", "https")
 # Browsers refuse plain HTTP for this long, whatever the site sends later. So by default it holds

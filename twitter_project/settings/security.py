@@ -39,15 +39,18 @@ SESSION_COOKIE_SAMESITE = "Strict"
 CSRF_COOKIE_SAMESITE = "Lax"
 SESSION_COOKIE_AGE = 12 * 3600
 SESSION_EXPIRE_AT_BROWSER_CLOSE = True
-CSRF_FAILURE_VIEW = "twitter_project.errors.forbidden"
-# twitter_project.headers sends these, the first over HTTPS alone.
+CSRF_FAILURE_VIEW = "twitter_project.server.errors.forbidden"
+# twitter_project.server.headers sends these, the first over HTTPS alone.
 SECURE_CROSS_ORIGIN_OPENER_POLICY = SECURE_REFERRER_POLICY = None
 
 SILENCED_SYSTEM_CHECKS = [
     "auth.E003",  # usernames are unique by a constraint on their lower case
     *("admin.E408", "admin.E409", "admin.E410"),  # its middleware is in twitter_project/urls.py
-    "security.W001",  # twitter_project.middleware calls SecurityMiddleware, as a test checks
+    "security.W001",  # twitter_project.server.middleware calls SecurityMiddleware, as a test checks
     *("security.W005", "security.W021"),  # HSTS for subdomains and preloading are the operator's
-    *("security.W002", "security.W022"),  # twitter_project.headers denies frames and referrers
+    *(
+        "security.W002",
+        "security.W022",
+    ),  # twitter_project.server.headers denies frames and referrers
     "security.W003",  # the admin's views check CSRF by a decorator
 ]

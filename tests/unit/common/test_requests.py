@@ -16,7 +16,7 @@ from rest_framework.test import APIClient
 
 from search.index import index
 from tests.support.responses import assert_refused
-from twitter_project.wsgi_handler import Handler
+from twitter_project.server.wsgi_handler import Handler
 
 REGISTER = "/users/register"
 MANY_PARAMETERS = "&".join(f"p{n}=1" for n in range(1_100))

@@ -11,8 +11,8 @@ from django.db import close_old_connections
 from pytest_django import Settings
 
 from common.http.throttling import client_address
-from twitter_project import wsgi_handler
-from twitter_project.threaded_wsgi import make_environ
+from twitter_project.server import wsgi_handler
+from twitter_project.server.threaded_wsgi import make_environ
 from twitter_project.wsgi import application
 
 

@@ -14,8 +14,8 @@ import uvicorn
 import uvloop
 from uvicorn.server import ServerState
 
-from twitter_project import http_protocol
-from twitter_project.threaded_wsgi import ThreadedWSGI
+from twitter_project.server import http_protocol
+from twitter_project.server.threaded_wsgi import ThreadedWSGI
 
 GET = b"GET / HTTP/1.1\r\nHost: localhost\r\n"
 POST = b"POST / HTTP/1.1\r\nHost: localhost\r\n"

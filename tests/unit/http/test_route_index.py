@@ -7,7 +7,7 @@ from functools import partial
 import pytest
 from django.urls import Resolver404, ResolverMatch, URLResolver, get_resolver
 
-from twitter_project.route_index import resolve
+from twitter_project.server.route_index import resolve
 
 
 def list_routes(group: URLResolver) -> Iterator[str]:

@@ -10,8 +10,8 @@ from django.test import Client
 from django.urls import URLPattern, URLResolver, include, path
 from pytest_django import Settings
 
-from twitter_project.headers import route_headers
-from twitter_project.routes import decorated, route_middleware
+from twitter_project.server.headers import route_headers
+from twitter_project.server.routes import decorated, route_middleware
 
 Handler = Callable[[HttpRequest], HttpResponseBase]
 

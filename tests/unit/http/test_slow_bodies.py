@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from twitter_project import threaded_wsgi
+from twitter_project.server import threaded_wsgi
 
 PART = {"type": "http.request", "body": b"text=half", "more_body": True}
 END = {"type": "http.request", "body": b" and half"}

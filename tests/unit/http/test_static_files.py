@@ -9,7 +9,7 @@ from django.core.management import call_command
 from django.http import HttpResponseBase, HttpResponseNotFound
 from django.test import RequestFactory
 
-from twitter_project.static_files import MAX_VERSIONS, HashedStorage, StaticFiles
+from twitter_project.server.static_files import MAX_VERSIONS, HashedStorage, StaticFiles
 
 APP = 'import "./dialog.js";\n//# sourceMappingURL=missing.map\n' + "// padding\n" * 100
 A_YEAR = "max-age=31536000, public, immutable"
@@ -27,7 +27,7 @@ def sources(settings, tmp_path: Path) -> Path:
     settings.STATICFILES_FINDERS = ["django.contrib.staticfiles.finders.FileSystemFinder"]
     settings.STATIC_ROOT = tmp_path / "static"
     settings.STATIC_ROOT.mkdir()
-    hashed = {"BACKEND": "twitter_project.static_files.HashedStorage"}
+    hashed = {"BACKEND": "twitter_project.server.static_files.HashedStorage"}
     settings.STORAGES = settings.STORAGES | {"staticfiles": hashed}
     return folder
 

@@ -16,7 +16,7 @@ from common.errors import Unavailable
 from common.uploads import storage_access
 from media.names import ROUTE
 from tests.support.settings import read_settings
-from twitter_project.threaded_wsgi import MAX_WAITING_FILES, ThreadedWSGI
+from twitter_project.server.threaded_wsgi import MAX_WAITING_FILES, ThreadedWSGI
 
 
 async def get(server: ThreadedWSGI, path: str) -> int:

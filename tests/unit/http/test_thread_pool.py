@@ -5,7 +5,7 @@ from threading import Barrier, Event, get_ident
 
 import pytest
 
-from twitter_project.thread_pool import ThreadPool
+from twitter_project.server.thread_pool import ThreadPool
 
 
 def test_calls_use_all_threads_at_once_and_then_one_in_turn() -> None:

@@ -7,9 +7,9 @@ from django.contrib.staticfiles.management.commands.runserver import Command as 
 from django.core.management.base import CommandError
 
 from common.command_options import MAX_PORT, has_port
-from twitter_project import asgi_server
-from twitter_project.asgi_handler import Handler
 from twitter_project.management.commands.serve import find_free_port, prepare
+from twitter_project.server import asgi_server
+from twitter_project.server.asgi_handler import Handler
 
 _THREADS = 4
 

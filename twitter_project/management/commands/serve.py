@@ -32,7 +32,7 @@ from upkeep import data_lock, embedded_database
 
 _KILL_AFTER_SECONDS = 15  # how long a worker may take to finish its requests
 _WSGI = "twitter_project.wsgi.application"
-_ASGI_HANDLER = "twitter_project.asgi_handler.Handler"
+_ASGI_HANDLER = "twitter_project.server.asgi_handler.Handler"
 _STOP_SIGNALS = (signal.SIGTERM, signal.SIGINT)
 
 _SignalHandler = Callable[[int, FrameType | None], Any]
@@ -84,7 +84,7 @@ class Command(BaseCommand):
             return super().execute(*args, **options)
 
     def handle(self, *args: Any, **options: Any) -> None:
-        from twitter_project import request_bodies  # has metrics: import after share_metrics
+        from twitter_project.server import request_bodies  # has metrics: import after share_metrics
 
         host, port = _resolve(options["host"]), options["port"]
         if options["workers"] > 1 and (settings.BACKGROUND_THREADS or not settings.REDIS_URL):
@@ -117,7 +117,7 @@ class Command(BaseCommand):
         load = partial(_load_application, options["threads"] if self.keeps_connections else None)
         spawn = None
         if self.keeps_connections:
-            from twitter_project import asgi_server  # other servers need no uvicorn
+            from twitter_project.server import asgi_server  # other servers need no uvicorn
 
             spawn = asgi_server.serve
         server.serve(spawn, target_loader=load, wrap_loader=False)

@@ -8,9 +8,9 @@ from django.core.handlers.wsgi import WSGIHandler, WSGIRequest
 from django.http import HttpRequest
 from django.urls import ResolverMatch, get_resolver
 
-from twitter_project import request_bodies
-from twitter_project.forwarded import trust_forwarded
-from twitter_project.route_index import resolve
+from twitter_project.server import request_bodies
+from twitter_project.server.forwarded import trust_forwarded
+from twitter_project.server.route_index import resolve
 
 
 def _read_headers(environ: dict[str, Any]) -> WSGIRequest:

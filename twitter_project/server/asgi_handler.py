@@ -4,7 +4,7 @@ from typing import Any
 
 from live.consumers import LiveConsumer
 from live.dialects import DialectConsumer
-from twitter_project.threaded_wsgi import Receive, Scope, Send, ThreadedWSGI, encode_headers
+from twitter_project.server.threaded_wsgi import Receive, Scope, Send, ThreadedWSGI, encode_headers
 
 
 class Handler:

@@ -25,8 +25,8 @@ from common import media_limits
 from common.http.exceptions import RETRY_AFTER_SECONDS, error_body
 from common.http.streaming import HAS_EVENT_LOOP
 from common.observability.metrics import STORAGE_FAILURES
-from twitter_project import request_bodies
-from twitter_project.thread_pool import ThreadPool
+from twitter_project.server import request_bodies
+from twitter_project.server.thread_pool import ThreadPool
 
 Scope = dict[str, Any]
 Receive = Callable[[], Awaitable[dict[str, Any]]]

@@ -5,8 +5,8 @@ from django.http import HttpRequest, HttpResponseBase, JsonResponse
 
 from common.http.exceptions import RETRY_AFTER_SECONDS, error_body
 from common.http.throttling import Verdict, client_address, count_ip_address
-from twitter_project import errors, request_bodies
-from twitter_project.routes import Handler
+from twitter_project.server import errors, request_bodies
+from twitter_project.server.routes import Handler
 
 
 def apply_limits(request: HttpRequest, get_response: Handler) -> HttpResponseBase:

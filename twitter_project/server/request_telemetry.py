@@ -11,7 +11,7 @@ from django.http import HttpRequest, HttpResponseBase
 from common.observability import tracing
 from common.observability.logs import log_context
 from common.observability.metrics import http_requests
-from twitter_project.routes import Handler
+from twitter_project.server.routes import Handler
 
 # Other methods, and paths that match no route, share one label: clients could make up any number.
 _METHODS = {"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"}

@@ -12,11 +12,11 @@ from django.http import FileResponse, HttpRequest, HttpResponse, HttpResponseBas
 from django.middleware.security import SecurityMiddleware
 
 from mastodon_api import response_format
-from twitter_project.downloads import limit_download_threads
-from twitter_project.headers import add_headers
-from twitter_project.request_limits import apply_limits
-from twitter_project.request_telemetry import observe
-from twitter_project.routes import Handler
+from twitter_project.server.downloads import limit_download_threads
+from twitter_project.server.headers import add_headers
+from twitter_project.server.request_limits import apply_limits
+from twitter_project.server.request_telemetry import observe
+from twitter_project.server.routes import Handler
 from twitter_project.views import HealthView, ReadyView
 
 # A process caches this many allowed Host headers. A pattern in ALLOWED_HOSTS allows any number.
@@ -36,7 +36,7 @@ class EveryRequest:
         # Exceptions become responses here, so that the outer steps see a response.
         self._respond = cast(Handler, convert_exception_to_response(self._redirect_or_respond))
         if settings.CORS_ALLOWED_ORIGINS:
-            from twitter_project.cors import ApiCors
+            from twitter_project.server.cors import ApiCors
 
             self._respond = cast(Handler, ApiCors(self._respond))
         self._respond_checked = cast(

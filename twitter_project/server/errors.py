@@ -8,7 +8,7 @@ from django.utils.encoding import escape_uri_path
 
 from common import errors
 from common.http import exceptions
-from twitter_project.headers import WEB_HEADERS
+from twitter_project.server.headers import WEB_HEADERS
 from web.middleware import Sessions
 from web.pages import render_error
 from web.visitors import Request

@@ -15,7 +15,7 @@ import uvicorn
 from django.conf import settings
 from uvicorn.protocols.websockets.websockets_sansio_impl import WebSocketsSansIOProtocol
 
-from twitter_project.http_protocol import Protocol
+from twitter_project.server.http_protocol import Protocol
 
 _BACKLOG = 1024
 _PING_SECONDS = 15
@@ -66,7 +66,7 @@ def run(application: Any, listeners: list[socket.socket]) -> None:
         log_config=None,
         log_level="error",
         loop="uvloop",
-        proxy_headers=False,  # see `twitter_project.forwarded`
+        proxy_headers=False,  # see `twitter_project.server.forwarded`
         server_header=False,
         timeout_graceful_shutdown=_STOP_SECONDS,
         ws=_WebSocketProtocol,

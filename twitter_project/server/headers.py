@@ -7,7 +7,7 @@ from typing import Any
 from django.http import HttpRequest, HttpResponseBase
 
 from common.http.headers import add_trusted_headers
-from twitter_project.routes import Decorator, View
+from twitter_project.server.routes import Decorator, View
 
 API_HEADERS = {
     "X-Content-Type-Options": "nosniff",

@@ -1,0 +1,1 @@
+"""The HTTP server: everything that happens to a request before and after its view."""
