@@ -10,11 +10,11 @@ from typing import IO
 from django.core.files import File
 from django.core.files.storage import default_storage
 
-from common import uploads
 from common.ids import parse_id
 from common.media_limits import MEGABYTE
-from common.stored_files import RangeStream
-from common.uploads import storage_access
+from common.storage import uploads
+from common.storage.stored_files import RangeStream
+from common.storage.uploads import storage_access
 
 FOLDER = "archives"
 CHUNK_BYTES = 4 * MEGABYTE

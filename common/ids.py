@@ -1,8 +1,9 @@
 """Ids: 64-bit integers that sort by time and need no server.
 
 An id has 41 bits of milliseconds since 2020-01-01 UTC and 22 random bits. The ids of one process
-ascend. A primary key keeps them unique; `common.db.with_new_id` retries with another id. Outside
-Python an id is a decimal string, because JavaScript's integers are exact up to 2**53 only.
+ascend. A primary key keeps them unique; `common.database.transactions.with_new_id` retries with
+another id. Outside Python an id is a decimal string, because JavaScript's integers are exact up to
+2**53 only.
 """
 
 import random

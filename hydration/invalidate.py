@@ -8,7 +8,7 @@ import logging
 from collections.abc import Collection
 from dataclasses import dataclass
 
-from common.db import on_commit
+from common.database.transactions import on_commit
 from common.errors import OUTAGES
 from common.redis.commands import run, run_all
 from common.redis.lanes import Command

@@ -11,9 +11,9 @@ from django.urls import URLPattern, path, reverse
 from django.utils.html import format_html
 
 from common.admin import format_admin_time, is_granted
+from common.database.index_order import by_index
 from common.errors import NotFound, Unavailable
 from common.ids import created_at, parse_id
-from common.index_order import by_index
 from grpc_services.clients import enforcement, moderation
 from grpc_services.clients.tweets import MENTIONED
 from grpc_services.staff_content import ContentAdmin

@@ -14,7 +14,7 @@ from django.core.files import File
 from django.core.files.storage import FileSystemStorage, default_storage
 from django.utils import timezone
 
-from common.uploads import find_in_process, storage_access
+from common.storage.uploads import find_in_process, storage_access
 
 FOLDER = "files"
 _SUBFOLDER_COUNT = 1021  # keeps each listing short

@@ -6,8 +6,8 @@ from typing import NamedTuple
 
 from django.db.models import QuerySet
 
+from common.database.index_order import by_index
 from common.errors import no_such
-from common.index_order import by_index
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.own_data import Row, serialize_attachment

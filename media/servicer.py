@@ -5,10 +5,10 @@ from typing import get_args
 
 import grpc
 
-from common import uploads
 from common.errors import Invalid
 from common.ids import parse_id, require_id
 from common.media_limits import MAX_ALT_LENGTH
+from common.storage import uploads
 from grpc_services.clients.imports import FILE, UPLOAD, Upload
 from grpc_services.clients.media import dump
 from grpc_services.constants import Visibility

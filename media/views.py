@@ -9,7 +9,7 @@ from rest_framework.permissions import AllowAny
 
 from common.http.ranges import send_file
 from common.http.views import PlainView
-from common.stored_files import RangeStream
+from common.storage.stored_files import RangeStream
 from media import selectors
 from media.models import Media
 from media.processing import CONTENT_TYPES

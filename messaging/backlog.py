@@ -15,7 +15,7 @@ from django.utils import timezone
 from prometheus_client.core import GaugeMetricFamily
 from prometheus_client.registry import Collector
 
-from common.db import aliases
+from common.database.transactions import aliases
 from common.errors import OUTAGES, Unavailable
 from messaging.broker import broker, list_queues
 from messaging.models import OutboxEvent, RefusedMessage

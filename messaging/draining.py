@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 from django.utils import timezone
 
-from common.db import aliases
+from common.database.transactions import aliases
 from common.ids import first_id_at
 from messaging.broker import aside_queue, broker
 from messaging.models import OutboxEvent, RefusedMessage

@@ -7,8 +7,8 @@ from typing import Any
 from django.db import connections
 from django.utils import timezone
 
-from common import db
-from common.db import alias, on_commit, with_new_id
+from common.database import transactions
+from common.database.transactions import alias, on_commit, with_new_id
 from common.ids import new_ids
 from common.observability import tracing
 from common.postgresql.statements import Increment, Row, insert_together
@@ -38,7 +38,7 @@ def publish(*events: Event, service: str) -> None:
 def publish_alone(*events: Event, service: str) -> None:
     """Writes events that describe no change in the database, such as the next slice of a task."""
     if events:
-        with db.atomic(service):
+        with transactions.atomic(service):
             publish(*events, service=service)
 
 
@@ -99,4 +99,4 @@ def prune(using: str) -> int:
     old_events = OutboxEvent.objects.using(using).filter(
         published_at__lt=timezone.now() - EVENT_RETENTION
     )
-    return db.prune(old_events, by="published_at")
+    return transactions.prune(old_events, by="published_at")

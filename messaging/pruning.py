@@ -5,7 +5,7 @@ import logging
 from django.conf import settings
 from django.utils.module_loading import import_string
 
-from common.db import alias
+from common.database.transactions import alias
 from common.errors import OUTAGES
 from common.observability.metrics import ROWS_PRUNED
 from messaging import outbox

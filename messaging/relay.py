@@ -20,7 +20,7 @@ from django.db import close_old_connections, connections, transaction
 from django.utils import timezone
 
 from common.backoff import waits
-from common.db import aliases
+from common.database.transactions import aliases
 from common.errors import OUTAGES, Unavailable
 from common.observability import tracing
 from common.observability.metrics import OUTBOX_PUBLISHED

@@ -20,7 +20,7 @@ from django.db import close_old_connections, connections
 from django.db.models import DateTimeField, Expression, QuerySet
 from django.utils import timezone
 
-from common.queries import FrequentStatement
+from common.database.queries import FrequentStatement
 
 TICK_SECONDS = 2.0
 FAST_TICK_SECONDS = 0.5

@@ -9,7 +9,7 @@ from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError
 from django.utils.module_loading import import_string
 
-from common.newer_databases import check_databases
+from common.database.newer_databases import check_databases
 from common.observability import monitor
 from common.postgresql import deadlines
 from messaging import loop_health, periodic

@@ -4,7 +4,7 @@ from django.apps import apps
 from django.contrib.auth.management import create_permissions
 from django.contrib.auth.models import Group, Permission
 
-from common.db import alias, atomic
+from common.database.transactions import alias, atomic
 
 GROUP = "Moderators"
 _PERMISSIONS = {

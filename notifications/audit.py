@@ -9,7 +9,7 @@ from django.db.models import Count, Exists, F, Max, OuterRef, QuerySet, Subquery
 from django.db.models.functions import Coalesce
 
 from common.batches import batched
-from common.db import alias, aliases, atomic
+from common.database.transactions import alias, aliases, atomic
 from common.ids import first_id_at
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.accounts import Pair

@@ -6,9 +6,9 @@ from typing import NamedTuple, cast
 
 from django.db.models import Q
 
+from common.database.index_order import by_index, newest_of
+from common.database.queries import fetch
 from common.ids import MAX_ID
-from common.index_order import by_index, newest_of
-from common.queries import fetch
 from grpc_services.clients.notifications import Kind
 from notifications.expected import TWEET_KINDS, Key
 from notifications.models import (

@@ -11,7 +11,7 @@ from urllib.parse import urlsplit
 from django.db import connections, models
 from django.db.models import Q
 
-from common.single_rows import execute_frequent
+from common.database.single_rows import execute_frequent
 from grpc_services.constants import NotificationKind as Kind
 
 KINDS: tuple[Kind, ...] = get_args(Kind)

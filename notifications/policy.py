@@ -9,8 +9,8 @@ from datetime import timedelta
 
 from django.utils import timezone
 
-from common.db import execute_with_values
-from common.queries import find_row
+from common.database.queries import find_row
+from common.database.transactions import execute_with_values
 from grpc_services.clients import accounts
 from grpc_services.clients.accounts import Pair, Relation, User
 from hydration.visibility import NO_RELATION

@@ -6,10 +6,10 @@ from typing import NamedTuple
 import orjson
 from django.db.models import QuerySet
 
+from common.database.queries import fetch
 from common.http.filling import Bounds, fill_page
 from common.http.pagination import Page
 from common.ids import MAX_ID, created_at
-from common.queries import fetch
 from common.times import format_time
 from hydration.filters import apply_filters
 from hydration.people import serialize_people

@@ -5,10 +5,10 @@ from typing import NamedTuple
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
-from common.db import execute_with_values
-from common.index_order import newest_of
-from common.queries import fetch
-from common.single_rows import execute_frequent
+from common.database.index_order import newest_of
+from common.database.queries import fetch
+from common.database.single_rows import execute_frequent
+from common.database.transactions import execute_with_values
 from grpc_services.clients.accounts import Pair
 from grpc_services.clients.notifications import Unread
 from notifications.expected import TWEET_KINDS, GroupKey, Key

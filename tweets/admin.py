@@ -15,9 +15,9 @@ from django.utils import timezone
 from django.utils.html import format_html, format_html_join
 
 from common.admin import MAX_ROWS, LargeTableAdmin, format_admin_time
+from common.database.index_order import newest_of
 from common.errors import Unavailable
 from common.ids import first_id_at, parse_id
-from common.index_order import newest_of
 from grpc_services import link_previews
 from grpc_services.clients import enforcement, media, polls
 from grpc_services.clients.tweets import MENTIONED

@@ -2,7 +2,7 @@
 
 from django.db.models import Q
 
-from common.queries import Param
+from common.database.queries import Param
 from grpc_services.clients.tweets import MENTIONED
 from grpc_services.recipients import find_chat_id, find_recipients
 from tweets.entities import load_mentions

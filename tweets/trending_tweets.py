@@ -15,7 +15,7 @@ from django.db import connections
 from django.utils import timezone
 
 from common.caching import invalidate_result, once_a_minute
-from common.db import alias, execute
+from common.database.transactions import alias, execute
 from common.errors import Unavailable
 from common.http.pagination import MAX_LIMIT
 from common.ids import first_id_at

@@ -15,7 +15,7 @@ from django.db import connections
 from django.utils import timezone
 
 from common.caching import invalidate_result, once_a_minute
-from common.db import alias
+from common.database.transactions import alias
 from common.errors import Unavailable
 from common.ids import first_id_at
 from grpc_services.clients import accounts

@@ -24,7 +24,7 @@ from django_otp.admin import OTPAdminAuthenticationForm
 from accounts import attempts, services
 from accounts.models import User
 from accounts.selectors.waiting import count_waiting
-from common.db import atomic
+from common.database.transactions import atomic
 from common.errors import ServiceError, TooMany, Unavailable
 from common.http.throttling import client_address
 from common.ids import parse_id

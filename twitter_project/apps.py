@@ -1,7 +1,7 @@
 from django.apps import AppConfig
 from django.contrib.admin.apps import SimpleAdminConfig
 
-from common import newer_databases
+from common.database import newer_databases
 from common.observability import tracing
 
 

@@ -25,7 +25,7 @@ from django.utils.module_loading import import_string
 from grpc_health.v1 import health_pb2, health_pb2_grpc
 
 from common import embedded_backends
-from common.db import alias
+from common.database.transactions import alias
 from common.redis.client import single_use_client
 from common.redis.cluster_state import read_state
 from grpc_services.channels import channel

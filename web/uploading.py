@@ -5,8 +5,9 @@ from typing import Any
 
 from django.http import QueryDict
 
-from common import media_limits, uploads
+from common import media_limits
 from common.errors import Invalid, NotFound, ServiceError, Unauthenticated
+from common.storage import uploads
 from hydration.shapes import Json
 from media import operations as media
 from web.visitors import Request

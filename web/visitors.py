@@ -25,7 +25,7 @@ from django.http import HttpRequest, HttpResponse, QueryDict
 from django.utils import timezone
 
 from accounts import operations as accounts
-from common.db import prune
+from common.database.transactions import prune
 from common.errors import OUTAGES, ServiceError, Unauthenticated, Unavailable
 from common.http.throttling import client_address
 from grpc_services.people import acting

@@ -9,7 +9,7 @@ from django.db.models import QuerySet
 from django.http import HttpRequest
 
 from accounts import services
-from common.db import atomic
+from common.database.transactions import atomic
 
 admin.site.unregister(Group)
 

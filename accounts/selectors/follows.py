@@ -10,11 +10,11 @@ from django.db.models import Min, Q, QuerySet
 
 from accounts import models
 from accounts.selectors.people import Person, get_people, without_blocked
-from common.db import alias, execute, execute_with_values
+from common.database.index_order import newest_of
+from common.database.queries import fetch
+from common.database.transactions import alias, execute, execute_with_values
 from common.http.pagination import Page, cut_page
 from common.ids import MAX_ID
-from common.index_order import newest_of
-from common.queries import fetch
 from grpc_services.clients.accounts import MAX_TAGS, Follow
 
 # The side of a follow on which a list's users are.

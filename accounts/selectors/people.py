@@ -15,11 +15,11 @@ from accounts import permissions
 from accounts.models import Block, FollowRequest, Mute, Note
 from accounts.selectors.relations import get_relations
 from accounts.selectors.users import find_hidden, find_suspended, get_accounts, get_user, get_users
+from common.database.index_order import newest_of
+from common.database.queries import fetch
 from common.errors import NotFound
 from common.http.pagination import Page, cut_page
 from common.ids import created_at
-from common.index_order import newest_of
-from common.queries import fetch
 from grpc_services.clients.accounts import Relation, User
 
 MAX_COUNTED_REQUESTS = 100

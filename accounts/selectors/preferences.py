@@ -3,7 +3,7 @@
 from collections.abc import Collection
 
 from accounts.models import FeaturedTag, Preferences, User
-from common.queries import find_row
+from common.database.queries import find_row
 
 
 def get_preferences(user_id: int) -> Preferences:

@@ -8,10 +8,10 @@ from typing import Any
 
 from django.utils import timezone
 
-from common.db import execute_with_values
+from common.database.queries import fetch
+from common.database.single_rows import execute_frequent
+from common.database.transactions import execute_with_values
 from common.ids import first_id_at
-from common.queries import fetch
-from common.single_rows import execute_frequent
 from grpc_services.clients.accounts import Pair, Relation
 
 # Maps each fact to its table, the viewer's column and the user's column. The mutes come first,

@@ -15,7 +15,7 @@ from accounts.selectors.preferences import find_undiscoverable, get_preferences
 from accounts.selectors.relations import get_relations
 from accounts.selectors.users import get_users
 from common.caching import once_a_minute
-from common.db import alias, execute
+from common.database.transactions import alias, execute
 from common.ids import first_id_at
 from grpc_services.clients.accounts import Relation, User
 

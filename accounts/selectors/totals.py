@@ -7,7 +7,7 @@ from django.db import connections
 from django.db.models import Count, Sum
 
 from accounts.models import User
-from common.db import alias, execute
+from common.database.transactions import alias, execute
 
 _CACHE_SECONDS = 3600
 # The pages of PostgreSQL's table of users that a count reads. They hold about 10,000 users.

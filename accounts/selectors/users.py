@@ -8,11 +8,11 @@ from accounts import models, permissions
 from accounts.models import FormerUsername
 from accounts.profiles import load_fields
 from accounts.usernames import is_username
-from common.db import execute_with_values, now_us
+from common.database.queries import fetch, find_row
+from common.database.single_rows import execute_frequent
+from common.database.transactions import execute_with_values, now_us
 from common.errors import no_such
 from common.ids import find_named_id
-from common.queries import fetch, find_row
-from common.single_rows import execute_frequent
 from grpc_services.clients import media
 from grpc_services.clients.accounts import HiddenUsers, User
 

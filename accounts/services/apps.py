@@ -16,7 +16,7 @@ from accounts.models import App, AppCode, Grant, User
 from accounts.selectors.apps import digest_of, get_grant
 from accounts.services.revocations import revoke
 from common import scopes
-from common.db import atomic, prune, with_new_id
+from common.database.transactions import atomic, prune, with_new_id
 from common.errors import Invalid, Unauthenticated
 from common.http.revocation import family_member
 from common.ids import first_id_at

@@ -13,7 +13,7 @@ from django.utils import timezone
 
 from accounts import selectors
 from accounts.models import TweetCount, User
-from common.db import alias, atomic, execute, prune
+from common.database.transactions import alias, atomic, execute, prune
 from common.drift import Drift
 from grpc_services.clients.accounts import TweetIncrement
 

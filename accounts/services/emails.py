@@ -13,7 +13,7 @@ from accounts.services.mailing import check_mail_rate, queue_mail
 from accounts.services.revocations import end_all_sessions
 from accounts.services.sessions import Session, check_own_password
 from accounts.usernames import placeholder_email
-from common.db import atomic, violated
+from common.database.transactions import atomic, violated
 from common.errors import Conflict, Invalid, Unauthenticated, Unavailable
 
 ALREADY_CONFIRMED_MESSAGE = "was used before, and your address is confirmed"

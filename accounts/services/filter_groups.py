@@ -14,7 +14,7 @@ from accounts.services.filters import (
     set_group_fields,
 )
 from accounts.services.owned import locked_owner
-from common.db import with_new_id
+from common.database.transactions import with_new_id
 from common.errors import Invalid, no_such
 from common.ids import new_id
 from common.text.phrases import normalise

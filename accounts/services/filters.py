@@ -9,7 +9,7 @@ from django.utils import timezone
 from accounts import permissions, selectors
 from accounts.models import Filter, FilterGroup
 from accounts.services.owned import create_once, locked_owner
-from common.db import atomic
+from common.database.transactions import atomic
 from common.errors import Conflict, Invalid
 from common.ids import new_id
 from common.text.phrases import normalise

@@ -12,7 +12,7 @@ from django.utils import timezone
 from accounts import permissions
 from accounts.models import Follow, FollowRequest, User
 from accounts.services.pairs import locked_pair
-from common.db import atomic, with_new_id
+from common.database.transactions import atomic, with_new_id
 from common.errors import NotFound
 from common.ids import created_at, new_ids
 from hydration.invalidate import Change, drop_after_commit

@@ -12,7 +12,7 @@ from django.utils import timezone
 from accounts import mails
 from accounts.mail_delivery import Outcome
 from accounts.models import QueuedMail, ResetRequest
-from common.db import prune
+from common.database.transactions import prune
 from common.errors import TooMany
 from common.http.throttling import count_ip_address, count_owner
 from messaging import periodic

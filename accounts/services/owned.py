@@ -10,7 +10,7 @@ import orjson
 from accounts import permissions
 from accounts.models import User
 from accounts.models.owned import Owned
-from common.db import atomic, with_new_id
+from common.database.transactions import atomic, with_new_id
 from common.idempotency import check_key, reused_key
 
 Row = TypeVar("Row", bound=Owned)

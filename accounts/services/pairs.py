@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from accounts import permissions, selectors
 from accounts.models import User
-from common.db import atomic
+from common.database.transactions import atomic
 from grpc_services.clients.accounts import Relation
 from hydration.invalidate import Change, drop_after_commit
 

@@ -5,7 +5,7 @@ from django.utils import timezone
 from accounts import permissions, selectors
 from accounts.models import FeaturedTag
 from accounts.services.owned import locked_owner
-from common.db import with_new_id
+from common.database.transactions import with_new_id
 from grpc_services.constants import MAX_FEATURED_TAGS
 
 MAX_DISMISSED = 500

@@ -3,7 +3,7 @@
 from collections.abc import Collection
 
 from accounts.models import User
-from common.db import atomic
+from common.database.transactions import atomic
 from grpc_services.clients import media
 from hydration.invalidate import Change, drop
 

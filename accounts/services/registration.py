@@ -14,7 +14,7 @@ from accounts.services.admission import check_domain, check_invitation, use_invi
 from accounts.services.alerts import alert_of_application
 from accounts.services.mailing import check_mail_rate, queue_mail
 from accounts.services.sessions import Session
-from common.db import atomic, prune, violated, with_new_id
+from common.database.transactions import atomic, prune, violated, with_new_id
 from common.errors import Conflict, Invalid, NotFound, TooMany
 from common.http.throttling import count_ip_address
 from common.ids import created_at

@@ -22,7 +22,7 @@ from accounts.models import (
     TagFollow,
     User,
 )
-from common.db import atomic, prune
+from common.database.transactions import atomic, prune
 from messaging import outbox
 from messaging.events import Event, FollowersRemoved, FollowsRemoved
 

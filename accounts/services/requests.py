@@ -5,7 +5,7 @@ from functools import partial
 from accounts.models import Follow, FollowRequest, User
 from accounts.services.follows import accept, end_request
 from accounts.services.pairs import locked_pair
-from common.db import atomic, with_new_id
+from common.database.transactions import atomic, with_new_id
 from common.errors import NotFound
 from hydration.invalidate import Change, drop_after_commit
 from messaging import periodic

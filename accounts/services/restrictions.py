@@ -7,7 +7,7 @@ from accounts import permissions
 from accounts.models import LIMIT, SUSPEND, Restriction, User
 from accounts.services.admission import withdraw_invitations
 from accounts.services.revocations import end_all_sessions
-from common.db import atomic
+from common.database.transactions import atomic
 from common.errors import NotFound
 from common.ids import new_id
 from hydration.invalidate import Change, drop_after_commit

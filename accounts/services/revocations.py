@@ -15,7 +15,7 @@ from django.utils import timezone
 
 from accounts import selectors
 from accounts.models import Revocation, User
-from common.db import atomic, on_commit, prune
+from common.database.transactions import atomic, on_commit, prune
 from common.errors import OUTAGES
 from common.http import revocation
 from common.ids import EPOCH

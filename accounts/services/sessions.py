@@ -17,7 +17,7 @@ from accounts.services.revocations import end_all_sessions, revoke
 from accounts.tokens import RefreshClaims, TokenPair
 from accounts.usernames import placeholder_email
 from common import suspension
-from common.db import atomic, prune, violated
+from common.database.transactions import atomic, prune, violated
 from common.errors import NotFound, Unauthenticated
 from common.http.revocation import family_member
 from common.permissions import Rule

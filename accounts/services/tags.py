@@ -4,7 +4,7 @@ from django.utils import timezone
 
 from accounts import permissions
 from accounts.models import TagFollow, User
-from common.db import atomic, with_new_id
+from common.database.transactions import atomic, with_new_id
 from grpc_services.clients.accounts import MAX_TAGS
 from messaging import outbox
 from messaging.events import TagFollowed

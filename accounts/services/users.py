@@ -12,7 +12,7 @@ from accounts.services.admission import withdraw_invitations
 from accounts.services.profile_images import PROFILE_IMAGES, claim_profile_image
 from accounts.services.revocations import revoke
 from accounts.services.sessions import check_own_password
-from common.db import atomic
+from common.database.transactions import atomic
 from common.errors import NotFound
 from common.http.revocation import user_member
 from common.privacy import require_privacy_enabled

@@ -6,8 +6,9 @@ from django.core.files import File
 
 from archives import files
 from archives.reading.records import Attachment, Tweet, Unreadable
-from common import media_limits, uploads
+from common import media_limits
 from common.errors import Conflict, Invalid
+from common.storage import uploads
 from common.text.storable import storable
 from grpc_services.clients import imports, own_data
 

@@ -8,9 +8,9 @@ from typing import TypeVar, cast
 from archives import files, importing, reading
 from archives.models import Job, Problem
 from archives.services import leases
-from common.db import atomic
+from common.database.transactions import atomic
 from common.errors import TooMany
-from common.stored_files import open_seekable
+from common.storage.stored_files import open_seekable
 from common.text.storable import storable
 
 T = TypeVar("T")

@@ -9,12 +9,12 @@ from django.utils import timezone
 
 from archives import files, reading, selectors
 from archives.models import JOB_RETENTION, UNFINISHED_STATES, Job, Kind, Problem, State
-from common import stored_files, uploads
-from common.db import atomic, lock
+from common.database.transactions import atomic, lock
 from common.errors import Conflict, Invalid, TooMany, Unavailable
 from common.idempotency import check_key, reused_key
 from common.ids import created_at, first_id_at, new_id
 from common.media_limits import MAX_ARCHIVE_BYTES, MEGABYTE
+from common.storage import stored_files, uploads
 from grpc_services.clients import own_data
 
 # Limits per user.

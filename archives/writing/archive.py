@@ -18,7 +18,7 @@ from archives.writing import tables
 from archives.writing.sections import SECTIONS, Section
 from common.errors import no_such
 from common.media_limits import MEGABYTE
-from common.stored_files import open_seekable
+from common.storage.stored_files import open_seekable
 from common.times import format_time, parse_time
 from grpc_services.clients import own_data
 from grpc_services.clients.own_data import Row

@@ -13,7 +13,7 @@ from django.contrib.auth.hashers import make_password
 from django.db import connection
 from PIL import Image
 
-from common.db import atomic, execute
+from common.database.transactions import atomic, execute
 from common.ids import EPOCH_MS, RANDOM_BITS
 from search import analysis
 from search.backends.sqlite.tables import CURRENT_TABLES

@@ -27,7 +27,7 @@ from archives.models import UNFINISHED_STATES, Job
 from archives.services.running import run_jobs
 from benchmarks.growth import cases, filling
 from benchmarks.growth.cases import Case
-from common.db import execute
+from common.database.transactions import execute
 from deploy.local import claims
 from media.models import LinkPreview
 from media.services.claims import confirm_claims

@@ -12,7 +12,7 @@ from benchmarks.samples import CheckFailed, Sample
 from benchmarks.stopwatch import Stopwatch
 from benchmarks.testbed import Testbed
 from common.batches import batched
-from common.db import alias
+from common.database.transactions import alias
 from common.ids import new_ids
 from messaging.events import TweetLiked
 from messaging.worker import Delivery

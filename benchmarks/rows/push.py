@@ -23,7 +23,7 @@ from benchmarks.samples import CheckFailed, Sample, wait_until
 from benchmarks.server_pids import POSTGRES, REDIS
 from benchmarks.subscribers import Subscribers
 from benchmarks.testbed import Testbed
-from common.db import atomic, execute
+from common.database.transactions import atomic, execute
 from common.outgoing import Client
 from notifications.models import Push, Subscription
 from notifications.push.encryption import PushEncryptor

@@ -31,10 +31,10 @@ from django.db.utils import DatabaseErrorWrapper
 from psycopg2.errors import ReadOnlySqlTransaction
 
 from common.breakers import Breaker
+from common.database.queries import FrequentStatement
 from common.errors import Unavailable
 from common.postgresql import deadlines, prepared, waiting
 from common.postgresql.schema import SchemaEditor
-from common.queries import FrequentStatement
 
 # This is well below the idle timeouts of firewalls and load balancers.
 IDLE_SECONDS = 30.0

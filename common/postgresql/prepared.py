@@ -11,7 +11,7 @@ from typing import Any
 
 from psycopg2 import errors, extensions
 
-from common.queries import FrequentStatement
+from common.database.queries import FrequentStatement
 
 # This limit is per connection. Further statements are sent whole.
 MAX_STATEMENTS = 100

@@ -19,7 +19,7 @@ from django.db import connections
 from django.db.backends.base.base import BaseDatabaseWrapper
 from django.db.models import Model
 
-from common.db import alias, atomic
+from common.database.transactions import alias, atomic
 
 
 class Row(NamedTuple):

@@ -11,7 +11,7 @@ import redis
 from django.conf import settings
 from pika.exceptions import AMQPError, ProbableAccessDeniedError
 
-from common.db import alias
+from common.database.transactions import alias
 from common.ids import new_id
 from deploy.local.probes import is_serving, responds
 from deploy.local.processes import Process

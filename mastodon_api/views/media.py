@@ -5,9 +5,9 @@ import time
 
 from django.core.files import File
 
-from common import uploads
 from common.errors import Invalid
 from common.media_limits import MAX_ALT_LENGTH
+from common.storage import uploads
 from common.text.lines import with_lf
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint

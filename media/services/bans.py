@@ -9,7 +9,7 @@ from contextlib import suppress
 from django.db.models import Q, QuerySet
 
 from common.batches import batched
-from common.db import atomic
+from common.database.transactions import atomic
 from grpc_services.link_previews import key_of
 from media import files, permissions
 from media.models import LINK_PURPOSE, Ban, LinkBan, Media

@@ -8,7 +8,7 @@ from django.db.models import F, QuerySet
 from django.utils import timezone
 
 from common.batches import batched
-from common.db import atomic
+from common.database.transactions import atomic
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.contacts import has_block
 from media import permissions, selectors

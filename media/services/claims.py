@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from common import media_limits
 from common.batches import batched
-from common.db import atomic
+from common.database.transactions import atomic
 from common.errors import Invalid
 from media import permissions, selectors
 from media.models import Media, State

@@ -12,8 +12,8 @@ from django.db.models import F, TextField, Value
 from django.db.models.functions import Cast, Concat
 
 from common import outgoing
+from common.database.leasing import lease
 from common.errors import Unavailable
-from common.leasing import lease
 from common.observability.metrics import LINK_FETCHES
 from media import files, processing
 from media.models import LinkPreview

@@ -4,7 +4,7 @@ from collections.abc import Collection
 
 from django.db.models import Exists, OuterRef, QuerySet
 
-from common.db import atomic
+from common.database.transactions import atomic
 from grpc_services.clients import accounts
 from grpc_services.clients.links import get_links
 from media.models import NO_OWNER, LinkPreview, LinkUse, Media

@@ -14,7 +14,7 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from common.batches import batched
-from common.db import atomic
+from common.database.transactions import atomic
 from common.errors import TooMany
 from common.observability.metrics import LINK_FETCHES, ROWS_PRUNED
 from grpc_services import link_previews

@@ -8,9 +8,10 @@ from itertools import islice
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from common import media_limits, uploads
+from common import media_limits
 from common.batches import batched
 from common.observability.metrics import ROWS_PRUNED
+from common.storage import uploads
 from grpc_services.clients import drafts, moderation
 from media import files, names
 from media.models import Media, State

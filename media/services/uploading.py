@@ -11,11 +11,11 @@ from django.db.models import Count, F, Q, Sum
 from django.utils import timezone
 
 from common import media_limits as limits
-from common import uploads
-from common.db import atomic, lock, with_new_id
+from common.database.transactions import atomic, lock, with_new_id
 from common.errors import OUTAGES, Invalid, TooMany, Unavailable
 from common.idempotency import check_key, reused_key
 from common.ids import first_id_at
+from common.storage import uploads
 from media import files, processing, selectors
 from media.models import Media, State
 from media.services.bans import check_file
@@ -36,7 +36,8 @@ def upload(
     crop: str | None = None,
     key: str | None = None,
 ) -> Media:
-    """Processes the file that `common.uploads` stored under `upload_key`, and returns its row.
+    """Processes the file that `common.storage.uploads` stored under `upload_key`, and returns its
+    row.
 
     A repeated idempotency `key` returns the earlier upload.
     """

@@ -10,10 +10,10 @@ from django.db.models import Q
 from django.utils import timezone
 
 from common.batches import batched
-from common.db import execute_with_values
+from common.database.index_order import newest_of
+from common.database.transactions import execute_with_values
 from common.errors import Unavailable
 from common.ids import MAX_ID
-from common.index_order import newest_of
 from grpc_services.clients import tweets
 from grpc_services.clients.tweets import FOLLOWERS
 from media.models import RESTRICTED, Media, held_by

@@ -18,10 +18,10 @@ from django.db.models import QuerySet
 
 from common import embedded_backends
 from common.backoff import waits
-from common.db import alias, execute, on_commit
+from common.database.queries import fetch
+from common.database.single_rows import execute_frequent
+from common.database.transactions import alias, execute, on_commit
 from common.errors import OUTAGES, Unavailable
-from common.queries import fetch
-from common.single_rows import execute_frequent
 from messaging import loop_health, watches
 from messaging.broker import Message, dead_queue
 from messaging.models import QueuedMessage

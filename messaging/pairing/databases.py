@@ -7,7 +7,7 @@ from contextlib import ExitStack, suppress
 from django.conf import settings
 from django.db import IntegrityError, connections, transaction
 
-from common.db import alias, aliases
+from common.database.transactions import alias, aliases
 from messaging.models import SiteId
 from messaging.pairing.rules import Mismatch, Site
 

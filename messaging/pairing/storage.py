@@ -13,10 +13,10 @@ from django.core.files.base import ContentFile
 from django.core.files.storage import FileSystemStorage, default_storage
 from django.utils.module_loading import import_string
 
-from common.db import alias, aliases
+from common.database.transactions import alias, aliases
 from common.observability.metrics import SITE_MISMATCHES
-from common.stored_files import RangeStream
-from common.uploads import storage_access
+from common.storage.stored_files import RangeStream
+from common.storage.uploads import storage_access
 from messaging.pairing import databases
 from messaging.pairing.rules import Mismatch, Sample, belongs_to_site
 

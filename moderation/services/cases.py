@@ -3,7 +3,7 @@
 from django.db.models import Count, Min
 from django.utils import timezone
 
-from common.db import lock
+from common.database.transactions import lock
 from common.ids import created_at, new_id
 from messaging.events import ModerationDecided, ModerationRequested
 from messaging.outbox import publish

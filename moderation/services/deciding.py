@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from django.utils import timezone
 
 from common.batches import batched
-from common.db import atomic
+from common.database.transactions import atomic
 from common.errors import Conflict, no_such
 from common.ids import MAX_ID, new_id
 from grpc_services.clients import enforcement

@@ -1,6 +1,6 @@
 """Lets a superuser read the direct messages that an account has sent."""
 
-from common.db import atomic
+from common.database.transactions import atomic
 from common.http.pagination import Page
 from grpc_services.clients import own_data
 from grpc_services.clients.own_data import Row

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from django.utils import timezone
 
-from common.db import atomic
+from common.database.transactions import atomic
 from moderation.models import Case, Report
 from moderation.services.cases import lock_case, summarize
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from common.db import atomic
+from common.database.transactions import atomic
 from grpc_services.clients import enforcement
 from messaging.events import StaffActed, TrendModerated
 from moderation.models import Action, Case, Kind, LogEntry

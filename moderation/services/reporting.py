@@ -7,7 +7,7 @@ from datetime import timedelta
 import orjson
 from django.utils import timezone
 
-from common.db import atomic, lock, with_new_id
+from common.database.transactions import atomic, lock, with_new_id
 from common.errors import NotFound, TooMany, no_such
 from common.idempotency import check_key, reused_key
 from common.ids import created_at, first_id_at

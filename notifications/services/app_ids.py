@@ -15,7 +15,7 @@ from operator import or_
 from django.db.models import Q, QuerySet
 
 from common.batches import batched
-from common.db import atomic, execute_with_values
+from common.database.transactions import atomic, execute_with_values
 from common.ids import MAX_ID, RANDOM_BITS
 from notifications.models import Inbox, Notification
 

@@ -2,7 +2,7 @@
 
 from django.db.models.functions import Greatest
 
-from common.db import atomic
+from common.database.transactions import atomic
 from messaging import periodic
 from notifications import selectors
 from notifications.announcing import announce_unread

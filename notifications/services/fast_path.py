@@ -5,9 +5,9 @@ On a small site, most batches have one message.
 
 from django.db import IntegrityError, connections
 
-from common.db import alias, violated
+from common.database.queries import fetch
+from common.database.transactions import alias, violated
 from common.ids import RANDOM_BITS, new_id
-from common.queries import fetch
 from notifications.expected import Expected, Key
 from notifications.models import State
 from notifications.services.app_ids import next_app_id

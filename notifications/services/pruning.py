@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from django.utils import timezone
 
-from common.db import atomic, prune
+from common.database.transactions import atomic, prune
 from common.ids import first_id_at
 from notifications.announcing import announce_unread
 from notifications.models import Notification, ReadChat

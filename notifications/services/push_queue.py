@@ -10,8 +10,8 @@ from django.db import connections
 from django.utils import timezone
 
 from common.batches import batched
-from common.db import alias, execute_with_values
-from common.leasing import lease
+from common.database.leasing import lease
+from common.database.transactions import alias, execute_with_values
 from grpc_services.clients import accounts
 from grpc_services.clients.accounts import Pair, Relation
 from notifications.expected import Key

@@ -5,10 +5,10 @@ from collections.abc import Collection
 from django.db.models import F, Q, QuerySet
 from django.utils import timezone
 
-from common.db import atomic
+from common.database.queries import find_row
+from common.database.transactions import atomic
 from common.errors import NotFound
 from common.ids import MAX_ID
-from common.queries import find_row
 from messaging.events import NotificationsSliced
 from messaging.outbox import publish
 from notifications.announcing import announce_unread

@@ -6,9 +6,9 @@ relay handles the rest, so a decision on thousands takes no longer than a decisi
 
 from collections.abc import Collection, Mapping
 
-from common.db import atomic
+from common.database.index_order import newest_of
+from common.database.transactions import atomic
 from common.errors import no_such
-from common.index_order import newest_of
 from grpc_services.clients.accounts import Pair
 from messaging import periodic
 from notifications import requests

@@ -8,7 +8,7 @@ from collections.abc import Collection, Sequence
 
 from django.utils import timezone
 
-from common.db import atomic
+from common.database.transactions import atomic
 from common.ids import MAX_ID
 from grpc_services.clients import tweets
 from grpc_services.clients.notifications import Kind

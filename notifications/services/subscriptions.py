@@ -6,7 +6,7 @@ from datetime import timedelta
 from django.conf import settings
 from django.utils import timezone
 
-from common.db import atomic
+from common.database.transactions import atomic
 from common.errors import NotFound, no_such
 from grpc_services.clients.sessions import Session
 from grpc_services.constants import PushPolicy

@@ -6,9 +6,9 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from django.db.models import Exists, F, OuterRef, QuerySet
 
 from common.batches import batched
-from common.db import atomic, execute_with_values
+from common.database.single_rows import execute_frequent
+from common.database.transactions import atomic, execute_with_values
 from common.ids import new_id, new_ids
-from common.single_rows import execute_frequent
 from grpc_services.clients import accounts
 from grpc_services.clients.accounts import Pair
 from notifications.announcing import announce

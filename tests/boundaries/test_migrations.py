@@ -14,8 +14,8 @@ from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.operations.base import Operation
 
 from common.constraints import AddCheckForNewRows
+from common.database.newer_databases import BREAKING_MARKER
 from common.indexes import AddIndexOnline, RemoveIndexOnline
-from common.newer_databases import BREAKING_MARKER
 
 APPS = {
     "accounts",

@@ -15,7 +15,7 @@ from django.db import connections
 from pytest_django import Settings
 
 from accounts.models import User
-from common.db import alias
+from common.database.transactions import alias
 from media.models import Media
 from media.services import claims
 from notifications.expected import Key

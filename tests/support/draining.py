@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from common.db import aliases
+from common.database.transactions import aliases
 from messaging.broker import broker
 from messaging.models import OutboxEvent
 from messaging.relay import relay_all

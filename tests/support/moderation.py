@@ -7,7 +7,7 @@ from django.test import Client
 from rest_framework.test import APIClient
 
 from accounts.models import User
-from common.db import alias
+from common.database.transactions import alias
 from common.ids import new_id
 from moderation import roles
 from moderation.models import Action

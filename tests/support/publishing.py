@@ -2,7 +2,7 @@
 
 from datetime import UTC, datetime
 
-from common.db import atomic
+from common.database.transactions import atomic
 from messaging.events import TweetDeleted
 from messaging.outbox import publish
 

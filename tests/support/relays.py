@@ -4,7 +4,7 @@ import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from common.db import alias
+from common.database.transactions import alias
 from messaging import relay, wakeup
 
 

@@ -4,7 +4,7 @@ from typing import Any
 
 from rest_framework import serializers
 
-from common.db import aliases
+from common.database.transactions import aliases
 from hydration.shapes import (
     AttachmentSerializer,
     LinkPreviewSerializer,

@@ -5,7 +5,7 @@ from contextlib import contextmanager
 
 from django.db import transaction
 
-from common.db import aliases
+from common.database.transactions import aliases
 from common.redis.client import redis_client
 from deploy.local import claims
 

@@ -11,7 +11,7 @@ from rest_framework.test import APIClient
 
 from accounts import tokens
 from accounts.models import Block, Follow, Mute, TagFollow, User
-from common.db import aliases
+from common.database.transactions import aliases
 from common.ids import MAX_ID
 from feed.handlers import BULK, SLICES, WORKER
 from grpc_services.clients.tweets import FOLLOWERS, PUBLIC, UNLISTED

@@ -5,9 +5,9 @@ from collections.abc import Collection, Iterable
 
 from django.db.models import Exists, F, OuterRef
 
+from common.database.index_order import newest_of
 from common.errors import no_such
 from common.ids import MAX_ID
-from common.index_order import newest_of
 from tweets.models import ChatMember, ChatMute, ChatTweet, Tweet
 from tweets.recipients import chat_of, recipients_of
 from tweets.selectors.listings import ListedEntry

@@ -6,7 +6,7 @@ from typing import Any, Literal
 from django.db import connections
 from django.db.models import Count, QuerySet
 
-from common.db import alias
+from common.database.transactions import alias
 from common.drift import Drift, find_drift
 from common.http.pagination import Page, cut_page
 from grpc_services.clients.tweets import MENTIONED

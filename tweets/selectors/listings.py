@@ -11,11 +11,11 @@ from typing import Any, NamedTuple
 
 from django.db.models import Q, QuerySet
 
-from common.db import execute
+from common.database.index_order import by_index, newest_of
+from common.database.queries import Param, fetch, to_sql
+from common.database.transactions import execute
 from common.errors import no_such
 from common.ids import MAX_ID, find_named_id
-from common.index_order import by_index, newest_of
-from common.queries import Param, fetch, to_sql
 from grpc_services.clients import accounts
 from grpc_services.clients.tweets import PUBLIC, FollowedTag
 from tweets.models import Bookmark, Like, Tweet, TweetMedia, TweetTag

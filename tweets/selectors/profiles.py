@@ -16,10 +16,10 @@ from django.db.models import Count, Exists, Max, Min, OuterRef, Q, QuerySet, Sub
 from django.db.models.expressions import RawSQL
 from django.db.models.functions import Coalesce
 
-from common.db import execute
+from common.database.index_order import newest_of
+from common.database.queries import Param
+from common.database.transactions import execute
 from common.ids import MAX_ID
-from common.index_order import newest_of
-from common.queries import Param
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC, UNLISTED
 from tweets.models import ChatTweet, Tweet, TweetTag
 from tweets.models.tweets import FOLLOWERS_ONLY_WITH_RECIPIENTS, MAY_BE_A_NOTE, TABS

@@ -4,9 +4,9 @@ from collections.abc import Collection, Sequence
 from dataclasses import fields, replace
 from typing import Any, NamedTuple
 
-from common.db import execute_with_values
+from common.database.queries import fetch
+from common.database.transactions import execute_with_values
 from common.errors import no_such
-from common.queries import fetch
 from grpc_services import link_previews, recipients
 from grpc_services.clients import media, polls
 from grpc_services.clients.tweets import MarkKey, Marks

@@ -8,10 +8,10 @@ from typing import NamedTuple
 from django.db import connections
 from django.db.models import F
 
-from common.db import alias
+from common.database.index_order import by_index
+from common.database.queries import Param, fetch
+from common.database.transactions import alias
 from common.ids import MAX_ID
-from common.index_order import by_index
-from common.queries import Param, fetch
 from tweets.models import Gap, Tweet
 from tweets.selectors.listings import select_page
 from tweets.selectors.threads import MAX_ANCESTORS, Ancestors, ThreadPosition
@@ -35,7 +35,7 @@ WITH RECURSIVE chain (id, depth) AS (
 )
 SELECT id FROM chain WHERE id IS NOT NULL ORDER BY depth DESC
 """
-# The subquery hides the limit from the planner: see `common.index_order`.
+# The subquery hides the limit from the planner: see `common.database.index_order`.
 _FIRST_REPLIES_SQL = """
 SELECT id FROM tweets_tweet WHERE parent_id = parent.id AND {rest} LIMIT (SELECT %(limit)s)
 """

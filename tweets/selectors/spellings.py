@@ -5,14 +5,14 @@ from collections.abc import Collection
 
 from django.db import connections
 
-from common.db import alias
+from common.database.transactions import alias
 from common.text.normalizing import to_normal_form
 from common.text.tags import find_hashtags
 from grpc_services.clients.calls import MAX_IDS
 from hydration.read import load_people
 
 _MAX_USES = 30
-# The subqueries hide their values from the planner: see `common.index_order`.
+# The subqueries hide their values from the planner: see `common.database.index_order`.
 _USES_OF_TAG_SQL = """
 SELECT * FROM (
     SELECT tag, tweet_id FROM tweets_tweettag

@@ -4,7 +4,7 @@ from collections.abc import Collection
 
 from django.db import connections
 
-from common.db import alias
+from common.database.transactions import alias
 from hydration.read import load_people
 
 # Looks up one hashtag after the other in the index, however many tweets have it. A collation may

@@ -5,12 +5,12 @@ from typing import Literal, NamedTuple
 
 from django.db.models import Q
 
+from common.database.index_order import newest_of
+from common.database.queries import fetch
+from common.database.single_rows import execute_frequent
 from common.errors import no_such
 from common.http.pagination import Page, cut_page
 from common.ids import MAX_ID
-from common.index_order import newest_of
-from common.queries import fetch
-from common.single_rows import execute_frequent
 from grpc_services.clients.tweets import MENTIONED, ReactionKind, ThreadMute
 from tweets import models
 from tweets.models import Tweet

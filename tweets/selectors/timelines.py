@@ -7,7 +7,7 @@ from django.db import connections
 from django.db.models import Q, QuerySet
 from django.db.models.expressions import RawSQL
 
-from common.db import alias, execute
+from common.database.transactions import alias, execute
 from common.ids import MAX_ID
 from grpc_services.clients.tweets import MENTIONED, Entry, FollowedTag
 from tweets.models import Tweet

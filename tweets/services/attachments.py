@@ -5,7 +5,7 @@ from collections.abc import Collection
 from django.utils import timezone
 
 from common.batches import batched
-from common.db import atomic, execute_with_values
+from common.database.transactions import atomic, execute_with_values
 from grpc_services.clients import media
 from hydration.invalidate import Change, drop
 from messaging.events import TweetsAmended

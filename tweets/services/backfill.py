@@ -14,7 +14,7 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from common.batches import batched
-from common.db import atomic, execute_with_values
+from common.database.transactions import atomic, execute_with_values
 from common.ids import first_id_at
 from grpc_services.clients.tweets import MENTIONED, PUBLIC, Mention
 from hydration.invalidate import Change, drop_after_commit

@@ -11,7 +11,7 @@ from django.db.models import Exists, F, OuterRef, QuerySet, Subquery
 from django.db.models.functions import Coalesce, Least
 from django.utils import timezone
 
-from common.db import atomic, lock
+from common.database.transactions import atomic, lock
 from messaging.events import ChatRead
 from messaging.outbox import publish
 from tweets.models import ChatMember, ChatMute, ChatTweet, Tweet

@@ -5,7 +5,7 @@ from collections.abc import Collection, Sequence
 from django.db.models import F
 from django.db.models.functions import Greatest
 
-from common.db import atomic
+from common.database.transactions import atomic
 from common.drift import Drift
 from common.errors import no_such
 from common.postgresql.statements import Increment, Row

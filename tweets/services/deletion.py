@@ -15,10 +15,10 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from common.batches import batched
-from common.db import atomic
+from common.database.index_order import newest_of
+from common.database.transactions import atomic
 from common.errors import no_such
 from common.ids import MAX_ID
-from common.index_order import newest_of
 from grpc_services.clients.tweets import MENTIONED
 from hydration.invalidate import Change, drop, drop_after_commit
 from messaging.events import RemainsSliced, RemovalSliced, TweetDeleted

@@ -6,7 +6,7 @@ from typing import TypedDict, Unpack
 
 from django.utils import timezone
 
-from common.db import atomic, lock, with_new_id
+from common.database.transactions import atomic, lock, with_new_id
 from common.errors import Conflict, Invalid
 from common.handles import find_whole_names
 from common.ids import created_at, first_id_at, new_id

@@ -4,7 +4,7 @@ from collections.abc import Collection
 
 from django.utils import timezone
 
-from common.db import atomic, on_commit
+from common.database.transactions import atomic, on_commit
 from common.ids import new_id
 from messaging.events import TrendModerated
 from messaging.outbox import publish

@@ -16,7 +16,7 @@ from django.db import IntegrityError
 from django.utils import timezone
 
 from common import privacy
-from common.db import atomic, lock, violated
+from common.database.transactions import atomic, lock, violated
 from common.errors import Invalid, Unavailable
 from common.ids import EPOCH, first_id_at
 from common.text.invisible import is_invisible

@@ -6,7 +6,7 @@ from dataclasses import replace
 from django.db import IntegrityError
 from django.utils import timezone
 
-from common.db import atomic, violated
+from common.database.transactions import atomic, violated
 from common.postgresql.statements import Row
 from grpc_services.clients.tweets import Tweet as TweetRecord
 from messaging.events import TweetLiked, TweetUnliked

@@ -6,7 +6,7 @@ from copy import copy
 from django.conf import settings
 from django.utils import timezone
 
-from common.db import atomic
+from common.database.transactions import atomic
 from common.errors import no_such
 from grpc_services import link_previews
 from grpc_services.clients.tweets import Tweet as TweetRecord

@@ -12,7 +12,7 @@ from types import MappingProxyType
 
 from django.utils import timezone
 
-from common.db import atomic, lock, with_new_id
+from common.database.transactions import atomic, lock, with_new_id
 from common.errors import no_such
 from common.ids import new_ids
 from grpc_services.clients.tweets import Tweet as TweetRecord

@@ -5,7 +5,7 @@ from collections.abc import Collection
 from django.utils import timezone
 
 from common.batches import batched
-from common.db import atomic
+from common.database.transactions import atomic
 from grpc_services import link_previews
 from hydration.invalidate import Change, drop
 from messaging.events import TweetsAmended

@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from django.utils import timezone
 
-from common.db import atomic, execute_with_values
+from common.database.transactions import atomic, execute_with_values
 from common.errors import Conflict, no_such
 from common.observability.metrics import POLL_END_LAG
 from grpc_services.clients import polls

@@ -13,7 +13,7 @@ from collections.abc import Iterable, Sequence
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from common.db import alias
+from common.database.transactions import alias
 from common.drift import Drift
 from common.ids import first_id_at
 from grpc_services.clients import accounts, tweet_counts

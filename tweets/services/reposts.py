@@ -7,7 +7,7 @@ from typing import Any
 from django.db import IntegrityError
 from django.utils import timezone
 
-from common.db import atomic, violated, with_new_id
+from common.database.transactions import atomic, violated, with_new_id
 from common.ids import created_at
 from common.postgresql.statements import Row
 from grpc_services.clients.tweets import Tweet as TweetRecord

@@ -12,7 +12,7 @@ from itertools import groupby
 from django.db.models import Min, QuerySet
 from django.utils import timezone
 
-from common.db import atomic
+from common.database.transactions import atomic
 from common.errors import OUTAGES, Conflict, Forbidden, Invalid, NotFound, ServiceError
 from common.ids import new_id
 from common.observability.metrics import SCHEDULED_OVERDUE

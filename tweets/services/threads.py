@@ -7,7 +7,7 @@ from typing import NamedTuple, cast
 
 from django.db import IntegrityError
 
-from common.db import atomic, violated, with_new_id
+from common.database.transactions import atomic, violated, with_new_id
 from common.errors import Forbidden, Invalid, NotFound
 from common.handles import find_whole_names
 from common.http.throttling import count_items

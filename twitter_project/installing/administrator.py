@@ -42,7 +42,7 @@ def exists() -> bool:
 def create(administrator: Administrator) -> str:
     """Creates the account and its second factor, or neither. Returns the lines with the key."""
     from accounts.models import User
-    from common.db import atomic
+    from common.database.transactions import atomic
 
     key = StringIO()
     try:

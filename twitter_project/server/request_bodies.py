@@ -16,8 +16,8 @@ from typing import Any
 from django.conf import settings
 from django.http import HttpRequest, UnreadablePostError
 
-from common import storage_threads
 from common.http import multipart, transfers
+from common.storage import storage_threads
 
 _MAX_LENGTH_DIGITS = 15
 # How long a body waits for a reader. A body that has arrived is read within microseconds.

@@ -90,7 +90,7 @@ for _service in ALL_SERVICES:
         _aliases[_url] = _service
         DATABASES[_service] = read_database_url(_name, _url)
     SERVICE_DATABASES[_service] = _aliases[_url]
-DATABASE_ROUTERS = ["common.db.ServiceRouter"]
+DATABASE_ROUTERS = ["common.database.transactions.ServiceRouter"]
 DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 
 # The first deadline is for the statements of requests and RPCs, the second for those of the relay

@@ -20,7 +20,7 @@ if S3_BUCKET:
     if _endpoint := env.str("S3_ENDPOINT_URL", ""):
         check_url("S3_ENDPOINT_URL", _endpoint, ("https", "http"))
     STORAGES["default"] = {
-        "BACKEND": "common.s3.Storage",
+        "BACKEND": "common.storage.s3.Storage",
         "OPTIONS": {
             "bucket_name": S3_BUCKET,
             "endpoint_url": _endpoint or None,

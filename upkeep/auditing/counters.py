@@ -10,7 +10,7 @@ import tweets.selectors
 import tweets.services
 from accounts.models import User
 from common.batches import batched
-from common.db import atomic
+from common.database.transactions import atomic
 from common.drift import Drift, find_drift
 from common.http.pagination import Page
 from tweets.models import Tweet

@@ -12,7 +12,7 @@ import accounts.services
 import tweets.services
 from accounts.models import Follow, User
 from accounts.services.removal import UNCOUNTED_TABLES
-from common.db import alias
+from common.database.transactions import alias
 from common.ids import first_id_at
 from messaging.codec import decode
 from messaging.events import RemovalSliced

@@ -7,8 +7,8 @@ from django.db.models import QuerySet
 
 from accounts.models import User
 from accounts.services.profile_images import refresh_profile_images
-from common import uploads
 from common.batches import batched
+from common.storage import uploads
 from grpc_services.clients import accounts
 from grpc_services.clients import media as client
 from media import files, selectors

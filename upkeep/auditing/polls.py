@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator, Sequence
 from django.db.models import Exists, OuterRef
 
 from common.batches import batched
-from common.db import prune
+from common.database.transactions import prune
 from grpc_services.clients import polls
 from tweets.models import OpenPoll, Tweet, Vote
 from tweets.selectors.polls import recount

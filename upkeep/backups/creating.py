@@ -13,7 +13,7 @@ from django.core.management.base import CommandError
 from django.db.migrations.loader import MigrationLoader
 from django.utils import timezone
 
-from common.newer_databases import BREAKING_MARKER
+from common.database.newer_databases import BREAKING_MARKER
 from messaging.pairing import storage
 from messaging.pairing.rules import Mismatch
 from upkeep.backups import folder as folders

@@ -8,8 +8,8 @@ from pathlib import Path
 from django.conf import settings
 
 from archives.files import FOLDER as ARCHIVES
-from common.uploads import FOLDER as UPLOADS
-from common.uploads import storage_access
+from common.storage.uploads import FOLDER as UPLOADS
+from common.storage.uploads import storage_access
 from media import files
 from upkeep.backups import copying
 from upkeep.backups.databases import Commit

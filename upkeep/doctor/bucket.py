@@ -9,8 +9,8 @@ from typing import Any
 
 from botocore.exceptions import ClientError  # type: ignore[import-untyped]
 
-from common import uploads
-from common.s3 import Storage, error_code
+from common.storage import uploads
+from common.storage.s3 import Storage, error_code
 from upkeep.doctor.findings import Finding
 
 _COMPONENT = "storage"

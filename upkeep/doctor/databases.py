@@ -9,7 +9,7 @@ from django.db import connections
 from django.db.utils import NotSupportedError
 from django.utils import timezone
 
-from common.db import alias
+from common.database.transactions import alias
 from messaging.broker import dead_queue
 from messaging.models import OutboxEvent, QueuedMessage, RefusedMessage
 from messaging.worker import workers
@@ -28,7 +28,7 @@ def check_database(using: str) -> Iterator[Finding]:
     try:
         try:
             connection.ensure_connection()
-        except CommandError as error:  # common/newer_databases.py refuses it
+        except CommandError as error:  # common/database/newer_databases.py refuses it
             text, _, remedy = str(error).partition(": ")
             yield Finding(component, text, remedy)
             return

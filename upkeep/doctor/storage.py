@@ -14,9 +14,9 @@ from django.db import Error as DatabaseError
 from django.utils import timezone
 
 from archives.selectors import due_jobs
-from common import uploads
 from common.errors import Unavailable, one_line
 from common.media_limits import MAX_VIDEO_BYTES, MEGABYTE
+from common.storage import uploads
 from media.models import Media, State
 from upkeep.doctor.findings import Finding
 from upkeep.program import PROGRAM

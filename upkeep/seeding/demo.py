@@ -16,7 +16,7 @@ from rich.progress import Progress
 
 from accounts.demo_password import PASSWORD, email_of
 from accounts.models import Application, EmailState, Follow, FormerUsername, User
-from common.db import alias, atomic
+from common.database.transactions import alias, atomic
 from common.ids import created_at
 from common.text.mentions import find_mentions
 from grpc_services.clients.tweets import Mention

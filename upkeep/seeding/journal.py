@@ -13,7 +13,7 @@ import orjson
 from django.core.files.storage import default_storage
 
 from common.ids import new_id
-from common.uploads import storage_access
+from common.storage.uploads import storage_access
 from media import files
 from media.services.pruning import find_referenced
 from messaging.pairing import storage

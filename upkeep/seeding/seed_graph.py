@@ -20,7 +20,7 @@ from rich.progress import Progress
 from accounts.demo_password import GRAPH_PREFIX, email_of
 from accounts.models import Follow, User
 from common.batches import batched
-from common.db import atomic
+from common.database.transactions import atomic
 from common.errors import Invalid
 from common.ids import created_at, new_ids
 from tweets.length import check_content

@@ -8,11 +8,11 @@ from django.http import HttpResponse
 from django.shortcuts import redirect
 
 from archives import operations as archives
-from common import uploads
 from common.errors import Forbidden, Invalid, NotFound, ServiceError, Unauthenticated
 from common.http.multipart import takes_files
 from common.http.pagination import MAX_LIMIT
 from common.media_limits import MAX_ARCHIVE_BYTES
+from common.storage import uploads
 from web.pages import errors_by_field, is_partial, render_list, render_page, signed_in
 from web.visitors import Request, acting_after_upload
 

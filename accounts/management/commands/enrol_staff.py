@@ -6,7 +6,7 @@ from django.core.management.base import BaseCommand, CommandError
 from django_otp.plugins.otp_totp.models import TOTPDevice
 
 from accounts.models import User
-from common.db import atomic
+from common.database.transactions import atomic
 
 
 class Command(BaseCommand):

@@ -6,7 +6,7 @@ from django.core.exceptions import ImproperlyConfigured
 from django.core.management.base import BaseCommand, CommandError
 
 from common.command_options import MAX_PORT, has_port
-from common.newer_databases import check_databases
+from common.database.newer_databases import check_databases
 from common.observability import monitor
 from common.postgresql import deadlines
 from grpc_services.servers import GRPC_SERVICE_NAMES, Server

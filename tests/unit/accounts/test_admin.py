@@ -12,7 +12,7 @@ from django.test.utils import CaptureQueriesContext
 from accounts import services
 from accounts.models import User
 from common import admin as common_admin
-from common.db import alias
+from common.database.transactions import alias
 from tests.support.factories import FollowFactory, UserFactory
 from tests.support.responses import published
 

@@ -13,7 +13,7 @@ from rest_framework.test import APIClient
 from accounts import services
 from accounts.models import Block, Follow, FollowRequest, Mute, Note, TagFollow, User
 from accounts.services import removal
-from common.db import atomic
+from common.database.transactions import atomic
 from tests.support.factories import FollowFactory, UserFactory
 from tests.support.fixture_types import SignIn
 from tests.support.follows import assert_counters_equal_rows, remove_all_follows

@@ -13,7 +13,7 @@ from rest_framework.test import APIClient
 
 from accounts import services, tokens
 from accounts.models import SpentRefresh, User
-from common.db import alias
+from common.database.transactions import alias
 from common.http.revocation import revocations
 from tests.support.fixture_types import Rates
 from tests.support.responses import assert_refused

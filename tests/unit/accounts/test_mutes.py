@@ -11,7 +11,7 @@ from rest_framework.test import APIClient
 
 from accounts import services
 from accounts.models import Mute, Note, User
-from common.db import alias
+from common.database.transactions import alias
 from common.times import parse_time
 from tests.support.factories import FollowFactory, UserFactory
 from tests.support.fixture_types import SignIn

@@ -10,7 +10,7 @@ from rest_framework.test import APIClient
 
 from accounts import selectors, services
 from accounts.models import Revocation, SpentRefresh, User
-from common.db import alias, atomic
+from common.database.transactions import alias, atomic
 from common.http.revocation import KEY, revocations, user_member
 from common.redis.client import redis_client
 from deploy.local import claims

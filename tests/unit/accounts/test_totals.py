@@ -5,7 +5,7 @@ from django.core.cache import cache
 
 from accounts.models import User
 from accounts.selectors import totals
-from common.db import execute
+from common.database.transactions import execute
 from common.ids import created_at, new_ids
 from tests.conftest import is_real
 

@@ -6,7 +6,7 @@
 import pytest
 
 import accounts.services
-from common.db import aliases
+from common.database.transactions import aliases
 from common.ids import EPOCH
 from messaging.models import OutboxEvent
 from notifications.models import Group, Inbox, Notification, State

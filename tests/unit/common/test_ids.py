@@ -6,8 +6,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from accounts.models import User
-from common import db, ids
-from common.db import with_new_id
+from common import ids
+from common.database import transactions
+from common.database.transactions import with_new_id
 from tests.support.factories import UserFactory
 
 
@@ -66,10 +67,10 @@ def test_text_that_is_not_an_id_is_none(text: str | bytes):
 def test_a_taken_id_is_replaced_by_a_new_one(db, monkeypatch):
     taken = UserFactory.create()
     draws = iter([taken.id, taken.id, 77])
-    monkeypatch.setattr("common.db.new_id", lambda: next(draws))
+    monkeypatch.setattr("common.database.transactions.new_id", lambda: next(draws))
 
     def write(id: int) -> User:
-        from common.db import atomic
+        from common.database.transactions import atomic
 
         with atomic("accounts"):
             return UserFactory.create(id=id)
@@ -82,11 +83,11 @@ def test_other_conflicts_are_not_retried(alice):
 
     def write(id: int) -> User:
         calls.append(id)
-        with db.atomic("accounts"):
+        with transactions.atomic("accounts"):
             return UserFactory.create(id=id, username="ALICE", email="other@example.com")
 
     with pytest.raises(IntegrityError) as error:
         with_new_id(write, model=User)
-    assert db.violated(error.value, "accounts_user_username_unique")
-    assert not db.violated(error.value, "accounts_user_email_unique")
+    assert transactions.violated(error.value, "accounts_user_username_unique")
+    assert not transactions.violated(error.value, "accounts_user_email_unique")
     assert len(calls) == 1

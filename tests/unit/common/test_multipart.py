@@ -10,10 +10,11 @@ from django.http import HttpRequest
 from django.test import RequestFactory
 from pytest_django import Settings
 
-from common import media_limits, uploads
+from common import media_limits
 from common.errors import Invalid, Malformed, TooMany, Unauthenticated, Unavailable
 from common.http import multipart
 from common.http.multipart import IS_UPLOAD, receiving
+from common.storage import uploads
 from tests.support.uploading import AFTER_FILE, BEFORE_FILE, CONTENT_TYPE
 
 BODY = BEFORE_FILE + bytes(100_000) + AFTER_FILE

@@ -5,7 +5,7 @@ from django.core.management.base import CommandError
 from django.db import connection
 from django.db.migrations.recorder import MigrationRecorder
 
-from common import newer_databases
+from common.database import newer_databases
 from upkeep import doctor
 
 pytestmark = pytest.mark.embedded

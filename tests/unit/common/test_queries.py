@@ -14,9 +14,9 @@ from django.forms import model_to_dict
 from django.utils import timezone
 
 from accounts.models import User
+from common.database.queries import FrequentStatement, Param, fetch, find_row, to_sql
 from common.postgresql.base import DatabaseWrapper
 from common.postgresql.prepared import MAX_STATEMENTS
-from common.queries import FrequentStatement, Param, fetch, find_row, to_sql
 from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.stack import pgbouncer

@@ -9,7 +9,7 @@ from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
 
 from accounts.models import User
-from common.db import alias, atomic
+from common.database.transactions import alias, atomic
 from common.ids import created_at, new_id
 from common.postgresql.statements import Increment, Row, insert_together
 from tests.support.factories import TweetFactory

@@ -6,7 +6,7 @@ import orjson
 import pytest
 
 from accounts import services as accounts_services
-from common.db import alias
+from common.database.transactions import alias
 from common.ids import new_id
 from feed import reads, writes
 from feed.fanout.deliver import deliver_slices_again

@@ -7,7 +7,7 @@ import pytest
 import redis
 from django.utils import timezone
 
-from common.db import alias
+from common.database.transactions import alias
 from common.errors import OUTAGES
 from common.redis.client import redis_client
 from feed import reads, writes

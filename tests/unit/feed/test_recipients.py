@@ -5,7 +5,7 @@ from django.db import connections
 from django.test.utils import CaptureQueriesContext
 
 from accounts import services
-from common.db import alias
+from common.database.transactions import alias
 from feed import writes
 from feed.differences import compare
 from tests.support.redis_lists import raw

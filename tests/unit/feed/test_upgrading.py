@@ -4,7 +4,7 @@ import pytest
 from django.core.management import call_command
 from django.utils import timezone
 
-from common.db import atomic
+from common.database.transactions import atomic
 from common.redis.client import redis_client
 from feed import reads
 from feed.upgrading import drop_incomplete_timelines

@@ -13,7 +13,7 @@ from accounts.models import Follow as FollowRow
 from accounts.models import TagFollow
 from accounts.models import User as UserRow
 from accounts.selectors import find_hidden
-from common.db import alias, now_us
+from common.database.transactions import alias, now_us
 from grpc_services.clients import accounts
 from grpc_services.clients.accounts import ProfileField, User
 from grpc_services.clients.media import Attachment, dump_one

@@ -15,7 +15,7 @@ from grpc_health.v1 import health_pb2, health_pb2_grpc
 from grpc_reflection.v1alpha import reflection_pb2, reflection_pb2_grpc
 
 from common import errors
-from common.db import atomic
+from common.database.transactions import atomic
 from deploy.local.conditions import wait_until
 from grpc_services.channels import network_channel
 from grpc_services.clients import accounts

@@ -11,9 +11,9 @@ from django.core.exceptions import ImproperlyConfigured
 from django.urls import reverse
 
 from archives.serializers import EXPORT_PATH
-from common import storage_threads
 from common.errors import Unavailable
-from common.uploads import storage_access
+from common.storage import storage_threads
+from common.storage.uploads import storage_access
 from media.names import ROUTE
 from tests.support.settings import read_settings
 from twitter_project.server.threaded_wsgi import MAX_WAITING_FILES, ThreadedWSGI

@@ -6,7 +6,7 @@ from django.db import connections
 from django.test.utils import CaptureQueriesContext
 
 from accounts.models import User
-from common.db import alias
+from common.database.transactions import alias
 from common.http.authentication import Session, Viewer
 from common.live.log import FOLLOW_REQUEST, NOTIFICATIONS, Record
 from live.positions import START, EventId

@@ -4,7 +4,7 @@ import pytest
 from django.test import Client
 from django.utils import timezone
 
-from common.db import atomic
+from common.database.transactions import atomic
 from messaging import outbox
 from messaging.events import UserDeleted, UserRestored
 from messaging.models import OutboxEvent

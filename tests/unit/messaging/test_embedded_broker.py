@@ -8,7 +8,7 @@ import pytest
 from django.db import connection
 from django.test import TestCase
 
-from common.db import atomic, execute
+from common.database.transactions import atomic, execute
 from deploy.local.conditions import wait_until
 from feed.fanout import deliver
 from messaging import loop_health, watches

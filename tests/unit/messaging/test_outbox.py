@@ -8,7 +8,7 @@ from django.db import connection
 from django.test import TestCase
 from django.utils import timezone
 
-from common.db import atomic
+from common.database.transactions import atomic
 from common.errors import Unavailable
 from messaging.broker import Message, broker
 from messaging.events import TweetDeleted

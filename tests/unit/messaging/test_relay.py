@@ -11,8 +11,8 @@ from django.db import connection, connections
 from django.db.backends.base.base import BaseDatabaseWrapper
 from django.utils import timezone
 
-from common import db
-from common.db import alias
+from common.database import transactions
+from common.database.transactions import alias
 from common.errors import OUTAGES, Unavailable
 from common.ids import new_id
 from deploy.local.conditions import wait_until
@@ -45,7 +45,7 @@ def publish_by(publish, monkeypatch):
 def test_the_relay_publishes_between_two_batches_of_pruning(
     transactional_db, monkeypatch, empty_queues
 ):
-    monkeypatch.setattr(db, "PRUNE_BATCH_SIZE", 10)
+    monkeypatch.setattr(transactions, "PRUNE_BATCH_SIZE", 10)
     monkeypatch.setattr(relay, "PRUNE_BATCH_SECONDS", 0.01)
     monkeypatch.setattr(relay, "TIMER_SECONDS", 0.01)
     publish_all(50)
@@ -66,7 +66,7 @@ def test_the_relay_publishes_between_two_batches_of_pruning(
 
 
 def test_pruning_does_not_pause_after_a_full_batch(transactional_db, monkeypatch, empty_queues):
-    monkeypatch.setattr(db, "PRUNE_BATCH_SIZE", relay.FULL_PRUNE_BATCH_SIZE)
+    monkeypatch.setattr(transactions, "PRUNE_BATCH_SIZE", relay.FULL_PRUNE_BATCH_SIZE)
     monkeypatch.setattr(relay, "PRUNE_BATCH_SECONDS", 60.0)
     monkeypatch.setattr(relay, "TIMER_SECONDS", 60.0)
     publish_all(relay.FULL_PRUNE_BATCH_SIZE + 1)

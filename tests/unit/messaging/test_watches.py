@@ -9,7 +9,7 @@ import pytest
 from django.db.models import Func
 from django.utils import timezone
 
-from common.db import atomic, execute
+from common.database.transactions import atomic, execute
 from deploy.local.conditions import wait_until
 from messaging import periodic
 from messaging.watches import FAST_TICK_SECONDS, TICK_SECONDS, Now, watching

@@ -4,7 +4,7 @@ import pytest
 from django.db import IntegrityError, connections
 
 from accounts.models import User
-from common.db import alias, atomic, execute
+from common.database.transactions import alias, atomic, execute
 from messaging.codec import decode
 from messaging.models import OutboxEvent
 from moderation.models import Action, LogEntry

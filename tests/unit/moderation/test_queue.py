@@ -5,7 +5,7 @@ from functools import partial
 from django.contrib.auth.models import Group, Permission
 
 from accounts.models import User
-from common.db import alias
+from common.database.transactions import alias
 from common.ids import new_id
 from moderation import roles
 from moderation.models import LogEntry

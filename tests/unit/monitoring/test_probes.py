@@ -12,7 +12,7 @@ from django.test import Client
 from pytest_django import DjangoAssertNumQueries, Settings
 
 from common import embedded_backends, lifecycle
-from common.db import alias
+from common.database.transactions import alias
 from grpc_services.channels import channel
 from grpc_services.servers import Server
 from messaging.broker import broker

@@ -9,7 +9,7 @@ from rest_framework.test import APIClient
 
 from accounts import services as accounts
 from accounts.models import Block, User
-from common.db import alias
+from common.database.transactions import alias
 from common.ids import MAX_ID, new_id
 from notifications import services
 from notifications.expected import Key

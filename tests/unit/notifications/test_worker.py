@@ -14,7 +14,7 @@ from django.utils import timezone
 
 from accounts import services as accounts
 from accounts.models import User
-from common.db import alias
+from common.database.transactions import alias
 from common.errors import Unavailable
 from common.ids import first_id_at, new_id
 from grpc_services.clients import tweets as client

@@ -5,7 +5,7 @@ from django.db import connections
 from django.utils import timezone
 
 from accounts.models import User
-from common.db import alias
+from common.database.transactions import alias
 from common.ids import new_id
 from common.times import format_time
 from messaging.models import OutboxEvent

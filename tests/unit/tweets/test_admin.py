@@ -13,7 +13,7 @@ from django.utils import timezone
 
 from accounts.models import User
 from common import admin as common_admin
-from common.db import alias
+from common.database.transactions import alias
 from common.ids import first_id_at
 from tests.support.factories import TweetFactory, UserFactory
 from tests.support.responses import published

@@ -10,7 +10,7 @@ from django.db.models import Model
 from django.test.utils import CaptureQueriesContext
 from rest_framework.test import APIClient
 
-from common.db import alias
+from common.database.transactions import alias
 from grpc_services.attributes import ATTRIBUTES, AttributeArguments
 from hydration.shapes import FACTS
 from tests.support.attributes import SAMPLES, attributes_in

@@ -8,7 +8,7 @@ from django.test.utils import CaptureQueriesContext
 from rest_framework.test import APIClient
 
 from accounts.models import User
-from common.db import alias
+from common.database.transactions import alias
 from common.redis.client import redis_client
 from deploy.local import claims
 from tweets import services

@@ -10,7 +10,7 @@ from rest_framework.test import APIClient
 
 from accounts import services as accounts_services
 from accounts.models import User
-from common.db import alias
+from common.database.transactions import alias
 from common.ids import new_id
 from common.redis.client import redis_client
 from hydration.codec import tweet_key

@@ -14,7 +14,7 @@ from rest_framework.test import APIClient
 
 from accounts import services as accounts_services
 from accounts.models import User
-from common.db import alias
+from common.database.transactions import alias
 from common.errors import Invalid
 from common.ids import created_at
 from messaging.models import OutboxEvent
@@ -170,7 +170,7 @@ def test_another_id_is_drawn_if_a_tweet_or_an_event_has_it(
     first = services.post_tweet(user_id=alice.id, content="hello")
     event = OutboxEvent.objects.get()
     draws = iter([first.id, 71, 72, event.id, 73])
-    monkeypatch.setattr("common.db.new_id", lambda: next(draws))
+    monkeypatch.setattr("common.database.transactions.new_id", lambda: next(draws))
 
     assert services.post_tweet(user_id=alice.id, content="hello").id == 72
     assert OutboxEvent.objects.filter(id=73).exists()

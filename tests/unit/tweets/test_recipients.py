@@ -10,7 +10,7 @@ from django.db import IntegrityError, connection
 from accounts import services as accounts
 from accounts.models import Block, User
 from common.chat_ids import chat_id_of
-from common.db import atomic
+from common.database.transactions import atomic
 from common.redis.client import redis_client
 from hydration.codec import tweet_key
 from tests.support.drafts import DRAFTS, body_of, later, make_due, save, schedule

@@ -13,7 +13,7 @@ from rest_framework.test import APIClient
 
 from accounts import services as accounts
 from accounts.models import User
-from common.db import alias, in_transaction
+from common.database.transactions import alias, in_transaction
 from common.errors import Unavailable
 from tests.support.archive_samples import import_file, own_tweet, own_zip
 from tests.support.factories import TweetFactory

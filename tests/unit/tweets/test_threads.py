@@ -8,7 +8,7 @@ from django.test.utils import CaptureQueriesContext
 from rest_framework.test import APIClient
 
 from accounts.models import Block, User
-from common.db import alias
+from common.database.transactions import alias
 from common.ids import created_at, new_id, new_ids
 from tests.support.tweets import write
 from tweets import services

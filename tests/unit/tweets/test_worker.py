@@ -10,7 +10,7 @@ from rest_framework.test import APIClient
 
 from accounts import services as accounts_services
 from accounts.models import TweetCount, User
-from common.db import aliases
+from common.database.transactions import aliases
 from common.errors import Unavailable
 from messaging.broker import broker, dead_queue
 from messaging.models import OutboxEvent

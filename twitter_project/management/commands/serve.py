@@ -26,7 +26,7 @@ from accounts.demo import find_logins
 from common import command_options as types
 from common import lifecycle
 from common.addresses import is_loopback
-from common.newer_databases import check_databases
+from common.database.newer_databases import check_databases
 from common.observability import monitor
 from upkeep import data_lock, embedded_database
 

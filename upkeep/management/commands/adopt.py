@@ -3,7 +3,7 @@ from typing import Any
 
 from django.core.management.base import BaseCommand, CommandError
 
-from common.db import alias
+from common.database.transactions import alias
 from messaging.pairing import databases, storage
 from messaging.pairing.rules import belongs_to_site
 from search import pairing as index

@@ -11,7 +11,7 @@ from typing import Any, BinaryIO
 from django.core.files.storage import FileSystemStorage, default_storage
 
 from common.media_limits import MEGABYTE
-from common.uploads import storage_access
+from common.storage.uploads import storage_access
 
 
 class RangeStream:

@@ -25,7 +25,7 @@ from django.db.backends.signals import connection_created
 from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.recorder import MigrationRecorder
 
-from common.db import aliases
+from common.database.transactions import aliases
 from common.errors import OUTAGES
 
 BREAKING_MARKER = "_breaking_"

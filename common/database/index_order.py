@@ -15,7 +15,7 @@ from typing import Any, TypeVar
 
 from django.db.models import F, Lookup, QuerySet, Value
 
-from common.queries import Param
+from common.database.queries import Param
 
 Rows = TypeVar("Rows", bound=QuerySet[Any])
 

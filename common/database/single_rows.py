@@ -6,8 +6,8 @@ from typing import Any
 
 from django.db import connections
 
-from common.db import alias, execute_with_values
-from common.queries import fetch
+from common.database.queries import fetch
+from common.database.transactions import alias, execute_with_values
 
 
 def execute_frequent(

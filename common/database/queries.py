@@ -7,7 +7,7 @@
     fetch("tweets", _select_pins(), user_id=7)
 
 PostgreSQL uses one plan for all values, so a statement must suit one index: see
-`common.index_order`. The benchmark `growth` checks that.
+`common.database.index_order`. The benchmark `growth` checks that.
 """
 
 import re
@@ -18,7 +18,7 @@ from typing import Any, TypeVar
 from django.db import connections
 from django.db.models import BigIntegerField, Expression, Model, QuerySet
 
-from common.db import alias
+from common.database.transactions import alias
 
 Row = TypeVar("Row", bound=Model)
 

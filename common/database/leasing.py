@@ -12,7 +12,7 @@ from typing import TypeVar
 from django.db.models import Model, QuerySet
 from django.utils import timezone
 
-from common.db import atomic
+from common.database.transactions import atomic
 
 Row = TypeVar("Row", bound=Model)
 

@@ -1,0 +1,1 @@
+"""Transactions and queries that work on both PostgreSQL and SQLite."""
