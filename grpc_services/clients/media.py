@@ -11,8 +11,7 @@ decide whether an upload is in use, so a crash at any step needs no repair.
    `Tweet.media`, and `accounts.get_users` returns `User.avatar` and `User.header`. A holder
    releases an upload by dropping its copy; there is no call for it.
 4. After `media.changed` the holder calls `get_attachments`, locks its row, stores
-   `refresh_copies`, and
-   invalidates its cache.
+   `refresh_copies`, and invalidates its cache.
 5. The earlier versions of a tweet hold the uploads that edits have removed. They store only ids,
    and media asks about them with `versions.get_earlier_media`. Tweets calls `keep_for_history`
    after such an edit, so that processes of format 4 leave them alone.

@@ -85,10 +85,10 @@ _COUNT_PARTS = """
 import django
 from django.conf import settings
 django.setup()
-from common import embedded_parts
+from common import embedded_backends
 from twitter_project import startup
 def count():
-    print([embedded_parts.count(name) for name in ("wakeup", "broker", "search")])
+    print([embedded_backends.count(name) for name in ("wakeup", "broker", "search")])
 startup.count = count
 settings.BACKGROUND_THREADS = ["twitter_project.startup.count"]
 startup.start()

@@ -18,7 +18,8 @@ _METHODS = {"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"}
 _OTHER_LABEL = "other"
 _REQUEST_ID_PATTERN = re.compile(r"[A-Za-z0-9._-]{8,64}", re.ASCII)
 
-log = logging.getLogger(__name__)
+# Operators select the access log by this name.
+log = logging.getLogger("twitter_project.request_telemetry")
 
 
 def observe(request: HttpRequest, get_response: Handler) -> HttpResponseBase:

@@ -58,9 +58,7 @@ class Log:
     @property
     def requests(self) -> list[dict[str, Any]]:
         return [
-            line
-            for line in self.lines
-            if line["logger"] == "twitter_project.server.request_telemetry"
+            line for line in self.lines if line["logger"] == "twitter_project.request_telemetry"
         ]
 
 
@@ -89,7 +87,7 @@ def test_a_request_is_one_line_of_json(
     assert line.pop("time")
     assert line == {
         "level": "INFO",
-        "logger": "twitter_project.server.request_telemetry",
+        "logger": "twitter_project.request_telemetry",
         "message": "GET /users/<str:name> 200",
         "method": "GET",
         "route": "/users/<str:name>",
