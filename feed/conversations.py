@@ -7,11 +7,11 @@ them.
 
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
-from functools import partial
 from typing import NamedTuple
 
+from feed import skeletons
 from feed.reading_order import Conversation, arrange
-from feed.timeline import MAX_ENTRIES_PER_ROUND, MAX_ROUNDS, Chunk, read_below
+from feed.timeline import MAX_ENTRIES_PER_ROUND, MAX_ROUNDS, Chunk, hydrate
 from hydration.assembly import HydratedTweet
 from hydration.filters import apply_filters
 from hydration.messages import is_message
@@ -49,7 +49,11 @@ class ConversationsPage:
 
 def read_conversations(viewer_id: int, *, cursor: Cursor, limit: int) -> ConversationsPage:
     """Returns the newest `limit` conversations of the viewer's feed below the cursor."""
-    return fill_conversations(partial(read_below, viewer_id), viewer_id, cursor=cursor, limit=limit)
+
+    def read(before_id: int, size: int) -> Chunk:
+        return hydrate(skeletons.read_below(viewer_id, before_id, size), viewer_id)
+
+    return fill_conversations(read, viewer_id, cursor=cursor, limit=limit)
 
 
 def fill_conversations(
@@ -70,7 +74,7 @@ def fill_conversations(
     read_size = limit + limit // 2  # usually enough for one round
     for _ in range(MAX_ROUNDS):
         assert before_id is not None
-        skeleton, tweets = read(before_id, read_size)
+        skeleton, tweets, _ = read(before_id, read_size)
         if refused_id := page.fill(tweets):
             count += skeleton.entries.index(refused_id)
             before_id = refused_id + 1

@@ -42,9 +42,10 @@ def _read_chunk(
     reposts = [entry for entry in entries if entry.id != entry.tweet_id]
     people = load_people({entry.user_id for entry in reposts}, viewer_id=viewer_id)
     hidden_ids = {entry.id for entry in reposts if not people.may_list_reposts(entry.user_id)}
-    hydrated_tweets = hydrate(skeleton, viewer_id)
-    return skeleton, [
+    chunk = hydrate(skeleton, viewer_id)
+    listed_tweets = [
         tweet
-        for tweet in hydrated_tweets
+        for tweet in chunk.tweets
         if tweet.entry_id not in hidden_ids and not is_message(tweet)
     ]
+    return chunk._replace(tweets=listed_tweets)

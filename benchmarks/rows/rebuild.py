@@ -22,7 +22,7 @@ def prepare(testbed: Testbed) -> Comparison:
         for _ in range(_READS_PER_ROUND):
             testbed.empty_redis()
             started_at = time.perf_counter()
-            page = timeline.read_by_offset(user_id, offset=0, limit=_PAGE_SIZE)
+            page = timeline.read_page(user_id, offset=0, limit=_PAGE_SIZE)
             slowest = max(slowest, time.perf_counter() - started_at)
             stored_timeline = reads.peek(user_id)
             if (
