@@ -8,13 +8,12 @@ from pathlib import Path
 def main() -> None:
     # In an installed copy, the folder with the project's packages is not on Python's path.
     sys.path.insert(0, str(Path(__file__).parent))
-    from twitter_project import quick_start
+    from twitter_project import gc_tuning
 
-    quick_start.defer_collection()
-    quick_start.import_without_extras()
+    gc_tuning.defer_collection()
     from twitter_project.command_line import run
 
-    quick_start.call_on_large_stack(lambda: run(sys.argv))
+    run(sys.argv)
 
 
 if __name__ == "__main__":

@@ -6,9 +6,9 @@ import sys
 import django
 
 from deploy.local import site_variables
-from twitter_project import quick_start
+from twitter_project import gc_tuning
 
-quick_start.defer_collection()  # as manage.py does: some rows run handlers in this process
+gc_tuning.defer_collection()  # as manage.py does: some rows run handlers in this process
 site_variables.unset()
 os.environ["DJANGO_SETTINGS_MODULE"] = "benchmarks.settings"  # noqa: TID251 an entry file
 django.setup()

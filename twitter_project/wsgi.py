@@ -13,7 +13,7 @@ from django.db import close_old_connections, reset_queries
 from django.urls import get_resolver
 from django.utils.module_loading import import_string
 
-from twitter_project import env_file, quick_start
+from twitter_project import env_file, gc_tuning
 
 env_file.load()
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "twitter_project.settings.dev")
@@ -40,11 +40,10 @@ logging.logThreads = logging.logProcesses = logging.logMultiprocessing = False
 
 _ = get_resolver().url_patterns  # imports the views, which the first request would wait for
 if "search" in settings.SERVICES:
-    with quick_start.hidden("aiohttp", "httpx", "requests"):  # Elasticsearch's other transports
-        import_string(settings.SEARCH_INDEX["BACKEND"])  # speeds up the first search
+    import_string(settings.SEARCH_INDEX["BACKEND"])  # speeds up the first search
 # Objects loaded here live as long as the process: exempt them from garbage collection.
 gc.collect()
 gc.freeze()
-gc.set_threshold(quick_start.GC_THRESHOLD)
+gc.set_threshold(gc_tuning.GC_THRESHOLD)
 
 startup.start()

@@ -19,10 +19,10 @@ ALICE = {"email": "alice@example.com", "password": "password"}
 SCHEMATHESIS = f"""
 import sys
 sys.path.append({str(ROOT)!r})
-from twitter_project import quick_start
-quick_start.defer_collection()
+from twitter_project import gc_tuning
+gc_tuning.defer_collection()
 from schemathesis.cli import schemathesis
-quick_start.call_on_large_stack(schemathesis)
+schemathesis()
 """
 
 

@@ -17,7 +17,7 @@ _UNSET = [
     "PYTEST_XDIST_WORKER",
 ]  # fmt: skip
 # As in manage.py.
-_QUICK_START = "from twitter_project import quick_start; quick_start.defer_collection()\n"
+_TUNE_GC = "from twitter_project import gc_tuning; gc_tuning.defer_collection()\n"
 
 
 def make_command(
@@ -33,7 +33,7 @@ def run(
 ) -> "subprocess.CompletedProcess[str]":
     """Runs Python with these arguments."""
     if command[0] == "-c":
-        command = ("-c", _QUICK_START + command[1], *command[2:])
+        command = ("-c", _TUNE_GC + command[1], *command[2:])
     return subprocess.run(
         make_command(*command, environment=environment),
         cwd=ROOT, input=stdin, capture_output=True, text=True, timeout=60, check=False,
