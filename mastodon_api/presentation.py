@@ -3,9 +3,8 @@
 A page takes at most one call for the profiles and one for the filters.
 """
 
-import time
 from collections.abc import Iterable, Sequence
-from typing import Any, NamedTuple, Protocol, cast
+from typing import Any, Protocol, cast
 
 import orjson
 
@@ -16,6 +15,7 @@ from hydration.shapes import Json
 from mastodon_api.entities.accounts import Account, serialize_account
 from mastodon_api.entities.filters import Filter, serialize_filter
 from mastodon_api.entities.statuses import Status, StatusContext, authors_of, serialize_status
+from mastodon_api.expiring_cache import ExpiringCache
 from mastodon_api.json_templates import Template, find_template
 from tweets import operations as tweets
 
@@ -34,13 +34,8 @@ class Viewer(Protocol):
     def viewer_id(self) -> str | None: ...
 
 
-class _Known(NamedTuple):
-    account: bytes
-    site: str
-    until: float
-
-
-_accounts: dict[bytes, _Known] = {}  # by the JSON of the author
+# The JSON of accounts, by the JSON of the author and the site's URL.
+_accounts = ExpiringCache[tuple[bytes, str], bytes](_CACHE_SIZE)
 
 
 def serialize_tweets(viewer: Viewer, page: Sequence[Json]) -> list[Status]:
@@ -75,8 +70,8 @@ def serialize_tweet(viewer: Viewer, tweet: Json | None) -> Status:
 def _translate(viewer: Viewer, page: Sequence[Json]) -> list[Status]:
     authors = get_accounts((author for tweet in page for author in authors_of(tweet)), viewer.site)
     filters = list_filters() if any("filtered" in tweet for tweet in page) else ()
-    setting = StatusContext(viewer.site, viewer.viewer_id, authors, filters)
-    return [serialize_status(tweet, setting) for tweet in page]
+    context = StatusContext(viewer.site, viewer.viewer_id, authors, filters)
+    return [serialize_status(tweet, context) for tweet in page]
 
 
 def get_tweet(id: str) -> Json:
@@ -108,18 +103,14 @@ def _read_accounts(authors: Iterable[bytes], site: str) -> dict[bytes, bytes]:
     """Raises `Unavailable` for an unknown author, because an app would cache an incomplete page."""
     account_json: dict[bytes, bytes] = {}
     missing: dict[bytes, str] = {}
-    now = time.monotonic()
     for author in authors:
-        cached = _accounts.get(author)
-        if cached and cached.until > now and cached.site == site:
-            account_json[author] = cached.account
+        if cached := _accounts.get((author, site)):
+            account_json[author] = cached
         else:
             missing[author] = orjson.loads(author)["id"]
     if not missing:
         return account_json
 
-    if len(_accounts) > _CACHE_SIZE:
-        _accounts.clear()
     users = {
         user["id"]: user
         for ids in batched(missing.values(), _BATCH_SIZE)
@@ -129,7 +120,7 @@ def _read_accounts(authors: Iterable[bytes], site: str) -> dict[bytes, bytes]:
         if id not in users:  # suspended or deleted just now
             raise _unknown_author()
         account_json[author] = orjson.dumps(serialize_account(users[id], site))
-        _accounts[author] = _Known(account_json[author], site, now + _CACHE_SECONDS)
+        _accounts.set((author, site), account_json[author], _CACHE_SECONDS)
     return account_json
 
 

@@ -4,7 +4,6 @@ A process caches the result. A revoked token still fails, because each use check
 """
 
 import re
-import time
 from contextlib import suppress
 from dataclasses import dataclass
 from hashlib import sha256
@@ -17,6 +16,7 @@ from common.errors import Forbidden, Unauthenticated
 from common.http.authentication import read_token
 from grpc_services.people import acting, check_rate_limit
 from hydration.shapes import Json
+from mastodon_api.expiring_cache import ExpiringCache
 
 _TOKEN_PATTERN = re.compile(r"[A-Za-z0-9_-]{43}")
 _CACHE_SECONDS = 600  # an access token lasts 900
@@ -37,8 +37,7 @@ class AppSession:
             raise Forbidden(f"this action is outside the authorized scopes: it needs {scope}")
 
 
-# The key is the token's digest. Django's local cache would unpickle a session at each request.
-_sessions: dict[bytes, tuple[AppSession, float]] = {}
+_sessions = ExpiringCache[bytes, AppSession](_CACHE_SIZE)  # the key is the token's digest
 
 
 def open_session(token: str, *, address: str) -> AppSession:
@@ -63,8 +62,7 @@ def _find_session(token: str, address: str) -> AppSession:
     if not _TOKEN_PATTERN.fullmatch(token):
         raise _invalid_token_error()
     key = sha256(token.encode()).digest()
-    session, until = _sessions.get(key, (None, 0.0))
-    if session and until > time.monotonic():
+    if session := _sessions.get(key):
         with suppress(InvalidToken):
             if session.access_token:
                 read_token(session.access_token.encode())
@@ -78,9 +76,7 @@ def _find_session(token: str, address: str) -> AppSession:
         raise _invalid_token_error() from None
     session = AppSession(response["token"], user_id, frozenset(response["scopes"]), response["app"])
     seconds = _CACHE_SECONDS if user_id else _CACHE_SECONDS_WITHOUT_USER
-    if len(_sessions) >= _CACHE_SIZE:
-        _sessions.clear()
-    _sessions[key] = session, time.monotonic() + seconds
+    _sessions.set(key, session, seconds)
     return session
 
 

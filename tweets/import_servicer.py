@@ -1,6 +1,5 @@
 """The RPCs of `tweet_service.proto` that imports call."""
 
-import re
 from typing import get_args
 
 import grpc
@@ -12,7 +11,7 @@ from common.http.serializers import validate
 from common.ids import require_id
 from common.times import from_ms
 from grpc_services.attributes import Attributes, attributes_of
-from grpc_services.clients.imports import KNOWN_TWEET, MAX_LINES, ImportedTweet
+from grpc_services.clients.imports import KNOWN_TWEET, MAX_LINES, TWEET_KEY_PATTERN, ImportedTweet
 from grpc_services.constants import Visibility
 from grpc_services.generated import tweet_service_pb2 as pb
 from grpc_services.mapping import Mapper
@@ -21,7 +20,6 @@ from tweets.selectors import origins
 from tweets.serializers import BookmarkBody
 from tweets.services import importing, marks
 
-_KEY_PATTERN = re.compile(r"[a-z0-9:+]{0,40}")
 _MAX_TIME_MS = 2**43  # far in the future, and still a date on every system
 _ATTRIBUTES = Mapper(Attributes, pb.OldTweetStruct)
 
@@ -74,8 +72,8 @@ def _bookmark(tweet_id: str, folder: str, user_id: int) -> str:
 
 
 def _read_key(key: str) -> str:
-    if not _KEY_PATTERN.fullmatch(key):
-        raise Malformed(f"key: must match {_KEY_PATTERN.pattern}")
+    if not TWEET_KEY_PATTERN.fullmatch(key):
+        raise Malformed(f"key: must match {TWEET_KEY_PATTERN.pattern}")
     return key
 
 

@@ -18,23 +18,24 @@ def check_content(content: str, *, may_be_empty: bool = False, is_addressed: boo
     if may_be_empty and not content:
         return content
     if not content or is_invisible(content):
-        raise _invalid("must not be empty")
+        raise Invalid.of_field("content", "must not be empty")
     if UNSTORABLE.search(content):
-        raise _invalid(
+        raise Invalid.of_field(
+            "content",
             "contains a character that cannot be stored; "
-            "remove NUL, surrogates, U+FEFF, U+FFFE and U+FFFF"
+            "remove NUL, surrogates, U+FEFF, U+FFFE and U+FFFF",
         )
     if is_addressed:
         if len(content) > MAX_MESSAGE_LENGTH:
-            raise _invalid(f"must be at most {MAX_MESSAGE_LENGTH} characters long")
+            raise Invalid.of_field(
+                "content", f"must be at most {MAX_MESSAGE_LENGTH} characters long"
+            )
         return content
     if len(content) > MAX_CHARACTERS:
-        raise _invalid(f"must be at most {MAX_LENGTH} characters long")
+        raise Invalid.of_field("content", f"must be at most {MAX_LENGTH} characters long")
     length = measure(content)
     if length > MAX_LENGTH:
-        raise _invalid(f"must be at most {MAX_LENGTH} characters long; it counts {length}")
+        raise Invalid.of_field(
+            "content", f"must be at most {MAX_LENGTH} characters long; it counts {length}"
+        )
     return content
-
-
-def _invalid(message: str) -> Invalid:
-    return Invalid(f"content: {message}", fields={"content": [message]})

@@ -28,16 +28,18 @@ def find_data_folder(data_dir: str | None = None) -> Path:
 
 def refuse_root(path: Path) -> None:
     """Raises if root runs a command on another user's site, which could not use root's files."""
-    resolved_path = path.resolve()
-    existing_path = next(
-        ancestor for ancestor in (resolved_path, *resolved_path.parents) if os.path.exists(ancestor)
-    )
+    existing_path = nearest_existing_path(path.resolve())
     if os.geteuid() == 0 and (owner := existing_path.stat().st_uid) != 0:
         name = find_username(owner)
         raise CommandError(
             f"{existing_path} belongs to {name}: "
             f"run this command as the site's user, with `sudo -u {name}`"
         )
+
+
+def nearest_existing_path(path: Path) -> Path:
+    """Returns the path itself if it exists, and otherwise its nearest ancestor that does."""
+    return next(ancestor for ancestor in (path, *path.parents) if os.path.exists(ancestor))
 
 
 def find_username(uid: int) -> str:

@@ -28,13 +28,6 @@ def require(backends: Collection[str]) -> None:
             require_backend()
 
 
-def adopt_all() -> None:
-    """Gives the databases, the storage and the index the id of accounts' database."""
-    databases.adopt()
-    storage.adopt()
-    index.adopt()
-
-
 def lacks_accounts() -> bool:
     """Returns whether tweets or media exist although no account does."""
     return _has_tweets_or_media() and not User.objects.exists()

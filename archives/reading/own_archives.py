@@ -1,7 +1,6 @@
 """Reads the archives that this program exports, on any site."""
 
 import heapq
-import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
@@ -39,6 +38,7 @@ from archives.reading.zips import Zip, folder_of
 from common.text.storable import storable
 from common.times import parse_time
 from grpc_services.attributes import ATTRIBUTES
+from grpc_services.clients.imports import TWEET_KEY_PATTERN
 
 _FORMAT = "microblog-archive"
 _VERSION = 1
@@ -75,7 +75,6 @@ _PROFILE_FIELDS = (
     *("display_name", "bio", "website", "location", "fields", "avatar", "header"),
     *("locked", "hides_follows"),
 )
-_KEY_PATTERN = re.compile("[a-z0-9:+]{1,40}")
 _MAX_PINS = 100
 _MAX_FOLDER_LENGTH = 50  # characters
 # The function that reads each attribute of a tweet.
@@ -255,7 +254,7 @@ def _read_tweet(entry: Json, context: _ZipContext) -> Tweet:
 
 
 def _read_key(value: object) -> str:
-    return value if isinstance(value, str) and _KEY_PATTERN.fullmatch(value) else ""
+    return value if isinstance(value, str) and TWEET_KEY_PATTERN.fullmatch(value) else ""
 
 
 def _find_attachment(entry: Json, context: _ZipContext) -> Attachment | None:

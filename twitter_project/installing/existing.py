@@ -10,7 +10,7 @@ from pathlib import Path
 from django.core.management.base import CommandError
 
 from twitter_project import env_file
-from twitter_project.folders import find_username
+from twitter_project.folders import find_username, nearest_existing_path
 from twitter_project.installing.questions import Questions
 from twitter_project.installing.variables import NO_MAIL, PRODUCTION_SETTINGS, VARIABLE_BY_FLAG
 
@@ -21,7 +21,7 @@ _OTHER_SERVER_VARIABLES = re.compile(r"ELASTICSEARCH_URL|[A-Z]+_DATABASE_URL")
 
 def check_owner(folder: Path) -> None:
     """Refuses another user's folder: the service runs as init's user, and must read its files."""
-    existing_path = next(path for path in (folder, *folder.parents) if path.exists())
+    existing_path = nearest_existing_path(folder)
     owner = existing_path.stat().st_uid
     if owner == os.geteuid():
         return

@@ -150,7 +150,7 @@ def check_cluster(fetch_json: FetchJson, virtual_host: str, *, nodes: int) -> It
         yield _warn("rabbitmq", text, "run rabbitmq-queues grow NODE all for each new node")
     else:
         yield Finding("rabbitmq", f"a cluster of {nodes} nodes")
-    has_status = parse_version(version) >= _SELF_HEALING_RABBITMQ_VERSION
+    has_status = _uses_raft(version)
     if lagging_queues := find_lagging_queues(fetch_json, site_queues, has_status=has_status):
         text = (
             "queues with a member that is offline or behind: "
@@ -160,9 +160,13 @@ def check_cluster(fetch_json: FetchJson, virtual_host: str, *, nodes: int) -> It
 
 
 def check_cluster_version(version: str) -> Iterator[Finding]:
-    if parse_version(version) < _SELF_HEALING_RABBITMQ_VERSION:
+    if not _uses_raft(version):
         text = f"a node of version {version} may not rejoin after a network partition"
         yield _warn("rabbitmq", text, "upgrade to RabbitMQ 4.2 or newer")
+
+
+def _uses_raft(version: str) -> bool:
+    return parse_version(version) >= _SELF_HEALING_RABBITMQ_VERSION
 
 
 def _fetch_management_json(parameters: Any, path: str) -> Any:
