@@ -2,8 +2,7 @@
 
 from django.http import HttpRequest, HttpResponseBase
 
-from archives import reading, selectors, views
-from archives import serializers as shapes
+from archives import reading, selectors, serializers, views
 from archives.models import JOB_RETENTION, UNFINISHED_STATES, Job, Kind, State
 from archives.serializers import serialize_job
 from archives.services import starting
@@ -37,11 +36,11 @@ def _is_unfinished(response: Json) -> bool:
 
 
 @operation(
-    f"POST {shapes.EXPORT_PATH}",
+    f"POST {serializers.EXPORT_PATH}",
     rate="login",
     headers=[_IDEMPOTENCY_HEADER],
-    body=shapes.ExportBody,
-    response=shapes.JobAnswer,
+    body=serializers.ExportBody,
+    response=serializers.JobAnswer,
     is_unfinished=_is_unfinished,
     errors=[403, 409],
     request_example={"password": "pass123"},
@@ -75,8 +74,8 @@ def send_export(request: HttpRequest) -> HttpResponseBase:
 @operation(
     "POST /users/me/import",
     headers=[_IDEMPOTENCY_HEADER],
-    body=shapes.ImportBody,
-    response=shapes.JobAnswer,
+    body=serializers.ImportBody,
+    response=serializers.JobAnswer,
     is_unfinished=_is_unfinished,
     extra_seconds=_MOVE_SECONDS,
     essential="deleted_tweets",
@@ -114,8 +113,8 @@ def start_import(
 
 @operation(
     "GET /users/me/jobs",
-    query=shapes.JobsQuery,
-    response=shapes.JobsAnswer,
+    query=serializers.JobsQuery,
+    response=serializers.JobsAnswer,
     response_example={"jobs": [_example(**_EXAMPLE_EXPORT, **_EXAMPLE_DONE)["job"]], "next": None},
 )
 def list_jobs(
@@ -133,7 +132,7 @@ def list_jobs(
 
 @operation(
     "GET /users/me/jobs/{job_id}",
-    response=shapes.JobAnswer,
+    response=serializers.JobAnswer,
     response_example=_example(**_EXAMPLE_EXPORT, **_EXAMPLE_DONE),
 )
 def get_job(caller: SignedIn, job_id: str) -> Json:
@@ -160,7 +159,7 @@ def remove_job(caller: SignedIn, job_id: str) -> None:
 @operation(
     "GET /users/me/jobs/{job_id}/problems",
     query=PageQuery,
-    response=shapes.ProblemsAnswer,
+    response=serializers.ProblemsAnswer,
     response_example={
         "problems": [{"where": "line 7", "text": "zoe", "cause": "there is no such user"}],
         "next": None,

@@ -7,8 +7,7 @@ from grpc_services.clients.media import Attachment
 from grpc_services.confirmed_email import check_may_post
 from grpc_services.link_previews import LinkPreview, as_card
 from hydration.shapes import LINK_PREVIEW, serialize_shape
-from media import selectors
-from media import serializers as shapes
+from media import selectors, serializers
 from media.models import Media, State
 from media.services import changes, links, uploading
 from operations.declaring import Json, SignedIn, operation
@@ -33,8 +32,8 @@ _WAITING = {"kind": "video", "state": "processing", "url": None, "preview_url": 
     scope="write",
     id="upload_media",
     headers=[key_header("makes no second upload and gets the first one, as long as that exists")],
-    body=shapes.UploadBody,
-    response=shapes.MediaAnswer,
+    body=serializers.UploadBody,
+    response=serializers.MediaAnswer,
     extra_seconds=limits.DECODER_WAIT_SECONDS + limits.DECODER_IMAGE_SECONDS,
     is_unfinished=lambda response: response["media"]["state"] == State.PROCESSING,
     request_example={"file": "(the bytes of a photo)", "alt": _PHOTO.alt},
@@ -61,7 +60,10 @@ def upload(
 
 
 @operation(
-    "GET /media/{media_id}", scope="read", response=shapes.MediaAnswer, response_example=_EXAMPLE
+    "GET /media/{media_id}",
+    scope="read",
+    response=serializers.MediaAnswer,
+    response_example=_EXAMPLE,
 )
 def get_media(caller: SignedIn, media_id: str) -> Json:
     """One's own upload.
@@ -76,8 +78,8 @@ def get_media(caller: SignedIn, media_id: str) -> Json:
 @operation(
     "PATCH /media/{media_id}",
     scope="write",
-    body=shapes.MediaBody,
-    response=shapes.MediaAnswer,
+    body=serializers.MediaBody,
+    response=serializers.MediaAnswer,
     request_example={"alt": _PHOTO.alt},
     response_example=_EXAMPLE,
 )
@@ -94,7 +96,7 @@ def update_media(
     )
 
 
-@operation("GET", internal=True, scope="read", query=shapes.MediaIdQuery, is_counted=False)
+@operation("GET", internal=True, scope="read", query=serializers.MediaIdQuery, is_counted=False)
 def get_use(caller: SignedIn, media_id: str) -> Json:
     """The purpose of one's upload if a tweet or the profile shows it, else null."""
     upload = selectors.get_own(require_id(media_id, "upload"), user_id=caller.viewer_id)
@@ -105,8 +107,8 @@ def get_use(caller: SignedIn, media_id: str) -> Json:
 @operation(
     "POST /media/link-previews",
     scope="write",
-    body=shapes.LinkPreviewBody,
-    response=shapes.LinkPreviewAnswer,
+    body=serializers.LinkPreviewBody,
+    response=serializers.LinkPreviewAnswer,
     errors=[403],
     is_unfinished=lambda response: response["state"] == "waiting",
     request_example={"content": f"Worth reading: {_PREVIEW.url}"},

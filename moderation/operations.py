@@ -7,8 +7,7 @@ from common.idempotency import key_header
 from common.ids import require_id
 from common.suspension import read_token
 from hydration.shapes import AUTHOR_EXAMPLE, TWEET_EXAMPLE, Json, example, serialize_shape
-from moderation import selectors
-from moderation import serializers as shapes
+from moderation import selectors, serializers
 from moderation.models import Reason
 from moderation.services import deciding, reporting
 from operations.declaring import NoToken, SignedIn, operation
@@ -16,9 +15,11 @@ from operations.declaring import NoToken, SignedIn, operation
 # The label of each reason, for gateways.
 REASONS = dict(Reason.choices)
 
-_ACTIONS_EXAMPLE = {"actions": [example(shapes.ACTION)], "next": None}
+_ACTIONS_EXAMPLE = {"actions": [example(serializers.ACTION)], "next": None}
 _APPEAL_EXAMPLE = {"text": "My client sent it twice."}
-_APPEALED_ACTION_EXAMPLE = {"action": example(shapes.ACTION) | {"answer": _APPEAL_EXAMPLE["text"]}}
+_APPEALED_ACTION_EXAMPLE = {
+    "action": example(serializers.ACTION) | {"answer": _APPEAL_EXAMPLE["text"]}
+}
 _TOKEN_EXAMPLE = {"token": "OTEy…"}
 
 
@@ -26,16 +27,16 @@ _TOKEN_EXAMPLE = {"token": "OTEy…"}
     "POST /reports",
     scope="write",
     id="send_report",
-    body=shapes.ReportBody,
+    body=serializers.ReportBody,
     headers=[key_header("sends no second report")],
-    response=shapes.ReportAnswer,
+    response=serializers.ReportAnswer,
     errors=[404],
     request_example={
         "user_id": AUTHOR_EXAMPLE["id"],
         "reason": "spam",
         "tweet_ids": [TWEET_EXAMPLE["id"]],
     },
-    response_example={"report": example(shapes.REPORT)},
+    response_example={"report": example(serializers.REPORT)},
 )
 def report(
     caller: SignedIn,
@@ -59,15 +60,15 @@ def report(
         text=text,
         idempotency_key=idempotency_key,
     )
-    return {"report": serialize_shape(shapes.REPORT, row)}
+    return {"report": serialize_shape(serializers.REPORT, row)}
 
 
 @operation(
     "GET /reports",
     scope="read",
     query=PageQuery,
-    response=shapes.ReportsAnswer,
-    response_example={"reports": [example(shapes.OWN_REPORT)], "next": None},
+    response=serializers.ReportsAnswer,
+    response_example={"reports": [example(serializers.OWN_REPORT)], "next": None},
 )
 def list_reports(caller: SignedIn, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
     """List my reports.
@@ -75,7 +76,7 @@ def list_reports(caller: SignedIn, cursor: str | None = None, limit: int = DEFAU
     The newest comes first. A report is deleted 30 days after moderators have handled it.
     """
     page = selectors.list_reports(caller.viewer_id, cursor=read_cursor(cursor), limit=limit)
-    reports = [serialize_shape(shapes.OWN_REPORT, row) for row in page.items]
+    reports = [serialize_shape(serializers.OWN_REPORT, row) for row in page.items]
     return {"reports": reports, "next": format_cursor(page.next)}
 
 
@@ -83,7 +84,7 @@ def list_reports(caller: SignedIn, cursor: str | None = None, limit: int = DEFAU
     "GET /users/me/moderation",
     scope="read",
     query=PageQuery,
-    response=shapes.ActionsAnswer,
+    response=serializers.ActionsAnswer,
     response_example=_ACTIONS_EXAMPLE,
 )
 def list_actions(caller: SignedIn, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
@@ -97,8 +98,8 @@ def list_actions(caller: SignedIn, cursor: str | None = None, limit: int = DEFAU
 @operation(
     "POST /users/me/moderation/{action_id}/answer",
     scope="write",
-    body=shapes.AnswerBody,
-    response=shapes.ActionAnswer,
+    body=serializers.AnswerBody,
+    response=serializers.ActionAnswer,
     errors=[409],
     request_example=_APPEAL_EXAMPLE,
     response_example=_APPEALED_ACTION_EXAMPLE,
@@ -113,8 +114,8 @@ def answer_action(caller: SignedIn, action_id: str, text: str) -> Json:
 
 @operation(
     "POST /suspension/actions",
-    body=shapes.SuspendedPageBody,
-    response=shapes.ActionsAnswer,
+    body=serializers.SuspendedPageBody,
+    response=serializers.ActionsAnswer,
     errors=[401],
     request_example=_TOKEN_EXAMPLE,
     response_example=_ACTIONS_EXAMPLE,
@@ -126,8 +127,8 @@ def list_actions_suspended(caller: NoToken, token: str, cursor: str | None = Non
 
 @operation(
     "POST /suspension/actions/{action_id}/answer",
-    body=shapes.SuspendedAnswerBody,
-    response=shapes.ActionAnswer,
+    body=serializers.SuspendedAnswerBody,
+    response=serializers.ActionAnswer,
     errors=[401, 409],
     request_example=_TOKEN_EXAMPLE | _APPEAL_EXAMPLE,
     response_example=_APPEALED_ACTION_EXAMPLE,
@@ -140,11 +141,11 @@ def answer_action_suspended(caller: NoToken, action_id: str, token: str, text: s
 def _list(user_id: int, cursor: str | None, limit: int) -> Json:
     page = selectors.list_actions(user_id, cursor=read_cursor(cursor), limit=limit)
     return {
-        "actions": [serialize_shape(shapes.ACTION, action) for action in page.items],
+        "actions": [serialize_shape(serializers.ACTION, action) for action in page.items],
         "next": format_cursor(page.next),
     }
 
 
 def _appeal(user_id: int, action_id: str, text: str) -> Json:
     action = deciding.appeal(user_id=user_id, action_id=require_id(action_id, "action"), text=text)
-    return {"action": serialize_shape(shapes.ACTION, action)}
+    return {"action": serialize_shape(serializers.ACTION, action)}

@@ -4,8 +4,7 @@ from types import SimpleNamespace
 
 from django.conf import settings
 
-from accounts import app_serializers as shapes
-from accounts import permissions, selectors, services
+from accounts import permissions, selectors, serializers, services
 from accounts.models import App, Grant
 from accounts.selectors.apps import digest_of
 from common.ids import created_at, require_id
@@ -17,8 +16,8 @@ from operations.declaring import NoToken, SignedIn, operation
 @operation(
     "GET /users/me/apps",
     tag="sessions",
-    response=shapes.AllowedAppsAnswer,
-    response_example={"apps": [example(shapes.ALLOWED_APP)]},
+    response=serializers.AllowedAppsAnswer,
+    response_example={"apps": [example(serializers.ALLOWED_APP)]},
 )
 def list_apps(caller: SignedIn) -> Json:
     """List the apps that may use my account.
@@ -41,7 +40,7 @@ def remove_app(caller: SignedIn, app_id: str) -> None:
     services.remove_app(user_id=caller.viewer_id, app_id=require_id(app_id, "app"))
 
 
-@operation("POST", internal=True, rate="app", body=shapes.AppBody)
+@operation("POST", internal=True, rate="app", body=serializers.AppBody)
 def register_app(
     caller: NoToken,
     client_name: str,
@@ -55,7 +54,7 @@ def register_app(
     return {"app": _serialize_app(app), "client_id": app.client_id, "client_secret": secret}
 
 
-@operation("GET", internal=True, body=shapes.OAuthBody)
+@operation("GET", internal=True, body=serializers.OAuthBody)
 def read_app_request(caller: NoToken, parameters: dict[str, str]) -> Json:
     """Returns the data for the consent page."""
     from accounts.oauth_server import Consent
@@ -68,7 +67,7 @@ def read_app_request(caller: NoToken, parameters: dict[str, str]) -> Json:
     }
 
 
-@operation("POST", internal=True, body=shapes.DecisionBody)
+@operation("POST", internal=True, body=serializers.DecisionBody)
 def decide_app_request(caller: SignedIn, parameters: dict[str, str], allow: bool) -> Json:
     from accounts.oauth_server import Consent
 
@@ -77,7 +76,7 @@ def decide_app_request(caller: SignedIn, parameters: dict[str, str], allow: bool
     return Consent(parameters).decide(user if allow else None)._asdict()
 
 
-@operation("POST", internal=True, rate="login", body=shapes.TokenRequestBody)
+@operation("POST", internal=True, rate="login", body=serializers.TokenRequestBody)
 def issue_app_token(caller: NoToken, parameters: dict[str, str], authorization: str) -> Json:
     """Returns the status and the body of the token endpoint's response, even for a refusal."""
     from accounts.oauth_server import respond_with_token
@@ -91,7 +90,7 @@ def issue_app_token(caller: NoToken, parameters: dict[str, str], authorization: 
 @operation(
     "GET",
     internal=True,
-    body=shapes.AppTokenBody,
+    body=serializers.AppTokenBody,
     counts_for=lambda body: digest_of(str(body.get("token"))),
 )
 def open_app_session(caller: NoToken, token: str) -> Json:
@@ -100,12 +99,12 @@ def open_app_session(caller: NoToken, token: str) -> Json:
     return {"token": access_token, "scopes": grant.scope.split(), "app": _serialize_app(grant.app)}
 
 
-@operation("POST", internal=True, body=shapes.AppTokenBody)
+@operation("POST", internal=True, body=serializers.AppTokenBody)
 def revoke_app_token(caller: NoToken, token: str) -> None:
     services.revoke_app_token(token)
 
 
-@operation("POST", internal=True, rate="register", body=shapes.RegisterByAppBody)
+@operation("POST", internal=True, rate="register", body=serializers.RegisterByAppBody)
 def register_by_app(caller: NoToken, /, token: str, **fields: str) -> Json:
     """Registers an account with the app's own token. Responds as the token endpoint does."""
     from accounts.oauth_server import issue_token
@@ -140,4 +139,4 @@ def _serialize_allowed_app(grants: list[Grant]) -> Json:
         allowed_at=created_at(min(grant.id for grant in grants)),
         used_at=max(grant.used_at for grant in grants),
     )
-    return serialize_shape(shapes.ALLOWED_APP, allowed_app)
+    return serialize_shape(serializers.ALLOWED_APP, allowed_app)

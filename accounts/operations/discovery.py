@@ -1,10 +1,9 @@
 """Suggested users, users by name, and hashtags to follow."""
 
-from accounts import selectors, services
-from accounts import serializers as shapes
-from accounts.app_serializers import DismissalBody
+from accounts import selectors, serializers, services
 from accounts.examples import user_with_relation
 from accounts.presentation import serialize_person, serialize_suggestion, serialize_tag
+from accounts.serializers import DismissalBody
 from common.http.pagination import DEFAULT_LIMIT
 from common.ids import require_id
 from common.text.tags import require_hashtag
@@ -19,8 +18,8 @@ _TAG_EXAMPLE = {"tag": "snow", "following": True}
     id="list_suggestions",
     tag="people",
     scope="read",
-    query=shapes.SuggestionsQuery,
-    response=shapes.SuggestionsAnswer,
+    query=serializers.SuggestionsQuery,
+    response=serializers.SuggestionsAnswer,
     response_example={
         "suggestions": [
             {"user": user_with_relation(), "friends": [AUTHOR_EXAMPLE], "num_friends": 1}
@@ -48,8 +47,8 @@ def dismiss_suggestion(caller: SignedIn, user_id: str) -> None:
     id="search_users",
     tag="people",
     scope="read",
-    query=shapes.PeopleQuery,
-    response=shapes.FoundUsersAnswer,
+    query=serializers.PeopleQuery,
+    response=serializers.FoundUsersAnswer,
     response_example={"users": [user_with_relation(following=True)]},
 )
 def search_people(
@@ -71,7 +70,7 @@ def search_people(
     id="follow_hashtag",
     tag="follows",
     scope="follow",
-    response=shapes.TagSerializer,
+    response=serializers.TagSerializer,
     errors=[422],
     response_example=_TAG_EXAMPLE,
 )
@@ -91,7 +90,7 @@ def follow_tag(caller: SignedIn, tag: str) -> Json:
     id="unfollow_hashtag",
     tag="follows",
     scope="follow",
-    response=shapes.TagSerializer,
+    response=serializers.TagSerializer,
     response_example=_TAG_EXAMPLE | {"following": False},
 )
 def unfollow_tag(caller: SignedIn, tag: str) -> Json:
@@ -106,7 +105,7 @@ def unfollow_tag(caller: SignedIn, tag: str) -> Json:
     id="list_followed_hashtags",
     tag="follows",
     scope="read",
-    response=shapes.TagsAnswer,
+    response=serializers.TagsAnswer,
     response_example={"tags": [_TAG_EXAMPLE | {"name": "Snow"}]},
 )
 def list_tags(caller: SignedIn) -> Json:

@@ -1,7 +1,6 @@
 """The account's e-mail address."""
 
-from accounts import selectors, services
-from accounts import serializers as shapes
+from accounts import selectors, serializers, services
 from accounts.examples import ACCOUNT, TOKENS
 from accounts.presentation import serialize_account, serialize_email, serialize_tokens
 from accounts.services import emails
@@ -16,7 +15,10 @@ _LINK_EXAMPLE = {"link": "WzkwNzMxMy…"}
 
 
 @operation(
-    "GET /users/me/email", tag="users", response=shapes.EmailAnswer, response_example=_EMAIL_EXAMPLE
+    "GET /users/me/email",
+    tag="users",
+    response=serializers.EmailAnswer,
+    response_example=_EMAIL_EXAMPLE,
 )
 def get_email(caller: SignedIn) -> Json:
     """Get my e-mail address."""
@@ -27,8 +29,8 @@ def get_email(caller: SignedIn) -> Json:
     "POST /users/me/email",
     tag="users",
     rate="login",
-    body=shapes.EmailBody,
-    response=shapes.EmailAnswer,
+    body=serializers.EmailBody,
+    response=serializers.EmailAnswer,
     errors=[403],
     request_example={"email": "alice@example.org", "password": "pass123"},
     response_example=_EMAIL_EXAMPLE | {"new_email": "alice@example.org"},
@@ -48,7 +50,7 @@ def change_email(caller: SignedIn, email: str, password: str) -> Json:
 @operation(
     "DELETE /users/me/email/pending",
     tag="users",
-    response=shapes.EmailAnswer,
+    response=serializers.EmailAnswer,
     response_example=_EMAIL_EXAMPLE,
 )
 def cancel_email_change(caller: SignedIn) -> Json:
@@ -69,8 +71,8 @@ def resend_confirmation(caller: SignedIn) -> None:
     "POST /users/me/email/confirm",
     tag="users",
     rate="login",
-    body=shapes.LinkBody,
-    response=shapes.SessionAnswer,
+    body=serializers.LinkBody,
+    response=serializers.SessionAnswer,
     errors=[403, 409],
     request_example=_LINK_EXAMPLE,
     response_example={"user": ACCOUNT, **TOKENS},
@@ -88,7 +90,7 @@ def confirm_email(caller: SignedIn, link: str) -> Json:
     "POST /users/email/release",
     tag="users",
     rate="login",
-    body=shapes.LinkBody,
+    body=serializers.LinkBody,
     request_example=_LINK_EXAMPLE,
 )
 def release_email(caller: NoToken, link: str) -> None:

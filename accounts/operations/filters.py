@@ -2,8 +2,7 @@
 
 from typing import Any, Unpack
 
-from accounts import owned_serializers as shapes
-from accounts import selectors, services
+from accounts import selectors, serializers, services
 from accounts.models import Filter
 from accounts.services.filters import FilterFields
 from common.http.pagination import DEFAULT_LIMIT, PageQuery, format_cursor, read_cursor
@@ -13,14 +12,14 @@ from common.times import format_time
 from hydration.shapes import Json, example, serialize_shape
 from operations.declaring import SignedIn, operation
 
-_FILTER_EXAMPLE = example(shapes.FILTER)
+_FILTER_EXAMPLE = example(serializers.FILTER)
 
 
 @operation(
     "GET /users/me/filters",
     scope="read",
     query=PageQuery,
-    response=shapes.FiltersAnswer,
+    response=serializers.FiltersAnswer,
     response_example={"filters": [_FILTER_EXAMPLE], "next": None},
 )
 def list_filters(caller: SignedIn, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
@@ -29,16 +28,16 @@ def list_filters(caller: SignedIn, cursor: str | None = None, limit: int = DEFAU
     The newest comes first. Expired words are left out.
     """
     page = selectors.list_filters(caller.viewer_id, cursor=read_cursor(cursor), limit=limit)
-    filters = [serialize_shape(shapes.FILTER, muted_word) for muted_word in page.items]
+    filters = [serialize_shape(serializers.FILTER, muted_word) for muted_word in page.items]
     return {"filters": filters, "next": format_cursor(page.next)}
 
 
 @operation(
     "POST /users/me/filters",
     scope="write",
-    body=shapes.FilterBody,
+    body=serializers.FilterBody,
     headers=[key_header("answers with the same filter, as long as that exists")],
-    response=shapes.FilterAnswer,
+    response=serializers.FilterAnswer,
     errors=[409],
     request_example={"phrase": "world cup", "action": "warn"},
     response_example={"filter": _FILTER_EXAMPLE},
@@ -59,7 +58,7 @@ def create_filter(
 @operation(
     "GET /users/me/filters/{filter_id}",
     scope="read",
-    response=shapes.FilterAnswer,
+    response=serializers.FilterAnswer,
     response_example={"filter": _FILTER_EXAMPLE},
 )
 def get_filter(caller: SignedIn, filter_id: str) -> Json:
@@ -72,8 +71,8 @@ def get_filter(caller: SignedIn, filter_id: str) -> Json:
 @operation(
     "PATCH /users/me/filters/{filter_id}",
     scope="write",
-    body=shapes.FilterChangesBody,
-    response=shapes.FilterAnswer,
+    body=serializers.FilterChangesBody,
+    response=serializers.FilterAnswer,
     errors=[409],
     request_example={"duration": 0},
     response_example={"filter": _FILTER_EXAMPLE},
@@ -103,7 +102,7 @@ def list_filter_groups(caller: SignedIn) -> Json:
     return {"groups": list(map(_serialize_group, selectors.list_filter_groups(caller.viewer_id)))}
 
 
-@operation("POST", internal=True, scope="write", body=shapes.FilterGroupBody)
+@operation("POST", internal=True, scope="write", body=serializers.FilterGroupBody)
 def save_filter_group(caller: SignedIn, /, group_id: str | None = None, **fields: Any) -> Json:
     """Updates a group, or creates one if there is no id. Omitted fields and phrases are kept."""
     id = None if group_id is None else require_id(group_id, "filter")
@@ -114,7 +113,7 @@ def save_filter_group(caller: SignedIn, /, group_id: str | None = None, **fields
     }
 
 
-@operation("POST", internal=True, scope="write", body=shapes.FilterGroupIdBody)
+@operation("POST", internal=True, scope="write", body=serializers.FilterGroupIdBody)
 def delete_filter_group(caller: SignedIn, group_id: str) -> None:
     services.delete_filter_group(user_id=caller.viewer_id, group_id=require_id(group_id, "filter"))
 
@@ -132,4 +131,4 @@ def _serialize_group(group: selectors.Group) -> Json:
 
 
 def _filter_response(row: Filter) -> Json:
-    return {"filter": serialize_shape(shapes.FILTER, selectors.as_filter(row))}
+    return {"filter": serialize_shape(serializers.FILTER, selectors.as_filter(row))}

@@ -2,8 +2,7 @@
 
 from contextlib import suppress
 
-from accounts import permissions, selectors, services
-from accounts import serializers as shapes
+from accounts import permissions, selectors, serializers, services
 from accounts.examples import PERSON, user_with_relation
 from accounts.operations.shared import act_on_user, changes_person, lists_people
 from accounts.presentation import serialize_follow, serialize_follows, serialize_users
@@ -13,15 +12,15 @@ from common.ids import require_id
 from hydration.shapes import USER_EXAMPLE, Json, example
 from operations.declaring import OptionalAuth, SignedIn, operation
 
-_FOLLOW_EXAMPLE = example(shapes.FOLLOW)
+_FOLLOW_EXAMPLE = example(serializers.FOLLOW)
 
 
 @operation(
     "POST /follow",
     tag="follows",
     scope="follow",
-    body=shapes.FollowBody,
-    response=shapes.FollowAnswer,
+    body=serializers.FollowBody,
+    response=serializers.FollowAnswer,
     errors=[403, 404],
     request_example={"following_id": USER_EXAMPLE["id"]},
     response_example={"message": "following", "follow": _FOLLOW_EXAMPLE},
@@ -88,8 +87,8 @@ def unfollow_user(caller: SignedIn, name: str) -> Json:
     "GET /follow",
     tag="follows",
     scope="read",
-    query=shapes.OwnPeopleQuery,
-    response=shapes.FollowsAnswer,
+    query=serializers.OwnPeopleQuery,
+    response=serializers.FollowsAnswer,
     response_example={"result": [_FOLLOW_EXAMPLE | {"user": PERSON}], "next": None},
 )
 def list_followers(
@@ -109,8 +108,8 @@ def list_followers(
     "GET /following",
     tag="follows",
     scope="read",
-    query=shapes.OwnPeopleQuery,
-    response=shapes.FollowsAnswer,
+    query=serializers.OwnPeopleQuery,
+    response=serializers.FollowsAnswer,
     response_example={"result": [_FOLLOW_EXAMPLE | {"user": PERSON}], "next": None},
 )
 def list_following(

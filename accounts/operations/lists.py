@@ -2,8 +2,7 @@
 
 from collections.abc import Sequence
 
-from accounts import owned_serializers as shapes
-from accounts import selectors, services
+from accounts import selectors, serializers, services
 from accounts.examples import user_with_relation
 from accounts.models import PeopleList
 from accounts.operations.shared import act_on_user, changes_person, lists_people
@@ -14,15 +13,15 @@ from common.ids import parse_id, require_id
 from hydration.shapes import Json, example
 from operations.declaring import SignedIn, operation
 
-_LIST_EXAMPLE = example(shapes.LIST)
+_LIST_EXAMPLE = example(serializers.LIST)
 
 
 @operation(
     "GET /users/me/lists",
     tag="people",
     scope="read",
-    query=shapes.ListsQuery,
-    response=shapes.ListsAnswer,
+    query=serializers.ListsQuery,
+    response=serializers.ListsAnswer,
     response_example={"lists": [_LIST_EXAMPLE], "next": None},
 )
 def list_lists(
@@ -48,9 +47,9 @@ def list_lists(
     "POST /users/me/lists",
     tag="people",
     scope="write",
-    body=shapes.ListBody,
+    body=serializers.ListBody,
     headers=[key_header("answers with the same list, as long as that exists")],
-    response=shapes.ListAnswer,
+    response=serializers.ListAnswer,
     errors=[409],
     request_example={"name": _LIST_EXAMPLE["name"]},
     response_example={"list": _LIST_EXAMPLE},
@@ -69,7 +68,7 @@ def create_list(caller: SignedIn, name: str, idempotency_key: str | None = None)
     "GET /lists/{list_id}",
     tag="people",
     scope="read",
-    response=shapes.ListAnswer,
+    response=serializers.ListAnswer,
     response_example={"list": _LIST_EXAMPLE},
 )
 def get_list(caller: SignedIn, list_id: str) -> Json:
@@ -81,8 +80,8 @@ def get_list(caller: SignedIn, list_id: str) -> Json:
     "PATCH /lists/{list_id}",
     tag="people",
     scope="write",
-    body=shapes.ListChangesBody,
-    response=shapes.ListAnswer,
+    body=serializers.ListChangesBody,
+    response=serializers.ListAnswer,
     errors=[409],
     request_example={"name": _LIST_EXAMPLE["name"]},
     response_example={"list": _LIST_EXAMPLE},
@@ -101,7 +100,7 @@ def delete_list(caller: SignedIn, list_id: str) -> None:
     services.delete_list(user_id=caller.viewer_id, list_id=require_id(list_id, "list"))
 
 
-@lists_people("GET /lists/{list_id}/members", user_with_relation(), query=shapes.MembersQuery)
+@lists_people("GET /lists/{list_id}/members", user_with_relation(), query=serializers.MembersQuery)
 def list_members(
     caller: SignedIn,
     list_id: str,

@@ -1,7 +1,6 @@
 """Settings for gateways: `discoverable`, and apps' defaults, position and featured hashtags."""
 
-from accounts import app_serializers as shapes
-from accounts import selectors, services
+from accounts import selectors, serializers, services
 from common.errors import Invalid, NotFound
 from common.text.folding import fold
 from common.text.tags import require_hashtag
@@ -34,7 +33,7 @@ def _serialize_preferences(user: User, preferences: Json) -> Json:
     }
 
 
-@operation("POST", internal=True, scope="write", body=shapes.PreferencesBody)
+@operation("POST", internal=True, scope="write", body=serializers.PreferencesBody)
 def update_preferences(caller: SignedIn, /, **changes: str | bool | None) -> None:
     values = {name: value for name, value in changes.items() if value is not None}
     services.update_preferences(user_id=caller.viewer_id, **values)
@@ -56,12 +55,12 @@ def get_position(caller: SignedIn) -> Json:
     }
 
 
-@operation("POST", internal=True, scope="write", body=shapes.PositionBody)
+@operation("POST", internal=True, scope="write", body=serializers.PositionBody)
 def save_position(caller: SignedIn, entry_id: str) -> None:
     services.save_position(user_id=caller.viewer_id, entry_id=int(entry_id))
 
 
-@operation("GET", internal=True, scope="read", query=shapes.FeaturedTagsQuery)
+@operation("GET", internal=True, scope="read", query=serializers.FeaturedTagsQuery)
 def list_featured_tags(caller: OptionalAuth, user_id: str) -> Json:
     user = selectors.get_person(user_id, viewer_id=caller.viewer_id).user
     rows = selectors.list_featured_tags(user.id)
@@ -70,7 +69,7 @@ def list_featured_tags(caller: OptionalAuth, user_id: str) -> Json:
     }
 
 
-@operation("POST", internal=True, scope="write", body=shapes.FeaturedTagBody)
+@operation("POST", internal=True, scope="write", body=serializers.FeaturedTagBody)
 def feature_tag(caller: SignedIn, name: str) -> None:
     try:
         tag = require_hashtag(name)
@@ -79,6 +78,6 @@ def feature_tag(caller: SignedIn, name: str) -> None:
     services.feature_tag(user_id=caller.viewer_id, tag=tag, name=name)
 
 
-@operation("POST", internal=True, scope="write", body=shapes.FeaturedTagBody)
+@operation("POST", internal=True, scope="write", body=serializers.FeaturedTagBody)
 def unfeature_tag(caller: SignedIn, name: str) -> None:
     services.unfeature_tag(user_id=caller.viewer_id, tag=fold(name))

@@ -2,8 +2,7 @@
 
 from collections.abc import Callable
 
-from accounts import selectors, services
-from accounts import serializers as shapes
+from accounts import selectors, serializers, services
 from accounts.examples import user_with_relation
 from accounts.operations.shared import act_on_any_user, act_on_user, changes_person, lists_people
 from accounts.presentation import serialize_people
@@ -34,7 +33,7 @@ def unblock(caller: SignedIn, name: str) -> Json:
 @changes_person(
     "POST /users/{name}/mute",
     user_with_relation(muting=True, muted_until="2026-11-24T07:30:00.000Z"),
-    body=shapes.MuteBody,
+    body=serializers.MuteBody,
     request_example={"duration": 86400, "notifications": False},
 )
 def mute(
@@ -60,7 +59,7 @@ def unmute(caller: SignedIn, name: str) -> Json:
     "POST /users/{name}/note",
     user_with_relation(note="met in Oslo"),
     scope="write",
-    body=shapes.NoteBody,
+    body=serializers.NoteBody,
     request_example={"note": "met in Oslo"},
 )
 def write_note(caller: SignedIn, name: str, note: str) -> Json:
@@ -109,7 +108,7 @@ def refuse_request(caller: SignedIn, name: str) -> Json:
 
 
 @lists_people(
-    "GET /users/me/blocks", user_with_relation(blocking=True), query=shapes.OwnPeopleQuery
+    "GET /users/me/blocks", user_with_relation(blocking=True), query=serializers.OwnPeopleQuery
 )
 def list_blocks(
     caller: SignedIn,
@@ -124,7 +123,9 @@ def list_blocks(
     return _list_people(selectors.list_blocked, caller, cursor, limit, with_suspended)
 
 
-@lists_people("GET /users/me/mutes", user_with_relation(muting=True), query=shapes.OwnPeopleQuery)
+@lists_people(
+    "GET /users/me/mutes", user_with_relation(muting=True), query=serializers.OwnPeopleQuery
+)
 def list_mutes(
     caller: SignedIn,
     cursor: str | None = None,
@@ -141,7 +142,7 @@ def list_mutes(
 @lists_people(
     "GET /users/me/follow-requests",
     user_with_relation(requested_by=True),
-    query=shapes.OwnPeopleQuery,
+    query=serializers.OwnPeopleQuery,
 )
 def list_follow_requests(
     caller: SignedIn,

@@ -1,7 +1,6 @@
 """Registration, log-in, refresh and log-out; the password."""
 
-from accounts import serializers as shapes
-from accounts import services, tokens
+from accounts import serializers, services, tokens
 from accounts.examples import ACCOUNT, TOKENS
 from accounts.presentation import serialize_account, serialize_tokens
 from accounts.services.sessions import Session
@@ -21,10 +20,10 @@ def _find_session(body: Json) -> str | None:
     "POST /users/register",
     tag="sessions",
     rate="register",
-    body=shapes.RegisterBody,
-    response=shapes.SessionAnswer,
+    body=serializers.RegisterBody,
+    response=serializers.SessionAnswer,
     is_unfinished=lambda response: "awaits_approval" in response,
-    unfinished_response=shapes.ApplicationAnswer,
+    unfinished_response=serializers.ApplicationAnswer,
     errors=[403, 409],
     request_example={"email": "alice@example.com", "username": "alice", "password": "pass123"},
     response_example={"user": ACCOUNT, **TOKENS},
@@ -59,8 +58,8 @@ def register(
     "POST /users/login",
     tag="sessions",
     rate="login",
-    body=shapes.LoginBody,
-    response=shapes.SessionAnswer,
+    body=serializers.LoginBody,
+    response=serializers.SessionAnswer,
     errors=[401],
     request_example=_CREDENTIALS,
     response_example={"user": ACCOUNT, **TOKENS},
@@ -79,8 +78,8 @@ def log_in(caller: NoToken, email: str, password: str) -> Json:
     "POST /users/login/suspended",
     tag="moderation",
     rate="login",
-    body=shapes.LoginBody,
-    response=shapes.SuspensionAnswer,
+    body=serializers.LoginBody,
+    response=serializers.SuspensionAnswer,
     errors=[401],
     request_example=_CREDENTIALS,
     response_example={"token": "OTEy…"},
@@ -98,8 +97,8 @@ def log_in_suspended(caller: NoToken, email: str, password: str) -> Json:
     "POST /users/refresh",
     tag="sessions",
     counts_for=_find_session,
-    body=shapes.RefreshBody,
-    response=shapes.TokensAnswer,
+    body=serializers.RefreshBody,
+    response=serializers.TokensAnswer,
     errors=[401],
     request_example={"refresh": TOKENS["refresh"]},
     response_example=TOKENS,
@@ -117,7 +116,7 @@ def refresh_session(caller: NoToken, refresh: str) -> Json:
     "POST /users/logout",
     tag="sessions",
     counts_for=_find_session,
-    body=shapes.RefreshBody,
+    body=serializers.RefreshBody,
     errors=[401],
     request_example={"refresh": TOKENS["refresh"]},
 )
@@ -133,7 +132,7 @@ def log_out(caller: NoToken, refresh: str) -> None:
     "GET /hello",
     tag="sessions",
     scope="read",
-    response=shapes.HelloAnswer,
+    response=serializers.HelloAnswer,
     response_example={"message": "Hello, alice"},
 )
 def hello(caller: SignedIn) -> Json:
@@ -145,7 +144,7 @@ def hello(caller: SignedIn) -> Json:
     "POST /users/me/password",
     tag="sessions",
     rate="login",
-    body=shapes.PasswordBody,
+    body=serializers.PasswordBody,
     errors=[403],
     request_example={"password": "pass123", "new_password": "correct horse"},
 )
@@ -166,7 +165,7 @@ def change_password(caller: SignedIn, password: str, new_password: str) -> None:
     "POST /users/forgot",
     tag="sessions",
     rate="forgot",
-    body=shapes.ForgotBody,
+    body=serializers.ForgotBody,
     request_example={"email": "alice@example.com"},
 )
 def forgot_password(caller: NoToken, email: str) -> None:
@@ -181,8 +180,8 @@ def forgot_password(caller: NoToken, email: str) -> None:
     "POST /users/reset",
     tag="sessions",
     rate="login",
-    body=shapes.ResetBody,
-    response=shapes.SessionAnswer,
+    body=serializers.ResetBody,
+    response=serializers.SessionAnswer,
     request_example={"link": "WzkwNzMxMy…", "new_password": "correct horse"},
     response_example={"user": ACCOUNT, **TOKENS},
 )

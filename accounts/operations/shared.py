@@ -3,8 +3,7 @@
 from collections.abc import Callable
 from typing import Any, Unpack
 
-from accounts import selectors
-from accounts import serializers as shapes
+from accounts import selectors, serializers
 from accounts.presentation import serialize_person
 from common.http.pagination import PageQuery
 from hydration.shapes import Json
@@ -16,7 +15,7 @@ def changes_person(route: str, user_example: Json, **options: Unpack[Options]) -
     defaults: Options = {
         "tag": "people",
         "scope": "follow",
-        "response": shapes.UserAnswer,
+        "response": serializers.UserAnswer,
         "response_example": {"user": user_example},
     }
     return operation(route, **(defaults | options))
@@ -28,7 +27,7 @@ def lists_people(route: str, user_example: Json, **options: Unpack[Options]) -> 
         "tag": "people",
         "scope": "read",
         "query": PageQuery,
-        "response": shapes.UsersAnswer,
+        "response": serializers.UsersAnswer,
         "response_example": {"users": [user_example], "next": None},
     }
     return operation(route, **(defaults | options))

@@ -2,8 +2,7 @@
 
 from django.conf import settings
 
-from accounts import demo, mails, permissions, selectors, services
-from accounts import serializers as shapes
+from accounts import demo, mails, permissions, selectors, serializers, services
 from accounts.selectors import waiting
 from hydration.shapes import Json
 from operations.declaring import NoToken, OptionalAuth, SignedIn, operation
@@ -13,8 +12,8 @@ from operations.declaring import NoToken, OptionalAuth, SignedIn, operation
     "GET /site",
     tag="sessions",
     scope="read",
-    query=shapes.SiteQuery,
-    response=shapes.SiteAnswer,
+    query=serializers.SiteQuery,
+    response=serializers.SiteAnswer,
     response_example={
         "registration": "open",
         "sends_email": True,
@@ -36,7 +35,7 @@ def get_site(caller: OptionalAuth, invitation: str = "") -> Json:
 @operation(
     "GET /users/me/queue",
     tag="moderation",
-    response=shapes.WaitingAnswer,
+    response=serializers.WaitingAnswer,
     errors=[403],
     response_example={"reports": 2, "appeals": 0, "applications": 1},
 )

@@ -2,12 +2,11 @@
 
 from typing import Unpack
 
-from accounts import selectors, services
-from accounts import serializers as shapes
-from accounts.app_serializers import ProfilesQuery
+from accounts import selectors, serializers, services
 from accounts.examples import ACCOUNT, PERSON
 from accounts.presentation import serialize_account, serialize_person
 from accounts.profiles import Profile
+from accounts.serializers import ProfilesQuery
 from common.http.lookups import read_ids
 from hydration.read import load_people
 from hydration.shapes import AUTHOR_EXAMPLE, Json, serialize_user
@@ -18,7 +17,7 @@ from operations.declaring import NoToken, OptionalAuth, SignedIn, operation
     "GET /users/me",
     tag="users",
     scope="read",
-    response=shapes.UserAnswer,
+    response=serializers.UserAnswer,
     response_example={"user": ACCOUNT},
 )
 def get_account(caller: SignedIn) -> Json:
@@ -30,9 +29,9 @@ def get_account(caller: SignedIn) -> Json:
     "PATCH /users/me",
     tag="users",
     scope="write",
-    body=shapes.ProfileBody,
+    body=serializers.ProfileBody,
     essential="hides_follows",
-    response=shapes.UserAnswer,
+    response=serializers.UserAnswer,
     request_example={"display_name": "Alice", "bio": "Writes."},
     response_example={"user": ACCOUNT},
 )
@@ -48,7 +47,7 @@ def update_profile(caller: SignedIn, **changes: Unpack[Profile]) -> Json:
     "DELETE /users/me",
     tag="users",
     rate="login",
-    body=shapes.DeleteAccountBody,
+    body=serializers.DeleteAccountBody,
     errors=[403],
     request_example={"password": "pass123"},
 )
@@ -65,8 +64,8 @@ def delete_account(caller: SignedIn, password: str) -> None:
     "GET /users/{name}",
     tag="users",
     scope="read",
-    query=shapes.SuspendedQuery,
-    response=shapes.UserAnswer,
+    query=serializers.SuspendedQuery,
+    response=serializers.UserAnswer,
     response_example={"user": PERSON},
 )
 def get_user(caller: OptionalAuth, name: str, with_suspended: str = "false") -> Json:
@@ -84,8 +83,8 @@ def get_user(caller: OptionalAuth, name: str, with_suspended: str = "false") -> 
     "GET /users",
     tag="users",
     scope="read",
-    query=shapes.UserLookupQuery,
-    response=shapes.UserLookupAnswer,
+    query=serializers.UserLookupQuery,
+    response=serializers.UserLookupAnswer,
     response_example={"users": [AUTHOR_EXAMPLE]},
 )
 def look_up_users(caller: OptionalAuth, ids: str = "", usernames: str = "") -> bytes:

@@ -6,8 +6,7 @@ from rest_framework.exceptions import ValidationError
 
 from accounts import selectors
 from accounts.models import Note, PeopleList
-from accounts.owned_serializers import FilterBody, ListBody
-from accounts.serializers import MAX_MUTE_SECONDS, NoteBody
+from accounts.serializers import MAX_MUTE_SECONDS, FilterBody, ListBody, NoteBody
 from accounts.services.filters import create_filter
 from accounts.services.follows import follow
 from accounts.services.lists import add_member, create_list

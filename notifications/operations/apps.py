@@ -10,8 +10,7 @@ from common.http.pagination import DEFAULT_LIMIT, Page
 from common.ids import require_id
 from grpc_services.clients.notifications import Kind
 from hydration.shapes import Json
-from notifications import lists, selectors, services
-from notifications import serializers as shapes
+from notifications import lists, selectors, serializers, services
 from notifications.models import ADDRESSED_KINDS
 from notifications.operations.reading import read_kinds
 from notifications.pages import read_page, serialize_page
@@ -19,7 +18,7 @@ from notifications.services import app_ids
 from operations.declaring import SignedIn, operation
 
 
-@operation("GET", internal=True, scope="read", query=shapes.AppListQuery)
+@operation("GET", internal=True, scope="read", query=serializers.AppListQuery)
 def list_for_app(
     caller: SignedIn,
     kinds: str,
@@ -37,7 +36,7 @@ def list_for_app(
     )
 
 
-@operation("GET", internal=True, scope="read", query=shapes.NotificationQuery)
+@operation("GET", internal=True, scope="read", query=serializers.NotificationQuery)
 def get_notification(caller: SignedIn, notification_id: str) -> bytes:
     id = app_ids.find_id(caller.viewer_id, require_id(notification_id, "notification"))
     received = lists.find_received([id] if id else [], with_held=True)
@@ -48,7 +47,7 @@ def get_notification(caller: SignedIn, notification_id: str) -> bytes:
     return b'{"notification":%b}' % page.items[0]
 
 
-@operation("GET", internal=True, scope="read", query=shapes.GroupQuery)
+@operation("GET", internal=True, scope="read", query=serializers.GroupQuery)
 def list_group(
     caller: SignedIn,
     kind: Kind,
@@ -61,7 +60,7 @@ def list_group(
     return _serialize_app_page(caller.viewer_id, find, Bounds.read(cursor=cursor), limit)
 
 
-@operation("GET", internal=True, scope="read", query=shapes.UnreadQuery)
+@operation("GET", internal=True, scope="read", query=serializers.UnreadQuery)
 def count_unread_of_kinds(
     caller: SignedIn, kinds: str, limit: int, grouped: str = "false", actor_id: str | None = None
 ) -> Json:
@@ -79,7 +78,7 @@ def get_read_position(caller: SignedIn) -> Json:
     return {"read_up_to": str(id), "app_id": str(app_ids.last_app_id_up_to(caller.viewer_id, id))}
 
 
-@operation("POST", internal=True, scope="write", body=shapes.ReadBody)
+@operation("POST", internal=True, scope="write", body=serializers.ReadBody)
 def save_read_position(caller: SignedIn, up_to: str) -> None:
     last_id = app_ids.last_id_up_to(caller.viewer_id, require_id(up_to, "notification"))
     services.mark_read(user_id=caller.viewer_id, up_to=last_id)

@@ -9,8 +9,7 @@ from common.http.pagination import DEFAULT_LIMIT
 from common.ids import MAX_ID, require_id
 from grpc_services.clients.notifications import Kind, Unread
 from hydration.shapes import TWEET_EXAMPLE, USER_EXAMPLE, Json
-from notifications import lists, selectors, services
-from notifications import serializers as shapes
+from notifications import lists, selectors, serializers, services
 from notifications.models import KINDS
 from notifications.pages import read_page, serialize_page
 from operations.declaring import SignedIn, operation
@@ -30,8 +29,8 @@ _NOTIFICATION_EXAMPLE = {
 @operation(
     "GET /users/me/notifications",
     scope="read",
-    query=shapes.ListQuery,
-    response=shapes.NotificationsAnswer,
+    query=serializers.ListQuery,
+    response=serializers.NotificationsAnswer,
     response_example={"notifications": [_NOTIFICATION_EXAMPLE], "next": None},
 )
 def list_notifications(
@@ -65,8 +64,8 @@ def list_notifications(
     "GET /users/me/notifications/unread",
     id="count_unread_notifications",
     scope="read",
-    query=shapes.MessagesQuery,
-    response=shapes.UnreadAnswer,
+    query=serializers.MessagesQuery,
+    response=serializers.UnreadAnswer,
     response_example={"unread": 3},
 )
 def count_unread(caller: SignedIn, messages: Literal["true", "false"] = "true") -> Json:
@@ -79,8 +78,8 @@ def count_unread(caller: SignedIn, messages: Literal["true", "false"] = "true") 
     "POST /users/me/notifications/read",
     id="mark_notifications_read",
     scope="write",
-    body=shapes.ReadBody,
-    response=shapes.UnreadAnswer,
+    body=serializers.ReadBody,
+    response=serializers.UnreadAnswer,
     errors=[404],
     request_example={"up_to": _NOTIFICATION_EXAMPLE["id"]},
     response_example={"unread": 0},
@@ -99,8 +98,8 @@ def mark_read(caller: SignedIn, up_to: str) -> Json:
     "POST /users/me/notifications/read-each",
     id="mark_each_notification_read",
     scope="write",
-    body=shapes.ReadEachBody,
-    response=shapes.UnreadAnswer,
+    body=serializers.ReadEachBody,
+    response=serializers.UnreadAnswer,
     errors=[404],
     request_example={"ids": [_NOTIFICATION_EXAMPLE["id"]]},
     response_example={"unread": 2},
@@ -120,7 +119,7 @@ def mark_each_read(caller: SignedIn, ids: Sequence[str]) -> Json:
     id="delete_notification",
     errors=[405],
     scope="write",
-    query=shapes.GroupedQuery,
+    query=serializers.GroupedQuery,
 )
 def delete(
     caller: SignedIn, notification_id: str, grouped: Literal["true", "false"] = "false"

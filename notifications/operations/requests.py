@@ -8,8 +8,7 @@ from common.http.filling import Bounds, LowerBoundsQuery
 from common.http.pagination import DEFAULT_LIMIT, BoundedQuery, serialize_cursors
 from common.ids import require_id
 from hydration.shapes import TWEET_EXAMPLE, USER_EXAMPLE, Json
-from notifications import policy, requests, services
-from notifications import serializers as shapes
+from notifications import policy, requests, serializers, services
 from notifications.models import RULES, Policy, Verdict
 from operations.declaring import SignedIn, operation
 
@@ -32,7 +31,7 @@ _REQUEST_EXAMPLE = {
     f"GET {_PATH}/policy",
     id="get_notification_policy",
     scope="read",
-    response=shapes.NotificationPolicyAnswer,
+    response=serializers.NotificationPolicyAnswer,
     response_example=_POLICY_EXAMPLE,
 )
 def get_policy(caller: SignedIn) -> Json:
@@ -44,8 +43,8 @@ def get_policy(caller: SignedIn) -> Json:
     f"PATCH {_PATH}/policy",
     id="change_notification_policy",
     scope="write",
-    body=shapes.NotificationPolicyBody,
-    response=shapes.NotificationPolicyAnswer,
+    body=serializers.NotificationPolicyBody,
+    response=serializers.NotificationPolicyAnswer,
     request_example={"new_accounts": "hold"},
     response_example=_POLICY_EXAMPLE,
 )
@@ -62,7 +61,7 @@ def change_policy(caller: SignedIn, /, **verdicts: Verdict | None) -> Json:
     id="list_notification_requests",
     scope="read",
     query=BoundedQuery,
-    response=shapes.NotificationRequestsAnswer,
+    response=serializers.NotificationRequestsAnswer,
     response_example={"requests": [_REQUEST_EXAMPLE], "next": None},
 )
 def list_requests(
@@ -84,7 +83,7 @@ def list_requests(
     f"GET {_PATH}/requests/{{request_id}}",
     id="get_notification_request",
     scope="read",
-    response=shapes.NotificationRequestAnswer,
+    response=serializers.NotificationRequestAnswer,
     response_example={"request": _REQUEST_EXAMPLE},
 )
 def get_request(caller: SignedIn, request_id: str) -> Json:
@@ -99,8 +98,8 @@ def get_request(caller: SignedIn, request_id: str) -> Json:
     f"POST {_PATH}/requests/accept",
     id="accept_notification_requests",
     scope="write",
-    body=shapes.NotificationRequestsBody,
-    response=shapes.AnsweredAnswer,
+    body=serializers.NotificationRequestsBody,
+    response=serializers.AnsweredAnswer,
     request_example={"ids": [_REQUEST_EXAMPLE["id"]]},
     response_example={"answered": 1},
 )
@@ -116,8 +115,8 @@ def accept_requests(caller: SignedIn, ids: Sequence[str]) -> Json:
     f"POST {_PATH}/requests/dismiss",
     id="dismiss_notification_requests",
     scope="write",
-    body=shapes.NotificationRequestsBody,
-    response=shapes.AnsweredAnswer,
+    body=serializers.NotificationRequestsBody,
+    response=serializers.AnsweredAnswer,
     request_example={"ids": [_REQUEST_EXAMPLE["id"]]},
     response_example={"answered": 1},
 )
@@ -133,7 +132,7 @@ def dismiss_requests(caller: SignedIn, ids: Sequence[str]) -> Json:
     f"POST {_PATH}/requests/dismiss-all",
     id="dismiss_all_notification_requests",
     scope="write",
-    body=shapes.AllNotificationRequestsBody,
+    body=serializers.AllNotificationRequestsBody,
     request_example={"up_to": _REQUEST_EXAMPLE["id"]},
 )
 def dismiss_all_requests(caller: SignedIn, up_to: str) -> None:

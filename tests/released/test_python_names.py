@@ -19,7 +19,7 @@ from operations.declaring import (
     operation,
 )
 from operations.http import routes
-from tweets import serializers as shapes
+from tweets import serializers
 
 pytestmark = pytest.mark.embedded
 
@@ -100,9 +100,9 @@ def test_an_operation_can_be_declared_in_the_words_of_each_release(
     greet.__module__ = "tweets.greeting"
     routes("tweets")  # declares the real ones first
     monkeypatch.setitem(declaring._declared, "tweets", [])
-    values = (shapes.TakenBackAnswer, {"content": "asked"}, {"message": "shown"})
+    values = (serializers.TakenBackAnswer, {"content": "asked"}, {"message": "shown"})
     named = dict(zip(options, values, strict=True))
-    operation("POST /greeting", body=shapes.PostBody, **named)(greet)
+    operation("POST /greeting", body=serializers.PostBody, **named)(greet)
     [route] = routes("tweets")
 
     response = route.callback(RequestFactory().post("/", {"content": "hi"}, "application/json"))

@@ -17,8 +17,7 @@ from common.ids import MAX_ID, require_id
 from grpc_services.constants import MAX_RECIPIENTS
 from hydration.shapes import AUTHOR_EXAMPLE, TWEET_EXAMPLE, Json
 from operations.declaring import SignedIn, operation
-from tweets import chat_serializers as shapes
-from tweets import chats, examples, services
+from tweets import chats, examples, serializers, services
 from tweets.operations.shared import Cursor, lists_tweets
 from tweets.pages import read_page
 from tweets.presentation import serialize_page
@@ -41,7 +40,7 @@ _CHAT_RESPONSE_EXAMPLE = {
     "GET /users/me/conversations",
     scope="read",
     query=BoundedQuery,
-    response=shapes.ChatsAnswer,
+    response=serializers.ChatsAnswer,
     response_example={"conversations": [_CHAT_EXAMPLE], "next": None},
 )
 def list_conversations(
@@ -64,7 +63,7 @@ def list_conversations(
 @operation(
     "GET /users/me/conversations/unread",
     scope="read",
-    response=shapes.UnreadChatsAnswer,
+    response=serializers.UnreadChatsAnswer,
     response_example={"unread": 1},
 )
 def count_unread_conversations(caller: SignedIn) -> Json:
@@ -75,8 +74,8 @@ def count_unread_conversations(caller: SignedIn) -> Json:
 @operation(
     "GET /users/me/conversations/lookup",
     scope="read",
-    query=shapes.ChatLookupQuery,
-    response=shapes.OneChatAnswer,
+    query=serializers.ChatLookupQuery,
+    response=serializers.OneChatAnswer,
     errors=[422],
     response_example=_CHAT_RESPONSE_EXAMPLE,
 )
@@ -93,7 +92,7 @@ def find_conversation(caller: SignedIn, ids: str) -> Json:
 
 @lists_tweets(
     "GET /users/me/conversations/{conversation_id}",
-    response=shapes.ChatAnswer,
+    response=serializers.ChatAnswer,
     response_example=examples.page(_TWEET_EXAMPLE) | _CHAT_RESPONSE_EXAMPLE,
 )
 def get_conversation(
@@ -113,8 +112,8 @@ def get_conversation(
 @operation(
     "PATCH /users/me/conversations/{conversation_id}",
     scope="write",
-    body=shapes.ChatChangesBody,
-    response=shapes.OneChatAnswer,
+    body=serializers.ChatChangesBody,
+    response=serializers.OneChatAnswer,
     request_example={"muted": False},
     response_example=_CHAT_RESPONSE_EXAMPLE,
 )
@@ -145,9 +144,9 @@ def change_conversation(
 @operation(
     "POST /users/me/conversations/{conversation_id}/read",
     scope="write",
-    body=shapes.ReadChatBody,
+    body=serializers.ReadChatBody,
     may_lack_body=True,
-    response=shapes.UnreadChatsAnswer,
+    response=serializers.UnreadChatsAnswer,
     request_example={"up_to": _TWEET_EXAMPLE["id"]},
     response_example={"unread": 0},
 )

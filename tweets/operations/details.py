@@ -17,8 +17,7 @@ from hydration.people import serialize_people
 from hydration.read import load_people
 from hydration.shapes import Json, example
 from operations.declaring import OptionalAuth, operation
-from tweets import examples, selectors
-from tweets import serializers as shapes
+from tweets import examples, selectors, serializers
 from tweets.operations.shared import Cursor, lists_tweets
 from tweets.pages import read_page
 from tweets.presentation import serialize_page, serialize_versions
@@ -34,8 +33,8 @@ _MAX_BATCH_SIZE = 300  # users in one query
     scope="read",
     id="list_versions",
     query=PageQuery,
-    response=shapes.VersionsAnswer,
-    response_example={"versions": [example(shapes.VERSION)], "next": None},
+    response=serializers.VersionsAnswer,
+    response_example={"versions": [example(serializers.VERSION)], "next": None},
 )
 def get_history(
     caller: OptionalAuth, tweet_id: str, cursor: Cursor = None, limit: int = DEFAULT_LIMIT
@@ -55,7 +54,7 @@ def get_history(
     "GET /tweet/{tweet_id}/likes",
     scope="read",
     query=PageQuery,
-    response=shapes.PeopleAnswer,
+    response=serializers.PeopleAnswer,
     response_example=examples.PEOPLE,
 )
 def list_likes(
@@ -72,7 +71,7 @@ def list_likes(
     "GET /tweet/{tweet_id}/reposts",
     scope="read",
     query=PageQuery,
-    response=shapes.PeopleAnswer,
+    response=serializers.PeopleAnswer,
     response_example=examples.PEOPLE,
 )
 def list_reposts(
@@ -130,7 +129,7 @@ def list_quotes(
     )
 
 
-@operation("GET", internal=True, scope="read", query=shapes.TweetIdQuery)
+@operation("GET", internal=True, scope="read", query=serializers.TweetIdQuery)
 def get_context(caller: OptionalAuth, tweet_id: str) -> Json:
     """Returns a tweet's ancestors, and its descendants in reading order."""
     tweet = selectors.get_thread_position(require_id(tweet_id, "tweet"))

@@ -13,8 +13,7 @@ from grpc_services.clients import media
 from grpc_services.confirmed_email import check_may_post
 from hydration.shapes import TWEET_EXAMPLE, Json
 from operations.declaring import SignedIn, operation
-from tweets import draft_serializers as shapes
-from tweets import examples
+from tweets import examples, serializers
 from tweets.models import Draft
 from tweets.operations.shared import Cursor
 from tweets.presentation import serialize_posted_thread
@@ -62,9 +61,9 @@ class DraftArguments(TypedDict, total=False):
     "POST /threads",
     scope="write",
     headers=[_POST_KEY_HEADER],
-    body=shapes.ThreadBody,
+    body=serializers.ThreadBody,
     essential="recipient_ids",
-    response=shapes.PostedAnswer,
+    response=serializers.PostedAnswer,
     errors=[403, 404],
     request_example=_THREAD_EXAMPLE,
     response_example=_POSTED_EXAMPLE,
@@ -98,9 +97,9 @@ def post_thread(
     "POST /users/me/drafts",
     scope="write",
     headers=[_SAVE_KEY_HEADER],
-    body=shapes.ThreadBody,
+    body=serializers.ThreadBody,
     essential="recipient_ids",
-    response=shapes.DraftAnswer,
+    response=serializers.DraftAnswer,
     errors=[404],
     request_example=_THREAD_EXAMPLE,
     response_example={"draft": _DRAFT_EXAMPLE},
@@ -119,9 +118,9 @@ def save_draft(
     "POST /users/me/scheduled",
     scope="write",
     headers=[_SAVE_KEY_HEADER],
-    body=shapes.ScheduleBody,
+    body=serializers.ScheduleBody,
     essential=("recipient_ids", "widest_visibility"),
-    response=shapes.DraftAnswer,
+    response=serializers.DraftAnswer,
     errors=[403, 404],
     request_example=_THREAD_EXAMPLE | _TIME_EXAMPLE,
     response_example={"draft": _DRAFT_EXAMPLE | _TIME_EXAMPLE},
@@ -142,7 +141,7 @@ def schedule(
     "GET /users/me/drafts",
     scope="read",
     query=PageQuery,
-    response=shapes.DraftsAnswer,
+    response=serializers.DraftsAnswer,
     response_example={"drafts": [_DRAFT_EXAMPLE], "next": None},
 )
 def list_drafts(caller: SignedIn, cursor: Cursor = None, limit: int = DEFAULT_LIMIT) -> Json:
@@ -154,8 +153,8 @@ def list_drafts(caller: SignedIn, cursor: Cursor = None, limit: int = DEFAULT_LI
 @operation(
     "GET /users/me/scheduled",
     scope="read",
-    query=shapes.ScheduledQuery,
-    response=shapes.ScheduledAnswer,
+    query=serializers.ScheduledQuery,
+    response=serializers.ScheduledAnswer,
     response_example={"scheduled": [_DRAFT_EXAMPLE | _TIME_EXAMPLE], "next": None},
 )
 def list_scheduled(
@@ -171,7 +170,7 @@ def list_scheduled(
 @operation(
     "GET /users/me/drafts/{draft_id}",
     scope="read",
-    response=shapes.DraftAnswer,
+    response=serializers.DraftAnswer,
     response_example={"draft": _DRAFT_EXAMPLE},
 )
 def get_draft(caller: SignedIn, draft_id: str) -> Json:
@@ -184,9 +183,9 @@ def get_draft(caller: SignedIn, draft_id: str) -> Json:
 @operation(
     "PATCH /users/me/drafts/{draft_id}",
     scope="write",
-    body=shapes.DraftChangesBody,
+    body=serializers.DraftChangesBody,
     essential="recipient_ids",
-    response=shapes.DraftAnswer,
+    response=serializers.DraftAnswer,
     errors=[403, 409],
     request_example=_TIME_EXAMPLE,
     response_example={"draft": _DRAFT_EXAMPLE | _TIME_EXAMPLE},
@@ -218,7 +217,7 @@ def delete_draft(caller: SignedIn, draft_id: str) -> Json:
     "POST /users/me/drafts/{draft_id}/publish",
     scope="write",
     headers=[_POST_KEY_HEADER],
-    response=shapes.PostedAnswer,
+    response=serializers.PostedAnswer,
     errors=[403, 409, 422],
     response_example=_POSTED_EXAMPLE,
 )

@@ -12,10 +12,10 @@ from hydration.read import load
 from hydration.shapes import Json
 from hydration.visibility import NO_RELATION, may_show_linked
 from operations.declaring import OptionalAuth, operation
-from tweets import serializers as shapes
+from tweets import serializers
 
 
-@operation("GET", internal=True, scope="read", query=shapes.LinkedTweetsQuery)
+@operation("GET", internal=True, scope="read", query=serializers.LinkedTweetsQuery)
 def look_up_linked(caller: OptionalAuth, ids: str, linked_by: str) -> Json:
     """Returns the tweet of each link, or null if the link must stay only a link.
 

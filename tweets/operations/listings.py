@@ -19,8 +19,7 @@ from hydration.filters import drop_muted_hashtags
 from hydration.read import load_people
 from hydration.shapes import TWEET_EXAMPLE, Json
 from operations.declaring import OptionalAuth, SignedIn, operation
-from tweets import examples, selectors, trending_tweets, trends
-from tweets import serializers as shapes
+from tweets import examples, selectors, serializers, trending_tweets, trends
 from tweets.operations.shared import Cursor, lists_tweets
 from tweets.pages import Find, read_entries, read_page
 from tweets.presentation import join_json, serialize_own_page, serialize_page
@@ -31,8 +30,8 @@ from tweets.selectors.spellings import find_spellings
 @operation(
     "GET /users/me/bookmarks",
     scope="read",
-    query=shapes.BookmarksQuery,
-    response=shapes.BookmarksAnswer,
+    query=serializers.BookmarksQuery,
+    response=serializers.BookmarksAnswer,
     response_example=examples.own_page(TWEET_EXAMPLE | {"bookmarked": True})
     | {"folders": ["recipes"]},
 )
@@ -59,7 +58,7 @@ def list_bookmarks(
     "GET /users/me/likes",
     id="list_liked_tweets",
     query=BoundedQuery,
-    response=shapes.OwnTweetsAnswer,
+    response=serializers.OwnTweetsAnswer,
     response_example=examples.own_page(TWEET_EXAMPLE | {"liked": True}),
 )
 def list_liked(
@@ -81,8 +80,8 @@ def list_liked(
 @lists_tweets(
     "GET /users/{name}/tweets",
     id="list_tweets_of_user",
-    query=shapes.ProfileQuery,
-    response=shapes.ProfileTweetsAnswer,
+    query=serializers.ProfileQuery,
+    response=serializers.ProfileTweetsAnswer,
     response_example=examples.page(examples.REPOSTED, TWEET_EXAMPLE) | {"pinned": []},
 )
 def list_of_user(
@@ -154,7 +153,7 @@ def list_public_of_user(
     return serialize_page(read_page(find, viewer_id=viewer_id, cursor=cursor, limit=limit))
 
 
-@operation("GET", internal=True, scope="read", query=shapes.TagUsesQuery)
+@operation("GET", internal=True, scope="read", query=serializers.TagUsesQuery)
 def count_tag_uses(caller: OptionalAuth, user_id: str, tags: str) -> Json:
     """Returns how often, and when last, a user has used each of these hashtags in public."""
     author_id = int(user_id)
@@ -172,7 +171,7 @@ def _is_blocking(viewer_id: int, user_id: int) -> bool:
     return accounts.get_relations(viewer_id=viewer_id, user_ids=[user_id])[user_id].blocking
 
 
-@lists_tweets("GET /tags/{tag}/tweets", id="list_tweets_of_hashtag", query=shapes.HashtagQuery)
+@lists_tweets("GET /tags/{tag}/tweets", id="list_tweets_of_hashtag", query=serializers.HashtagQuery)
 def list_of_hashtag(
     caller: OptionalAuth,
     tag: str,
@@ -226,8 +225,8 @@ def _serialize_timeline(
     "GET /search/tags",
     scope="read",
     id="search_hashtags",
-    query=shapes.TagsQuery,
-    response=shapes.FoundTagsAnswer,
+    query=serializers.TagsQuery,
+    response=serializers.FoundTagsAnswer,
     response_example={"tags": ["snow", "snowboard"], "names": ["snow", "SnowBoard"]},
 )
 def search_tags(caller: SignedIn, q: str, limit: int = DEFAULT_LIMIT) -> Json:
@@ -247,8 +246,8 @@ def search_tags(caller: SignedIn, q: str, limit: int = DEFAULT_LIMIT) -> Json:
     "GET /search/tags/names",
     scope="read",
     id="name_hashtags",
-    query=shapes.TagNamesQuery,
-    response=shapes.TagNamesAnswer,
+    query=serializers.TagNamesQuery,
+    response=serializers.TagNamesAnswer,
     response_example={"names": ["SnowBoard"]},
 )
 def name_tags(caller: SignedIn, q: str) -> Json:
@@ -264,7 +263,7 @@ def name_tags(caller: SignedIn, q: str) -> Json:
 @operation(
     "GET /trends",
     scope="read",
-    response=shapes.TrendsAnswer,
+    response=serializers.TrendsAnswer,
     response_example={"trends": [{"tag": "snow", "name": "Snow", "num_authors": 12}]},
 )
 def list_trends(caller: OptionalAuth) -> Json:
@@ -297,7 +296,7 @@ def list_trending_tweets(
     return _serialize_timeline(trending_tweets.find, caller, limit, "", Q(), cursor=cursor)
 
 
-@lists_tweets("GET /public", id="list_public_tweets", query=shapes.PublicQuery)
+@lists_tweets("GET /public", id="list_public_tweets", query=serializers.PublicQuery)
 def list_public(
     caller: OptionalAuth,
     cursor: Cursor = None,
@@ -317,8 +316,8 @@ def list_public(
 @operation(
     "GET /tweets",
     scope="read",
-    query=shapes.TweetLookupQuery,
-    response=shapes.TweetLookupAnswer,
+    query=serializers.TweetLookupQuery,
+    response=serializers.TweetLookupAnswer,
     response_example={"tweets": [TWEET_EXAMPLE]},
 )
 def look_up_tweets(caller: OptionalAuth, ids: str) -> bytes:

@@ -10,8 +10,7 @@ from grpc_services.clients.tweets import Tweet
 from grpc_services.confirmed_email import check_may_post
 from hydration.shapes import Json
 from operations.declaring import Declare, Options, SignedIn, operation
-from tweets import examples, services
-from tweets import serializers as shapes
+from tweets import examples, serializers, services
 from tweets.presentation import serialize_tweet_response
 from tweets.selectors.listings import find_repost_id
 
@@ -20,7 +19,9 @@ def _mark_operation(route: str, example: Json, **options: Unpack[Options]) -> De
     """Declares an operation that sets or removes a mark on a tweet."""
     defaults: Options = {
         "scope": "write",
-        "response": shapes.TakenBackAnswer if route.startswith("DELETE") else shapes.TweetAnswer,
+        "response": serializers.TakenBackAnswer
+        if route.startswith("DELETE")
+        else serializers.TweetAnswer,
         "response_example": example,
     }
     return operation(route, **(defaults | options))
@@ -48,7 +49,7 @@ def unlike(caller: SignedIn, tweet_id: str) -> bytes:
     "POST /tweet/{tweet_id}/repost",
     examples.tweet_response("tweet reposted", num_reposts=1, reposted=True)
     | {"repost_id": "923456789012345699"},
-    response=shapes.RepostAnswer,
+    response=serializers.RepostAnswer,
     errors=[403],
 )
 def repost(caller: SignedIn, tweet_id: str) -> bytes:
@@ -76,7 +77,7 @@ def undo_repost(caller: SignedIn, tweet_id: str) -> bytes:
 @_mark_operation(
     "POST /tweet/{tweet_id}/bookmark",
     examples.tweet_response("tweet bookmarked", bookmarked=True),
-    body=shapes.BookmarkBody,
+    body=serializers.BookmarkBody,
     may_lack_body=True,
     request_example={"folder": "recipes"},
 )
@@ -131,7 +132,7 @@ def unmute_thread(caller: SignedIn, tweet_id: str) -> bytes:
 @operation(
     "DELETE /tweet/{tweet_id}/link-preview",
     scope="write",
-    response=shapes.TweetAnswer,
+    response=serializers.TweetAnswer,
     errors=[403],
     response_example=examples.tweet_response("link preview removed"),
 )

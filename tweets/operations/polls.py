@@ -2,8 +2,7 @@
 
 from common.ids import require_id
 from operations.declaring import SignedIn, operation
-from tweets import examples, services
-from tweets import serializers as shapes
+from tweets import examples, serializers, services
 from tweets.presentation import serialize_tweet_response
 
 _EXAMPLE = {
@@ -21,8 +20,8 @@ _EXAMPLE = {
 @operation(
     "POST /tweet/{tweet_id}/vote",
     scope="write",
-    body=shapes.VoteBody,
-    response=shapes.TweetAnswer,
+    body=serializers.VoteBody,
+    response=serializers.TweetAnswer,
     errors=[403, 409],
     request_example={"choices": [0]},
     response_example=examples.tweet_response("vote counted", poll=_EXAMPLE),

@@ -5,8 +5,7 @@ from typing import TypeAlias, Unpack
 from common.http.pagination import PageQuery
 from hydration.shapes import TWEET_EXAMPLE
 from operations.declaring import Declare, Options, operation
-from tweets import examples
-from tweets import serializers as shapes
+from tweets import examples, serializers
 
 Cursor: TypeAlias = str | None
 
@@ -16,7 +15,7 @@ def lists_tweets(route: str, **options: Unpack[Options]) -> Declare:
     defaults: Options = {
         "scope": "read",
         "query": PageQuery,
-        "response": shapes.TweetsAnswer,
+        "response": serializers.TweetsAnswer,
         "response_example": examples.page(TWEET_EXAMPLE),
     }
     return operation(route, **(defaults | options))

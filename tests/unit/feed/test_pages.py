@@ -7,7 +7,6 @@ from common.redis.client import redis_client
 from deploy.local import claims
 from feed import keys, pages, reads, timeline, writes
 from feed.serializers import MAX_OFFSET
-from hydration.assembly import HydratedTweet
 from tests.support.redis_lists import raw
 from tests.support.timelines import Person, deliver_all, expected_entries
 from tweets.models import Tweet
@@ -83,7 +82,7 @@ class TestPages:
         hydrate = timeline.hydrate
         rounds = 0
 
-        def count(skeleton: pages.Skeleton, viewer_id: int) -> list[HydratedTweet]:
+        def count(skeleton: pages.Skeleton, viewer_id: int) -> timeline.Chunk:
             nonlocal rounds
             rounds += 1
             return hydrate(skeleton, viewer_id)

@@ -1,16 +1,25 @@
-"""The requests and responses of threads and drafts."""
+"""The requests and responses about threads and drafts."""
 
 from typing import Any, get_args
 
 from rest_framework import serializers
 
 from common.http.pagination import PageQuery
-from common.http.serializers import IdField, ListField, OptionField, StrictSerializer, TextField
+from common.http.serializers import (
+    IdField,
+    ListField,
+    OptionField,
+    StrictSerializer,
+    TextField,
+)
 from common.text.length import MAX_CHARACTERS, MAX_THREAD_POSTS
 from common.times import format_time, parse_time
 from grpc_services.clients.tweets import Visibility
-from hydration.shapes import AttachmentSerializer, TweetSerializer
-from tweets.serializers import PostBody, recipients_field
+from hydration.shapes import (
+    AttachmentSerializer,
+    TweetSerializer,
+)
+from tweets.serializers.tweets import PostBody, recipients_field
 
 _PARTS_HELP = "the tweets in their order; errors name a part's field as `parts[0].content`"
 _REPLY_TO_HELP = "the id of the tweet that the first part answers"

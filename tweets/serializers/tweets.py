@@ -1,12 +1,11 @@
-"""The bodies and queries of requests, and the shapes of responses for the OpenAPI description."""
+"""The requests and responses for writing, marking and reading single tweets."""
 
 from typing import Any, get_args
 
 from drf_spectacular.utils import extend_schema_field
 from rest_framework import serializers
 
-from common.http.lookups import CommaListField, IdsField
-from common.http.pagination import BoundedQuery, LimitField, NumberField, PageQuery, previous_field
+from common.http.pagination import NumberField, PageQuery
 from common.http.serializers import (
     CountField,
     FlagField,
@@ -36,12 +35,21 @@ from hydration.shapes import (
     UserSerializer,
 )
 
-MAX_QUERIED_TAGS = 10
-
 _CONTENT_HELP = (
     "up to 280 characters by twitter-text's weights: a link counts 23, an emoji 2. Only a quote "
     "or a tweet with media may have none. A message with stored recipients may have 2,000 code "
     "points."
+)
+
+
+VERSION = (
+    Field("content", TEXT_OR_EMPTY, TWEET_EXAMPLE["content"]),
+    *(Field(fact.name, fact.kind, fact.example) for fact in ATTRIBUTE_FIELDS.values()),
+    Field("entities", ENTITIES_KIND, TWEET_EXAMPLE["entities"]),
+    Field("poll_options", TEXTS, []),
+    Field("descriptions", TEXTS, [], "the alt texts of its media, if the version has kept them"),
+    Field("media", ATTACHMENTS, [], "without those that moderators have removed"),
+    Field("written_at", TIME, TWEET_EXAMPLE["created_at"]),
 )
 
 
@@ -176,61 +184,6 @@ class ThreadQuery(PageQuery):
     depth = NumberField(required=False, min_value=1, max_value=3, help_text="levels of replies")
 
 
-class TagsField(CommaListField):
-    def __init__(self, help_text: str) -> None:
-        super().__init__(
-            r"[^,\x00-\x1f]{1,100}",
-            "hashtags",
-            max_items=MAX_QUERIED_TAGS,
-            required=False,
-            help_text=help_text,
-        )
-
-
-class TimelineQuery(BoundedQuery):
-    only = OptionField(["media"], required=False, help_text="the tweets with images or a video")
-
-
-class PublicQuery(TimelineQuery):
-    threads = OptionField(
-        ["true", "false"], required=False, help_text="with authors' replies to their own tweets"
-    )
-
-
-class HashtagQuery(TimelineQuery):
-    any_of = TagsField("further hashtags, between commas: a tweet may have one of them instead")
-    all_of = TagsField("a tweet must also have all of these hashtags")
-    none_of = TagsField("a tweet must have none of these hashtags")
-
-
-class ProfileQuery(BoundedQuery):
-    without = CommaListField(
-        "(replies|reposts|messages)",
-        "of replies, reposts and messages",
-        max_items=3,
-        required=False,
-        help_text="`replies` to other users, `reposts` or direct `messages`, between commas",
-    )
-    all_of = TagsField("only public tweets with all of these hashtags, between commas")
-    only = OptionField(
-        ["tweets", "replies", "media"],
-        required=False,
-        help_text=(
-            "tweets include reposts, but no replies; media are those with pictures; "
-            "each leaves out messages"
-        ),
-    )
-
-
-class BookmarksQuery(BoundedQuery):
-    folder = TextField(
-        required=False,
-        max_length=50,
-        allow_blank=True,
-        help_text="only this folder's bookmarks; empty for those in none",
-    )
-
-
 class TweetAnswer(serializers.Serializer[Any]):
     message = serializers.CharField()
     tweet = TweetSerializer()
@@ -249,51 +202,6 @@ class TakenBackAnswer(serializers.Serializer[Any]):
 
 class MessageAnswer(serializers.Serializer[Any]):
     message = serializers.CharField()
-
-
-class TweetsAnswer(serializers.Serializer[Any]):
-    tweets = TweetSerializer(many=True)
-    previous = previous_field()
-    next = serializers.CharField(allow_null=True, help_text="the cursor of the next page")
-
-
-class TweetLookupQuery(serializers.Serializer[Any]):
-    ids = IdsField(help_text="up to 100, separated by commas")
-
-
-class LinkedTweetsQuery(TweetLookupQuery):
-    linked_by = IdsField(help_text="the author of each link, in the same order")
-
-
-class TweetLookupAnswer(serializers.Serializer[Any]):
-    tweets = TweetSerializer(many=True)
-
-
-class OwnTweetsAnswer(TweetsAnswer):
-    unavailable = serializers.ListField(
-        child=serializers.CharField(),
-        help_text=(
-            "ids of further tweets and reposts on this page, which you may not see any more; with "
-            "them you can take back your likes, reposts and bookmarks"
-        ),
-    )
-
-
-class ProfileTweetsAnswer(TweetsAnswer):
-    unavailable = serializers.ListField(
-        child=serializers.CharField(),
-        required=False,
-        help_text="only of your own profile: ids of your reposts of tweets that you may not see",
-    )
-    pinned = TweetSerializer(many=True, required=False, help_text="on the first page")
-
-
-class BookmarksAnswer(OwnTweetsAnswer):
-    folders = serializers.ListField(
-        child=serializers.CharField(),
-        required=False,
-        help_text="on the first page: the names of your folders, up to 100",
-    )
 
 
 @extend_schema_field(
@@ -338,17 +246,6 @@ class PeopleAnswer(serializers.Serializer[Any]):
     next = serializers.CharField(allow_null=True, help_text="the cursor of the next page")
 
 
-VERSION = (
-    Field("content", TEXT_OR_EMPTY, TWEET_EXAMPLE["content"]),
-    *(Field(fact.name, fact.kind, fact.example) for fact in ATTRIBUTE_FIELDS.values()),
-    Field("entities", ENTITIES_KIND, TWEET_EXAMPLE["entities"]),
-    Field("poll_options", TEXTS, []),
-    Field("descriptions", TEXTS, [], "the alt texts of its media, if the version has kept them"),
-    Field("media", ATTACHMENTS, [], "without those that moderators have removed"),
-    Field("written_at", TIME, TWEET_EXAMPLE["created_at"]),
-)
-
-
 class VersionSerializer(ShapeSerializer):
     shape = VERSION
 
@@ -358,43 +255,5 @@ class VersionsAnswer(serializers.Serializer[Any]):
     next = serializers.CharField(allow_null=True, help_text="the cursor of the next page")
 
 
-class TrendSerializer(serializers.Serializer[Any]):
-    tag = serializers.CharField()
-    name = serializers.CharField(help_text="as most people write it")
-    num_authors = serializers.IntegerField(help_text="who used it lately")
-
-
-class TrendsAnswer(serializers.Serializer[Any]):
-    trends = TrendSerializer(many=True)
-
-
-class TagsQuery(serializers.Serializer[Any]):
-    q = TextField(max_length=100, help_text="the beginning of a hashtag")
-    limit = LimitField()
-
-
-class TagNamesQuery(serializers.Serializer[Any]):
-    q = TextField(
-        max_length=100_000, help_text="hashtags without signs, between spaces; the first 100 count"
-    )
-
-
-class TagNamesAnswer(serializers.Serializer[Any]):
-    names = serializers.ListField(
-        child=serializers.CharField(), help_text="each hashtag as most people write it"
-    )
-
-
-class FoundTagsAnswer(TagNamesAnswer):
-    tags = serializers.ListField(
-        child=serializers.CharField(), help_text="without signs, case and accents"
-    )
-
-
 class TweetIdQuery(serializers.Serializer[Any]):
     tweet_id = TextField()
-
-
-class TagUsesQuery(serializers.Serializer[Any]):
-    user_id = IdField()
-    tags = TagsField("")

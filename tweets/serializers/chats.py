@@ -1,4 +1,4 @@
-"""The requests and responses of the operations on chats, which the API calls conversations."""
+"""The requests and responses about chats, which the API calls conversations."""
 
 from typing import Any
 
@@ -6,10 +6,14 @@ from rest_framework import serializers
 
 from common.http.lookups import IdsField
 from common.http.pagination import previous_field
-from common.http.serializers import FlagField, IdField, StrictSerializer
+from common.http.serializers import (
+    FlagField,
+    IdField,
+    StrictSerializer,
+)
 from grpc_services.constants import MAX_RECIPIENTS
 from hydration.shapes import AuthorSerializer, TweetSerializer
-from tweets.serializers import TweetsAnswer
+from tweets.serializers.listings import TweetsAnswer
 
 
 class ReadChatBody(StrictSerializer):

@@ -1,12 +1,11 @@
-"""Requests and responses about muted words and lists."""
+"""The requests and responses about muted words."""
 
 from typing import Any, get_args
 
 from rest_framework import serializers
 
-from accounts.models.owned import MAX_LIST_NAME_LENGTH, MAX_PHRASE_LENGTH
-from accounts.serializers import MAX_MUTE_SECONDS, OwnPeopleQuery
-from common.http.pagination import MAX_LIMIT, PageQuery
+from accounts.models.owned import MAX_PHRASE_LENGTH
+from accounts.serializers.relations import MAX_MUTE_SECONDS
 from common.http.serializers import (
     CountField,
     FlagField,
@@ -17,9 +16,16 @@ from common.http.serializers import (
     StrictSerializer,
     TextField,
 )
-from common.ids import ID_PATTERN
 from grpc_services.clients.filters import CONTEXTS, MAX_FILTERS, Action
-from hydration.shapes import COUNT, FLAG, ID, TEXT, TIME, Field, Kind, ShapeSerializer
+from hydration.shapes import (
+    FLAG,
+    ID,
+    TEXT,
+    TIME,
+    Field,
+    Kind,
+    ShapeSerializer,
+)
 
 _CONTEXTS = Kind(
     list,
@@ -32,11 +38,6 @@ FILTER = (
     Field("contexts", _CONTEXTS, list(CONTEXTS)),
     Field("action", TEXT, "warn", "hide or warn"),
     Field("until", TIME, None, "null means for ever", is_nullable=True),
-)
-LIST = (
-    Field("id", ID, "945678901234567890"),
-    Field("name", TEXT, "Neighbours"),
-    Field("num_members", COUNT, 0),
 )
 
 
@@ -96,43 +97,4 @@ class FilterAnswer(serializers.Serializer[Any]):
 
 class FiltersAnswer(serializers.Serializer[Any]):
     filters = FilterSerializer(many=True)
-    next = serializers.CharField(allow_null=True, help_text="the next page's cursor")
-
-
-class ListBody(StrictSerializer):
-    name = LineField(max_length=MAX_LIST_NAME_LENGTH)
-
-
-class ListChangesBody(StrictSerializer):
-    name = LineField(max_length=MAX_LIST_NAME_LENGTH, required=False)
-
-
-class ListsQuery(PageQuery):
-    member_id = serializers.RegexField(
-        f"^{ID_PATTERN}$",
-        required=False,
-        error_messages={"invalid": "is not an id"},
-        help_text="only the lists with this user",
-    )
-
-
-class MembersQuery(OwnPeopleQuery):
-    among = serializers.RegexField(
-        f"^{ID_PATTERN}(,{ID_PATTERN}){{0,{MAX_LIMIT - 1}}}$",
-        required=False,
-        error_messages={"invalid": f"must be up to {MAX_LIMIT} ids, separated by commas"},
-        help_text="only these users: ids, separated by commas",
-    )
-
-
-class PeopleListSerializer(ShapeSerializer):
-    shape = LIST
-
-
-class ListAnswer(serializers.Serializer[Any]):
-    list = PeopleListSerializer()
-
-
-class ListsAnswer(serializers.Serializer[Any]):
-    lists = PeopleListSerializer(many=True)
     next = serializers.CharField(allow_null=True, help_text="the next page's cursor")

@@ -1,4 +1,4 @@
-"""Requests and responses about third-party apps."""
+"""The requests and responses about third-party apps."""
 
 from typing import Any
 
@@ -6,20 +6,22 @@ from rest_framework import serializers
 
 from accounts.models.apps import MAX_APP_NAME_LENGTH
 from accounts.profiles import is_website
-from accounts.serializers import RegisterBody
+from accounts.serializers.sessions import RegisterBody
 from common.http.serializers import (
     FlagField,
-    IdField,
-    LanguageField,
     LineField,
     ListField,
-    OptionField,
     StrictSerializer,
     TextField,
 )
-from grpc_services.clients.calls import MAX_IDS
-from grpc_services.constants import VISIBILITIES
-from hydration.shapes import ID, TEXT, TEXTS, TIME, Field, ShapeSerializer
+from hydration.shapes import (
+    ID,
+    TEXT,
+    TEXTS,
+    TIME,
+    Field,
+    ShapeSerializer,
+)
 
 ALLOWED_APP = (
     Field("id", ID, "956789012345678901"),
@@ -73,30 +75,3 @@ class AppTokenBody(StrictSerializer):
 
 class RegisterByAppBody(RegisterBody, AppTokenBody):
     pass
-
-
-class PreferencesBody(StrictSerializer):
-    visibility = OptionField(VISIBILITIES, required=False)
-    sensitive = FlagField(required=False)
-    language = LanguageField(required=False, allow_blank=True)
-    discoverable = FlagField(required=False)
-
-
-class PositionBody(StrictSerializer):
-    entry_id = IdField()
-
-
-class FeaturedTagBody(StrictSerializer):
-    name = TextField(max_length=100)
-
-
-class FeaturedTagsQuery(serializers.Serializer[Any]):
-    user_id = IdField()
-
-
-class DismissalBody(StrictSerializer):
-    user_id = IdField()
-
-
-class ProfilesQuery(serializers.Serializer[Any]):
-    ids = ListField(child=IdField(), max_length=MAX_IDS)

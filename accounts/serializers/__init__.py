@@ -1,0 +1,81 @@
+"""Serializers validate requests, and describe responses for the OpenAPI schema."""
+
+from accounts.serializers.apps import (
+    ALLOWED_APP,
+    AllowedAppsAnswer,
+    AppBody,
+    AppTokenBody,
+    DecisionBody,
+    OAuthBody,
+    RegisterByAppBody,
+    TokenRequestBody,
+)
+from accounts.serializers.discovery import (
+    DismissalBody,
+    FoundUsersAnswer,
+    PeopleQuery,
+    SuggestionsAnswer,
+    SuggestionsQuery,
+    TagsAnswer,
+    TagSerializer,
+)
+from accounts.serializers.filters import (
+    FILTER,
+    FilterAnswer,
+    FilterBody,
+    FilterChangesBody,
+    FilterGroupBody,
+    FilterGroupIdBody,
+    FiltersAnswer,
+)
+from accounts.serializers.lists import (
+    LIST,
+    ListAnswer,
+    ListBody,
+    ListChangesBody,
+    ListsAnswer,
+    ListsQuery,
+    MembersQuery,
+)
+from accounts.serializers.preferences import (
+    FeaturedTagBody,
+    FeaturedTagsQuery,
+    PositionBody,
+    PreferencesBody,
+)
+from accounts.serializers.relations import (
+    FOLLOW,
+    MAX_MUTE_SECONDS,
+    FollowAnswer,
+    FollowBody,
+    FollowsAnswer,
+    MuteBody,
+    NoteBody,
+)
+from accounts.serializers.sessions import (
+    ApplicationAnswer,
+    DeleteAccountBody,
+    EmailAnswer,
+    EmailBody,
+    ForgotBody,
+    LinkBody,
+    LoginBody,
+    PasswordBody,
+    RefreshBody,
+    RegisterBody,
+    ResetBody,
+    SessionAnswer,
+    SuspensionAnswer,
+    TokensAnswer,
+)
+from accounts.serializers.site import HelloAnswer, SiteAnswer, SiteQuery, WaitingAnswer
+from accounts.serializers.users import (
+    OwnPeopleQuery,
+    ProfileBody,
+    ProfilesQuery,
+    SuspendedQuery,
+    UserAnswer,
+    UserLookupAnswer,
+    UserLookupQuery,
+    UsersAnswer,
+)

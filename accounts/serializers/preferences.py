@@ -1,0 +1,34 @@
+"""The requests about a user's preferences, reading position and featured hashtags."""
+
+from typing import Any
+
+from rest_framework import serializers
+
+from common.http.serializers import (
+    FlagField,
+    IdField,
+    LanguageField,
+    OptionField,
+    StrictSerializer,
+    TextField,
+)
+from grpc_services.constants import VISIBILITIES
+
+
+class PreferencesBody(StrictSerializer):
+    visibility = OptionField(VISIBILITIES, required=False)
+    sensitive = FlagField(required=False)
+    language = LanguageField(required=False, allow_blank=True)
+    discoverable = FlagField(required=False)
+
+
+class PositionBody(StrictSerializer):
+    entry_id = IdField()
+
+
+class FeaturedTagBody(StrictSerializer):
+    name = TextField(max_length=100)
+
+
+class FeaturedTagsQuery(serializers.Serializer[Any]):
+    user_id = IdField()

@@ -1,0 +1,144 @@
+"""The requests and responses about registration, log-in, passwords and e-mail addresses."""
+
+from typing import Any
+
+from django.core.validators import EmailValidator
+from rest_framework import serializers
+
+from accounts.models import MAX_REASON_LENGTH, EmailState
+from accounts.passwords import MAX_LENGTH as MAX_PASSWORD_LENGTH
+from accounts.passwords import MAX_UNNORMALIZED_LENGTH, normalize_password
+from accounts.passwords import MIN_LENGTH as MIN_PASSWORD_LENGTH
+from accounts.usernames import MAX_LENGTH, PLACEHOLDER_DOMAIN, is_reserved, is_username
+from common.http.serializers import (
+    StrictSerializer,
+    TextField,
+)
+from common.ids import MAX_USERNAME_DIGITS
+from hydration.shapes import UserSerializer
+
+_is_email = EmailValidator("is not an e-mail address")
+
+
+class EmailField(TextField):
+    """Accepts ASCII only: databases disagree on the lower case of other letters."""
+
+    def to_internal_value(self, data: Any) -> str:
+        text = super().to_internal_value(data)
+        if not text.isascii() or text.lower().endswith(PLACEHOLDER_DOMAIN):
+            raise serializers.ValidationError("is not an e-mail address", code="invalid")
+        _is_email(text)
+        return text
+
+
+class UsernameField(TextField):
+    def to_internal_value(self, data: Any) -> str:
+        text = super().to_internal_value(data)
+        if is_reserved(text):
+            raise serializers.ValidationError("is reserved", code="invalid")
+        if not is_username(text):
+            raise serializers.ValidationError(
+                f"must have 1 to {MAX_LENGTH} letters a-z, digits, '_', '-' or '.', begin and end "
+                f"with a letter, digit or '_', and have at most {MAX_USERNAME_DIGITS} characters "
+                "if all are digits",
+                code="invalid",
+            )
+        return text
+
+
+class PasswordField(TextField):
+    """Does not trim: white space is part of a password.
+
+    Accepts every password that an account may have: earlier versions measured it as typed.
+    """
+
+    def __init__(self, *, max_length: int = MAX_UNNORMALIZED_LENGTH, **kwargs: Any) -> None:
+        super().__init__(trim_whitespace=False, max_length=max_length, write_only=True, **kwargs)
+
+
+class NewPasswordField(PasswordField):
+    def __init__(self) -> None:
+        super().__init__(min_length=MIN_PASSWORD_LENGTH, max_length=MAX_PASSWORD_LENGTH)
+
+    def run_validators(self, value: str) -> None:
+        """Measures the composed form, which is hashed."""
+        super().run_validators(normalize_password(value))
+
+
+class RegisterBody(StrictSerializer):
+    email = EmailField(max_length=254)
+    username = UsernameField(max_length=MAX_LENGTH)
+    password = NewPasswordField()
+    reason = TextField(
+        max_length=MAX_REASON_LENGTH,
+        required=False,
+        allow_blank=True,
+        help_text="why you want to join; needed where registration is by approval",
+    )
+    invitation = TextField(
+        max_length=100,
+        required=False,
+        allow_blank=True,
+        help_text="the value of `invitation` in an invitation's link",
+    )
+
+
+class LoginBody(StrictSerializer):
+    email = TextField(max_length=254, help_text="the account's e-mail address, or its username")
+    password = PasswordField()
+
+
+class RefreshBody(StrictSerializer):
+    refresh = TextField()
+
+
+class PasswordBody(StrictSerializer):
+    password = PasswordField()
+    new_password = NewPasswordField()
+
+
+class ForgotBody(StrictSerializer):
+    email = EmailField(max_length=254)
+
+
+class ResetBody(StrictSerializer):
+    link = TextField(help_text="the value of `link` in the mailed address")
+    new_password = NewPasswordField()
+
+
+class EmailBody(StrictSerializer):
+    email = EmailField(max_length=254)
+    password = PasswordField()
+
+
+class LinkBody(StrictSerializer):
+    link = TextField(help_text="the value of `link` in the mailed address")
+
+
+class DeleteAccountBody(StrictSerializer):
+    password = PasswordField()
+
+
+class SuspensionAnswer(serializers.Serializer[Any]):
+    token = serializers.CharField(help_text="for `/suspension/actions`; valid for an hour")
+
+
+class TokensAnswer(serializers.Serializer[Any]):
+    token = serializers.CharField(help_text="a bearer token, valid for 15 minutes")
+    refresh = serializers.CharField(help_text="gets a new pair of tokens; valid for 14 days")
+
+
+class SessionAnswer(TokensAnswer):
+    user = UserSerializer()
+
+
+class ApplicationAnswer(serializers.Serializer[Any]):
+    awaits_approval = serializers.BooleanField()
+
+
+class EmailAnswer(serializers.Serializer[Any]):
+    email = serializers.CharField(allow_null=True, help_text="null if its owner released it")
+    email_state = serializers.ChoiceField(
+        EmailState.values, help_text="the site trusts `confirmed` and `assumed` addresses"
+    )
+    new_email = serializers.CharField(allow_null=True, help_text="waits for its confirmation")

@@ -1,0 +1,60 @@
+"""Serializers validate requests, and describe responses for the OpenAPI schema."""
+
+from tweets.serializers.chats import (
+    ChatAnswer,
+    ChatChangesBody,
+    ChatLookupQuery,
+    ChatsAnswer,
+    OneChatAnswer,
+    ReadChatBody,
+    UnreadChatsAnswer,
+)
+from tweets.serializers.drafts import (
+    DraftAnswer,
+    DraftChangesBody,
+    DraftsAnswer,
+    PostedAnswer,
+    ScheduleBody,
+    ScheduledAnswer,
+    ScheduledQuery,
+    ThreadBody,
+)
+from tweets.serializers.listings import (
+    BookmarksAnswer,
+    BookmarksQuery,
+    HashtagQuery,
+    LinkedTweetsQuery,
+    OwnTweetsAnswer,
+    ProfileQuery,
+    ProfileTweetsAnswer,
+    PublicQuery,
+    TweetLookupAnswer,
+    TweetLookupQuery,
+    TweetsAnswer,
+)
+from tweets.serializers.tags import (
+    FoundTagsAnswer,
+    TagNamesAnswer,
+    TagNamesQuery,
+    TagsQuery,
+    TagUsesQuery,
+    TrendsAnswer,
+)
+from tweets.serializers.tweets import (
+    VERSION,
+    BookmarkBody,
+    DeleteQuery,
+    EditBody,
+    MentionsBody,
+    MessageAnswer,
+    PeopleAnswer,
+    PostBody,
+    RepostAnswer,
+    TakenBackAnswer,
+    ThreadAnswer,
+    ThreadQuery,
+    TweetAnswer,
+    TweetIdQuery,
+    VersionsAnswer,
+    VoteBody,
+)
