@@ -4,6 +4,7 @@ repos:
     hooks:
       - { id: check-format, name: format, entry: make --silent check-format, language: system, pass_filenames: false, always_run: true }
       - { id: check-lint, name: lint, entry: make --silent check-lint, language: system, pass_filenames: false, always_run: true }
+      - { id: check-names, name: names, entry: make --silent check-names, language: system, pass_filenames: false, always_run: true }
       - { id: check-types, name: types, entry: make --silent check-types, language: system, pass_filenames: false, always_run: true }
       - { id: check-imports, name: import contracts, entry: make --silent check-imports, language: system, pass_filenames: false, always_run: true }
       - { id: check-migrations, name: migrations, entry: make --silent check-migrations, language: system, pass_filenames: false, always_run: true }

@@ -26,7 +26,7 @@ DJHTML = git ls-files -z '*.html' | xargs -0 $(BIN)/python -m djhtml --tabwidth 
 NEW_ENOUGH = { $(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null || { \
 	echo "$(PYTHON) is missing or older than Python 3.11: install it or name another: make PYTHON=python3.12 ..." >&2; exit 1; }; }
 
-CHECKS = check-format check-lint check-types check-imports check-migrations check-secrets check-protos
+CHECKS = check-format check-lint check-names check-types check-imports check-migrations check-secrets check-protos
 
 .PHONY: help run test test-system test-clients chaos fuzz pictures services services-stop stack stack-stop stack-restart stack-status stack-logs \
 	hosts hosts-stop format check $(CHECKS) audit-deps protos requirements load bench bench-peers profile
@@ -92,7 +92,7 @@ format: .venv/dev ## format the Python code, and indent the templates
 	$(BIN)/python -m ruff format .
 	$(DJHTML)
 
-check: $(CHECKS) ## everything but the tests: format, lint, types, imports, migrations, secrets, protos
+check: $(CHECKS) ## everything but the tests: format, lint, names, types, imports, migrations, secrets, protos
 
 check-format: .venv/dev
 	$(BIN)/python -m ruff format --check .
@@ -101,6 +101,9 @@ check-format: .venv/dev
 
 check-lint: .venv/dev
 	$(BIN)/python -m ruff check .
+
+check-names: .venv/dev
+	@git ls-files -z '*.py' ':!tests' ':!*/migrations/*' ':!*/generated/*' | xargs -0 $(BIN)/python -m deploy.check_names
 
 check-types: .venv/dev
 	$(BIN)/python -m mypy .

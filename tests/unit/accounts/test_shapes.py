@@ -6,7 +6,7 @@ import pytest
 from rest_framework import serializers
 from rest_framework.test import APIClient
 
-from accounts import serializers
+from accounts import serializers as shapes
 from accounts.models import User
 from tests.support.factories import PASSWORD, FollowFactory
 from tests.support.fixture_types import SignIn
@@ -16,23 +16,23 @@ from tests.support.responses import assert_shaped
 def test_sessions_have_the_described_shape(api: APIClient, db: None) -> None:
     credentials = {"email": "dave@example.com", "password": PASSWORD}
     session = api.post("/users/register", credentials | {"username": "dave"}).json()
-    assert_shaped(session, serializers.SessionAnswer())
+    assert_shaped(session, shapes.SessionAnswer())
     session = api.post("/users/login", credentials).json()
-    assert_shaped(session, serializers.SessionAnswer())
+    assert_shaped(session, shapes.SessionAnswer())
     refreshed = api.post("/users/refresh", {"refresh": session["refresh"]}).json()
-    assert_shaped(refreshed, serializers.TokensAnswer())
+    assert_shaped(refreshed, shapes.TokensAnswer())
 
 
 @pytest.mark.parametrize(
     ("address", "shape"),
     [
-        ("/hello", serializers.HelloAnswer),
-        ("/users/me", serializers.UserAnswer),
-        ("/users/bob", serializers.UserAnswer),
-        ("/users/bob/followers", serializers.UsersAnswer),
-        ("/users/bob/following", serializers.UsersAnswer),
-        ("/follow", serializers.FollowsAnswer),
-        ("/following", serializers.FollowsAnswer),
+        ("/hello", shapes.HelloAnswer),
+        ("/users/me", shapes.UserAnswer),
+        ("/users/bob", shapes.UserAnswer),
+        ("/users/bob/followers", shapes.UsersAnswer),
+        ("/users/bob/following", shapes.UsersAnswer),
+        ("/follow", shapes.FollowsAnswer),
+        ("/following", shapes.FollowsAnswer),
     ],
 )
 def test_read_responses_have_the_described_shape(
@@ -45,4 +45,4 @@ def test_read_responses_have_the_described_shape(
 
 def test_a_new_follow_has_the_described_shape(sign_in: SignIn, alice: User, bob: User) -> None:
     response = sign_in(alice).post("/follow", {"following_id": str(bob.id)})
-    assert_shaped(response.json(), serializers.FollowAnswer())
+    assert_shaped(response.json(), shapes.FollowAnswer())

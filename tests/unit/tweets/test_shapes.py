@@ -9,7 +9,8 @@ from rest_framework.test import APIClient
 from accounts.models import User
 from tests.support.factories import UserFactory
 from tests.support.responses import assert_shaped
-from tweets import serializers, services
+from tweets import serializers as shapes
+from tweets import services
 from tweets.models import Tweet
 
 CONTENT = "The first #snow, @bob: example.com/snow"
@@ -33,14 +34,14 @@ def tweet(alice: User, bob: User) -> Tweet:
 @pytest.mark.parametrize(
     ("address", "shape"),
     [
-        ("/tweet", serializers.OwnTweetsAnswer),
-        ("/tweet/{tweet}", serializers.ThreadAnswer),
-        ("/tweet/{tweet}/quotes", serializers.TweetsAnswer),
-        ("/tweet/{tweet}/history", serializers.VersionsAnswer),
-        ("/users/alice/tweets", serializers.ProfileTweetsAnswer),
-        ("/tags/SNOW/tweets", serializers.TweetsAnswer),
-        ("/public", serializers.TweetsAnswer),
-        ("/trends", serializers.TrendsAnswer),
+        ("/tweet", shapes.OwnTweetsAnswer),
+        ("/tweet/{tweet}", shapes.ThreadAnswer),
+        ("/tweet/{tweet}/quotes", shapes.TweetsAnswer),
+        ("/tweet/{tweet}/history", shapes.VersionsAnswer),
+        ("/users/alice/tweets", shapes.ProfileTweetsAnswer),
+        ("/tags/SNOW/tweets", shapes.TweetsAnswer),
+        ("/public", shapes.TweetsAnswer),
+        ("/trends", shapes.TrendsAnswer),
     ],
 )
 def test_responses_to_reads_have_their_shapes(
@@ -79,10 +80,8 @@ def test_responses_to_writes_have_their_shapes(
     body = {"content": CONTENT} if address.endswith(("tweet", "reply")) else None
     answer = getattr(as_alice, method)(address.format(tweet=tweet.id), body)
     is_repost = method == "post" and address.endswith("repost")
-    assert_shaped(
-        answer.json(), serializers.RepostAnswer() if is_repost else serializers.TweetAnswer()
-    )
+    assert_shaped(answer.json(), shapes.RepostAnswer() if is_repost else shapes.TweetAnswer())
 
 
 def test_the_response_to_a_deletion_has_its_shape(as_alice: APIClient, tweet: Tweet) -> None:
-    assert_shaped(as_alice.delete(f"/tweet/{tweet.id}").json(), serializers.MessageAnswer())
+    assert_shaped(as_alice.delete(f"/tweet/{tweet.id}").json(), shapes.MessageAnswer())
