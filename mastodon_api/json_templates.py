@@ -9,10 +9,10 @@ from typing import NamedTuple, cast
 
 import orjson
 
-from hydration.shapes import Json
 from mastodon_api.entities.accounts import Account
 from mastodon_api.entities.notifications import serialize_notification
 from mastodon_api.entities.statuses import StatusContext, authors_of, serialize_status
+from operations.json_types import Notification, Tweet, UserSummary
 
 # The number of statuses that a process memoizes. Each takes about 3 kB with its tweet.
 _CACHE_SIZE = 4096
@@ -46,7 +46,7 @@ def find_template(tweet: bytes, site: str, viewer_id: str | None) -> Template | 
 
 @lru_cache(_CACHE_SIZE)
 def _make_template(json: bytes, site: str, viewer_id: str | None) -> Template | None:
-    tweet = orjson.loads(json)
+    tweet: Tweet = orjson.loads(json)
     authors = list(authors_of(tweet))
     if None in authors or "filtered" in tweet:
         return None
@@ -57,10 +57,10 @@ def _make_template(json: bytes, site: str, viewer_id: str | None) -> Template | 
 @lru_cache(_CACHE_SIZE // 2)
 def find_notification_template(json: bytes, site: str, viewer_id: str | None) -> Template | None:
     """Returns None where `find_template` would for the notification's tweet."""
-    item = orjson.loads(json)
-    tweet, actor = item["tweet"] or {}, item["actors"][0]
+    item: Notification = orjson.loads(json)
+    tweet, actor = item["tweet"], item["actors"][0]
     authors = list(authors_of(tweet)) if tweet else []
-    if None in authors or "filtered" in tweet:
+    if None in authors or (tweet and "filtered" in tweet):
         return None
     gaps = _make_gaps([actor, *authors])
     statuses = (
@@ -71,7 +71,7 @@ def find_notification_template(json: bytes, site: str, viewer_id: str | None) ->
     return _split_at_gaps(serialize_notification(item, statuses, gaps[actor["id"]]), gaps)
 
 
-def _make_gaps(authors: Sequence[Json | None]) -> dict[str, Account]:
+def _make_gaps(authors: Sequence[UserSummary | None]) -> dict[str, Account]:
     return {
         author["id"]: cast(
             Account, orjson.Fragment(_GAP_MARKER + orjson.dumps(author) + _GAP_MARKER)

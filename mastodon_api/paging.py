@@ -1,8 +1,8 @@
 """Turns Mastodon's bounds into those of operations, and their cursors into the header `Link`."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from functools import lru_cache, partial
-from typing import Any, NamedTuple, Protocol
+from typing import Any, NamedTuple, Protocol, TypeVar
 from urllib.parse import quote, unquote
 
 from django.utils.encoding import escape_uri_path
@@ -14,8 +14,9 @@ from mastodon_api.entities.accounts import Account, serialize_account
 from mastodon_api.entities.statuses import Status
 from mastodon_api.ids import PLAIN_BOUNDS, STATUS_BOUNDS, BoundCodec
 from mastodon_api.presentation import serialize_raw_tweets
+from operations.responses import UserPage
 
-ListOperation = Callable[..., Json]
+Page = TypeVar("Page", bound=Mapping[str, Any])
 
 _PARAMS_OMITTED_FROM_LINKS = ("max_id", "since_id", "min_id", "access_token")
 
@@ -38,44 +39,37 @@ def read_limit(call: Call, sizes: PageSizes) -> int:
 
 def read_statuses(call: Call, read: TweetListOperation, **arguments: Any) -> list[Status]:
     read_raw = partial(read.with_raw_items, "tweets")
-    tweets: list[Any] = read_page(
-        call, read_raw, "tweets", STATUS_PAGE_SIZES, STATUS_BOUNDS, **arguments
-    )
+    tweets = read_page(call, read_raw, STATUS_PAGE_SIZES, STATUS_BOUNDS, **arguments)["tweets"]
     return serialize_raw_tweets(call, tweets)
 
 
-def read_accounts(call: Call, read: ListOperation, **arguments: Any) -> list[Account]:
-    users = read_older_page(call, read, "users", OTHER_PAGE_SIZES, **arguments)
+def read_accounts(call: Call, read: Callable[..., UserPage], **arguments: Any) -> list[Account]:
+    users = read_older_page(call, read, OTHER_PAGE_SIZES, **arguments)["users"]
     return [serialize_account(user, call.site) for user in users]
 
 
 def read_page(
     call: Call,
-    read: ListOperation,
-    key: str,
+    read: Callable[..., Page],
     sizes: PageSizes,
     bounds: BoundCodec = PLAIN_BOUNDS,
     **arguments: Any,
-) -> list[Json]:
-    """Returns a page of an operation that takes a `common.http.pagination.BoundedQuery`.
-
-    `key` is the field of the response that holds the items.
-    """
+) -> Page:
+    """Returns a page of an operation that takes a `common.http.pagination.BoundedQuery`."""
     # With any lower bound, the response has the cursor of the newer page.
     since, after = _read_bound(call, "since_id", bounds), _read_bound(call, "min_id", bounds)
     lower_bounds = {"since": str(since or 0), "after": None if after is None else str(after)}
-    return read_older_page(call, read, key, sizes, bounds, **lower_bounds, **arguments)
+    return read_older_page(call, read, sizes, bounds, **lower_bounds, **arguments)
 
 
 def read_older_page(
     call: Call,
-    read: ListOperation,
-    key: str,
+    read: Callable[..., Page],
     sizes: PageSizes,
     bounds: BoundCodec = PLAIN_BOUNDS,
     **arguments: Any,
-) -> list[Json]:
-    """Returns the items below `max_id`, and sets the `Link` header.
+) -> Page:
+    """Returns the page below `max_id`, and sets the `Link` header.
 
     The operation takes a `common.http.pagination.PageQuery`.
     """
@@ -90,8 +84,7 @@ def read_older_page(
             for (relation, name), bound in links.items()
             if bound
         )
-    items: list[Json] = page[key]
-    return items
+    return page
 
 
 def _read_bound(call: Call, name: str, bounds: BoundCodec) -> int | None:

@@ -11,12 +11,12 @@ import orjson
 from accounts import operations as accounts
 from common.batches import batched
 from common.errors import Unavailable, no_such
-from hydration.shapes import Json
 from mastodon_api.entities.accounts import Account, serialize_account
 from mastodon_api.entities.filters import Filter, serialize_filter
 from mastodon_api.entities.statuses import Status, StatusContext, authors_of, serialize_status
 from mastodon_api.expiring_cache import ExpiringCache
 from mastodon_api.json_templates import Template, find_template
+from operations.json_types import Tweet, UserSummary
 from tweets import operations as tweets
 
 # Counts and bios in statuses and notifications may be this old. A changed name, avatar or lock
@@ -38,7 +38,7 @@ class Viewer(Protocol):
 _accounts = ExpiringCache[tuple[bytes, str], bytes](_CACHE_SIZE)
 
 
-def serialize_tweets(viewer: Viewer, page: Sequence[Json]) -> list[Status]:
+def serialize_tweets(viewer: Viewer, page: Sequence[Tweet]) -> list[Status]:
     return serialize_raw_tweets(viewer, list(map(orjson.dumps, page)))
 
 
@@ -60,23 +60,23 @@ def fill_templates(templates: list[Template | None], site: str) -> list[Any] | N
     return [orjson.Fragment(template.fill(account_json)) for template in complete_templates]
 
 
-def serialize_tweet(viewer: Viewer, tweet: Json | None) -> Status:
+def serialize_tweet(viewer: Viewer, tweet: Tweet | None) -> Status:
     """Raises `NotFound` for None, which operations return for a tweet that is hidden."""
     if tweet is None:
         raise no_such("status")
     return _translate(viewer, [tweet])[0]
 
 
-def _translate(viewer: Viewer, page: Sequence[Json]) -> list[Status]:
+def _translate(viewer: Viewer, page: Sequence[Tweet]) -> list[Status]:
     authors = get_accounts((author for tweet in page for author in authors_of(tweet)), viewer.site)
     filters = list_filters() if any("filtered" in tweet for tweet in page) else ()
     context = StatusContext(viewer.site, viewer.viewer_id, authors, filters)
     return [serialize_status(tweet, context) for tweet in page]
 
 
-def get_tweet(id: str) -> Json:
+def get_tweet(id: str) -> Tweet:
     """Raises `NotFound` unless the viewer may see the tweet. Also accepts a repost's id."""
-    matches: list[Json] = tweets.look_up_tweets(id)["tweets"] if int(id) else []
+    matches = tweets.look_up_tweets(id)["tweets"] if int(id) else []
     if not matches:
         raise no_such("status")
     if matches[0]["author"] is None:
@@ -88,7 +88,7 @@ def list_filters() -> list[Filter]:
     return list(map(serialize_filter, accounts.list_filter_groups()["groups"]))
 
 
-def get_accounts(authors: Iterable[Json | None], site: str) -> dict[str, Account]:
+def get_accounts(authors: Iterable[UserSummary | None], site: str) -> dict[str, Account]:
     """Returns serialized accounts by id, which callers can only pass on."""
     by_json = {}
     for author in authors:

@@ -42,6 +42,7 @@ from mastodon_api.params import Params, read_json, read_query
 from mastodon_api.presentation import get_accounts, list_filters
 from mastodon_api.sessions import open_session
 from mastodon_api.streams import Stream, read_stream, with_members
+from operations.json_types import Author, Tweet
 
 # These limits apply to each connection. Each member of a list is a topic.
 MAX_STREAMS = 100
@@ -141,11 +142,12 @@ class _Batch:
     """Reads all authors in one call, and translates each payload once for all viewers alike."""
 
     def __init__(self, deliveries: Sequence[Delivery]) -> None:
-        self._parsed: dict[bytes, Json] = {
+        # The type of each value depends on the name of its event.
+        self._parsed: dict[bytes, Any] = {
             data: orjson.loads(data) for data in {delivery.data for delivery in deliveries}
         }
         self._payloads: dict[object, str] = {}
-        people: dict[str, list[Json | None]] = {}
+        people: dict[str, list[Author | None]] = {}
         for client, name, data, _ in deliveries:
             if tweet := _tweet_of(name, self._parsed[data]):
                 site = cast(AppClient, client).site
@@ -193,7 +195,7 @@ class _Batch:
             ).decode()
         return self._payloads[key]
 
-    def _serialize(self, client: AppClient, event: str, parsed: Json, tweet: Json | None) -> Any:
+    def _serialize(self, client: AppClient, event: str, parsed: Any, tweet: Tweet | None) -> Any:
         if tweet is None:
             return serialize_notification(
                 parsed, {}, serialize_account(parsed["actors"][0], client.site)
@@ -210,6 +212,8 @@ class _Batch:
             return serialize_notification(parsed, {tweet["id"]: status}, actor)
         if event != "conversation":
             return status
+        assert tweet["author"]
+        assert tweet["conversation_id"]
         members = (user["id"] for user in (tweet["author"], *tweet["recipients"]))
         others: list[Account] = [accounts[id] for id in members if id != client.viewer_id]
         is_unread = tweet["user_id"] != client.viewer_id
@@ -261,5 +265,6 @@ def _is_new_message(name: str, data: Json, delivery: Delivery) -> bool:
     return is_own and bool(data.get("conversation_id"))
 
 
-def _tweet_of(name: str, data: Json) -> Json | None:
-    return data["tweet"] if name == NOTIFICATION else data if name in _STATUS_EVENTS else None
+def _tweet_of(name: str, data: Json) -> Tweet | None:
+    tweet = data["tweet"] if name == NOTIFICATION else data if name in _STATUS_EVENTS else None
+    return cast(Tweet | None, tweet)

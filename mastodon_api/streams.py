@@ -7,8 +7,8 @@ from common.errors import Invalid, NotFound
 from common.http.pagination import MAX_LIMIT
 from common.live.log import HOME, NOTIFICATIONS, PUBLIC, THREADS
 from common.text.tags import require_hashtag
-from hydration.shapes import Json
 from mastodon_api.params import Params
+from operations.json_types import Tweet, User
 
 _TOPICS = {
     "user": {HOME, NOTIFICATIONS},
@@ -36,7 +36,7 @@ class Stream:
             return ["read:notifications"]
         return ["read:statuses", "read:lists"] if self.name == "list" else ["read:statuses"]
 
-    def includes(self, tweet: Json) -> bool:
+    def includes(self, tweet: Tweet) -> bool:
         return bool(tweet["media"]) or not self.name.endswith(":media")
 
 
@@ -61,7 +61,7 @@ def with_members(stream: Stream) -> Stream:
     return Stream(stream.name, stream.argument, frozenset(f"author:{user['id']}" for user in users))
 
 
-def list_all_members(list_id: str) -> list[Json]:
+def list_all_members(list_id: str) -> list[User]:
     """A list has at most 500 members."""
     pages = [accounts.list_members(list_id, limit=MAX_LIMIT)]
     while pages[-1]["next"]:

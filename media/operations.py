@@ -10,6 +10,7 @@ from hydration.shapes import LINK_PREVIEW, serialize_shape
 from media import selectors, serializers
 from media.models import Media, State
 from media.services import changes, links, uploading
+from operations import responses
 from operations.declaring import Json, SignedIn, operation
 
 _PHOTO = Attachment(
@@ -34,6 +35,7 @@ _WAITING = {"kind": "video", "state": "processing", "url": None, "preview_url": 
     headers=[key_header("makes no second upload and gets the first one, as long as that exists")],
     body=serializers.UploadBody,
     response=serializers.MediaAnswer,
+    returns=responses.UploadResponse,
     extra_seconds=limits.DECODER_WAIT_SECONDS + limits.DECODER_IMAGE_SECONDS,
     is_unfinished=lambda response: response["media"]["state"] == State.PROCESSING,
     request_example={"file": "(the bytes of a photo)", "alt": _PHOTO.alt},
@@ -63,6 +65,7 @@ def upload(
     "GET /media/{media_id}",
     scope="read",
     response=serializers.MediaAnswer,
+    returns=responses.UploadResponse,
     response_example=_EXAMPLE,
 )
 def get_media(caller: SignedIn, media_id: str) -> Json:
@@ -80,6 +83,7 @@ def get_media(caller: SignedIn, media_id: str) -> Json:
     scope="write",
     body=serializers.MediaBody,
     response=serializers.MediaAnswer,
+    returns=responses.UploadResponse,
     request_example={"alt": _PHOTO.alt},
     response_example=_EXAMPLE,
 )
@@ -109,6 +113,7 @@ def get_use(caller: SignedIn, media_id: str) -> Json:
     scope="write",
     body=serializers.LinkPreviewBody,
     response=serializers.LinkPreviewAnswer,
+    returns=responses.LinkPreviewResponse,
     errors=[403],
     is_unfinished=lambda response: response["state"] == "waiting",
     request_example={"content": f"Worth reading: {_PREVIEW.url}"},

@@ -125,7 +125,7 @@ def _make_method(
 
 
 @cache
-def _operations(service: str) -> Mapping[str, Operation[Any]]:
+def _operations(service: str) -> Mapping[str, Operation[Any, Any]]:
     return {operation.name: operation for operation in operations_of(service)}
 
 

@@ -26,7 +26,7 @@ def add_operations(service: str, server: Any) -> None:
         )
 
 
-def respond(operation: Operation[Any], arguments: Json, context: Any) -> bytes:
+def respond(operation: Operation[Any, Any], arguments: Json, context: Any) -> bytes:
     """Returns the JSON of the response to a gRPC call. It is empty for a 204."""
     metadata = dict(context.invocation_metadata())
     with collect_verdicts() as verdicts:
@@ -40,7 +40,7 @@ def respond(operation: Operation[Any], arguments: Json, context: Any) -> bytes:
     return bytes(body) if isinstance(body, bytes) else orjson.dumps(body)
 
 
-def _make_handler(operation: Operation[Any]) -> "grpc.RpcMethodHandler[Any, Any]":
+def _make_handler(operation: Operation[Any, Any]) -> "grpc.RpcMethodHandler[Any, Any]":
     return grpc.unary_unary_rpc_method_handler(partial(respond, operation), _read_arguments)
 
 

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
 
-from hydration.shapes import Json
+from operations.json_types import UserSummary
 
 # Browsers keep a drawn avatar for a year. Raise this number when the drawing changes.
 DRAWING_VERSION = 2
@@ -28,7 +28,7 @@ _AVATAR_SVG = """<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 48 48" wid
 </g></svg>"""
 
 
-def avatar_of(user: Json) -> str:
+def avatar_of(user: UserSummary) -> str:
     """Returns the avatar's URL. JSON that an older process has cached lacks `avatar_url`."""
     return user.get("avatar_url") or drawn_avatar_of(user["id"])
 

@@ -9,7 +9,7 @@ from django.template.loader import get_template
 from markupsafe import Markup
 
 from hydration.messages import is_in_chat
-from hydration.shapes import Json
+from operations.json_types import Tweet
 from web.linked_tweets import add_linked
 from web.lookups import find_users
 
@@ -23,7 +23,9 @@ _UNDO_LABELS: dict[UndoAction, str] = {
 _CACHE_SIZE = 4096
 
 
-def render_cards(tweets: Iterable[Json | None], *, viewer_id: int | None, **options: str) -> Markup:
+def render_cards(
+    tweets: Iterable[Tweet | None], *, viewer_id: int | None, **options: str
+) -> Markup:
     """Renders a card for each tweet, and passes `options` to `render_card`."""
     page = list(tweets)
     add_linked(page)
@@ -32,7 +34,7 @@ def render_cards(tweets: Iterable[Json | None], *, viewer_id: int | None, **opti
         render_card(
             tweet,
             viewer_id=viewer_id,
-            parent_username=names.get(tweet["parent_user_id"], "") if tweet else "",
+            parent_username=names.get(tweet["parent_user_id"] or "", "") if tweet else "",
             **options,
         )
         for tweet in page
@@ -40,18 +42,18 @@ def render_cards(tweets: Iterable[Json | None], *, viewer_id: int | None, **opti
     return Markup("".join(cards))  # noqa: S704 cards are HTML
 
 
-def find_parent_authors(tweets: Sequence[Json | None]) -> dict[str, str]:
+def find_parent_authors(tweets: Sequence[Tweet | None]) -> dict[str, str]:
     """Returns the usernames of the parents' authors by id. Most are already on the page."""
     visible_tweets = list(filter(None, tweets))
     names = {
         tweet["user_id"]: tweet["author"]["username"] for tweet in visible_tweets if tweet["author"]
     }
-    missing_ids = {tweet["parent_user_id"] for tweet in visible_tweets} - {None, *names}
+    missing_ids = {id for tweet in visible_tweets if (id := tweet["parent_user_id"])} - names.keys()
     return names | {id: user["username"] for id, user in find_users(missing_ids).items()}
 
 
 def render_card(
-    tweet: Json | None,
+    tweet: Tweet | None,
     *,
     viewer_id: int | None,
     placement: str = "",
@@ -77,7 +79,7 @@ def render_unavailable(tweet_ids: Iterable[str], undo: UndoAction) -> Markup:
     return Markup("".join(cards))  # noqa: S704 templates escape
 
 
-def render_actions(tweet: Json, *, viewer_id: int | None) -> Markup:
+def render_actions(tweet: Tweet, *, viewer_id: int | None) -> Markup:
     return _render("web/actions.html", orjson.dumps(tweet), tweet["user_id"] == str(viewer_id))
 
 

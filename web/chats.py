@@ -1,14 +1,17 @@
 """Prepares chats and their messages for the templates."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import timedelta
 from itertools import pairwise
+from typing import Any, cast
 from zlib import crc32
 
 import orjson
 
 from common.times import parse_time
 from hydration.shapes import Json
+from operations.json_types import Attachment, Chat, Entities, Tweet
+from web.page_tweets import PageTweet
 
 # After a pause of this length, the next message shows its time. chat_log.js has the same value.
 _TIMESTAMP_GAP = timedelta(minutes=15)
@@ -24,14 +27,15 @@ _CONTENT_FIELDS = (
 )
 
 
-def present_row(chat: Json) -> Json:
+def present_row(chat: Chat) -> Json:
     """Prepares a chat for the list. `num_gone` counts its suspended and deleted members."""
     last = chat["last_tweet"]
+    assert last  # the list leaves out empty chats
     num_gone = len(last["recipient_ids"]) - len(chat["users"])
     return chat | {"last_tweet": strip_leading_mentions(last), "num_gone": num_gone}
 
 
-def present_chat(chat: Json) -> Json:
+def present_chat(chat: Chat) -> Json:
     """Prepares the open chat. Divides its members by whether the visitor can write to them."""
     users, unreachable_ids = chat["users"], chat["unreachable_ids"]
     member_ids = sorted({*(user["id"] for user in users), *unreachable_ids})
@@ -44,7 +48,7 @@ def present_chat(chat: Json) -> Json:
 
 
 def present_messages(
-    chat: Json, tweets: Sequence[Json], *, viewer_id: str, revealed_ids: Collection[str]
+    chat: Chat, tweets: Sequence[Tweet], *, viewer_id: str, revealed_ids: Collection[str]
 ) -> list[Json]:
     """Returns the messages of a page, oldest first.
 
@@ -85,11 +89,12 @@ def checksum(*values: object) -> int:
     return crc32(orjson.dumps(values))
 
 
-def _list_media(tweet: Json) -> list[Json]:
-    return [*tweet["media"], *(tweet.get("quoted") or tweet.get("linked") or {}).get("media", ())]
+def _list_media(tweet: Tweet) -> list[Attachment]:
+    embedded = tweet.get("quoted") or cast(PageTweet, tweet).get("linked")
+    return tweet["media"] + (embedded["media"] if embedded else [])
 
 
-def strip_leading_mentions(tweet: Json) -> Json:
+def strip_leading_mentions(tweet: Tweet) -> Tweet:
     """Returns the tweet without its leading mentions, unless it has nothing else.
 
     Only a message that was sent without `recipient_ids` has mentions.
@@ -99,12 +104,13 @@ def strip_leading_mentions(tweet: Json) -> Json:
         rest = content[mention["end"] :]
         if mention["start"] == offset and (rest[:1].isspace() or (not rest and tweet["media"])):
             offset = len(content) - len(rest.lstrip())
+    old_entities: Mapping[str, Any] = tweet["entities"]
     entities = {
         kind: [
             entity | {"start": entity["start"] - offset, "end": entity["end"] - offset}
             for entity in entities_of_kind
             if entity["start"] >= offset
         ]
-        for kind, entities_of_kind in tweet["entities"].items()
+        for kind, entities_of_kind in old_entities.items()
     }
-    return tweet | {"content": content[offset:], "entities": entities}
+    return tweet | {"content": content[offset:], "entities": cast(Entities, entities)}

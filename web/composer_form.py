@@ -12,6 +12,7 @@ from django.http import QueryDict
 from accounts import operations as accounts
 from common.errors import OUTAGES, Invalid, Malformed, NotFound, ServiceError, Unauthenticated
 from hydration.shapes import ATTRIBUTE_FIELDS, Json
+from operations.json_types import Tweet
 from tweets import operations as tweets
 from web import languages, recipients, uploading
 from web.composer import FORM_FIELDS, composer_context
@@ -172,7 +173,7 @@ def _read_hidden_attributes(form: QueryDict) -> Json:
     raise Malformed.of_field("unshown", "must be a JSON object")
 
 
-def _find_tweet(tweet_id: str | None, may_be_gone: bool) -> Json | None:
+def _find_tweet(tweet_id: str | None, may_be_gone: bool) -> Tweet | None:
     try:
         return tweets.get_thread(tweet_id, limit=1)["tweet"] if tweet_id else None
     except NotFound:

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable, Collection, Iterator, Mapping
+from typing import Any
 from urllib.parse import quote
 
 from django.utils.html import escape, format_html
@@ -11,6 +12,7 @@ from common.text.hashtags import find_hashtags
 from common.text.links import find_urls
 from common.text.mentions import find_mentions
 from hydration.shapes import Json
+from operations.json_types import TweetContent, User
 from web.linked_tweets import find_own_tweet_id
 from web.lookups import get_users_named
 
@@ -20,7 +22,7 @@ _EXTERNAL_ATTRIBUTES = SafeString(' rel="nofollow noopener ugc" target="_blank"'
 _EMPTY_LINES = re.compile(r"\n(\s*\n){2,}")  # one is enough to separate paragraphs
 
 
-def render_content(tweet: Json) -> SafeString:
+def render_content(tweet: TweetContent) -> SafeString:
     """Renders the text with its links. Search results have no entities while tweets is down."""
     html = "".join(_render_pieces(tweet["content"] or "", tweet["entities"] or {}, _LINK_RENDERERS))
     return mark_safe(_EMPTY_LINES.sub("\n\n", html))  # noqa: S308 escaped
@@ -48,7 +50,7 @@ def render_unlinked(text: str) -> SafeString:
     return mark_safe(html)  # noqa: S308 escaped
 
 
-def find_mentioned(user: Json) -> Collection[str]:
+def find_mentioned(user: User) -> Collection[str]:
     """Returns the lower-case usernames that a profile mentions and the visitor may see."""
     texts = [user["bio"], *(field["value"] for field in user["fields"])]
     names = {text[start + 1 : end].lower() for text in texts for start, end in find_mentions(text)}
@@ -67,7 +69,7 @@ def _find_entities(text: str) -> Json:
 
 
 def _render_pieces(
-    content: str, entities: Json, renderers: Mapping[str, Callable[[Json, str], str]]
+    content: str, entities: Mapping[str, Any], renderers: Mapping[str, Callable[[Json, str], str]]
 ) -> Iterator[str]:
     links_with_kinds = [(link, kind) for kind, links in entities.items() for link in links]
     position = 0

@@ -8,6 +8,7 @@ from zoneinfo import ZoneInfo
 from common.errors import ServiceError
 from common.times import parse_time
 from hydration.shapes import Json
+from operations.json_types import UserSummary
 from web import recipients
 from web.lookups import find_users
 
@@ -39,7 +40,7 @@ def lacks_recipients(draft: Json) -> bool:
     return is_message and not draft["recipient_ids"]
 
 
-def _present(draft: Json, zone: ZoneInfo, users: Mapping[str, Json]) -> Json:
+def _present(draft: Json, zone: ZoneInfo, users: Mapping[str, UserSummary]) -> Json:
     media = {attachment["id"]: attachment for attachment in draft["media"]}
     posts = [
         post | {"pictures": [media.get(id, {"id": id}) for id in post.get("media_ids", ())]}

@@ -4,12 +4,13 @@ from django.http import QueryDict
 
 from hydration.shapes import Json
 from media import operations as media
+from operations.json_types import Tweet
 from tweets import operations as tweets
 from web import uploading
 from web.visitors import Request
 
 
-def list_rows(tweet: Json, form: QueryDict) -> list[Json]:
+def list_rows(tweet: Tweet, form: QueryDict) -> list[Json]:
     """Returns the rows of attachments.html. A form without `lists_media` only edits
     descriptions.
     """
@@ -31,7 +32,7 @@ def list_rows(tweet: Json, form: QueryDict) -> list[Json]:
     ]
 
 
-def read_changes(request: Request, tweet: Json, rows: list[Json]) -> Json:
+def read_changes(request: Request, tweet: Tweet, rows: list[Json]) -> Json:
     """Appends the form's files to `rows`. Returns the arguments of the edit that concern media."""
     if "lists_media" not in request.POST:
         return {}
@@ -52,7 +53,7 @@ def read_changes(request: Request, tweet: Json, rows: list[Json]) -> Json:
     return changes
 
 
-def save_descriptions(tweet: Json, rows: list[Json]) -> None:
+def save_descriptions(tweet: Tweet, rows: list[Json]) -> None:
     """Saves the changed descriptions. The edit shows them at once, before the worker would."""
     alts = {row["id"]: row["alt"] for row in rows}
     changed_ids = [

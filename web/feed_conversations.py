@@ -4,14 +4,15 @@ from collections.abc import Collection, Mapping, Sequence
 
 from markupsafe import Markup
 
-from hydration.shapes import Json
+from operations.json_types import Tweet
+from operations.responses import FeedPage
 from web.cards import find_parent_authors, render_card
 from web.linked_tweets import add_linked
 
 _THREAD_LINK = Markup('<a class="rest" href="/t/{}">Show this thread</a>')
 
 
-def render_conversations(feed: Json, *, viewer_id: int | None) -> Markup:
+def render_conversations(feed: FeedPage, *, viewer_id: int | None) -> Markup:
     """Renders a response of `GET /feed?view=conversations`."""
     tweets = {tweet["id"]: tweet for tweet in feed["tweets"]}
     add_linked(feed["tweets"])
@@ -33,7 +34,7 @@ def render_conversations(feed: Json, *, viewer_id: int | None) -> Markup:
 
 
 def _render_conversation(
-    tweets: Sequence[Json],
+    tweets: Sequence[Tweet],
     gaps_after: Collection[str],
     names: Mapping[str, str],
     viewer_id: int | None,
@@ -45,7 +46,7 @@ def _render_conversation(
         if tweet["parent_id"] == previous_id or previous_id in gaps_after:
             chains[-1].append(render_card(tweet, viewer_id=viewer_id, placement="thread"))
         else:
-            parent_username = names.get(tweet["parent_user_id"], "")
+            parent_username = names.get(tweet["parent_user_id"] or "", "")
             chains.append(
                 [render_card(tweet, viewer_id=viewer_id, parent_username=parent_username)]
             )

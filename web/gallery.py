@@ -2,7 +2,7 @@
 
 from string import ascii_lowercase, ascii_uppercase, digits
 
-from hydration.shapes import Json
+from operations.json_types import Attachment, Tweet
 
 _NOUNS = {"gif": "GIF", "video": "Video"}
 # https://github.com/woltapp/blurhash/blob/master/Algorithm.md
@@ -13,11 +13,11 @@ _MIN_ASPECT_RATIO, _MAX_ASPECT_RATIO = 0.8, 3.0
 _MAX_PREVIEW_RATIO = 2
 
 
-def kind_label(attachment: Json) -> str:
+def kind_label(attachment: Attachment) -> str:
     return _NOUNS.get(attachment["kind"], "Picture")
 
 
-def describe_media(tweet: Json) -> str:
+def describe_media(tweet: Tweet) -> str:
     """Returns a text in place of the attachments. A sensitive tweet's description is left out."""
     attachments = tweet.get("media")
     if not attachments:
@@ -27,12 +27,12 @@ def describe_media(tweet: Json) -> str:
     return f"{name}: {alt}" if alt and not tweet["sensitive"] else name
 
 
-def embeddable_media(tweet: Json) -> list[Json]:
+def embeddable_media(tweet: Tweet) -> list[Attachment]:
     """Returns the attachments that other sites may show without a warning."""
     return [] if tweet["sensitive"] or tweet["content_warning"] else tweet.get("media", [])
 
 
-def card_source(attachment: Json, is_large: bool = False) -> str:
+def card_source(attachment: Attachment, is_large: bool = False) -> str:
     """Returns the URL of the image in a card."""
     short, long = sorted((attachment["width"], attachment["height"]))
     return str(
@@ -40,12 +40,12 @@ def card_source(attachment: Json, is_large: bool = False) -> str:
     )
 
 
-def frame_ratio(attachment: Json) -> float:
+def frame_ratio(attachment: Attachment) -> float:
     ratio: float = attachment["width"] / attachment["height"]
     return round(min(max(ratio, _MIN_ASPECT_RATIO), _MAX_ASPECT_RATIO), 3)
 
 
-def focus_classes(attachment: Json) -> str:
+def focus_classes(attachment: Attachment) -> str:
     """Returns CSS classes for the focus, in tenths from the left and the top.
 
     The Content-Security-Policy forbids inline styles.
@@ -54,7 +54,7 @@ def focus_classes(attachment: Json) -> str:
     return f"x{round(5 + 5 * focus['x'])} y{round(5 - 5 * focus['y'])}"
 
 
-def average_colour(attachment: Json) -> str:
+def average_colour(attachment: Attachment) -> str:
     """Decodes the colour from characters 3 to 6 of the blurhash."""
     value = 0
     for character in attachment["blurhash"][2:6]:

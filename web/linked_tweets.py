@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
+from typing import cast
 from urllib.parse import urlsplit
 
 from django.conf import settings
@@ -11,8 +12,9 @@ from common.errors import TooMany, Unauthenticated, Unavailable
 from common.http.pagination import MAX_LIMIT
 from common.ids import possible_tweet_ids
 from common.text.tweet_urls import parse_tweet_url
-from hydration.shapes import Json
+from operations.json_types import Tweet
 from tweets import operations
+from web.page_tweets import PageTweet
 
 
 def find_own_tweet_id(url: str) -> str | None:
@@ -21,7 +23,7 @@ def find_own_tweet_id(url: str) -> str | None:
     return str(parsed.tweet_id) if parsed and is_own else None
 
 
-def add_linked(tweets: Iterable[Json | None]) -> None:
+def add_linked(tweets: Iterable[Tweet | None]) -> None:
     """Sets `linked` in the tweets and their nested replies, with one look-up as the visitor.
 
     During an outage, a link stays only a link.
@@ -34,16 +36,16 @@ def add_linked(tweets: Iterable[Json | None]) -> None:
             linked_tweets = operations.look_up_linked(ids, linked_by)["tweets"]
             for (tweet, _), linked in zip(batch, linked_tweets, strict=True):
                 if linked:
-                    tweet["linked"] = linked
+                    cast(PageTweet, tweet)["linked"] = linked
 
 
-def _walk(tweets: Iterable[Json | None]) -> Iterator[Json]:
+def _walk(tweets: Iterable[Tweet | None]) -> Iterator[Tweet]:
     for tweet in filter(None, tweets):
         yield tweet
         yield from _walk(tweet.get("replies", ()))
 
 
-def _find_linked_id(tweet: Json) -> str | None:
+def _find_linked_id(tweet: Tweet) -> str | None:
     """Returns the id in the first link to another tweet of this site, or None for a quote."""
     links = (tweet["entities"] or {}).get("urls")
     if not links or tweet.get("quote_of"):

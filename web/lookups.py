@@ -8,11 +8,11 @@ from common.batches import batched
 from common.errors import TooMany, Unauthenticated, Unavailable
 from common.http.pagination import MAX_LIMIT
 from grpc_services.constants import USERNAME_PATTERN
-from hydration.shapes import Json
+from operations.json_types import Author, Tweet
 from tweets import operations as tweets
 
 
-def find_users(ids: Iterable[str]) -> dict[str, Json]:
+def find_users(ids: Iterable[str]) -> dict[str, Author]:
     """Returns the users by id, or nothing if accounts fails. Pages work without them."""
     try:
         responses = [accounts.look_up_users(ids=batch) for batch in _join(ids)]
@@ -21,14 +21,14 @@ def find_users(ids: Iterable[str]) -> dict[str, Json]:
     return {user["id"]: user for response in responses for user in response["users"]}
 
 
-def get_users_named(names: Iterable[str]) -> dict[str, Json]:
+def get_users_named(names: Iterable[str]) -> dict[str, Author]:
     """Returns the users that the visitor may see, by lower-case username."""
     valid_names = (name for name in names if re.fullmatch(USERNAME_PATTERN, name))
     responses = [accounts.look_up_users(usernames=batch) for batch in _join(valid_names)]
     return {user["username"].lower(): user for response in responses for user in response["users"]}
 
 
-def get_tweets(ids: Iterable[str]) -> list[Json]:
+def get_tweets(ids: Iterable[str]) -> list[Tweet]:
     """Returns the tweets that the visitor may see, in the order of `ids`."""
     return [tweet for batch in _join(ids) for tweet in tweets.look_up_tweets(batch)["tweets"]]
 

@@ -1,14 +1,15 @@
 """The fields of poll_fields.html, and the API's `poll` that they stand for."""
 
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, Final
 
 from common.errors import Invalid
 from grpc_services.constants import MAX_POLL_OPTIONS, MIN_POLL_OPTIONS
 from hydration.shapes import Json
+from operations.json_types import Tweet
 
 _OPTION_FIELDS = tuple(f"poll_{number}" for number in range(1, MAX_POLL_OPTIONS + 1))
-_FLAGS = ("multiple", "hide_totals")
+_FLAGS: Final = ("multiple", "hide_totals")
 
 
 def read_poll(form: Mapping[str, Any]) -> Json | None:
@@ -30,7 +31,7 @@ def check_poll(poll: Json | None) -> None:
         raise Invalid.of_field("poll", "the options of a poll must differ")
 
 
-def editable_poll(tweet: Json) -> Json | None:
+def editable_poll(tweet: Tweet) -> Json | None:
     """Returns the poll as an edit would send it unchanged, or None unless it is open."""
     poll = tweet.get("poll")
     if not poll or poll["ended"]:
@@ -39,10 +40,10 @@ def editable_poll(tweet: Json) -> Json | None:
     return {"options": options} | {name: poll[name] for name in _FLAGS}
 
 
-def count_lost_voters(tweet: Json, new_poll: Json | None, *, is_new_question: bool) -> int:
+def count_lost_voters(tweet: Tweet, new_poll: Json | None, *, is_new_question: bool) -> int:
     """Counts the people whose votes an edit would reset."""
     current = editable_poll(tweet)
-    if not current or not new_poll:
+    if not (tweet["poll"] and current and new_poll):
         return 0
     is_changed = is_new_question or any(new_poll.get(name) != current[name] for name in current)
-    return int(tweet["poll"]["num_voters"]) if is_changed else 0
+    return tweet["poll"]["num_voters"] if is_changed else 0

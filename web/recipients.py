@@ -14,7 +14,7 @@ from django.http import QueryDict
 from common.errors import Invalid
 from common.handles import drop_own_host, find_whole_names
 from grpc_services.constants import MAX_RECIPIENTS
-from hydration.shapes import Json
+from operations.json_types import Tweet, UserSummary
 from web.lookups import get_users_named
 
 CHECKBOX_FIELD = "to"  # a checkbox for each recipient
@@ -39,11 +39,11 @@ class Recipient(NamedTuple):
         return f"@{self.username}" if self.username else "Unavailable account"
 
 
-def from_ids(ids: Iterable[str], users: Mapping[str, Json]) -> list[Recipient]:
+def from_ids(ids: Iterable[str], users: Mapping[str, UserSummary]) -> list[Recipient]:
     return [Recipient(id, users[id]["username"] if id in users else "") for id in ids]
 
 
-def from_parent(parent: Json, viewer_id: int | None) -> list[Recipient]:
+def from_parent(parent: Tweet, viewer_id: int | None) -> list[Recipient]:
     """Returns the author of the parent, followed by its recipients or mentions."""
     mentioned = {mention["user_id"]: mention for mention in parent["entities"]["mentions"]}
     users = {user["id"]: user for user in (parent["author"], *parent.get("recipients", ())) if user}
@@ -51,7 +51,9 @@ def from_parent(parent: Json, viewer_id: int | None) -> list[Recipient]:
     return _without_viewer(from_ids(ids, mentioned | users), viewer_id)
 
 
-def from_texts(texts: Sequence[str], parent: Json | None, viewer_id: int | None) -> list[Recipient]:
+def from_texts(
+    texts: Sequence[str], parent: Tweet | None, viewer_id: int | None
+) -> list[Recipient]:
     """Infers a draft's recipients from its texts: the users for whom every post is meant."""
     first, *later = map(find_whole_names, texts)
     users = [parent and parent["author"], *get_users_named(first[:MAX_RECIPIENTS]).values()]

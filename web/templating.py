@@ -17,7 +17,7 @@ from jinja2.lexer import TOKEN_DATA, Token, TokenStream
 
 from common import media_limits
 from common.times import parse_time
-from hydration.shapes import Json
+from operations.json_types import Tweet, UserSummary
 from web import gallery
 from web.avatars import avatar_of, draw_banner, drawn_avatar_of
 from web.content import external_link, render_content, render_text, render_unlinked
@@ -122,28 +122,28 @@ def time(moment: str | None) -> str:
     )
 
 
-def tweet_url(tweet: Json) -> str:
+def tweet_url(tweet: Tweet) -> str:
     author = tweet.get("author")
     return f"/@{author['username']}/{tweet['id']}" if author else f"/t/{tweet['id']}"
 
 
-def chat_or_tweet_url(tweet: Json) -> str:
+def chat_or_tweet_url(tweet: Tweet) -> str:
     """Returns the URL of a direct message's chat, or of any other tweet's page."""
     chat_id = tweet.get("conversation_id")
     return f"/messages/{chat_id}" if chat_id else tweet_url(tweet)
 
 
-def byline(user: Json | None) -> str:
+def byline(user: UserSummary | None) -> str:
     return f"{user['display_name']} (@{user['username']})" if user else "Author unavailable"
 
 
-def warning_of(tweet: Json) -> str:
+def warning_of(tweet: Tweet) -> str:
     """Returns the warning that hides the text, if any. With media, `sensitive` hides only them."""
     hides_text = tweet.get("sensitive") and not tweet.get("media")
     return tweet.get("content_warning") or ("Sensitive" if hides_text else "")
 
 
-def preview(tweet: Json) -> str:
+def preview(tweet: Tweet) -> str:
     """Returns a plain-text summary of the tweet, or the warning that hides it."""
     if warning := warning_of(tweet):
         return f"Content warning: {warning}"

@@ -10,16 +10,17 @@ from common.errors import Invalid, NotFound, ServiceError, Unauthenticated
 from common.storage import uploads
 from hydration.shapes import Json
 from media import operations as media
+from operations.json_types import Upload
 from web.visitors import Request
 
 _FILE_FIELD_NUMBERS = range(1, media_limits.MAX_PER_TWEET + 1)
 
 
-def upload_file(file: Any, **options: Any) -> Json:
+def upload_file(file: Any, **options: Any) -> Upload:
     """Takes one of `request.FILES` and the options of `media.upload`. Errors name no field."""
     try:
         with uploads.stored(file) as key:
-            uploaded: Json = media.upload(file=key, **options)["media"]
+            uploaded = media.upload(file=key, **options)["media"]
     except Invalid as error:
         if "file" not in error.fields:
             raise
@@ -66,7 +67,7 @@ def save_descriptions(attachments: list[Json]) -> None:
         except NotFound:
             raise Invalid(f"picture {number} has expired: remove it, and add it again") from None
         if current["state"] == "failed":
-            raise Invalid(current["error"])
+            raise Invalid(current["error"] or "")
         if current["state"] == "processing":
             raise Invalid("your video or GIF is still being processed: send this again in a moment")
         if (current["alt"] or "") != attachment["alt"]:

@@ -31,6 +31,8 @@ from common.http.throttling import client_address
 from grpc_services.people import acting
 from hydration.shapes import Json
 from notifications import operations as notifications
+from operations.json_types import User
+from operations.responses import SessionResponse
 from web.models import Session
 
 SESSION_LIFETIME: timedelta = settings.SIMPLE_JWT["REFRESH_TOKEN_LIFETIME"]
@@ -83,7 +85,7 @@ def cookie_name(request: HttpRequest) -> str:
     return "__Host-session" if request.is_secure() else "session"
 
 
-def sign_in(request: HttpRequest, response: HttpResponse, login: Json) -> None:
+def sign_in(request: HttpRequest, response: HttpResponse, login: SessionResponse) -> None:
     """Begins a session with the tokens from the response to a log-in."""
     secret, tokens = secrets.token_urlsafe(32), Tokens(login["token"], login["refresh"])
     Session.objects.create(key=_hash_secret(secret), **_session_fields(secret, tokens))
@@ -136,7 +138,7 @@ def was_locked(request: HttpRequest) -> bool:
     return bool(request.COOKIES.get("locked"))
 
 
-def remember_moderator(response: HttpResponse, account: Json) -> None:
+def remember_moderator(response: HttpResponse, account: User) -> None:
     """The cookie shows the link to the queue without a query. It permits nothing."""
     if account.get("moderator"):
         response.set_cookie(

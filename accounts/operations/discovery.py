@@ -8,6 +8,7 @@ from common.http.pagination import DEFAULT_LIMIT
 from common.ids import require_id
 from common.text.tags import require_hashtag
 from hydration.shapes import AUTHOR_EXAMPLE, Json
+from operations import responses
 from operations.declaring import SignedIn, operation
 
 _TAG_EXAMPLE = {"tag": "snow", "following": True}
@@ -20,6 +21,7 @@ _TAG_EXAMPLE = {"tag": "snow", "following": True}
     scope="read",
     query=serializers.SuggestionsQuery,
     response=serializers.SuggestionsAnswer,
+    returns=responses.SuggestionList,
     response_example={
         "suggestions": [
             {"user": user_with_relation(), "friends": [AUTHOR_EXAMPLE], "num_friends": 1}
@@ -49,6 +51,7 @@ def dismiss_suggestion(caller: SignedIn, user_id: str) -> None:
     scope="read",
     query=serializers.PeopleQuery,
     response=serializers.FoundUsersAnswer,
+    returns=responses.UserList,
     response_example={"users": [user_with_relation(following=True)]},
 )
 def search_people(

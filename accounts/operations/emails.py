@@ -5,6 +5,7 @@ from accounts.examples import ACCOUNT, TOKENS
 from accounts.presentation import serialize_account, serialize_email, serialize_tokens
 from accounts.services import emails
 from hydration.shapes import Json
+from operations import responses
 from operations.declaring import NoToken, SignedIn, operation
 
 # The error message for a `link` that is used again. Gateways compare against it.
@@ -73,6 +74,7 @@ def resend_confirmation(caller: SignedIn) -> None:
     rate="login",
     body=serializers.LinkBody,
     response=serializers.SessionAnswer,
+    returns=responses.SessionResponse,
     errors=[403, 409],
     request_example=_LINK_EXAMPLE,
     response_example={"user": ACCOUNT, **TOKENS},

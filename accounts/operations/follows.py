@@ -10,6 +10,7 @@ from common.errors import NotFound
 from common.http.pagination import DEFAULT_LIMIT, Page, read_cursor
 from common.ids import require_id
 from hydration.shapes import USER_EXAMPLE, Json, example
+from operations import responses
 from operations.declaring import OptionalAuth, SignedIn, operation
 
 _FOLLOW_EXAMPLE = example(serializers.FOLLOW)
@@ -89,6 +90,7 @@ def unfollow_user(caller: SignedIn, name: str) -> Json:
     scope="read",
     query=serializers.OwnPeopleQuery,
     response=serializers.FollowsAnswer,
+    returns=responses.FollowPage,
     response_example={"result": [_FOLLOW_EXAMPLE | {"user": PERSON}], "next": None},
 )
 def list_followers(
@@ -110,6 +112,7 @@ def list_followers(
     scope="read",
     query=serializers.OwnPeopleQuery,
     response=serializers.FollowsAnswer,
+    returns=responses.FollowPage,
     response_example={"result": [_FOLLOW_EXAMPLE | {"user": PERSON}], "next": None},
 )
 def list_following(

@@ -8,6 +8,7 @@ from common.times import format_time
 from grpc_services.clients.accounts import User
 from grpc_services.constants import FOLLOWERS, PUBLIC, narrowest
 from hydration.shapes import Json, serialize_user
+from operations import responses
 from operations.declaring import OptionalAuth, SignedIn, operation
 
 
@@ -16,7 +17,7 @@ def get_preferences(caller: SignedIn) -> Json:
     return _serialize_preferences(*selectors.get_own_settings(caller.viewer_id))
 
 
-@operation("GET", internal=True, scope="read")
+@operation("GET", internal=True, scope="read", returns=responses.AccountResponse)
 def get_account_with_preferences(caller: SignedIn) -> Json:
     user, preferences = selectors.get_own_settings(caller.viewer_id)
     return {

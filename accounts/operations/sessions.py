@@ -5,6 +5,7 @@ from accounts.examples import ACCOUNT, TOKENS
 from accounts.presentation import serialize_account, serialize_tokens
 from accounts.services.sessions import Session
 from hydration.shapes import Json
+from operations import responses
 from operations.declaring import NoToken, SignedIn, operation
 
 _CREDENTIALS = {"email": "alice@example.com", "password": "pass123"}
@@ -22,6 +23,7 @@ def _find_session(body: Json) -> str | None:
     rate="register",
     body=serializers.RegisterBody,
     response=serializers.SessionAnswer,
+    returns=responses.SessionResponse,
     is_unfinished=lambda response: "awaits_approval" in response,
     unfinished_response=serializers.ApplicationAnswer,
     errors=[403, 409],
@@ -60,6 +62,7 @@ def register(
     rate="login",
     body=serializers.LoginBody,
     response=serializers.SessionAnswer,
+    returns=responses.SessionResponse,
     errors=[401],
     request_example=_CREDENTIALS,
     response_example={"user": ACCOUNT, **TOKENS},
@@ -182,6 +185,7 @@ def forgot_password(caller: NoToken, email: str) -> None:
     rate="login",
     body=serializers.ResetBody,
     response=serializers.SessionAnswer,
+    returns=responses.SessionResponse,
     request_example={"link": "WzkwNzMxMy…", "new_password": "correct horse"},
     response_example={"user": ACCOUNT, **TOKENS},
 )

@@ -7,10 +7,13 @@ from accounts import selectors, serializers
 from accounts.presentation import serialize_person
 from common.http.pagination import PageQuery
 from hydration.shapes import Json
+from operations import responses
 from operations.declaring import Declare, Options, SignedIn, operation
 
 
-def changes_person(route: str, user_example: Json, **options: Unpack[Options]) -> Declare:
+def changes_person(
+    route: str, user_example: Json, **options: Unpack[Options]
+) -> Declare[responses.UserResponse]:
     """Declares an operation that acts on another user and responds with that user."""
     defaults: Options = {
         "tag": "people",
@@ -18,10 +21,12 @@ def changes_person(route: str, user_example: Json, **options: Unpack[Options]) -
         "response": serializers.UserAnswer,
         "response_example": {"user": user_example},
     }
-    return operation(route, **(defaults | options))
+    return operation(route, returns=responses.UserResponse, **(defaults | options))
 
 
-def lists_people(route: str, user_example: Json, **options: Unpack[Options]) -> Declare:
+def lists_people(
+    route: str, user_example: Json, **options: Unpack[Options]
+) -> Declare[responses.UserPage]:
     """Declares an operation that responds with a page of users."""
     defaults: Options = {
         "tag": "people",
@@ -30,7 +35,7 @@ def lists_people(route: str, user_example: Json, **options: Unpack[Options]) -> 
         "response": serializers.UsersAnswer,
         "response_example": {"users": [user_example], "next": None},
     }
-    return operation(route, **(defaults | options))
+    return operation(route, returns=responses.UserPage, **(defaults | options))
 
 
 def act_on_user(

@@ -10,6 +10,7 @@ from accounts.serializers import ProfilesQuery
 from common.http.lookups import read_ids
 from hydration.read import load_people
 from hydration.shapes import AUTHOR_EXAMPLE, Json, serialize_user
+from operations import responses
 from operations.declaring import NoToken, OptionalAuth, SignedIn, operation
 
 
@@ -18,6 +19,7 @@ from operations.declaring import NoToken, OptionalAuth, SignedIn, operation
     tag="users",
     scope="read",
     response=serializers.UserAnswer,
+    returns=responses.UserResponse,
     response_example={"user": ACCOUNT},
 )
 def get_account(caller: SignedIn) -> Json:
@@ -32,6 +34,7 @@ def get_account(caller: SignedIn) -> Json:
     body=serializers.ProfileBody,
     essential="hides_follows",
     response=serializers.UserAnswer,
+    returns=responses.UserResponse,
     request_example={"display_name": "Alice", "bio": "Writes."},
     response_example={"user": ACCOUNT},
 )
@@ -66,6 +69,7 @@ def delete_account(caller: SignedIn, password: str) -> None:
     scope="read",
     query=serializers.SuspendedQuery,
     response=serializers.UserAnswer,
+    returns=responses.UserResponse,
     response_example={"user": PERSON},
 )
 def get_user(caller: OptionalAuth, name: str, with_suspended: str = "false") -> Json:
@@ -85,6 +89,7 @@ def get_user(caller: OptionalAuth, name: str, with_suspended: str = "false") -> 
     scope="read",
     query=serializers.UserLookupQuery,
     response=serializers.UserLookupAnswer,
+    returns=responses.AuthorList,
     response_example={"users": [AUTHOR_EXAMPLE]},
 )
 def look_up_users(caller: OptionalAuth, ids: str = "", usernames: str = "") -> bytes:
@@ -100,14 +105,21 @@ def look_up_users(caller: OptionalAuth, ids: str = "", usernames: str = "") -> b
     return b'{"users":[%b]}' % b",".join(fragments)
 
 
-@operation("GET", internal=True, scope="read", query=ProfilesQuery)
+@operation("GET", internal=True, scope="read", query=ProfilesQuery, returns=responses.UserList)
 def look_up_profiles(caller: OptionalAuth, ids: list[str]) -> Json:
     """Works like `get_user` for several ids, and leaves out the ids that would be a 404."""
     people = selectors.get_profiles(list(map(int, ids)), viewer_id=caller.viewer_id)
     return {"users": list(map(serialize_person, people))}
 
 
-@operation("GET", internal=True, scope="read", query=ProfilesQuery, is_counted=False)
+@operation(
+    "GET",
+    internal=True,
+    scope="read",
+    query=ProfilesQuery,
+    is_counted=False,
+    returns=responses.UserList,
+)
 def get_public_profiles(caller: NoToken, ids: list[str]) -> Json:
     """Returns the profiles of another response's authors, as an anonymous visitor sees them."""
     return {"users": list(map(serialize_user, selectors.get_users(list(map(int, ids))).values()))}

@@ -1,6 +1,7 @@
 import json
 import re
 from functools import partial
+from typing import cast
 
 from django.http import HttpResponse
 from django.test import RequestFactory
@@ -13,6 +14,7 @@ from benchmarks.rows.feed import PAGE_SIZE, READER_COUNT
 from benchmarks.samples import CheckFailed, Measure
 from benchmarks.testbed import Testbed
 from common.live import presence
+from operations.responses import SessionResponse
 from web.visitors import sign_in
 
 
@@ -69,7 +71,7 @@ def cookies_of(user: User) -> str:
     """Returns the cookies of a browser that comes from another page with live updates."""
     response = HttpResponse()
     session = {"token": token(user), "refresh": "unused", "user": {"locked": False}}
-    sign_in(RequestFactory().get("/"), response, session)
+    sign_in(RequestFactory().get("/"), response, cast(SessionResponse, session))
     position = presence.expect(user.id)
     return f"session={response.cookies['session'].value}; live={user.id}.0.{position}"
 

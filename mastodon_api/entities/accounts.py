@@ -4,6 +4,7 @@ from typing import Literal, TypeAlias, TypedDict
 
 from hydration.shapes import Json
 from mastodon_api.entities import html
+from operations.json_types import User
 
 # An empty list, for features that this server lacks, such as custom emojis.
 EmptyList: TypeAlias = list[None]
@@ -104,7 +105,7 @@ class Relationship(TypedDict):
     note: str
 
 
-def serialize_account(user: Json, site: str) -> Account:
+def serialize_account(user: User, site: str) -> Account:
     id, name = user["id"], user["username"]
     avatar = site + (user["avatar_url"] or f"/avatars/{id}.png")
     header = site + (user["header_url"] or f"/avatars/{id}/banner.png")
@@ -144,12 +145,12 @@ def serialize_account(user: Json, site: str) -> Account:
     }
 
 
-def serialize_muted_account(user: Json, site: str) -> MutedAccount:
+def serialize_muted_account(user: User, site: str) -> MutedAccount:
     return {**serialize_account(user, site), "mute_expires_at": user["relation"]["muted_until"]}
 
 
 def serialize_own_account(
-    user: Json, preferences: Json, num_requests: int, site: str
+    user: User, preferences: Json, num_requests: int, site: str
 ) -> CredentialAccount:
     """Leaves out the e-mail address, which no app needs."""
     account = serialize_account(user, site)
@@ -175,7 +176,7 @@ def serialize_own_account(
     return {**account, "source": source, "role": role}
 
 
-def serialize_relationship(user: Json) -> Relationship:
+def serialize_relationship(user: User) -> Relationship:
     """`blocked_by` is always false, because users must not learn who blocks them."""
     relation = user["relation"]
     return {

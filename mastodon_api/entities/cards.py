@@ -2,8 +2,8 @@
 
 from typing import Literal, TypedDict
 
-from hydration.shapes import Json
 from mastodon_api.entities.accounts import EmptyList
+from operations.json_types import LinkPreview
 
 
 class PreviewCard(TypedDict):
@@ -27,7 +27,7 @@ class PreviewCard(TypedDict):
     published_at: None
 
 
-def serialize_card(preview: Json, site: str) -> PreviewCard:
+def serialize_card(preview: LinkPreview, site: str) -> PreviewCard:
     scheme, _, rest = preview["url"].partition(":")
     return {
         "type": "link",

@@ -11,7 +11,7 @@ import orjson
 
 from common.text.hashtags import find_hashtags
 from common.text.links import find_urls
-from hydration.shapes import Json
+from operations.json_types import Entities
 
 _VISIBLE_URL_LENGTH = 30  # characters
 _URL_START = re.compile(r"(https?://)?(www\.)?", re.IGNORECASE)
@@ -21,7 +21,7 @@ _EMPTY_LINES = re.compile(r"\n{2,}")
 _Link: TypeAlias = tuple[int, int, Callable[[str, str], str]]
 
 
-def render_content(text: str, entities: Json, site: str) -> str:
+def render_content(text: str, entities: Entities, site: str) -> str:
     """Renders a tweet's text, with the entities that it stores."""
     if not any(entities.values()):
         return _in_paragraphs(escape(text))

@@ -3,7 +3,7 @@
 from typing import Literal, NotRequired, TypedDict
 
 from common.media_limits import PREVIEW_SIDE
-from hydration.shapes import Json
+from operations.json_types import Attachment, Upload
 
 
 class Size(TypedDict):
@@ -38,7 +38,7 @@ class MediaAttachment(TypedDict):
     blurhash: str | None
 
 
-def serialize_attachment(media: Json, site: str) -> MediaAttachment:
+def serialize_attachment(media: Attachment | Upload, site: str) -> MediaAttachment:
     width, height = media["width"] or 1, media["height"] or 1
     scale = min(1, PREVIEW_SIDE / max(width, height))
     original = _serialize_size(width, height)

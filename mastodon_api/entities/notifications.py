@@ -8,6 +8,7 @@ from hydration.shapes import Json
 from mastodon_api.entities.accounts import Account
 from mastodon_api.entities.statuses import Status
 from mastodon_api.ids import status_id
+from operations import json_types
 
 # Maps Mastodon's types of grouped notifications to our kinds.
 GROUPED_KINDS = {"favourite": "like", "reblog": "repost", "follow": "follow"}
@@ -74,7 +75,7 @@ class NotificationRequest(TypedDict):
 
 
 def serialize_notification(
-    item: Json, statuses: Mapping[str, Status], actor: Account
+    item: json_types.Notification, statuses: Mapping[str, Status], actor: Account
 ) -> Notification:
     """`statuses` maps tweet ids to their statuses."""
     notification: Notification = {
@@ -91,7 +92,7 @@ def serialize_notification(
     return notification
 
 
-def serialize_group(item: Json, *, is_grouped: bool) -> NotificationGroup:
+def serialize_group(item: json_types.Notification, *, is_grouped: bool) -> NotificationGroup:
     group: NotificationGroup = {
         "group_key": _make_group_key(item, is_grouped=is_grouped),
         "notifications_count": item["count"],
@@ -139,7 +140,7 @@ def _serialize_summary(waiting: Json) -> PolicySummary:
     }
 
 
-def _make_group_key(item: Json, *, is_grouped: bool) -> str:
+def _make_group_key(item: json_types.Notification, *, is_grouped: bool) -> str:
     type = mastodon_type_of(item)
     if is_grouped and type in GROUPED_KINDS and not item.get("held"):
         return f"{type}-{status_id(item['tweet']['id'] if item['tweet'] else '0')}"

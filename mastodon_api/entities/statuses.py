@@ -7,13 +7,13 @@ from typing import Literal, NotRequired, TypedDict
 from common.ids import created_at
 from common.times import format_time
 from grpc_services.constants import FOLLOWERS, MENTIONED, PUBLIC, UNLISTED
-from hydration.shapes import Json
 from mastodon_api.entities import html
 from mastodon_api.entities.accounts import VISIBILITIES, Account, EmptyList, Visibility
 from mastodon_api.entities.cards import PreviewCard, serialize_card
 from mastodon_api.entities.filters import Filter, FilterResult, serialize_filter_results
 from mastodon_api.entities.media import MediaAttachment, serialize_attachment
 from mastodon_api.ids import status_id
+from operations.json_types import Author, Tweet, TweetContent
 
 
 class Mention(TypedDict):
@@ -113,7 +113,7 @@ class StatusContext:
     filters: Sequence[Filter] = ()
 
 
-def authors_of(tweet: Json) -> Iterator[Json | None]:
+def authors_of(tweet: Tweet) -> Iterator[Author | None]:
     """Yields the author, the reposter and the quoted author.
 
     A user is None while the accounts service is down.
@@ -125,11 +125,12 @@ def authors_of(tweet: Json) -> Iterator[Json | None]:
         yield quoted["author"]
 
 
-def serialize_status(tweet: Json, context: StatusContext) -> Status:
+def serialize_status(tweet: Tweet, context: StatusContext) -> Status:
     """A repost becomes an empty status of its own, with the tweet in `reblog`."""
     status = _serialize_tweet(tweet, context)
     if "entry_id" not in tweet:
         return status
+    assert tweet["reposted_by"]  # callers refuse a tweet with an unknown user
     url = f"{context.site}/t/{tweet['entry_id']}"  # redirects to the tweet
     return {
         **status,
@@ -159,19 +160,20 @@ def serialize_status(tweet: Json, context: StatusContext) -> Status:
     }
 
 
-def is_sensitive(tweet: Json) -> bool:
+def is_sensitive(tweet: TweetContent) -> bool:
     """On Mastodon, every status with a warning is sensitive."""
     return bool(tweet["sensitive"] or tweet["content_warning"])
 
 
-def spoiler_text_of(tweet: Json) -> str:
+def spoiler_text_of(tweet: TweetContent) -> str:
     """Apps hide only media for `sensitive`, so a text that the pages fold needs a warning."""
     is_folded = tweet["sensitive"] and not tweet.get("media")
     return tweet["content_warning"] or ("Sensitive" if is_folded else "")
 
 
-def serialize_poll(tweet: Json, viewer_id: str | None) -> Poll:
+def serialize_poll(tweet: Tweet, viewer_id: str | None) -> Poll:
     poll = tweet["poll"]
+    assert poll
     votes = [option["num_votes"] for option in poll["options"]]
     # Mastodon has null only with `hide_totals`, and toot crashes on it.
     hidden_count = None if poll["hide_totals"] else 0
@@ -180,7 +182,7 @@ def serialize_poll(tweet: Json, viewer_id: str | None) -> Poll:
         "expires_at": poll["expires_at"],
         "expired": poll["ended"],
         "multiple": poll["multiple"],
-        "votes_count": poll["num_voters"] if None in votes else sum(votes),
+        "votes_count": poll["num_voters"] if None in votes else sum(filter(None, votes)),
         "voters_count": poll["num_voters"],
         "options": [
             PollOption(title=option["text"], votes_count=hidden_count if count is None else count)
@@ -194,9 +196,10 @@ def serialize_poll(tweet: Json, viewer_id: str | None) -> Poll:
     return entity
 
 
-def _serialize_tweet(tweet: Json, context: StatusContext) -> Status:
+def _serialize_tweet(tweet: Tweet, context: StatusContext) -> Status:
     site, viewer_id = context.site, context.viewer_id
     id, entities, visibility = status_id(tweet["id"]), tweet["entities"], tweet["visibility"]
+    assert tweet["author"]  # callers refuse a tweet with an unknown user
     url = f"{site}/@{tweet['author']['username']}/{tweet['id']}"
     is_own, is_open = tweet["user_id"] == viewer_id, visibility in (PUBLIC, UNLISTED)
     may_quote = viewer_id is not None and (is_open or (is_own and visibility == FOLLOWERS))
@@ -229,7 +232,7 @@ def _serialize_tweet(tweet: Json, context: StatusContext) -> Status:
         "emojis": [],
         "card": (preview := tweet.get("link_preview")) and serialize_card(preview, context.site),
         "poll": tweet["poll"] and serialize_poll(tweet, viewer_id),
-        "quote": tweet["quote_of"] and _serialize_quote(tweet, context),
+        "quote": _serialize_quote(tweet, context),
         "quote_approval": {
             "automatic": ["public"] if is_open else [],
             "manual": [],
@@ -249,7 +252,7 @@ def _serialize_tweet(tweet: Json, context: StatusContext) -> Status:
     return status
 
 
-def _serialize_mentions(tweet: Json, site: str) -> list[Mention]:
+def _serialize_mentions(tweet: Tweet, site: str) -> list[Mention]:
     """A direct message lists its recipients, so that an app's reply keeps them."""
     if not (tweet["entities"]["mentions"] or "recipients" in tweet):
         return []
@@ -261,7 +264,9 @@ def _serialize_mentions(tweet: Json, site: str) -> list[Mention]:
     ]
 
 
-def _serialize_quote(tweet: Json, context: StatusContext) -> Quote:
+def _serialize_quote(tweet: Tweet, context: StatusContext) -> Quote | None:
+    if not tweet["quote_of"]:
+        return None
     if "quoted" not in tweet:
         return {"state": "accepted", "quoted_status_id": status_id(tweet["quote_of"])}
     if tweet["quoted"] is None:  # a hidden tweet must look like a deleted tweet

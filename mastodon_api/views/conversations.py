@@ -2,20 +2,20 @@
 
 from collections.abc import Sequence
 
-from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.statuses import Conversation
 from mastodon_api.ids import STATUS_BOUNDS
 from mastodon_api.paging import STATUS_PAGE_SIZES, read_page
 from mastodon_api.presentation import Viewer, get_accounts, serialize_tweets
+from operations.json_types import Chat
 from tweets import operations as tweets
 
 
 @endpoint("GET /api/v1/conversations", scope="read:statuses")
 def list_chats(call: Call) -> list[Conversation]:
-    chats = read_page(
-        call, tweets.list_conversations, "conversations", STATUS_PAGE_SIZES, STATUS_BOUNDS
-    )
+    chats = read_page(call, tweets.list_conversations, STATUS_PAGE_SIZES, STATUS_BOUNDS)[
+        "conversations"
+    ]
     return serialize_chats(call, chats)
 
 
@@ -35,7 +35,7 @@ def hide(call: Call, id: str) -> None:
     tweets.change_conversation(id, hidden=True)
 
 
-def serialize_chats(viewer: Viewer, chats: Sequence[Json]) -> list[Conversation]:
+def serialize_chats(viewer: Viewer, chats: Sequence[Chat]) -> list[Conversation]:
     members = get_accounts((user for chat in chats for user in chat["users"]), viewer.site)
     statuses = iter(
         serialize_tweets(viewer, [chat["last_tweet"] for chat in chats if chat["last_tweet"]])

@@ -2,18 +2,20 @@
 
 from collections.abc import Callable
 from functools import partial
+from typing import cast
 
 from accounts import operations as accounts
 from common.errors import Invalid
 from grpc_services.constants import FOLLOWERS, MENTIONED
-from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import OUR_VISIBILITIES
 from mastodon_api.entities.statuses import Status
 from mastodon_api.presentation import get_tweet, serialize_tweet
+from operations.json_types import Author
+from operations.responses import TweetResponse, UndoResponse
 from tweets import operations as tweets
 
-_MARKS: dict[str, tuple[Callable[[str], Json], str]] = {
+_MARKS: dict[str, tuple[Callable[[str], TweetResponse | UndoResponse], str]] = {
     "favourite": (tweets.like, "write:favourites"),
     "unfavourite": (tweets.unlike, "write:favourites"),
     "bookmark": (tweets.bookmark, "write:bookmarks"),
@@ -26,7 +28,7 @@ _MARKS: dict[str, tuple[Callable[[str], Json], str]] = {
 }
 
 
-def mark(write: Callable[[str], Json], call: Call, id: str) -> Status:
+def mark(write: Callable[[str], TweetResponse | UndoResponse], call: Call, id: str) -> Status:
     return serialize_tweet(call, write(id)["tweet"])
 
 
@@ -46,8 +48,8 @@ def repost(call: Call, id: str) -> Status:
         remedy = "boost it publicly, or lock your account and boost it for your followers"
         raise Invalid.of_field("visibility", f"{problem}; {remedy}")
     response = tweets.repost(id)
-    if response.get("repost_id") is None:
+    if (repost_id := response.get("repost_id")) is None:
         return serialize_tweet(call, response["tweet"])
     return serialize_tweet(
-        call, response["tweet"] | {"entry_id": response["repost_id"], "reposted_by": user}
+        call, response["tweet"] | {"entry_id": repost_id, "reposted_by": cast(Author, user)}
     )

@@ -14,6 +14,7 @@ from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.media import MediaAttachment, serialize_attachment
 from mastodon_api.params import Params, without_none
 from media import operations as media
+from operations.json_types import Upload
 
 # Version 1 responds when a video is ready, and after this long at the latest.
 _MAX_WAIT_SECONDS = 30
@@ -49,11 +50,11 @@ def update(call: Call, id: str) -> MediaAttachment:
     )
 
 
-def store(file: "File[bytes]", name: str, **options: str | None) -> Json:
+def store(file: "File[bytes]", name: str, **options: str | None) -> Upload:
     """Uploads the file. A refusal of the file names the parameter `name`."""
     try:
         with uploads.stored(file) as key:
-            uploaded: Json = media.upload(key, **without_none(**options))["media"]
+            uploaded = media.upload(key, **without_none(**options))["media"]
     except Invalid as error:
         if "file" not in error.fields:
             raise
@@ -69,9 +70,8 @@ def read_description(params: Params) -> Json:
     return without_none(alt=text, focus=_read_focus(params))
 
 
-def save_description(id: str, description: Json) -> Json:
-    described: Json = media.update_media(id, **description)["media"]
-    return described
+def save_description(id: str, description: Json) -> Upload:
+    return media.update_media(id, **description)["media"]
 
 
 def find_purpose(id: str) -> str | None:
@@ -80,14 +80,14 @@ def find_purpose(id: str) -> str | None:
     return purpose
 
 
-def _save_description_if_allowed(call: Call, id: str, description: Json) -> Json:
+def _save_description_if_allowed(call: Call, id: str, description: Json) -> Upload:
     """The scope `write:media` alone changes no status and no profile."""
     if call.session and (purpose := find_purpose(id)):
         call.session.check_scope("write:statuses" if purpose == "tweet" else "write:accounts")
     return save_description(id, description)
 
 
-def _receive(call: Call) -> Json:
+def _receive(call: Call) -> Upload:
     """Stores the upload. Ignores `thumbnail`, because the server makes its own previews."""
     call.require_user()
     description = read_description(call.params)
@@ -114,9 +114,9 @@ def _read_focus(params: Params) -> Json | None:
     return {"x": x, "y": y}
 
 
-def _serialize_upload(call: Call, uploaded: Json, *, unfinished_status: int) -> MediaAttachment:
+def _serialize_upload(call: Call, uploaded: Upload, *, unfinished_status: int) -> MediaAttachment:
     if uploaded["state"] == "failed":
-        raise Invalid.of_field("file", uploaded["error"])
+        raise Invalid.of_field("file", uploaded["error"] or "")
     if uploaded["state"] == "processing":
         call.status = unfinished_status
     return serialize_attachment(uploaded, call.site)

@@ -5,7 +5,6 @@ from typing import Literal, TypedDict
 
 from common.errors import no_such
 from common.ids import parse_id
-from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import serialize_account
 from mastodon_api.entities.notifications import (
@@ -18,6 +17,7 @@ from mastodon_api.entities.notifications import (
 from mastodon_api.paging import OTHER_PAGE_SIZES, read_page
 from mastodon_api.views.notifications import statuses_by_tweet_id
 from notifications import operations as notifications
+from operations import json_types
 
 _Verdict = Literal["show", "hold", "drop"]
 _VERDICTS: dict[str, _Verdict] = {"accept": "show", "filter": "hold", "drop": "drop"}
@@ -71,7 +71,7 @@ def change_policy_v1(call: Call) -> NotificationPolicyV1:
 def list_requests(call: Call) -> list[NotificationRequest]:
     call.require_user()
     return _serialize_requests(
-        call, read_page(call, notifications.list_requests, "requests", OTHER_PAGE_SIZES)
+        call, read_page(call, notifications.list_requests, OTHER_PAGE_SIZES)["requests"]
     )
 
 
@@ -114,7 +114,9 @@ def _valid_ids(ids: Sequence[str]) -> list[str]:
     return [id for id in ids if parse_id(id)]
 
 
-def _serialize_requests(call: Call, requests: Sequence[Json]) -> list[NotificationRequest]:
+def _serialize_requests(
+    call: Call, requests: Sequence[json_types.NotificationRequest]
+) -> list[NotificationRequest]:
     statuses = statuses_by_tweet_id(call, requests)
     return [
         {

@@ -1,6 +1,6 @@
 """Notifications: single ones in version 1 of the API, and groups in version 2."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from typing import Any, Literal, TypedDict
 
@@ -24,7 +24,6 @@ from mastodon_api.ids import tweet_id_of
 from mastodon_api.json_templates import find_notification_template
 from mastodon_api.paging import (
     OTHER_PAGE_SIZES,
-    ListOperation,
     PageSizes,
     read_limit,
     read_older_page,
@@ -32,6 +31,7 @@ from mastodon_api.paging import (
 )
 from mastodon_api.presentation import Viewer, fill_templates, get_accounts, serialize_tweets
 from notifications import operations as notifications
+from operations import json_types
 
 _Flag = Literal["true", "false"]
 _COUNT_LIMITS = PageSizes(100, 1000)
@@ -100,9 +100,9 @@ def list_actors(call: Call, key: str) -> list[Account]:
     if (group := _read_key(call, key)) is None:
         items = [_get_newest(call, key)]
     else:
-        items = read_older_page(
-            call, notifications.list_group, "notifications", OTHER_PAGE_SIZES, **group
-        )
+        items = read_older_page(call, notifications.list_group, OTHER_PAGE_SIZES, **group)[
+            "notifications"
+        ]
     return [serialize_account(item["actors"][0], call.site) for item in items]
 
 
@@ -113,14 +113,18 @@ def dismiss_group(call: Call, key: str) -> None:
     )
 
 
-def serialize_notifications(viewer: Viewer, items: Sequence[Json]) -> list[Notification]:
+def serialize_notifications(
+    viewer: Viewer, items: Sequence[json_types.Notification]
+) -> list[Notification]:
     statuses, actors = statuses_by_tweet_id(viewer, items), _serialize_actors(viewer, items)
     return [
         serialize_notification(item, statuses, actors[item["actors"][0]["id"]]) for item in items
     ]
 
 
-def _serialize_actors(viewer: Viewer, items: Sequence[Json]) -> dict[str, Account]:
+def _serialize_actors(
+    viewer: Viewer, items: Sequence[json_types.Notification]
+) -> dict[str, Account]:
     actors = {actor["id"]: actor for item in items for actor in item["actors"]}
     return get_accounts(actors.values(), viewer.site)
 
@@ -141,15 +145,14 @@ def _read_grouped(call: Call) -> _Flag:
     return "true" if is_grouped and not call.params.text("account_id") else "false"
 
 
-def _read_items(call: Call, grouped: _Flag, read: ListOperation) -> list[Any]:
+def _read_items(call: Call, grouped: _Flag, read: Callable[..., Mapping[str, Any]]) -> list[Any]:
     kinds, actor_id = _read_kinds(call), call.params.id("account_id")
     if not kinds or actor_id == "0":
         return []
     with_held = "true" if call.params.flag("include_filtered") else None
     selection: Json = {"kinds": kinds, "grouped": grouped, "actor_id": actor_id}
-    return read_page(
-        call, read, "notifications", OTHER_PAGE_SIZES, with_held=with_held, **selection
-    )
+    page = read_page(call, read, OTHER_PAGE_SIZES, with_held=with_held, **selection)
+    return list(page["notifications"])
 
 
 def _count(call: Call, grouped: _Flag) -> Count:
@@ -160,8 +163,8 @@ def _count(call: Call, grouped: _Flag) -> Count:
     return {"count": notifications.count_unread_of_kinds(kinds, limit, grouped, actor_id)["unread"]}
 
 
-def _get_item(id: str) -> Json:
-    item: Json = notifications.get_notification(id)["notification"]
+def _get_item(id: str) -> json_types.Notification:
+    item = notifications.get_notification(id)["notification"]
     if item["kind"] not in MASTODON_TYPES:
         raise no_such("notification")
     return item
@@ -179,22 +182,24 @@ def _read_key(call: Call, key: str) -> Json | None:
     return {"kind": GROUPED_KINDS[type], "tweet_id": tweet_id and str(tweet_id)}
 
 
-def _get_newest(call: Call, key: str) -> Json:
+def _get_newest(call: Call, key: str) -> json_types.Notification:
     if (group := _read_key(call, key)) is None:
         return _get_item(key.partition("-")[2])
-    items: list[Json] = notifications.list_group(**group, limit=1)["notifications"]
+    items = notifications.list_group(**group, limit=1)["notifications"]
     if not items:
         raise no_such("notification")
     return items[0]
 
 
-def statuses_by_tweet_id(viewer: Viewer, items: Sequence[Json]) -> dict[str, Status]:
+def statuses_by_tweet_id(
+    viewer: Viewer, items: Sequence[json_types.Notification | json_types.NotificationRequest]
+) -> dict[str, Status]:
     tweets = {item["tweet"]["id"]: item["tweet"] for item in items if item["tweet"]}
     return dict(zip(tweets, serialize_tweets(viewer, list(tweets.values())), strict=True))
 
 
 def _serialize_groups(
-    call: Call, items: Sequence[Json], *, is_grouped: bool
+    call: Call, items: Sequence[json_types.Notification], *, is_grouped: bool
 ) -> GroupedNotifications:
     return {
         "accounts": list(_serialize_actors(call, items).values()),

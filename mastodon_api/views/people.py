@@ -5,11 +5,11 @@ from typing import TypedDict
 from accounts import operations as accounts
 from common.errors import no_such
 from common.http.pagination import MAX_LIMIT
-from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import Account, serialize_account
 from mastodon_api.names import find_username, require_account_id
 from mastodon_api.paging import OTHER_PAGE_SIZES, read_accounts, read_limit
+from operations.json_types import User
 
 
 class Suggestion(TypedDict):
@@ -71,10 +71,9 @@ def dismiss_suggestion(call: Call, id: str) -> None:
     accounts.dismiss_suggestion(require_account_id(id))
 
 
-def look_up_profiles(call: Call, name: str) -> list[Json]:
+def look_up_profiles(call: Call, name: str) -> list[User]:
     """Returns the users whose ids are in the parameter `name`, if the viewer may see them."""
     ids = [id for id in call.params.ids(name) if id != "0"]
     if len(ids) > MAX_LIMIT:
         raise call.params.error(name, f"must have at most {MAX_LIMIT} items")
-    users: list[Json] = accounts.look_up_profiles(ids)["users"]
-    return users
+    return accounts.look_up_profiles(ids)["users"]

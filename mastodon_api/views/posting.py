@@ -1,7 +1,9 @@
 """Posting, editing and deleting statuses."""
 
 import re
+from collections.abc import Mapping
 from functools import partial
+from typing import Any, cast
 
 from accounts import operations as accounts
 from common.errors import Forbidden, Invalid, no_such
@@ -23,6 +25,7 @@ from mastodon_api.params import Params, without_none
 from mastodon_api.presentation import get_accounts, get_tweet, serialize_tweet
 from mastodon_api.views.media import find_purpose, read_description, save_description
 from mastodon_api.views.scheduled import ScheduledStatus, read_time, serialize_scheduled
+from operations.json_types import Attachment, Tweet
 from tweets import operations as tweets
 
 # Matches an @ that begins a word. The second @ of a handle stays, as in an e-mail address.
@@ -110,7 +113,9 @@ def edit(call: Call, id: str) -> Status:
         media_id: save_description(media_id, descriptions[media_id]) for media_id in changed_ids
     }
     # The tweet gets the new descriptions a moment later.
-    edited["media"] = [updated_media.get(media["id"], media) for media in edited["media"]]
+    edited["media"] = [
+        cast(Attachment, updated_media.get(media["id"], media)) for media in edited["media"]
+    ]
     return serialize_tweet(call, edited)
 
 
@@ -127,11 +132,12 @@ def delete(call: Call, id: str) -> Status:
     return status
 
 
-def _get_own_tweet(call: Call, id: str, *, may_be_repost: bool = False) -> Json:
+def _get_own_tweet(call: Call, id: str, *, may_be_repost: bool = False) -> Tweet:
     viewer_id, tweet = call.require_user(), get_tweet(id)
     if "entry_id" in tweet and not may_be_repost:
         raise no_such("status")
-    if (tweet.get("reposted_by") or tweet["author"])["id"] != viewer_id:
+    reposter = tweet.get("reposted_by")
+    if (reposter["id"] if reposter else tweet["user_id"]) != viewer_id:
         raise Forbidden("this status is not yours")
     return tweet
 
@@ -149,7 +155,7 @@ def _read_texts(call: Call, *, needs_text: bool) -> Json:
     )
 
 
-def _read_sensitive_change(params: Params, tweet: Json, warning: str, *, has_media: bool) -> Json:
+def _read_sensitive_change(params: Params, tweet: Tweet, warning: str, *, has_media: bool) -> Json:
     """Returns the changes that the parameter `sensitive` asks for.
 
     In apps, the flag applies only to media. They also send it back if a warning has caused it.
@@ -180,7 +186,7 @@ def _read_poll(poll: Params) -> Json | None:
     )
 
 
-def _read_new_poll(params: Params, tweet: Json) -> Json | None:
+def _read_new_poll(params: Params, tweet: Tweet) -> Json | None:
     """Returns None for an unchanged poll: saving it again would move its end or erase its votes.
 
     Apps send a duration with every edit, and one app always sends `hide_totals` as false.
@@ -188,7 +194,7 @@ def _read_new_poll(params: Params, tweet: Json) -> Json | None:
     new_poll, poll = _read_poll(params.nested("poll")), tweet["poll"]
     if (new_poll is None) != (poll is None):
         raise Invalid.of_field("poll", "an edit cannot add or remove a poll")
-    if new_poll is None:
+    if new_poll is None or poll is None:
         return None
     has_same_options = [text.strip() for text in new_poll["options"]] == [
         option["text"] for option in poll["options"]
@@ -229,7 +235,7 @@ def _check_allowed_mentions(call: Call, text: str, visibility: str) -> None:
 
 
 def _check_parent_author_mentioned(
-    call: Call, text: str, visibility: str, parent_author: Json | None
+    call: Call, text: str, visibility: str, parent_author: Mapping[str, Any] | None
 ) -> None:
     """Refuses a restricted reply that does not mention the author of its parent.
 
@@ -258,7 +264,7 @@ def _check_reachable(names: set[str]) -> None:
         raise Invalid.of_field("status", f"@{min(unknown)} cannot get a message from you")
 
 
-def _find_parent_author(tweet: Json, text: str) -> Json | None:
+def _find_parent_author(tweet: Tweet, text: str) -> Json | None:
     """Returns the author of the parent if the new text must mention them.
 
     A direct message that never mentioned them need not do so while its mentions stay the same.
@@ -268,7 +274,9 @@ def _find_parent_author(tweet: Json, text: str) -> Json | None:
         for mention in tweet["entities"]["mentions"]
     ]
     if _find_names(text) != _find_names(tweet["content"]):
-        users += tweet.get("recipients", ())
+        users += [
+            {"id": user["id"], "username": user["username"]} for user in tweet.get("recipients", ())
+        ]
         hidden_ids = set(tweet.get("recipient_ids", ())) - {user["id"] for user in users}
         if tweet["parent_user_id"] in hidden_ids:
             problem = "must keep its @names while the answered user is unavailable"
@@ -280,7 +288,7 @@ def _find_names(text: str) -> set[str]:
     return set(find_whole_names(text))
 
 
-def _text_for_redraft(tweet: Json) -> str:
+def _text_for_redraft(tweet: Tweet) -> str:
     """Returns the text. That of a direct message is changed to mention exactly its recipients."""
     text: str = tweet["content"]
     recipients = [user["username"] for user in tweet.get("recipients", ())]

@@ -21,6 +21,7 @@ from mastodon_api.entities.accounts import (
 )
 from mastodon_api.params import Params, without_none
 from mastodon_api.views.media import store
+from operations.json_types import Upload
 
 _DATA_URI_PATTERN = re.compile(r"data:[^,]*;base64,(.+)", re.DOTALL)
 # Web apps send these for an image that the user has not changed.
@@ -132,7 +133,7 @@ def _is_private(params: Params, visibility: str | None) -> bool:
     return visibility in (FOLLOWERS, MENTIONED)
 
 
-def _upload_image(call: Call, purpose: str) -> Json | None:
+def _upload_image(call: Call, purpose: str) -> Upload | None:
     if purpose in call.request.FILES:
         return store(call.request.FILES.getlist(purpose)[-1], purpose, purpose=purpose)
     content = _read_data_uri(call, purpose)

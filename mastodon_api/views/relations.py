@@ -4,7 +4,6 @@ from collections.abc import Callable
 from functools import partial
 
 from accounts import operations as accounts
-from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import (
     Account,
@@ -16,9 +15,10 @@ from mastodon_api.entities.accounts import (
 from mastodon_api.names import require_account_id
 from mastodon_api.paging import OTHER_PAGE_SIZES, read_accounts, read_older_page
 from mastodon_api.views.people import look_up_profiles
+from operations.responses import UserResponse
 
 # A follow ignores `notify`, `reblogs` and `languages`, and its response shows that.
-_ACTIONS: dict[str, tuple[Callable[[str], Json], str]] = {
+_ACTIONS: dict[str, tuple[Callable[[str], UserResponse], str]] = {
     "accounts/<id:id>/follow": (accounts.follow_user, "write:follows"),
     "accounts/<id:id>/unfollow": (accounts.unfollow_user, "write:follows"),
     "accounts/<id:id>/remove_from_followers": (accounts.remove_follower, "write:follows"),
@@ -30,7 +30,7 @@ _ACTIONS: dict[str, tuple[Callable[[str], Json], str]] = {
 }
 
 
-def change_relation(write: Callable[[str], Json], call: Call, id: str) -> Relationship:
+def change_relation(write: Callable[[str], UserResponse], call: Call, id: str) -> Relationship:
     return serialize_relationship(write(require_account_id(id))["user"])
 
 
@@ -79,5 +79,5 @@ def list_blocks(call: Call) -> list[Account]:
 
 @endpoint("GET /api/v1/mutes", scope="read:mutes")
 def list_mutes(call: Call) -> list[MutedAccount]:
-    users = read_older_page(call, accounts.list_mutes, "users", OTHER_PAGE_SIZES)
+    users = read_older_page(call, accounts.list_mutes, OTHER_PAGE_SIZES)["users"]
     return [serialize_muted_account(user, call.site) for user in users]

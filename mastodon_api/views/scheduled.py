@@ -54,9 +54,9 @@ class ScheduledStatus(TypedDict):
 @endpoint("GET /api/v1/scheduled_statuses", scope="read:statuses")
 def list_scheduled(call: Call) -> list[ScheduledStatus]:
     """Returns the scheduled statuses, soonest first."""
-    drafts = read_older_page(
-        call, tweets.list_scheduled, "scheduled", STATUS_PAGE_SIZES, simple="true"
-    )
+    drafts = read_older_page(call, tweets.list_scheduled, STATUS_PAGE_SIZES, simple="true")[
+        "scheduled"
+    ]
     return [serialize_scheduled(draft, call.site) for draft in drafts]
 
 

@@ -12,7 +12,6 @@ from common.http.pagination import MAX_LIMIT
 from common.ids import possible_tweet_ids
 from common.text.tweet_urls import parse_profile_url, parse_tweet_url
 from grpc_services.constants import PUBLIC, UNLISTED
-from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import Account, serialize_account
 from mastodon_api.entities.statuses import Status
@@ -20,6 +19,7 @@ from mastodon_api.names import find_username, is_own_url, require_account_id
 from mastodon_api.paging import OTHER_PAGE_SIZES, STATUS_PAGE_SIZES, PageSizes, read_limit
 from mastodon_api.presentation import get_tweet, serialize_tweets
 from mastodon_api.views.tags import Tag, serialize_tags
+from operations.json_types import Tweet
 from search import operations as search
 from tweets import operations as tweets
 
@@ -94,7 +94,7 @@ def _find_accounts(call: Call, text: str, limits: PageSizes) -> list[Account]:
     return [serialize_account(user, call.site) for user in users[window]]
 
 
-def _find_tweets(call: Call, text: str) -> list[Json]:
+def _find_tweets(call: Call, text: str) -> list[Tweet]:
     """Without `read:statuses`, a token finds only the tweets that anybody can find."""
     if _URL_PATTERN.fullmatch(text):
         matches, open_visibilities = _find_by_url(call, text), {PUBLIC, UNLISTED}
@@ -105,7 +105,7 @@ def _find_tweets(call: Call, text: str) -> list[Json]:
     return [tweet for tweet in matches if tweet["visibility"] in open_visibilities]
 
 
-def _find_by_url(call: Call, text: str) -> list[Json]:
+def _find_by_url(call: Call, text: str) -> list[Tweet]:
     window = _read_window(call, STATUS_PAGE_SIZES)
     url = parse_tweet_url(text) if is_own_url(text, call.site) else None
     for id in possible_tweet_ids(url.tweet_id) if url else ():
@@ -114,7 +114,7 @@ def _find_by_url(call: Call, text: str) -> list[Json]:
     return []
 
 
-def _find_by_words(call: Call, text: str) -> list[Json]:
+def _find_by_words(call: Call, text: str) -> list[Tweet]:
     window = _read_window(call, STATUS_PAGE_SIZES)
     if author_id := call.params.id("account_id"):
         text = (

@@ -3,7 +3,6 @@
 from typing import TypedDict
 
 from common.http.pagination import MAX_LIMIT
-from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities import html
 from mastodon_api.entities.accounts import Account, EmptyList
@@ -12,6 +11,7 @@ from mastodon_api.entities.statuses import Status, is_sensitive, spoiler_text_of
 from mastodon_api.ids import status_id
 from mastodon_api.paging import read_accounts
 from mastodon_api.presentation import get_tweet, serialize_tweet, serialize_tweets
+from operations.json_types import Attachment, TweetVersion
 from tweets import operations as tweets
 
 
@@ -96,7 +96,7 @@ def list_likers(call: Call, id: str) -> list[Account]:
 
 
 def _serialize_version(
-    version: Json, status: Status, current_media: list[Json], site: str
+    version: TweetVersion, status: Status, current_media: list[Attachment], site: str
 ) -> StatusEdit:
     version.setdefault("media", current_media)  # servers of format 4 send none
     options = [{"title": title} for title in version["poll_options"]]

@@ -11,7 +11,7 @@ from PIL import Image, ImageSequence
 
 from common import media_limits as limits
 
-from . import endings
+from . import truncation
 from .colours import in_srgb
 from .opening import in_plain_mode, open_image
 from .results import Refused
@@ -27,7 +27,7 @@ def check(source: Path, format: str) -> None:
     image = open_image(source, format).image
     check_size(*image.size)
     if format == "gif":
-        durations = endings.read_gif_frames(source)
+        durations = truncation.read_gif_frames(source)
         _check_length(len(durations), sum(map(_display_ms, durations)))
     else:
         frames = getattr(image, "n_frames", 1)
@@ -61,7 +61,7 @@ def _display_ms(milliseconds: int) -> int:
 
 def _decode_gif(source: Path) -> Iterator[tuple[av.VideoFrame, int]]:
     """Decodes with FFmpeg, which is several times as fast. Pillow continues if it stops early."""
-    durations, decoded_count = endings.read_gif_frames(source), 0
+    durations, decoded_count = truncation.read_gif_frames(source), 0
     with open_video(source) as (container, video, _), suppress(av.InvalidDataError):
         # The padding after the last frame is never decoded.
         for milliseconds, frame in zip(durations, container.decode(video), strict=False):

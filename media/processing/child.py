@@ -17,7 +17,7 @@ from typing import Any
 
 from common import media_limits as limits
 
-from . import endings, formats, images, opening
+from . import formats, images, opening, truncation
 from .results import DAMAGED_MESSAGE, Crop, Pending, Processed, Refused
 
 _MACHINE_FAULTS = (errno.ENOSPC, errno.EDQUOT, errno.EROFS, errno.EMFILE, errno.EACCES)
@@ -91,7 +91,7 @@ def _is_animation(source: Path, format: str) -> bool:
     """
     if format == "gif":
         _check_bytes(source, limits.MAX_VIDEO_BYTES, "an animation")
-        return len(endings.read_gif_frames(source)) > 1
+        return len(truncation.read_gif_frames(source)) > 1
     if format not in ("png", "webp", "avif") or not find_spec("av"):
         return False
     _check_bytes(source, limits.MAX_IMAGE_BYTES, "a picture")  # Pillow holds all of it in memory

@@ -12,7 +12,7 @@ from PIL import ExifTags, Image, ImageFile, ImageMath, PngImagePlugin, Unidentif
 
 from common import media_limits as limits
 
-from . import avifs, endings, pngs
+from . import avifs, pngs, truncation
 from .colours import Colours
 from .results import DAMAGED_MESSAGE, Refused
 
@@ -106,7 +106,7 @@ def _open_jpeg(source: Path) -> Image.Image:
     content = source.read_bytes()
     header = _open(content, "jpeg")
     assert header.fp
-    complete_content = endings.complete_jpeg(
+    complete_content = truncation.complete_jpeg(
         content,
         pixels_at=header.fp.tell(),
         components=len(header.getbands()),

@@ -9,7 +9,7 @@ from av.container import InputContainer
 
 from common import media_limits as limits
 
-from . import endings, formats
+from . import formats, truncation
 from .results import DAMAGED_MESSAGE, UNKNOWN_TYPE_MESSAGE, Refused
 
 # FFmpeg has hundreds of decoders. Cameras, browsers and editors need these.
@@ -55,7 +55,7 @@ def check(source: Path) -> av.VideoFrame:
         # Headers are not exact, and the last frame may have no duration. Some programs leave the
         # former length in the header of a trimmed video.
         is_short = end < 0.9 * (container.duration or 0) / av.time_base - 0.2
-        if (is_short and not endings.has_all_boxes(source)) or not first_frames:
+        if (is_short and not truncation.has_all_boxes(source)) or not first_frames:
             raise Refused(DAMAGED_MESSAGE)
         return first_frames[0]
 

@@ -15,10 +15,17 @@ from notifications.models import ADDRESSED_KINDS
 from notifications.operations.reading import read_kinds
 from notifications.pages import read_page, serialize_page
 from notifications.services import app_ids
+from operations import responses
 from operations.declaring import SignedIn, operation
 
 
-@operation("GET", internal=True, scope="read", query=serializers.AppListQuery)
+@operation(
+    "GET",
+    internal=True,
+    scope="read",
+    query=serializers.AppListQuery,
+    returns=responses.NotificationPage,
+)
 def list_for_app(
     caller: SignedIn,
     kinds: str,
@@ -36,7 +43,13 @@ def list_for_app(
     )
 
 
-@operation("GET", internal=True, scope="read", query=serializers.NotificationQuery)
+@operation(
+    "GET",
+    internal=True,
+    scope="read",
+    query=serializers.NotificationQuery,
+    returns=responses.NotificationResponse,
+)
 def get_notification(caller: SignedIn, notification_id: str) -> bytes:
     id = app_ids.find_id(caller.viewer_id, require_id(notification_id, "notification"))
     received = lists.find_received([id] if id else [], with_held=True)
@@ -47,7 +60,13 @@ def get_notification(caller: SignedIn, notification_id: str) -> bytes:
     return b'{"notification":%b}' % page.items[0]
 
 
-@operation("GET", internal=True, scope="read", query=serializers.GroupQuery)
+@operation(
+    "GET",
+    internal=True,
+    scope="read",
+    query=serializers.GroupQuery,
+    returns=responses.NotificationPage,
+)
 def list_group(
     caller: SignedIn,
     kind: Kind,

@@ -12,6 +12,7 @@ from hydration.shapes import TWEET_EXAMPLE, USER_EXAMPLE, Json
 from notifications import lists, selectors, serializers, services
 from notifications.models import KINDS
 from notifications.pages import read_page, serialize_page
+from operations import responses
 from operations.declaring import SignedIn, operation
 
 _NOTIFICATION_EXAMPLE = {
@@ -31,6 +32,7 @@ _NOTIFICATION_EXAMPLE = {
     scope="read",
     query=serializers.ListQuery,
     response=serializers.NotificationsAnswer,
+    returns=responses.NotificationPage,
     response_example={"notifications": [_NOTIFICATION_EXAMPLE], "next": None},
 )
 def list_notifications(

@@ -10,6 +10,7 @@ from common.ids import require_id
 from hydration.shapes import TWEET_EXAMPLE, USER_EXAMPLE, Json
 from notifications import policy, requests, serializers, services
 from notifications.models import RULES, Policy, Verdict
+from operations import responses
 from operations.declaring import SignedIn, operation
 
 _PATH = "/users/me/notifications"
@@ -62,6 +63,7 @@ def change_policy(caller: SignedIn, /, **verdicts: Verdict | None) -> Json:
     scope="read",
     query=BoundedQuery,
     response=serializers.NotificationRequestsAnswer,
+    returns=responses.NotificationRequestPage,
     response_example={"requests": [_REQUEST_EXAMPLE], "next": None},
 )
 def list_requests(
@@ -84,6 +86,7 @@ def list_requests(
     id="get_notification_request",
     scope="read",
     response=serializers.NotificationRequestAnswer,
+    returns=responses.NotificationRequestResponse,
     response_example={"request": _REQUEST_EXAMPLE},
 )
 def get_request(caller: SignedIn, request_id: str) -> Json:

@@ -11,14 +11,16 @@ from common.http.lookups import read_ids
 from common.http.pagination import (
     DEFAULT_LIMIT,
     BoundedQuery,
+    PageQuery,
     serialize_cursors,
 )
 from common.ids import MAX_ID, require_id
 from grpc_services.constants import MAX_RECIPIENTS
 from hydration.shapes import AUTHOR_EXAMPLE, TWEET_EXAMPLE, Json
+from operations import responses
 from operations.declaring import SignedIn, operation
 from tweets import chats, examples, serializers, services
-from tweets.operations.shared import Cursor, lists_tweets
+from tweets.operations.shared import Cursor
 from tweets.pages import read_page
 from tweets.presentation import serialize_page
 from tweets.selectors.chats import tweets_of
@@ -41,6 +43,7 @@ _CHAT_RESPONSE_EXAMPLE = {
     scope="read",
     query=BoundedQuery,
     response=serializers.ChatsAnswer,
+    returns=responses.ChatPage,
     response_example={"conversations": [_CHAT_EXAMPLE], "next": None},
 )
 def list_conversations(
@@ -76,6 +79,7 @@ def count_unread_conversations(caller: SignedIn) -> Json:
     scope="read",
     query=serializers.ChatLookupQuery,
     response=serializers.OneChatAnswer,
+    returns=responses.ChatResponse,
     errors=[422],
     response_example=_CHAT_RESPONSE_EXAMPLE,
 )
@@ -90,9 +94,12 @@ def find_conversation(caller: SignedIn, ids: str) -> Json:
     return {"conversation": chats.find_chat(other_ids, viewer_id=caller.viewer_id)}
 
 
-@lists_tweets(
+@operation(
     "GET /users/me/conversations/{conversation_id}",
+    scope="read",
+    query=PageQuery,
     response=serializers.ChatAnswer,
+    returns=responses.MessagePage,
     response_example=examples.page(_TWEET_EXAMPLE) | _CHAT_RESPONSE_EXAMPLE,
 )
 def get_conversation(
@@ -114,6 +121,7 @@ def get_conversation(
     scope="write",
     body=serializers.ChatChangesBody,
     response=serializers.OneChatAnswer,
+    returns=responses.ChatResponse,
     request_example={"muted": False},
     response_example=_CHAT_RESPONSE_EXAMPLE,
 )

@@ -16,6 +16,7 @@ from common.ids import require_id
 from hydration.people import serialize_people
 from hydration.read import load_people
 from hydration.shapes import Json, example
+from operations import responses
 from operations.declaring import OptionalAuth, operation
 from tweets import examples, selectors, serializers
 from tweets.operations.shared import Cursor, lists_tweets
@@ -34,6 +35,7 @@ _MAX_BATCH_SIZE = 300  # users in one query
     id="list_versions",
     query=PageQuery,
     response=serializers.VersionsAnswer,
+    returns=responses.VersionPage,
     response_example={"versions": [example(serializers.VERSION)], "next": None},
 )
 def get_history(
@@ -55,6 +57,7 @@ def get_history(
     scope="read",
     query=PageQuery,
     response=serializers.PeopleAnswer,
+    returns=responses.UserPage,
     response_example=examples.PEOPLE,
 )
 def list_likes(
@@ -72,6 +75,7 @@ def list_likes(
     scope="read",
     query=PageQuery,
     response=serializers.PeopleAnswer,
+    returns=responses.UserPage,
     response_example=examples.PEOPLE,
 )
 def list_reposts(
@@ -129,7 +133,13 @@ def list_quotes(
     )
 
 
-@operation("GET", internal=True, scope="read", query=serializers.TweetIdQuery)
+@operation(
+    "GET",
+    internal=True,
+    scope="read",
+    query=serializers.TweetIdQuery,
+    returns=responses.ContextResponse,
+)
 def get_context(caller: OptionalAuth, tweet_id: str) -> Json:
     """Returns a tweet's ancestors, and its descendants in reading order."""
     tweet = selectors.get_thread_position(require_id(tweet_id, "tweet"))

@@ -12,6 +12,7 @@ from common.times import format_time, parse_time
 from grpc_services.clients import media
 from grpc_services.confirmed_email import check_may_post
 from hydration.shapes import TWEET_EXAMPLE, Json
+from operations import responses
 from operations.declaring import SignedIn, operation
 from tweets import examples, serializers
 from tweets.models import Draft
@@ -64,6 +65,7 @@ class DraftArguments(TypedDict, total=False):
     body=serializers.ThreadBody,
     essential="recipient_ids",
     response=serializers.PostedAnswer,
+    returns=responses.PostedThreadResponse,
     errors=[403, 404],
     request_example=_THREAD_EXAMPLE,
     response_example=_POSTED_EXAMPLE,
@@ -218,6 +220,7 @@ def delete_draft(caller: SignedIn, draft_id: str) -> Json:
     scope="write",
     headers=[_POST_KEY_HEADER],
     response=serializers.PostedAnswer,
+    returns=responses.PostedThreadResponse,
     errors=[403, 409, 422],
     response_example=_POSTED_EXAMPLE,
 )

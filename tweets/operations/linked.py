@@ -11,11 +11,18 @@ from hydration.filters import apply_filters
 from hydration.read import load
 from hydration.shapes import Json
 from hydration.visibility import NO_RELATION, may_show_linked
+from operations import responses
 from operations.declaring import OptionalAuth, operation
 from tweets import serializers
 
 
-@operation("GET", internal=True, scope="read", query=serializers.LinkedTweetsQuery)
+@operation(
+    "GET",
+    internal=True,
+    scope="read",
+    query=serializers.LinkedTweetsQuery,
+    returns=responses.LinkedTweetList,
+)
 def look_up_linked(caller: OptionalAuth, ids: str, linked_by: str) -> Json:
     """Returns the tweet of each link, or null if the link must stay only a link.
 

@@ -18,6 +18,7 @@ from grpc_services.clients import accounts
 from hydration.filters import drop_muted_hashtags
 from hydration.read import load_people
 from hydration.shapes import TWEET_EXAMPLE, Json
+from operations import responses
 from operations.declaring import OptionalAuth, SignedIn, operation
 from tweets import examples, selectors, serializers, trending_tweets, trends
 from tweets.operations.shared import Cursor, lists_tweets
@@ -32,6 +33,7 @@ from tweets.selectors.spellings import find_spellings
     scope="read",
     query=serializers.BookmarksQuery,
     response=serializers.BookmarksAnswer,
+    returns=responses.TweetPage,
     response_example=examples.own_page(TWEET_EXAMPLE | {"bookmarked": True})
     | {"folders": ["recipes"]},
 )
@@ -318,6 +320,7 @@ def list_public(
     scope="read",
     query=serializers.TweetLookupQuery,
     response=serializers.TweetLookupAnswer,
+    returns=responses.TweetList,
     response_example={"tweets": [TWEET_EXAMPLE]},
 )
 def look_up_tweets(caller: OptionalAuth, ids: str) -> bytes:

@@ -9,25 +9,34 @@ from common.ids import require_id
 from grpc_services.clients.tweets import Tweet
 from grpc_services.confirmed_email import check_may_post
 from hydration.shapes import Json
+from operations import responses
 from operations.declaring import Declare, Options, SignedIn, operation
 from tweets import examples, serializers, services
 from tweets.presentation import serialize_tweet_response
 from tweets.selectors.listings import find_repost_id
 
 
-def _mark_operation(route: str, example: Json, **options: Unpack[Options]) -> Declare:
-    """Declares an operation that sets or removes a mark on a tweet."""
-    defaults: Options = {
+def _sets_mark(
+    route: str, example: Json, **options: Unpack[Options]
+) -> Declare[responses.TweetResponse]:
+    """Declares an operation that marks a tweet."""
+    options |= {"scope": "write", "response": serializers.TweetAnswer, "response_example": example}
+    return operation(route, returns=responses.TweetResponse, **options)
+
+
+def _removes_mark(
+    route: str, example: Json, **options: Unpack[Options]
+) -> Declare[responses.UndoResponse]:
+    """Declares an operation that removes a mark, even from a tweet that is hidden by now."""
+    options |= {
         "scope": "write",
-        "response": serializers.TakenBackAnswer
-        if route.startswith("DELETE")
-        else serializers.TweetAnswer,
+        "response": serializers.TakenBackAnswer,
         "response_example": example,
     }
-    return operation(route, **(defaults | options))
+    return operation(route, returns=responses.UndoResponse, **options)
 
 
-@_mark_operation("POST /tweet/{tweet_id}/like", examples.tweet_response("tweet liked", liked=True))
+@_sets_mark("POST /tweet/{tweet_id}/like", examples.tweet_response("tweet liked", liked=True))
 def like(caller: SignedIn, tweet_id: str) -> bytes:
     """Like a tweet.
 
@@ -36,7 +45,7 @@ def like(caller: SignedIn, tweet_id: str) -> bytes:
     return _act(services.like, "tweet liked", caller, tweet_id)
 
 
-@_mark_operation("DELETE /tweet/{tweet_id}/like", examples.tweet_response("like taken back"))
+@_removes_mark("DELETE /tweet/{tweet_id}/like", examples.tweet_response("like taken back"))
 def unlike(caller: SignedIn, tweet_id: str) -> bytes:
     """Unlike a tweet.
 
@@ -45,11 +54,13 @@ def unlike(caller: SignedIn, tweet_id: str) -> bytes:
     return _act(services.unlike, "like taken back", caller, tweet_id)
 
 
-@_mark_operation(
+@operation(
     "POST /tweet/{tweet_id}/repost",
-    examples.tweet_response("tweet reposted", num_reposts=1, reposted=True)
+    scope="write",
+    response_example=examples.tweet_response("tweet reposted", num_reposts=1, reposted=True)
     | {"repost_id": "923456789012345699"},
     response=serializers.RepostAnswer,
+    returns=responses.RepostResponse,
     errors=[403],
 )
 def repost(caller: SignedIn, tweet_id: str) -> bytes:
@@ -65,7 +76,7 @@ def repost(caller: SignedIn, tweet_id: str) -> bytes:
     return b'%b,"repost_id":%b}' % (response[:-1], orjson.dumps(id and str(id)))
 
 
-@_mark_operation("DELETE /tweet/{tweet_id}/repost", examples.tweet_response("repost taken back"))
+@_removes_mark("DELETE /tweet/{tweet_id}/repost", examples.tweet_response("repost taken back"))
 def undo_repost(caller: SignedIn, tweet_id: str) -> bytes:
     """Undo a repost.
 
@@ -74,7 +85,7 @@ def undo_repost(caller: SignedIn, tweet_id: str) -> bytes:
     return _act(services.undo_repost, "repost taken back", caller, tweet_id)
 
 
-@_mark_operation(
+@_sets_mark(
     "POST /tweet/{tweet_id}/bookmark",
     examples.tweet_response("tweet bookmarked", bookmarked=True),
     body=serializers.BookmarkBody,
@@ -89,13 +100,13 @@ def bookmark(caller: SignedIn, tweet_id: str, folder: str | None = None) -> byte
     return _act(services.bookmark, "tweet bookmarked", caller, tweet_id, folder=folder)
 
 
-@_mark_operation("DELETE /tweet/{tweet_id}/bookmark", examples.tweet_response("bookmark removed"))
+@_removes_mark("DELETE /tweet/{tweet_id}/bookmark", examples.tweet_response("bookmark removed"))
 def remove_bookmark(caller: SignedIn, tweet_id: str) -> bytes:
     """Remove a bookmark."""
     return _act(services.remove_bookmark, "bookmark removed", caller, tweet_id)
 
 
-@_mark_operation(
+@_sets_mark(
     "POST /tweet/{tweet_id}/pin",
     examples.tweet_response("tweet pinned", pinned=True),
     errors=[403, 422],
@@ -108,13 +119,13 @@ def pin(caller: SignedIn, tweet_id: str) -> bytes:
     return _act(services.pin, "tweet pinned", caller, tweet_id)
 
 
-@_mark_operation("DELETE /tweet/{tweet_id}/pin", examples.tweet_response("tweet unpinned"))
+@_removes_mark("DELETE /tweet/{tweet_id}/pin", examples.tweet_response("tweet unpinned"))
 def unpin(caller: SignedIn, tweet_id: str) -> bytes:
     """Unpin one's tweet."""
     return _act(services.unpin, "tweet unpinned", caller, tweet_id)
 
 
-@_mark_operation("POST /tweet/{tweet_id}/mute", examples.tweet_response("thread muted", muted=True))
+@_sets_mark("POST /tweet/{tweet_id}/mute", examples.tweet_response("thread muted", muted=True))
 def mute_thread(caller: SignedIn, tweet_id: str) -> bytes:
     """Mute a thread.
 
@@ -123,7 +134,7 @@ def mute_thread(caller: SignedIn, tweet_id: str) -> bytes:
     return _act(services.mute_thread, "thread muted", caller, tweet_id)
 
 
-@_mark_operation("DELETE /tweet/{tweet_id}/mute", examples.tweet_response("thread unmuted"))
+@_removes_mark("DELETE /tweet/{tweet_id}/mute", examples.tweet_response("thread unmuted"))
 def unmute_thread(caller: SignedIn, tweet_id: str) -> bytes:
     """Unmute a thread."""
     return _act(services.unmute_thread, "thread unmuted", caller, tweet_id)
@@ -133,6 +144,7 @@ def unmute_thread(caller: SignedIn, tweet_id: str) -> bytes:
     "DELETE /tweet/{tweet_id}/link-preview",
     scope="write",
     response=serializers.TweetAnswer,
+    returns=responses.TweetResponse,
     errors=[403],
     response_example=examples.tweet_response("link preview removed"),
 )

@@ -1,6 +1,7 @@
 """Votes. Polls are posted and edited with their tweets."""
 
 from common.ids import require_id
+from operations import responses
 from operations.declaring import SignedIn, operation
 from tweets import examples, serializers, services
 from tweets.presentation import serialize_tweet_response
@@ -22,6 +23,7 @@ _EXAMPLE = {
     scope="write",
     body=serializers.VoteBody,
     response=serializers.TweetAnswer,
+    returns=responses.TweetResponse,
     errors=[403, 409],
     request_example={"choices": [0]},
     response_example=examples.tweet_response("vote counted", poll=_EXAMPLE),

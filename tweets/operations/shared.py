@@ -4,13 +4,14 @@ from typing import TypeAlias, Unpack
 
 from common.http.pagination import PageQuery
 from hydration.shapes import TWEET_EXAMPLE
+from operations import responses
 from operations.declaring import Declare, Options, operation
 from tweets import examples, serializers
 
 Cursor: TypeAlias = str | None
 
 
-def lists_tweets(route: str, **options: Unpack[Options]) -> Declare:
+def lists_tweets(route: str, **options: Unpack[Options]) -> Declare[responses.TweetPage]:
     """Declares an operation that responds with a page of tweets."""
     defaults: Options = {
         "scope": "read",
@@ -18,4 +19,4 @@ def lists_tweets(route: str, **options: Unpack[Options]) -> Declare:
         "response": serializers.TweetsAnswer,
         "response_example": examples.page(TWEET_EXAMPLE),
     }
-    return operation(route, **(defaults | options))
+    return operation(route, returns=responses.TweetPage, **(defaults | options))

@@ -20,7 +20,7 @@ from accounts.demo_password import PASSWORD, email_of
 from accounts.models import User
 from common.errors import OUTAGES, ServiceError, Unauthenticated
 from grpc_services.people import acting
-from hydration.shapes import Json
+from operations.json_types import Tweet
 from tweets import operations as tweets
 
 TEXT_FILE = Path(__file__).with_name("lively.txt")
@@ -85,7 +85,9 @@ def _post(name: str, rng: random.Random) -> None:
 
 def _reply(name: str, rng: random.Random) -> None:
     if tweet := _find_tweet(name, rng):
-        is_known = tweet["author"]["username"] in _VISITORS | _read_lines().keys()
+        is_known = (
+            tweet["author"] and tweet["author"]["username"] in _VISITORS | _read_lines().keys()
+        )
         text = _compose(_REPLY_KEY if is_known else rng.choice([_REPLY_KEY, _WELCOME_KEY]), rng)
         tweets.reply(tweet["id"], text)
 
@@ -120,14 +122,15 @@ _ACTIONS: Mapping[_Action, int] = {
 }
 
 
-def _find_tweet(name: str, rng: random.Random) -> Json | None:
+def _find_tweet(name: str, rng: random.Random) -> Tweet | None:
     """Picks a recent tweet by somebody else, and prefers authors outside the demo."""
     candidates = [
         tweet
         for tweet in tweets.list_public(limit=_RECENT_COUNT)["tweets"]
         if tweet["author"] and tweet["author"]["username"] != name
     ]
-    weights = [1 if tweet["author"]["username"] in _read_lines() else 6 for tweet in candidates]
+    authors = filter(None, (tweet["author"] for tweet in candidates))
+    weights = [1 if author["username"] in _read_lines() else 6 for author in authors]
     return rng.choices(candidates, weights)[0] if candidates else None
 
 

@@ -11,6 +11,7 @@ from common.errors import NotFound
 from common.ids import parse_id
 from grpc_services.constants import MAX_RECIPIENTS
 from hydration.shapes import Json
+from operations.responses import UserPage
 from tweets import operations as tweets
 from web.chats import present_row
 from web.pages import is_partial, redirect_back, render_list, render_page, signed_in
@@ -70,8 +71,8 @@ def change(request: Request, chat_id: int, action: str) -> HttpResponse:
 def choose(request: Request) -> HttpResponse:
     """Offers followed users or search results. The parameter `with` lists the chosen users."""
     query = request.GET.get("q", "").strip().removeprefix("@")[:50]
-    page = (
-        accounts.search_people(query)
+    page: UserPage = (
+        {**accounts.search_people(query), "next": None}
         if query
         else accounts.list_following_of(str(request.viewer_id), cursor=request.GET.get("cursor"))
     )
@@ -86,7 +87,7 @@ def choose(request: Request) -> HttpResponse:
         request,
         "chat_new.html",
         "chat_new.html",
-        cursor=None if query else page["next"],
+        cursor=page["next"],
         people=people,
         query=query,
         chosen=chosen_names,

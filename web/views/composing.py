@@ -14,6 +14,7 @@ from common.http.multipart import takes_files
 from common.text.length import MAX_CHARACTERS, measure
 from hydration.shapes import Json
 from media import operations as media
+from operations.json_types import Tweet
 from tweets import operations as tweets
 from web import languages, recipients, uploading
 from web.cards import render_card
@@ -159,7 +160,7 @@ def _post_now(request: Request, fields: Json, destination: Destination) -> HttpR
     return response
 
 
-def _respond_with_tweet(request: Request, tweet: Json) -> HttpResponse:
+def _respond_with_tweet(request: Request, tweet: Tweet) -> HttpResponse:
     if is_partial(request):  # only a thread shows a new reply at once
         add_linked([tweet])
         placement = "thread" if tweet["parent_id"] else ""

@@ -2,6 +2,7 @@
 
 import re
 from pathlib import Path
+from typing import cast
 
 from django.conf import settings
 from django.contrib.staticfiles import finders
@@ -9,6 +10,7 @@ from django.http import HttpResponse
 
 from common.errors import NotFound
 from hydration.shapes import AUTHOR_EXAMPLE, RELATION, TWEET_EXAMPLE, USER_EXAMPLE, Json, example
+from operations.json_types import Tweet
 from web.avatars import drawn_avatar_of
 from web.cards import render_cards
 from web.composer import composer_context
@@ -55,7 +57,7 @@ def _samples(theme: str, number: int) -> Json:
         "email": f"email-{theme}",
         "username": f"username-{theme}",
         "errors": ["is taken by another account; choose another"],
-        "cards": render_cards([tagged, quoting, None], viewer_id=None),
+        "cards": render_cards([cast(Tweet, tagged), cast(Tweet, quoting), None], viewer_id=None),
         "notices": [notice | {"tweet": TWEET_EXAMPLE}],
     }
 

@@ -234,7 +234,7 @@ def _find_attachment(draft: Json, media_id: str) -> Json:
     """Raises `Unavailable` while media is down: saving the form would erase the description."""
     media_by_id = {attachment["id"]: attachment for attachment in draft["media"]}
     try:
-        attachment: Json = media_by_id.get(media_id) or media.get_media(media_id)["media"]
+        attachment: Json = media_by_id.get(media_id) or dict(media.get_media(media_id)["media"])
     except NotFound:
         return {"id": media_id}
     return attachment

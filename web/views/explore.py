@@ -8,7 +8,8 @@ from django.shortcuts import redirect
 from accounts import operations as accounts
 from common.errors import Invalid
 from common.text.tweet_urls import parse_profile_url, parse_tweet_url
-from hydration.shapes import Json
+from operations.json_types import User
+from operations.responses import TweetPage
 from search import operations as search
 from tweets import operations as tweets
 from web import recent_searches, zones
@@ -89,7 +90,7 @@ def _render_results(request: Request, query: str) -> HttpResponse:
     context |= {name: results.get(name) for name in ("partial", "unknown_operators")}
     if tab == "top" and not cursor:
         context["people"] = _find_people(query, _NUM_PEOPLE_ABOVE_TWEETS)
-    tweet_page = {"tweets": results["results"], "next": results["next"]}
+    tweet_page: TweetPage = {"tweets": results["results"], "next": results["next"]}
     return render_tweets(request, "search.html", tweet_page, total=results["total"], **context)
 
 
@@ -98,7 +99,7 @@ def _find_zone(request: Request) -> str:
     return name if name in zones.list_names() else "UTC"
 
 
-def _find_people(query: str, limit: int) -> list[Json]:
+def _find_people(query: str, limit: int) -> list[User]:
     """Skips hashtags and excluded words, which the fuzzy search would take for misspelt names."""
     if len(query) > _MAX_NAME_LENGTH or query.startswith(("#", "-")):
         return []

@@ -10,6 +10,7 @@ from accounts import operations as accounts
 from common.errors import Malformed, NotFound
 from common.http.pagination import MAX_LIMIT
 from hydration.shapes import Json
+from operations.json_types import Tweet
 from tweets import operations as tweets
 from web.pages import find_return_url, handle_form, redirect_back, signed_in
 from web.unsent import form_page
@@ -75,8 +76,8 @@ def delete(request: Request, filter_id: int) -> HttpResponse:
     return redirect(_PAGE_URL)
 
 
-def _find_tweet(request: Request) -> Json | None:
-    tweet: Json | None = None
+def _find_tweet(request: Request) -> Tweet | None:
+    tweet: Tweet | None = None
     if tweet_id := request.GET.get("tweet"):
         with suppress(NotFound):
             tweet = tweets.get_thread(tweet_id, limit=1)["tweet"]

@@ -8,6 +8,7 @@ from accounts import operations as accounts
 from feed import operations as feed
 from grpc_services.constants import MAX_LISTS
 from hydration.shapes import Json
+from operations.responses import UserPage
 from web.feed_conversations import render_conversations
 from web.pages import handle_form, is_partial, redirect_back, render_list, render_page, signed_in
 from web.unsent import form_page
@@ -42,7 +43,8 @@ def members(request: Request, list_id: int) -> HttpResponse:
     people_list = accounts.get_list(str(list_id))["list"]
     query, cursor = request.GET.get("q", "").strip()[:_MAX_NAME_LENGTH], request.GET.get("cursor")
     if query:
-        source, page = "search", {**accounts.search_people(query), "next": None}
+        source = "search"
+        page: UserPage = {**accounts.search_people(query), "next": None}
     elif "following" in request.GET:
         source = "following"
         page = accounts.list_following_of(str(request.viewer_id), cursor=cursor)
@@ -55,9 +57,8 @@ def members(request: Request, list_id: int) -> HttpResponse:
     users = listed_users = page["users"]
     if users and source != "members":
         user_ids = ",".join(user["id"] for user in users)
-        listed_users = accounts.list_members(people_list["id"], among=user_ids, limit=len(users))[
-            "users"
-        ]
+        member_page = accounts.list_members(people_list["id"], among=user_ids, limit=len(users))
+        listed_users = member_page["users"]
     return render_list(
         request,
         "list_members.html",

@@ -13,6 +13,8 @@ from common.errors import Invalid, NotFound, ServiceError, Unauthenticated
 from common.http.multipart import takes_files
 from grpc_services.constants import MAX_MESSAGE_LENGTH, MAX_RECIPIENTS
 from hydration.shapes import Json
+from operations.json_types import Chat, Tweet
+from operations.responses import MessagePage
 from tweets import operations as tweets
 from web import uploading
 from web.chats import checksum, present_chat, present_messages
@@ -83,11 +85,11 @@ def _open_with(request: Request, user_ids: Collection[str]) -> HttpResponse:
     return _open(request, response)
 
 
-def _read_page(request: Request, chat_id: str) -> Json:
+def _read_page(request: Request, chat_id: str) -> MessagePage:
     return tweets.get_conversation(chat_id, cursor=request.GET.get("cursor"), limit=_PAGE_SIZE)
 
 
-def _open(request: Request, response: Json) -> HttpResponse:
+def _open(request: Request, response: MessagePage) -> HttpResponse:
     """The first page marks the chat as read. A muted chat never says that it is unread."""
     cursor = request.GET.get("cursor")
     chat, page = response["conversation"], response["tweets"]
@@ -97,7 +99,7 @@ def _open(request: Request, response: Json) -> HttpResponse:
 
 
 def _render_or_send(
-    request: Request, conversation: Json, page: Sequence[Json] = (), cursor: str | None = None
+    request: Request, conversation: Chat, page: Sequence[Tweet] = (), cursor: str | None = None
 ) -> HttpResponse:
     """A form with `carry` comes from another chat. Its text is shown here, and not sent."""
     chat, form = present_chat(conversation), request.POST or request.unsent
@@ -124,7 +126,7 @@ def _render_or_send(
     context: Json = {
         "chat": chat,
         "said": present_messages(
-            chat, page, viewer_id=str(request.viewer_id), revealed_ids=revealed_ids
+            conversation, page, viewer_id=str(request.viewer_id), revealed_ids=revealed_ids
         ),
         "cursor": cursor,
         "is_newest": not request.GET.get("cursor"),
@@ -154,7 +156,7 @@ def _link_to_shared(request: Request) -> str:
     return request.build_absolute_uri(f"/t/{tweet_id}") if tweet_id else ""
 
 
-def _send(request: Request, recipient_ids: list[str], attachments: list[Json]) -> Json:
+def _send(request: Request, recipient_ids: list[str], attachments: list[Json]) -> Tweet:
     """Fills `attachments`, so that a refused form keeps its uploads. The same form posts once."""
     form = request.POST
     attachments += uploading.list_attachments(form)
@@ -171,7 +173,7 @@ def _send(request: Request, recipient_ids: list[str], attachments: list[Json]) -
         }
     key = form.get("key") and sha256(orjson.dumps([form["key"], content, options])).hexdigest()
     try:
-        tweet: Json = tweets.post(content, idempotency_key=key or None, **options)["tweet"]
+        tweet = tweets.post(content, idempotency_key=key or None, **options)["tweet"]
     except Invalid as error:
         if "content" in error.fields:
             raise Invalid(f"the message {error.fields['content'][0]}") from error

@@ -2,9 +2,10 @@
 
 import re
 import secrets
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from contextlib import suppress
 from functools import partial
+from typing import Any
 
 from django.http import HttpResponse, QueryDict
 from django.shortcuts import redirect
@@ -21,6 +22,7 @@ from grpc_services.constants import USERNAME_PATTERN
 from grpc_services.people import acting
 from hydration.shapes import Json
 from moderation import operations as moderation
+from operations.json_types import Tweet, UserSummary
 from tweets import operations as tweets
 from web.pages import (
     count_waiting,
@@ -74,7 +76,7 @@ def choose(request: Request) -> HttpResponse:
 def report(request: Request, name: str) -> HttpResponse:
     """Sends a report, and then offers to mute and to block."""
     try:
-        user = accounts.get_user(name)["user"]
+        user: Mapping[str, Any] = accounts.get_user(name)["user"]
     except NotFound:  # the user may block the visitor
         user = {"id": None, "username": name}
     form = request.POST or request.unsent or request.GET
@@ -122,7 +124,7 @@ def _read_link(text: str) -> list[str]:
     raise Invalid.of_field("link", "this is not the link of a tweet")
 
 
-def _offer_tweets(request: Request, user: Json, reported_id: str) -> list[Json]:
+def _offer_tweets(request: Request, user: Mapping[str, Any], reported_id: str) -> list[Tweet]:
     """Returns the user's tweets that the report can include. After a block, these are messages.
 
     A visitor who blocks the user also gets the tweets that everybody can read without an account.
@@ -134,7 +136,7 @@ def _offer_tweets(request: Request, user: Json, reported_id: str) -> list[Json]:
             candidates.append(tweets.get_thread(reported_id, limit=1)["tweet"])
     chat_id = candidates[0].get("conversation_id") if candidates else None
     is_hidden = not user["id"] or is_blocking
-    if chat_id := chat_id or (is_hidden and _find_chat_id(name)):
+    if chat_id := chat_id or (_find_chat_id(name) if is_hidden else None):
         with suppress(NotFound):
             candidates += tweets.get_conversation(chat_id, limit=_CHAT_SEARCH_LIMIT)["tweets"]
     if not is_hidden:
@@ -157,7 +159,7 @@ def _find_chat_id(name: str) -> str | None:
     return next((chat["id"] for chat in shared_chats), None)
 
 
-def _is_named(user: Json | None, name: str) -> bool:
+def _is_named(user: UserSummary | None, name: str) -> bool:
     return user is not None and user["username"].lower() == name
 
 

@@ -16,6 +16,8 @@ from common.suspension import SUSPENDED_MESSAGE
 from grpc_services.constants import USERNAME_PATTERN
 from grpc_services.people import acting
 from hydration.shapes import Json
+from operations.json_types import User
+from operations.responses import SessionResponse
 from web.pages import errors_by_field, page, redirect_back, render_page
 from web.views.apps import keeps_opener
 from web.views.moderation import enter_suspended
@@ -95,7 +97,7 @@ def _choose_password(request: Request, link: str) -> HttpResponse:
 def _handle_login_form(
     request: Request,
     template: str,
-    operation: Callable[..., Json],
+    operation: Callable[..., SessionResponse],
     names: tuple[str, ...],
     *,
     start: str,
@@ -128,7 +130,7 @@ def _handle_login_form(
     return response
 
 
-def _is_new_applicant(user: Json) -> bool:
+def _is_new_applicant(user: User) -> bool:
     """An approved applicant begins with a log-in, and has done nothing yet."""
     has_begun = user["num_tweets"] or user["num_following"] or user["avatar_url"]
     has_name = user["display_name"] != user["username"]

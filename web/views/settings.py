@@ -1,6 +1,7 @@
 """The visitor's own account."""
 
 from itertools import zip_longest
+from typing import Final
 
 from django.contrib import messages
 from django.http import HttpResponse
@@ -10,13 +11,14 @@ from accounts import operations as accounts
 from common.errors import Invalid
 from common.http.multipart import takes_files
 from hydration.shapes import Json
+from operations.json_types import ProfileField
 from web.pages import handle_form, page, redirect_back, render_page, signed_in
 from web.profile_images import read_images, upload_images
 from web.unsent import form_page
 from web.visitors import Request, remember_locked, renew_avatar, sign_out
 
 _THEMES = {"": "Those of the device", "light": "Light", "dark": "Dark"}
-_TEXT_FIELDS = ("display_name", "bio", "website", "location")
+_TEXT_FIELDS: Final = ("display_name", "bio", "website", "location")
 _MAX_FIELDS = 4
 
 
@@ -32,8 +34,9 @@ def profile(request: Request) -> HttpResponse:
     if form := request.POST or request.unsent:
         names, values = form.getlist("field_name"), form.getlist("field_value")
         pairs = zip_longest(names, values, fillvalue="")
-        fields = [{"name": name, "value": value} for name, value in pairs if name or value]
-        user |= {name: form.get(name, "") for name in _TEXT_FIELDS}
+        fields = [ProfileField(name=name, value=value) for name, value in pairs if name or value]
+        for key in _TEXT_FIELDS:
+            user[key] = form.get(key, "")
         if user["website"] and "://" not in user["website"]:
             user["website"] = f"https://{user['website']}"
         user |= {"fields": fields, "bot": "bot" in form}
@@ -43,9 +46,9 @@ def profile(request: Request) -> HttpResponse:
         upload_images(request, image_ids, user)
         if not all(field["name"] for field in user["fields"]):
             raise Invalid("", fields={"fields": ["give each fact a name"]})
-        names = (*_TEXT_FIELDS, "fields", "bot")
-        image_fields = {f"{purpose}_id": id for purpose, id in image_ids.items()}
-        accounts.update_profile(**{name: user[name] for name in names} | image_fields)
+        changes: Json = {key: user[key] for key in _TEXT_FIELDS}
+        changes |= {f"{purpose}_id": id for purpose, id in image_ids.items()}
+        accounts.update_profile(**changes | {"fields": user["fields"], "bot": user["bot"]})
         messages.success(request, "Your profile is saved.")
         response = redirect(f"/@{user['username']}")
         renew_avatar(response)

@@ -4,20 +4,21 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from functools import partial
 from itertools import pairwise
-from typing import Any
+from typing import Any, cast
 
 from django.http import HttpResponse
 from django.shortcuts import redirect
 
 from common.errors import NotFound, no_such
 from common.ids import possible_tweet_ids
-from hydration.messages import is_in_chat
-from hydration.shapes import Json
+from operations.json_types import Tweet
+from operations.responses import ThreadPage
 from tweets import operations as tweets
 from web.cards import render_card
 from web.chats import present_chat
 from web.composer import composer_context
 from web.linked_tweets import add_linked
+from web.page_tweets import PageTweet
 from web.pages import is_partial, page, render_list
 from web.templating import tweet_url
 from web.visitors import Request
@@ -83,19 +84,23 @@ def thread(request: Request, name: str, tweet_id: str) -> HttpResponse:
     )
 
 
-def mark_read_only(tweet: Json) -> Json:
+def mark_read_only(tweet: Tweet) -> Tweet:
     """Adds `is_read_only` to a message that the visitor can neither reply to nor like."""
-    if not is_in_chat(tweet):
+    if not (chat_id := tweet.get("conversation_id")):
         return tweet
     try:
-        chat = tweets.get_conversation(tweet["conversation_id"], limit=1)["conversation"]
+        chat = tweets.get_conversation(chat_id, limit=1)["conversation"]
     except NotFound:
         return tweet
     is_cut_off = tweet["user_id"] in chat["unreachable_ids"] or not present_chat(chat)["reachable"]
-    return tweet | {"is_read_only": True} if is_cut_off else tweet
+    return _as_read_only(tweet) if is_cut_off else tweet
 
 
-def _get_thread(tweet_id: str, **arguments: Any) -> Json:
+def _as_read_only(tweet: Tweet) -> PageTweet:
+    return cast(PageTweet, tweet) | {"is_read_only": True}
+
+
+def _get_thread(tweet_id: str, **arguments: Any) -> ThreadPage:
     for id in possible_tweet_ids(int(tweet_id)):
         with suppress(NotFound):
             return tweets.get_thread(str(id), **arguments)
@@ -103,15 +108,15 @@ def _get_thread(tweet_id: str, **arguments: Any) -> Json:
 
 
 def _render_in_thread(
-    focus: Json, tweet: Json, *, viewer_id: int | None, placement: str = "thread"
+    focus: Tweet, tweet: Tweet, *, viewer_id: int | None, placement: str = "thread"
 ) -> str:
     """The other messages of a read-only message's chat are read-only, too."""
     if focus.get("is_read_only") and tweet.get("conversation_id") == focus["conversation_id"]:
-        tweet = tweet | {"is_read_only": True}
+        tweet = _as_read_only(tweet)
     return render_card(tweet, viewer_id=viewer_id, placement=placement)
 
 
-def _split_continuation(replies: Iterable[Json], tweet: Json) -> tuple[list[Json], list[Json]]:
+def _split_continuation(replies: Iterable[Tweet], tweet: Tweet) -> tuple[list[Tweet], list[Tweet]]:
     """Returns the posts in which the author continues the tweet, and the other replies."""
     continuation, others = [], []
     for reply in replies:
@@ -123,7 +128,9 @@ def _split_continuation(replies: Iterable[Json], tweet: Json) -> tuple[list[Json
     return continuation, others
 
 
-def _mark_gaps(ancestors: Iterable[Json | None], tweet: Json) -> Iterator[tuple[Json | None, bool]]:
+def _mark_gaps(
+    ancestors: Iterable[Tweet | None], tweet: Tweet
+) -> Iterator[tuple[Tweet | None, bool]]:
     """Yields each ancestor, and whether it is deleted. Missing tweets in a row are one gap."""
     for ancestor, child in pairwise([*ancestors, tweet]):
         if ancestor or child:

@@ -1,5 +1,8 @@
 """A newcomer's first steps: a name and an avatar, and then people to follow."""
 
+from collections.abc import Mapping
+from typing import Any
+
 from django.http import HttpResponse
 from django.shortcuts import redirect
 
@@ -38,7 +41,9 @@ def profile(request: Request) -> HttpResponse:
 
 @signed_in
 def people(request: Request) -> HttpResponse:
-    suggestions = accounts.suggest(limit=_NUM_SUGGESTIONS)["suggestions"]
+    suggestions: list[Mapping[str, Any]] = [
+        *accounts.suggest(limit=_NUM_SUGGESTIONS)["suggestions"]
+    ]
     if len(suggestions) < _NUM_SUGGESTIONS:
         suggestions += _find_authors(
             {str(request.viewer_id), *(suggestion["user"]["id"] for suggestion in suggestions)}

@@ -1,0 +1,252 @@
+"""The types of users, tweets, media and notifications in the JSON of operations.
+
+With them, mypy finds a wrong key in a gateway. The values are plain dictionaries, and nothing
+validates them at run time. `/schema` explains each field, and
+`tests/unit/operations/test_response_types.py` keeps these types in step with it.
+"""
+
+from typing import Literal, NotRequired, TypedDict
+
+from grpc_services.constants import NotificationKind
+
+
+class UserSummary(TypedDict):
+    """The fields that `Author` and `User` share."""
+
+    id: str
+    username: str
+    display_name: str
+    locked: bool
+    avatar_url: str | None
+
+
+class Author(UserSummary):
+    limited: NotRequired[bool]
+
+
+class ProfileField(TypedDict):
+    name: str
+    value: str
+
+
+class Relation(TypedDict):
+    following: bool
+    followed_by: bool
+    requested: bool
+    requested_by: bool
+    blocking: bool
+    muting: bool
+    muted_until: str | None
+    note: NotRequired[str]
+    hides_notifications: NotRequired[bool]
+
+
+class User(UserSummary):
+    header_url: str | None
+    bio: str
+    website: str
+    location: str
+    fields: list[ProfileField]
+    bot: bool
+    num_tweets: int
+    num_followers: int
+    num_following: int
+    hides_follows: bool
+    last_tweeted_on: str | None
+    created_at: str
+    following: NotRequired[bool]
+    followed_by: NotRequired[bool]
+    relation: NotRequired[Relation]
+    email: NotRequired[str]
+    messages_from: NotRequired[str]
+    moderator: NotRequired[bool]
+    suspended: NotRequired[bool]
+
+
+class Follow(TypedDict):
+    id: str
+    follower_id: str
+    following_id: str
+    created_at: str
+    user: User
+
+
+class Suggestion(TypedDict):
+    user: User
+    friends: list[Author]
+    num_friends: int
+
+
+class FocalPoint(TypedDict):
+    x: float
+    y: float
+
+
+class Media(TypedDict):
+    """The fields that `Attachment` and `Upload` share."""
+
+    id: str
+    kind: Literal["image", "gif", "video"]
+    width: int
+    height: int
+    blurhash: str
+    alt: str
+    focus: FocalPoint
+    duration: float | None
+
+
+class Attachment(Media):
+    url: str
+    preview_url: str
+
+
+class Upload(Media):
+    url: str | None
+    preview_url: str | None
+    state: str
+    error: str | None
+
+
+class LinkPreview(TypedDict):
+    url: str
+    host: str
+    title: str
+    description: str
+    image_url: str | None
+    width: int
+    height: int
+    blurhash: str
+
+
+class Span(TypedDict):
+    start: int
+    end: int
+
+
+class Mention(Span):
+    user_id: str
+    username: str
+
+
+class Hashtag(Span):
+    tag: str
+
+
+class Url(Span):
+    url: str
+
+
+class Entities(TypedDict):
+    mentions: list[Mention]
+    hashtags: list[Hashtag]
+    urls: list[Url]
+
+
+class PollOption(TypedDict):
+    text: str
+    num_votes: int | None
+
+
+class Poll(TypedDict):
+    options: list[PollOption]
+    num_voters: int
+    expires_at: str
+    ended: bool
+    multiple: bool
+    hide_totals: bool
+    round: int
+    choices: list[int]
+
+
+class TweetContent(TypedDict):
+    """The fields that `Tweet` and `TweetVersion` share."""
+
+    content: str
+    entities: Entities
+    content_warning: str
+    sensitive: bool
+    language: str
+    media: list[Attachment]
+
+
+class TweetVersion(TweetContent):
+    poll_options: list[str]
+    descriptions: list[str]
+    written_at: str
+
+
+class Tweet(TweetContent):
+    id: str
+    user_id: str
+    author: Author | None
+    visibility: str
+    created_at: str
+    edited_at: str | None
+    imported: bool
+    parent_id: str | None
+    parent_user_id: str | None
+    parent_deleted: bool
+    parent_url: str | None
+    parent_name: str | None
+    quote_of: str | None
+    num_likes: int
+    num_replies: int
+    num_reposts: int
+    num_quotes: int
+    link_preview: LinkPreview | None
+    poll: Poll | None
+    quoted: NotRequired["Tweet | None"]
+    # Only a logged-in viewer gets these.
+    liked: NotRequired[bool]
+    reposted: NotRequired[bool]
+    bookmarked: NotRequired[bool]
+    pinned: NotRequired[bool]
+    muted: NotRequired[bool]
+    filtered: NotRequired[list[str]]
+    # Only a repost has these.
+    entry_id: NotRequired[str]
+    reposted_by: NotRequired[Author | None]
+    # Only a direct message has these.
+    recipient_ids: NotRequired[list[str]]
+    recipients: NotRequired[list[Author]]
+    conversation_id: NotRequired[str | None]
+    # Only a reply in a thread has these.
+    replies: NotRequired[list["Tweet"]]
+    more: NotRequired[int]
+
+
+class FeedConversation(TypedDict):
+    tweet_ids: list[str]
+    gaps_after: list[str]
+
+
+class Chat(TypedDict):
+    id: str
+    users: list[Author]
+    unread: bool
+    muted: bool
+    last_tweet: Tweet | None
+    unreachable_ids: NotRequired[list[str]]
+    followed_ids: NotRequired[list[str]]
+
+
+class Notification(TypedDict):
+    id: str
+    app_id: str
+    kind: NotificationKind
+    about: NotRequired[str]
+    actors: list[User]
+    count: int
+    tweet: Tweet | None
+    created_at: str
+    read: bool
+    held: NotRequired[bool]
+
+
+class NotificationRequest(TypedDict):
+    id: str
+    actor: User
+    count: int
+    tweet: Tweet | None
+    created_at: str
+    updated_at: str

@@ -1,0 +1,160 @@
+"""The types of whole responses. An operation names its type in the option `returns`."""
+
+from typing import Any, NotRequired, TypedDict
+
+from operations.json_types import (
+    Author,
+    Chat,
+    FeedConversation,
+    Follow,
+    LinkPreview,
+    Notification,
+    NotificationRequest,
+    Suggestion,
+    Tweet,
+    TweetVersion,
+    Upload,
+    User,
+)
+
+
+class Page(TypedDict):
+    next: str | None
+
+
+class BoundedPage(Page):
+    """A page of a list that can also be read towards its newer items."""
+
+    previous: NotRequired[str]
+
+
+class UserResponse(TypedDict):
+    user: User
+
+
+class SessionResponse(UserResponse):
+    token: str
+    refresh: str
+
+
+class AccountResponse(UserResponse):
+    preferences: dict[str, Any]
+    num_requests: int
+
+
+class UserList(TypedDict):
+    users: list[User]
+
+
+class AuthorList(TypedDict):
+    users: list[Author]
+
+
+class UserPage(Page):
+    users: list[User]
+
+
+class FollowPage(Page):
+    result: list[Follow]
+
+
+class SuggestionList(TypedDict):
+    suggestions: list[Suggestion]
+
+
+class TweetResponse(TypedDict):
+    message: str
+    tweet: Tweet
+
+
+class RepostResponse(TweetResponse):
+    repost_id: str | None
+
+
+class UndoResponse(TypedDict):
+    """The tweet is None if the viewer may no longer see it."""
+
+    message: str
+    tweet: Tweet | None
+
+
+class TweetList(TypedDict):
+    tweets: list[Tweet]
+
+
+class PostedThreadResponse(TweetList):
+    message: str
+
+
+class LinkedTweetList(TypedDict):
+    tweets: list[Tweet | None]
+
+
+class TweetPage(BoundedPage):
+    tweets: list[Tweet]
+    unavailable: NotRequired[list[str]]
+    pinned: NotRequired[list[Tweet]]
+    folders: NotRequired[list[str]]
+
+
+class FeedPage(BoundedPage):
+    tweets: list[Tweet]
+    conversations: NotRequired[list[FeedConversation]]
+    count: NotRequired[int]
+    limit: NotRequired[int]
+    offset: NotRequired[int]
+
+
+class ThreadPage(Page):
+    tweet: Tweet
+    ancestors: list[Tweet | None]
+    ancestors_more: bool
+    replies: list[Tweet]
+    more: NotRequired[int]
+
+
+class ContextResponse(TypedDict):
+    ancestors: list[Tweet]
+    descendants: list[Tweet]
+
+
+class VersionPage(Page):
+    versions: list[TweetVersion]
+
+
+class ChatResponse(TypedDict):
+    conversation: Chat
+
+
+class ChatPage(BoundedPage):
+    conversations: list[Chat]
+
+
+class MessagePage(BoundedPage):
+    conversation: Chat
+    tweets: list[Tweet]
+
+
+class UploadResponse(TypedDict):
+    media: Upload
+
+
+class LinkPreviewResponse(TypedDict):
+    state: str
+    link_preview: LinkPreview | None
+
+
+class NotificationResponse(TypedDict):
+    notification: Notification
+
+
+class NotificationPage(BoundedPage):
+    notifications: list[Notification]
+
+
+class NotificationRequestResponse(TypedDict):
+    request: NotificationRequest
+
+
+class NotificationRequestPage(BoundedPage):
+    requests: list[NotificationRequest]
