@@ -140,7 +140,7 @@ load: .venv/dev ## put a mixed load on a running server (HOST, USERS, SPAWN_RATE
 	@exec $(BIN)/python -m locust -f tests/locust-tests/locustfile.py --headless --only-summary \
 		--host $(HOST) --users $(USERS) --spawn-rate $(SPAWN_RATE) --run-time $(DURATION)
 
-bench: .venv/dev ## measure each part against the limit of the machine (ONLY=fanout)
+bench: .venv/dev ## measure each part against its baseline on this machine (ONLY=fanout)
 	@exec $(BIN)/python -m benchmarks $(ONLY)
 
 bench-peers: .venv/dev ## measure this system beside others (ONLY=home or stream)

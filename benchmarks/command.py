@@ -66,7 +66,7 @@ def choose_rows(names: Sequence[str]) -> list[Row]:
 def _parse(arguments: Sequence[str]) -> argparse.Namespace:
     parser = argparse.ArgumentParser(
         prog="python -m benchmarks",
-        description="Measures each part of the system against the limit of the machine.",
+        description="Measures each part of the system against its baseline on this machine.",
         epilog="Rows: " + "; ".join(f"{row.name} ({row.quantity})" for row in ROWS),
     )
     parser.add_argument(

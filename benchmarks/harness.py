@@ -28,9 +28,9 @@ _TAIL_PROBABILITY = 0.05  # the chance that the true figure is beyond one end of
 class Criterion(Enum):
     """The figure that is compared with gate and goal, and the direction that is better."""
 
-    MIN_RATIO = "ours / limit, at least"
-    MAX_RATIO = "ours / limit, at most"
-    MAX_OVERHEAD = "ours - limit, at most"
+    MIN_RATIO = "ours / baseline, at least"
+    MAX_RATIO = "ours / baseline, at most"
+    MAX_OVERHEAD = "ours - baseline, at most"
     MAX_VALUE = "ours, at most"
 
 

@@ -5,8 +5,8 @@ from rich.table import Table
 from benchmarks.harness import Criterion, Result, Row
 
 _COLUMNS = (
-    "row", "unit", "limit", "ours", "ratio", "interval", "CPU µs: limit", "ours", "ratio", "others",
-    "gate", "goal", "held",
+    "row", "unit", "baseline", "ours", "ratio", "interval", "CPU µs: baseline", "ours", "ratio",
+    "others", "gate", "goal", "held",
 )  # fmt: skip
 
 

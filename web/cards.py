@@ -100,6 +100,6 @@ def _render(
         "in_thread": bool(placement),
         "is_focus": placement == "focus",
         "label": label,
-        "answered": parent_username,
+        "parent_username": parent_username,
     }
     return Markup(get_template(template).render(context))  # noqa: S704 templates escape

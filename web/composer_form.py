@@ -161,7 +161,7 @@ def _to_line_context(request: Request, form: QueryDict) -> Json:
     if form.get("visibility") == "mentioned" and not (to or typed_names.strip()):
         with suppress(ServiceError, *OUTAGES):
             to, content = recipients.split_leading_names(form.get("content", ""), request.viewer_id)
-            return {"to": to, "content": content, "opening": ""}
+            return {"to": to, "content": content, "initial_mentions": ""}
     return {"to": to, "to_names": typed_names}
 
 

@@ -43,7 +43,7 @@ def lacks_recipients(draft: Json) -> bool:
 def _present(draft: Json, zone: ZoneInfo, users: Mapping[str, UserSummary]) -> Json:
     media = {attachment["id"]: attachment for attachment in draft["media"]}
     posts = [
-        post | {"pictures": [media.get(id, {"id": id}) for id in post.get("media_ids", ())]}
+        post | {"attachments": [media.get(id, {"id": id}) for id in post.get("media_ids", ())]}
         for post in draft["parts"]
     ]
     time, failure = draft["scheduled_at"], draft["failure"]

@@ -60,7 +60,7 @@ def environment(**options: Any) -> Environment:
     """
     jinja = _Environment(**options | {"undefined": ChainableUndefined, "extensions": [_JoinLines]})
     jinja.filters |= {
-        "address": tweet_url,
+        "tweet_url": tweet_url,
         "audience": audience,
         "average_colour": gallery.average_colour,
         "badge": badge,
@@ -77,8 +77,8 @@ def environment(**options: Any) -> Environment:
         "link": external_link,
         "linked": render_text,
         "module": load_module,
-        "noun": gallery.kind_label,
-        "open_pictures": gallery.embeddable_media,
+        "kind_label": gallery.kind_label,
+        "embeddable_media": gallery.embeddable_media,
         "pluralize": pluralize,
         "preview": preview,
         "quote": partial(quote, safe=""),

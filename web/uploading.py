@@ -79,7 +79,7 @@ def attachments_context(form: QueryDict, attachments: list[Json]) -> Json:
     typed_alts = [_clean(form.get(f"alt_{number}", "")) for number in _FILE_FIELD_NUMBERS]
     used_alts = {attachment["alt"] for attachment in attachments}
     return {
-        "attached": [
+        "attachments": [
             attachment | {"preview_url": find_preview_url(attachment["id"])}
             for attachment in attachments
         ],

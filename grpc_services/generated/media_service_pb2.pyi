@@ -99,7 +99,7 @@ class ImportUploadReq(_message.Message):
     FOCUS_X_FIELD_NUMBER: _builtins.int
     FOCUS_Y_FIELD_NUMBER: _builtins.int
     upload_key: _builtins.str
-    """see common/uploads.py"""
+    """see common/storage/uploads.py"""
     owner_id: _builtins.str
     alt: _builtins.str
     idempotency_key: _builtins.str

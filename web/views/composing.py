@@ -88,7 +88,9 @@ def name_recipients(request: Request) -> HttpResponse:
         to = recipients.get_named(form["names"], request.viewer_id)
     else:
         to, rest = recipients.split_leading_names(form.get("content", ""), request.viewer_id)
-    html = render_to_string("web/recipients.html", {"to": to, "answered": form.get("answered")})
+    html = render_to_string(
+        "web/recipients.html", {"to": to, "parent_user_id": form.get("answered")}
+    )
     return JsonResponse({"html": html, "rest": rest})
 
 

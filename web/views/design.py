@@ -32,7 +32,7 @@ def design(request: Request) -> HttpResponse:
         themes=[_samples(theme, number) for number, theme in enumerate(("light", "dark"))],
         colours=_find_in_stylesheet("base.css", r"--([\w-]+): light-dark"),
         icons=_find_in_stylesheet("icons.css", r"^\.i\.(\w+)"),
-        someone=_SAMPLE_VISITOR,
+        sample_visitor=_SAMPLE_VISITOR,
         own_avatar_url=drawn_avatar_of(_SAMPLE_VISITOR.id),
         person=_SAMPLE_USER,
         **composer_context(request),

@@ -184,10 +184,10 @@ def _open(request: Request, draft: Json) -> HttpResponse:
         context["to"] = recipients.from_texts(texts, context["reply_to"], request.viewer_id)
         context["has_mixed_parts"] = recipients.differ_between_posts(texts, context["to"])
     context |= {
-        "attached": [_find_attachment(draft, id) for id in post.get("media_ids", ())],
+        "attachments": [_find_attachment(draft, id) for id in post.get("media_ids", ())],
         "poll": post.get("poll"),
         "unshown": dump_hidden_attributes(request, post),
-        "opening": "",
+        "initial_mentions": "",
         "lost_quote": form["quote"] and not context["quoted"],
         "is_stored": True,
     }

@@ -125,12 +125,12 @@ def _render_or_send(
     revealed_ids = request.GET.get("reveal", "").split(",")
     context: Json = {
         "chat": chat,
-        "said": present_messages(
+        "chat_messages": present_messages(
             conversation, page, viewer_id=str(request.viewer_id), revealed_ids=revealed_ids
         ),
         "cursor": cursor,
         "is_newest": not request.GET.get("cursor"),
-        "may_grow": 0 < len(chat["reachable"]) < MAX_RECIPIENTS,
+        "can_add_members": 0 < len(chat["reachable"]) < MAX_RECIPIENTS,
         "checksum": checksum,
     }
     if is_partial(request):

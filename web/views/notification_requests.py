@@ -80,7 +80,7 @@ def read(request: Request, request_id: int) -> HttpResponse:
         "notices.html",
         cursor=page["next"],
         items=present_items(request, page["notifications"]),
-        asking=held_request,
+        held_request=held_request,
     )
 
 

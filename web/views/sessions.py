@@ -108,7 +108,11 @@ def _handle_login_form(
         return redirect("/home")
     intent = _read_intent(request)
     # The links between the log-in and the sign-up keep `next` and `follow`.
-    context: Json = {**site_context, **intent, "onward": f"?{urlencode(intent)}" if intent else ""}
+    context: Json = {
+        **site_context,
+        **intent,
+        "login_query": f"?{urlencode(intent)}" if intent else "",
+    }
     if request.method != "POST":
         return render_page(request, template, **context)
     values = {name: request.POST.get(name, "") for name in names}
