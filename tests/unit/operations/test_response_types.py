@@ -1,6 +1,7 @@
 """The types of `operations.responses` agree with the serializers, as `/schema` describes them."""
 
 from collections.abc import Iterator
+from importlib.util import find_spec
 from types import NoneType
 from typing import (
     Any,
@@ -21,6 +22,7 @@ from operations.declaring import Json, Operation, operations_of
 
 pytestmark = pytest.mark.embedded
 
+SERVICES = [service for service in settings.SERVICES if find_spec(f"{service}.operations")]
 JSON_TYPES = {str: "string", int: "integer", float: "number", bool: "boolean", list: "array"}
 
 
@@ -30,7 +32,7 @@ def schema() -> Json:
 
 
 def list_responses(schema: Json) -> Iterator[tuple[Operation, Json]]:
-    for service in set(settings.SERVICES) - {"live"}:  # it has no operations
+    for service in SERVICES:
         for operation in operations_of(service):
             if operation.path and "response" in operation.options:
                 route = schema["paths"][operation.path][operation.method.lower()]
