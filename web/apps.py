@@ -13,5 +13,5 @@ class WebConfig(AppConfig):
 
 
 def _watch_templates(sender: Any, **_: Any) -> None:
-    """Makes `runserver` reload edited pages. By default it watches only Django's templates."""
+    """Makes `runserver` watch the Jinja2 templates, in addition to Django's templates."""
     sender.watch_dir(Path(__file__).parent / "jinja2", "**/*.html")

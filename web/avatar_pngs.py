@@ -10,7 +10,7 @@ from web.avatars import Colour, colours_of, hills_of, shape_of
 
 _LINE_COLOUR = "#1b1f24"
 _SCALE = 8  # pixels per SVG unit; the image is then halved, which smooths its edges
-# From OKLab's cone responses to linear sRGB:
+# These matrices convert OKLab to cone responses, and cone responses to linear sRGB:
 # https://www.w3.org/TR/css-color-4/#color-conversion-code
 _TO_CONES = ((0.39634, 0.21580), (-0.10556, -0.06385), (-0.08948, -1.29149))
 _TO_RGB = (
@@ -29,9 +29,12 @@ def draw_avatar(user_id: int) -> bytes:
     pen = ImageDraw.Draw(image)
 
     outline = []
-    inner = 48 - 2 * shape.radius
+    straight_length = 48 - 2 * shape.radius
     for quarter, (right, down) in enumerate(((1, 1), (0, 1), (0, 0), (1, 0))):
-        x, y = shape.x + shape.radius + right * inner, shape.y + shape.radius + down * inner
+        x, y = (
+            shape.x + shape.radius + right * straight_length,
+            shape.y + shape.radius + down * straight_length,
+        )
         for angle in map(math.radians, range(90 * quarter, 90 * quarter + 91, 5)):
             outline.append((x + shape.radius * math.cos(angle), y + shape.radius * math.sin(angle)))
     pen.polygon([_transform(point, shape.turn) for point in outline], body)
@@ -52,7 +55,8 @@ def draw_avatar(user_id: int) -> bytes:
 @lru_cache(64)
 def draw_banner(user_id: int) -> bytes:
     (background, body), (far, near) = map(_to_rgb, colours_of(user_id)), hills_of(user_id)
-    image = Image.new("RGB", (1200, 400), background)  # taller than on our pages, as apps show it
+    # Apps show a taller banner than our pages do.
+    image = Image.new("RGB", (1200, 400), background)
     pen = ImageDraw.Draw(image, "RGBA")
     pen.circle((2 * far, 684), 460, (*body, 89))
     pen.circle((2 * near, 604), 340, body)
@@ -62,8 +66,8 @@ def draw_banner(user_id: int) -> bytes:
 def _transform(point: _Point, degrees: int, dx: int = 0, dy: int = 0) -> _Point:
     """Rotates the point around the centre, moves it, and converts it to pixels."""
     rotation = complex(math.cos(math.radians(degrees)), math.sin(math.radians(degrees)))
-    placed = (complex(point[0] - 24, point[1] - 24) * rotation + complex(24 + dx, 24 + dy)) * _SCALE
-    return placed.real, placed.imag
+    pixel = (complex(point[0] - 24, point[1] - 24) * rotation + complex(24 + dx, 24 + dy)) * _SCALE
+    return pixel.real, pixel.imag
 
 
 def _to_rgb(colour: Colour) -> tuple[int, ...]:

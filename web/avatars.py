@@ -9,7 +9,7 @@ from django.utils.safestring import SafeString
 
 from operations.json_types import UserSummary
 
-# Browsers keep a drawn avatar for a year. Raise this number when the drawing changes.
+# Browsers cache a drawn avatar for a year. Increment this number when the drawing changes.
 DRAWING_VERSION = 2
 
 _BANNER_SVG = """<svg class="banner" viewBox="0 0 600 128" preserveAspectRatio="xMidYMid slice"
@@ -29,7 +29,10 @@ _AVATAR_SVG = """<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 48 48" wid
 
 
 def avatar_of(user: UserSummary) -> str:
-    """Returns the avatar's URL. JSON that an older process has cached lacks `avatar_url`."""
+    """Returns the URL of the user's uploaded avatar, or otherwise of the default avatar.
+
+    `avatar_url` is missing from JSON that was cached by a process of an older version.
+    """
     return user.get("avatar_url") or drawn_avatar_of(user["id"])
 
 
@@ -38,7 +41,7 @@ def drawn_avatar_of(user_id: int | str) -> str:
 
 
 class Colour(NamedTuple):
-    """In OKLCH, equal steps of hue look equally far apart, and all hues look equally light."""
+    """A colour in the OKLCH space, in which all hues look equally light and evenly spaced."""
 
     lightness: int  # in per cent
     chroma: float
@@ -51,15 +54,15 @@ class Colour(NamedTuple):
 class AvatarShape(NamedTuple):
     """The geometry of a 48 by 48 avatar. Its values are picked at random in this order."""
 
-    gap: int  # from the middle to an eye
+    gap: int  # the distance from the middle to an eye
     width: int  # the mouth's width
     x: int
     y: int
     radius: int
-    turn: int
+    turn: int  # the body's rotation, in degrees
     dx: int
     dy: int
-    tilt: int
+    tilt: int  # the rotation of the eyes and the mouth, in degrees
     smile: int
     mouth: str  # the mouth's fill colour
 
@@ -109,10 +112,10 @@ def hills_of(user_id: int) -> tuple[int, int]:
 
 
 def colours_of(user_id: int) -> tuple[Colour, Colour]:
-    """Returns a dark background colour and a light body colour, whose hue follows the id."""
+    """Returns a dark background colour and a light body colour, both derived from the id."""
     generator = random.Random(f"colours {user_id}")  # noqa: S311 not used for security
     hue = user_id % 360
-    back_hue = (5 * hue + 250) % 360  # similar bodies get different backgrounds
+    back_hue = (5 * hue + 250) % 360  # similar body colours get different backgrounds
     return Colour(generator.randint(38, 58), 0.11, back_hue), Colour(
         generator.randint(74, 86), 0.13, hue
     )

@@ -1,4 +1,4 @@
-"""The HTML of tweets. A tweet's card depends on its JSON alone, so it is memoized."""
+"""Renders cards. A card is the HTML of a tweet, and is memoized by the tweet's JSON."""
 
 from collections.abc import Iterable, Sequence
 from functools import lru_cache
@@ -39,11 +39,14 @@ def render_cards(
         )
         for tweet in page
     ]
-    return Markup("".join(cards))  # noqa: S704 cards are HTML
+    return Markup("".join(cards))  # noqa: S704 the cards are already escaped
 
 
 def find_parent_authors(tweets: Sequence[Tweet | None]) -> dict[str, str]:
-    """Returns the usernames of the parents' authors by id. Most are already on the page."""
+    """Maps user ids to usernames for the authors whom the tweets reply to.
+
+    Most of these authors have a tweet on the same page, so only the others are looked up.
+    """
     visible_tweets = list(filter(None, tweets))
     names = {
         tweet["user_id"]: tweet["author"]["username"] for tweet in visible_tweets if tweet["author"]
@@ -60,7 +63,7 @@ def render_card(
     label: str = "",
     parent_username: str = "",
 ) -> Markup:
-    """Renders one tweet, or a placeholder for None, which is a tweet that the viewer may not see.
+    """Renders one tweet. None means that the viewer may not see it, and gives a placeholder.
 
     `placement` is `thread` for a tweet that is shown within its thread, and `focus` for the main
     tweet of a thread's page.
@@ -72,11 +75,14 @@ def render_card(
 
 
 def render_unavailable(tweet_ids: Iterable[str], undo: UndoAction) -> Markup:
-    """Renders placeholders for marked tweets that are now hidden, each with an undo button."""
+    """Renders a placeholder with an undo button for each of the tweets.
+
+    The viewer liked, reposted or bookmarked these tweets, but cannot see them any more.
+    """
     template = get_template("web/unavailable.html")
     label = _UNDO_LABELS[undo]
     cards = [template.render({"id": id, "undo": undo, "label": label}) for id in tweet_ids]
-    return Markup("".join(cards))  # noqa: S704 templates escape
+    return Markup("".join(cards))  # noqa: S704 Jinja2 escapes it
 
 
 def render_actions(tweet: Tweet, *, viewer_id: int | None) -> Markup:
@@ -102,4 +108,4 @@ def _render(
         "label": label,
         "parent_username": parent_username,
     }
-    return Markup(get_template(template).render(context))  # noqa: S704 templates escape
+    return Markup(get_template(template).render(context))  # noqa: S704 Jinja2 escapes it

@@ -1,4 +1,4 @@
-"""Prepares chats and their messages for the templates."""
+"""Prepares chats and their direct messages for the templates."""
 
 from collections.abc import Collection, Mapping, Sequence
 from datetime import timedelta
@@ -29,10 +29,10 @@ _CONTENT_FIELDS = (
 
 def present_row(chat: Chat) -> Json:
     """Prepares a chat for the list. `num_gone` counts its suspended and deleted members."""
-    last = chat["last_tweet"]
-    assert last  # the list leaves out empty chats
-    num_gone = len(last["recipient_ids"]) - len(chat["users"])
-    return chat | {"last_tweet": strip_leading_mentions(last), "num_gone": num_gone}
+    last_tweet = chat["last_tweet"]
+    assert last_tweet  # the list leaves out empty chats
+    num_gone = len(last_tweet["recipient_ids"]) - len(chat["users"])
+    return chat | {"last_tweet": strip_leading_mentions(last_tweet), "num_gone": num_gone}
 
 
 def present_chat(chat: Chat) -> Json:
@@ -52,8 +52,8 @@ def present_messages(
 ) -> list[Json]:
     """Returns the messages of a page, oldest first.
 
-    The media of somebody whom the visitor doesn't follow are withheld, unless the message is among
-    `revealed_ids`. The page then has no URL of them, so no browser loads them.
+    Attachments from a sender whom the visitor doesn't follow are withheld, unless the message is in
+    `revealed_ids`. The page does not contain their URLs, so the browser cannot load them.
     """
     trusted_ids = {viewer_id, *chat["followed_ids"]}
     shown_ids = {tweet["id"] for tweet in tweets}
@@ -61,7 +61,9 @@ def present_messages(
     for tweet, previous in reversed(list(pairwise([*tweets, None]))):
         assert tweet
         sent_at = parse_time(tweet["created_at"])
-        is_later = not previous or sent_at - parse_time(previous["created_at"]) >= _TIMESTAMP_GAP
+        is_after_pause = (
+            not previous or sent_at - parse_time(previous["created_at"]) >= _TIMESTAMP_GAP
+        )
         is_trusted = tweet["user_id"] in trusted_ids or tweet["id"] in revealed_ids
         content_values = [
             is_trusted,
@@ -73,8 +75,10 @@ def present_messages(
                 "tweet": strip_leading_mentions(tweet),
                 "sent_at": sent_at,
                 "is_own": tweet["user_id"] == viewer_id,
-                "is_later": is_later,
-                "is_joined": previous and not is_later and previous["user_id"] == tweet["user_id"],
+                "is_later": is_after_pause,
+                "is_joined": previous
+                and not is_after_pause
+                and previous["user_id"] == tweet["user_id"],
                 "is_trusted": is_trusted,
                 "withheld": [] if is_trusted else _list_media(tweet),
                 "links_parent": tweet["parent_id"] and tweet["parent_id"] not in shown_ids,
@@ -85,7 +89,7 @@ def present_messages(
 
 
 def checksum(*values: object) -> int:
-    """Scripts replace a part of the page only if the checksum of its data has changed."""
+    """Returns a checksum of an element's data. Scripts replace the element when it changes."""
     return crc32(orjson.dumps(values))
 
 

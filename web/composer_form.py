@@ -1,4 +1,4 @@
-"""Reads the form of composer.html, and fills it in again."""
+"""Parses the form of composer.html, and builds the context for redisplaying it."""
 
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
@@ -36,7 +36,7 @@ class Destination(NamedTuple):
 
 
 def read_post(request: Request, attachments: list[Json]) -> Json:
-    """Returns the tweet in the API's fields, without its audience and parent.
+    """Returns the form's tweet as API arguments, without its audience and parent.
 
     Uploads the form's files, and appends them to `attachments`.
     """
@@ -56,17 +56,19 @@ def read_post(request: Request, attachments: list[Json]) -> Json:
     }
     content = form.get("content", "").replace("\r\n", "\n").strip()
     hidden_attributes = _read_hidden_attributes(form)
-    if attachments:  # the form shows the checkbox now
+    if attachments:  # the "sensitive" checkbox is visible, so its value takes precedence
         hidden_attributes.pop("sensitive", None)
     filled_options = {name: value for name, value in options.items() if value}
     return {"content": content} | hidden_attributes | filled_options
 
 
 def read_destination(request: Request) -> Destination:
-    """Refuses a message with an empty To line. `resubmission_context` fills that from the text's
-    names.
+    """Returns the parent, visibility and recipients that the form specifies.
 
-    A message whose recipients do not include the parent's author is posted without a parent.
+    Raises `Invalid` for a direct message with an empty To line. `resubmission_context` then fills
+    the To line with the usernames at the start of the text, for the user to check.
+
+    A direct message whose recipients do not include the parent's author is posted without a parent.
     """
     form, viewer_id = request.POST, request.viewer_id
     destination = Destination(form.get("reply", ""), form.get("visibility", ""))
@@ -74,6 +76,7 @@ def read_destination(request: Request) -> Destination:
         return destination
     destination = destination._replace(to=recipients.read_to_line(form, viewer_id))
     if not destination.to:
+        # Called only as a check: it raises a more specific error if it finds no recipients.
         recipients.split_leading_names(form.get("content", ""), viewer_id)
         raise Invalid.of_field("check", _CHECK_RECIPIENTS_MESSAGE)
     parent = _find_tweet(destination.reply_to, may_be_gone=True)
@@ -84,13 +87,14 @@ def read_destination(request: Request) -> Destination:
 def dump_hidden_attributes(request: Request, post: Json) -> str:
     """Returns the attributes of a draft's post that the form cannot show, for a hidden field.
 
-    The form carries them, so they also survive if the draft is changed or deleted elsewhere.
+    They are submitted with the form, so they are preserved even if the draft is changed or deleted
+    elsewhere.
     """
     visible_fields = {name for name in FORM_FIELDS if name in post}
     if not post.get("media_ids"):
         visible_fields.discard("sensitive")  # its checkbox appears only beside attachments
     if languages.choose(request, post.get("language", "")) != post.get("language"):
-        visible_fields.discard("language")  # the menu lacks it, and shows "Other"
+        visible_fields.discard("language")  # the menu lacks this language, and shows "Other"
     hidden_attributes = {
         name: post[name] for name in ATTRIBUTE_FIELDS if name in post and name not in visible_fields
     }
@@ -102,7 +106,7 @@ def make_idempotency_key(form: QueryDict, post: Json, destination: Destination) 
 
     A form that is sent twice therefore posts once, even if the first response was an error, while a
     changed text makes another tweet. Line breaks are normalized, because scripts send LF and
-    browsers send CRLF. Only the ids of attachments and recipients count.
+    browsers send CRLF. Attachments and recipients contribute only their ids to the key.
     """
     ignored_prefixes = ("file_", "alt_", "media_", recipients.CHECKBOX_FIELD)
     fields = [pair for pair in form.items() if not pair[0].startswith(ignored_prefixes)]
@@ -138,7 +142,7 @@ def resubmission_context(
     is_locked: bool | None = None,
     draft: Json | None = None,
 ) -> Json:
-    """Returns the composer's context with everything from a refused or unsent form."""
+    """Returns the composer's context with all values of a rejected or unsent form."""
     context = form_context(request, form, is_locked=is_locked, draft=draft)
     context |= uploading.attachments_context(form, attachments) | _to_line_context(request, form)
     if request.method == "POST" and "key" in form:
@@ -151,12 +155,15 @@ def fetch_is_locked(request: Request) -> bool:
         return bool(accounts.get_user(str(request.viewer_id))["user"]["locked"])
     except Unauthenticated:
         raise
-    except (ServiceError, *OUTAGES):  # people can write while accounts is down
+    except (ServiceError, *OUTAGES):  # users can post while the accounts service is down
         return was_locked(request)
 
 
 def _to_line_context(request: Request, form: QueryDict) -> Json:
-    """The names that begin a message become its To line, if that is empty."""
+    """Returns the context of the To line.
+
+    If a direct message has an empty To line, the usernames that begin its text are moved there.
+    """
     to, typed_names = recipients.read_ticked(form), form.get(recipients.NAMES_FIELD, "")
     if form.get("visibility") == "mentioned" and not (to or typed_names.strip()):
         with suppress(ServiceError, *OUTAGES):

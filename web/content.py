@@ -19,13 +19,16 @@ from web.lookups import get_users_named
 _VISIBLE_URL_LENGTH = 34  # characters
 _URL_START = re.compile(r"(https?://)?(www\.)?", re.IGNORECASE)
 _EXTERNAL_ATTRIBUTES = SafeString(' rel="nofollow noopener ugc" target="_blank"')
-_EMPTY_LINES = re.compile(r"\n(\s*\n){2,}")  # one is enough to separate paragraphs
+_EMPTY_LINES = re.compile(r"\n(\s*\n){2,}")  # one empty line is enough to separate paragraphs
 
 
 def render_content(tweet: TweetContent) -> SafeString:
-    """Renders the text with its links. Search results have no entities while tweets is down."""
+    """Renders a tweet's text with its links.
+
+    Search results lack `entities` while the tweets service is down.
+    """
     html = "".join(_render_pieces(tweet["content"] or "", tweet["entities"] or {}, _LINK_RENDERERS))
-    return mark_safe(_EMPTY_LINES.sub("\n\n", html))  # noqa: S308 escaped
+    return mark_safe(_EMPTY_LINES.sub("\n\n", html))  # noqa: S308 the text is escaped above
 
 
 def render_text(text: str, usernames: Collection[str]) -> SafeString:
@@ -39,15 +42,19 @@ def render_text(text: str, usernames: Collection[str]) -> SafeString:
     html = "".join(
         _render_pieces(text, _find_entities(text), _LINK_RENDERERS | {"mentions": mention})
     )
-    return mark_safe(_EMPTY_LINES.sub("\n\n", html))  # noqa: S308 escaped
+    return mark_safe(_EMPTY_LINES.sub("\n\n", html))  # noqa: S308 the text is escaped above
 
 
 def render_unlinked(text: str) -> SafeString:
-    """Renders a text without links. As in a tweet, its entities don't decide its direction."""
+    """Renders a text without links.
+
+    Mentions, hashtags and URLs are wrapped in `<bdi>`, so that they don't affect the writing
+    direction of the text. The same is true of the links in a tweet.
+    """
     html = "".join(
         _render_pieces(text, _find_entities(text), dict.fromkeys(_LINK_RENDERERS, _render_isolated))
     )
-    return mark_safe(html)  # noqa: S308 escaped
+    return mark_safe(html)  # noqa: S308 the text is escaped above
 
 
 def find_mentioned(user: User) -> Collection[str]:
@@ -74,7 +81,7 @@ def _render_pieces(
     links_with_kinds = [(link, kind) for kind, links in entities.items() for link in links]
     position = 0
     for link, kind in sorted(links_with_kinds, key=lambda pair: pair[0]["start"]):
-        if link["start"] < position:  # a mention inside a link
+        if link["start"] < position:  # skip a mention that is part of a URL
             continue
         yield escape(content[position : link["start"]])
         yield renderers[kind](link, content[link["start"] : link["end"]])
@@ -103,9 +110,9 @@ _LINK_RENDERERS = {"mentions": _render_mention, "hashtags": _render_hashtag, "ur
 
 
 def external_link(url: str) -> SafeString:
-    """Renders a link that looks shortened but is copied whole. It has `nofollow` and no referrer.
+    """Renders a link whose text looks shortened, but gives the full URL when it is copied.
 
-    A link to a tweet of this site opens in the same tab.
+    The link has `nofollow` and opens in a new tab, unless it points to a tweet of this site.
     """
     if tweet_id := find_own_tweet_id(url):
         target, attributes = f"/t/{tweet_id}", SafeString()

@@ -1,4 +1,4 @@
-"""Drafts and their errors as the pages show them."""
+"""Prepares drafts and their error messages for the templates."""
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -75,14 +75,14 @@ def explain(error: ServiceError, *, is_thread: bool) -> str:
 
 
 def find_post_index(error: ServiceError) -> int:
-    """Returns the index of the post that the error names, or 0."""
+    """Returns the index of the post that the error refers to, or 0."""
     field = _FIELD_PATTERN.match(_first_problem(error))
     return int(field["index"] or 0) if field else 0
 
 
 @contextmanager
 def explaining_errors(*, is_thread: bool) -> Iterator[None]:
-    """Re-raises the API's field errors in words for the page."""
+    """Re-raises the API's field errors with messages that are worded for end users."""
     try:
         yield
     except ServiceError as error:

@@ -11,8 +11,9 @@ from web.visitors import Request
 
 
 def list_rows(tweet: Tweet, form: QueryDict) -> list[Json]:
-    """Returns the rows of attachments.html. A form without `lists_media` only edits
-    descriptions.
+    """Returns the attachments of the edit form, as rows for attachments.html.
+
+    A form without the `lists_media` field can change alt texts, but not the list of attachments.
     """
     current_by_id = {attachment["id"]: attachment for attachment in tweet["media"]}
     attachments = uploading.list_attachments(form)
@@ -33,7 +34,10 @@ def list_rows(tweet: Tweet, form: QueryDict) -> list[Json]:
 
 
 def read_changes(request: Request, tweet: Tweet, rows: list[Json]) -> Json:
-    """Appends the form's files to `rows`. Returns the arguments of the edit that concern media."""
+    """Returns the media arguments for `tweets.edit`.
+
+    It also uploads the form's files, appends them to `rows`, and saves their alt texts.
+    """
     if "lists_media" not in request.POST:
         return {}
     try:
@@ -54,7 +58,10 @@ def read_changes(request: Request, tweet: Tweet, rows: list[Json]) -> Json:
 
 
 def save_descriptions(tweet: Tweet, rows: list[Json]) -> None:
-    """Saves the changed descriptions. The edit shows them at once, before the worker would."""
+    """Saves the changed alt texts of the tweet's attachments.
+
+    An otherwise empty edit then copies them into the tweet, without waiting for the worker.
+    """
     alts = {row["id"]: row["alt"] for row in rows}
     changed_ids = [
         attachment["id"]
@@ -68,7 +75,7 @@ def save_descriptions(tweet: Tweet, rows: list[Json]) -> None:
 
 
 def _in_chosen_order(attachments: list[Json], form: QueryDict) -> list[Json]:
-    """Sorts by the positions that a form without scripts sends. In a tie, the later row wins."""
+    """Sorts by the positions chosen without JavaScript. In a tie, the later row comes first."""
     pairs = zip(form.getlist("media_id"), form.getlist("media_place"), strict=False)
     keys = {id: (position, -index) for index, (id, position) in enumerate(pairs)}
     return sorted(attachments, key=lambda attachment: keys.get(attachment["id"], ("", 0)))

@@ -1,4 +1,4 @@
-"""The HTML of the home feed, in which the tweets of a conversation stand together."""
+"""The HTML of the home feed, in which the tweets of a conversation are grouped."""
 
 from collections.abc import Collection, Mapping, Sequence
 
@@ -17,7 +17,7 @@ def render_conversations(feed: FeedPage, *, viewer_id: int | None) -> Markup:
     tweets = {tweet["id"]: tweet for tweet in feed["tweets"]}
     add_linked(feed["tweets"])
     names = find_parent_authors(feed["tweets"])
-    # During an upgrade, an older feed service ignores the view.
+    # During an upgrade, an older feed service ignores the `view` parameter.
     conversations = feed.get("conversations") or [
         {"tweet_ids": [id], "gaps_after": []} for id in tweets
     ]
@@ -30,7 +30,7 @@ def render_conversations(feed: FeedPage, *, viewer_id: int | None) -> Markup:
         )
         for conversation in conversations
     ]
-    return Markup("".join(blocks))  # noqa: S704 cards are HTML
+    return Markup("".join(blocks))  # noqa: S704 the cards are already escaped
 
 
 def _render_conversation(
@@ -39,7 +39,10 @@ def _render_conversation(
     names: Mapping[str, str],
     viewer_id: int | None,
 ) -> str:
-    """A line joins the tweets of a chain. A reply that begins a chain names its parent's author."""
+    """Renders a conversation as chains of consecutive replies, each joined by a vertical line.
+
+    If a chain begins with a reply, that reply shows the username of its parent's author.
+    """
     chains: list[list[str]] = []
     previous_id = ""
     for tweet in tweets:

@@ -1,4 +1,7 @@
-"""Template filters for a tweet's attachments. JSON of older processes has no `media`."""
+"""Template filters for a tweet's attachments.
+
+The `media` key is missing from tweets that were serialized by a process of an older version.
+"""
 
 from string import ascii_lowercase, ascii_uppercase, digits
 
@@ -9,7 +12,8 @@ _NOUNS = {"gif": "GIF", "video": "Video"}
 _BASE83 = f"{digits}{ascii_uppercase}{ascii_lowercase}#$%*+,-.:;=?@[]^_{{|}}~"
 # A single attachment is cropped if its ratio of width to height is outside this range.
 _MIN_ASPECT_RATIO, _MAX_ASPECT_RATIO = 0.8, 3.0
-# Beyond this ratio of its sides, the short side of a preview is too small for a card.
+# If an image's long side exceeds its short side by more than this factor, its preview has too few
+# pixels for a card, so the full image is used.
 _MAX_PREVIEW_RATIO = 2
 
 
@@ -18,7 +22,7 @@ def kind_label(attachment: Attachment) -> str:
 
 
 def describe_media(tweet: Tweet) -> str:
-    """Returns a text in place of the attachments. A sensitive tweet's description is left out."""
+    """Summarizes the attachments as text. Omits the alt text if the tweet is sensitive."""
     attachments = tweet.get("media")
     if not attachments:
         return ""
@@ -46,9 +50,9 @@ def frame_ratio(attachment: Attachment) -> float:
 
 
 def focus_classes(attachment: Attachment) -> str:
-    """Returns CSS classes for the focus, in tenths from the left and the top.
+    """Returns CSS classes for the image's focal point, in tenths from the left and the top.
 
-    The Content-Security-Policy forbids inline styles.
+    Classes are needed because the Content-Security-Policy forbids inline styles.
     """
     focus = attachment["focus"]
     return f"x{round(5 + 5 * focus['x'])} y{round(5 - 5 * focus['y'])}"

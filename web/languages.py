@@ -1,4 +1,4 @@
-"""The language of a new tweet. The browser remembers the last one in a cookie."""
+"""The language of a new tweet. The browser remembers the last choice in a cookie."""
 
 import re
 from functools import cache
@@ -11,7 +11,7 @@ from django.utils.safestring import SafeString
 from web.visitors import COOKIE_LIFETIME
 
 _COOKIE = "language"
-# Django's languages without their regional forms, and major languages that it lacks.
+# Django's languages without their regional variants, plus major languages that Django lacks.
 _UNSORTED_NAMES = {code: name for code, name in LANGUAGES if "-" not in code} | {
     "am": "Amharic",
     "gu": "Gujarati",
@@ -25,7 +25,10 @@ _CODE_END = re.compile("[-,;]")
 
 
 def choose(request: HttpRequest, form_value: str | None) -> str:
-    """Returns the language of the form, the last tweet or the browser. It may be empty."""
+    """Returns the language code to preselect, or "" if the menu does not offer the language.
+
+    The form's value takes precedence over the cookie, and the cookie over `Accept-Language`.
+    """
     browser_code = _CODE_END.split(request.META.get("HTTP_ACCEPT_LANGUAGE", ""), maxsplit=1)[0]
     code = request.COOKIES.get(_COOKIE, browser_code) if form_value is None else form_value
     return code if code in _NAMES else ""

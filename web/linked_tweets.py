@@ -1,4 +1,4 @@
-"""Links to this site's own tweets. Pages show such a tweet as they show a quoted one."""
+"""Links to this site's own tweets. Pages embed a linked tweet like a quoted tweet."""
 
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
@@ -24,9 +24,10 @@ def find_own_tweet_id(url: str) -> str | None:
 
 
 def add_linked(tweets: Iterable[Tweet | None]) -> None:
-    """Sets `linked` in the tweets and their nested replies, with one look-up as the visitor.
+    """Sets `linked` in each tweet or nested reply that links to a tweet of this site.
 
-    During an outage, a link stays only a link.
+    The linked tweets are fetched in batches, with the visitor's permissions. If that fails,
+    `linked` is not set, and the page shows a plain link.
     """
     links = [(tweet, id) for tweet in _walk(tweets) if (id := _find_linked_id(tweet))]
     with suppress(Unavailable, TooMany, Unauthenticated):

@@ -1,4 +1,4 @@
-"""Looks up users and tweets for a page, in one call for each hundred."""
+"""Looks up users and tweets for a page, in batches of 100."""
 
 import re
 from collections.abc import Iterable, Iterator
@@ -13,7 +13,10 @@ from tweets import operations as tweets
 
 
 def find_users(ids: Iterable[str]) -> dict[str, Author]:
-    """Returns the users by id, or nothing if accounts fails. Pages work without them."""
+    """Returns the users by id.
+
+    If the accounts service fails, the result is empty, because pages can render without the users.
+    """
     try:
         responses = [accounts.look_up_users(ids=batch) for batch in _join(ids)]
     except (Unavailable, TooMany, Unauthenticated):

@@ -19,9 +19,9 @@ _OTHER_ACCOUNT_ERROR = Forbidden(
 
 
 class Sessions:
-    """Sets `request.visitor`. The view calls services on behalf of the visitor.
+    """Sets `request.visitor`, and makes the view's service calls run on behalf of the visitor.
 
-    A form does nothing if somebody else has logged in since its page was opened.
+    It rejects a form if another user has logged in since the form's page was opened.
     """
 
     def __init__(self, get_response: Callable[[HttpRequest], HttpResponseBase]) -> None:
@@ -38,7 +38,7 @@ class Sessions:
         except (ServiceError, *OUTAGES):
             token, request.awaits_token = None, True
         if request.awaits_token and "X-Visitor" in request.headers:
-            return render_error(request, OUTAGE_ERROR)  # the open page stays as it is
+            return render_error(request, OUTAGE_ERROR)  # the script leaves its page unchanged
         if token:
             request.visitor = read_visitor(token)
             request.viewer_id = request.visitor.id
@@ -52,7 +52,8 @@ class Sessions:
             with multipart.receiving(request, request.viewer_id), acting_after_upload(request):
                 return self._respond(request)
         except ServiceError as error:
-            # The check of the form's origin has not run yet. Another site's text must not be kept.
+            # The CSRF check has not run yet. Run it here, because otherwise `refuse_upload` could
+            # save a text that another site has submitted.
             origin_check = ModernCsrfViewMiddleware(self._get_response)
             rejection: HttpResponseBase | None = origin_check.process_view(request, None, (), {})
             return rejection or unsent.refuse_upload(request, error)
@@ -64,6 +65,6 @@ class Sessions:
 
 
 def _is_from_other_account(request: Request) -> bool:
-    """Returns whether the form is from a page of somebody who was signed in before the visitor."""
+    """Returns whether the form was rendered for a different user than the current visitor."""
     sender = request.headers.get("X-Visitor") or request.POST.get("visitor")
     return bool(sender and request.viewer_id and sender != str(request.viewer_id))

@@ -1,4 +1,4 @@
-"""The fields of poll_fields.html, and the API's `poll` that they stand for."""
+"""Converts between the form fields of poll_fields.html and the API's `poll` object."""
 
 from collections.abc import Mapping
 from typing import Any, Final
@@ -13,7 +13,7 @@ _FLAGS: Final = ("multiple", "hide_totals")
 
 
 def read_poll(form: Mapping[str, Any]) -> Json | None:
-    """Returns None if no option is filled in. The operation validates the rest."""
+    """Returns the form's poll, or None if no option is filled in. The operation validates it."""
     options = [text for name in _OPTION_FIELDS if (text := form.get(name, "").strip())]
     if not options:
         return None
@@ -24,7 +24,7 @@ def read_poll(form: Mapping[str, Any]) -> Json | None:
 
 
 def check_poll(poll: Json | None) -> None:
-    """Names the two usual mistakes in the form's words."""
+    """Rejects too few or duplicate options, with friendlier messages than the API's."""
     if poll and len(poll["options"]) < MIN_POLL_OPTIONS:
         raise Invalid.of_field("poll", f"a poll needs at least {MIN_POLL_OPTIONS} options")
     if poll and len(set(poll["options"])) < len(poll["options"]):
@@ -32,7 +32,7 @@ def check_poll(poll: Json | None) -> None:
 
 
 def editable_poll(tweet: Tweet) -> Json | None:
-    """Returns the poll as an edit would send it unchanged, or None unless it is open."""
+    """Returns the tweet's poll in the format of an edit, or None if it has no open poll."""
     poll = tweet.get("poll")
     if not poll or poll["ended"]:
         return None
@@ -42,8 +42,10 @@ def editable_poll(tweet: Tweet) -> Json | None:
 
 def count_lost_voters(tweet: Tweet, new_poll: Json | None, *, is_new_question: bool) -> int:
     """Counts the people whose votes an edit would reset."""
-    current = editable_poll(tweet)
-    if not (tweet["poll"] and current and new_poll):
+    current_poll = editable_poll(tweet)
+    if not (tweet["poll"] and current_poll and new_poll):
         return 0
-    is_changed = is_new_question or any(new_poll.get(name) != current[name] for name in current)
+    is_changed = is_new_question or any(
+        new_poll.get(name) != current_poll[name] for name in current_poll
+    )
     return tweet["poll"]["num_voters"] if is_changed else 0

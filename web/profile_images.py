@@ -1,4 +1,4 @@
-"""The avatar and the header in a form."""
+"""Reads and uploads the avatar and the header image of a profile form."""
 
 from typing import Literal
 
@@ -16,7 +16,7 @@ _URL_FIELDS: dict[str, Literal["avatar_url", "header_url"]] = {
 
 
 def read_images(form: QueryDict, user: User) -> dict[str, str]:
-    """Returns the uploads' ids by purpose, and sets their preview URLs in `user`.
+    """Returns the uploads' ids under "avatar" and "header", and sets their URLs in `user`.
 
     An empty id removes the image.
     """
@@ -31,15 +31,18 @@ def read_images(form: QueryDict, user: User) -> dict[str, str]:
 
 
 def upload_images(request: Request, image_ids: dict[str, str], user: User) -> None:
-    """Adds the files that a browser without scripts sends. Their crop is centred."""
+    """Uploads the files of a form without JavaScript, and updates `image_ids` and `user`.
+
+    The images are cropped around their centre.
+    """
     errors = {}
     for purpose in request.FILES.keys() & _URL_FIELDS:
         try:
-            uploaded = upload_file(request.FILES[purpose], purpose=purpose)
+            upload = upload_file(request.FILES[purpose], purpose=purpose)
         except Invalid as error:
             errors[f"{purpose}_id"] = [error.message]
         else:
-            image_ids[purpose] = uploaded["id"]
-            user[_URL_FIELDS[purpose]] = uploaded["preview_url"]
+            image_ids[purpose] = upload["id"]
+            user[_URL_FIELDS[purpose]] = upload["preview_url"]
     if errors:
         raise Invalid("", fields=errors)

@@ -1,4 +1,4 @@
-"""A visitor's recent searches. Only the browser keeps them, in a cookie that log-out deletes."""
+"""A visitor's recent searches. They are stored only in a cookie, which is deleted on log-out."""
 
 from collections.abc import Sequence
 from datetime import timedelta

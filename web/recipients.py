@@ -1,7 +1,8 @@
 """The To line of a direct message in the composer.
 
-The form carries the recipients' ids, so neither the text nor a changed username decides who reads
-a message. A typed name means exactly that account, and never one with a shorter name.
+The form submits the recipients' ids, so that neither the text nor a changed username affects who
+can read a direct message. A typed name must match a username exactly. It is never truncated to
+match a shorter username.
 """
 
 import re
@@ -18,9 +19,9 @@ from operations.json_types import Tweet, UserSummary
 from web.lookups import get_users_named
 
 CHECKBOX_FIELD = "to"  # a checkbox for each recipient
-NAMES_FIELD = "to_names"  # further names
+NAMES_FIELD = "to_names"  # a text field for additional usernames
 
-_AT_SIGNS = "@＠"  # noqa: RUF001 a sign of East Asian keyboards
+_AT_SIGNS = "@＠"  # noqa: RUF001 East Asian keyboards type the full-width sign
 _LEADING_NAMES_PATTERN = re.compile(rf"\s*(?:[{_AT_SIGNS}][^\s,]+[\s,]*)*")
 _RECIPIENT_FIELD_PATTERN = re.compile(r"recipient_ids\[(\d+)\]")
 
@@ -31,7 +32,10 @@ class Recipient(NamedTuple):
 
     @property
     def value(self) -> str:
-        """The form keeps the name, so a refusal can name a person who is hidden by then."""
+        """The value of the recipient's checkbox.
+
+        It includes the username, so that an error can show it even if the account becomes hidden.
+        """
         return f"{self.id}:{self.username}"
 
     @property
@@ -54,11 +58,17 @@ def from_parent(parent: Tweet, viewer_id: int | None) -> list[Recipient]:
 def from_texts(
     texts: Sequence[str], parent: Tweet | None, viewer_id: int | None
 ) -> list[Recipient]:
-    """Infers a draft's recipients from its texts: the users for whom every post is meant."""
-    first, *later = map(find_whole_names, texts)
-    users = [parent and parent["author"], *get_users_named(first[:MAX_RECIPIENTS]).values()]
+    """Infers a draft's recipients from its parent's author and its first post's mentions.
+
+    If a later post has mentions, it narrows the recipients to the users that it mentions.
+    """
+    first_post_names, *later_posts_names = map(find_whole_names, texts)
+    users = [
+        parent and parent["author"],
+        *get_users_named(first_post_names[:MAX_RECIPIENTS]).values(),
+    ]
     people = [Recipient(user["id"], user["username"]) for user in users if user]
-    for names in filter(None, later):
+    for names in filter(None, later_posts_names):
         people = [recipient for recipient in people if recipient.username.lower() in names]
     return _without_viewer(people, viewer_id)
 
@@ -76,7 +86,7 @@ def read_ticked(form: QueryDict) -> list[Recipient]:
 
 
 def read_to_line(form: QueryDict, viewer_id: int | None) -> list[Recipient]:
-    """Returns the ticked and the typed recipients. Raises `Invalid`."""
+    """Returns the ticked and typed recipients. Raises `Invalid` if a name or the count is bad."""
     people = _without_viewer(
         [*read_ticked(form), *get_named(form.get(NAMES_FIELD, ""), viewer_id)], viewer_id
     )
@@ -104,9 +114,12 @@ def get_named(text: str, viewer_id: int | None) -> list[Recipient]:
 
 
 def split_leading_names(content: str, viewer_id: int | None) -> tuple[list[Recipient], str]:
-    """Returns the users named at the start of the text, and the rest. Raises `Invalid` for none."""
+    """Returns the users who are mentioned at the start of the text, and the remaining text.
+
+    Raises `Invalid` if the text does not start with a valid recipient.
+    """
     leading = _LEADING_NAMES_PATTERN.match(content)
-    assert leading  # it may be empty
+    assert leading  # the pattern also matches the empty string
     if not (people := get_named(leading[0], viewer_id)):
         raise Invalid.of_field(CHECKBOX_FIELD, "add a name to the To line")
     return people, content[leading.end() :]
@@ -114,7 +127,7 @@ def split_leading_names(content: str, viewer_id: int | None) -> tuple[list[Recip
 
 @contextmanager
 def naming_refused(people: Sequence[Recipient]) -> Iterator[None]:
-    """Makes the API's refusal of `recipient_ids[i]` name the person."""
+    """Re-raises an API error about `recipient_ids[i]` with that recipient's username."""
     try:
         yield
     except Invalid as error:
@@ -124,7 +137,10 @@ def naming_refused(people: Sequence[Recipient]) -> Iterator[None]:
 
 
 def explain_refusal(fields: str, people: Sequence[Recipient]) -> str | None:
-    """Returns a message that names each user in a field `recipient_ids[i]`, or None."""
+    """Returns an error message that lists the rejected recipients, or None if there are none.
+
+    Each `recipient_ids[i]` in `fields` refers to `people[i]`.
+    """
     indexes = set(map(int, _RECIPIENT_FIELD_PATTERN.findall(fields)))
     refused = (recipient for index, recipient in enumerate(people) if index in indexes)
     names = ", ".join(

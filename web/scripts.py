@@ -9,14 +9,15 @@ from django.utils.safestring import SafeString
 
 _STATIC_DIR = Path(__file__).parent / "static"
 _MAIN_MODULE = "web/app.js"
-# A call of `import()` does not match: its module loads on demand.
+# Matches only static imports. A dynamic `import()` loads its module on demand.
 _IMPORT_PATTERN = re.compile(r'^import (?:[^";]+ from )?"\./(.+?)"', re.MULTILINE)
 
 
 def load_module(name: str) -> SafeString:
-    """Returns the module's tag, and preloads for its imports, which then load in parallel.
+    """Returns the module's script tag, and preload tags so that its imports load in parallel.
 
-    It reads the modules. Give it a constant, so that Jinja2 calls it only when it compiles.
+    This filter reads the modules from disk. Apply it to a constant, so that Jinja2 evaluates it
+    only once, when it compiles the template.
     """
     preloaded = set() if name == _MAIN_MODULE else _find_imports(_MAIN_MODULE)
     urls = [(static(imported),) for imported in sorted(_find_imports(name) - preloaded)]
@@ -25,11 +26,11 @@ def load_module(name: str) -> SafeString:
 
 
 def _find_imports(name: str) -> set[str]:
-    """Includes indirect imports, which may be circular."""
-    modules, unread = {name}, [name]
-    while unread:
-        source = (_STATIC_DIR / unread.pop()).read_text(encoding="utf-8")
+    """Returns the module's direct and indirect imports. Circular imports are allowed."""
+    modules, pending_modules = {name}, [name]
+    while pending_modules:
+        source = (_STATIC_DIR / pending_modules.pop()).read_text(encoding="utf-8")
         imports = {f"web/{file}" for file in _IMPORT_PATTERN.findall(source)}
-        unread += imports - modules
+        pending_modules += imports - modules
         modules |= imports
     return modules - {name}

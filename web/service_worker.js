@@ -1,4 +1,5 @@
-// This worker is served as /sw.js. It shows pushes and caches the offline page. It stores nothing private.
+// This worker is served as /sw.js. It shows push notifications and caches the offline page.
+// It stores nothing private.
 const CACHE_NAME = "offline";
 const OFFLINE_URL = "/about/offline";
 
@@ -8,7 +9,7 @@ addEventListener("install", (event) => {
 });
 
 addEventListener("activate", (event) => {
-  // With the preload, a page's request does not wait until this worker has started.
+  // With navigation preload, a page's request does not wait until this worker has started.
   event.waitUntil(Promise.all([registration.navigationPreload?.enable(), clients.claim()]));
 });
 

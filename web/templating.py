@@ -1,4 +1,4 @@
-"""The environment of the pages' templates, which are in `jinja2/web/`, and its filters."""
+"""The Jinja2 environment for the templates in `jinja2/web/`, and its filters."""
 
 import re
 from collections.abc import Iterator
@@ -32,7 +32,7 @@ _AUDIENCE_LABELS = {
 
 class _Environment(Environment):
     def getattr(self, obj: Any, attribute: str) -> Any:
-        """In JSON, a key comes before a method of the same name, as in Django's templates."""
+        """Prefers a dict's key to its method of the same name, as Django's templates do."""
         if isinstance(obj, dict) and attribute in obj:
             return obj[attribute]
         return super().getattr(obj, attribute)
@@ -41,7 +41,7 @@ class _Environment(Environment):
 class _JoinLines(Extension):
     """Compiles each line break of a template, with its indentation, to one space.
 
-    Browsers show both alike, and pages are smaller. Values keep their line breaks.
+    This makes pages smaller without changing how they look. Interpolated values are not affected.
     """
 
     def filter_stream(self, stream: TokenStream) -> Iterator[Token]:
@@ -55,8 +55,8 @@ class _JoinLines(Extension):
 def environment(**options: Any) -> Environment:
     """Builds the environment. Django's backend calls this once, and turns escaping on.
 
-    A field that a tweet or a person lacks is shown as nothing. Jinja2 applies filters to constants
-    when it compiles a template, so the names of static files and most icons cost a page nothing.
+    A missing field of a tweet or user renders as an empty string. Jinja2 applies filters to
+    constants when it compiles a template, so static URLs and most icons take no time to render.
     """
     jinja = _Environment(**options | {"undefined": ChainableUndefined, "extensions": [_JoinLines]})
     jinja.filters |= {
@@ -89,8 +89,10 @@ def environment(**options: Any) -> Environment:
         "warning": warning_of,
         "unlinked": render_unlinked,
     }
-    # Importing a macro in each template would take a fiftieth of a page's time.
-    jinja.globals["fresh"] = vars(jinja.get_template("web/fresh.html").module)["fresh"]
+    # These macros are globals, because importing them in templates would take 2% of a page's time.
+    jinja.globals["new_items_button"] = vars(
+        jinja.get_template("web/new_items_button.html").module
+    )["new_items_button"]
     jinja.globals["next_link"] = vars(jinja.get_template("web/next_link.html").module)["next_link"]
     jinja.globals["gallery"] = vars(jinja.get_template("web/gallery.html").module)["gallery"]
     poll_fields = vars(jinja.get_template("web/poll_fields.html").module)["poll_fields"]
@@ -110,7 +112,7 @@ def icon(name: str, label: str = "") -> SafeString:
 
 
 def time(moment: str | None) -> str:
-    """The browser replaces the text by the age, in the reader's time zone."""
+    """Renders a `<time>` element in UTC. A script replaces its text by a relative local time."""
     if moment is None:
         return ""
     when: datetime = parse_time(moment)
@@ -138,7 +140,10 @@ def byline(user: UserSummary | None) -> str:
 
 
 def warning_of(tweet: Tweet) -> str:
-    """Returns the warning that hides the text, if any. With media, `sensitive` hides only them."""
+    """Returns the warning that hides the tweet's text, or an empty string.
+
+    If the tweet has attachments, `sensitive` hides only the attachments and not the text.
+    """
     hides_text = tweet.get("sensitive") and not tweet.get("media")
     return tweet.get("content_warning") or ("Sensitive" if hides_text else "")
 

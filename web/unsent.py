@@ -1,7 +1,7 @@
 """Saves the text of a form that could not be sent, because of an ended session or an outage.
 
-The text is in a cookie, because a URL would end up in the browser's history and in logs. A text
-that is too long for the cookie stays in the open page, which can send it again.
+The text is saved in a cookie, because a URL would end up in the browser's history and in logs. If
+the text is too long for a cookie, it remains in the page, from which the user can resubmit it.
 """
 
 from collections.abc import Callable
@@ -21,8 +21,8 @@ from web.visitors import Request
 _COOKIE = "unsent"
 _COOKIE_SECONDS = 3600
 _MAX_COOKIE_BYTES = 2800  # by default nginx allows 4 kB for all headers of a response
-# Marks a saved form whose files were lost. The pressed button is lost too, so the composer shows
-# such a form again instead of posting it.
+# Marks a saved form whose files were lost. The name of the clicked submit button is lost too, so
+# the composer shows such a form again instead of posting it.
 LOST_FILES_FIELD = "lost_files"
 _LOST_FILES_MESSAGE = "Your text is kept. Add your files and their descriptions again."
 _SESSION_ENDED_MESSAGE = "Your session has ended. Log in in another tab, then send this again."
@@ -77,9 +77,9 @@ def refuse_upload(request: Request, error: ServiceError) -> HttpResponse:
 
 
 def _must_wait(request: Request, response: HttpResponse) -> bool:
-    """Returns whether the form must wait for a log-in or for the end of an outage.
+    """Returns whether the form must be saved until the user logs in or an outage ends.
 
-    During an outage, a script keeps the text itself.
+    A form that a script has sent during an outage is not saved, because the open page still has it.
     """
     if response.status_code in RETRYABLE_STATUSES:
         return not is_partial(request)
@@ -88,9 +88,11 @@ def _must_wait(request: Request, response: HttpResponse) -> bool:
 
 def _save_form(request: Request, form: QueryDict, response: HttpResponse) -> HttpResponse:
     value = _dump(request, form)
-    if value or response.status_code in RETRYABLE_STATUSES:  # the page of an outage has the form
+    # The error page for an outage contains the form, so it works even without the cookie.
+    if value or response.status_code in RETRYABLE_STATUSES:
         return _set_cookie(response, value)
-    if is_partial(request):  # after a 401, the script would leave the page
+    # Respond with 403, because after a 401 the script would navigate away and lose the text.
+    if is_partial(request):
         response.status_code, response["X-Reason"] = 403, _SESSION_ENDED_MESSAGE
         return response
     page = _render_unsent(
@@ -119,9 +121,7 @@ def _set_cookie(response: HttpResponse, value: str) -> HttpResponse:
 
 
 def _read(request: Request) -> QueryDict:
-    """Returns the saved form if it belongs to this page and visitor, and otherwise an empty
-    form.
-    """
+    """Returns the form that was saved for this page and visitor, or else an empty form."""
     try:
         path, text = signing.loads(request.COOKIES.get(_COOKIE, ""), max_age=_COOKIE_SECONDS)
     except signing.BadSignature:

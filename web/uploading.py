@@ -1,4 +1,4 @@
-"""The files of forms become uploads. A form that is shown again names them by their ids."""
+"""Uploads the files of forms. A redisplayed form refers to the uploads by their ids."""
 
 from hashlib import sha256
 from typing import Any
@@ -17,19 +17,22 @@ _FILE_FIELD_NUMBERS = range(1, media_limits.MAX_PER_TWEET + 1)
 
 
 def upload_file(file: Any, **options: Any) -> Upload:
-    """Takes one of `request.FILES` and the options of `media.upload`. Errors name no field."""
+    """Uploads a file from `request.FILES`, and passes `options` to `media.upload`.
+
+    An error about the `file` field is re-raised as an error of the whole form.
+    """
     try:
         with uploads.stored(file) as key:
-            uploaded = media.upload(file=key, **options)["media"]
+            upload = media.upload(file=key, **options)["media"]
     except Invalid as error:
         if "file" not in error.fields:
             raise
         raise Invalid(f"the file {error.fields['file'][0]}") from error
-    return uploaded
+    return upload
 
 
 def list_attachments(form: QueryDict) -> list[Json]:
-    """Returns the `id` and the typed `alt` of each upload that a composer names, in its order."""
+    """Returns the `id` and the typed `alt` of each upload in the composer's form, in order."""
     pairs = zip(form.getlist("media_id"), form.getlist("media_alt"), strict=False)
     removed = form.getlist("media_removed")
     attachments = [{"id": id, "alt": _clean(alt)} for id, alt in pairs if id not in removed]
@@ -39,7 +42,10 @@ def list_attachments(form: QueryDict) -> list[Json]:
 
 
 def attach_files(request: Request, attachments: list[Json]) -> None:
-    """Uploads the form's files and appends them. If one fails, it raises after trying the rest."""
+    """Uploads the form's files, and appends them to `attachments`.
+
+    If an upload fails, the other files are still tried, and then the first error is raised.
+    """
     errors: list[ServiceError] = []
     for number in _FILE_FIELD_NUMBERS:
         file = request.FILES.get(f"file_{number}")
@@ -48,34 +54,34 @@ def attach_files(request: Request, attachments: list[Json]) -> None:
         alt = _clean(request.POST.get(f"alt_{number}", ""))
         key = _make_idempotency_key(request.POST.get("key"), number, file)
         try:
-            uploaded = upload_file(file, idempotency_key=key)
+            upload = upload_file(file, idempotency_key=key)
         except Unauthenticated:
             raise
         except ServiceError as error:
             errors.append(type(error)(f"“{file.name}”: {error.message}"))
         else:
-            attachments.append({"id": uploaded["id"], "alt": alt})
+            attachments.append({"id": upload["id"], "alt": alt})
     if errors:
         raise errors[0]
 
 
 def save_descriptions(attachments: list[Json]) -> None:
-    """Saves the descriptions. Raises `Invalid` if an upload can't be posted now."""
+    """Saves the alt texts. Raises `Invalid` for an expired, failed or unprocessed upload."""
     for number, attachment in enumerate(attachments, 1):
         try:
-            current = media.get_media(attachment["id"])["media"]
+            upload = media.get_media(attachment["id"])["media"]
         except NotFound:
             raise Invalid(f"picture {number} has expired: remove it, and add it again") from None
-        if current["state"] == "failed":
-            raise Invalid(current["error"] or "")
-        if current["state"] == "processing":
+        if upload["state"] == "failed":
+            raise Invalid(upload["error"] or "")
+        if upload["state"] == "processing":
             raise Invalid("your video or GIF is still being processed: send this again in a moment")
-        if (current["alt"] or "") != attachment["alt"]:
+        if (upload["alt"] or "") != attachment["alt"]:
             media.update_media(attachment["id"], alt=attachment["alt"])
 
 
 def attachments_context(form: QueryDict, attachments: list[Json]) -> Json:
-    """Returns the attachments for composer.html, and the `alts` of the refused files."""
+    """Returns the attachments for composer.html, and the alt texts of the rejected files."""
     typed_alts = [_clean(form.get(f"alt_{number}", "")) for number in _FILE_FIELD_NUMBERS]
     used_alts = {attachment["alt"] for attachment in attachments}
     return {
@@ -88,7 +94,7 @@ def attachments_context(form: QueryDict, attachments: list[Json]) -> Json:
 
 
 def find_preview_url(media_id: str) -> str | None:
-    """Returns None on any error, because the form must still be shown with its text."""
+    """Returns an upload's preview URL, or None on an error, so that the form still renders."""
     try:
         url: str | None = media.get_media(media_id)["media"]["preview_url"]
     except ServiceError:
@@ -101,7 +107,10 @@ def _clean(alt: str) -> str:
 
 
 def _make_idempotency_key(form_key: str | None, number: int, file: Any) -> str | None:
-    """A form that is sent twice gets the same uploads, and so makes one tweet."""
+    """Derives an upload's idempotency key from the form's key and the file's content.
+
+    A form that is submitted twice therefore gets the same upload ids, and posts only one tweet.
+    """
     if not form_key:
         return None
     digest = sha256(f"{form_key} {number} ".encode())

@@ -50,7 +50,7 @@ class IdConverter(StringConverter):
     regex = r"[0-9]{1,19}"
 
     def to_python(self, value: str) -> str:
-        """Apps may have cached URLs whose id is filled up to 19 digits with zeros."""
+        """Strips zero padding, because apps may have cached URLs with ids padded to 19 digits."""
         return str(int(value)) if len(value) == 19 else value
 
 
@@ -61,7 +61,7 @@ register_converter(IdConverter, "draft")
 _PROFILE = "@<username:name>"
 _TWEET = f"{_PROFILE}/<tweet:tweet_id>"
 
-# The views are grouped by the methods that they accept. These accept only GET and HEAD.
+# The views are grouped by the methods that they accept. `PAGES` accept only GET and HEAD.
 PAGES: Mapping[str, Callable[..., HttpResponseBase]] = {
     "": timelines.index,
     "home": timelines.home,

@@ -1,11 +1,12 @@
 """Visitors: browsers that are signed in by a cookie.
 
-The cookie holds a secret. Its hash finds the session, and it decrypts the session's tokens: neither
-the database nor the browser's scripts know them. Shortly before the access token expires, a request
-refreshes it. Concurrent requests get the same new refresh token.
+The cookie holds a secret. The secret's hash is the key of the session's row, and the secret itself
+decrypts the tokens in that row. Neither the database nor the browser's scripts can therefore read
+the tokens. Shortly before the access token expires, a request refreshes it. Concurrent requests get
+the same new refresh token.
 
-Each process caches access tokens for some seconds. That extends no session, because the services
-refuse the token of a session that has ended.
+Each process caches access tokens for a few seconds. This does not extend a session, because the
+services refuse the token of a session that has ended.
 """
 
 import hashlib
@@ -36,9 +37,9 @@ from operations.responses import SessionResponse
 from web.models import Session
 
 SESSION_LIFETIME: timedelta = settings.SIMPLE_JWT["REFRESH_TOKEN_LIFETIME"]
-# Browsers keep no cookie longer. The session ends earlier, unless it is used.
+# This is the longest that browsers allow. An unused session expires after `SESSION_LIFETIME`.
 COOKIE_LIFETIME = timedelta(days=400)
-# How long a browser remembers where `own_avatar_url` leads.
+# How long a browser caches the redirect of `own_avatar_url`.
 AVATAR_CACHE_SECONDS = 300
 # See `web.recent_searches`.
 SEARCHES_COOKIE, SEARCHES_PATH = "searches", "/explore"
@@ -71,17 +72,19 @@ class Request(HttpRequest):
 
     visitor: Visitor | None
     viewer_id: int | None  # the visitor's id
-    token: str | None  # the visitor's access token, which no page shows
-    awaits_token: bool  # the token cannot be refreshed now, so the visitor counts as anonymous
+    token: str | None  # the visitor's access token, which is never sent to the browser
+    # True if an outage prevents reading or refreshing the access token. The request is then treated
+    # as anonymous.
+    awaits_token: bool
     form_path: str  # the page of the submitted form, if `web.unsent` saves its text
     unsent: QueryDict  # the form that `web.unsent` saved for this page
-    position: str  # where live updates of the page begin; empty if it has none
-    asked_at: int  # when the request came, in milliseconds since 1970
-    unread: int | None  # the number of notifications at that position, if it is known
+    position: str  # the page's start position in the live event stream, or empty
+    asked_at: int  # when the request arrived, in milliseconds since 1970
+    unread: int | None  # the number of unread notifications at that position, if it is known
 
 
 def cookie_name(request: HttpRequest) -> str:
-    """Over HTTPS the prefix keeps other hosts from setting the cookie."""
+    """Returns the session cookie's name. The `__Host-` prefix stops other hosts setting it."""
     return "__Host-session" if request.is_secure() else "session"
 
 
@@ -111,8 +114,9 @@ def forget_account(response: HttpResponse) -> None:
 def remember_unread_chats(
     request: Request, response: HttpResponse, has_unread: bool
 ) -> HttpResponse:
-    """The cookie lets every page show the unread badge of Messages without a query. Scripts renew
-    it.
+    """Stores in a cookie whether the visitor has unread chats.
+
+    Every page can then show the badge of Messages without a query. Scripts keep the cookie current.
     """
     if has_unread:
         response.set_cookie("chats", str(request.viewer_id), httponly=True, samesite="Lax")
@@ -126,7 +130,10 @@ def had_unread_chats(request: Request) -> bool:
 
 
 def remember_locked(response: HttpResponse, is_locked: bool) -> None:
-    """The cookie lets a page's composer name the audience without a query."""
+    """Stores in a cookie whether the account is locked.
+
+    The composer can then show the default audience without a query.
+    """
     if is_locked:
         response.set_cookie("locked", "1", max_age=COOKIE_LIFETIME, httponly=True, samesite="Lax")
     else:
@@ -134,12 +141,15 @@ def remember_locked(response: HttpResponse, is_locked: bool) -> None:
 
 
 def was_locked(request: HttpRequest) -> bool:
-    """Reads the cookie, which is out of date after a change on another device."""
+    """Returns whether the account is locked, according to a cookie that may be out of date."""
     return bool(request.COOKIES.get("locked"))
 
 
 def remember_moderator(response: HttpResponse, account: User) -> None:
-    """The cookie shows the link to the queue without a query. It permits nothing."""
+    """Stores in a cookie whether the user is a moderator.
+
+    Pages can then link to the moderation queue without a query. The cookie grants no permissions.
+    """
     if account.get("moderator"):
         response.set_cookie(
             "moderator", account["id"], max_age=COOKIE_LIFETIME, httponly=True, samesite="Lax"
@@ -158,14 +168,17 @@ def own_avatar_url(request: Request) -> str:
 
 
 def renew_avatar(response: HttpResponse) -> None:
-    """Changes `own_avatar_url`, so this browser shows a new avatar at once."""
+    """Changes the version in `own_avatar_url`, so that the browser bypasses its cached avatar."""
     response.set_cookie(
         "face", secrets.token_hex(4), max_age=AVATAR_CACHE_SECONDS, httponly=True, samesite="Lax"
     )
 
 
 def sign_out(request: HttpRequest, response: HttpResponse) -> None:
-    """The next page's scripts find the cookie `left`, and clear what earlier pages kept."""
+    """Ends the session, and deletes its cookies.
+
+    It sets the cookie `left`, which tells the next page's scripts to clear the browser's storage.
+    """
     end_session(request)
     response.delete_cookie(cookie_name(request))
     response.delete_cookie(SEARCHES_COOKIE, path=SEARCHES_PATH)
@@ -180,17 +193,19 @@ def end_session(request: HttpRequest) -> None:
     session = Session.objects.filter(key=key).first()
     if session is not None:
         session.delete()
-        with suppress(ServiceError, *OUTAGES):  # pushes also end with the session in accounts
+        # If this fails, push notifications still stop when the accounts service ends the session.
+        with suppress(ServiceError, *OUTAGES):
             notifications.unsubscribe()
-        # Without its row the session has ended for this browser, even if accounts is down.
+        # Deleting the row has already logged this browser out, even if the accounts service is
+        # down.
         with suppress(ServiceError, *OUTAGES):
             accounts.log_out(read_tokens(secret, session).refresh)
 
 
 def prune_sessions() -> int:
     """Deletes a batch of sessions whose refresh tokens have expired. Returns their number."""
-    old = Session.objects.filter(refreshed_at__lt=timezone.now() - SESSION_LIFETIME)
-    return prune(old, by="refreshed_at")
+    expired_sessions = Session.objects.filter(refreshed_at__lt=timezone.now() - SESSION_LIFETIME)
+    return prune(expired_sessions, by="refreshed_at")
 
 
 def find_token(request: HttpRequest) -> str | None:
@@ -214,37 +229,43 @@ def find_token(request: HttpRequest) -> str | None:
 
 
 def acting_after_upload(request: Request) -> AbstractContextManager[None]:
-    """Gives the block's calls a current token: an upload may outlast the one that it began with."""
+    """Runs the block with a current access token, in case it expired during a long upload."""
     if request.token:
-        with suppress(ServiceError, *OUTAGES):  # the earlier one may still be valid
+        with suppress(ServiceError, *OUTAGES):  # the previous token may still be valid
             request.token = find_token(request) or request.token
     return acting(token=request.token, address=client_address(request))
 
 
 def _refresh(secret: str, session: Session) -> str | None:
-    stored, old = Session.objects.filter(key=session.key), read_tokens(secret, session)
+    session_query, old_tokens = (
+        Session.objects.filter(key=session.key),
+        read_tokens(secret, session),
+    )
     try:
-        tokens = Tokens(**_ask_for_tokens(old.refresh))
+        tokens = Tokens(**_ask_for_tokens(old_tokens.refresh))
     except Unauthenticated:
-        stored.delete()
+        session_query.delete()
         return None
     except (ServiceError, *OUTAGES):
         if session.expires_at > timezone.now():
-            return old.token
+            return old_tokens.token
         raise
-    stored.update(**_session_fields(secret, tokens))
+    session_query.update(**_session_fields(secret, tokens))
     return tokens.token
 
 
 def _ask_for_tokens(refresh: str) -> Json:
-    """Retries once, in case the response was lost. Both calls return the same refresh token."""
+    """Exchanges the refresh token for new tokens.
+
+    It retries once, in case the response was lost. Both calls return the same new refresh token.
+    """
     with suppress(Unavailable):
         return accounts.refresh_session(refresh)
     return accounts.refresh_session(refresh)
 
 
 def _session_fields(secret: str, tokens: Tokens) -> dict[str, Any]:
-    """Returns the session's fields after it got these tokens."""
+    """Returns the values of the `Session` fields that store these tokens."""
     text = f"{tokens.token} {tokens.refresh}"
     return {
         "tokens": _cipher(secret).encrypt(text.encode()),
@@ -274,6 +295,9 @@ def read_visitor(token: str) -> Visitor:
 
 
 def _claims(token: str) -> dict[str, Any]:
-    """Decodes the token without verifying it. It came from accounts, and services verify it."""
+    """Decodes the access token without verifying it.
+
+    This is safe because it came from the accounts service, and each service verifies it again.
+    """
     claims: dict[str, Any] = jwt.decode(token, options={"verify_signature": False})
     return claims

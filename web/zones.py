@@ -1,4 +1,4 @@
-"""The visitor's time zone. A script suggests the browser's, and a cookie keeps the last choice."""
+"""The visitor's time zone. A script suggests the browser's zone, and a cookie stores the choice."""
 
 from datetime import UTC, datetime
 from functools import cache
@@ -15,14 +15,15 @@ _REGIONS = ("Africa", "America", "Asia", "Atlantic", "Australia", "Europe", "Ind
 
 @cache
 def list_names() -> tuple[str, ...]:
-    """Includes former names, because browsers still report some, such as Asia/Calcutta."""
+    """Returns the zone names, including old aliases that browsers report (Asia/Calcutta)."""
     return ("UTC", *sorted(name for name in available_timezones() if "/" in name))
 
 
 @cache
 def group_by_region() -> dict[str, list[tuple[str, str]]]:
-    """Returns each zone's name and label. A label begins with the city, so typing it selects the
-    zone.
+    """Returns the name and label of each zone, grouped by region.
+
+    A label begins with the city, so that typing the city selects the zone in the menu.
     """
     groups: dict[str, list[tuple[str, str]]] = {region: [] for region in (*_REGIONS, "Other")}
     for name in list_names():
@@ -43,13 +44,16 @@ def remember(response: HttpResponse, name: str) -> None:
     response.set_cookie(_COOKIE, name, max_age=COOKIE_LIFETIME, httponly=True, samesite="Lax")
 
 
-def read_time(local: str, name: str) -> datetime:
-    """A time that occurs twice, when clocks are set back, means the first one."""
+def read_time(local_time: str, name: str) -> datetime:
+    """Parses a local time in the given zone.
+
+    If the time occurs twice because clocks are set back, the first occurrence is used.
+    """
     if name not in list_names():
         raise Invalid("choose a time zone from the list")
     zone = ZoneInfo(name)
     try:
-        moment = datetime.fromisoformat(local).replace(tzinfo=zone)
+        moment = datetime.fromisoformat(local_time).replace(tzinfo=zone)
         round_trip = moment.astimezone(UTC).astimezone(zone)
     except (ValueError, OverflowError):
         raise Invalid("enter a date and a time, such as 2027-03-01 09:00") from None

@@ -1,4 +1,4 @@
-"""The pages that Mastodon's own apps open by fixed paths."""
+"""Redirects the paths that are hard-coded in Mastodon's official apps to our equivalent pages."""
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect

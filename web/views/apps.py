@@ -18,7 +18,8 @@ from web.visitors import Request, sign_out
 
 _CONSENT_PATH = "/oauth/authorize"
 _OUT_OF_BAND_URIS = ("urn:ietf:wg:oauth:2.0:oob", "urn:ietf:wg:oauth:2.0:oob:auto")
-# It has no `form-action`, which Chromium applies to every redirect after the form.
+# The policy omits `form-action`. Chromium applies that directive to the redirects after a form
+# submission too, so it would block the redirect to the app.
 _CONTENT_SECURITY_POLICY = (
     "default-src 'none'; style-src 'self'; img-src 'self' data:; base-uri 'none'; "
     "frame-ancestors 'none'"
@@ -30,7 +31,7 @@ _BROAD_SCOPE_TEXTS = {
     "follow": "See and change whom you follow, block and mute",
     "push": "Receive your notifications, with the beginning of each tweet or direct message",
 }
-# Their endpoints respond with whole tweets, which may be direct messages.
+# The endpoints of these scopes respond with whole tweets, which may be direct messages.
 _SCOPES_THAT_REVEAL_MESSAGES = (
     *("read:bookmarks", "read:favourites", "read:notifications"),
     *("write:accounts", "write:bookmarks", "write:conversations"),
@@ -39,7 +40,7 @@ _SCOPES_THAT_REVEAL_MESSAGES = (
 
 
 def keeps_opener(view: View) -> View:
-    """Keeps `window.opener` on the way to the consent page.
+    """Decorates a view to preserve `window.opener` on the consent page and the pages before it.
 
     Otherwise a web app would conclude that its popup was closed.
     """
@@ -58,7 +59,10 @@ def keeps_opener(view: View) -> View:
 @keeps_opener
 @page
 def authorize(request: Request) -> HttpResponse:
-    """Asks every time, so an app never gets a token without a click."""
+    """Shows the OAuth consent page, and handles the user's decision.
+
+    It asks for consent every time, so an app never gets an access token without a click.
+    """
     parameters = request.GET.dict()
     app_request = accounts.read_app_request(parameters)
     request.form_path = request.get_full_path()  # a log-in leads back here
@@ -87,7 +91,7 @@ def authorize(request: Request) -> HttpResponse:
         return _render_consent_page(
             request, app={"name": name}, form=form, target=decision["location"]
         )
-    # Django's redirects refuse the schemes of apps.
+    # `HttpResponseRedirect` cannot be used, because it rejects the custom URL schemes of apps.
     return HttpResponse(status=302, headers={"Location": decision["location"]})
 
 
@@ -108,7 +112,7 @@ def remove(request: Request, app_id: int) -> HttpResponse:
 
 
 def describe_scopes(scopes: Sequence[str]) -> list[str]:
-    """Returns one sentence for each kind of access. Scopes that grant nothing have none."""
+    """Returns one sentence for each kind of access. Scopes that grant nothing are omitted."""
     sentences = [sentence for scope, sentence in _BROAD_SCOPE_TEXTS.items() if scope in scopes]
     for kind, verb in (("read", "Read"), ("write", "Create and change")):
         subjects: list[Any] = [
@@ -123,7 +127,10 @@ def describe_scopes(scopes: Sequence[str]) -> list[str]:
 
 
 def _name_destination(uri: str) -> str:
-    """Returns an app's whole URI, or only a website's host, which `user@` could disguise."""
+    """Formats a redirect URI for display: a custom-scheme URI in full, a web URL as its host.
+
+    Any `user@` prefix is removed, because it could disguise the real host.
+    """
     scheme, _, rest = uri.partition("://")
     if scheme.lower() not in ("http", "https"):
         return uri

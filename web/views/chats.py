@@ -1,4 +1,4 @@
-"""The visitor's list of chats, and the choice of people for a new one."""
+"""The visitor's list of chats, and the page for choosing the members of a new chat."""
 
 from collections.abc import Mapping
 
@@ -27,7 +27,7 @@ _CHANGES: Mapping[str, Json] = {
 
 @signed_in
 def chats(request: Request) -> HttpResponse:
-    """For the list beside a chat, `open` is the id of that chat."""
+    """Lists the chats. If the list is shown beside a chat, the parameter `open` is its id."""
     context = read_list(request.GET.get("open", ""), cursor=request.GET.get("cursor"))
     response = render_page(
         request, "chats_part.html" if is_partial(request) else "chats.html", **context
@@ -56,7 +56,11 @@ def unread(request: Request) -> HttpResponse:
 
 @signed_in
 def change(request: Request, chat_id: int, action: str) -> HttpResponse:
-    """Leaves a chat that is now hidden or unread, because its page would mark it as read."""
+    """Mutes, unmutes or hides a chat, or marks it as unread.
+
+    After `hide` and `unread` it redirects to the list, because the chat's own page would mark the
+    chat as read again.
+    """
     if action not in _CHANGES:
         raise NotFound("there is no such page")
     tweets.change_conversation(str(chat_id), **_CHANGES[action])
@@ -69,7 +73,10 @@ def change(request: Request, chat_id: int, action: str) -> HttpResponse:
 
 @signed_in
 def choose(request: Request) -> HttpResponse:
-    """Offers followed users or search results. The parameter `with` lists the chosen users."""
+    """Shows the member picker of a new chat, with followed users or search results.
+
+    The query parameter `with` lists the usernames that have been chosen so far.
+    """
     query = request.GET.get("q", "").strip().removeprefix("@")[:50]
     page: UserPage = (
         {**accounts.search_people(query), "next": None}

@@ -1,4 +1,4 @@
-"""Writing a new tweet."""
+"""The views for writing a new tweet."""
 
 from functools import partial
 from hashlib import sha256
@@ -51,9 +51,9 @@ def compose(request: Request) -> HttpResponse:
         )
     else:
         context = form_context(request, request.GET, is_locked=is_locked, may_be_gone=False)
-        if (
-            request.GET.keys() & FORM_FIELDS
-        ):  # a link's text and audience must not replace those of Home
+        # A form that a link has prefilled gets its own autosave key. Otherwise it would overwrite
+        # the text and audience that were autosaved on the home page.
+        if request.GET.keys() & FORM_FIELDS:
             digest = sha256(request.GET.urlencode().encode()).hexdigest()[:12]
             context |= {"autosave": f"link-{digest}", "is_stored": True}
     template = "compose_dialog.html" if is_partial(request) else "compose.html"
@@ -64,7 +64,10 @@ def compose(request: Request) -> HttpResponse:
 
 @signed_in
 def lengths(request: Request) -> HttpResponse:
-    """Returns the length of each word, for the counter. A POST keeps the words out of logs."""
+    """Returns the length of each word, for the composer's character counter.
+
+    It uses POST so that the words don't appear in access logs.
+    """
     words = request.POST.get("words", "")
     if len(words) > MAX_CHARACTERS:
         raise Invalid(f"words: must be at most {MAX_CHARACTERS} characters long")
@@ -73,7 +76,7 @@ def lengths(request: Request) -> HttpResponse:
 
 @signed_in
 def preview_link(request: Request) -> HttpResponse:
-    """Serves the button "Preview link". Its script asks again while the status is 202."""
+    """Renders the preview for the "Preview link" button. The script polls while it gets 202."""
     response = media.preview_link(request.POST.get("content", ""))
     if response["state"] != "ready":
         return HttpResponse(status=202 if response["state"] == "waiting" else 204)
@@ -113,7 +116,7 @@ def complete(request: Request) -> HttpResponse:
 
 
 def _post(request: Request) -> HttpResponse:
-    """Responds with the new card, or goes to the next page. A refused text is shown again."""
+    """Posts the submitted tweet, or saves it as a draft. Redisplays the form on an error."""
     form = request.POST
     attachments = uploading.list_attachments(form)
     if LOST_FILES_FIELD in form:
@@ -154,7 +157,8 @@ def _post_now(request: Request, fields: Json, destination: Destination) -> HttpR
     except NotFound:
         if not (destination.to and destination.reply_to):
             raise
-        # A block hides the parent. Without it, the refusal names the person.
+        # A block may have hidden the parent. Retry without the parent, so that the error says which
+        # recipient cannot receive the direct message.
         return _post_now(request, fields, destination._replace(reply_to=""))
     response = _respond_with_tweet(request, tweet)
     if not visibility and tweet["visibility"] == "followers" and not tweet["parent_id"]:
@@ -163,8 +167,9 @@ def _post_now(request: Request, fields: Json, destination: Destination) -> HttpR
 
 
 def _respond_with_tweet(request: Request, tweet: Tweet) -> HttpResponse:
-    if is_partial(request):  # only a thread shows a new reply at once
+    if is_partial(request):
         add_linked([tweet])
+        # Scripts insert a new reply only on a thread's page, so it is rendered for that page.
         placement = "thread" if tweet["parent_id"] else ""
         card = render_card(tweet, viewer_id=request.viewer_id, placement=placement)
         return HttpResponse(card, headers={"X-Posted": chat_or_tweet_url(tweet)})

@@ -1,4 +1,4 @@
-"""The design system's components on one page, from the templates of the other pages."""
+"""A style guide page, which renders each component with the site's real templates."""
 
 import re
 from pathlib import Path
@@ -40,24 +40,24 @@ def design(request: Request) -> HttpResponse:
 
 
 def _samples(theme: str, number: int) -> Json:
-    """Returns the samples of one theme. Each theme has ids of its own, because a page has each id
-    once.
-    """
-    first, second = ({"id": str(1 + 2 * number + n)} for n in range(2))
+    """Returns one theme's samples. `number` offsets their ids, so that DOM ids are unique."""
+    first_id, second_id = ({"id": str(1 + 2 * number + n)} for n in range(2))
     tag = {"tag": "winter", "start": 15, "end": 22}
-    tagged = TWEET_EXAMPLE | first
-    tagged |= {"content": _TEXT_WITH_HASHTAG, "liked": True, "num_likes": 1200}
-    tagged["entities"] = TWEET_EXAMPLE["entities"] | {"hashtags": [tag]}
-    quoting = TWEET_EXAMPLE | second
-    quoting |= {"quote_of": "1", "quoted": TWEET_EXAMPLE, "visibility": "followers"}
-    notice = first | {"kind": "like", "icon": "heart", "words": "liked your tweet", "count": 3}
+    tagged_tweet = TWEET_EXAMPLE | first_id
+    tagged_tweet |= {"content": _TEXT_WITH_HASHTAG, "liked": True, "num_likes": 1200}
+    tagged_tweet["entities"] = TWEET_EXAMPLE["entities"] | {"hashtags": [tag]}
+    quote_tweet = TWEET_EXAMPLE | second_id
+    quote_tweet |= {"quote_of": "1", "quoted": TWEET_EXAMPLE, "visibility": "followers"}
+    notice = first_id | {"kind": "like", "icon": "heart", "words": "liked your tweet", "count": 3}
     notice |= {"actors": [AUTHOR_EXAMPLE], "created_at": TWEET_EXAMPLE["created_at"]}
     return {
         "name": theme,
         "email": f"email-{theme}",
         "username": f"username-{theme}",
         "errors": ["is taken by another account; choose another"],
-        "cards": render_cards([cast(Tweet, tagged), cast(Tweet, quoting), None], viewer_id=None),
+        "cards": render_cards(
+            [cast(Tweet, tagged_tweet), cast(Tweet, quote_tweet), None], viewer_id=None
+        ),
         "notices": [notice | {"tweet": TWEET_EXAMPLE}],
     }
 

@@ -1,6 +1,7 @@
-"""The composer on a draft. A thread is a draft while it is written, with one post open at a time.
+"""The views for editing a draft in the composer.
 
-Each button saves the open post, and then does what its field `do` says.
+A thread is stored as a draft while it is being written, and the form edits one post at a time. Each
+submit button saves that post, and then performs the action in the form field `do`.
 """
 
 import re
@@ -36,13 +37,12 @@ from web.unsent import LOST_FILES_FIELD, form_page
 from web.views.drafts import publish
 from web.visitors import Request
 
-# The field `opened` has the digest of the open post, or this value if the post is not stored yet.
+# The form field `opened` holds the digest of the post as it was when it was opened, or this value
+# if the post is not stored yet.
 _NEW_POST = "new"
 _OPENED_PATTERN = re.compile(_NEW_POST + "|[0-9a-f]{12}")
-_INHERITED_FIELDS = (
-    "content_warning",
-    "language",
-)  # a new post copies these from the previous post
+# A new post copies these fields from the previous post.
+_INHERITED_FIELDS = ("content_warning", "language")
 _EMPTY_MESSAGE = "write something first"
 _GONE_MESSAGE = (
     "That draft has been posted or deleted meanwhile. Your text is kept in this new one."
@@ -82,7 +82,7 @@ def edit(request: Request, draft_id: str) -> HttpResponse:
 
 
 def begin(request: Request, post: Json, destination: Destination) -> HttpResponse:
-    """Makes a draft of a new tweet's form."""
+    """Saves the form of a new tweet as a draft, and redirects according to the clicked button."""
     return _redirect_after_save(
         _create(request.POST, post, destination), request.POST.get("do", ""), next_index=1
     )
@@ -103,12 +103,16 @@ def _create(form: QueryDict, post: Json, destination: Destination) -> Json:
 
 
 def _save(request: Request, draft: Json, post: Json, destination: Destination) -> HttpResponse:
-    """Replaces only the post that was opened, so an outdated page overwrites no newer text."""
+    """Saves the edited post in the draft, and performs the action of the clicked button.
+
+    The stored post is replaced only if it has not changed since it was opened. Otherwise both
+    versions are kept, so that an outdated page cannot overwrite newer text.
+    """
     form, posts = request.POST, draft["parts"]
     index, is_new = _read_post_index(form, len(posts)), form.get("opened") == _NEW_POST
     submitted_posts = [] if _is_blank(post) else [post]
-    stored = posts[index] if index < len(posts) else None
-    replaces = stored == post or _digest(stored) == form.get("opened")
+    stored_post = posts[index] if index < len(posts) else None
+    replaces = stored_post == post or _digest(stored_post) == form.get("opened")
     before, after = posts[:index], posts[index + replaces :]
     new_posts = [
         *before,
@@ -143,14 +147,14 @@ def _save(request: Request, draft: Json, post: Json, destination: Destination) -
 
 
 def _redirect_after_save(draft: Json, action: str, *, next_index: int) -> HttpResponse:
-    """`next_index` is the index of the post after the saved post."""
-    page = draft_url(draft)
-    if other := re.fullmatch(r"(before|after)-([0-9]{1,2})", action):
-        return redirect(f"{page}?part={int(other[2]) + (next_index if other[1] == 'after' else 0)}")
+    """Redirects to the page for `action`. `next_index` is the index after the saved post."""
+    url = draft_url(draft)
+    if match := re.fullmatch(r"(before|after)-([0-9]{1,2})", action):
+        return redirect(f"{url}?part={int(match[2]) + (next_index if match[1] == 'after' else 0)}")
     targets = {
-        "add": f"{page}?part={next_index}&opened={_NEW_POST}",
-        "remove": f"{page}?part={max(next_index - 1, 0)}",
-        "schedule": f"{page}/schedule",
+        "add": f"{url}?part={next_index}&opened={_NEW_POST}",
+        "remove": f"{url}?part={max(next_index - 1, 0)}",
+        "schedule": f"{url}/schedule",
     }
     return redirect(targets.get(action, draft_list_url(draft)))
 
@@ -158,7 +162,11 @@ def _redirect_after_save(draft: Json, action: str, *, next_index: int) -> HttpRe
 def _handle_missing_draft(
     request: Request, draft_id: str, post: Json, destination: Destination
 ) -> HttpResponse:
-    """The draft is gone: this form has posted it before, or its text needs a new draft."""
+    """Handles the form of a draft that has been posted or deleted.
+
+    If this same form posted the draft, the idempotent retry redirects to the tweet. Otherwise the
+    form's text is saved in a new draft.
+    """
     with suppress(NotFound, Invalid):
         return publish(request, draft_id, key=make_idempotency_key(request.POST, post, destination))
     if _is_blank(post):
@@ -192,7 +200,8 @@ def _open(request: Request, draft: Json) -> HttpResponse:
         "is_stored": True,
     }
     if _OPENED_PATTERN.fullmatch(request.GET.get("opened", "")):
-        # The URL names an autosave, which may be older than the draft's current posts.
+        # The URL refers to an autosave in the browser, which may be older than the draft's current
+        # posts.
         return _render_draft(request, draft, request.GET, context)
     return _render_draft(request, draft, {"part": str(index), "opened": _digest(post)}, context)
 
@@ -231,7 +240,11 @@ def _find_draft(draft_id: str) -> Json | None:
 
 
 def _find_attachment(draft: Json, media_id: str) -> Json:
-    """Raises `Unavailable` while media is down: saving the form would erase the description."""
+    """Returns the attachment's metadata, or only its id if the upload does not exist.
+
+    It raises `Unavailable` while the media service is down. Otherwise the form would show an empty
+    alt text, and saving the form would erase the stored alt text.
+    """
     media_by_id = {attachment["id"]: attachment for attachment in draft["media"]}
     try:
         attachment: Json = media_by_id.get(media_id) or dict(media.get_media(media_id)["media"])

@@ -61,15 +61,15 @@ def schedule(request: Request, draft_id: str) -> HttpResponse:
         return response
 
     soon = (timezone.now() + timedelta(hours=2)).replace(minute=0)
-    suggested = draft["local_time"] or soon.astimezone(zone)
+    suggested_time = draft["local_time"] or soon.astimezone(zone)
     return handle_form(
         request,
         "draft_schedule.html",
         save,
         draft=draft,
         back=draft_list_url(draft),
-        suggested=None if form else format_time(suggested),
-        time=form.get("time", f"{suggested:%Y-%m-%dT%H:%M}"),
+        suggested=None if form else format_time(suggested_time),
+        time=form.get("time", f"{suggested_time:%Y-%m-%dT%H:%M}"),
         zone=form.get("zone", zone.key),
         zones=zones.group_by_region(),
     )
@@ -89,7 +89,7 @@ def delete(request: Request, draft_id: str) -> HttpResponse:
 
 @signed_in
 def post_now(request: Request, draft_id: str) -> HttpResponse:
-    with suppress(NotFound):  # this form may have posted it before
+    with suppress(NotFound):  # an earlier submission of this form may have posted the draft
         if lacks_recipients(draft := tweets.get_draft(draft_id)["draft"]):
             return _ask_for_recipients(request, draft)
     try:
@@ -104,7 +104,7 @@ def publish(
 ) -> HttpResponse:
     """Posts the draft, and redirects to the tweet or to the post that was refused.
 
-    Raises `NotFound` if the draft is gone. `form_recipients` supplies the names for an error.
+    Raises `NotFound` if the draft is gone. `form_recipients` supplies usernames for error messages.
     """
     try:
         new_tweets = tweets.post_draft(draft_id, idempotency_key=key)["tweets"]
@@ -120,7 +120,7 @@ def publish(
         reason = refusal or explain(error, is_thread=len(draft["parts"]) > 1)
         messages.error(request, f"Saved, but not posted: {reason}.")
         return redirect(f"/drafts/{draft_id}?part={find_post_index(error)}")
-    # a repeat may find them deleted
+    # On a repeated request, the list is empty if the tweets have been deleted in the meantime.
     return redirect(chat_or_tweet_url(new_tweets[0]) if new_tweets else "/home")
 
 

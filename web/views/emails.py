@@ -1,4 +1,4 @@
-"""The visitor's e-mail address, and the pages that mailed links open."""
+"""The visitor's e-mail address, and the pages that links in e-mails lead to."""
 
 from django.contrib import messages
 from django.http import HttpResponse
@@ -25,7 +25,7 @@ def email(request: Request) -> HttpResponse:
 
 @signed_in
 def pending(request: Request) -> HttpResponse:
-    """Cancels the change of address, or sends the link again."""
+    """Cancels a pending change of the e-mail address, or resends the confirmation link."""
     if "cancel" in request.POST:
         accounts.cancel_email_change()
         messages.success(request, "Your address stays as it is.")
@@ -61,7 +61,10 @@ def confirm(request: Request) -> HttpResponse:
 
 @page
 def release(request: Request) -> HttpResponse:
-    """Asks for a confirmation, because mail scanners open links."""
+    """Lets the owner of an e-mail address remove it from somebody else's account.
+
+    A GET only asks for confirmation, because mail scanners open links automatically.
+    """
     link = _read_link(request)
 
     def save() -> HttpResponse:

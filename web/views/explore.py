@@ -1,4 +1,4 @@
-"""The page Explore: trends and new or trending tweets, or the results of a search."""
+"""The Explore page: trends and new or trending tweets, or the results of a search."""
 
 from typing import Any
 
@@ -19,7 +19,8 @@ from web.visitors import Request
 
 _TABS = ("top", "newest", "people")
 _MAX_NAME_LENGTH = 50
-# `times.js` stores the time zone in which it shows the dates of tweets.
+# `times.js` stores the browser's time zone in this cookie, so that dates in a search match the
+# dates shown on tweets.
 _ZONE_COOKIE = "browser_zone"
 _NUM_SUGGESTIONS = 5
 _NUM_PEOPLE_ABOVE_TWEETS = 3
@@ -28,7 +29,7 @@ _NUM_PEOPLE_IN_TAB = 50
 
 @page
 def explore(request: Request) -> HttpResponse:
-    """POST removes a recent search, or all of them."""
+    """Shows the Explore page or search results. A POST removes one or all recent searches."""
     if request.method == "POST":
         return _forget(request)
     query = " ".join(request.GET.get("q", "").split())
@@ -100,7 +101,11 @@ def _find_zone(request: Request) -> str:
 
 
 def _find_people(query: str, limit: int) -> list[User]:
-    """Skips hashtags and excluded words, which the fuzzy search would take for misspelt names."""
+    """Returns the users who match the query.
+
+    Hashtags and excluded words are skipped, because fuzzy search would treat them as misspelt
+    names.
+    """
     if len(query) > _MAX_NAME_LENGTH or query.startswith(("#", "-")):
         return []
     return list(accounts.search_people(query, limit=limit)["users"])

@@ -25,12 +25,12 @@ _CONTEXT_LABELS = {
     "public": "Explore, hashtags and search",
 }
 _DEFAULTS: Json = {"whole_word": True, "contexts": list(_CONTEXT_LABELS), "action": "hide"}
-_KEEP_DURATION = "keep"  # this choice leaves the filter's end unchanged
+_KEEP_DURATION = "keep"  # this choice leaves the filter's expiry time unchanged
 
 
 @form_page
 def overview(request: Request) -> HttpResponse:
-    """Lists the muted words. If opened from a tweet, it offers that tweet's first hashtag."""
+    """Lists the muted words. If opened from a tweet, it suggests that tweet's first hashtag."""
 
     def save() -> HttpResponse:
         new_filter = accounts.create_filter(**_read_fields(request))["filter"]
@@ -61,15 +61,15 @@ def edit(request: Request, filter_id: int) -> HttpResponse:
         messages.success(request, "Your change is saved.")
         return redirect(_PAGE_URL)
 
-    stored = accounts.get_filter(str(filter_id))["filter"]
+    stored_filter = accounts.get_filter(str(filter_id))["filter"]
     return handle_form(
-        request, "filter_edit.html", save, back=_PAGE_URL, **_form_context(request, stored)
+        request, "filter_edit.html", save, back=_PAGE_URL, **_form_context(request, stored_filter)
     )
 
 
 @signed_in
 def delete(request: Request, filter_id: int) -> HttpResponse:
-    with suppress(NotFound):  # the page was old
+    with suppress(NotFound):  # the filter has already been deleted
         phrase = accounts.get_filter(str(filter_id))["filter"]["phrase"]
         accounts.delete_filter(str(filter_id))
         messages.success(request, f"You unmuted “{phrase}”.")
@@ -84,11 +84,11 @@ def _find_tweet(request: Request) -> Tweet | None:
     return tweet
 
 
-def _form_context(request: Request, stored: Json) -> Json:
+def _form_context(request: Request, stored_filter: Json) -> Json:
     """Returns the context of `filter_fields.html`."""
-    keep_option = {_KEEP_DURATION: "As before"} if stored.get("until") else {}
+    keep_option = {_KEEP_DURATION: "As before"} if stored_filter.get("until") else {}
     return {
-        "form": _read_form(request) if request.POST or request.unsent else stored,
+        "form": _read_form(request) if request.POST or request.unsent else stored_filter,
         "places": _CONTEXT_LABELS,
         "durations": (keep_option | MUTE_DURATIONS).items(),
     }
@@ -100,7 +100,9 @@ def _read_form(request: Request) -> Json:
         "phrase": form.get("phrase", ""),
         "whole_word": "whole_word" in form,
         "contexts": form.getlist("contexts"),
-        "action": form.get("effect"),  # a field named `action` would hide the form's attribute
+        # The field is named `effect`, because a field named `action` would shadow `form.action` in
+        # the DOM.
+        "action": form.get("effect"),
         "duration": form.get("duration", ""),
     }
 

@@ -1,4 +1,4 @@
-"""The files with which a browser installs the pages as an app. They are the same for everybody."""
+"""The files that make the site a progressive web app. They are the same for all visitors."""
 
 from functools import cache
 from pathlib import Path
@@ -8,7 +8,7 @@ from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
 from django.templatetags.static import static
 
-# The sizes in pixels, and whether a launcher may crop the icon to its own shape.
+# Each icon's name, size in pixels and purpose. A launcher may crop a "maskable" icon.
 _ICONS = (("192", 192, "any"), ("512", 512, "any"), ("maskable", 512, "maskable"))
 
 
@@ -41,7 +41,10 @@ def manifest(request: HttpRequest) -> HttpResponse:
 
 
 def service_worker(request: HttpRequest) -> HttpResponse:
-    """It is not a static file, because a worker controls only the pages below its own path."""
+    """Serves the service worker's script from the site's root.
+
+    It cannot be a static file, because a service worker controls only the pages below its own path.
+    """
     headers = {
         "Content-Security-Policy": "default-src 'none'; connect-src 'self'; img-src 'self'",
         "Cache-Control": "no-cache",
@@ -50,7 +53,7 @@ def service_worker(request: HttpRequest) -> HttpResponse:
 
 
 def offline(request: HttpRequest) -> HttpResponse:
-    """The worker keeps only this page, so its styles are within it."""
+    """Renders the offline page. Its CSS is inline, as the service worker caches nothing else."""
     response = render(request, "web/offline.html", {"site": settings.SITE_NAME})
     response["Content-Security-Policy"] = (
         "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; frame-ancestors 'none'"

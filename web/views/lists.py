@@ -1,4 +1,4 @@
-"""The visitor's lists of people. A list's pages are under `/l/`, because `/lists/` is the API's."""
+"""The visitor's lists of people. Their pages are under `/l/`, because the API uses `/lists/`."""
 
 from django.contrib import messages
 from django.http import HttpResponse
@@ -39,7 +39,7 @@ def read(request: Request, list_id: int) -> HttpResponse:
 
 @signed_in
 def members(request: Request, list_id: int) -> HttpResponse:
-    """Shows the members, or the results of a search. An empty list offers the followed users."""
+    """Shows a list's members, or search results. For an empty list, suggests followed users."""
     people_list = accounts.get_list(str(list_id))["list"]
     query, cursor = request.GET.get("q", "").strip()[:_MAX_NAME_LENGTH], request.GET.get("cursor")
     if query:
@@ -74,7 +74,7 @@ def members(request: Request, list_id: int) -> HttpResponse:
 
 @signed_in
 def change_member(request: Request, list_id: int, name: str) -> HttpResponse:
-    """Responds with the person's button as it is now, or goes back to the page."""
+    """Adds or removes a member. A script gets the updated button, and a form a redirect."""
     is_added = "remove" not in request.POST
     change = accounts.add_member if is_added else accounts.remove_member
     user = change(str(list_id), name)["user"]
@@ -115,7 +115,7 @@ def delete(request: Request, list_id: int) -> HttpResponse:
 
 @form_page
 def choose_for_user(request: Request, name: str) -> HttpResponse:
-    """Chooses the lists on which a person is, and makes a new one."""
+    """Lets the visitor choose which lists contain a user, and optionally create a new list."""
     user = accounts.get_user(name)["user"]
     current_ids = {people_list["id"] for people_list in _read_lists(member_id=user["id"])}
     form = request.POST or request.unsent

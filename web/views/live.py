@@ -11,10 +11,10 @@ from web.visitors import Request
 
 @signed_in
 def ticket(request: Request) -> HttpResponse:
-    """Issues a ticket for one connection to live updates. Responds with 204 if this server has
-    none.
+    """Issues a ticket for one connection to live updates.
 
-    In production the proxy sends /live to a server of its own.
+    Responds with 204 if this server cannot stream live updates. That does not apply in production,
+    where the proxy routes /live to a dedicated server.
     """
     if not (can_stream(request) or settings.IS_PRODUCTION):
         return HttpResponse(status=204)

@@ -1,4 +1,4 @@
-"""One chat: reading its messages, and sending one."""
+"""The page of a single chat, on which the visitor reads and sends direct messages."""
 
 import random
 from collections.abc import Collection, Sequence
@@ -50,7 +50,11 @@ def chat(request: Request, chat_id: int) -> HttpResponse:
 
 @signed_in
 def send(request: Request) -> HttpResponse:
-    """Sends a message for outbox.js, which keeps it until then, even if the session ends."""
+    """Sends a direct message for outbox.js.
+
+    It does not need `form_page`: the script stores the message until it is sent, even if the
+    session ends.
+    """
     tweet = _send(request, request.POST.get("to", "").split(","), [])
     return JsonResponse({"id": tweet["id"]})
 
@@ -69,7 +73,10 @@ def _get_user_ids(names: Sequence[str]) -> set[str]:
 
 
 def _is_sending(request: Request) -> bool:
-    """Returns whether a message is submitted. Its text is kept even if the chat is gone."""
+    """Returns whether the request submits a direct message.
+
+    The callers then find the chat by its members, so the text is not lost if the chat was deleted.
+    """
     return "to" in request.POST and "carry" not in request.POST
 
 
@@ -90,7 +97,10 @@ def _read_page(request: Request, chat_id: str) -> MessagePage:
 
 
 def _open(request: Request, response: MessagePage) -> HttpResponse:
-    """The first page marks the chat as read. A muted chat never says that it is unread."""
+    """Marks the chat as read if this is its first page, and then calls `_render_or_send`.
+
+    A muted chat is always marked, because its `unread` flag is False even if it has new messages.
+    """
     cursor = request.GET.get("cursor")
     chat, page = response["conversation"], response["tweets"]
     if (chat["unread"] or chat["muted"]) and page and not cursor:
@@ -101,7 +111,11 @@ def _open(request: Request, response: MessagePage) -> HttpResponse:
 def _render_or_send(
     request: Request, conversation: Chat, page: Sequence[Tweet] = (), cursor: str | None = None
 ) -> HttpResponse:
-    """A form with `carry` comes from another chat. Its text is shown here, and not sent."""
+    """Sends the submitted direct message, or renders the chat if there is none or it fails.
+
+    A form with the field `carry` brings its text from another chat. That text only fills this
+    chat's form, and is not sent.
+    """
     chat, form = present_chat(conversation), request.POST or request.unsent
     attachments: list[Json] = []
     error = ""
@@ -112,7 +126,8 @@ def _render_or_send(
             attachments = uploading.list_attachments(form)
             uploading.attach_files(request, attachments)
         else:
-            # A name in the URL may have changed hands since the form was shown.
+            # Prefer the form's ids, because a username in the URL may have passed to another
+            # account since the form was rendered.
             recipient_ids = form.get("to", ",".join(chat["member_ids"])).split(",")
             tweet = _send(request, recipient_ids, attachments)
             return redirect(f"/messages/{tweet['conversation_id']}")
@@ -144,20 +159,23 @@ def _render_or_send(
         content=form.get("content", _link_to_shared(request)),
         sensitive="sensitive" in form,
         max_length=MAX_MESSAGE_LENGTH,
-        key=form.get("key") or f"{random.getrandbits(64):016x}",  # as in the composer
+        key=form.get("key") or f"{random.getrandbits(64):016x}",  # the idempotency key
         **context,
     )
     return remember_unread_chats(request, response, context["unread_messages"])
 
 
 def _link_to_shared(request: Request) -> str:
-    """Returns the shared tweet's URL for the form. A link gives nobody new access to the tweet."""
+    """Returns the shared tweet's URL for the form. Sending the URL does not grant access."""
     tweet_id = find_shared_id(request)
     return request.build_absolute_uri(f"/t/{tweet_id}") if tweet_id else ""
 
 
 def _send(request: Request, recipient_ids: list[str], attachments: list[Json]) -> Tweet:
-    """Fills `attachments`, so that a refused form keeps its uploads. The same form posts once."""
+    """Sends the form's direct message. Submitting the same form twice sends it only once.
+
+    It appends the uploads to `attachments`, so that the caller can redisplay them after an error.
+    """
     form = request.POST
     attachments += uploading.list_attachments(form)
     uploading.attach_files(request, attachments)

@@ -1,4 +1,4 @@
-"""Reports, and moderators' decisions as the person concerned reads them."""
+"""The pages for reporting a user, and for reading and appealing moderators' decisions."""
 
 import re
 import secrets
@@ -39,7 +39,7 @@ from web.visitors import Request, remember_moderator
 _SUSPENDED_URL = "/suspended"
 _COOKIE = "suspension"
 _TWEET_LINK_PATTERN = re.compile(r"(?:^|/)([0-9]{1,19})/?(?:[?#].*)?$")
-_MAX_OFFERED_TWEETS = 20  # as many tweets as a report takes
+_MAX_OFFERED_TWEETS = 20  # the maximum number of tweets in a report
 _CHAT_SEARCH_LIMIT = 100  # the form searches this many chats and messages for the reported user
 # The heading of each kind of action, and its consequence.
 _ACTION_TEXTS = {
@@ -64,7 +64,7 @@ _ACTION_TEXTS = {
 
 @signed_in
 def choose(request: Request) -> HttpResponse:
-    """Asks for a username, because a block hides the profile and its menu."""
+    """Asks which user to report. After a block, the profile and its report link are hidden."""
     value = request.GET.get("username", "")
     name = value.strip().removeprefix("@")
     if re.fullmatch(USERNAME_PATTERN, name):
@@ -77,7 +77,7 @@ def report(request: Request, name: str) -> HttpResponse:
     """Sends a report, and then offers to mute and to block."""
     try:
         user: Mapping[str, Any] = accounts.get_user(name)["user"]
-    except NotFound:  # the user may block the visitor
+    except NotFound:  # the user may have blocked the visitor
         user = {"id": None, "username": name}
     form = request.POST or request.unsent or request.GET
     context: Json = {"user": user, "back": f"/@{name}" if user["id"] else "/report"}
@@ -125,9 +125,10 @@ def _read_link(text: str) -> list[str]:
 
 
 def _offer_tweets(request: Request, user: Mapping[str, Any], reported_id: str) -> list[Tweet]:
-    """Returns the user's tweets that the report can include. After a block, these are messages.
+    """Returns the user's tweets that the visitor can attach to the report.
 
-    A visitor who blocks the user also gets the tweets that everybody can read without an account.
+    If either has blocked the other, these are the direct messages in their chat. If the visitor is
+    the blocker, the tweets that anonymous visitors can read are included too.
     """
     candidates, name = [], user["username"].lower()
     is_blocking = (user.get("relation") or {}).get("blocking")
@@ -153,7 +154,7 @@ def _offer_tweets(request: Request, user: Mapping[str, Any], reported_id: str) -
 
 
 def _find_chat_id(name: str) -> str | None:
-    """Returns the visitor's most recent chat with this user."""
+    """Returns the id of the visitor's most recent chat with this user."""
     chats = tweets.list_conversations(limit=_CHAT_SEARCH_LIMIT)["conversations"]
     shared_chats = (chat for chat in chats if any(_is_named(user, name) for user in chat["users"]))
     return next((chat["id"] for chat in shared_chats), None)
@@ -178,7 +179,10 @@ def decisions(request: Request) -> HttpResponse:
 
 @signed_in
 def queue(request: Request) -> HttpResponse:
-    """Leads moderators to the admin, which has its own sign-in. Others do not learn its path."""
+    """Redirects moderators to the Django admin, which has its own log-in.
+
+    Other users get a 404, so that they do not learn the admin's URL.
+    """
     if not accounts.get_account()["user"].get("moderator"):
         raise NotFound("there is no such page")
     if tweet_id := request.GET.get("tweet"):
@@ -205,7 +209,10 @@ def own_reports(request: Request) -> HttpResponse:
 
 
 def enter_suspended(request: Request, *, email: str, password: str) -> HttpResponse:
-    """Follows a log-in that was refused because the account is suspended."""
+    """Gives a suspended user a cookie with which they can read and appeal the decisions.
+
+    It is called after a normal log-in was refused because of the suspension.
+    """
     token = accounts.log_in_suspended(email=email, password=password)["token"]
     response = redirect(_SUSPENDED_URL)
     response.set_cookie(
@@ -234,7 +241,11 @@ def suspended(request: Request) -> HttpResponse:
 
 
 def _find_time(tweet_id: str) -> str | None:
-    """Returns None for an imported tweet from before the ids' epoch, whose id has no true time."""
+    """Returns the time that is encoded in a tweet's id.
+
+    Returns None for an imported tweet that is older than `EPOCH`, because its id lacks the real
+    time.
+    """
     moment = created_at(int(tweet_id))
     return None if moment.date() == EPOCH.date() else format_time(moment)
 

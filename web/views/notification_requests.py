@@ -1,4 +1,4 @@
-"""The visitor's policy for notifications, and the users whose notifications it holds."""
+"""The visitor's notification policy, and the requests: held notifications grouped by sender."""
 
 from typing import Any
 
@@ -69,7 +69,7 @@ def overview(request: Request) -> HttpResponse:
 
 @signed_in
 def read(request: Request, request_id: int) -> HttpResponse:
-    """Reading the held notifications does not accept them."""
+    """Lists the held notifications of one request, without accepting the request."""
     held_request = notifications.get_request(str(request_id))["request"]
     page = notifications.list_notifications(
         actor_id=held_request["actor"]["id"], held="true", cursor=request.GET.get("cursor")
@@ -96,7 +96,7 @@ def decide(request: Request, request_id: int, action: str) -> HttpResponse:
 
 @signed_in
 def dismiss_all(request: Request, request_id: int) -> HttpResponse:
-    """Requests that are newer than this one stay, because the visitor has not seen them."""
+    """Dismisses this request and all older requests. The visitor has not seen any newer ones."""
 
     def save() -> HttpResponse:
         notifications.dismiss_all_requests(str(request_id))

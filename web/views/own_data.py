@@ -55,7 +55,7 @@ def upload(request: Request) -> HttpResponse:
 
 @signed_in
 def job(request: Request, job_id: int) -> HttpResponse:
-    """Shows a job's problems, or its progress for a script. POST removes the job."""
+    """Shows a job's problems, or returns its progress to a script. A POST removes the job."""
     if request.method == "POST":
         archives.remove_job(str(job_id))
         return redirect(_PAGE_URL)

@@ -11,9 +11,9 @@ from web.visitors import Request
 
 @signed_in
 def vote(request: Request, tweet_id: str) -> HttpResponse:
-    """Responds with the poll as it is now, or goes back to the page."""
+    """Casts a vote. A script gets the updated poll, and a plain form is redirected back."""
     try:
-        # a set, because a page may show the poll twice
+        # Duplicates are removed, because a page may show the same poll twice.
         choices = sorted(set(map(int, request.POST.getlist(f"choice_{tweet_id}"))))
         round = int(request.GET["round"]) if "round" in request.GET else None
     except ValueError:

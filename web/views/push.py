@@ -1,4 +1,4 @@
-"""The push notifications of this browser. Its scripts get the endpoint and the keys."""
+"""The Web Push settings of this browser. A script submits the subscription's endpoint and keys."""
 
 from collections.abc import Container
 from typing import NamedTuple
@@ -80,7 +80,7 @@ def choose(request: Request) -> HttpResponse:
 
 @signed_in
 def renew(request: Request) -> HttpResponse:
-    """Scripts call it about once a day. A subscription that is not renewed ends."""
+    """Renews the subscription, which would otherwise expire. Scripts call this about daily."""
     _subscribe(request)
     return HttpResponse(status=204)
 
@@ -95,7 +95,7 @@ def _subscribe(request: Request) -> None:
             kinds=_kinds_of(request.POST.getlist("choice")),
             site=request.build_absolute_uri("/").rstrip("/"),
         )
-    except (Invalid, Malformed) as error:  # the form does not show these fields
+    except (Invalid, Malformed) as error:  # the form cannot show errors of hidden fields
         raise Invalid(f"this browser's push service cannot be used ({error.message})") from None
 
 

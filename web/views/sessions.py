@@ -1,4 +1,4 @@
-"""Signing up, logging in and out; forgotten passwords."""
+"""The views for signing up, logging in, logging out and resetting a password."""
 
 import re
 from collections.abc import Callable
@@ -34,7 +34,9 @@ def sign_up(request: Request) -> HttpResponse:
     ]
     try:
         site_context = accounts.get_site(invitation=invitation if invitation.isprintable() else "?")
-    except Unavailable:  # the form keeps what was typed, and accounts decides when it is back
+    # Render the form anyway, so that the input is not lost. The accounts service checks the sign-up
+    # when it is available again.
+    except Unavailable:
         site_context = {}
     site_context["is_sent"] = "sent" in request.GET
     if site_context.get("is_invited", bool(invitation)):
@@ -57,7 +59,7 @@ def log_in(request: Request) -> HttpResponse:
 
 @page
 def forgot(request: Request) -> HttpResponse:
-    """Asks for the e-mail address. With the mailed link, it asks for a new password."""
+    """Asks for the e-mail address, or for a new password if opened from the reset link."""
     if link := request.POST.get("link") or request.GET.get("link"):
         return _choose_password(request, link)
     if request.method != "POST":
@@ -83,8 +85,8 @@ def _choose_password(request: Request, link: str) -> HttpResponse:
     if request.method != "POST":
         return render_page(request, "reset.html", link=link)
     try:
-        new = request.POST.get("new_password", "")
-        session = accounts.reset_password(link=link, new_password=new)
+        new_password = request.POST.get("new_password", "")
+        session = accounts.reset_password(link=link, new_password=new_password)
     except ServiceError as error:
         return render_page(
             request, "reset.html", status=422, errors=errors_by_field(error), link=link
@@ -98,7 +100,7 @@ def _handle_login_form(
     request: Request,
     template: str,
     operation: Callable[..., SessionResponse],
-    names: tuple[str, ...],
+    field_names: tuple[str, ...],
     *,
     start: str,
     **site_context: object,
@@ -115,7 +117,7 @@ def _handle_login_form(
     }
     if request.method != "POST":
         return render_page(request, template, **context)
-    values = {name: request.POST.get(name, "") for name in names}
+    values = {name: request.POST.get(name, "") for name in field_names}
     try:
         session = operation(**values)
     except ServiceError as error:
@@ -135,14 +137,18 @@ def _handle_login_form(
 
 
 def _is_new_applicant(user: User) -> bool:
-    """An approved applicant begins with a log-in, and has done nothing yet."""
+    """Returns whether the user seems newly approved, and should see the welcome page.
+
+    Where sign-ups need approval, a user's first session starts with a log-in instead of a sign-up.
+    Such a user is recognized by an untouched account.
+    """
     has_begun = user["num_tweets"] or user["num_following"] or user["avatar_url"]
     has_name = user["display_name"] != user["username"]
     return settings.REGISTRATION == "approval" and not (has_begun or has_name)
 
 
 def _read_intent(request: Request) -> dict[str, str]:
-    """Returns the page that comes `next`, and the person to `follow`, if the request names them."""
+    """Returns what to do after the log-in: the `next` URL and the user to `follow`, if given."""
     values = {name: request.POST.get(name) or request.GET.get(name) for name in ("next", "follow")}
     if not re.fullmatch(USERNAME_PATTERN, values["follow"] or ""):
         del values["follow"]
@@ -150,7 +156,7 @@ def _read_intent(request: Request) -> dict[str, str]:
 
 
 def _follow(request: Request, name: str, *, token: str) -> None:
-    """A refused follow does not stop the log-in."""
+    """Follows the user. A failure only adds a flash message, so the log-in still succeeds."""
     try:
         with acting(token=token, address=client_address(request)):
             accounts.follow_user(name)

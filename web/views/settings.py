@@ -1,4 +1,4 @@
-"""The visitor's own account."""
+"""The settings pages of the visitor's account."""
 
 from itertools import zip_longest
 from typing import Final
@@ -80,9 +80,10 @@ def privacy(request: Request) -> HttpResponse:
 
 
 def _read_switch(request: Request, name: str) -> bool | None:
-    """Returns None if the form lacks the switch, as a form from an earlier version does.
+    """Returns a checkbox's value, or None if the form is from a version without that checkbox.
 
-    A hidden input before the checkbox sends the empty value.
+    An unticked checkbox is not missing, because a hidden input of the same name sends an empty
+    value.
     """
     return bool(request.POST[name]) if name in request.POST else None
 
@@ -117,7 +118,7 @@ def delete(request: Request) -> HttpResponse:
 
 @page
 def theme(request: Request) -> HttpResponse:
-    """Saves the theme in a cookie, so it needs no account."""
+    """Saves the theme in a cookie, so that anonymous visitors can choose a theme too."""
     response = redirect_back(request, "/settings")
     theme_name = request.POST.get("theme", "")
     if theme_name and theme_name in _THEMES:

@@ -1,4 +1,4 @@
-"""A tweet's page, which shows the conversation around it."""
+"""A tweet's page, which shows its ancestors and its replies."""
 
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
@@ -25,8 +25,9 @@ from web.visitors import Request
 
 _SORT_LABELS = {"oldest": "Oldest", "newest": "Newest", "top": "Most liked"}
 _REPLY_DEPTH = 3
-# The number of direct replies on the first page, and after "Show more replies". A branch is loaded
-# from its beginning, so the second number exceeds what a branch can show at first.
+# The number of direct replies on the first page, and after "Show more replies". Expanding a branch
+# of nested replies reloads it from its first reply, so the second number must exceed the number of
+# replies that a branch shows initially.
 _FIRST_PAGE_SIZE, _NEXT_PAGE_SIZE = 12, 40
 
 
@@ -45,9 +46,11 @@ def by_id(request: Request, tweet_id: str) -> HttpResponse:
 
 @page
 def thread(request: Request, name: str, tweet_id: str) -> HttpResponse:
-    """With `branch`, a script gets the replies for the page of a tweet further up.
+    """Renders a tweet with its ancestors and replies.
 
-    While accounts is down, the tweet may have no author, and so no canonical URL.
+    A script passes `branch` to get only the replies, which it inserts into an ancestor's page.
+    While the accounts service is down, the tweet may lack its author, and therefore its canonical
+    URL.
     """
     sort: Any = request.GET.get("sort", "oldest")
     cursor = request.GET.get("cursor")
@@ -85,15 +88,17 @@ def thread(request: Request, name: str, tweet_id: str) -> HttpResponse:
 
 
 def mark_read_only(tweet: Tweet) -> Tweet:
-    """Adds `is_read_only` to a message that the visitor can neither reply to nor like."""
+    """Adds `is_read_only` to a direct message that the visitor can neither reply to nor like."""
     if not (chat_id := tweet.get("conversation_id")):
         return tweet
     try:
         chat = tweets.get_conversation(chat_id, limit=1)["conversation"]
     except NotFound:
         return tweet
-    is_cut_off = tweet["user_id"] in chat["unreachable_ids"] or not present_chat(chat)["reachable"]
-    return _as_read_only(tweet) if is_cut_off else tweet
+    is_unreachable = (
+        tweet["user_id"] in chat["unreachable_ids"] or not present_chat(chat)["reachable"]
+    )
+    return _as_read_only(tweet) if is_unreachable else tweet
 
 
 def _as_read_only(tweet: Tweet) -> PageTweet:
@@ -108,10 +113,13 @@ def _get_thread(tweet_id: str, **arguments: Any) -> ThreadPage:
 
 
 def _render_in_thread(
-    focus: Tweet, tweet: Tweet, *, viewer_id: int | None, placement: str = "thread"
+    main_tweet: Tweet, tweet: Tweet, *, viewer_id: int | None, placement: str = "thread"
 ) -> str:
-    """The other messages of a read-only message's chat are read-only, too."""
-    if focus.get("is_read_only") and tweet.get("conversation_id") == focus["conversation_id"]:
+    """Renders a card. If the main tweet is read-only, so are all messages of the same chat."""
+    if (
+        main_tweet.get("is_read_only")
+        and tweet.get("conversation_id") == main_tweet["conversation_id"]
+    ):
         tweet = _as_read_only(tweet)
     return render_card(tweet, viewer_id=viewer_id, placement=placement)
 
@@ -131,7 +139,7 @@ def _split_continuation(replies: Iterable[Tweet], tweet: Tweet) -> tuple[list[Tw
 def _mark_gaps(
     ancestors: Iterable[Tweet | None], tweet: Tweet
 ) -> Iterator[tuple[Tweet | None, bool]]:
-    """Yields each ancestor, and whether it is deleted. Missing tweets in a row are one gap."""
+    """Yields each ancestor and whether it is deleted. Consecutive Nones are merged into one."""
     for ancestor, child in pairwise([*ancestors, tweet]):
         if ancestor or child:
             yield ancestor, bool(child and child["parent_deleted"])

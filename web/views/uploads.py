@@ -1,4 +1,4 @@
-"""Receives uploads from the pages' scripts, which have a session but no token for the API."""
+"""Receives uploads from the pages' scripts, which have a session but no API access token."""
 
 from django.http import HttpResponse, JsonResponse
 

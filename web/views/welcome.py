@@ -1,4 +1,4 @@
-"""A newcomer's first steps: a name and an avatar, and then people to follow."""
+"""The onboarding pages: a new user chooses a name and an avatar, and then people to follow."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -52,7 +52,7 @@ def people(request: Request) -> HttpResponse:
 
 
 def _find_authors(excluded_ids: set[str]) -> list[Json]:
-    """Suggests the authors of the newest tweets, because a new site has no follows to go by."""
+    """Suggests the newest tweets' authors, for sites with too few follows for suggestions."""
     follows = accounts.list_following(limit=MAX_LIMIT)["result"]
     excluded_ids |= {follow["following_id"] for follow in follows}
     newest = tweets.list_public(limit=MAX_LIMIT)["tweets"]

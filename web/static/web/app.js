@@ -24,7 +24,7 @@ for (const start of features) {
   }
 }
 
-// These modules load at their first use. If that fails, the page works as it does without scripts.
+// These modules load at their first use. The page works without them.
 function startOnDemand() {
   if (navigator.share) import("./share.js");
   if (hasAutosave("outbox")) import("./outbox.js"); // messages that an earlier page has not sent yet
@@ -80,7 +80,7 @@ function startMenus() {
   });
 }
 
-// The first page after a log-out clears the autosaves, lists and pages, so the next user finds none.
+// The first page after a log-out clears the storage, so the next user cannot read it.
 function startLogOutCleanup() {
   if (/(^|; )left=/.test(document.cookie)) {
     document.cookie = "left=; path=/; max-age=0";
@@ -102,7 +102,7 @@ function startNavigation() {
   let openTimer;
   document.addEventListener("pointerdown", () => clearTimeout(openTimer));
   document.addEventListener("click", (event) => {
-    const tweet = event.target.closest(".tweet:not(.focus), .said");
+    const tweet = event.target.closest(".tweet:not(.main-tweet), .notified-tweet");
     if (tweet && !event.target.closest(INTERACTIVE_SELECTOR) && getSelection().isCollapsed) {
       const link = tweet.querySelector("a.when");
       if (event.ctrlKey || event.metaKey) window.open(link.href);

@@ -64,7 +64,7 @@ function addFiles(form, files) {
   form.dispatchEvent(new Event("input"));
 }
 
-// Changes nothing else, because another form may have written the autosave since the upload began.
+// Sets only the id, because another form may have changed the autosave during the upload.
 function saveMediaId(name, key, id) {
   const autosave = readOwnAutosave(name);
   const attachment = autosave?.pictures?.find((attachment) => attachment.key === key);
@@ -154,7 +154,7 @@ export function startAttaching(form) {
   attachButton.addEventListener("click", () => fileInput.click());
   fileInput.addEventListener("change", () => {
     addFiles(form, fileInput.files);
-    fileInput.value = ""; // the same file may be chosen again
+    fileInput.value = ""; // so that the same file can be chosen again
   });
   form.addEventListener("paste", (event) => {
     const { files, types } = event.clipboardData;
@@ -169,7 +169,7 @@ export function startAttaching(form) {
 }
 
 export function startDropping(selector) {
-  let isFromPage = false; // a tweet's image that is dragged by mistake counts as a file, too
+  let isFromPage = false; // a tweet's image that is dragged by mistake is also a file
   document.addEventListener("dragstart", () => (isFromPage = true));
   document.addEventListener("dragend", () => (isFromPage = false));
   for (const name of ["dragover", "dragleave", "drop"]) {

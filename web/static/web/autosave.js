@@ -1,5 +1,5 @@
-// Each tab has its own autosaves, in sessionStorage. A copy in localStorage lets another tab take over from a closed
-// tab.
+// Each tab has its own autosaves, in sessionStorage.
+// A copy in localStorage lets another tab take over from a closed tab.
 const LEASE_MS = 10 * 60 * 1000; // a tab that crashes can't release its autosaves
 
 const read = (storage, key) => JSON.parse(storage.getItem(key));

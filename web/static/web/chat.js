@@ -10,7 +10,7 @@ const MOVED_MESSAGE = "It was written for the other chat.";
 
 const form = document.getElementById("chat-box");
 const { content, left: counter, sensitive } = form.elements;
-const to = form.elements.to.value; // the recipients' ids, which also name the chat's autosave
+const to = form.elements.to.value; // the recipients' ids, which also identify the chat's autosave
 const error = document.getElementById("chat-error");
 const unsentList = document.getElementById("outbox");
 const isTouch = matchMedia("(pointer: coarse)").matches;
@@ -38,7 +38,7 @@ function saveForm() {
 }
 
 function findProblem() {
-  if (document.querySelector("#reach p")) return "Not sent: somebody in this chat can't get it.";
+  if (document.querySelector("#unreachable-notice p")) return "Not sent: somebody in this chat can't get it.";
   if (countRemaining() < 0) return `Not sent: a message has at most ${form.dataset.maxLength} characters.`;
   if (uploadsOf(form).some(({ state }) => state === "failed")) return "Not sent: an upload has failed. Remove it first.";
   return "";
@@ -64,7 +64,7 @@ function moveToChat({ value: recipientIds, formAction }) {
   location.assign(url);
 }
 
-// A message returns to the form only if the form is empty, so two texts never join.
+// A message returns to the form only if the form is empty, so that no typed text is overwritten.
 function moveToForm(key) {
   if (!isBlank(readForm())) return false;
   fillForm(listUnsentInChat().find((message) => message.key === key));
@@ -94,7 +94,7 @@ function renderUnsent() {
     const bubble = unsentList.querySelector(`[data-key="${message.key}"]`) ?? makeBubble(message);
     const isFirst = message === unsent[0];
     const [status, note] = [bubble.querySelector("[role=status]"), describeStatus(message, isFirst)];
-    if (status.textContent !== note) status.textContent = note; // screen readers repeat each write
+    if (status.textContent !== note) status.textContent = note; // screen readers announce each write
     bubble.classList.toggle("refused", Boolean(message.error));
     bubble.classList.toggle("signed-out", isFirst && outbox.isSignedOut);
   }
@@ -133,14 +133,14 @@ form.dataset.autosave = autosaveNameOf(to);
 form.autocomplete = "off"; // after Back, the browser would fill in a text that has been sent since
 startAttaching(form);
 startDropping(".chat-box");
-// The form may hold a text from the server, or a text that was typed before this module ran. An autosave is kept beside
-// it.
+// The form may hold a text from the server, or a text that was typed before this module ran.
+// A different autosaved text then becomes an unsent message, so that neither text is lost.
 const autosave = readAutosave(autosaveNameOf(to));
 if (!isBlank(autosave) && !isBlank(readForm()) && autosave.content !== content.value) {
   enqueue({ ...autosave, to, url: location.pathname, error: "You wrote it earlier." });
 } else if (!isBlank(autosave)) fillForm(autosave);
 saveForm();
-if (location.search.includes("tweet=")) history.replaceState(null, "", location.pathname); // a reload keeps the text
+if (location.search.includes("tweet=")) history.replaceState(null, "", location.pathname); // or a reload would add the link again
 if (!isTouch && !location.hash) content.focus();
 
 window.addEventListener("pageshow", ({ persisted }) => {

@@ -8,17 +8,17 @@ const MAX_CATCH_UP_PAGES = 5; // if a gap needs more pages, the older messages a
 const TIMEOUT_MS = 15000;
 const TICK_MS = 5000;
 const TICKS_PER_POLL = 6;
-const AUTOSCROLL_PIXELS = 80; // this near its end, the list scrolls to new messages
+const AUTOSCROLL_PIXELS = 80; // within this distance of its end, the list scrolls to new messages
 const timeFormat = new Intl.DateTimeFormat(undefined, { timeStyle: "short" });
 const dateFormat = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "short" });
 
 const byId = (id) => document.getElementById(id);
-const log = byId("said");
-const scroller = log.closest(".chat"); // reversed, so its end is at 0
+const log = byId("message-list");
+const scroller = log.closest(".chat"); // its direction is reversed, so `scrollTop` is 0 at its end
 const newestButton = document.querySelector(".to-newest");
 const revealedIds = new Set(new URLSearchParams(location.search).getAll("reveal"));
 const idOf = (bubble) => BigInt(bubble.dataset.id);
-const cursorOf = (page) => page.getElementById("earlier").dataset.checksum;
+const cursorOf = (page) => page.getElementById("earlier").dataset.checksum; // #earlier uses the cursor as its checksum
 const isAtEnd = () => scroller.scrollTop > -AUTOSCROLL_PIXELS;
 let url = byId("chat-bar").dataset.url;
 let queue = Promise.resolve();
@@ -34,7 +34,7 @@ async function fetchPage(cursor) {
   const response = await fetch(`${url}?${query}`, { headers: { "HX-Request": "true" }, signal: AbortSignal.timeout(TIMEOUT_MS) });
   const { emptyUrl = url } = byId("chat-bar").dataset;
   if (response.status === 404 && url !== emptyUrl) {
-    url = emptyUrl; // a chat ends with its last message
+    url = emptyUrl; // deleting a chat's only message deletes the chat, so load the empty chat instead
     return fetchPage(cursor);
   }
   if (!response.ok) throw new Error(`no chat: ${response.status}`);
@@ -94,7 +94,7 @@ function groupBubbles() {
   }
 }
 
-// Loads pages back to the newest message that is shown, and shows them all at once.
+// Loads all pages since the newest message in the list, and then merges them all at once.
 async function catchUp() {
   isRefreshQueued = false;
   const startedAt = performance.now();
@@ -106,7 +106,7 @@ async function catchUp() {
   const wasAtEnd = isAtEnd();
   if (hasGap()) log.replaceChildren();
   const newBubbles = pages.flatMap((page, index) => merge(page, index && cursorOf(pages[index - 1])));
-  for (const id of ["chat-bar", "reach"]) replaceIfChanged(byId(id), pages[0].getElementById(id));
+  for (const id of ["chat-bar", "unreachable-notice"]) replaceIfChanged(byId(id), pages[0].getElementById(id));
   byId("newer")?.remove();
   updateUrl();
   closeNotifications();
@@ -117,11 +117,11 @@ async function catchUp() {
   if (newBubbles.length) refreshList();
 }
 
-// A reload must neither send a form again nor look up names again.
+// Sets the chat's canonical URL, so that a reload neither resubmits a form nor resolves usernames again.
 function updateUrl() {
   url = byId("chat-bar").dataset.url;
   if (!byId("dialog").open) history.replaceState(history.state, "", url);
-  document.forms.act.elements.next.value = url;
+  document.forms.act.elements.next.value = url; // #act is the hidden form that all action buttons share
 }
 
 function closeNotifications() {
@@ -133,7 +133,7 @@ function refreshList() {
   if (byId("chats").offsetParent) window.htmx.trigger("#chats", "outdated");
 }
 
-// Loading marks the chat as read, so a hidden tab waits.
+// Loading marks the chat as read, so a hidden tab does not refresh.
 export function refresh() {
   if (document.hidden || isRefreshQueued) return;
   isRefreshQueued = true;
@@ -174,11 +174,11 @@ export function startLog() {
     const bubble = target.closest(".bubble");
     if (bubble) detail.xhr.addEventListener("load", () => reloadMessage(bubble.dataset));
   });
-  document.addEventListener("chatted", refreshList);
-  for (const name of ["chatted", "visibilitychange"]) document.addEventListener(name, refresh);
+  document.addEventListener("chats-changed", refreshList);
+  for (const name of ["chats-changed", "visibilitychange"]) document.addEventListener(name, refresh);
   window.addEventListener("online", refresh);
   scroller.addEventListener("scroll", () => isAtEnd() && (newestButton.hidden = true));
-  // No live event announces a message in a muted chat, from a muted person, or from the user's other device.
+  // Polls, because no live event announces a message in a muted chat, from a muted user, or from another device.
   let ticks = 0;
   setInterval(() => (++ticks % TICKS_PER_POLL === 0 || hasFailed || "muted" in byId("chat-bar").dataset) && refresh(), TICK_MS);
 }

@@ -50,7 +50,7 @@ export function startCompleting(field, lastInput) {
 
   function insert(option) {
     if (isComposing) {
-      field.blur(); // ends the composition, or the keyboard would write its word again
+      field.blur(); // ends the IME composition; otherwise the keyboard would insert its word again
       field.focus();
     }
     close();
@@ -61,7 +61,7 @@ export function startCompleting(field, lastInput) {
     const needsSpace = option.dataset.text[0] === "#" && WORD_END_PATTERN.test(field.value.slice(0, start));
     const completion = `${needsSpace ? " " : ""}${option.dataset.text} `;
     field.setSelectionRange(start, end);
-    if (document.execCommand("insertText", false, completion)) return; // Ctrl+Z can undo only this method
+    if (document.execCommand("insertText", false, completion)) return; // preferred, because Ctrl+Z can undo it
     field.setRangeText(completion, start, end, "end");
     field.dispatchEvent(new Event("input", { bubbles: true }));
   }
@@ -76,7 +76,7 @@ export function startCompleting(field, lastInput) {
     if (signal.aborted || wordAtCaret() !== word) return;
     queriedWord = word;
     list.innerHTML = html;
-    // Punctuation after a name usually ends the sentence, so only names that contain it there are suggested.
+    // Punctuation after a name usually ends the sentence, so suggest only names that start with the whole query.
     const endsInPunctuation = /[._-]$/.test(query);
     const startsWithQuery = ({ dataset }) => dataset.text.toLowerCase().startsWith(query.toLowerCase());
     const options = [...list.children].filter((option) => !endsInPunctuation || query[0] !== "@" || startsWithQuery(option));
@@ -86,7 +86,7 @@ export function startCompleting(field, lastInput) {
     Object.assign(list.style, { top: `${field.offsetTop + field.offsetHeight}px`, left: `${field.offsetLeft}px` });
     list.hidden = false;
     field.setAttribute("aria-controls", list.id);
-    // Enter must not replace a word that may be finished.
+    // If the word may already be complete, no option is preselected, so that Enter does not replace the word.
     const isFinished = query[0] === "#" || (query[0] === ":" && query.length < 4) || endsInPunctuation
       || options.some(({ dataset }) => dataset.text.toLowerCase() === query.toLowerCase());
     if (!isFinished) select(options[0]);
@@ -98,7 +98,7 @@ export function startCompleting(field, lastInput) {
     if (!list.hidden && word === queriedWord) return; // a composition has ended, perhaps by a tap on the list
     close();
     if (word && event.inputType !== "historyUndo") {
-      timer = setTimeout(() => suggest(word).catch(() => {}), DEBOUNCE_MS); // offline: no suggestions
+      timer = setTimeout(() => suggest(word).catch(() => {}), DEBOUNCE_MS); // network errors are ignored
     }
   }
 
@@ -116,7 +116,7 @@ export function startCompleting(field, lastInput) {
     event.preventDefault();
   });
   field.addEventListener("blur", close);
-  // The field keeps the focus, or the list would close and move the button before the click.
+  // Keeps the focus in the field. Otherwise the list would close, and the button would move before the click lands.
   field.form.addEventListener("mousedown", (event) => {
     if (!list.hidden && event.target.closest(".options, a, button, label, summary")) event.preventDefault();
   });

@@ -67,14 +67,14 @@ function leaveDraft(url) {
   else location.assign(url);
 }
 
-// This field takes keystrokes until the form of the thread's next post has loaded. It is not sent.
+// This field buffers keystrokes until the form of the thread's next post has loaded. It is not sent.
 function addTypeAheadField(form) {
-  if (!form.querySelector(".early")) {
-    const typeAheadField = Object.assign(document.createElement("textarea"), { className: "early", ariaLabel: "Next part", dir: "auto" });
+  if (!form.querySelector(".type-ahead")) {
+    const typeAheadField = Object.assign(document.createElement("textarea"), { className: "type-ahead", ariaLabel: "Next part", dir: "auto" });
     typeAheadField.oninput = typeAheadField.onkeydown = (event) => event.stopPropagation();
     form.querySelector(".tools").before(typeAheadField);
   }
-  form.querySelector(".early").focus();
+  form.querySelector(".type-ahead").focus();
 }
 
 // A reply's prefilled mentions do not count as text.
@@ -93,7 +93,7 @@ function updateCounter(form) {
   form.querySelector("button:not([type])").disabled = numRemaining < 0 || isEmpty(form) || textarea.readOnly;
 }
 
-// "auto" gives each paragraph the direction of its first letter, even if that letter is in a mention.
+// dir="auto" gives each paragraph the direction of its first letter, even if that letter is in a mention.
 function updateDirection(form) {
   const textarea = form.elements.content;
   const needsRtl = !RTL_PATTERN.test(textarea.value) && RTL_PATTERN.test(textarea.value.replace(MENTION_OR_URL_PATTERN, ""));
@@ -166,7 +166,7 @@ function startTypingAids(form) {
     updateDirection(form);
     clearTimeout(timer);
     if (isMessage(form)) return;
-    // If the request fails, the estimate stays.
+    // If the request fails, the estimate is used.
     timer = setTimeout(() => fetchLengths(textarea.value).then(() => updateCounter(form), () => {}), DEBOUNCE_MS);
   }
   let lastInput, moduleLoad;
@@ -189,7 +189,7 @@ function clear(form) {
   form.elements.content.value = form.elements.content.dataset.opening;
   form.elements.to_names.value = "";
   fillRecipients(form, form.dataset.names);
-  form.elements.key.value = crypto.randomUUID?.() || String(Math.random()).slice(2); // the same text may be posted again
+  form.elements.key.value = crypto.randomUUID?.() || String(Math.random()).slice(2); // a new idempotency key
   setLabel(form);
   updateCounter(form);
   updateDirection(form);
@@ -211,7 +211,7 @@ function clearPostedForms(form, skippedForm) {
   const recipients = form.elements.reply && isMessage(form) && readRecipients(form);
   for (const other of document.querySelectorAll(`.composer[data-topic="${form.dataset.topic}"]`)) {
     if (other === skippedForm) continue;
-    if (recipients) other.dataset.names = recipients; // a removed name stays out
+    if (recipients) other.dataset.names = recipients; // removed recipients stay removed
     const isPosted = postedText.startsWith(other.elements.content.value) || isEmpty(other);
     if (other === form || (isPosted && !readOwnAutosave(other.dataset.autosave))) clear(other);
     else saveForm(other, other.dataset.autosave);
@@ -283,7 +283,7 @@ function prepare(form) {
   form.addEventListener("htmx:afterRequest", async ({ target, detail }) => {
     if (target !== form) return;
     setSending(form, false);
-    const typeAheadField = form.querySelector(".early");
+    const typeAheadField = form.querySelector(".type-ahead");
     if (!detail.successful && typeAheadField?.value === "") {
       typeAheadField.remove();
       textarea.focus();

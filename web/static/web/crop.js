@@ -1,4 +1,4 @@
-// The user crops an avatar or a banner. Save uploads the file before it sends the form.
+// Lets the user crop an avatar or a banner. The Save button uploads the file before it sends the form.
 import { decode, showProgress, findSizeProblem, Upload } from "./uploads.js";
 
 const DECODED_WIDTH = 2000;
@@ -56,7 +56,7 @@ function startCrop(field, bitmap) {
 async function previewFile(field) {
   const fileInput = field.querySelector("[type=file]");
   const [file] = fileInput.files;
-  fileInput.removeAttribute("name"); // the form sends the upload's id
+  fileInput.removeAttribute("name"); // the form submits the upload's id instead of the file
   delete field.dataset.crop;
   const problem = file && findSizeProblem(file, field.dataset.imageBytes);
   const bitmap = file && !problem && (await decode(file, DECODED_WIDTH));

@@ -14,7 +14,7 @@ let isGuarded = false;
 export const guardDialog = () => (isGuarded = true);
 const mayClose = () => !isGuarded || confirm("Discard what you typed?");
 
-// Resolves when the history is back at the page's entry. That step would cancel an earlier navigation.
+// Resolves when the history is back at the page's entry. Going back would cancel a pending navigation.
 export function closeDialog() {
   isGuarded = false;
   controller.abort();
@@ -42,7 +42,7 @@ async function openDialog(url) {
   controller = new AbortController();
   const { signal } = controller;
   dialog.setAttribute("aria-busy", "true");
-  dialog.focus(); // on the close button, a space that is typed early would press it
+  dialog.focus(); // otherwise a typed space would press the close button
 
   const composer = import("./composer.js").catch(() => {}); // pages without a composer don't load it
   const forms = import("./dialog_forms.js").catch(() => {});
@@ -53,7 +53,7 @@ async function openDialog(url) {
   if (html && isReady && response.ok && !response.redirected) return fill(html);
   await closeDialog();
   if (html === undefined) toast("You seem to be offline. Try again.");
-  else location.assign(url); // the page says what is wrong
+  else location.assign(url); // the page shows the error
 }
 
 function fill(html) {
@@ -77,7 +77,7 @@ export function startDialog() {
   dialog.tabIndex = -1;
   window.addEventListener("popstate", () => (mayClose() ? dialog.close() : history.pushState({ dialog: true }, "")));
   window.addEventListener("beforeunload", (event) => isGuarded && event.preventDefault());
-  // Browsers don't let a page refuse a second "cancel" in a row, but they let it refuse the key.
+  // A page can't prevent a second "cancel" in a row, but it can prevent the Escape keydown.
   for (const name of ["keydown", "cancel"]) {
     dialog.addEventListener(name, (event) => {
       if (!isGuarded || event.defaultPrevented || event.isComposing || (name === "keydown" && event.key !== "Escape")) return;

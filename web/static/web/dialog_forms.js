@@ -1,4 +1,4 @@
-// A form in the dialog changes the page below it, and asks before a typed text is discarded.
+// Updates the page after a form in the dialog has succeeded, and asks before typed text is discarded.
 import { closeDialog, guardDialog } from "./dialog.js";
 import { toast } from "./toast.js";
 import { handlers } from "./updates.js";
@@ -36,7 +36,7 @@ export async function finishInDialog(form, fields) {
   await closeDialog();
   const [, subjectPath, action] = form.getAttribute("action").match(/(.*)\/(\w+)$/);
   const isOnSubjectProfile = subjectPath === location.pathname && document.querySelector(".profile");
-  if (isOnSubjectProfile) location.reload(); // its buttons change, too
+  if (isOnSubjectProfile) location.reload(); // the profile's buttons change, too
   else SUCCESS_HANDLERS[action](form.dataset.about, fields);
 }
 

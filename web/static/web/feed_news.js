@@ -1,4 +1,5 @@
-// A follow resets the home feed, but it may add no tweet, or the page may have been loaded after the follow.
+// Returns whether the home feed has tweets that the page lacks. Following a user sends a "reset" event,
+// but the follow may not add any tweets, or the page may have been loaded after the follow.
 export async function hasNewTweets() {
   const response = await fetch("/home", { headers: { "HX-Request": "true" } });
   if (!response.ok) throw new Error(`no feed: ${response.status}`);

@@ -15,7 +15,7 @@ const observer = new IntersectionObserver((entries) => {
 function start(video) {
   if (!video.loop || startedGifs.has(video) || reducedMotion.matches || navigator.connection?.saveData) return;
   startedGifs.add(video);
-  video.muted = true; // a copied element ignores its attribute
+  video.muted = true; // a cloned video ignores the muted attribute
   video.play().catch(() => {}); // its controls still work
 }
 

@@ -1,4 +1,4 @@
-// The length of a text. The server counts the words that may hold a link or an emoji, so their rules exist once.
+// The server measures words that may hold a link or an emoji, so its rules are not repeated here.
 const SINGLE_WEIGHT_PATTERN = /[\0-\u10ff\u2000-\u200d\u2010-\u201f\u2032-\u2037]/u;
 const EMOJI_PATTERN = /\p{Extended_Pictographic}|\p{Regional_Indicator}|\u20e3/u;
 const POSSIBLE_LINK_PATTERN = /[^.]\.\p{L}|:\/\//u;

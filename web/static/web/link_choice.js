@@ -1,5 +1,5 @@
-// The button "Preview link". Links are sent only on a press, because they may be single-use or meant for a direct
-// message.
+// The "Preview link" button. Links are sent to the server only when it is pressed,
+// because they may be single-use or meant for a direct message.
 const POLL_MS = 1000;
 const MAX_ATTEMPTS = 40;
 const LINK_PATTERN = /\S+\.\S{2,}/g;
@@ -28,7 +28,7 @@ export function startLinkChoice(form) {
       if (response?.status === 204) return (result.textContent = "This text gets no preview.");
       if (response?.status !== 202) return (result.textContent = `${decodeURIComponent(response?.headers.get("X-Reason") || "That did not work. Try again")}.`);
       await new Promise((resolve) => setTimeout(resolve, POLL_MS));
-      if (currentQuery !== query || !result.offsetParent) return currentQuery === query && clearPreview(); // changed, declined or closed
+      if (currentQuery !== query || !result.offsetParent) return currentQuery === query && clearPreview(); // the links changed, or the preview was hidden
     }
     result.textContent = "The preview is not ready yet. Try again.";
   }

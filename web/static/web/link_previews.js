@@ -3,8 +3,8 @@ const tweetsOf = (id) => document.querySelectorAll(`.tweet[data-id="${id}"]`);
 const PREVIEW_SELECTOR = ":not(.quoted) > .link-preview";
 const observers = new WeakMap(); // the observer of each tweet with a pending change
 
-// The visitor's own tweet changes at once, because they expect its preview. Other tweets wait until they are out of
-// view.
+// The visitor's own tweet changes at once, because they expect its preview.
+// Other tweets change only when they are out of view.
 function changeWhenOutOfView(tweet, change) {
   observers.get(tweet)?.disconnect();
   const isOwn = tweet.querySelector(":scope > header .name")?.getAttribute("href") === `/@${document.body.dataset.visitor}`;
@@ -13,7 +13,7 @@ function changeWhenOutOfView(tweet, change) {
     observer.disconnect();
     const oldBottom = tweet.getBoundingClientRect().bottom;
     change();
-    // Most browsers keep the view still by themselves, and then the difference is 0.
+    // Most browsers have scroll anchoring, and then the difference is 0.
     if (oldBottom <= 0) scrollBy({ top: tweet.getBoundingClientRect().bottom - oldBottom, behavior: "instant" });
   });
   observers.set(tweet, observer);

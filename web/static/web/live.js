@@ -20,7 +20,7 @@ const visitorHeaders = JSON.parse(document.body.getAttribute("hx-headers") || "{
 const isOpen = () => socket?.readyState === WebSocket.OPEN;
 
 // Returns whether the page already shows the event. Updates resume from the previous page's last event.
-// Clocks of servers may differ by two seconds.
+// It allows for two seconds of clock skew between servers.
 function isOnPage({ event, id, to }) {
   const isNewFollow = event === "reset" && String(to) === "home";
   const isListed = isNewFollow || ["tweet", "notification", "follow_request"].includes(event);
@@ -46,7 +46,7 @@ async function connect() {
   socket.onmessage = ({ data }) => {
     resetIdleTimer();
     const event = JSON.parse(data);
-    if (event.event === "error" && TEMPORARY_ERRORS.includes(event.data.code)) return socket.close(); // not subscribed
+    if (event.event === "error" && TEMPORARY_ERRORS.includes(event.data.code)) return socket.close(); // the subscription failed
     if (event.event === "error" && replies.length) {
       isRefused = true;
       return socket.close();
@@ -61,7 +61,7 @@ async function connect() {
   };
 }
 
-// A connection that broke unnoticed, as in a laptop that slept, stays open for minutes.
+// Reconnects if the server is silent, because a broken connection can stay open for minutes.
 function resetIdleTimer() {
   clearTimeout(idleTimer);
   idleTimer = setTimeout(() => {

@@ -1,4 +1,4 @@
-// Likes and bookmarks show at once. If the server refuses, they are reverted and the page says why.
+// Likes and bookmarks show at once, and are reverted if the request fails.
 import { saveButtons } from "./restore.js";
 import { toast } from "./toast.js";
 import { showNumber } from "./updates.js";
@@ -24,7 +24,7 @@ function toggle(button) {
   pendingStates.set(keyOf(button), isOn(button));
 }
 
-// A press before the response shows at once, and is sent after it.
+// A press while a request is pending is sent after the response.
 function deferPress(event) {
   const button = event.target.closest("[aria-pressed]");
   if (!button || !pendingStates.has(keyOf(button))) return;

@@ -5,13 +5,13 @@ const createDiv = (className) => Object.assign(document.createElement("div"), { 
 
 function insert(branch, parent) {
   const authorOf = (tweet) => tweet.dataset.people.split(" ")[0];
-  const continuesThread = parent.matches(".focus, .parts > * > *") && authorOf(parent) === authorOf(branch.firstChild);
+  const continuesThread = parent.matches(".main-tweet, .parts > * > *") && authorOf(parent) === authorOf(branch.firstChild);
   if (continuesThread) {
     if (!conversation().querySelector(".parts")) conversation().prepend(createDiv("parts"));
     conversation().querySelector(".parts").append(branch);
     const replyBox = document.querySelector("#reply:has(~ .conversation)"); // it would split the author's posts
     replyBox?.before(replyBox.nextElementSibling, conversation());
-  } else if (parent.matches(".focus")) {
+  } else if (parent.matches(".main-tweet")) {
     conversation().insertBefore(branch, conversation().querySelector(":scope > :is(.branch, .more-replies)"));
   } else {
     if (!parent.nextElementSibling?.matches(".below")) parent.after(createDiv("below"));

@@ -1,5 +1,5 @@
-// A thread's next post. "Add to thread" replaces only the form, because keys that are typed while a page loads are
-// lost.
+// Opens the form for a thread's next post. "Add to thread" replaces only the form and not the page,
+// because keystrokes during a page load would be lost.
 import { uploadsOf } from "./attachments.js";
 import { dropAutosave, hasAutosave, writeAutosave } from "./autosave.js";
 import { toast } from "./toast.js";
@@ -12,7 +12,7 @@ export async function openNextPost(form, url) {
   if (!nextForm) throw new Error(`no draft: ${response.status}`);
   await addStyles(page);
   const textarea = nextForm.elements.content;
-  const typedText = form.querySelector(".early").value;
+  const typedText = form.querySelector(".type-ahead").value;
   if (!form.isConnected || form.closest("dialog:not([open])")) {
     textarea.value = typedText;
     if (typedText.trim()) writeAutosave(nextForm.dataset.autosave, { content: typedText });
@@ -28,7 +28,7 @@ export async function openNextPost(form, url) {
   updateUrl(url, nextForm);
 }
 
-// The earlier posts are in the draft. Closing the dialog or following a link adds this post.
+// Saves this post in the draft when the user closes the dialog or follows a link. The earlier posts are already saved.
 export function saveOnLeaving(form) {
   const isOpen = () => form.isConnected && !form.elements.content.readOnly;
   const dialog = form.closest("dialog");
@@ -51,7 +51,7 @@ async function saveAndNotify(form) {
   else toast("Draft saved", { link: draftUrl, label: "View" });
 }
 
-// Resolves to the reason for a failure, if any. The post then stays in its autosave.
+// Saves the post in the draft. On a failure, it resolves to the reason, and the post remains in its autosave.
 async function save(form) {
   const { autosave } = form.dataset;
   if (!hasAutosave(autosave)) return undefined;
@@ -74,7 +74,7 @@ async function addStyles(page) {
   await new Promise((resolve) => (link.onload = link.onerror = resolve));
 }
 
-// A reload opens the draft at this post, and Back returns to the page where the thread began.
+// Sets the URL so that a reload opens the draft at this post, and Back returns to the page where the thread began.
 function updateUrl(url, form) {
   const { pathname } = location;
   if (form.closest("dialog") || /^\/(compose|drafts)/.test(pathname)) return history.replaceState(history.state, "", url);

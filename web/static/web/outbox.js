@@ -6,7 +6,7 @@ import { Upload } from "./uploads.js";
 
 const AUTOSAVE_NAME = "outbox";
 const TIMEOUT_MS = 15000;
-const MAX_BACKOFF_SECONDS = 15; // seconds
+const MAX_BACKOFF_SECONDS = 15;
 const MAX_AGE_MS = 60 * 60 * 1000; // an older message may be outdated, so the user must send it again
 const SIGNED_OUT_STATUS = 401;
 
@@ -96,7 +96,7 @@ function refuse(message, error) {
   if (emit("refused", message.key)) showRefusal(message);
 }
 
-// Resolves to the seconds to wait if the same attempt may succeed later.
+// Tries to send a message. After a temporary failure, resolves to the seconds to wait.
 async function attempt(message, failures) {
   const failedUpload = message.pictures.map(uploadOf).find(({ state }) => state !== "ready");
   if (failedUpload) return refuse(message, failedUpload.note);
@@ -145,4 +145,4 @@ for (const name of ["online", "pageshow"]) window.addEventListener(name, resume)
 readAutosave(AUTOSAVE_NAME); // takes over from a tab that was closed
 const refusedMessage = listUnsent().find(({ error }) => error);
 if (refusedMessage && location.pathname === "/messages") showRefusal(refusedMessage);
-setTimeout(run); // the page's own module listens first
+setTimeout(run); // deferred, so that chat.js can add its listeners first

@@ -1,4 +1,4 @@
-// Uploads the file to import with a progress bar. After a refusal, the form keeps the file.
+// Uploads an import file and shows a progress bar. If the server rejects the file, it remains selected in the form.
 import { toast } from "./toast.js";
 
 const form = document.forms.import;
@@ -21,7 +21,7 @@ function setBusy(isBusy) {
 }
 
 function showJob() {
-  scrollTo(0, 0); // a browser may keep the position
+  scrollTo(0, 0); // otherwise the browser may keep the scroll position
   location.replace("/settings/data");
 }
 
@@ -45,7 +45,7 @@ form.addEventListener("submit", (event) => {
   showErrors((id) => id === "file-error" && isTooLarge && "The file is too large.");
   if (isTooLarge) return;
 
-  const xhr = new XMLHttpRequest(); // `fetch` reports no progress of a request's body
+  const xhr = new XMLHttpRequest(); // `fetch` cannot report upload progress
   xhr.open("POST", form.action);
   xhr.responseType = "document";
   xhr.setRequestHeader("HX-Request", "true");
@@ -57,7 +57,7 @@ form.addEventListener("submit", (event) => {
   setBusy(true);
 });
 
-// Screen readers announce the end of a job, too.
+// Shows a toast when a job ends, so that screen readers announce the result.
 document.addEventListener("htmx:load", ({ target }) => {
   if (target.matches(".job:has([data-result])")) toast(target.querySelector("[data-result]").textContent);
 });

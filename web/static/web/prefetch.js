@@ -1,6 +1,6 @@
 // Marks the link on which the mouse button goes down. The browser prefetches it if prefetch_rules.json allows that,
-// and discards the response when the mark is removed. So only this press uses the response, and no write comes in
-// between.
+// and discards the response when the mark is removed. The response is therefore used only for this click,
+// and no other action of the user can make it stale.
 import { savePosition } from "./live.js";
 
 let pressedLink;
@@ -15,7 +15,7 @@ const isPlainClick = (event) =>
   event.pointerType === "mouse" && !(event.button || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey);
 
 document.addEventListener("pointerdown", (event) => {
-  if (pressedLink) return discard(); // a new mark in the same moment could keep the old response
+  if (pressedLink) return discard(); // marking a link again at once could make the browser reuse the old response
   const link = event.target.closest("a[href]");
   if (!link || !isPlainClick(event) || link.pathname === location.pathname) return;
   if (document.body.dataset.visitor) savePosition();

@@ -10,7 +10,7 @@ export async function startWorker() {
   return navigator.serviceWorker.ready;
 }
 
-// Returns the fields that the server needs.
+// Subscribes to push, and returns the endpoint and keys that the server needs.
 export async function subscribe(key) {
   const { pushManager } = await startWorker();
   const applicationServerKey = Uint8Array.from(atob(key.replaceAll("-", "+").replaceAll("_", "/")), (c) => c.charCodeAt(0));
@@ -39,7 +39,7 @@ export async function closeNotificationsFor(path) {
   for (const notification of (await registration?.getNotifications?.()) ?? []) if (notification.data?.url === path) notification.close();
 }
 
-// The browser or the server may have lost the subscription, and the server ends a subscription that is not renewed.
+// Renews the subscription once a day, because it would otherwise expire, and the browser or server may have lost it.
 export async function keepAlive() {
   const settings = JSON.parse(localStorage.getItem(SETTINGS_KEY));
   const { visitor } = document.body.dataset;

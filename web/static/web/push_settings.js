@@ -11,7 +11,7 @@ function showProblem(problem) {
 async function turnOn({ target: button }) {
   button.disabled = true;
   try {
-    // Safari asks for permission only if this is the first thing that the press does.
+    // Safari asks for permission only if this is the first thing that the click handler does.
     if ((await Notification.requestPermission()) !== "granted") return showProblem("denied");
     for (const [name, value] of Object.entries(await subscribe(key))) form.elements[name].value = value;
     form.requestSubmit();

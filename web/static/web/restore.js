@@ -1,5 +1,5 @@
-// "Back" shows a list as the user left it, with the pages that were loaded, even where the browser did not
-// keep the page. Buttons that were pressed meanwhile show their new state.
+// "Back" shows a list as the user left it, even if the browser did not cache the page.
+// Buttons that were pressed since then show their new state.
 const MAX_HTML_LENGTH = 2_000_000; // characters
 const MAX_SAVED_BUTTONS = 50;
 
@@ -11,7 +11,7 @@ function write(name, value) {
   try {
     sessionStorage.setItem(name, JSON.stringify(value));
   } catch {
-    // The storage is full. Autosaves and the id of their tab stay.
+    // The storage is full. Remove all but the autosaves.
     for (const key of Object.keys(sessionStorage)) if (!key.startsWith("draft")) sessionStorage.removeItem(key);
     sessionStorage.setItem(name, JSON.stringify(value));
   }

@@ -5,7 +5,7 @@ const { timeZone: localZone } = new Intl.DateTimeFormat().resolvedOptions();
 const format = (date, timeZone) => date.toLocaleString(undefined, { dateStyle: "long", timeStyle: "short", timeZone });
 const normalize = (text) => text.normalize("NFD").replace(/\p{M}/gu, "").trim().toLowerCase();
 
-// A form that was sent keeps its choice.
+// Converts the suggested time to the browser's time zone.
 function suggestTime() {
   const time = document.querySelector("[data-suggested]");
   const option = time && [...time.form.elements.zone.options].find(({ value }) => value === localZone);
@@ -28,7 +28,7 @@ function startCitySearch() {
   city.onkeydown = (event) => event.key === "Enter" && event.preventDefault();
 }
 
-// The server shows the zone that was chosen last, or UTC if it knows none.
+// The server shows the zone that was chosen last, or UTC by default.
 function showZones() {
   for (const element of document.querySelectorAll("[data-zone]")) {
     const time = element.querySelector("time");

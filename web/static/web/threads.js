@@ -1,4 +1,4 @@
-// A thread's page subscribes to its replies, and shows no reply twice.
+// A thread's page subscribes to its replies, and removes duplicate replies.
 import { toast } from "./toast.js";
 
 const MAX_REPLY_TOPICS = 90; // a connection has at most 100 subscriptions

@@ -12,7 +12,7 @@ export function startToLine(form) {
   const triggerAutosave = () => form.dispatchEvent(new Event("input"));
   let movedNames = ""; // the names that were moved out of the text
 
-  // Moves the field's leading names to the To line, and returns them. Text that is typed meanwhile stays.
+  // Moves the field's leading names to the To line, and returns them. Text typed during the request is kept.
   async function moveNames(field, name) {
     const { value } = field;
     const body = new URLSearchParams({ [name]: value, answered: line.dataset.answered });
@@ -43,7 +43,7 @@ export function startToLine(form) {
   }
 
   for (const checkbox of list.querySelectorAll("input:not(:checked)")) checkbox.parentElement.remove();
-  if (!alert.textContent) onAudienceChange(); // after an alert, the author must decide
+  if (!alert.textContent) onAudienceChange(); // if the server rendered an alert, don't move names automatically
   startCompleting(namesField);
   form.addEventListener("input", () => setAlert(""));
   line.addEventListener("input", ({ target }) => {
@@ -51,7 +51,7 @@ export function startToLine(form) {
       target.parentElement.remove();
       namesField.focus();
     } else if (/\S[\s,]$/.test(namesField.value)) moveNames(namesField, "names");
-    else if (/^\w$/.test(namesField.value)) namesField.value = `@${namesField.value}`; // for the suggestions
+    else if (/^\w$/.test(namesField.value)) namesField.value = `@${namesField.value}`; // the "@" triggers autocompletion
   });
   namesField.addEventListener("keydown", ({ key, defaultPrevented }) => key === "Enter" && !defaultPrevented && moveNames(namesField, "names"));
   visibility.addEventListener("change", onAudienceChange);
@@ -59,7 +59,7 @@ export function startToLine(form) {
     movedNames = "";
     setAlert("");
   });
-  // Nothing is sent to names that the line has not shown.
+  // If the To line is empty, fill it instead of sending, so that the author always sees the recipients first.
   form.addEventListener("htmx:confirm", async (event) => {
     if (event.target !== form || !isEmpty()) return;
     event.preventDefault();

@@ -1,4 +1,4 @@
-// Links to a draft's post that is only in an autosave, because its page was closed or left by the address bar.
+// Links to a draft's post that is only in an autosave, because its page was closed.
 import { hasAutosave } from "./autosave.js";
 
 // views/drafting.py names the autosaves.

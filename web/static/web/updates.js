@@ -10,7 +10,7 @@ const OWN_TWEET_DELAY_MS = 3000; // gives the composer time to show its tweet
 const compactFormat = new Intl.NumberFormat("en", { notation: "compact", maximumFractionDigits: 1 });
 
 export const topic = () => document.querySelector("[data-live]")?.dataset.live;
-const button = () => document.querySelector(".fresh");
+const button = () => document.querySelector(".new-items");
 const tweetsOf = (id) => document.querySelectorAll(`.tweet[data-id="${id}"]`);
 
 export function watchedIds() {
@@ -29,7 +29,7 @@ function showUnread(number) {
 
 export async function fetchUnreadCount() {
   const response = await fetch("/notifications/unread", { headers: { "HX-Request": "true" } }).catch(() => {});
-  if (response?.ok) showUnread((await response.json()).unread); // the browser may be offline
+  if (response?.ok) showUnread((await response.json()).unread);
   refreshChats(); // events may have been missed
 }
 
@@ -43,7 +43,7 @@ export async function fetchUnreadChats() {
 
 function refreshChats() {
   fetchUnreadChats();
-  document.dispatchEvent(new Event("chatted"));
+  document.dispatchEvent(new Event("chats-changed"));
 }
 
 // New items wait behind a button. A page has at most one such button, for tweets, notifications or requests.
@@ -78,7 +78,7 @@ function hide(tweet, reason) {
   if (tweet.classList.contains("gone")) return;
   if (tweet.contains(document.activeElement)) tweet.focus({ preventScroll: true });
   tweet.classList.add("gone");
-  for (const video of tweet.querySelectorAll("video")) video.remove(); // it would go on playing
+  for (const video of tweet.querySelectorAll("video")) video.remove(); // stops playback
   tweet.append(Object.assign(document.createElement("p"), { className: "reason", textContent: reason }));
 }
 
@@ -111,15 +111,15 @@ export const handlers = {
     if (!response.ok) return;
     const card = new DOMParser().parseFromString(await response.text(), "text/html");
     for (const tweet of tweetsOf(id)) {
-      // The card comes from the thread, where other words may be muted.
+      // The card was rendered with the filters for threads, so it must not unfold a muted tweet.
       if ((filtered || tweet.querySelector(".filtered")) && !card.querySelector(".filtered")) continue;
       for (const selector of [":scope > header", ":scope > .text"]) {
         const replacement = card.querySelector(".tweet").querySelector(selector).cloneNode(true);
-        if (tweet.matches(".focus")) replacement.querySelector(".when:has(time)")?.remove(); // it is below the text
+        if (tweet.matches(".main-tweet")) replacement.querySelector(".when:has(time)")?.remove(); // its time is below the text
         tweet.querySelector(selector).replaceChildren(...replacement.childNodes);
       }
       formatTimes(tweet);
-      window.htmx.process(tweet); // the buttons of a poll
+      window.htmx.process(tweet); // activates the buttons of a poll
     }
   },
   tweet_deleted({ id }) {
@@ -162,7 +162,7 @@ export const handlers = {
   },
   unread({ unread, messages = 0 }) {
     showUnread(unread - messages);
-    if (newItems.isFor("notification") && unread === messages) newItems.setOthers(false); // read elsewhere, or undone
+    if (newItems.isFor("notification") && unread === messages) newItems.setOthers(false); // they were read elsewhere or removed
   },
   reset(_, to) {
     delete document.getElementById("unread").dataset.number; // until the response arrives
@@ -184,16 +184,16 @@ function placeReplies(event) {
     .then(() => newItems.remove(...ids), () => toast("The replies could not be loaded. Try again."));
 }
 
-// The button still offers tweets that arrive while the page loads earlier tweets.
+// Tweets that arrive while the button is loading stay behind the button.
 export function startUpdates() {
   if (!document.cookie.split("; ").includes(`chats_asked=${document.body.dataset.visitor}`)) fetchUnreadChats();
   document.addEventListener("htmx:confirm", placeReplies);
   let loadedIds = [];
   document.addEventListener("htmx:beforeRequest", ({ target }) => {
-    if (target.matches?.(".fresh")) loadedIds = [...newItems.ids.keys()];
+    if (target.matches?.(".new-items")) loadedIds = [...newItems.ids.keys()];
   });
   document.addEventListener("htmx:afterRequest", ({ target, detail }) => {
-    if (!target.matches?.(".fresh") || !detail.successful) return;
+    if (!target.matches?.(".new-items") || !detail.successful) return;
     newItems.remove(...loadedIds);
     newItems.setOthers(false);
   });

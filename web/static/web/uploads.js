@@ -1,4 +1,4 @@
-// An upload is sent, is processed by the server, and is then ready or failed.
+// Uploads files to the server.
 const UPLOAD_URL = "/compose/media";
 const TEMPORARY_STATUSES = [0, 429, 502, 503, 504]; // 0: no connection
 const MAX_TRIES = 6;
@@ -17,7 +17,7 @@ let queue = Promise.resolve(); // one file at a time, so the first is ready earl
 export class Upload extends EventTarget {
   state = "working";
   note = "Waiting…";
-  key = String(Math.random()).slice(2); // a file that is sent again makes one upload
+  key = String(Math.random()).slice(2); // the idempotency key
   #xhr;
 
   // `fields` has the file. Resolves when the upload is no longer working.
@@ -80,7 +80,7 @@ export class Upload extends EventTarget {
     else this.update({ media, note: "Processing…" });
   }
 
-  // `fetch` reports no progress of a request's body.
+  // `fetch` can't report upload progress.
   #request(method, url, body) {
     const xhr = (this.#xhr = new XMLHttpRequest());
     xhr.open(method, url);
@@ -100,7 +100,7 @@ export function showProgress(container, { state, note, progress }) {
   bar.hidden = state !== "working";
   if (progress) bar.value = progress;
   else bar.removeAttribute("value");
-  if (line.textContent !== note) line.textContent = note; // screen readers repeat each write
+  if (line.textContent !== note) line.textContent = note; // screen readers announce each write
   line.classList.toggle("error", state === "failed");
 }
 

@@ -1,5 +1,5 @@
-// The viewer shows a tweet's images in the dialog. They are in a scrolling row, so the browser handles swiping and
-// zooming.
+// The viewer shows a tweet's images in the dialog.
+// They are in a scrolling row, so the browser handles swiping and zooming.
 import { closeDialog, showDialog } from "./dialog.js";
 import { reloadCard } from "./gallery.js";
 
@@ -30,7 +30,7 @@ function makeSlide(link) {
   return slide;
 }
 
-// The element fills its slide, and the image is centred in it.
+// Returns whether a click missed the visible image, which is centred in an <img> that fills the whole slide.
 function isOutsideImage({ target: image, offsetX, offsetY }) {
   const scale = Math.min(image.width / image.naturalWidth, image.height / image.naturalHeight);
   return Math.abs(2 * offsetX - image.width) > image.naturalWidth * scale
