@@ -17,7 +17,8 @@ REPLACEMENTS = {
     r"^most\b": "max",
     r"^(ones?|found|shown|made|given|asked|kept|said|told)$": "the name of the thing",
 }
-# Stored and public names, and those that a library prescribes, by the path under which they stay.
+# The exceptions, by the path prefix under which they are allowed. These names are stored, public,
+# or prescribed by a library.
 ALLOWED = {
     "": r"[A-Z]\w*Answer|RefreshPictures|ShowNotifications|picture_id|"
     "show_facets|show_full_result_count|show_hidden_initial",

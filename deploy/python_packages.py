@@ -19,9 +19,9 @@ from tempfile import TemporaryDirectory
 PINS_FILE = Path(__file__).resolve().parents[1] / "requirements/dev.txt"
 _PINNED_ONLY = ("--no-deps", "--require-hashes")
 _PIP = (sys.executable, "-m", "pip", "--disable-pip-version-check")
-# uv reads none of pip's settings. These name a mirror of PyPI and how to reach it.
+# uv ignores pip's settings, so the settings for a PyPI mirror are passed in these variables.
 _UV_VARIABLES = {"index-url": "UV_DEFAULT_INDEX", "cert": "SSL_CERT_FILE", "proxy": "HTTPS_PROXY"}
-# Lines of uv that list single packages a second time.
+# These lines of uv's output only repeat the names of packages, so they are not printed.
 _REDUNDANT_LINE_PREFIXES = (" + ", " - ", " Downloaded ")
 
 
@@ -44,7 +44,7 @@ def main() -> int:
 
 
 def install(requirements: Path) -> int:
-    """Returns the exit status."""
+    """Installs the requirements with uv, or with pip as a fallback. Returns the exit status."""
     settings = _read_pip_settings()
     if "no-index" not in settings:  # uv would contact PyPI, which this setting forbids
         variables = {name: settings[key] for key, name in _UV_VARIABLES.items() if key in settings}
@@ -56,7 +56,7 @@ def install(requirements: Path) -> int:
 
 
 def _provide_uv() -> bool:
-    """Returns whether the pinned version of uv is installed."""
+    """Installs the pinned version of uv if it is missing. Returns whether it is available."""
     pin = re.search(r"^uv==(\S+)(?:.*\\\n)+.*\n", PINS_FILE.read_text(), re.MULTILINE)
     assert pin, f"{PINS_FILE} does not pin uv"
     if any(installed.version == pin[1] for installed in metadata.distributions(name="uv")):
@@ -71,7 +71,7 @@ def _provide_uv() -> bool:
 
 
 def _install_with_uv(requirements: Path, variables: dict[str, str]) -> bool:
-    """Returns whether it worked. Prints a line for each step and for each large download."""
+    """Installs the requirements with uv, printing its progress. Returns whether it succeeded."""
     print(f"installing {requirements} ...", flush=True)
     command = [
         *(sys.executable, "-m", "uv", "pip", "install", "--python", sys.executable),
@@ -86,15 +86,19 @@ def _install_with_uv(requirements: Path, variables: dict[str, str]) -> bool:
 
 
 def _compile_packages() -> None:
-    """Compiles byte code. uv would skip this after an interrupt, with nothing left to install."""
+    """Compiles the installed packages to byte code.
+
+    This is a separate step because uv compiles nothing if an interrupted run has already installed
+    all packages.
+    """
     print("compiling the packages ...", flush=True)
     command = [sys.executable, "-m", "compileall", "-qq", "-j0", sysconfig.get_path("purelib")]
-    # Like pip, it ignores files that do not compile: some packages ship templates as .py files.
+    # Like pip, ignore files that do not compile, because some packages ship templates as .py files.
     subprocess.run(command, stderr=subprocess.DEVNULL, check=False)
 
 
 def _read_pip_settings() -> dict[str, str]:
-    """Returns the options that pip's files and variables give to `pip install`."""
+    """Returns the options that pip's configuration and environment set for `pip install`."""
     listing = subprocess.run([*_PIP, "config", "list"], capture_output=True, text=True, check=False)
     return {
         option: ast.literal_eval(value)

@@ -15,16 +15,14 @@ class Results:
     passed: int = 0
     failures: list[str] = field(default_factory=list)  # each test with its error
     skips: list[str] = field(default_factory=list)  # the reason of each skipped test
-    need_servers: int = 0  # tests that a run on embedded backends left out
+    need_servers: int = 0  # the number of tests left out because they need the real servers
 
     def write(self, file: Path) -> None:
         file.write_text(json.dumps(asdict(self)))
 
     @classmethod
     def read(cls, file: Path, *, status: int) -> Self:
-        """Reads the results. A crash, or any failed run without a failed test, counts as a
-        failure.
-        """
+        """Reads the results. If pytest failed without a failed test, that is added as a failure."""
         results = cls(**json.loads(file.read_text())) if file.exists() else cls()
         if status != 0 and not results.failures:
             results.failures.append(f"pytest ended with exit status {status}: see above")

@@ -13,9 +13,10 @@ from deploy.local.errors import DeployError
 
 ROOT = Path(__file__).resolve().parents[1]
 REAL, EMBEDDED = "on the real servers", "on embedded backends"
-# `make test` takes its tests from these folders of tests/. All others get the marker `system`.
+# `make test` takes its tests from these folders of tests/. All other tests get the marker `system`.
 QUICK_FOLDERS = ("unit", "integration", "e2e")
-# These test the tools of operators and developers, and no service. They get the marker, too.
+# These folders test tools for operators and developers rather than services. Their tests get the
+# marker `system` too.
 TOOL_FOLDERS = tuple(
     f"unit/{name}"
     for name in ("auditing", "benchmarks", "configuration", "deploy", "installation", "monitoring")
@@ -64,7 +65,7 @@ class Collection:
         self._process, self._output = process, output
 
     def list_tests(self) -> list[str]:
-        """Waits for pytest. Raises DeployError if it cannot import a file of tests."""
+        """Waits for pytest, and returns the test ids. Raises DeployError if collection failed."""
         status = self._process.wait()
         self._output.seek(0)
         lines = self._output.read().splitlines()

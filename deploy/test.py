@@ -23,10 +23,11 @@ from deploy.services.needs import EXTRA_PROGRAMS, LONG_TEST_PROGRAMS, SERVER_PRO
 
 PYTEST = [
     *(sys.executable, "-m", "pytest", "--tb=short", "-rN"),
-    *("-n", "auto", "--max-worker-restart=0"),  # a new worker would have no data of its own
+    *("-n", "auto", "--max-worker-restart=0"),  # a replacement worker would lack its own stores
 ]
 COVERAGE = [sys.executable, "-m", "coverage"]
-# Tests start hundreds of processes. Without byte code each would compile the project again.
+# Tests start hundreds of processes. Without cached byte code, each process would compile the
+# project again.
 _WITH_BYTE_CODE = {"PYTHONDONTWRITEBYTECODE": ""}
 # The programs that each run needs beside the four servers. tests/chaos starts servers of its own,
 # so the full run needs their programs even where Docker runs the four.
@@ -45,7 +46,7 @@ def main() -> int:
         with ExitStack() as counting, ExitStack() as servers:
             problem = None if arguments.no_services else _start_servers(servers, selected_run)
             system_tests: list[Collection] = []
-            # the cores are idle while the servers stop, so count then
+            # Count the system tests while the servers stop, because the cores are idle then.
             if selected_run is Run.QUICK:
                 servers.callback(lambda: system_tests.extend(_collect_system_tests(counting)))
             runs = plan(selected_run, has_servers=problem is None)
@@ -119,13 +120,13 @@ def describe_system_tests(collections: Sequence[Collection]) -> str:
 def test(
     runs: dict[str, list[str]], *, has_coverage: bool, stop_servers: Callable[[], None]
 ) -> dict[str, Results]:
-    """Runs the tests. The servers stop while the first run that does not need them starts."""
+    """Runs the tests. Stops the servers as soon as the remaining runs do not need them."""
     results = {}
 
     def try_to_stop() -> None:
         try:
             stop_servers()
-        except (DeployError, OSError) as error:  # the summary must still follow
+        except (DeployError, OSError) as error:  # the summary must still be printed
             results["to stop the servers"] = Results(failures=[str(error)])
 
     with TemporaryDirectory() as folder:
@@ -152,7 +153,7 @@ def run(
     *,
     on_start: Callable[[], None] | None = None,
 ) -> int:
-    """Runs the command in its own session, so that an interrupt reaches it once, from here.
+    """Runs the command in its own session, and forwards interrupts so that each arrives once.
 
     Calls `on_start` when the command has started.
     """

@@ -1,4 +1,4 @@
-"""The secrets of the test hosts, and their copies of the files that operators get."""
+"""Generates the test hosts' secrets, and writes their configuration from the operators' files."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ _SECRETS_FILE = FOLDER / "secrets.json"
 
 
 def write_all(files: Path) -> None:
-    """Makes the secrets, and writes each host's copy of the files into its folder `etc`."""
+    """Generates the secrets, and writes each host's configuration into its `etc` folder."""
     write_private(
         _SECRETS_FILE, json.dumps({name: secrets.token_hex(24) for name in _SECRET_NAMES})
     )
@@ -31,7 +31,8 @@ def write_all(files: Path) -> None:
         # The tests read the database from outside the three hosts.
         rule = f"pg_hba:\n    - host all all {CLIENT_NAMESPACE.address}/32 scram-sha-256\n"
         texts["patroni.yml"] = texts["patroni.yml"].replace("pg_hba:\n", rule)
-        # Redis enters its folder before it reads its options, so no option can replace that.
+        # The data folder must be replaced in the file itself, because Redis changes into that
+        # folder before it reads its command-line options.
         for name in (f"redis-{port}.conf" for port in REDIS_PORTS):
             texts[name] = texts[name].replace("/var/lib/redis", f"{host.folder}/redis")
         (host.folder / "etc").mkdir(parents=True)
@@ -51,7 +52,7 @@ def read_pairs(file: Path, separator: str = "=") -> dict[str, str]:
 
 
 def _format_test_site_env() -> str:
-    """Returns the lines that an operator's .env has already."""
+    """Returns the variables that a real operator would already have in the site's .env file."""
     site_keys = keys(FOLDER / "keys.json")
     variables = {
         "SECRET_KEY": site_keys["secret_key"],

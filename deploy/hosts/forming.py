@@ -1,4 +1,4 @@
-"""The steps that an operator takes once, as in docs/operations/several-hosts.md.
+"""Sets up the cluster with the one-time steps of docs/operations/several-hosts.md.
 
 `python -m deploy.hosts.forming` runs inside the namespaces, where it can reach the hosts.
 """
@@ -31,7 +31,8 @@ def form_cluster() -> None:
         machines.start_servers(host)
     health.wait_for([health.check_redis_servers], START_SECONDS)
     _create_redis_cluster()
-    # A queue gets its members when it is declared, so all nodes must have joined by then.
+    # A quorum queue is replicated only to the nodes that exist when it is declared, so all RabbitMQ
+    # nodes must have joined before the site starts.
     health.wait_for(
         [check for check in health.ALL_CHECKS if check != health.check_site], START_SECONDS
     )
@@ -64,7 +65,7 @@ def _create_database() -> None:
 
 
 def _create_redis_cluster() -> None:
-    """The first node of each address becomes a master, with a replica on another address."""
+    """Creates the cluster. Each host's first node is a master, replicated on another host."""
     nodes = [f"{host.address}:{port}" for port in REDIS_PORTS for host in HOSTS]
     options = ("--cluster-replicas", "1", "--cluster-yes")
     security = redis_cluster.Security(read_secrets()["REDIS_PASSWORD"])

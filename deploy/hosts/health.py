@@ -1,4 +1,7 @@
-"""Checks whether the site could lose a host right now. Works only inside the namespaces."""
+"""Checks that all servers are healthy enough for the site to survive the loss of one host.
+
+It works only inside the network namespaces.
+"""
 
 from __future__ import annotations
 
@@ -40,8 +43,8 @@ def check_postgresql(host: Host) -> str:
     expected_roles = ["leader", "replica", "sync_standby"]
     if not _get(f"http://{host.address}:8008/config").get("synchronous_mode"):
         expected_roles = ["leader", "replica", "replica"]
-    is_current = len({member.get("timeline") for member in members}) == 1
-    return "" if roles == expected_roles and is_current else f"the members are {members}"
+    have_same_timeline = len({member.get("timeline") for member in members}) == 1
+    return "" if roles == expected_roles and have_same_timeline else f"the members are {members}"
 
 
 _RUNNING_STATES = ("running", "streaming")
@@ -75,7 +78,8 @@ def check_redis(host: Host) -> str:
     master, replica = (_query_redis(host, port, "INFO", "replication") for port in REDIS_PORTS)
     if master["role"] != "master" or replica.get("master_link_status") != "up":
         return "the host lacks its master or its replica"
-    # A link counts as up for a minute after its last packet. `lag` is the seconds since then.
+    # Redis reports a replication link as up for a minute after its last packet, so also check
+    # `lag`, the number of seconds since that packet.
     if master.get("slave0", {}).get("lag") not in (0, 1):
         return "the master's replica is behind"
     for port in REDIS_PORTS:

@@ -21,7 +21,8 @@ from deploy.local.processes import ROOT
 from deploy.services import lifecycle as services
 from deploy.stack.lifecycle import print_line
 
-# This file is written first and deleted last: the namespaces are ours only while it exists.
+# This file is written first and deleted last. It holds the path of the clone that created the
+# namespaces. Without it, they may belong to somebody else and must not be removed.
 _OWNER_FILE = FOLDER / "clone"
 _SAVED_LOGS_DIR = ROOT / ".services/log/hosts"
 _FINISH_SECONDS = 60
@@ -71,7 +72,7 @@ def stop() -> None:
 
 
 def run(command: Sequence[str], files: Path | None) -> int:
-    """Runs the command where it reaches the hosts. Starts them for it if they are not running."""
+    """Runs the command in the clients' namespace. Starts the hosts temporarily if necessary."""
     require_root()
     if is_running():
         if files:
@@ -118,9 +119,10 @@ def _describe_foreign(names: Sequence[str]) -> str:
 def _run_inside(command: Sequence[str]) -> int:
     """Runs the command in the clients' namespace.
 
-    After an interrupt it gets time to finish, because a test must restore the host that it stopped.
+    After an interrupt, the command gets time to finish, because a test must restore the host that
+    it stopped.
     """
-    # No proxy of the machine can be reached from there.
+    # Drop the proxy variables, because no HTTP proxy is reachable from inside the namespace.
     environment = {
         name: value for name, value in os.environ.items() if not name.lower().endswith("_proxy")
     }
@@ -128,7 +130,7 @@ def _run_inside(command: Sequence[str]) -> int:
     try:
         return child.wait()
     except Interrupted as interrupt:
-        if interrupt.number != signal.SIGINT:  # Ctrl-C reaches the command by itself
+        if interrupt.number != signal.SIGINT:  # the terminal sends Ctrl-C to the child too
             child.send_signal(signal.SIGINT)
         with suppress(subprocess.TimeoutExpired):
             child.wait(_FINISH_SECONDS)

@@ -1,4 +1,4 @@
-"""Turns a host on, and runs the site's commands on it. supervisord stands in for systemd."""
+"""Boots a simulated host, and runs the site's commands on it. supervisord replaces systemd."""
 
 from __future__ import annotations
 
@@ -15,7 +15,8 @@ from deploy.services.launching import BASE_ENVIRONMENT
 from deploy.stack.supervision import Supervisor
 from deploy.stack.topology import Program
 
-# PostgreSQL's shared memory would outlive a host that is killed.
+# Gives each host its own shared memory. Otherwise PostgreSQL's segments would outlive a host that
+# is killed.
 _PRIVATE_SHM_WRAPPER = (
     "unshare",
     "--ipc",
@@ -44,7 +45,7 @@ def kill(host: Host) -> None:
 
 
 def boot(host: Host) -> None:
-    """Starts everything at once after `kill`, as a machine does."""
+    """Starts everything at once after `kill`, as a rebooting machine does."""
     host.plug_in()
     start_servers(host)
     start_site(host)

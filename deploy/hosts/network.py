@@ -1,4 +1,4 @@
-"""Three hosts on one Linux machine: network namespaces on a bridge, and how each of them fails.
+"""Simulates three hosts and their failures on one Linux machine, as bridged network namespaces.
 
 The bridge is in a fourth namespace, with the S3 server and the clients. Nothing is added to the
 machine's own network, and no namespace has a route to it.
@@ -36,15 +36,16 @@ class Namespace:
         return Path("/run/netns", self.name).exists()
 
     def enter(self, *command: str | Path) -> list[str]:
-        """Returns the command that runs `command` in this namespace."""
+        """Returns a command line that runs `command` in this namespace."""
         return [str(programs.get("ip")), "netns", "exec", self.name, *map(str, command)]
 
     def list_pids(self) -> list[int]:
         return [int(pid) for pid in _ip("netns", "pids", self.name).split()]
 
     def send_signal(self, number: signal.Signals) -> bool:
-        """Signals all processes, including any that start meanwhile. Returns False if none
-        exist.
+        """Signals all processes in the namespace, including any that start in the meantime.
+
+        Returns False if the namespace has no processes.
         """
         signalled_pids: set[int] = set()
         while pids := set(self.list_pids()) - signalled_pids:
@@ -65,7 +66,7 @@ class Namespace:
 @dataclass(frozen=True)
 class Host(Namespace):
     def unplug(self) -> None:
-        """Takes the link down. This closes no connection, so the peers are not notified."""
+        """Takes the link down. Connections are not closed, so the peers are not notified."""
         _ip("-n", CLIENT_NAMESPACE.name, "link", "set", self.name, "down")
 
     def plug_in(self) -> None:
@@ -89,7 +90,8 @@ class Host(Namespace):
 CLIENT_NAMESPACE = Namespace("microblog-net", "10.42.0.1")
 HOSTS = tuple(Host(f"microblog-{number}", f"10.42.0.1{number}") for number in (1, 2, 3))
 NAMESPACES = (*HOSTS, CLIENT_NAMESPACE)
-# The manual requires this setting. It applies to the namespace in which this runs.
+# Keeps the kernel from using the gRPC ports as ephemeral ports, as the operators' manual requires.
+# The setting applies only to the namespace in which the command runs.
 _RESERVE_PORTS_COMMAND = "echo 50051-50053 > /proc/sys/net/ipv4/ip_local_reserved_ports"
 
 
@@ -120,7 +122,7 @@ def create() -> None:
 
 
 def remove() -> None:
-    """Ends all processes in the namespaces. The links and the rules go with the namespaces."""
+    """Kills all processes in the namespaces, and deletes the namespaces with links and rules."""
     for namespace in NAMESPACES:
         if namespace.exists:
             namespace.end_processes()

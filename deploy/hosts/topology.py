@@ -1,4 +1,7 @@
-"""The programs of a host. They read the operators' files, and get only their folders from here."""
+"""The programs that run on each host.
+
+They use the same configuration files as a real installation. Only their folders are overridden.
+"""
 
 from __future__ import annotations
 
@@ -72,20 +75,31 @@ def prepare_storage() -> Program:
     identity = {"name": BUCKET, "credentials": credentials, "actions": ["Admin", "Read", "Write"]}
     CLIENT_NAMESPACE.folder.mkdir()
     write_private(CLIENT_NAMESPACE.folder / "s3.json", json.dumps({"identities": [identity]}))
-    # Its sockets in /tmp would replace those of another SeaweedFS. The program may be in /tmp, too.
+    # SeaweedFS gets a private /tmp, because its sockets there would replace the sockets of another
+    # instance. The executable is opened before the mount, because it may itself be in /tmp.
     script = 'exec 3<"$0" && mount -t tmpfs tmpfs /tmp && exec /dev/fd/3 "$@"'
-    own_tmp = ["env", "-C", str(CLIENT_NAMESPACE.folder), "unshare", "--mount", "sh", "-c", script]
+    private_tmp_wrapper = [
+        "env",
+        "-C",
+        str(CLIENT_NAMESPACE.folder),
+        "unshare",
+        "--mount",
+        "sh",
+        "-c",
+        script,
+    ]
     # With the default port, version 4.18 connects to itself twice and then keeps a core busy.
     options = [*seaweedfs.list_options(CLIENT_NAMESPACE.address), "-master.port.grpc=19334"]
-    return Program("s3", [*own_tmp, *_command("weed", *options)])
+    return Program("s3", [*private_tmp_wrapper, *_command("weed", *options)])
 
 
 def _patroni(host: Host) -> Program:
-    """Runs Patroni as `nobody`, because PostgreSQL refuses to run as root."""
+    """Returns Patroni's program. It runs as `nobody`, because PostgreSQL refuses root."""
     folder, file = _make_folder(host, "postgres"), host.folder / "etc/patroni.yml"
     for path in (folder, file):
         shutil.chown(path, "nobody")
-    # A zombie would count as a running server, and a container may never reap it.
+    # Remove the stale PID file. Otherwise PostgreSQL would mistake a zombie, which a container may
+    # never reap, for a running server.
     Path(folder, "data/postmaster.pid").unlink(missing_ok=True)
     user = ["setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups"]
     environment = {

@@ -1,8 +1,8 @@
 """Keeps tests and benchmarks from deleting data that is not theirs. Needs Django's settings.
 
-A run claims each store before it uses it. It may claim a store that is empty, or that has the mark
-of an earlier run. The mark stays on the server until the run has emptied the store again, so the
-next run can follow a run that was killed.
+A run claims each store before it uses it. It may claim a store that is empty, or that contains the
+mark that an earlier run has written. A run removes its mark only after it has emptied the store, so
+the next run can reuse the store of a run that was killed.
 """
 
 from collections.abc import Iterator, Sequence
@@ -57,8 +57,8 @@ class Store(Protocol):
 def claim(stores: Sequence[Store], *, are_reserved: bool = False) -> Iterator[None]:
     """Claims the stores. If any holds other data, raises DeployError before changing anything.
 
-    `are_reserved` says that nothing else uses these names on the servers of `make services`. If
-    this clone started those servers, their stores need no mark.
+    `are_reserved` means that the stores' names are reserved for this run on the servers of `make
+    services`. If this clone started those servers, the stores are claimed without the check.
     """
     for store in stores:
         with _explain_errors(store):
@@ -141,7 +141,7 @@ class Database:
         self._run(sql.SQL(statement).format(sql.Identifier(self.name)), database="postgres")
 
     def _run(self, statement: str | sql.Composed, *values: str, database: str = "") -> int:
-        """Returns the number of rows."""
+        """Executes the statement, and returns the number of rows that it selected or changed."""
         with closing(psycopg2.connect(self.url, dbname=database or self.name)) as connection:
             connection.autocommit = True
             with connection.cursor() as cursor:
@@ -183,7 +183,7 @@ def empty_redis(client: Any) -> None:
 
 @dataclass(frozen=True)
 class Queues:
-    """The workers' queues in a virtual host of RabbitMQ. Their mark is one more queue."""
+    """The workers' queues in a virtual host of RabbitMQ. Their mark is an extra queue."""
 
     url: str
     is_temporary: bool = False  # whether `mark` creates the virtual host and `release` deletes it
@@ -192,7 +192,10 @@ class Queues:
         return f"the virtual host {unquote(self._quoted_name())} (RABBITMQ_URL)"
 
     def is_free(self) -> bool:
-        """Checks for consumers too, because the queues of a healthy site are also empty."""
+        """Returns whether the queues are marked, or have neither messages nor consumers.
+
+        Consumers matter because the queues of a healthy running site are empty too.
+        """
         try:
             with self._connect() as connection:
                 queues = {name: _find_queue(connection, name) for name in (MARK, *list_queues())}
@@ -244,14 +247,14 @@ def _find_queue(connection: pika.BlockingConnection, name: str) -> Any:
 
 @contextmanager
 def _ignore_missing_queue(connection: pika.BlockingConnection) -> Iterator[BlockingChannel]:
-    """Yields a new channel, because RabbitMQ closes a channel that names a missing queue."""
+    """Yields a new channel, and ignores that RabbitMQ closes it if a queue is missing."""
     with suppress(ChannelClosedByBroker), connection.channel() as channel:
         yield channel
 
 
 @dataclass(frozen=True)
 class Index:
-    """An index of Elasticsearch with those of its rebuilds. Its mark is an unused template."""
+    """An Elasticsearch index and the indices of its rebuilds. Its mark is an unused template."""
 
     url: str
     name: str
@@ -265,7 +268,7 @@ class Index:
                 return True
             if not (names := self._list_indices(client)):
                 return True
-            # The statistics also count documents that searches don't find yet.
+            # Unlike a search, the statistics include documents that are not yet refreshed.
             stats = client.indices.stats(index=names, metric=["docs", "indexing"])
             totals = stats["_all"]["primaries"]
             return not (totals["docs"]["count"] or totals["indexing"]["index_total"])

@@ -12,7 +12,10 @@ _TIMEOUT_SECONDS = 60
 
 
 def run(*command: str | Path, stdin: str = "", **variables: str) -> str:
-    """Returns its output, or raises DeployError. Errors quote the command: keep secrets out."""
+    """Runs the command and returns its output, or raises DeployError.
+
+    The error message contains the command line, so do not pass secrets as arguments.
+    """
     command_line = " ".join([Path(command[0]).name, *map(str, command[1:])])
     try:
         result = subprocess.run(

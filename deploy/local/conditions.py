@@ -15,5 +15,9 @@ def wait_until(
 
 
 def choose_pause(elapsed: float) -> float:
-    """Returns the seconds until the next poll. Fast polling would slow the awaited process."""
+    """Returns the seconds to sleep before the next poll.
+
+    The pause grows with `elapsed`, because fast polling takes CPU from the process being waited
+    for.
+    """
     return min(max(elapsed / 10, 0.01), 0.1)

@@ -1,4 +1,4 @@
-"""Processes that outlive the script that starts them. A record file lets a later run find them."""
+"""Processes that outlive the script that starts them. A PID file lets a later run find them."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from deploy.local.errors import DeployError
 from deploy.local.interrupts import delayed_interrupts
 
 PROC = Path("/proc")
-ENDED_STATES = ("Z", "X")  # states of a process: zombie and dead
+ENDED_STATES = ("Z", "X")  # the process states "zombie" and "dead"
 
 
 @dataclass(frozen=True)
@@ -54,7 +54,7 @@ class Process:
 
 
 def identify(pid: int) -> str | None:
-    """Returns a value that tells processes with the same pid apart, or None if it has ended."""
+    """Returns a start time that distinguishes reused pids, or None if the process has ended."""
     state, start = _read_state_and_start(pid)
     return start if state and state not in ENDED_STATES else None
 
@@ -77,7 +77,11 @@ def _read_state_and_start(pid: int) -> tuple[str, str]:
 
 
 def _read_from_ps(pid: int) -> tuple[str, str]:
-    """Uses `ps` where /proc is missing, as on macOS. The time format is the same in every shell."""
+    """Reads the state and start time with `ps`, for systems without /proc, such as macOS.
+
+    The locale and time zone are fixed, so that the start time does not depend on the caller's
+    shell.
+    """
     result = subprocess.run(
         ["ps", "-o", "stat=", "-o", "lstart=", "-p", str(pid)],
         env={**os.environ, "LC_ALL": "C", "TZ": "UTC"},
@@ -120,9 +124,9 @@ def spawn(
         return write_record(child.pid, record)
 
 
-def write_record(pid: int, record: Path) -> Process:
+def write_record(pid: int, pid_file: Path) -> Process:
     process = Process(pid=pid, identity=identify(pid) or "ended")
-    record.write_text(json.dumps({"pid": process.pid, "identity": process.identity}))
+    pid_file.write_text(json.dumps({"pid": process.pid, "identity": process.identity}))
     return process
 
 

@@ -1,5 +1,5 @@
 class DeployError(Exception):
-    """One line for the user: the problem and, where there is one, the remedy."""
+    """An error with a one-line message for the user: the problem and, if known, the remedy."""
 
 
 class ServersUnavailable(DeployError):

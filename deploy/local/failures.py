@@ -9,6 +9,6 @@ FAILURES = (Interrupted, DeployError, OSError)
 
 
 def report_failure(command: str, error: Exception) -> int:
-    """Returns the exit status."""
+    """Prints the error, and returns the exit status for it."""
     print(f"{command}: {error}", file=sys.stderr)
     return error.exit_status if isinstance(error, Interrupted) else 1

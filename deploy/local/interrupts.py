@@ -32,7 +32,10 @@ def ignore_interrupts() -> None:
 
 @contextmanager
 def delayed_interrupts() -> Iterator[None]:
-    """Raises an interrupt only after the block, so that no process starts without its record."""
+    """Defers interrupts until the end of the block.
+
+    For example, a child process is then never left running without its PID file.
+    """
     received: list[int] = []
     handlers = {
         number: signal.signal(number, lambda number, _: received.append(number))

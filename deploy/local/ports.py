@@ -13,7 +13,8 @@ from deploy.local.errors import DeployError
 LOOPBACK = "127.0.0.1"
 LISTEN_STATE = "0A"  # a state in /proc/net/tcp
 BLOCK_SIZE = 100
-# These lie below the ephemeral ports, which the kernel may give to any process at any moment.
+# These blocks lie below the ephemeral ports, which the kernel may give to any process at any
+# moment.
 _BLOCKS = range(20_000, 25_000, BLOCK_SIZE)
 
 
@@ -29,7 +30,7 @@ def is_taken(port: int) -> bool:
 
 
 def _reserve_ports() -> Iterator[int]:
-    """A block of ports belongs to the process that has bound its first port."""
+    """Yields ports from blocks that this process reserves by binding each block's first port."""
     for first in _BLOCKS:
         with socket.socket() as holder:
             try:
@@ -84,9 +85,9 @@ def _describe(process: Path) -> str:
     name = (process / "comm").read_text().strip()
     folder = (process / "cwd").readlink()
     for parent in (folder, *folder.parents):
-        note = parent / "clone"
-        if note.is_file():
-            clone = note.read_text().strip()
+        clone_file = parent / "clone"
+        if clone_file.is_file():
+            clone = clone_file.read_text().strip()
             return (
                 f"{name} (pid {process.name}) of the clone {clone}: run `make services-stop` there"
             )

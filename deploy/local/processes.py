@@ -28,7 +28,7 @@ class ProcessFailed(Exception):
 
 
 class Process:
-    """`manage.py <arguments>`, with `environment` added to this process's own."""
+    """A running `manage.py <arguments>`. It inherits the environment, plus `environment`."""
 
     def __init__(
         self,
@@ -69,7 +69,7 @@ class Process:
         return f"`manage.py {self.name}` ended with {self._process.returncode}:\n{output}"
 
     def wait_until(self, find: Callable[[], Any]) -> Any:
-        """Polls until `find` returns something true, and returns that."""
+        """Polls until `find` returns a truthy value, and returns that value."""
         started_at = time.monotonic()
         while not (result := find()):
             if not self.is_running:
@@ -85,7 +85,7 @@ class Process:
         """Stops the process with SIGSTOP for the duration of the block."""
         self._process.send_signal(signal.SIGSTOP)
         if hasattr(os, "waitid"):  # macOS has it since Python 3.13
-            # returns when the last thread has stopped, and reaps nothing
+            # Wait until all threads have stopped. WNOWAIT avoids reaping the process.
             os.waitid(os.P_PID, self._process.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
         try:
             yield
@@ -119,8 +119,9 @@ class Process:
         return [child.pid for child in psutil.Process(self.pid).children()]
 
     def wait(self) -> int:
-        """Returns the exit code, negative after a signal. If the process hangs, kills it and
-        raises.
+        """Waits for the process to end. Returns its exit code, which is negative after a signal.
+
+        If the process hangs, it is killed and `ProcessFailed` is raised.
         """
         try:
             return self._process.wait(_STOP_SECONDS)
@@ -135,7 +136,7 @@ class Process:
 
 
 class Processes:
-    """Running processes whose logs are in one folder and whose environment has `defaults`."""
+    """A group of processes that share a log folder and the environment variables `defaults`."""
 
     def __init__(self, folder: Path, **defaults: str) -> None:
         self._folder = folder

@@ -1,6 +1,6 @@
 """Public data for tests and benchmarks, which the repository does not hold.
 
-PUBLIC_DATA_DIR names its folder. By default this is `shared/data` beside the checkout.
+PUBLIC_DATA_DIR specifies its folder. By default this is `shared/data` beside the checkout.
 """
 
 import os

@@ -8,14 +8,15 @@ import httpx
 import pika
 
 _PORT_OFFSET = 10_000  # the management port minus the AMQP port
-# The requests use no TLS. Without this, each would first load all authorities' certificates.
+# The requests do not use TLS. Without this context, httpx would load all CA certificates for each
+# request.
 _EMPTY_SSL_CONTEXT = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
 
 
 def manage(
     amqp_url: str, method: str, path: str, body: object = None, *, timeout: float = 60
 ) -> Any:
-    """Returns the response's JSON, or None if it has no body. Raises `httpx.HTTPError`.
+    """Calls the API, and returns the response's JSON or None. Raises `httpx.HTTPError`.
 
     Deleting something that is missing is not an error.
     """

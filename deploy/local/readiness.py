@@ -18,7 +18,7 @@ from deploy.local.processes import Process
 from grpc_services.servers import GRPC_SERVICE_NAMES
 from messaging.worker import workers
 
-# These apply to URLs without a port. ELASTICSEARCH_URL must name its port.
+# These apply to URLs without a port. ELASTICSEARCH_URL must specify its port.
 _DEFAULT_PORTS = {"PostgreSQL": 5432, "Redis": 6379, "RabbitMQ": 5672}
 
 
@@ -82,7 +82,7 @@ def monitor_url(process: Process) -> str:
 
 
 def wait_for_relay(relay: Process) -> None:
-    """Waits until the relay publishes an event that no queue is bound to."""
+    """Waits until the outbox relay works, by inserting a dummy event that it must publish."""
     event_id = new_id()
     with closing(connect("tweets")) as connection, connection.cursor() as cursor:
 
@@ -112,9 +112,9 @@ def wait_for_worker(worker: Process, service: str) -> None:
 
 
 def connect(service: str, *, database: str | None = None) -> Any:
-    """Returns a psycopg2 connection to the service's database, or another database on its server.
+    """Connects to the service's database, or to another `database` on the same server.
 
-    Every statement commits.
+    The psycopg2 connection is in autocommit mode.
     """
     options = settings.DATABASES[alias(service)]
     connection = psycopg2.connect(

@@ -1,6 +1,6 @@
 """A Redis Cluster on this machine, for tests and benchmarks: redis-server processes on loopback.
 
-`redis-cli --cluster` forms and changes it, as an operator does: docs/operations/redis-cluster.md.
+`redis-cli --cluster` creates and changes it, following docs/operations/redis-cluster.md.
 """
 
 from __future__ import annotations
@@ -32,7 +32,7 @@ _MAX_START_ATTEMPTS = 3  # another process may take a port after it was found fr
 
 @dataclass(frozen=True)
 class Security:
-    """The password and TLS settings that nodes require. The paths name PEM files."""
+    """The password and TLS settings that nodes require. Keys and certificates are PEM paths."""
 
     password: str = ""
     certificate: str = ""
@@ -97,7 +97,7 @@ class Node:
             self._process = subprocess.Popen(
                 [
                     str(programs.get("redis-server")),
-                    *("--bind", ports.LOOPBACK),  # the cluster bus, too
+                    *("--bind", ports.LOOPBACK),  # this also applies to the cluster bus
                     *("--cluster-enabled", "yes", "--cluster-port", str(self._bus_port)),
                     *self._security.server_options(self.port),
                     *("--save", "", "--appendonly", "no", "--dir", str(self._folder)),
@@ -111,14 +111,14 @@ class Node:
             )
 
     def wait_until_ready(self) -> bool:
-        """Returns False if the process ended while starting, for example on a taken port."""
+        """Waits until the node responds. Returns False if it exited, as when its port is taken."""
         wait_until(lambda: not self.is_running or self._responds(), _START_SECONDS)
         if self.is_running:
             self.id = self.run("CLUSTER MYID")
         return self.is_running
 
     def run(self, *command: str) -> Any:
-        """Returns the reply of this node, as redis-py parses it."""
+        """Runs a command on this node, and returns the reply as redis-py parses it."""
         with self._security.connect(self.port) as client:
             return client.execute_command(*command)
 
@@ -151,16 +151,16 @@ class RedisClusterServers:
         node_timeout_seconds: float = 2.0,
         security: Security = Security(),
     ) -> None:
-        """`replicas` is the number for each master.
+        """Configures a cluster with `replicas` replicas for each master.
 
-        After `node_timeout_seconds` the other nodes regard a silent master as failed. A short time
-        makes a busy machine fail over needlessly.
+        After `node_timeout_seconds` the other nodes regard a silent master as failed. A short
+        timeout makes a busy machine fail over needlessly.
         """
         self._replicas = replicas
         self._security = security
         self._options = [
             *("--cluster-node-timeout", str(round(node_timeout_seconds * 1000))),
-            # The slots of a failed master are refused, all others are served.
+            # If a master fails, the cluster keeps serving the slots of the other masters.
             *("--cluster-require-full-coverage", "no"),
             *("--repl-diskless-sync-delay", "0"),  # replicas are in sync at once
         ]
@@ -200,7 +200,7 @@ class RedisClusterServers:
         return f"{scheme}+cluster://{f':{password}@' * bool(password)}{addresses}"
 
     def masters(self) -> list[Node]:
-        """Returns the running masters that serve slots, by their first slot."""
+        """Returns the running masters that serve slots, sorted by their first slot."""
         first_slots = [(slots[0], node) for node, slots in self._slots().items() if slots]
         return [node for _, node in sorted(first_slots, key=lambda pair: pair[0])]
 
@@ -245,10 +245,10 @@ class RedisClusterServers:
         self.wait_healthy()
 
     def remove_node(self, node: Node, *, ends: bool = True) -> None:
-        """Moves the node's slots to the master with the fewest. Kills the node if `ends` is set.
+        """Removes the node from the cluster, after moving its slots to the smallest master.
 
-        `redis-cli --cluster rebalance` fails here: a master becomes a replica when its last slot
-        moves, and refuses the command that names the owner of the next slot.
+        `redis-cli --cluster rebalance` cannot be used: a master becomes a replica when its last
+        slot moves, and refuses the command that sets the owner of the next slot.
         """
         if slots := self.count_slots(node):
             others = [master for master in self.masters() if master is not node]

@@ -1,13 +1,14 @@
-"""Keeps tests and benchmarks away from the site that a shell is set up for.
+"""Keeps tests and benchmarks from using a real site whose variables are set in the shell.
 
-The four servers' variables stay, because they may name test servers: see `claims.py`.
+The URLs of PostgreSQL, Redis, RabbitMQ and Elasticsearch are not unset, because they may point to
+test servers. `claims.py` protects the data on those servers.
 """
 
 import os
 import re
 
-# With these, a run would call that site's services, delete its files, send mail through it, or
-# request the links in its own tweets.
+# If these variables were set, a run would call that site's services, delete its files, send mail
+# through it, or fetch the links in test tweets.
 _SITE_VARIABLE_PATTERN = re.compile(
     r"\w+_GRPC|S3_\w+|MEDIA_DIR|DATA_DIR|EMAIL_URL|OTEL_EXPORTER_OTLP_ENDPOINT|SERVICES"
     r"|LINK_PREVIEWS|OUTGOING_\w+"
@@ -15,7 +16,7 @@ _SITE_VARIABLE_PATTERN = re.compile(
 
 
 def unset() -> None:
-    """Unsets them for this process and its children. Call it before Django reads its settings."""
+    """Removes the variables from the environment. Call it before Django reads its settings."""
     for name in list(filter(_SITE_VARIABLE_PATTERN.fullmatch, os.environ)):
         del os.environ[name]
-    os.environ["ENV_FILE"] = ""  # commands then read no `.env`
+    os.environ["ENV_FILE"] = ""  # keeps commands from reading `.env`

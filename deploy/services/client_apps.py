@@ -1,4 +1,4 @@
-"""Gets the third-party clients of Mastodon's API that `make test-clients` runs."""
+"""Downloads the third-party clients of Mastodon's API that `make test-clients` runs."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def download_from_pypi(name: str) -> None:
         )
         [file] = staging_dir.glob(f"{name}-*.tar.gz")
         with tarfile.open(file) as archive:
-            archive.extractall(staging_dir)  # its hash is pinned
+            archive.extractall(staging_dir)  # safe, because the archive's hash is pinned
         (staging_dir / file.name.removesuffix(".tar.gz")).rename(staging_dir / "source")
 
 

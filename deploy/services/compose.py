@@ -1,4 +1,4 @@
-"""The four servers in Docker."""
+"""Runs the four test servers with Docker Compose."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def _succeeds(command: list[str]) -> bool:
 
 
 class Compose:
-    """The containers of one file. Docker prints which one failed."""
+    """The containers of one Compose file. If a container fails, Docker prints the details."""
 
     def __init__(self, file: Path) -> None:
         self.command = ["docker", "compose", "-f", str(file)]

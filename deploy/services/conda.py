@@ -14,7 +14,7 @@ def find_installer() -> str | None:
 
 
 def create(prefix: Path, package: str) -> None:
-    """Creates an environment. The installer's cache and records go to a temporary folder."""
+    """Creates an environment. The installer's cache and state are kept in a temporary folder."""
     with TemporaryDirectory(prefix="microblog-conda-") as home:
         install_log.run(
             *(str(find_installer()), "create", "--yes", "--prefix", str(prefix)),
@@ -26,7 +26,7 @@ def create(prefix: Path, package: str) -> None:
 
 
 def download_program(download: str, *, package: str, program: str) -> None:
-    """Keeps one static program of the package, under its name in `programs.DOWNLOADS`."""
+    """Extracts one static executable from the package, named as in `programs.DOWNLOADS`."""
     [name] = programs.DOWNLOADS[download]
     with TemporaryDirectory(prefix="microblog-conda-") as temporary:
         prefix = Path(temporary, "environment")

@@ -13,7 +13,7 @@ LOG = Path(__file__).resolve().parents[2] / ".services/log/install.log"
 
 
 def run(*command: str | Path, folder: Path | None = None, **environment: str) -> str:
-    """Returns the output. Raises DeployError if the command fails."""
+    """Runs the command, and logs and returns its output. Raises DeployError if it fails."""
     result = subprocess.run(
         command,
         cwd=folder,

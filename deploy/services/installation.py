@@ -1,4 +1,4 @@
-"""Says which programs are missing, asks at a terminal, and gets them. Needs no root."""
+"""Downloads missing programs without root. On a terminal, it asks for confirmation first."""
 
 from __future__ import annotations
 
@@ -21,7 +21,8 @@ from deploy.services import (
     unpacking,
 )
 
-# Disk space on a minimal Debian 12. A system that has some of the dependencies needs less.
+# The disk space that each download takes on a minimal Debian 12. A system that has some of the
+# dependencies needs less.
 _MEGABYTES = {
     "postgresql": 260,
     "redis": 10,
@@ -64,7 +65,7 @@ class Step:
 
 
 def is_obtainable(name: str) -> bool:
-    """Returns whether the program is there, or `install` can try to get it."""
+    """Returns whether the program is installed, or `install` can try to download it."""
     if programs.find(name) is not None:
         return True
     if name == "elasticsearch":
@@ -79,10 +80,10 @@ def is_obtainable(name: str) -> bool:
 
 
 def install(names: Sequence[str], other_steps: Iterable[Step] = ()) -> dict[str, str]:
-    """Gets the missing programs and runs the other steps, after a single confirmation.
+    """Downloads the missing programs and runs the other steps, after a single confirmation.
 
-    Returns the problem, in one line, of each program that is still missing and of each other step
-    that was not done.
+    Returns a one-line error for each program that is still missing, and for each of `other_steps`
+    that failed or was declined.
     """
     other_steps = list(other_steps)
     with TemporaryDirectory(prefix="microblog-apt-") as folder:
@@ -153,7 +154,7 @@ def _confirm(steps: Sequence[Step]) -> bool:
 
 
 def _run(steps: Sequence[Step]) -> dict[str, str]:
-    """Returns the error of each step that failed."""
+    """Runs the steps, and returns the error of each step that failed."""
     failures = {}
     for step in steps:
         print(f"downloading {step.name} ...", flush=True)

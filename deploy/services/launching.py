@@ -1,4 +1,4 @@
-"""How to run RabbitMQ and Elasticsearch with all their files in one folder."""
+"""The commands and variables that run RabbitMQ and Elasticsearch with all files in one folder."""
 
 from __future__ import annotations
 
@@ -8,7 +8,8 @@ from pathlib import Path
 
 from deploy.services import programs
 
-# The servers do not inherit the caller's environment: a PGDATA or RABBITMQ_* would change them.
+# The servers do not inherit the caller's environment, because variables such as PGDATA or
+# RABBITMQ_* would change their configuration.
 BASE_ENVIRONMENT = {
     "PATH": "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
     "LANG": "en_US.UTF-8" if sys.platform == "darwin" else "C.UTF-8",
@@ -28,8 +29,9 @@ def make_rabbitmq_environment(folder: Path, erlang_options: str = "") -> dict[st
         "RABBITMQ_MNESIA_BASE": str(folder / "mnesia"),
         "RABBITMQ_LOG_BASE": str(folder),
         "RABBITMQ_LOGS": "-",
-        "RUNNING_UNDER_SYSTEMD": "true",  # makes the script exec the server: one pid
-        # Erlang's schedulers would spin while idle and take CPU from the tests.
+        "RUNNING_UNDER_SYSTEMD": "true",  # makes the start script exec the server
+        # Without these flags, Erlang's schedulers would spin while idle and take CPU from the
+        # tests.
         "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": (
             f"{erlang_options} +sbwt none +sbwtdcpu none +sbwtdio none"
         ),
@@ -39,22 +41,22 @@ def make_rabbitmq_environment(folder: Path, erlang_options: str = "") -> dict[st
 def make_elasticsearch_command(
     folder: Path, settings: Mapping[str, object], *, megabytes: int, is_brief: bool
 ) -> list[str]:
-    """Returns the command line. `is_brief` tunes Java for one test run, not for a benchmark."""
+    """Returns the command line. `is_brief` tunes Java for a fast start, as in tests."""
     home = programs.get("elasticsearch")
     settings = {
         **settings,
         "path.home": home,
         "path.data": folder / "data",
         "path.logs": folder / "logs",
-        # A nearly full disk would make every index read-only.
+        # Otherwise a nearly full disk would make every index read-only.
         "cluster.routing.allocation.disk.threshold_enabled": "false",
     }
     return [
         str(programs.get("java")),
         f"-Xms{megabytes}m",
         f"-Xmx{megabytes}m",
-        "-XX:+UseSerialGC",  # a fifth less CPU at the start
-        # In a few minutes, Java's optimising compiler takes more CPU than it saves.
+        "-XX:+UseSerialGC",  # uses 20% less CPU during start-up
+        # In a run of only a few minutes, Java's optimising compiler takes more CPU than it saves.
         *(["-XX:TieredStopAtLevel=1"] if is_brief else []),
         "-Des.distribution.type=tar",
         f"-Dlog4j.configurationFile={home}/log4j2.properties",

@@ -29,8 +29,8 @@ from deploy.services.servers import Server, list_servers
 CLONE = Path(__file__).resolve().parents[2]
 DATA = CLONE / ".services"
 LOGS = DATA / "log"
-RECORDS = DATA / "run"
-DOCKER_MARKER = RECORDS / "docker"  # exists while Docker runs the servers
+PID_FILES_DIR = DATA / "run"
+DOCKER_MARKER = PID_FILES_DIR / "docker"  # exists while Docker runs the servers
 CONTAINERS = Compose(CLONE / "docker-compose.test.yml")
 
 START_SECONDS = 120
@@ -40,11 +40,11 @@ STOP_SECONDS = 20
 @contextmanager
 def _locked() -> Iterator[None]:
     """Allows one start or stop at a time in a clone. Makes the folders of .services."""
-    for folder in (DATA, LOGS, RECORDS):
+    for folder in (DATA, LOGS, PID_FILES_DIR):
         folder.mkdir(exist_ok=True)
         if not os.access(folder, os.W_OK):
             raise DeployError(f"{folder} belongs to another user: remove it, or run as that user")
-        folder.chmod(0o755)  # despite any umask: PostgreSQL's user must be able to enter
+        folder.chmod(0o755)  # PostgreSQL's user needs access, whatever the umask is
     (DATA / "clone").write_text(f"{CLONE}\n")
     with (DATA / "lock").open("w") as lock:
         try:
@@ -58,26 +58,26 @@ def _locked() -> Iterator[None]:
 @contextmanager
 def _cleanup_stack() -> Iterator[ExitStack]:
     """Yields an ExitStack whose callbacks cannot be interrupted."""
-    undo = ExitStack()
+    cleanup = ExitStack()
     try:
-        yield undo
+        yield cleanup
     finally:
         with delayed_interrupts():
-            undo.close()
+            cleanup.close()
 
 
 @contextmanager
 def running(extra_programs: Sequence[str] = EXTRA_PROGRAMS) -> Iterator[None]:
     """Runs the servers during the block, and afterwards stops those that it started.
 
-    Skips each server whose variable points elsewhere. Also installs `extra_programs`.
-    Raises ServersUnavailable if the servers are unavailable.
+    Skips a server if its URL variable, such as REDIS_URL, points to a different server. Also
+    installs `extra_programs`. Raises ServersUnavailable if the servers are unavailable.
     """
     services = [service for service in SERVICES if not service.is_replaced]
-    with _cleanup_stack() as undo:
+    with _cleanup_stack() as cleanup:
         with _locked():
             required = extra_programs if programs.is_ci() else ()
-            _start(services, undo, required=required, optional=extra_programs, is_brief=True)
+            _start(services, cleanup, required=required, optional=extra_programs, is_brief=True)
         yield
 
 
@@ -92,43 +92,48 @@ def is_started_here(port: int) -> bool:
 
 
 def start() -> None:
-    """Starts the servers, except any whose port is taken and whose variable points elsewhere."""
+    """Starts the servers.
+
+    A server is skipped if its port is taken and its URL variable points to a different server.
+    """
     services = [s for s in SERVICES if not (s.is_replaced and ports.is_taken(s.port))]
-    with _locked(), _cleanup_stack() as undo:
-        _start(services, undo, optional=EXTRA_PROGRAMS)
-        undo.pop_all()
+    with _locked(), _cleanup_stack() as cleanup:
+        _start(services, cleanup, optional=EXTRA_PROGRAMS)
+        cleanup.pop_all()
 
 
 def start_with(required: Sequence[str]) -> None:
-    """Starts all four servers, and gets these programs in place of those of the tests."""
-    with _locked(), _cleanup_stack() as undo:
-        _start(SERVICES, undo, required=required)
-        undo.pop_all()
+    """Starts all four servers, and installs `required` instead of the programs for the tests."""
+    with _locked(), _cleanup_stack() as cleanup:
+        _start(SERVICES, cleanup, required=required)
+        cleanup.pop_all()
 
 
 def install(
     required: Sequence[str] = SERVER_PROGRAMS,
     optional: Sequence[str] = (*EXTRA_PROGRAMS, *LONG_TEST_PROGRAMS),
 ) -> None:
-    """Installs programs. By default these are all that tests start, including the servers."""
+    """Installs programs. The defaults are all programs that tests start, including the servers."""
     with _locked():
         _report(installation.install([*required, *optional]), required=required)
 
 
 def _start(
     services: Sequence[Service],
-    undo: ExitStack,
+    cleanup: ExitStack,
     *,
     required: Sequence[str] = (),
     optional: Sequence[str] = (),
     is_brief: bool = False,
 ) -> None:
-    """Gets missing programs and starts the servers that are down. `undo` stops these again."""
+    """Installs missing programs and starts the stopped servers. `cleanup` stops them again."""
     in_docker = not any(map(_find, _list_servers(SERVICES))) and is_docker_available()
     if in_docker:
         running_containers = CONTAINERS.list_running()
-        down = [service for service in services if service.container not in running_containers]
-        images = [_plan_pull(s) for s in down if not CONTAINERS.has_image(s.container)]
+        stopped_services = [
+            service for service in services if service.container not in running_containers
+        ]
+        images = [_plan_pull(s) for s in stopped_services if not CONTAINERS.has_image(s.container)]
         server_requirements = [image.name for image in images]
         names = [*required, *optional]
     else:
@@ -147,9 +152,9 @@ def _start(
     _report(problems, required=required)
 
     if in_docker:
-        _start_containers(services, down, undo)
+        _start_containers(services, stopped_services, cleanup)
     else:
-        _start_processes(_list_servers(services, is_brief=is_brief), undo)
+        _start_processes(_list_servers(services, is_brief=is_brief), cleanup)
 
 
 def _plan_pull(service: Service) -> installation.Step:
@@ -173,13 +178,13 @@ def _report(problems: dict[str, str], *, required: Sequence[str]) -> None:
 
 
 def _start_containers(
-    services: Sequence[Service], down: Sequence[Service], undo: ExitStack
+    services: Sequence[Service], stopped_services: Sequence[Service], cleanup: ExitStack
 ) -> None:
-    if not services:  # Compose would start all
+    if not services:  # given an empty list, Compose would start all containers
         return
     DOCKER_MARKER.touch()
-    if down:
-        undo.callback(_stop_containers, *(service.container for service in down))
+    if stopped_services:
+        cleanup.callback(_stop_containers, *(service.container for service in stopped_services))
     CONTAINERS.start(*(service.container for service in services))
 
 
@@ -189,7 +194,7 @@ def _stop_containers(*containers: str) -> None:
         DOCKER_MARKER.unlink(missing_ok=True)
 
 
-def _start_processes(servers: list[Server], undo: ExitStack) -> None:
+def _start_processes(servers: list[Server], cleanup: ExitStack) -> None:
     DOCKER_MARKER.unlink(missing_ok=True)
     stopped_servers = [server for server in servers if _find(server) is None]
     if not stopped_servers and all(server.is_ready() for server in servers):
@@ -197,7 +202,7 @@ def _start_processes(servers: list[Server], undo: ExitStack) -> None:
             print_line("already running: " + _list_ports(servers))
         return
     started_at = time.monotonic()
-    undo.callback(_stop, stopped_servers)
+    cleanup.callback(_stop, stopped_servers)
     for server in stopped_servers:
         server.prepare()
         spawn(
@@ -277,16 +282,16 @@ def status() -> None:
         CONTAINERS.print_status()
         return
     servers = [server for server in _list_servers(SERVICES) if not server.is_helper]
-    down = []
+    unready_names = []
     for server in servers:
         process = _find(server)
         state = "stopped" if process is None else "ready" if server.is_ready() else "not ready"
         if state != "ready":
-            down.append(server.name)
+            unready_names.append(server.name)
         detail = f"pid {process.pid}, log {_log(server)}" if process else ""
         print_line(f"{server.name:<14} {_list_ports([server]):<16} {state:<10} {detail}".rstrip())
-    if down:
-        raise DeployError(f"not ready: {', '.join(down)}")
+    if unready_names:
+        raise DeployError(f"not ready: {', '.join(unready_names)}")
 
 
 def _list_servers(services: Sequence[Service], *, is_brief: bool = False) -> list[Server]:
@@ -299,7 +304,7 @@ def _list_servers(services: Sequence[Service], *, is_brief: bool = False) -> lis
 
 
 def _record(server: Server) -> Path:
-    return RECORDS / f"{server.name}.json"
+    return PID_FILES_DIR / f"{server.name}.json"
 
 
 def _log(server: Server) -> Path:

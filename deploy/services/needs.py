@@ -16,7 +16,7 @@ class Service:
     name: str
     variable: str
     port: int
-    programs: tuple[str, ...]  # needed without Docker
+    programs: tuple[str, ...]  # the programs that are needed to run it without Docker
     image_megabytes: int
 
     @property
@@ -25,7 +25,7 @@ class Service:
 
     @property
     def is_replaced(self) -> bool:
-        """Whether its variable names another server."""
+        """Whether its URL variable points to a different server than the local test server."""
         url = os.environ.get(self.variable, "")
         hosts = url.partition("://")[2].partition("/")[0].partition("?")[0].rpartition("@")[2]
         default_hosts = {f"{host}:{self.port}" for host in (ports.LOOPBACK, "localhost")}

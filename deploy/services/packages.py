@@ -1,6 +1,6 @@
 """Downloads packages of Debian or Ubuntu without root, and without changing the system.
 
-apt works on package lists of its own. It still verifies signatures, and it adds only the
+apt uses its own copy of the package lists. It still verifies signatures, and it adds only the
 dependencies that the system lacks.
 """
 
@@ -14,7 +14,8 @@ from pathlib import Path
 from deploy.local.errors import DeployError
 from deploy.services import install_log, programs
 
-# The packages of each of `programs.DOWNLOADS`. The first choice that the release offers is taken.
+# The packages of each of `programs.DOWNLOADS`. The first alternative that the OS release offers is
+# used.
 _CHOICES = {
     "postgresql": ["postgresql"],
     "redis": ["redis-server redis-tools"],
@@ -39,10 +40,11 @@ _CHOICES = {
     "etcd": ["etcd-server"],
     "patroni": ["python3-etcd python3-psycopg2 python3-psutil python3-dateutil python3-yaml"],
 }
-# The C library must be that of the system's loader, and Maven runs on the JDK that was found.
+# These dependencies are never downloaded. The C library must match the system's loader, and Maven
+# runs on the JDK that `programs` has found.
 _EXCLUDED_PATTERN = re.compile(r"libc6|openjdk-.*")
 
-# The system's hooks would refresh or clean the system's own caches.
+# The system's apt hooks are cleared, because they would refresh or clean the system's own caches.
 _CONFIGURATION = """\
 #clear APT::Update::Pre-Invoke;
 #clear APT::Update::Post-Invoke;
@@ -60,7 +62,7 @@ APT::Install-Recommends "false";
 
 
 def is_offered(download: str) -> bool:
-    """Returns whether apt should have the download, without contacting a server."""
+    """Returns whether apt is expected to offer the download, without contacting a server."""
     if shutil.which("apt-get") is None or shutil.which("dpkg-deb") is None:
         return False
     release = programs.read_release()

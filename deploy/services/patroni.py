@@ -1,4 +1,4 @@
-"""Gets Patroni from PyPI, and the libraries that it needs from Debian.
+"""Downloads Patroni from PyPI, and the libraries that it needs from Debian.
 
 Debian 12 has Patroni 3.0.2, which loses writes: see docs/operations/several-hosts.md.
 """
@@ -17,7 +17,7 @@ _PACKAGES_DIR = "root/usr/lib/python3/dist-packages"
 
 
 def download(libraries: Iterable[Path]) -> None:
-    """Installs Patroni for the system's Python, since PostgreSQL's user can't read a clone's."""
+    """Installs Patroni for the system's Python, because PostgreSQL's user can't read `.venv`."""
     folder = programs.get_folder("patroni")
     with unpacking.atomic_folder(folder) as staging_dir:
         for package in libraries:

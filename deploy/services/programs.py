@@ -53,7 +53,8 @@ DOWNLOADS = {
     "megalodon": ("megalodon",),
     "http_ece": ("http_ece",),
 }
-# The first may be the headless shell, which shows no notifications.
+# `chromium` may be the headless shell, which cannot show notifications. `whole-chromium` is always
+# the full browser.
 BROWSERS = ("chromium", "whole-chromium")
 FROM_NPM = ("megalodon", "http_ece")
 FROM_PYPI = ("toot", "mastodon_py")
@@ -77,7 +78,7 @@ def find(name: str) -> Path | None:
 
 
 def get(name: str) -> Path:
-    """Raises DeployError if the program is missing."""
+    """Returns the program's path. Raises DeployError if the program is missing."""
     path = find(name)
     if path is None:
         raise DeployError(describe_missing(name))
@@ -122,9 +123,7 @@ def get_cache() -> Path:
 
 
 def get_folder(download: str) -> Path:
-    """Returns the folder of one of DOWNLOADS, which fits only this release of the operating
-    system.
-    """
+    """Returns a download's cache folder, which is specific to the OS release and architecture."""
     cache = get_cache()
     if download in ("postgresql", "patroni") and os.geteuid() == 0:
         # PostgreSQL refuses to run as root, and no other user can enter root's home.
@@ -174,7 +173,7 @@ def _newest_first(folder: Path, pattern: str) -> list[Path]:
 
 
 def _find_postgres_tool(name: str) -> Path | None:
-    """All tools come from the folder of one server, so that their versions match."""
+    """Finds the tool in the same folder as the `postgres` server, so their versions match."""
     initdb = _find_on_path("initdb")
     folders = [initdb.resolve().parent] if initdb else []
     folders += _newest_first(Path("/usr/lib/postgresql"), "*/bin")
@@ -211,7 +210,7 @@ def _read_jdk_version(home: Path) -> int:
 
 
 def _find_chromium(name: str) -> Path | None:
-    """Prefers the headless shell, which opens a page in a third of the whole browser's time."""
+    """Finds Chromium. For `chromium`, prefers the headless shell, which opens pages 3x faster."""
     names = ["chromium", "google-chrome", "google-chrome-stable"]
     pattern = "chromium-*/*/chrome"
     if name == "chromium":

@@ -1,6 +1,7 @@
-"""Gets RabbitMQ 4 for `make hosts` from conda-forge.
+"""Downloads RabbitMQ 4 for `make hosts` from conda-forge.
 
-Debian 12 has version 3.10, which may not heal a partition: see docs/operations/several-hosts.md.
+Debian 12 has version 3.10, which may not recover from a network partition.
+See docs/operations/several-hosts.md.
 """
 
 from __future__ import annotations
@@ -14,7 +15,10 @@ _PROGRAMS = {"rabbitmq4": "lib/rabbitmq/sbin/rabbitmq-server", "epmd4": "lib/erl
 
 
 def download() -> None:
-    """A conda environment cannot be moved, so only its wrappers are created atomically."""
+    """Installs RabbitMQ 4 in a conda environment, and writes wrapper scripts for it.
+
+    A conda environment cannot be moved, so only the folder of wrappers is created atomically.
+    """
     folder = programs.get_folder("rabbitmq4")
     prefix = folder / "environment"
     shutil.rmtree(prefix, ignore_errors=True)  # left by an interrupted download

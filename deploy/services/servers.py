@@ -62,7 +62,7 @@ class Server:
     command: Callable[[], list[str]]
     is_ready: Callable[[], bool]
     folder: Path
-    user: int | None = None  # None means the caller
+    user: int | None = None  # None runs the server as the current user
     group: int | None = None
     environment: dict[str, str] = field(default_factory=dict)
     stop_signal: signal.Signals = signal.SIGTERM
@@ -74,7 +74,7 @@ def list_servers(
 ) -> list[Server]:
     """Returns the servers in start order: the slowest first, but epmd before RabbitMQ.
 
-    `is_brief` tunes them for one test run, not for a benchmark.
+    `is_brief` tunes them for a fast start, which suits tests but not benchmarks.
     """
     return [
         _epmd(data, server_ports),
@@ -108,7 +108,7 @@ def _rabbitmq(data: Path, server_ports: Ports) -> Server:
     folder = data / "rabbitmq"
 
     def prepare() -> None:
-        # If epmd were not up, Erlang would start one that nothing stops.
+        # If epmd were not up, Erlang would start its own epmd, which nothing would stop.
         deadline = time.monotonic() + 5
         while not ports.accepts_connections(server_ports.epmd):
             if time.monotonic() > deadline:
@@ -190,7 +190,9 @@ def _redis(data: Path, server_ports: Ports) -> Server:
         "--bind": ports.LOOPBACK,
         "--port": str(server_ports.redis),
         "--dir": str(folder),
-        "--save": "",  # a snapshot is older than the timelines: docs/operations/data.md
+        # No snapshots, because loading one would restore stale timelines. See
+        # docs/operations/data.md
+        "--save": "",
     }
 
     def is_ready() -> bool:
@@ -257,14 +259,15 @@ def _postgres(data: Path, server_ports: Ports, *, clone: Path) -> Server:
             "--pwfile",
             str(password),
         ]
-        # The password is no secret. With SCRAM, hashing it would cost more than most connections.
+        # MD5 is enough, because the password is not secret. SCRAM's hashing would take longer than
+        # the work of most connections.
         run([*initdb, "--auth=md5", "--encoding=UTF8", "--no-sync"])
         single = [_program_path("postgres"), "--single", "-D", str(unfinished), "postgres"]
         run(single, f"CREATE DATABASE {DATABASE}\n")
         unfinished.rename(cluster())
 
     def remove_stale_lock() -> None:
-        # A zombie counts as a running server, and a container may never reap it.
+        # PostgreSQL mistakes a zombie, which a container may never reap, for a running server.
         lock = cluster() / "postmaster.pid"
         if lock.exists() and is_zombie(int(lock.read_text().split()[0])):
             lock.unlink()
@@ -349,7 +352,7 @@ def _make_folder(folder: Path, *, owner: int | None = None) -> None:
     if owner is None:
         if folder.stat().st_uid != os.geteuid():
             raise DeployError(f"{folder} belongs to another user: remove it, or run as that user")
-        folder.chmod(0o755)  # despite any umask: PostgreSQL's user must be able to enter
+        folder.chmod(0o755)  # PostgreSQL's user needs access, whatever the umask is
     else:
         shutil.chown(folder, owner)
         folder.chmod(0o700)
@@ -364,7 +367,7 @@ def _is_reachable_by_all(folder: Path) -> bool:
 
 
 def _responds_ok(port: int, path: str, *, headers: dict[str, str] | None = None) -> bool:
-    # urllib would send even loopback requests through a proxy named in the environment.
+    # urllib is avoided, because it sends even loopback requests through the environment's proxy.
     connection = http.client.HTTPConnection(ports.LOOPBACK, port, timeout=2)
     try:
         connection.request("GET", path, headers=headers or {})

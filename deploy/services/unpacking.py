@@ -1,7 +1,7 @@
 """Unpacks Debian packages into the user's cache, so that their programs run from there.
 
-No script of a package runs, so no unit, user or listener appears. A download's folder has the
-packages' files in `root/`, and a wrapper for each program in `bin/`.
+The packages' maintainer scripts do not run, so no systemd unit, user or daemon is created. A
+download's folder has the packages' files in `root/`, and a wrapper for each program in `bin/`.
 """
 
 from __future__ import annotations
@@ -67,7 +67,10 @@ def unpack(download: str, packages: Iterable[Path]) -> None:
 
 
 def _relocate(root: Path) -> None:
-    """Points each link at the unpacked file, or else at the system's. Clears set-id bits."""
+    """Retargets each symlink to the unpacked file, or else to the system's file.
+
+    It also clears setuid and setgid bits.
+    """
     links = {}
     for parent, folders, files in os.walk(root):
         for path in (Path(parent, name) for name in (*folders, *files)):

@@ -19,7 +19,7 @@ from deploy.stack.topology import TOPOLOGIES, name_databases
 
 
 def create(stack: str, databases: Collection[str]) -> None:
-    """Creates what is missing; existing data stays."""
+    """Creates the databases and the virtual host if they are missing. Existing data is kept."""
     with _postgres() as cursor:
         cursor.execute("SELECT datname FROM pg_database")
         existing = {name for (name,) in cursor.fetchall()}
@@ -71,7 +71,7 @@ def _call_rabbitmq(method: str, path: str) -> None:
 
 
 def _call_elasticsearch(method: str, path: str) -> bytes:
-    """Deleting something that is missing is not an error."""
+    """Sends a request and returns the body. Deleting a missing resource is not an error."""
     url = f"http://{ports.LOOPBACK}:{SERVER_PORTS.elasticsearch}{path}"
     with _explain_errors("Elasticsearch"):
         response = httpx.request(method, url, timeout=30, trust_env=False)

@@ -1,6 +1,6 @@
 """The environment of the stack's processes: production's settings on the servers of the tests.
 
-Secrets are made at the first start and kept in the stack's folder.
+Secrets are generated at the first start and kept in the stack's folder.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from twitter_project.settings.local_keys import keys
 
 SERVER_PORTS = servers.TEST_PORTS
 RABBITMQ_URL = f"amqp://{servers.USER}:{servers.PASSWORD}@{ports.LOOPBACK}:{SERVER_PORTS.rabbitmq}"
-# A machine that is busy with other work needs longer deadlines.
+# These variables are inherited from the caller, because a busy machine needs longer deadlines.
 _INHERITED_VARIABLES = ("DATABASE_DEADLINE_SECONDS", "GRPC_DEADLINE_SECONDS")
 
 
@@ -40,7 +40,7 @@ def make_environment(options: Options, stack_ports: dict[str, int]) -> dict[str,
         "LANG": "C.UTF-8",
         "PYTHONUNBUFFERED": "1",
         "DJANGO_SETTINGS_MODULE": "twitter_project.settings.prod",
-        "ENV_FILE": "",  # this clone's `.env` may be that of a real site
+        "ENV_FILE": "",  # this clone's `.env` may belong to a real site
         "DATA_DIR": str(options.folder),
         "REDIS_URL": redis_url(options.redis_db),
         "RABBITMQ_URL": f"{RABBITMQ_URL}/{options.name}",

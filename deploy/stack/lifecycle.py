@@ -35,7 +35,8 @@ from deploy.stack.topology import (
 
 START_SECONDS = 180
 STOP_SECONDS = 60
-# A gRPC client reconnects to a restarted server within 2 s; the other copy restarts only then.
+# A gRPC client reconnects to a restarted server within 2 s. The server's second instance must not
+# restart before then.
 RECONNECT_SECONDS = 3.0
 # A rolling restart replaces this many kinds of program at the same time.
 MAX_PARALLEL_RESTARTS = 3
@@ -62,7 +63,7 @@ class Stack:
         on_cluster: bool,
         email_url: str = "",
     ) -> None:
-        """Runs until a signal or `stop` ends it."""
+        """Starts the stack, and blocks until a signal or the `stop` command ends it."""
         if self._find():
             raise DeployError("it is running already: stop it with `make stack-stop`")
         self.folder.mkdir(parents=True, exist_ok=True)

@@ -1,4 +1,4 @@
-"""PgBouncer in transaction mode: few connections to each database for many processes."""
+"""Configures PgBouncer in transaction mode, so that many processes share a few connections."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ _POSTGRES_PORT = servers.TEST_PORTS.postgres
 
 
 def configure(folder: Path, port: int) -> None:
-    """Writes pgbouncer.ini and the file of users."""
+    """Writes pgbouncer.ini and PgBouncer's auth file."""
     users = folder / "pgbouncer.users"
     options = {
         "listen_addr": ports.LOOPBACK,
@@ -33,7 +33,7 @@ def configure(folder: Path, port: int) -> None:
         "log_connections": 0,
         "log_disconnections": 0,
     }
-    if os.geteuid() == 0:  # it refuses to run as root
+    if os.geteuid() == 0:  # PgBouncer refuses to run as root
         options["user"] = "nobody"
     settings = "\n".join(f"{name} = {value}" for name, value in options.items())
     server = f"* = host={ports.LOOPBACK} port={_POSTGRES_PORT}"

@@ -13,8 +13,9 @@ from deploy.stack.topology import PERSISTENT_PROGRAM_PORTS
 
 
 def readiness_check(name: str, stack_ports: dict[str, int]) -> Callable[[], bool]:
-    """Returns the program's check. The relay and workers always pass, as their messages can
-    wait.
+    """Returns a function that checks whether the program is ready.
+
+    The relay and the workers are always considered ready, because their events can wait in a queue.
     """
     if name.startswith("web_") or name in ("live_1", "live_2"):
         return lambda: _is_up(name, stack_ports["PROXY_ADMIN"])

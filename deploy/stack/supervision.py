@@ -1,8 +1,8 @@
 """supervisord, which keeps the stack's programs running.
 
-It restarts a program that ends: at once after ten seconds of running, otherwise after a pause that
-grows by a second each time. At the end it sends SIGTERM to all programs but PgBouncer, then to
-PgBouncer, and SIGKILL after 25 s.
+It restarts a program that exits. If the program had run for at least ten seconds, the restart is
+immediate. Otherwise it follows a pause that grows by a second each time. On shutdown, supervisord
+sends SIGTERM to all programs but PgBouncer, then to PgBouncer, and SIGKILL after 25 s.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ from deploy.local.errors import DeployError
 from deploy.local.processes import ROOT
 from deploy.stack.topology import PGBOUNCER, Program
 
-# A web process drains for 2 s and a gRPC server gives calls 10 s.
+# This must exceed a web process's drain time (2 s) and a gRPC server's grace period (10 s).
 _STOP_SECONDS = 25
 _STARTED_SECONDS = 10
 _MAX_SOCKET_PATH_LENGTH = 107
@@ -43,7 +43,7 @@ class Supervisor:
         self._folder = folder
         self._socket = folder / "supervisor.sock"
         self._configuration = folder / "supervisord.conf"
-        self._record = folder / "supervisord.json"
+        self._pid_file = folder / "supervisord.json"
         self.logs = folder / "log"
 
     def start(
@@ -51,7 +51,7 @@ class Supervisor:
     ) -> subprocess.Popen[bytes]:
         """Starts supervisord as a child in its own session, so that Ctrl-C does not reach it."""
         supervisord = self._launch(programs, environments, options=["--nodaemon"])
-        write_record(supervisord.pid, self._record)
+        write_record(supervisord.pid, self._pid_file)
         return supervisord
 
     def start_daemon(
@@ -61,7 +61,7 @@ class Supervisor:
         *,
         through: Sequence[str],
     ) -> None:
-        """Starts supervisord in the background. `through` is a command that runs its arguments."""
+        """Starts supervisord in the background. `through` is a prefix for its command line."""
         self.wait(self._launch(programs, environments, through=through))
 
     def _launch(
@@ -72,7 +72,7 @@ class Supervisor:
         through: Sequence[str] = (),
         options: Sequence[str] = (),
     ) -> subprocess.Popen[bytes]:
-        # supervisord first binds the path with its pid at the end.
+        # supervisord first binds a temporary path, which is the socket's path plus its pid.
         if len(os.fsencode(f"{self._socket}.{os.getpid()}")) > _MAX_SOCKET_PATH_LENGTH:
             raise DeployError(f"{self._socket} is too long for a socket: use a shorter path")
         self.logs.mkdir(exist_ok=True)
@@ -80,8 +80,8 @@ class Supervisor:
         self._write_configuration([program.name for program in programs])
         command = [*through, sys.executable, "-m", "supervisor.supervisord", *options]
         run = [sys.executable, "-m", "deploy.stack.run_program", str(self._folder)]
-        # The configuration uses variables, because a literal path could not contain a space, %, ;
-        # or #.
+        # Paths are passed in environment variables, because a literal path in supervisord's
+        # configuration cannot contain a space, %, ; or #.
         paths = {"CHECKOUT": str(ROOT), "RUN": shlex.join(run)}
         return subprocess.Popen(
             [*command, "--configuration", str(self._configuration)],
@@ -93,7 +93,7 @@ class Supervisor:
 
     def find(self) -> Process | None:
         """Returns supervisord if it is running. It survives when its parent is killed."""
-        return find_recorded(self._record)
+        return find_recorded(self._pid_file)
 
     def wait(self, supervisord: subprocess.Popen[bytes]) -> None:
         """Waits until a signal ends supervisord. Raises if it failed."""
@@ -103,7 +103,10 @@ class Supervisor:
     def _write_programs(
         self, programs: Sequence[Program], environments: dict[str, dict[str, str]]
     ) -> None:
-        """Writes the file for `run_program`. In supervisord's file, secrets would need escaping."""
+        """Writes the commands and environments into the JSON file that `run_program` reads.
+
+        They are not in supervisord's configuration, because secrets would need escaping there.
+        """
         file = self._folder / "programs.json"
         file.touch(mode=0o600)
         file.write_text(
@@ -146,7 +149,8 @@ class Supervisor:
                 "startretries": "1000000",
                 "stopsignal": "TERM",
                 "stopwaitsecs": str(_STOP_SECONDS),
-                # SIGTERM reaches the program alone: it ends its children after their requests.
+                # Only the parent process gets SIGTERM. It stops its children after they have
+                # finished their requests.
                 "stopasgroup": "false",
                 "killasgroup": "true",
                 "redirect_stderr": "true",

@@ -1,6 +1,6 @@
 """The programs of each topology and their ports.
 
-HAProxy's part of a topology is `one.cfg` or `services.cfg`.
+HAProxy's configuration for a topology is `one.cfg` or `services.cfg`.
 """
 
 from __future__ import annotations
@@ -11,12 +11,12 @@ from dataclasses import dataclass, field
 from deploy.services import programs
 
 SERVICES = ("accounts", "tweets", "feed", "search", "notifications", "media")
-# These run in the processes of notifications and of media.
+# These services run inside the processes of the notifications and media services.
 _HOSTED_SERVICES = ("moderation", "archives")
 TOPOLOGIES = ("one", "services", "databases")
 
 PGBOUNCER = "pgbouncer"
-# A rolling restart leaves these running. The values are the names of their ports.
+# A rolling restart leaves these programs running. The values are the names of their ports.
 PERSISTENT_PROGRAM_PORTS = {"proxy": "PORT", PGBOUNCER: "PGBOUNCER"}
 
 # The gRPC servers by the name of their programs: the services that they serve, and their offset
@@ -45,7 +45,7 @@ _WEB_PORTS = [
 class Program:
     name: str
     command: list[str]
-    environment: dict[str, str] = field(default_factory=dict)  # added to the stack's
+    environment: dict[str, str] = field(default_factory=dict)  # added to the stack's environment
 
     @property
     def is_background(self) -> bool:
@@ -54,7 +54,7 @@ class Program:
 
     @property
     def signs_tokens(self) -> bool:
-        """Whether it serves accounts."""
+        """Whether it needs the JWT signing key, because it runs the accounts service."""
         return self.name.startswith(
             ("web_1", "web_2", "web_accounts", "web_pages", "accounts_grpc")
         )
@@ -76,7 +76,7 @@ def choose_ports(first: int, first_grpc: int) -> dict[str, int]:
 
 
 def name_databases(topology: str, stack: str) -> dict[str, str]:
-    """Returns the database of each service."""
+    """Returns the database name of each service."""
     is_per_service = topology == "databases"
     return {
         service: f"{stack}_{service}" if is_per_service else stack
@@ -150,7 +150,11 @@ def _split_web_servers(ports: dict[str, int]) -> Iterator[Program]:
 
 
 def _grpc_servers(ports: dict[str, int], *, is_split: bool) -> Iterator[Program]:
-    """Web processes that serve all services call feed and search without a server."""
+    """Yields the gRPC servers.
+
+    The feed and search services need a server only in a split topology. Otherwise the web processes
+    call them in-process.
+    """
     for kind, (services, _) in _GRPC_SERVERS.items():
         if kind == "feed" and not is_split:
             continue

@@ -29,7 +29,7 @@ esac
 @pytest.fixture(autouse=True)
 def _clone(tools: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """A clone that has started nothing, on a machine without apt."""
-    for name in ("DATA", "LOGS", "RECORDS", "DOCKER_MARKER"):
+    for name in ("DATA", "LOGS", "PID_FILES_DIR", "DOCKER_MARKER"):
         monkeypatch.setattr(lifecycle, name, tmp_path / name)
 
 
