@@ -1,4 +1,4 @@
-"""Uses RabbitMQ with plain pika: the baseline of the relay and consumer rows."""
+"""Publishes and consumes with plain pika, as the baseline of the `relay` and `consumer` rows."""
 
 import time
 from collections.abc import Iterator, Sequence
@@ -42,7 +42,7 @@ def publish(exchange: str, routing_key: str, messages: Sequence[Message]) -> Non
 
 
 def consume(queue: str, count: int) -> set[str]:
-    """Returns the ids of the first `count` messages in the queue."""
+    """Consumes `count` messages from the queue, and returns their ids."""
     seen_ids: set[str] = set()
 
     def receive(channel: Any, method: Any, message_properties: BasicProperties, _: bytes) -> None:

@@ -1,6 +1,6 @@
 """Posts and processes tweets without our code: the baseline of `post` and `tweet_cpu`.
 
-It writes to its own tables, queues and lists, which are modelled on ours.
+It writes to its own tables, queues and Redis lists, which are modelled on ours.
 """
 
 from collections.abc import Sequence
@@ -17,7 +17,7 @@ from hydration.shapes import TWEET_EXAMPLE
 
 _EXCHANGE = "bare"
 _QUEUES = ("bare_feed", "bare_tweets", "bare_search")
-_TIMELINE_LENGTH = 800  # entries of a timeline
+_TIMELINE_LENGTH = 800  # in entries
 
 _TABLE_COPIES = {
     "bare_tweet": "tweets_tweet",

@@ -1,8 +1,8 @@
-"""Bare views: the baselines of the web process.
+"""Minimal ("bare") views without our code, which are the baselines for the web process.
 
-They run on the same server as ours, make the same round trips and copy as many bytes. Machines
-differ in what a system call costs relative to the interpreter, so a baseline without these calls
-would give each machine another ratio.
+They run on the same server as our real views, make the same round trips and copy as many bytes.
+Machines differ in what a system call costs relative to the interpreter, so a baseline without these
+calls would give each machine a different ratio.
 """
 
 import threading
@@ -32,7 +32,7 @@ WITH event AS (
 INSERT INTO bare_tweet (id, user_id, content, num_likes, num_replies, num_reposts, created_at)
 VALUES (%(id)s, %(user_id)s, %(content)s, 0, 0, 0, %(created_at)s)
 """
-_FRAGMENT_START = b'{"id"'  # begins each tweet and each author
+_FRAGMENT_START = b'{"id"'  # the JSON of each tweet and each author starts with this
 
 
 def store_page(user_id: int, body: bytes) -> None:
@@ -46,7 +46,7 @@ def feed(request: HttpRequest) -> HttpResponse:
 
 
 def post(request: HttpRequest) -> HttpResponse:
-    """Needs the tables and keys of `benchmarks.bare_tweets`."""
+    """Inserts a tweet and its event. Call `benchmarks.bare_tweets.make_tables` first."""
     user_id = _user_id(request.META["HTTP_AUTHORIZATION"])
     author = _call_redis("GET", f"bare:author:{user_id}")
     tweet = orjson.loads(request.body)
@@ -74,7 +74,7 @@ def _user_id(authorization: str) -> int:
 
 
 def _call_redis(*command: object) -> Any:
-    """Runs a command with the same system calls as our code. redis-py's pool would add more."""
+    """Runs a command without redis-py's pool, which makes more system calls than our code."""
     connection = _redis(threading.get_ident())
     connection.send_command(*command)
     return connection.read_response()

@@ -29,7 +29,7 @@ _console = Console(stderr=True)
 
 
 def main(arguments: Sequence[str]) -> int:
-    """Returns the exit status: 0 if every row has a figure and meets its gate."""
+    """Runs the benchmarks. Returns exit status 0 if every row has a result within its gate."""
     options = _parse(arguments)
     rows = choose_rows(options.rows)
     server_problem = find_server_problem()
@@ -89,7 +89,7 @@ def _measure(rows: Sequence[Row]) -> int:
     """Measures the rows. Prints each result at once, and their table at the end."""
     table = report.table()
     all_passed = True
-    # services starts the servers, so it goes first
+    # The `services` row runs first, because it starts the servers.
     ordered_rows = sorted(rows, key=lambda row: row is not services.ROW)
     with Testbed() as testbed, _progress() as progress:
         for _, group in groupby(ordered_rows, key=lambda row: row.group):
@@ -98,7 +98,7 @@ def _measure(rows: Sequence[Row]) -> int:
                 if result:
                     progress.console.print(report.describe(result), soft_wrap=True)
                     report.add(table, result)
-    # a pipe has no width
+    # Use a fixed width if the output is not a terminal.
     Console(width=None if sys.stdout.isatty() else 170).print(table)
     return 0 if all_passed else 1
 
@@ -106,7 +106,7 @@ def _measure(rows: Sequence[Row]) -> int:
 def _measure_group(
     rows: Sequence[Row], testbed: Testbed, progress: Progress
 ) -> Iterator[Result | None]:
-    """Yields each row's result. A row that fails yields None, and ends its group."""
+    """Yields each row's result. A row that fails yields None, and skips the rest of its group."""
     row = rows[0]
     try:
         if row is not services.ROW:
@@ -149,5 +149,5 @@ def _progress() -> Progress:
         MofNCompleteColumn(),
         TimeElapsedColumn(),
         console=_console,
-        refresh_per_second=2,  # the measurement needs the CPU
+        refresh_per_second=2,  # redraw rarely, to leave the CPU to the measurement
     )

@@ -1,4 +1,4 @@
-"""CPU time of the processes that do a row's work, and of all others.
+"""Measures the CPU time of the processes that do a benchmark's work, and of the whole machine.
 
 A busy machine delays work, but hardly changes the CPU time that the work takes.
 """
@@ -25,8 +25,8 @@ _BUSY_FIELDS = (1, 2, 3, 6, 7, 8)
 class Usage:
     """The cumulative CPU seconds at one moment."""
 
-    here: float  # this process
-    others: float  # its descendants and the servers
+    here: float
+    others: float
     machine: float  # all processes
 
 
@@ -34,7 +34,7 @@ class Meter:
     """Reads the CPU time of this process, its descendants and the servers."""
 
     def __init__(self, server_pids: Iterable[int]) -> None:
-        """The pids are the roots of the servers' process trees."""
+        """Creates a meter. `server_pids` are the roots of the servers' process trees."""
         self._roots = [os.getpid(), *server_pids]
 
     def read(self) -> Usage:
@@ -87,7 +87,7 @@ def _read_processes() -> tuple[dict[int, int], dict[int, float]]:
     for pid in _list_pids():
         try:
             fields = _stat(pid)
-        except OSError:  # it ended
+        except OSError:  # the process has ended
             continue
         parents[pid] = int(fields[_PARENT_FIELD])
         child_seconds[pid] = sum(map(int, fields[_CHILD_TIME_FIELDS])) / _TICKS_PER_SECOND
@@ -95,7 +95,7 @@ def _read_processes() -> tuple[dict[int, int], dict[int, float]]:
 
 
 def _stat(pid: int) -> list[str]:
-    """Returns the fields after the command's name, which may contain anything."""
+    """Returns the fields of /proc/<pid>/stat after the command name, which may contain spaces."""
     return (_PROC / str(pid) / "stat").read_text().rpartition(")")[2].split()
 
 
@@ -112,10 +112,13 @@ def _tree(root: int, parents: Mapping[int, int]) -> list[int]:
 
 
 def _seconds(pid: int) -> float:
-    """Returns the CPU seconds of a process and its ended threads. /proc has only 10 ms steps."""
+    """Returns the CPU seconds of a process, including its ended threads.
+
+    It reads the process's CPU clock, because /proc has a resolution of only 10 ms.
+    """
     clock = ctypes.c_int()
     if _libc.clock_getcpuclockid(pid, ctypes.byref(clock)):
-        return 0  # it ended
+        return 0  # the process has ended
     try:
         return time.clock_gettime(clock.value)
     except OSError:

@@ -32,9 +32,10 @@ AUTHORS_WITH_FOLLOWERS, AUTHORS_WITHOUT_FOLLOWERS = 80, 20
 # These authors post alongside the author with a million followers.
 _SMALL_AUTHORS, _SMALL_FOLLOWERS = 10, 10
 _SEED = 98
-# Shares of the tweets that continue their author's last tweet, and that reply to a friend's.
+# The fraction of tweets that continue their author's last tweet, and the fraction that reply to a
+# friend's last tweet.
 _THREAD_SHARE, _REPLY_SHARE = 0.1, 0.3
-_MAX_TWEET_LENGTH = 140  # characters; within the limit for any weights
+_MAX_TWEET_LENGTH = 140  # in characters; this fits a tweet even if every character counts double
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -53,7 +54,7 @@ class PopularAuthor:
 
 @dataclass(frozen=True, kw_only=True)
 class RankedAuthors:
-    """Authors with 10,000 / rank followers, and some with none."""
+    """Authors of whom the nth most popular has 10,000 / n followers, and some without any."""
 
     follower_ids: Mapping[int, Sequence[int]]  # by author
 
@@ -72,14 +73,15 @@ class RankedAuthors:
 
 @dataclass(frozen=True, kw_only=True)
 class MillionFollowers:
-    """An author with a million followers, and ten authors with ten followers each. The million ids
-    follow `before_id` without gaps.
+    """An author with a million followers, and ten small authors with ten followers each.
+
+    The million followers have consecutive ids, starting at `before_id + 1`.
     """
 
     author_id: int
     before_id: int
     size: int
-    small: Mapping[int, Sequence[int]]  # follower ids, ascending, by author
+    small: Mapping[int, Sequence[int]]  # the ids are in ascending order
 
     @classmethod
     def make(cls, size: int = 1_000_000) -> "MillionFollowers":
@@ -133,7 +135,7 @@ class SocialGraph:
 
     @classmethod
     def make(cls) -> "SocialGraph":
-        """Writes rows only, no events."""
+        """Inserts the users, follows and tweets, without publishing events."""
         friendships, contents = _graph(), _contents()
         users = write_users("node", len(friendships.nodes))
         user_by_node = dict(zip(friendships.nodes, users, strict=True))
@@ -145,11 +147,14 @@ class SocialGraph:
         return cls(users=users, contents=contents)
 
     def readers(self, count: int) -> list[User]:
-        """Returns a sample of users, who follow many or few authors."""
+        """Returns a repeatable random sample of the users."""
         return random.Random(_SEED).sample(list(self.users), count)
 
     def make_replies(self) -> Callable[[], object]:
-        """Turns some tweets into replies. Returns an undo function, since rows share the graph."""
+        """Turns some tweets into replies.
+
+        Returns a function that undoes this, because other benchmarks use the same graph.
+        """
         rng = random.Random(_SEED)
         friends: dict[int, list[int]] = {user.id: [] for user in self.users}
         for follow in Follow.objects.filter(follower_id__in=friends).order_by("id"):
@@ -218,7 +223,7 @@ def _write_follows(pairs: Sequence[tuple[User, User]]) -> None:
         ],
         batch_size=5000,
     )
-    with connection.cursor() as cursor:  # autovacuum would do it during the measurement
+    with connection.cursor() as cursor:  # otherwise autovacuum would analyze during the measurement
         cursor.execute("ANALYZE accounts_user, accounts_follow")
 
 

@@ -1,4 +1,4 @@
-"""Events as the broker carries them, and as a worker receives them."""
+"""Builds events, both as AMQP messages and as the deliveries that a worker receives."""
 
 from collections.abc import Iterable, Sequence
 

@@ -1,13 +1,18 @@
 """Measures a row: our code and the baseline alternate, and each round yields their ratio.
 
-A shared machine slows both down alike, so the ratio of two adjacent measurements is meaningful even
-if neither figure is. Rounds are short and many, because the load of such a machine varies.
+A row is one benchmark, and its figure is its measured result. The run fails if the figure is worse
+than the row's gate. The goal is a stricter target, which is only reported.
 
-Where other processes keep a core busy, rates also depend on how well each side uses two cores. CPU
-times hardly do, so there the ratio of CPU times is compared with gate and goal. A latency is the
-lower quartile of the rounds, because other processes can only add to it.
+Other load on a machine slows our code and the baseline equally, so the ratio of two consecutive
+measurements is meaningful even if neither measurement is. There are many short rounds, because that
+load varies.
 
-A row takes further rounds while its gate lies within the interval of its figure.
+If other processes keep a core busy, throughput also depends on how well each side uses two cores.
+CPU time hardly depends on that, so on a busy machine the ratio of CPU times is compared with the
+gate and the goal. For a latency, the lower quartile of the rounds is used, because other processes
+can only increase a latency.
+
+A row runs extra rounds as long as its gate lies within the confidence interval of its figure.
 """
 
 import math
@@ -20,8 +25,8 @@ from itertools import accumulate
 from benchmarks.samples import Measure, Sample
 from benchmarks.testbed import Testbed
 
-BUSY_CORES_THRESHOLD = 0.25  # a machine is busy if other processes use more cores
-MAX_ROUNDS_FACTOR = 4  # multiplies the row's own number of rounds
+BUSY_CORES_THRESHOLD = 0.25  # a machine is busy if other processes use more cores than this
+MAX_ROUNDS_FACTOR = 4  # an inconclusive row runs up to this many times its usual rounds
 _TAIL_PROBABILITY = 0.05  # the chance that the true figure is beyond one end of its interval
 
 
@@ -36,7 +41,7 @@ class Criterion(Enum):
 
 @dataclass(frozen=True, kw_only=True)
 class Comparison:
-    """A row that is set up. Each measurement does one round's work and returns its figure."""
+    """A prepared benchmark. `ours` and `baseline` each run one round and return a sample."""
 
     ours: Measure
     baseline: Measure | None = None  # None if the row has no baseline
@@ -47,22 +52,22 @@ class Comparison:
 
 @dataclass(frozen=True, kw_only=True)
 class Row:
-    """A row of the table in docs/performance.md."""
+    """The definition of one benchmark, which is a row of the table in docs/performance.md."""
 
     name: str  # for `make bench ONLY=…`
     quantity: str
     baseline: str = ""  # describes the baseline
     unit: str  # the same for our code and the baseline
     criterion: Criterion
-    gate: float | None  # a worse figure fails the run; None in a row that only informs
+    gate: float | None  # a worse figure fails the run; None if the row is only informational
     goal: float | None
     prepare: Callable[[Testbed], Comparison]  # runs in a scope of the testbed
     rounds: int = 7
-    warm_up: bool = True  # a first round that is not counted
+    warm_up: bool = True  # whether to run an extra first round, whose result is discarded
 
     @property
     def group(self) -> str:
-        """Rows whose names are the same up to a dot run in one scope of the testbed."""
+        """The name up to its first dot. The rows of a group share one scope of the testbed."""
         return self.name.partition(".")[0]
 
 
@@ -112,7 +117,7 @@ class Result:
 
     @property
     def cpu(self) -> float | None:
-        """Microseconds for a unit of our work."""
+        """The median CPU microseconds that our code takes per unit of work."""
         return find_median(round_.ours.cost.micros for round_ in self.rounds if round_.ours.cost)
 
     @property
@@ -125,7 +130,7 @@ class Result:
 
     @property
     def cpu_ratio(self) -> float | None:
-        """The baseline's CPU time / ours: 0.5 means that our unit of work takes twice as much."""
+        """The baseline's CPU time divided by ours. 0.5 means that our code takes twice as much."""
         return find_median(self._cpu_ratios)
 
     @property
@@ -150,7 +155,7 @@ class Result:
 
     @property
     def interval(self) -> tuple[float, float]:
-        """A 90 % confidence interval of the compared figure. Few rounds give their range."""
+        """The 90% confidence interval of the figure. With few rounds, it is their full range."""
         if not self._is_latency:
             return _find_interval(self._cpu_ratios if self.is_by_cpu else self.figures, 0.5)
         low, high = _find_interval((round_.ours.figure for round_ in self.rounds), 0.25)
@@ -184,7 +189,7 @@ class Result:
 
 
 def measure(comparison: Comparison, row: Row) -> Iterator[Round]:
-    """Yields the rounds that count. Our code and the baseline take turns in going first."""
+    """Yields the rounds after the warm-up. Our code and the baseline take turns in going first."""
     if row.warm_up:
         _measure_round(comparison, ours_first=True)
     rounds: list[Round] = []

@@ -1,6 +1,7 @@
-"""An HTTP client that uses little CPU beside the server, and checks every response.
+"""A minimal HTTP client that leaves the CPU to the server, and checks every response.
 
-It supports the HTTP/1.1 of our servers: keep-alive, and a length or chunks.
+It supports only the parts of HTTP/1.1 that our servers use: keep-alive, Content-Length and chunked
+encoding.
 """
 
 import json
@@ -16,7 +17,7 @@ from urllib.parse import urlsplit
 
 from benchmarks.samples import CheckFailed
 
-# Enough to keep a server with one thread busy.
+# This many connections keep a single-threaded server busy.
 CONNECTION_COUNT = 8
 _TIMEOUT_SECONDS = 10.0
 _CONTENT_LENGTH_PATTERN = re.compile(rb"\r\ncontent-length: *(\d+)", re.IGNORECASE)
@@ -28,7 +29,7 @@ class Response:
     body: bytes
 
 
-# Receives each response with the index of its request; raises `CheckFailed`.
+# A check receives a request's index and its response. It raises `CheckFailed` for a wrong response.
 Check = Callable[[int, Response], None]
 
 
@@ -147,7 +148,7 @@ def expect_ok(index: int, response: Response) -> None:
 
 
 def expect_bodies(bodies: Sequence[bytes]) -> Check:
-    """Checks that every response equals the expected body of its request."""
+    """Returns a check that every response equals the expected body of its request."""
 
     def check(index: int, response: Response) -> None:
         if response.status != 200 or response.body != bodies[index]:

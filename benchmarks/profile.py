@@ -9,7 +9,7 @@ from pathlib import Path
 from benchmarks.harness import Comparison
 
 PROFILE_DIR = Path(__file__).parent / "profiles"
-# The row that loads each target.
+# Maps each profiling target to the benchmark row that generates its load.
 TARGETS = {
     "feed": "feed",
     "mastodon_home": "mastodon_home",
@@ -32,7 +32,7 @@ class NoProfile(Exception):
 
 
 def record(target: str, comparison: Comparison) -> Path:
-    """Profiles the process and its children while only our side is under load."""
+    """Profiles the process and its children under load, without running the baseline."""
     PROFILE_DIR.mkdir(exist_ok=True)
     path = PROFILE_DIR / f"{target}.svg"
     comparison.ours()  # warm up

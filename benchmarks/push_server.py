@@ -1,7 +1,7 @@
 """Simulates a push service and linked sites, on the loopback interface and with little CPU.
 
 `python -m benchmarks.push_server PEM_FILE COUNT` listens on COUNT ports, and prints them. It
-responds to each line of its input with its `Counts` as JSON, and ends with its input.
+responds to each line on stdin with its `Counts` as JSON, and exits when stdin is closed.
 """
 
 import asyncio
@@ -35,8 +35,8 @@ _CONTENT_LENGTH_PATTERN = re.compile(rb"\r\ncontent-length: *(\d+)", re.IGNORECA
 class Counts:
     pushes: int = 0  # pushes that got a response
     body_bytes: int = 0  # the total size of those pushes
-    last_at: float = 0.0  # by `time.monotonic`, which all processes share
-    hanging_pushes: int = 0  # at the moment
+    last_at: float = 0.0  # the last push's `time.monotonic()`, which is comparable across processes
+    hanging_pushes: int = 0  # pushes that are currently waiting for a response
     hanging_pages: int = 0
 
 
@@ -91,7 +91,7 @@ def _make_pem() -> bytes:
 async def _respond(
     counts: Counts, reader: asyncio.StreamReader, writer: asyncio.StreamWriter
 ) -> None:
-    with suppress(asyncio.IncompleteReadError, OSError):  # the client has left
+    with suppress(asyncio.IncompleteReadError, OSError):  # the client has disconnected
         while True:
             head = await reader.readuntil(b"\r\n\r\n")
             length = _CONTENT_LENGTH_PATTERN.search(head)

@@ -42,7 +42,7 @@ def add(results_table: Table, result: Result) -> None:
 
 
 def describe(result: Result) -> str:
-    """Returns one line, so that a run that is stopped leaves its results so far."""
+    """Formats a result as one line, to print at once in case the run is interrupted later."""
     row = result.row
     line = f"{row.name}: {format_number(result.ours)} {row.unit}"
     if result.is_by_cpu:

@@ -18,7 +18,7 @@ class NotReady(Exception):
 
 @dataclass(frozen=True, kw_only=True)
 class Cost:
-    """CPU that a measurement took."""
+    """The CPU time that a measurement used."""
 
     micros: float  # per unit of work, summed over all processes that do it
     other_cores: float  # cores that all other processes kept busy meanwhile
@@ -26,7 +26,7 @@ class Cost:
 
 @dataclass(frozen=True)
 class Sample:
-    """One side of a round."""
+    """One round's measurement of either our code or the baseline."""
 
     figure: float  # in the row's unit
     cost: Cost | None = None
@@ -36,7 +36,7 @@ Measure = Callable[[], Sample]
 
 
 def wait_until(is_done: Callable[[], object], *, problem: str, poll_seconds: float = 0.002) -> None:
-    """Raises `CheckFailed` with the problem after a minute."""
+    """Polls until `is_done` is true. After a minute, raises `CheckFailed` with `problem`."""
     try:
         conditions.wait_until(is_done, _DEADLINE_SECONDS, poll_seconds=poll_seconds)
     except TimeoutError:

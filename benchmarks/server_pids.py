@@ -11,7 +11,7 @@ from benchmarks.http_load import Connection, request
 from deploy.local.rabbitmq_management import manage
 from deploy.local.readiness import connect
 
-# The names of their commands.
+# The servers' process names, as in /proc/<pid>/comm.
 POSTGRES, REDIS, RABBITMQ, ELASTICSEARCH = "postgres", "redis-server", "beam.smp", "java"
 
 

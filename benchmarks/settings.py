@@ -1,4 +1,4 @@
-"""The tests' settings with databases of the benchmarks' own."""
+"""Extends the test settings with separate databases for the benchmarks."""
 
 import os
 

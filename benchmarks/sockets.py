@@ -1,4 +1,4 @@
-"""Many WebSockets, read in one event loop. They look for a text and parse nothing."""
+"""Reads many WebSockets in one event loop. It searches the raw bytes without parsing frames."""
 
 import asyncio
 import time
@@ -44,7 +44,7 @@ class _Socket(asyncio.Protocol):
 
 
 class Sockets:
-    """Connections to one server, each with a token. `greeting` is in their first message."""
+    """One connection per access token. Each is ready once it has received `greeting`."""
 
     def __init__(self, base_url: str, tokens: Iterable[str], *, greeting: str) -> None:
         self._loop = asyncio.new_event_loop()

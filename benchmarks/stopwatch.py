@@ -1,4 +1,4 @@
-"""Times a piece of work: seconds on the clock, and CPU time of the processes that do it."""
+"""Times a piece of work: wall-clock time, and the CPU time of the processes that do it."""
 
 import time
 
@@ -7,13 +7,15 @@ from benchmarks.samples import Cost, NotReady, Sample
 
 
 class Stopwatch:
-    """Starts at once. `here` says whether this process does a part of the work; otherwise it only
-    generates load or waits. Without a meter there is no cost.
+    """A stopwatch that starts when it is created.
+
+    Set `include_self` if this process does part of the work, rather than only generating load or
+    waiting. Without a meter, samples have no CPU cost.
     """
 
     def __init__(self, meter: Meter | None, *, here: bool = False) -> None:
         self._meter = meter
-        self._here = here
+        self._include_self = here
         self._before = meter.read() if meter else None
         self._cpu = time.process_time()
         self._started_at = time.perf_counter()
@@ -21,7 +23,7 @@ class Stopwatch:
     def stop(self, count: float) -> Sample:
         """Returns the rate of `count` units of work, and their cost."""
         seconds = time.perf_counter() - self._started_at
-        here = time.process_time() - self._cpu
+        own_seconds = time.process_time() - self._cpu
         rate = count / seconds
         if self._meter is None or self._before is None:
             return Sample(rate)
@@ -33,7 +35,7 @@ class Stopwatch:
         return Sample(
             rate,
             Cost(
-                micros=(used_seconds + here * self._here) / count * 1e6,
+                micros=(used_seconds + own_seconds * self._include_self) / count * 1e6,
                 other_cores=max(0.0, unrelated_seconds) / seconds,
             ),
         )

@@ -1,4 +1,4 @@
-"""The real servers, with data of the benchmarks' own, and the processes that rows start."""
+"""The benchmarks' environment: their data on the real servers, and the processes they start."""
 
 import re
 import tempfile
@@ -76,13 +76,14 @@ class Testbed:
         _check_fsync()
         call_command("migrate", verbosity=0, interactive=False)
         broker().declare(list(workers().values()))
-        broker().close()  # the next call connects again: an idle connection misses heartbeats
+        broker().close()  # an idle connection would miss heartbeats; the next call reconnects
         self._resources.callback(broker().close)
-        self._resources.callback(self._processes.stop_all)  # before the data goes
+        self._resources.callback(self._processes.stop_all)  # runs before the data is deleted
 
     def scope(self) -> ExitStack:
-        """Returns a row's scope. Leaving it stops its processes and connections, and empties
-        Redis.
+        """Returns the context manager in which a row runs.
+
+        Leaving it stops the row's processes, closes its connections, and empties Redis.
         """
         if self._is_set_up:
             self.defer(self.empty_redis)
@@ -93,7 +94,7 @@ class Testbed:
         return self._scope.enter_context(context)
 
     def share(self, make: Callable[["Testbed"], T]) -> T:
-        """Calls the function once in a scope, for all rows of a group."""
+        """Returns `make(self)`, cached for the current scope so that a group's rows share it."""
         if make not in self._shared:
             self._shared[make] = make(self)
             self.defer(self._shared.pop, make)
@@ -107,9 +108,9 @@ class Testbed:
         claims.empty_redis(self.redis)
 
     def start_stopwatch(self, *servers: str, here: bool = False) -> Stopwatch:
-        """Counts the CPU time of our processes, and of the servers that take part in the work.
+        """Starts a stopwatch that measures the CPU time of our processes and of `servers`.
 
-        `here` says that this process takes part, too. Servers in containers leave no CPU time.
+        `here` adds this process. If the servers run in containers, CPU time is not measured.
         """
         pids = self._server_pids if servers else {}
         return Stopwatch(None if pids is None else Meter(pids[name] for name in servers), here=here)
@@ -135,7 +136,7 @@ class Testbed:
 
     @cached_property
     def ranked_authors(self) -> RankedAuthors:
-        """Authors with 10,000 to no followers."""
+        """Authors whose follower counts range from 10,000 down to zero."""
         return RankedAuthors.make(self.popular_author)
 
     @cached_property
@@ -223,7 +224,7 @@ class Testbed:
         return self.enter(closing(Load(base_url, connections=connections)))
 
     def sql(self) -> Any:
-        """Returns a psycopg2 cursor. Every statement commits."""
+        """Returns a psycopg2 cursor in autocommit mode."""
         return self.enter(closing(connect("tweets"))).cursor()
 
 

@@ -1,4 +1,4 @@
-"""Timelines in Redis: filled fast, and checked after a fan-out."""
+"""Fills timelines in Redis quickly, and checks them after a fan-out."""
 
 import subprocess
 from collections.abc import Collection, Mapping, Sequence
@@ -20,7 +20,7 @@ from feed.keys import timeline
 
 TRIMMED_LENGTH = settings.FEED_SHOWN
 MAX_LENGTH = TRIMMED_LENGTH + 64
-# Pushes that a list may get before it is trimmed: a batch of messages, at most.
+# The maximum number of entries that a timeline gets before it is trimmed: one batch of events.
 _MAX_UNTRIMMED_PUSHES = 100
 _OLD_ENTRY_ID = (200_000_000_000 << RANDOM_BITS) - 1  # older than all entries that the rows push
 
@@ -44,7 +44,8 @@ def _fill(client: redis.Redis, keys: Sequence[str]) -> None:
 
 
 _RANGE_SIZE = 10_000  # ids per script
-_DIGITS = 7  # the last digits of an id, which Lua counts; its numbers cannot hold a whole id
+# Lua iterates over only this many trailing digits, because its numbers cannot hold a whole id.
+_DIGITS = 7
 _CREATE_RANGE_LUA = """
 for n = tonumber(ARGV[2]), tonumber(ARGV[3]) do
   redis.call('RPUSH', 'feed:' .. ARGV[1] .. string.format('%07d', n), ARGV[4], '0')
@@ -108,7 +109,7 @@ def check(client: redis.Redis, newest: Mapping[int, Collection[int]]) -> None:
 
 
 def fill_baseline(client: redis.Redis) -> None:
-    """Creates the lists of `lpush_baseline`, as full as ours are at first."""
+    """Creates the lists of `lpush_baseline`, with the same initial lengths as our timelines."""
     _fill(client, _baseline_keys())
 
 

@@ -12,7 +12,8 @@ from benchmarks.samples import CheckFailed
 from common.ids import STATUS_ID_OFFSET
 
 PAGE_SIZE = 20
-# The pause exceeds a batch's wait, so the events of each write are handled separately.
+# This pause is longer than the time for which events are gathered into a batch, so the events of
+# each write are handled separately.
 WRITE_PAUSE_SECONDS = 0.12
 
 
@@ -189,7 +190,7 @@ def _list_tweets(path: str, member: Member, ids: list[int], key: str = "tweets")
 
 
 def _open_page(path: str, member: Member, ids: list[int]) -> Exchange:
-    """The page must link to each of the tweets."""
+    """Returns a request for an HTML page, which must link to each of the tweets."""
     raw_request = _get(path, member.browser)
     return Exchange(raw_request, lambda body: [id for id in ids if b'/%d"' % id in body], ids)
 

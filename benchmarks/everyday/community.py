@@ -32,14 +32,19 @@ class Member:
     app: dict[str, str]
     browser: dict[str, str]
     thread_id: int = 0  # the member's tweet with `REPLIES_PER_THREAD` replies
-    notified_of: list[int] = field(default_factory=list)  # tweets that were liked, and replies
+    # The ids of the tweets in the member's notifications: their liked tweets, and replies to them.
+    notified_of: list[int] = field(default_factory=list)
 
     def follows(self, number: int) -> bool:
         return 0 < (number - self.number) % MEMBER_COUNT <= FOLLOWS_PER_MEMBER
 
 
 class Community:
-    """Each member follows the next twelve, and has a thread, ten replies to it and ten likes."""
+    """The site's members and tweets.
+
+    Each member follows the next twelve members, has a thread with ten replies, and has received ten
+    likes.
+    """
 
     def __init__(self, client: httpx.Client) -> None:
         self._client = client
@@ -119,5 +124,5 @@ class Community:
 
 
 def write_text(number: int) -> str:
-    """Every fifth tweet has the hashtag."""
+    """Returns the text of the nth tweet. Every fifth text has the hashtag."""
     return f"{_TEXT} (trip {number})" + (f" #{HASHTAG}" if number % 5 == 0 else "")

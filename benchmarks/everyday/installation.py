@@ -66,7 +66,7 @@ def _run(processes: Processes, *arguments: str) -> None:
 
 
 def list_variables(database_url: str, redis_url: str, data_folder: Path) -> dict[str, str]:
-    """Returns the site's environment. Requests are logged and counted, but never rate-limited."""
+    """Returns the site's environment. Logging and rate limiting are on, with very high limits."""
     return {
         "DJANGO_SETTINGS_MODULE": PRODUCTION_SETTINGS,
         "SINGLE_PROCESS": "on",

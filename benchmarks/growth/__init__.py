@@ -1,4 +1,4 @@
-"""Compares the cost of every route on a site with that on a site of ten times the size.
+"""Compares the cost of every route on a small site and on a site of ten times the size.
 
 `comparing` starts a process for each size. That process fills its site (`filling`), and runs the
 cases of `reads.txt` and `writes.txt` (`cases`, `visiting`).

@@ -1,4 +1,4 @@
-"""Reads the cases, and finds the routes that have none."""
+"""Parses the cases in reads.txt and writes.txt, and finds the routes that have no case."""
 
 import re
 from collections.abc import Iterable, Iterator
@@ -12,22 +12,26 @@ from web.urls import ACTIONS
 
 _WRITE_CASE_PATTERN = re.compile(r"(\* )?(\S+) ([A-Z]+) (\S+) ?(.*?)(?: ?> (\w+)=(\S+))?")
 _METHODS = ("GET", "POST", "PUT", "PATCH", "DELETE")
-# These routes keep a connection open or send a file, and read no table.
+# These routes keep a connection open or send a file, and do not query the database.
 _EXEMPT_ROUTES = {("GET", "live"), ("GET", "live/events"), ("GET", "static/<path:path>")}
 
 
 @dataclass(frozen=True, kw_only=True)
 class Case:
-    """A request. Its texts may contain `$names`."""
+    """A request to measure. Its person, path and body may contain `$name` placeholders."""
 
     client: str = "api"  # "api" or "page"; a path below /api/ uses an app's token
     person: str
     method: str = "GET"
     path: str
     body: str = ""
-    is_linear: bool = False  # inherently linear, so the cost is compared per unit
-    cap: int = 0  # its row limit, if the smaller site's tables have fewer pages
-    capture: tuple[str, str] | None = None  # a new name, and the path to its value in the response
+    # True if the cost must grow with the site. Its growth is then divided by the scale factor.
+    is_linear: bool = False
+    # The maximum number of rows that the request reads. It is set where the smaller site's tables
+    # have fewer disk pages than that, and is a lower bound for that site's cost.
+    cap: int = 0
+    # The name of a placeholder to define, and the path to its value in the response's JSON.
+    capture: tuple[str, str] | None = None
 
     def __str__(self) -> str:
         return f"{self.person} {self.method} {self.path} {self.body}".strip()
@@ -86,7 +90,7 @@ def find_missing(cases: Iterable[Case]) -> list[str]:
 
 
 def _list_absent() -> Iterator[tuple[str, str]]:
-    """Yields Mastodon's endpoints for features that this server lacks. They read no table."""
+    """Yields the stub endpoints for Mastodon features that we lack. They run no queries."""
     for path, methods in DECLARED.items():
         for method, endpoint in methods.items():
             if getattr(endpoint.function, "func", endpoint.function).__module__.endswith(".absent"):

@@ -17,7 +17,8 @@ from benchmarks.samples import CheckFailed
 
 SCALE = 10
 GATE = 3.0
-# Fewer buffers count as this many. One more index level can turn two buffers into four.
+# On the smaller site, a cost below this many PostgreSQL buffers is rounded up. Otherwise one more
+# index level, which turns two buffers into four, would look like growth.
 MIN_BUFFERS = 100
 
 
@@ -36,14 +37,14 @@ class Growth:
         return f"{self.ratio:.1f}x {self.name}: {self.small:,.0f} to {self.large:,.0f} {unit}"
 
 
-def compare(people: int, *, min_buffers: int = MIN_BUFFERS) -> list[Growth]:
+def compare(user_count: int, *, min_buffers: int = MIN_BUFFERS) -> list[Growth]:
     """Returns each case's growth, worst first. Empties the Redis database.
 
-    `people` is the number of users on the smaller site.
+    `user_count` is the number of users on the smaller site.
     """
     if missing := cases.find_missing([*cases.list_reads(), *cases.list_writes()]):
         raise CheckFailed(f"benchmarks/growth has no case for {', '.join(missing)}")
-    pairs = zip(measure(people, 1), measure(people, SCALE), strict=True)
+    pairs = zip(measure(user_count, 1), measure(user_count, SCALE), strict=True)
     return sorted(
         (_compute_growth(small, large, min_buffers) for small, large in pairs), reverse=True
     )
@@ -68,7 +69,7 @@ def measure(people: int, scale: int) -> list[Cost]:
         result = subprocess.run(
             [sys.executable, "-m", "benchmarks.growth", str(people), str(scale), file],
             cwd=settings.BASE_DIR,
-            env={**os.environ, **variables},  # noqa: TID251 for a child
+            env={**os.environ, **variables},  # noqa: TID251 the child inherits the environment
             capture_output=True,
             text=True,
             check=False,

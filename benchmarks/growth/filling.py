@@ -1,4 +1,4 @@
-"""Fills an empty database by site.sql, and then the search index."""
+"""Fills an empty database by running site.sql, and then fills the search index."""
 
 import hmac
 import sqlite3
@@ -27,7 +27,8 @@ _AGE_MS = 3 * 365 * 86_400_000
 _IMAGE_KEY = "files/1-same.jpg"  # all attachments share this file
 
 # Pairs of statements for before and after the load. Required columns get a default, so that
-# site.sql names only those that matter. The indexes of large tables are built at the end.
+# site.sql needs to list only the columns that matter. The indexes of large tables are built at the
+# end.
 _BEFORE_AND_AFTER_SQL = """
 SELECT
     format('ALTER TABLE %s ALTER %I SET DEFAULT %L', table_name, column_name,
@@ -87,7 +88,7 @@ def _fill_database(people: int, smallest: int) -> None:
 
 
 def _fill_index() -> None:
-    """Writes the rows that `rebuild_search` would, but analyses each word only once."""
+    """Writes the same rows as `rebuild_search`, but analyses each word only once."""
     index().prepare()
     tokens = cache(lambda word: " ".join(analysis.tokens(word)))
     with closing(sqlite3.connect(settings.SEARCH_INDEX["path"])) as file:

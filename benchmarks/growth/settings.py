@@ -1,4 +1,4 @@
-"""One server: PostgreSQL and Redis, with the embedded broker and the embedded search."""
+"""Settings for a single server: PostgreSQL and Redis, with the embedded broker and search."""
 
 import os
 

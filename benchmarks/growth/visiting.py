@@ -1,4 +1,4 @@
-"""Runs all cases on one site, in this process and without its threads."""
+"""Runs all cases on one site, in this process and without the background threads."""
 
 import json
 import sys
@@ -38,7 +38,8 @@ from messaging.watches import watching
 from messaging.worker import workers
 from notifications.models import Push
 
-# Work under these caps grows until it reaches them. They are lowered here, so that both sites do.
+# The work that these constants limit grows with the site until it reaches the limit. They are
+# lowered here, so that both sites reach them.
 CAPS = {
     "tweets.trends._MAX_USES": 10,
     "tweets.trending_tweets._MAX_ROWS": 10,
@@ -56,9 +57,10 @@ _BUFFERS_SQL = """
 SELECT sum(pg_stat_get_blocks_fetched(oid))::bigint FROM pg_class
 WHERE relnamespace = 'public'::regnamespace
 """
-# Autovacuum is off here, and handlers empty these tables. The next case would read their dead rows.
+# Autovacuum is off here, and handlers empty these tables. Without a vacuum, the next case would
+# read their dead rows.
 _VACUUM_SQL = "VACUUM messaging_queuedmessage, messaging_outboxevent, notifications_request"
-_SEARCH_REPEATS = 5  # the fastest run counts
+_SEARCH_REPEATS = 5  # the fastest run is reported
 _NAMED_USERS = ("retired", "bot", "locked", "talker")
 _SQL_BY_NAME = {
     "root": "(SELECT tweet_id FROM moderation_snapshot LIMIT 1)",
@@ -108,7 +110,7 @@ class Cost(NamedTuple):
 
 
 class _Names(dict[str, Any]):
-    """The values of `$names`. Those that no case has captured are looked up each time."""
+    """The values of the `$name` placeholders. Uncaptured values are looked up on each use."""
 
     def __missing__(self, name: str) -> Any:
         if name in _SQL_BY_NAME:
@@ -147,13 +149,17 @@ def _measure_all(names: _Names) -> Iterator[Cost]:
         *_list_periodic(),
         *(path for paths in settings.PRUNES.values() for path in paths),
     ]:
-        import_string(path)()  # the rows that are due grow with the site
+        # This first run is not measured, because the backlog that it clears grows with the site.
+        import_string(path)()
         yield Cost(path, _count_buffers(partial(_run_idle, path)))
     yield from _measure_writes(writes[first + 1 :], names)
 
 
 def _check_that_no_request_is_due() -> None:
-    """Only the periodic jobs request other hosts, and they run once, before most of the writes."""
+    """Exits if a push or a link preview is due, because it would contact another host.
+
+    Only the periodic jobs send such requests. They run once, before most of the write cases.
+    """
     soon = timezone.now() + timedelta(hours=1)
     if any(model.objects.filter(due_at__lt=soon).exists() for model in (Push, LinkPreview)):
         sys.exit("a case before READS causes a push or a link preview: move it below that line")
@@ -177,7 +183,7 @@ def _measure_writes(writes: list[Case], names: _Names) -> Iterator[Cost]:
 
 
 def _prepare(case: Case, names: _Names) -> Callable[[], None]:
-    """Looks up all that the request needs, so that only the request is measured."""
+    """Returns a function that sends the request. Look-ups happen here, and are not measured."""
     person, path, body = (
         Template(text).substitute(names) for text in (case.person, case.path, case.body)
     )

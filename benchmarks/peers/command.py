@@ -25,7 +25,7 @@ _UNITS = {
     FANOUT: ("deliveries/s", "a delivery"),
 }
 
-Rounds = Sequence[Mapping[str, Sample]]  # by the name of a side
+Rounds = Sequence[Mapping[str, Sample]]  # each round maps a system's name to its sample
 
 _console = Console(stderr=True)
 
@@ -81,8 +81,9 @@ Medians of the rounds; ratios are medians of the rounds' ratios.""",
 
 
 def _measure(testbed: Testbed, peers: Sequence[str], rounds: int) -> dict[str, Rounds]:
-    """Returns the rounds by quantity. Sides take turns going first; the first round is a
-    warm-up.
+    """Measures all systems, and returns the rounds by quantity.
+
+    The systems take turns going first. The first round is a warm-up, and is discarded.
     """
     with testbed.scope():
         sides = [ours.start(testbed), *(_PEERS[name](testbed) for name in peers)]

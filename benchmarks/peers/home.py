@@ -1,4 +1,4 @@
-"""home_timeline/: a home timeline with Celery and the ORM, as most people write it."""
+"""Measures the peer in home_timeline/, a conventional home timeline with Celery and the ORM."""
 
 import secrets
 from collections.abc import Iterator, Mapping
@@ -45,12 +45,10 @@ ANALYZE;
 
 
 def start(testbed: Testbed) -> Side:
-    """Starts gunicorn and a Celery worker on the same servers, with the same users, follows and
-    tweets.
-    """
+    """Starts gunicorn and a Celery worker, on the same servers and data as our system."""
     readers = testbed.social_graph.readers(READER_COUNT)
-    authors, followed = quiet_authors(testbed)
-    popular = User(id=testbed.popular_author.author_id)
+    authors, followed_author = quiet_authors(testbed)
+    popular_author = User(id=testbed.popular_author.author_id)
     environment = {
         "PEER_DATABASE_URL": str(settings.DATABASE_URL),
         "RABBITMQ_URL": str(settings.RABBITMQ_URL),
@@ -65,9 +63,9 @@ def start(testbed: Testbed) -> Side:
     url = testbed.enter(_running(environment, cursor))
     connection = testbed.connect(url)
 
-    pages = [request("GET", "/feed", headers=bearer(token(user))) for user in readers]
+    feed_requests = [request("GET", "/feed", headers=bearer(token(user))) for user in readers]
     bodies = []
-    for user, page_request in zip(readers, pages, strict=True):
+    for user, page_request in zip(readers, feed_requests, strict=True):
         tweet_ids = [row["tweet"]["id"] for row in connection.fetch_json(page_request)["results"]]
         if tweet_ids != newest_entries(user.id, len(tweet_ids)):
             raise CheckFailed(f"the peer's feed of {user} differs from the database")
@@ -75,13 +73,13 @@ def start(testbed: Testbed) -> Side:
 
     def page() -> Sample:
         watch = testbed.start_stopwatch(POSTGRES, REDIS, RABBITMQ)
-        return watch.stop(send(url, pages, expect_bodies(bodies)))
+        return watch.stop(send(url, feed_requests, expect_bodies(bodies)))
 
     cursor.execute("SELECT max(id) FROM peer.timeline_tweet")
     [[newest_id]] = cursor.fetchall()
 
     def wait_for_entries(count: int) -> None:
-        """Counts the entries of the tweets that were posted in this round."""
+        """Waits until the tweets of this round have `count` timeline entries in total."""
 
         def has_all() -> bool:
             cursor.execute(
@@ -100,12 +98,12 @@ def start(testbed: Testbed) -> Side:
             expect_created(0, connection.fetch(post_request(token(user))))
 
     posts = [post_request(token(author)) for author in authors]
-    follower_count = len(testbed.ranked_authors.follower_ids[followed.id])
+    follower_count = len(testbed.ranked_authors.follower_ids[followed_author.id])
 
     def tweet() -> Sample:
         watch = testbed.start_stopwatch(POSTGRES, REDIS, RABBITMQ)
         count = send(url, posts, expect_created) + 1
-        post_as(followed)
+        post_as(followed_author)
         wait_for_entries(count + follower_count)
         sample = watch.stop(count)
         clean()
@@ -114,7 +112,7 @@ def start(testbed: Testbed) -> Side:
     def fanout() -> Sample:
         deliveries = len(testbed.popular_author.follower_ids)
         watch = testbed.start_stopwatch(POSTGRES, REDIS, RABBITMQ)
-        post_as(popular)
+        post_as(popular_author)
         wait_for_entries(deliveries + 1)
         sample = watch.stop(deliveries)
         clean()

@@ -1,4 +1,4 @@
-"""This system: granian, the relay, the feed worker and the tweets worker, services over gRPC."""
+"""Measures our own system: granian, the relay, two workers, and the services over gRPC."""
 
 from collections.abc import Sequence
 
@@ -34,23 +34,23 @@ def start(testbed: Testbed) -> Side:
     testbed.worker("feed")
     testbed.worker("tweets")
 
-    pages, bodies = read_feeds(testbed, url, readers)
+    feed_requests, bodies = read_feeds(testbed, url, readers)
 
     def page() -> Sample:
         watch = testbed.start_stopwatch(POSTGRES, REDIS, RABBITMQ)
-        return watch.stop(send(url, pages, expect_bodies(bodies)))
+        return watch.stop(send(url, feed_requests, expect_bodies(bodies)))
 
-    authors, followed = quiet_authors(testbed)
+    authors, followed_author = quiet_authors(testbed)
     posts = [post_request(token(author)) for author in authors]
 
     def tweet() -> Sample:
-        before = _count_tweets([*authors, followed])
+        before = _count_tweets([*authors, followed_author])
         watch = testbed.start_stopwatch(POSTGRES, REDIS, RABBITMQ)
         count = send(url, posts, expect_created) + 1
-        last = fetch_json(url, post_request(token(followed)))["tweet"]["id"]
-        last_follower = testbed.ranked_authors.follower_ids[followed.id][-1]
-        timelines.wait_for(testbed.redis, last_follower, int(last))
-        _wait_for_tweets([*authors, followed], before + count)
+        last_tweet_id = fetch_json(url, post_request(token(followed_author)))["tweet"]["id"]
+        last_follower = testbed.ranked_authors.follower_ids[followed_author.id][-1]
+        timelines.wait_for(testbed.redis, last_follower, int(last_tweet_id))
+        _wait_for_tweets([*authors, followed_author], before + count)
         return watch.stop(count)
 
     popular_post = post_request(token(User(id=testbed.popular_author.author_id)))
@@ -68,7 +68,10 @@ def start(testbed: Testbed) -> Side:
 
 
 def quiet_authors(testbed: Testbed) -> tuple[list[User], User]:
-    """Returns the authors without followers, and an author with a few, who posts last."""
+    """Returns the authors without followers, and the author with the fewest followers.
+
+    That author posts last, so the delivery of their tweet marks the end of a round.
+    """
     followers = testbed.ranked_authors.follower_ids
     users = User.objects.in_bulk(followers)
     least_followed_id = min(

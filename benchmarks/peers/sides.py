@@ -1,4 +1,4 @@
-"""A system that is measured beside its peers."""
+"""Shared parts of the comparison. A side is one of the compared systems: ours or a peer."""
 
 from collections.abc import Mapping, Sequence
 from contextlib import closing
@@ -24,7 +24,10 @@ PAGE_SIZE = 20  # tweets on a page
 
 
 def send(url: str, requests: Sequence[bytes], check: Check) -> int:
-    """Returns the number of responses. Opens new connections, as servers close idle connections."""
+    """Sends requests for one round, and returns the number of responses.
+
+    It opens new connections each time, because the servers close idle connections.
+    """
     with closing(Load(url, connections=CONNECTIONS)) as load:
         return load.run(requests, ROUND_SECONDS, check)
 

@@ -1,4 +1,4 @@
-"""Stream-Framework: fan-out and reads as library calls, without HTTP, broker and database."""
+"""Measures Stream-Framework's fan-out and reads, without HTTP, a broker or a database."""
 
 import itertools
 import json
@@ -15,7 +15,7 @@ from benchmarks.testbed import Testbed
 
 _SCRIPT = "fan_out.py"
 _OLD_AUTHOR = 1
-_OLD_TWEETS = 100  # a timeline's length by default
+_OLD_TWEETS = 100  # Stream-Framework's default timeline length
 _READS_PER_READER = 5  # in a round
 
 
@@ -39,7 +39,7 @@ def start(testbed: Testbed) -> Side:
 
     followers = {author_id: list(follower_ids), _OLD_AUTHOR: list(follower_ids[:1])}
     call_peer({"redis_url": str(settings.REDIS_URL), "followers": followers})
-    numbers = itertools.count(1)  # its ids have ten digits
+    numbers = itertools.count(1)  # Stream-Framework allows ids of at most ten digits
 
     def post(author_id: int, count: int = 1) -> None:
         ids = list(itertools.islice(numbers, count))

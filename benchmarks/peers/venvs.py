@@ -34,7 +34,7 @@ def make(name: str) -> str:
 def running(
     command: Sequence[str], *, folder: Path, environment: Mapping[str, str], piped: bool = False
 ) -> Iterator[subprocess.Popen[bytes]]:
-    """Runs the program during the block. Its errors go to the screen."""
+    """Runs the program during the block. Its stderr is not captured."""
     process = subprocess.Popen(
         command,
         cwd=folder,

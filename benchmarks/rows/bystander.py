@@ -1,4 +1,4 @@
-"""The time from posting until a follower's feed has the tweet, during somebody else's bulk work."""
+"""Measures a tweet's delivery time while bulk work for another, large account is running."""
 
 import statistics
 from collections.abc import Callable
@@ -21,9 +21,9 @@ from messaging.models import OutboxEvent
 from tweets import services as tweets
 from tweets.models import Tweet
 
-ACCOUNT_SIZE = 20_000  # entries, and followers
+ACCOUNT_SIZE = 20_000  # the number of its tweets, and also of its followers
 OLD_TWEETS = 2000
-_DELETE_BATCH_SIZE = 20  # deletes far faster than the API's rate limit allows
+_DELETE_BATCH_SIZE = 20  # this deletes far faster than the API's rate limit allows
 _RESTORATIONS = 10  # a single restoration ends before there are enough samples
 _MIN_SAMPLES = 20
 _POLL_SECONDS = 0.02  # faster polling would take a core from the workers

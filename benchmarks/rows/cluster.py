@@ -1,7 +1,7 @@
-"""The feed worker's handler on a Redis Cluster and on one server, in this process.
+"""Compares the feed worker's handler on a Redis Cluster and on a single Redis server.
 
-The figure is deliveries per second of Redis CPU time, summed over all nodes. On a machine with
-fewer cores than nodes the rate would measure the machine.
+The figure is deliveries per second of Redis CPU time, summed over all nodes. Wall-clock time is not
+used, because it would only reflect the number of cores if the machine has fewer cores than nodes.
 """
 
 from collections.abc import Sequence
@@ -50,7 +50,7 @@ def prepare(testbed: Testbed) -> Comparison:
 
 
 def _use(servers: RedisClusterServers) -> Any:
-    """Returns settings in which `REDIS_URL` names this cluster."""
+    """Returns a settings override that points the default cache at this cluster."""
     default = settings.CACHES["default"]
     urls = [f"redis://{node.address}" for node in servers.nodes]
     factory = {"CONNECTION_FACTORY": "common.redis.factory.ClusterFactory", "NODES": urls}

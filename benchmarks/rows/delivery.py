@@ -16,7 +16,7 @@ from common.ids import new_id
 from hydration.shapes import Json
 from search.documents import REFRESH_INTERVAL
 
-# Tweets in a round.
+# The number of tweets that each round posts.
 DELIVERIES_PER_ROUND = 10
 SEARCHES_PER_ROUND = 8
 _POLL_SECONDS = 0.001
@@ -73,14 +73,17 @@ def prepare_searchable(testbed: Testbed) -> Comparison:
 def start_posting(
     testbed: Testbed, author: User, *, worker: str
 ) -> tuple[Connection, Callable[[str], str]]:
-    """Starts web, relay and a worker. The returned function posts a text and gives its id."""
+    """Starts a web server, the relay and a worker.
+
+    Returns a connection, and a function that posts a text and returns the tweet's id.
+    """
     base_url, _ = testbed.web(testbed.grpc_environment)
     testbed.relay()
     testbed.worker(worker)
-    connection, secret = testbed.connect(base_url), token(author)
+    connection, access_token = testbed.connect(base_url), token(author)
 
     def post(content: str) -> str:
-        return str(connection.fetch_json(post_request(secret, content))["tweet"]["id"])
+        return str(connection.fetch_json(post_request(access_token, content))["tweet"]["id"])
 
     return connection, post
 

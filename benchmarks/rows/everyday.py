@@ -1,6 +1,7 @@
 """The CPU time of everyday calls on a site with one server: see `benchmarks.everyday`.
 
-One request runs at a time. A small site is mostly idle, so no batch fills, and each wake-up counts.
+One request runs at a time. A small site is mostly idle, so events are not batched, and each request
+pays the full cost of waking the workers.
 """
 
 from collections.abc import Callable
@@ -57,7 +58,7 @@ def prepare_memory(testbed: Testbed) -> Comparison:
 
 
 def _start(testbed: Testbed) -> _Site:
-    """The site has its own database, and the benchmarks' Redis, which is empty between rows."""
+    """Starts and fills the site. It has its own database, but uses the benchmarks' Redis."""
     url = urlsplit(settings.DATABASE_URL)
     database_url = url._replace(path=f"{url.path}_everyday").geturl()
     installation = testbed.enter(install(database_url, settings.REDIS_NODES[0]))
@@ -65,7 +66,7 @@ def _start(testbed: Testbed) -> _Site:
     community = Community(testbed.enter(client))
     installation.wait_for_workers()
     installation.database.execute("VACUUM ANALYZE")  # keeps autovacuum out of the measurement
-    for member in community.members:  # only timelines that were read get new tweets
+    for member in community.members:  # build the timelines, because fan-out skips missing ones
         page = client.get(f"/feed?limit={calls.PAGE_SIZE}", headers=member.api).raise_for_status()
 
     baseline_urls.store_page(int(member.id), page.content)
@@ -88,7 +89,7 @@ def _measure(
         return watch.stop_for_cpu(len(exchanges))
 
 
-# Multiples of the bare view, with about 40 % of room for noise.
+# Each gate is a multiple of the bare view's CPU time, with a margin of about 40% for noise.
 # The writes come last, because they change what the reads must show.
 _GATES: dict[calls.Call, float] = {
     calls.home: 7,

@@ -1,4 +1,4 @@
-"""Fan-out to 10,000 timelines: the writes alone, and the whole feed worker."""
+"""Measures fan-out to 10,000 timelines: the Redis writes alone, and the whole feed worker."""
 
 from collections.abc import Mapping, Sequence
 from unittest.mock import patch
@@ -36,7 +36,7 @@ def prepare_fanout(testbed: Testbed) -> Comparison:
 
 
 def prepare_announced(testbed: Testbed) -> Comparison:
-    """Measures fan-out that looks for connected followers, of whom there are none."""
+    """Measures the overhead that live updates add to fan-out when no follower is connected."""
     timelines.fill(testbed.redis, testbed.popular_author.follower_ids)
 
     def push_silently() -> Sample:
@@ -56,7 +56,7 @@ def prepare_worker(testbed: Testbed) -> Comparison:
 
 
 def prepare_mixed(testbed: Testbed) -> Comparison:
-    """Most authors have few followers, but a message costs the same."""
+    """Measures the worker with many small authors, where the fixed cost per event matters."""
     return _compare_worker(testbed, testbed.ranked_authors.follower_ids, tweets_each=1)
 
 

@@ -1,4 +1,4 @@
-"""Warm feed pages from one web process."""
+"""Measures how fast one web process serves feed pages when the caches are warm."""
 
 import json
 from collections.abc import Iterator, Sequence
@@ -21,16 +21,16 @@ _ROUND_SECONDS = 0.3
 
 
 def prepare_feed(testbed: Testbed) -> Comparison:
-    """The baseline responds to the same requests with the same bytes, which it reads from Redis."""
+    """Compares our feed with a bare view that reads the same response bytes from Redis."""
     readers = testbed.social_graph.readers(READER_COUNT)
     base_url, process = testbed.web(threads=4)
     bare_url, _ = testbed.web(module=BASELINE_SETTINGS, threads=4)
-    pages, bodies = read_feeds(testbed, base_url, readers)
+    requests, bodies = read_feeds(testbed, base_url, readers)
     for user, body in zip(readers, bodies, strict=True):
         baseline_urls.store_page(user.id, body)
     return Comparison(
-        ours=prepare_load(testbed, base_url, pages, bodies),
-        baseline=prepare_load(testbed, bare_url, pages, bodies),
+        ours=prepare_load(testbed, base_url, requests, bodies),
+        baseline=prepare_load(testbed, bare_url, requests, bodies),
         pid=process.pid,
     )
 
@@ -46,26 +46,31 @@ def prepare_feed_grpc(testbed: Testbed) -> Comparison:
 
 
 def prepare_hiding(testbed: Testbed) -> Comparison:
-    """Every other reader blocks and mutes people. These people never post, so all pages are
-    full.
+    """Compares readers who block and mute many users with readers who don't.
+
+    The blocked and muted users never post, so all pages are still full.
     """
     readers = testbed.social_graph.readers(READER_COUNT)
-    hiding, others = readers[::2], readers[1::2]
+    blocking_readers, other_readers = readers[::2], readers[1::2]
     strangers = testbed.popular_author.follower_ids[: 2 * HIDDEN_USER_COUNT]
     testbed.defer(Block.objects.all().delete)
     testbed.defer(Mute.objects.all().delete)
-    Block.objects.bulk_create(Block(**row) for row in _rows(hiding, strangers[:HIDDEN_USER_COUNT]))
-    Mute.objects.bulk_create(Mute(**row) for row in _rows(hiding, strangers[HIDDEN_USER_COUNT:]))
+    Block.objects.bulk_create(
+        Block(**row) for row in _rows(blocking_readers, strangers[:HIDDEN_USER_COUNT])
+    )
+    Mute.objects.bulk_create(
+        Mute(**row) for row in _rows(blocking_readers, strangers[HIDDEN_USER_COUNT:])
+    )
     base_url, _ = testbed.web(threads=4)
     return Comparison(
-        ours=prepare_load(testbed, base_url, *read_feeds(testbed, base_url, hiding)),
-        baseline=prepare_load(testbed, base_url, *read_feeds(testbed, base_url, others)),
+        ours=prepare_load(testbed, base_url, *read_feeds(testbed, base_url, blocking_readers)),
+        baseline=prepare_load(testbed, base_url, *read_feeds(testbed, base_url, other_readers)),
     )
 
 
 def prepare_media(testbed: Testbed) -> Comparison:
     """Compares two feeds that differ only in media: avatars, and an image in every third tweet."""
-    plain, rich = (
+    text_reader, media_reader = (
         User.objects.get(
             id=HeavyReader.make(name, followed=PAGE_SIZE, tweets=3 * PAGE_SIZE).user_id
         )
@@ -73,15 +78,15 @@ def prepare_media(testbed: Testbed) -> Comparison:
     )
     for author in User.objects.filter(username__startswith="graphic-"):
         User.objects.filter(id=author.id).update(avatar=_attachment_json(author.id))
-    for id in newest_entries(rich.id, PAGE_SIZE)[::3]:
+    for id in newest_entries(media_reader.id, PAGE_SIZE)[::3]:
         Tweet.objects.filter(id=id).update(media=_attachment_json(id))
     base_url, _ = testbed.web(threads=4)
-    pages, bodies = read_feeds(testbed, base_url, [rich])
+    requests, bodies = read_feeds(testbed, base_url, [media_reader])
     if b"blurhash" not in bodies[0]:
         raise CheckFailed("the feed shows no pictures")
     return Comparison(
-        ours=prepare_load(testbed, base_url, pages, bodies),
-        baseline=prepare_load(testbed, base_url, *read_feeds(testbed, base_url, [plain])),
+        ours=prepare_load(testbed, base_url, requests, bodies),
+        baseline=prepare_load(testbed, base_url, *read_feeds(testbed, base_url, [text_reader])),
     )
 
 
@@ -90,24 +95,27 @@ def read_feeds(
 ) -> tuple[list[bytes], list[bytes]]:
     """Returns each reader's request and response body, after checking it against the database."""
     connection = testbed.connect(base_url)
-    pages = [
+    requests = [
         request("GET", f"/feed?limit={PAGE_SIZE}", headers=bearer(token(user))) for user in readers
     ]
     bodies = []
-    for user, page in zip(readers, pages, strict=True):
-        connection.fetch_json(page)  # builds the timeline if it is missing
-        response = connection.fetch(page)
+    for user, feed_request in zip(readers, requests, strict=True):
+        connection.fetch_json(feed_request)  # builds the timeline if it is missing
+        response = connection.fetch(feed_request)
         tweet_ids = [int(tweet["id"]) for tweet in json.loads(response.body).get("tweets", [])]
         if tweet_ids != newest_entries(user.id, PAGE_SIZE):
             raise CheckFailed(f"the feed of {user} differs from the database")
         bodies.append(response.body)
-    return pages, bodies
+    return requests, bodies
 
 
 def prepare_load(
     testbed: Testbed, base_url: str, requests: Sequence[bytes], bodies: Sequence[bytes]
 ) -> Measure:
-    """CPU time is that of our processes, because Redis works beside them on another core."""
+    """Returns a function that measures one round of requests.
+
+    The CPU time excludes Redis, which runs on another core.
+    """
     load = testbed.load(base_url)
 
     def measure() -> Sample:
@@ -118,7 +126,7 @@ def prepare_load(
 
 
 def _attachment_json(id: int) -> str:
-    """Returns attachment metadata of the usual length. A feed reads no files."""
+    """Returns attachment metadata of the usual length. The file itself is not needed."""
     url = f"/media/files/{id}-{id:032x}.jpg"
     attachment = media.Attachment(
         id=id,

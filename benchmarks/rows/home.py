@@ -23,16 +23,18 @@ def prepare(testbed: Testbed) -> Comparison:
     testbed.defer(testbed.social_graph.make_replies())
     base_url, process = testbed.web(threads=4)
     path = f"/feed?view=conversations&limit={PAGE_SIZE}"
-    feeds = [request("GET", path, headers=bearer(token(user))) for user in readers]
-    pages = [request("GET", "/home", headers={"Cookie": cookies_of(user)}) for user in readers]
+    feed_requests = [request("GET", path, headers=bearer(token(user))) for user in readers]
+    page_requests = [
+        request("GET", "/home", headers={"Cookie": cookies_of(user)}) for user in readers
+    ]
     connection = testbed.connect(base_url)
-    bodies = [connection.fetch(feed).body for feed in feeds]
+    bodies = [connection.fetch(feed).body for feed in feed_requests]
     ids_by_reader = [
         [tweet["id"].encode() for tweet in json.loads(body)["tweets"]] for body in bodies
     ]
     if max(map(len, ids_by_reader)) <= PAGE_SIZE:
         raise CheckFailed("no reader has a full page with a reply")
-    for page, ids in zip(pages, ids_by_reader, strict=True):
+    for page, ids in zip(page_requests, ids_by_reader, strict=True):
         if re.findall(rb'data-id="(\d+)"', connection.fetch(page).body) != ids:
             raise CheckFailed("a home page differs from its feed")
     first_markers = [b'data-id="%b"' % ids[0] for ids in ids_by_reader]
@@ -43,8 +45,8 @@ def prepare(testbed: Testbed) -> Comparison:
 
     measure = partial(testbed.time_requests, connection)
     return Comparison(
-        ours=lambda: measure(pages, check),
-        baseline=lambda: measure(feeds, expect_bodies(bodies)),
+        ours=lambda: measure(page_requests, check),
+        baseline=lambda: measure(feed_requests, expect_bodies(bodies)),
         pid=process.pid,
     )
 
@@ -56,9 +58,9 @@ def prepare_conversations(testbed: Testbed) -> Comparison:
     connection = testbed.connect(base_url)
 
     def timed(path: str) -> Measure:
-        feeds = [request("GET", path, headers=headers) for headers in readers]
-        check = expect_bodies([connection.fetch(feed).body for feed in feeds])
-        return partial(testbed.time_requests, connection, feeds, check)
+        feed_requests = [request("GET", path, headers=headers) for headers in readers]
+        check = expect_bodies([connection.fetch(feed).body for feed in feed_requests])
+        return partial(testbed.time_requests, connection, feed_requests, check)
 
     return Comparison(
         ours=timed(f"/feed?view=conversations&limit={PAGE_SIZE}"),

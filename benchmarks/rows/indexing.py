@@ -18,7 +18,7 @@ from tweets.models import Tweet
 
 
 def prepare(testbed: Testbed) -> Comparison:
-    """Indexes the graph's tweets into an empty index, as batches of messages."""
+    """Measures how fast the search worker's handler indexes tweets into an empty index."""
     users = {user.id for user in testbed.social_graph.users}
     tweets = Tweet.objects.tweets().filter(user_id__in=users).order_by("id")
     deliveries = [

@@ -36,8 +36,9 @@ def prepare(testbed: Testbed) -> Comparison:
 
 
 def _measure_latencies(base_url: str, likes: Sequence[bytes]) -> list[float]:
-    """Each like has a fixed start time. Its latency counts from that time, even if it starts
-    late.
+    """Sends the likes at a fixed rate, and returns their latencies in seconds.
+
+    A latency is measured from the like's scheduled time, even if the request starts late.
     """
     started_at = time.perf_counter() + 0.1
 
@@ -57,7 +58,7 @@ def _measure_latencies(base_url: str, likes: Sequence[bytes]) -> list[float]:
 
 
 def _check(tweet: Tweet) -> None:
-    """Compares the counter with the rows, as `reconcile_counters` does."""
+    """Compares the tweet's like counter with its `Like` rows, as `reconcile_counters` does."""
     tweet.refresh_from_db()
     rows = Like.objects.filter(tweet=tweet).count()
     if selectors.counter_drift([tweet]) or rows != LIKES_PER_ROUND:

@@ -1,4 +1,4 @@
-"""The home timeline for third-party apps, against the same tweets from our own API."""
+"""Compares the home timeline of the Mastodon API with the same tweets from our own API."""
 
 import json
 
@@ -16,17 +16,17 @@ def prepare(testbed: Testbed) -> Comparison:
     app, _ = services.register_app(name="Bench", website="", redirect_uris=["app://"], scope="read")
     tokens = [services.create_grant(app=app, user=user, scope="read") for user in readers]
     base_url, process = testbed.web(threads=4)
-    feeds, feed_bodies = read_feeds(testbed, base_url, readers)
+    feed_requests, feed_bodies = read_feeds(testbed, base_url, readers)
     path, connection = f"/api/v1/timelines/home?limit={PAGE_SIZE}", testbed.connect(base_url)
-    pages = [request("GET", path, headers=bearer(token)) for token in tokens]
-    bodies = [connection.fetch(page).body for page in pages]
+    timeline_requests = [request("GET", path, headers=bearer(token)) for token in tokens]
+    bodies = [connection.fetch(page).body for page in timeline_requests]
     for body, feed in zip(bodies, feed_bodies, strict=True):
         tweet_ids = [int(status["id"]) - STATUS_ID_OFFSET for status in json.loads(body)]
         if tweet_ids != [int(tweet["id"]) for tweet in json.loads(feed)["tweets"]]:
             raise CheckFailed("a home timeline differs from its feed")
     return Comparison(
-        ours=prepare_load(testbed, base_url, pages, bodies),
-        baseline=prepare_load(testbed, base_url, feeds, feed_bodies),
+        ours=prepare_load(testbed, base_url, timeline_requests, bodies),
+        baseline=prepare_load(testbed, base_url, feed_requests, feed_bodies),
         pid=process.pid,
     )
 

@@ -1,4 +1,4 @@
-"""Uploads to one web process."""
+"""Measures the speed and the memory use of uploads to one web process."""
 
 import io
 import struct
@@ -52,7 +52,10 @@ def prepare_images(testbed: Testbed) -> Comparison:
 
 
 def prepare_memory(testbed: Testbed) -> Comparison:
-    """Counts the server and its decoder, after a small video has made them load their code."""
+    """Measures the peak memory that a large upload adds to the server and its decoder process.
+
+    A small video is uploaded first, so that both have already loaded their code.
+    """
     [user] = write_users("filmer", 1)
     base_url, pid, _ = _serve(testbed)
     _send_video(testbed.connect(base_url), _upload(token(user), _video(0)))
@@ -104,7 +107,7 @@ def _photo() -> bytes:
 
 
 def _video(padding: int) -> bytes:
-    """Returns a video with one frame, and a box of `padding` bytes that players skip."""
+    """Returns a video with one frame, and an MP4 box of `padding` bytes that players skip."""
     file = io.BytesIO()
     with av.open(file, "w", format="mp4") as output:
         stream = output.add_stream("libx264", 1, width=64, height=64)

@@ -1,11 +1,12 @@
 """The quality of the ranking: nDCG of the first ten hits, over the queries in `benchmarks/judged`.
 
-A model wrote the texts and graded them by each query's meaning, before any search ran: 3 satisfies
-it, 2 helps, 1 touches it. All other texts, and those in other languages, have 0. Some good texts
-lack the query's words, and some useless texts have them all. Never change a grade to suit a
-ranking.
+A language model wrote the texts, and graded them against each query's meaning before any search
+ran. Grade 3 satisfies the query, 2 is helpful, and 1 is loosely related. All other texts, including
+texts in other languages, have grade 0. Some good texts lack the query's words, and some useless
+texts have them all. Never change a grade to suit a ranking.
 
-The queries in `held_out` have an index of their own. They measure a ranking, and never tune it.
+The queries in `held_out` have an index of their own. Use them only to measure a ranking,
+never to tune it.
 """
 
 import math
@@ -72,7 +73,7 @@ def index_texts(folder: Path) -> dict[str, list[JudgedQuery]]:
 
 
 def ndcg(judged: JudgedQuery) -> float:
-    """Searches as the page does: partial matches follow if no text has all words."""
+    """Returns the query's nDCG. Like the search page, it falls back on partial matches."""
     query = resolve(judged.query, viewer_id=1)
     search = partial(index().search, position=Position(hour=current_hour()), limit=DEPTH)
     hits = search(query).hits or search(loosen(query) or query).hits
@@ -85,7 +86,7 @@ def _dcg(grades: Iterable[int]) -> float:
 
 
 def _document(text: str) -> Document:
-    """Derives the id and age from a hash, so that the order in the file breaks no tie."""
+    """Builds a document. Its id and age come from a hash, so file order cannot break ties."""
     id = crc32(text.encode())
     age = timedelta(minutes=id % _MAX_AGE_MINUTES)
     return Document(id=id, user_id=1, content=text, created_at=timezone.now() - age)

@@ -22,7 +22,7 @@ from tweets.models import Like, Tweet
 
 
 def prepare(testbed: Testbed) -> Comparison:
-    """Measures likes of one tweet by 10,000 users, as messages in batches."""
+    """Measures how fast the notifications worker's handler processes 10,000 likes of a tweet."""
     user_ids = testbed.popular_author.follower_ids
     [tweet] = write_tweets([testbed.popular_author.author_id])
     Like.objects.bulk_create([Like(tweet=tweet, user_id=id) for id in user_ids], batch_size=2000)
@@ -51,7 +51,7 @@ def prepare(testbed: Testbed) -> Comparison:
 
 
 def _meter_connection() -> Meter | None:
-    """Returns a meter for our connection's PostgreSQL process, which does all remote work.
+    """Returns a meter for our PostgreSQL backend, the only other process that does work.
 
     Returns None if PostgreSQL runs in a container.
     """
@@ -70,7 +70,7 @@ def _deliveries(tweet: Tweet, user_ids: Sequence[int]) -> Iterator[Delivery]:
 
 
 def _statements(tweet: Tweet, user_ids: Sequence[int]) -> list[str]:
-    """Returns statements that insert the same rows in batches of the same size."""
+    """Returns statements that insert the same rows as the handler, in equal batches."""
     rows = [
         f"({id}, 1, {user_id}, {tweet.user_id}, 'like', 0)"
         for id, user_id in zip(new_ids(len(user_ids)), user_ids, strict=True)

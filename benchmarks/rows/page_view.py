@@ -1,7 +1,7 @@
-"""The CPU time for all requests that a browser makes for a later view of the home page.
+"""The CPU time for all requests that a browser makes for a repeat visit to the home page.
 
-Those are the page and a ticket for live updates; tests/browser/test_live.py holds that list. The
-row also reports the WebSocket that follows, and the sidebar, which a browser reuses for two
+These requests are the page and a ticket for live updates, as tests/browser/test_live.py verifies.
+The row also reports the WebSocket that follows, and the sidebar, which a browser reuses for two
 minutes. One process serves all of them, as on a site with one server.
 """
 

@@ -10,7 +10,7 @@ from common.ids import new_id
 AUTHOR_COUNT = 100
 CLIENT_COUNT = 32
 _ROUND_SECONDS = 1
-# Suits two cores.
+# These values suit a machine with two cores.
 WORKERS = 2
 THREADS = 4
 

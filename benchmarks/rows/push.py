@@ -51,7 +51,7 @@ def prepare(testbed: Testbed) -> Comparison:
     server = testbed.enter(push_server.serving())
     subscribers = Subscribers.make("pushed", [f"{server.urls[0]}/{n}" for n in range(DEVICE_COUNT)])
     testbed.defer(subscribers.unsubscribe)
-    execute("notifications", "ANALYZE", [])  # autovacuum would do it during the measurement
+    execute("notifications", "ANALYZE", [])  # otherwise autovacuum would run during the measurement
     with patch.dict(os.environ, SSL_CERT_FILE=str(server.pem_file)):  # noqa: TID251 OpenSSL reads it
         sender = Sender(testbed.enter(closing(Client(may_connect=server.is_at))))
     sizes: dict[Callable[[], None], int] = {}
@@ -68,7 +68,7 @@ def prepare(testbed: Testbed) -> Comparison:
         return not Push.objects.exists()
 
     def rate(work: Callable[[], None]) -> Sample:
-        """The server's CPU time is left out, because it would bring the ratio closer to 1."""
+        """Measures one round, without the push server's CPU time, which would dilute the ratio."""
         before, server_seconds = server.count(), _read_cpu(server)
         watch = testbed.start_stopwatch(POSTGRES, REDIS, here=True)
         work()
@@ -96,14 +96,14 @@ def _read_cpu(server: PushServer) -> float:
 def _prepare_baseline(
     testbed: Testbed, server: PushServer, subscriptions: Sequence[Subscription]
 ) -> Callable[[], None]:
-    """One thread encrypts and sends, over connections that stay open."""
-    sealer = PushEncryptor(get_private_key())
+    """Returns a function that encrypts and sends all pushes in one thread, with keep-alive."""
+    encryptor = PushEncryptor(get_private_key())
     targets = [
         _Target(
             URL(subscription.endpoint),
             from_text(subscription.p256dh),
             from_text(subscription.auth),
-            sealer.encrypt(_PAYLOAD, subscription, tag=str(subscription.id))[1],
+            encryptor.encrypt(_PAYLOAD, subscription, tag=str(subscription.id))[1],
         )
         for subscription in subscriptions
     ]

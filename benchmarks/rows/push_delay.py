@@ -1,4 +1,4 @@
-"""The time from posting a reply until its push is at a server on the loopback interface."""
+"""The time from posting a reply until its push arrives at a server on the loopback interface."""
 
 import itertools
 import json
@@ -30,8 +30,8 @@ from notifications.services.push_queue import RETRY_DELAYS
 from tweets.models import Tweet
 
 REPLIES_PER_ROUND = 20
-NUM_HANGING = 100  # endpoints, and as many pages
-_POLL_SECONDS = 0.02  # the server records the time of arrival, so polling adds nothing to it
+NUM_HANGING = 100  # the number of push endpoints that hang, and also of linked pages
+_POLL_SECONDS = 0.02  # the server records the time of arrival, so polling does not add to the delay
 
 
 def prepare_quiet(testbed: Testbed) -> Comparison:
@@ -41,15 +41,16 @@ def prepare_quiet(testbed: Testbed) -> Comparison:
 
 
 def prepare_hanging(testbed: Testbed) -> Comparison:
-    """The endpoints that hang have the same host as the endpoint that responds."""
-    # The fetcher limits the requests to one port.
+    """Measures the delay while other push endpoints and linked pages on the same host hang."""
+    # Several ports are needed, because the fetcher limits the concurrent requests per origin.
     server = testbed.enter(push_server.serving(NUM_HANGING // MAX_RUNNING_PER_VALUE["origin"]))
     endpoints = [f"{server.urls[0]}{HANGING_PATH}{number}" for number in range(NUM_HANGING)]
     subscribers = Subscribers.make("hanging", endpoints)
     testbed.defer(subscribers.unsubscribe)
     testbed.defer(LinkPreview.objects.all().delete)
     reply = _start_replying(testbed, server, "bystanding")
-    # Only this worker has previews turned on. So no link in a tweet of another row is fetched.
+    # Only this worker has link previews turned on, so links in other benchmarks' tweets are never
+    # fetched.
     testbed.worker("media", LINK_PREVIEWS="on", **_environment_for(server))
 
     def all_hang() -> bool:
@@ -82,7 +83,8 @@ def _start_replying(testbed: Testbed, server: PushServer, name: str) -> Callable
     connection = testbed.connect(base_url)
 
     def reply() -> float:
-        time.sleep(random.uniform(0, FAST_TICK_SECONDS))  # so replies meet every part of a tick
+        # The random pause spreads the replies evenly over the worker's polling interval.
+        time.sleep(random.uniform(0, FAST_TICK_SECONDS))
         expected, started_at = server.count().pushes + 1, time.monotonic()
         connection.fetch_json(post)
         wait_until(
@@ -99,7 +101,7 @@ def _start_replying(testbed: Testbed, server: PushServer, name: str) -> Callable
 
 
 def _drop_earlier_events() -> None:
-    """Other rows leave events in the queues of the workers that they do not start."""
+    """Purges the events that earlier benchmarks left in the queues of workers they didn't run."""
     wait_until(lambda: not OutboxEvent.objects.pending().exists(), problem="the relay lags")
     for worker in (notifications.WORKER, media.WORKER):
         broker().purge(worker.queue)
@@ -111,7 +113,11 @@ def _environment_for(server: PushServer) -> dict[str, str]:
 
 
 def _replace_ended_requests(server: PushServer, subscribers: Subscribers) -> None:
-    """A request ends after ten seconds. Each push is at its last attempt, so none piles up."""
+    """Queues a new push or link preview for each hanging request that has timed out.
+
+    A request times out after ten seconds. Each push is created at its last attempt, so that retries
+    do not pile up.
+    """
     now = timezone.now()
     pushing_ids = set(Push.objects.values_list("subscription_id", flat=True))
     Push.objects.bulk_create(

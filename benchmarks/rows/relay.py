@@ -14,7 +14,7 @@ from messaging.codec import encode
 from messaging.events import UserFollowed
 
 EVENTS_PER_ROUND = 6_000
-# Only one queue is bound to this event, which keeps the broker's share small.
+# Only one queue is bound to this event, which keeps the broker's share of the work small.
 ROUTING_KEY = UserFollowed.routing_key
 
 

@@ -27,7 +27,8 @@ from search.query import parse
 from tweets.models import Tweet
 
 PAGE_SIZE = 20
-# During its first thousands of searches, Java's compiler competes with the web process for a core.
+# During Elasticsearch's first thousands of searches, Java's JIT compiler competes with the web
+# process for a core.
 _WARM_UP_SECONDS = 30
 # Frequent words, rare words and phrases.
 QUERIES = [
@@ -79,7 +80,7 @@ def prepare(testbed: Testbed) -> Comparison:
 
 
 def fill_index(testbed: Testbed) -> None:
-    """Indexes all tweets with the worker's handler, in its batches, until the row ends."""
+    """Indexes all tweets with the worker's handler. The index is cleared when the scope ends."""
     index().clear()
     testbed.defer(index().clear)
     for rows in batched(Tweet.objects.tweets().order_by("id"), BATCH_SIZE):
@@ -93,7 +94,7 @@ def fill_index(testbed: Testbed) -> None:
 
 
 def _has_hits(text: str, contents: Sequence[str]) -> bool:
-    """Returns whether a tweet contains the words unstemmed. Generated tweets lack some of them."""
+    """Returns whether any tweet has the query's exact words. Generated tweets may lack them."""
     words = text.strip('"').split()
     if '"' in text:
         return any(" ".join(words) in " ".join(_words(content)) for content in contents)
@@ -118,7 +119,7 @@ def count_indexed() -> int:
 
 @contextmanager
 def record_requests(client: Elasticsearch) -> Iterator[list[tuple[str, str, Any]]]:
-    """After the block, the list has the method, target and body of each request."""
+    """Yields a list that, after the block, holds each request's method, target and body."""
     requests: list[tuple[str, str, Any]] = []
     transport = client.transport
     with patch.object(transport, "perform_request", wraps=transport.perform_request) as perform:

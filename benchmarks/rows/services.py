@@ -12,9 +12,9 @@ from deploy.services import lifecycle
 
 
 def prepare(_: Testbed) -> Comparison:
-    """Needs the servers down. They stay up after the last round, for the other rows."""
+    """Measures the servers' start-up. They must be stopped, and are left running afterwards."""
     try:
-        lifecycle.install(optional=())  # in this process, so that it can ask at the terminal
+        lifecycle.install(optional=())  # in this process, so that it can prompt the user
     except DeployError as error:
         raise CheckFailed(str(error)) from error
     return Comparison(ours=_start)

@@ -23,7 +23,7 @@ class Fanout:
     def __init__(self, testbed: Testbed) -> None:
         self._redis = testbed.redis
         self._million = million = testbed.million_followers
-        self.last_id = million.before_id + million.size  # slices go in order of id
+        self.last_id = million.before_id + million.size  # fan-out delivers to this follower last
         timelines.create_short(self._redis, million.before_id, million.size)
         for followers in million.small.values():
             timelines.fill(self._redis, followers)
@@ -42,8 +42,9 @@ class Fanout:
             raise CheckFailed(f"the tweet for {million.size} reached {count}")
 
     def iter_delays(self) -> Iterator[float]:
-        """Yields the milliseconds from posting a small author's tweet to its insertion into the
-        last of ten timelines, one tweet after the other.
+        """Posts tweets of the small authors one by one, and yields each tweet's delay in ms.
+
+        The delay ends when the last of the author's ten followers has the tweet in their timeline.
         """
         for author_id, followers in itertools.cycle(self._million.small.items()):
             started_at = time.perf_counter()

@@ -16,13 +16,13 @@ from benchmarks.testbed import Testbed
 
 SOCKET_COUNT = 500
 IDLE_SOCKET_COUNT = 5000
-TWEETS_PER_ROUND = 20  # the slowest tweet counts
+TWEETS_PER_ROUND = 20  # the slowest tweet is reported
 _CHANNEL = "benchmark"
 _EVENT_BYTES = 1500  # the size of a tweet's event
 
 
 def prepare_socket(testbed: Testbed) -> Comparison:
-    """Runs all processes, otherwise idle. Each socket belongs to a different follower."""
+    """Measures a tweet's delivery to the WebSockets of 500 followers on an idle system."""
     author = User.objects.get(id=testbed.popular_author.author_id)
     tokens = _tokens(testbed, SOCKET_COUNT)
     numbers = itertools.count(1)

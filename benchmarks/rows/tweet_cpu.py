@@ -1,14 +1,14 @@
-"""CPU that all processes take for a posted tweet and everything that follows it.
+"""Measures the CPU time of all processes for posting a tweet and handling its event.
 
-Ours: 32 connections post tweets of authors whom nobody follows, as fast as responses arrive. The
-round ends when the outbox is published and the tweets are in the authors' own timelines, in
-`num_tweets` and in the index. It adds up the CPU seconds (`benchmarks.cpu`) of the web, both gRPC
-servers, relay, three workers, PostgreSQL, Redis and RabbitMQ. Elasticsearch is left out: its
-compiler and garbage collector take CPU whenever they like.
+For our code, 32 connections post tweets of authors whom nobody follows, as fast as responses
+arrive. The round ends when the outbox is published and the tweets are in the authors' own
+timelines, in `num_tweets` and in the index. It adds up the CPU seconds (`benchmarks.cpu`) of the
+web server, both gRPC servers, relay, three workers, PostgreSQL, Redis and RabbitMQ. Elasticsearch
+is left out, because its JIT compiler and garbage collector use CPU unpredictably.
 
-The baseline: the same requests go to a bare view on the same server. Then this process produces the
-same rows, messages and list entries with the fewest plain statements, messages and commands. The
-CPU of the view, of that work and of the three servers counts.
+For the baseline, the same requests go to a bare view on the same server. Then this process produces
+the same rows, messages and list entries with the fewest plain statements, messages and commands.
+The result includes the CPU time of the view, of that work and of the three servers.
 """
 
 import json
@@ -40,8 +40,9 @@ from search.index import index
 from tweets.models import Tweet
 
 _ROUND_SECONDS = 2
-# The relay's batches are timed, so a slower machine has smaller batches and pays more for each
-# tweet. The baseline's batches take as long, and shrink in the same way.
+# The relay gathers each batch for a fixed time, so a slower machine has smaller batches and a
+# higher cost per tweet. The baseline uses the same number of batches, so that it is affected
+# equally.
 _BATCH_COUNT = round(_ROUND_SECONDS / GATHER_SECONDS)
 _CONTENT = "The first snow of the year lies on the hills."
 
@@ -58,7 +59,7 @@ def prepare(testbed: Testbed) -> Comparison:
     delete_posts_afterwards(testbed)
     bare_tweets.make_tables(testbed, authors)
     bare_tweets.make_queues()
-    ours_split, baseline_split = CpuByProcess(list), CpuByProcess(list)
+    our_cpu, baseline_cpu = CpuByProcess(list), CpuByProcess(list)
     base_url, web = testbed.web(testbed.grpc_environment, workers=WORKERS, threads=THREADS)
     processes = {"web": web} | {f"{n} gRPC": p for n, p in testbed.grpc_servers.items()}
     processes["relay"] = testbed.relay()
@@ -75,17 +76,17 @@ def prepare(testbed: Testbed) -> Comparison:
     sql = testbed.sql()
 
     def ours() -> Sample:
-        posted: dict[int, list[int]] = {author.id: [] for author in authors}
+        posted_ids: dict[int, list[int]] = {author.id: [] for author in authors}
 
         def note_id(number: int, response: Response) -> None:
             expect_ok(number, response)
             tweet_id = int(json.loads(response.body)["tweet"]["id"])
-            posted[authors[number].id].append(tweet_id)
+            posted_ids[authors[number].id].append(tweet_id)
 
         before = cpu.read_trees(pids)
         tweets = load.run(posts, _ROUND_SECONDS, note_id)
-        _wait_for_all(testbed, posted)
-        return _sample(before, cpu.read_trees(pids), tweets, ours_split)
+        _wait_for_all(testbed, posted_ids)
+        return _sample(before, cpu.read_trees(pids), tweets, our_cpu)
 
     def baseline() -> Sample:
         bare_pids = {"web": bare_web.pid} | servers
@@ -98,21 +99,21 @@ def prepare(testbed: Testbed) -> Comparison:
         ):
             raise CheckFailed("the bare view did not write an event for each tweet")
         after = {"workers": time.process_time()} | cpu.read_trees(bare_pids)
-        return _sample(before, after, tweets, baseline_split)
+        return _sample(before, after, tweets, baseline_cpu)
 
     def describe() -> str:
-        return f"{_describe(ours_split)}; limit: {_describe(baseline_split)}"
+        return f"{_describe(our_cpu)}; limit: {_describe(baseline_cpu)}"
 
     return Comparison(ours=ours, baseline=baseline, pid=web.pid, describe=describe)
 
 
 def _sample(
-    before: dict[str, float], after: dict[str, float], tweets: int, split: CpuByProcess
+    before: dict[str, float], after: dict[str, float], tweets: int, cpu_by_process: CpuByProcess
 ) -> Sample:
     """Returns the milliseconds of CPU for a tweet, from the seconds by process."""
     by_name = {name: (after[name] - before[name]) * 1000 / tweets for name in before}
     for name, milliseconds in by_name.items():
-        split[name].append(milliseconds)
+        cpu_by_process[name].append(milliseconds)
     return Sample(sum(by_name.values()))
 
 
@@ -125,10 +126,10 @@ def _find_servers() -> dict[str, int]:
     return {name: pids[command] for name, command in commands.items()}
 
 
-def _wait_for_all(testbed: Testbed, posted: TweetIdsByAuthor) -> None:
-    """Looks for the last tweet first, which costs the servers least."""
-    ids = {author: set(tweets) for author, tweets in posted.items()}
-    last_author = max(posted, key=lambda author: max(posted[author], default=0))
+def _wait_for_all(testbed: Testbed, posted_ids: TweetIdsByAuthor) -> None:
+    """Waits until all tweets are fully processed. The cheapest conditions are polled first."""
+    ids = {author: set(tweets) for author, tweets in posted_ids.items()}
+    last_author = max(posted_ids, key=lambda author: max(posted_ids[author], default=0))
 
     def is_in_timeline(author: int) -> bool:
         entries = testbed.redis.lrange(f"feed:{author}", 0, 2 * len(ids[author]))
@@ -147,9 +148,9 @@ def _wait_for_all(testbed: Testbed, posted: TweetIdsByAuthor) -> None:
         wait_until(is_done, problem="the tweets were not handled", poll_seconds=0.02)
 
 
-def _describe(split: CpuByProcess) -> str:
+def _describe(cpu_by_process: CpuByProcess) -> str:
     """Formats the medians of the rounds, the warm-up included, the largest first."""
-    medians = {name: statistics.median(values) for name, values in split.items()}
+    medians = {name: statistics.median(values) for name, values in cpu_by_process.items()}
     ordered = sorted(medians.items(), key=lambda pair: -pair[1])
     return ", ".join(f"{name} {milliseconds:.2f}" for name, milliseconds in ordered) + " ms"
 

@@ -11,14 +11,14 @@ from stream_framework.feed_managers.base import FanoutPriority, Manager
 from stream_framework.feeds.redis import RedisFeed
 from stream_framework.verbs.base import Add
 
-# Tasks run at once, in this process: no broker adds to their cost.
+# Tasks run eagerly in this process, so that their cost does not include a broker.
 Celery(set_as_current=True).conf.update(
     task_always_eager=True,
     task_serializer="pickle",  # the tasks' arguments are objects
     accept_content=["pickle"],
 )
 
-FOLLOWERS = {}  # ids by author
+FOLLOWERS = {}  # follower ids by author id
 
 
 class UserFeed(RedisFeed):
@@ -58,7 +58,7 @@ class Peer:
             self.manager.add_user_activity(author_id, activity)
 
     def read(self, user_ids, limit):
-        """Returns how many entries the pages have."""
+        """Reads a page of each user's timeline, and returns the length of each page."""
         return [len(HomeFeed(user_id)[:limit]) for user_id in user_ids]
 
 
