@@ -45,7 +45,8 @@ pytest_plugins = [
 
 # The servers log each request themselves.
 logging.getLogger("httpx").setLevel(logging.WARNING)
-# Each client of httpx would read all of the system's certificates, which takes 40 ms.
+# Without this cache, each httpx client would read all of the system's certificates, which takes 40
+# ms.
 httpx._transports.default.create_ssl_context = cache(httpx.create_ssl_context)
 
 
@@ -93,7 +94,7 @@ def pytest_configure(config: pytest.Config) -> None:
         max_examples=200 if is_full else 10,
         derandomize=not is_full,
         deadline=None,
-        # fixtures stay as they are from one example to the next; the tests take that into account
+        # Fixtures are not reset between examples. The tests take that into account.
         suppress_health_check=list(hypothesis.HealthCheck),
     )
     hypothesis.settings.load_profile("tests")
@@ -119,13 +120,13 @@ def pytest_sessionfinish() -> None:
 
 
 def pytest_runtest_setup() -> None:
-    """Importing wsgi.py or running a worker sets a deadline, which later tests must not inherit."""
+    """Clears the process's deadline, which importing wsgi.py or running a worker has set."""
     deadlines.set_for_process(None)
 
 
 @receiver(connection_created)
 def _allow_late_wakeups(connection: Any, **_: Any) -> None:
-    """The outbox may send its NOTIFY after a test, when pytest-django blocks the database."""
+    """Lets the outbox thread send its NOTIFY after a test, when pytest-django blocks queries."""
     if threading.current_thread().name == "outbox-wakeup":
         # pytest-django patches the class, so keep the real method on the instance.
         vars(connection)["ensure_connection"] = connection.ensure_connection
@@ -142,7 +143,8 @@ def django_db_setup(
             migrate_with_cache(request.config.cache.mkdir("migrated_sqlite"), migrate)
         else:
             migrate()
-        # The folder var/test_media outlives test databases, and tests leave documents behind.
+        # The folder var/test_media outlives test databases, and tests leave documents in the search
+        # index. So this site must adopt data that it did not create.
         SiteId.objects.update(began_empty=False)
         databases.adopt()
         storage.adopt()

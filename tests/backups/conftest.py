@@ -38,7 +38,10 @@ class OwnSite:
         media.delete()
 
     def back_up(self, *options: str, at_step: Callable[[str], object] = lambda _: None) -> Path:
-        """`at_step` receives each line that the command prints, before the command goes on."""
+        """Runs `manage.py backup`, and returns the new backup's folder.
+
+        `at_step` is called with each line that the command prints, before the command continues.
+        """
         self.output = _WatchedOutput(at_step)
         call_command("backup", self.backups, *options, stdout=self.output, stderr=self.output)
         return list_backups(self.backups)[-1]

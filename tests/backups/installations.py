@@ -26,7 +26,7 @@ CommandResult = subprocess.CompletedProcess[str]
 
 
 class Installation:
-    """Its data is in `folder/var`, and its `.env`, if it has one, in `folder`."""
+    """An installed site, with its data in `folder/var` and an optional `.env` in `folder`."""
 
     def __init__(self, folder: Path, **variables: str) -> None:
         folder.mkdir(exist_ok=True)
@@ -36,7 +36,7 @@ class Installation:
         self.program: tuple[str, ...] = (sys.executable, "manage.py")
 
     def unpack(self, format: int = 3) -> list[Read]:
-        """Unpacks the data of `tests/formats`. Returns the responses of the code that wrote it."""
+        """Unpacks an archive of `tests/formats`, and returns the responses recorded with it."""
         url = self.variables.get("DATABASE_URL")
         responses = unpack(format, "postgresql" if url else "sqlite", self.data)
         if url:
@@ -105,7 +105,7 @@ class Installation:
 
 @contextmanager
 def owned_database(purpose: str) -> Iterator[str]:
-    """Yields the URL of an empty database, for a role that owns it and has no other right."""
+    """Yields the URL of an empty database, whose owner role has no other privileges."""
     admin = settings.DATABASE_URL
     role = f"{urlsplit(admin).path[1:]}_owner_{purpose}"
     try:

@@ -26,7 +26,7 @@ def start_production() -> Iterator[StartProduction]:
 
 @pytest.fixture(scope="session")
 def served(tmp_path_factory: pytest.TempPathFactory, demo_data: Path) -> Iterator[Server]:
-    """The server of `make run`, once it has printed how to try it."""
+    """The server of `make run`, once it has printed its example `curl` command."""
     server = start("serve", tmp_path_factory.mktemp("served"), copy_of=demo_data, **QUICK_BCRYPT)
     try:
         server.process.wait_until(lambda: server.process.find_in_log(r"(curl .+)\n"))

@@ -1,4 +1,4 @@
-"""Imports production's settings in each environment that it reads as a line of JSON.
+"""Reads environments from stdin as JSON lines, and imports production's settings with each.
 
 Prints a line for each: `started`, or the error. Each import runs in a fork, which has loaded the
 libraries but none of the settings, and so costs a fraction of a new interpreter.
@@ -13,7 +13,7 @@ _LIBRARIES = ("django.db.models", "environs", "redis")
 
 
 def _import_settings(environment: dict[str, str]) -> str:
-    os.environ.update(environment)  # noqa: TID251 for the settings
+    os.environ.update(environment)  # noqa: TID251 settings read the environment
     try:
         import_module("twitter_project.settings.prod")
     except Exception as error:

@@ -21,8 +21,8 @@ WAIT_MILLISECONDS = 30_000
 expect.set_options(timeout=WAIT_MILLISECONDS)
 
 SCREENSHOT_DIR = ROOT / "var" / "screenshots"
-# Threads in place of two more processes take a tenth less CPU. So does keeping a tab's frame and
-# compositor from one page to the next.
+# Running the GPU and network services as threads instead of processes saves 10% of the CPU time. So
+# does reusing a tab's frame and compositor from one page to the next.
 _LOW_CPU_FLAGS = [
     "--in-process-gpu",
     "--enable-features=NetworkServiceInProcess2,RenderDocument:level/crashed-frame",
@@ -37,13 +37,13 @@ _OFFLINE_FLAGS = [
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:
-    """`make test-system` drives the site of `make run`. With --full, the real servers follow."""
+    """Runs browser tests on embedded backends by default, and on real servers with --full."""
     item.add_marker("long" if is_real() else "embedded")
 
 
 @pytest.fixture(scope="session")
 def chromium() -> dict[str, Any]:
-    """The options that launch Chromium. Tests that are skipped here start no site."""
+    """The options for launching Chromium. If it is missing, skips before a site is started."""
     return {
         "executable_path": need("chromium"),
         "env": environment_with() | {"FONTCONFIG_FILE": str(need("fonts"))},
@@ -53,10 +53,11 @@ def chromium() -> dict[str, Any]:
 
 @pytest.fixture(scope="package")
 def browser(chromium: dict[str, Any], site: str) -> Iterator[Browser]:
-    """Starts after the site and ends with the last browser test.
+    """A Chromium instance that starts after the site, and closes after the last browser test.
 
-    While it runs, so does Playwright's event loop in this thread: Django would refuse the
-    fixtures' queries, and no asynchronous test could start its own loop.
+    Playwright's event loop runs in this thread for as long as the browser does. If it ran earlier
+    or later, Django would refuse the fixtures' queries, and no asynchronous test could start its
+    own loop.
     """
     with pytest.MonkeyPatch.context() as patch:
         # Playwright's Node.js needs libatomic, which a minimal system has only in this download.
@@ -72,7 +73,7 @@ def browser(chromium: dict[str, Any], site: str) -> Iterator[Browser]:
 
 @pytest.fixture
 def whole_browser(browser: Browser, chromium: dict[str, Any]) -> Iterator[Browser]:
-    """Unlike the headless shell, it shows notifications. It can reach only this machine."""
+    """A full Chromium, limited to localhost. Unlike the headless shell, it shows notifications."""
     rules = "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost"
     overrides = {"executable_path": need("whole-chromium"), "args": [*_OFFLINE_FLAGS, rules]}
     with browser.browser_type.launch(**chromium | overrides) as instance:
@@ -88,9 +89,9 @@ def demo(tmp_path_factory: pytest.TempPathFactory, demo_data: Path) -> Iterator[
 
 @pytest.fixture(scope="package")
 def site(request: pytest.FixtureRequest) -> Iterator[str]:
-    """The URL of `make run`, or of a process between the real servers.
+    """The URL of the site under test: `make run`, or a web process on the real servers.
 
-    Its workers must end before other tests, whose messages they would take.
+    Its workers must stop before other tests run, because they would consume those tests' events.
     """
     if not is_real():
         yield request.getfixturevalue("demo")
@@ -108,7 +109,7 @@ def site(request: pytest.FixtureRequest) -> Iterator[str]:
 
 @pytest.fixture
 def open_browser(browser: Browser, request: pytest.FixtureRequest) -> Iterator[OpenBrowser]:
-    """Opens a browser of its own for each visitor. A console error fails the test."""
+    """Opens a separate browser context for each visitor. A console error fails the test."""
     contexts: list[BrowserContext] = []
     problems: list[str] = []
     has_demo = request.node.get_closest_marker("demo") is not None

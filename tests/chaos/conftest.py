@@ -1,4 +1,4 @@
-"""A system for these tests alone: its own servers, ports and folders, and every process."""
+"""Starts a separate system for the chaos tests, with its own servers, ports and processes."""
 
 import shutil
 import sys
@@ -23,7 +23,8 @@ from tests.support.programs import need
 from tests.support.proxy import Proxy
 from tests.support.redis_cluster import make_cluster
 
-# The Redis Cluster's timeout. A pause of the machine must not look like a dead master.
+# The Redis Cluster's node timeout. It is long enough that a stall of the machine does not look like
+# a dead master.
 NODE_TIMEOUT_SECONDS = 4.0
 
 
@@ -53,7 +54,7 @@ def deployment(request: pytest.FixtureRequest, outside: Outside) -> Iterator[Dep
     with ExitStack() as stack:
         folder = Path(tempfile.mkdtemp(prefix="microblog-chaos-", dir="/var/tmp"))
         stack.callback(shutil.rmtree, folder, ignore_errors=True)
-        folder.chmod(0o755)  # PostgreSQL's own user reads below it
+        folder.chmod(0o755)  # PostgreSQL's user needs access to its subfolder
         (folder / "log").mkdir()
         server_ports = Ports(*(ports.find_free() for _ in range(8)))
         servers = list_servers(folder, clone=folder, server_ports=server_ports, is_brief=True)

@@ -27,7 +27,7 @@ class Deployment(Site):
     environment: dict[str, str]
     management: str  # the URL of RabbitMQ's management API
     folder: Path
-    standby_port: int  # PostgreSQL's standby; every process knows it
+    standby_port: int  # the PostgreSQL standby's port, which is in every DATABASE_URL
 
     @property
     def postgres_url(self) -> str:
@@ -73,7 +73,7 @@ def process_component(
 
 def _environment(environment: dict[str, str]) -> dict[str, str]:
     return {
-        **os.environ,  # noqa: TID251 the child's is the test's own
+        **os.environ,  # noqa: TID251 the child inherits the test's environment
         "DJANGO_SETTINGS_MODULE": "twitter_project.settings.test",
         **environment,
     }

@@ -26,11 +26,11 @@ class Targets:
     proxies: dict[str, Proxy]
     rabbitmq: Component
     rabbitmq_environment: dict[str, str]
-    # direct, not through the proxies
+    # These three addresses bypass the proxies.
     postgres_url: str
     elasticsearch_url: str
     redis_port: int
-    cluster: RedisClusterServers | None = None  # instead of the one Redis
+    cluster: RedisClusterServers | None = None  # if set, it replaces the single Redis server
 
     def redis_ports(self) -> list[int]:
         """Returns the port of the single Redis, or the ports of the cluster's running masters."""
@@ -95,8 +95,10 @@ def _list_faults(targets: Targets, rng: random.Random, max_pause: float) -> Iter
 
 
 def _list_cluster_faults(cluster: RedisClusterServers, rng: random.Random) -> Iterator[Fault]:
-    """Yields faults that leave the cluster healthy, as it survives only one lost master at a
-    time.
+    """Yields faults of the Redis Cluster.
+
+    Each fault waits until the cluster is healthy again, because it survives only one lost master at
+    a time.
     """
 
     def fail_over() -> None:
@@ -121,7 +123,7 @@ def _list_cluster_faults(cluster: RedisClusterServers, rng: random.Random) -> It
 
 
 def _fill_redis(targets: Targets, on: bool) -> None:
-    """At its memory limit Redis refuses writes."""
+    """Turns a simulated out-of-memory state on or off. In that state, Redis refuses writes."""
     for port in targets.redis_ports():
         with redis.Redis(port=port) as client:
             _retry(partial(client.config_set, "maxmemory", 1 if on else 0))
@@ -135,7 +137,7 @@ def _block(targets: Targets, on: bool) -> None:
 
 
 def _alarm(targets: Targets, on: bool) -> None:
-    """During an alarm RabbitMQ reads nothing from connections that publish."""
+    """Turns RabbitMQ's memory alarm on or off. During an alarm, it blocks all publishers."""
     limit = "0" if on else "0.8"
     command = [str(need("rabbitmqctl")), "set_vm_memory_high_watermark", limit]
     environment = BASE_ENVIRONMENT | targets.rabbitmq_environment
@@ -164,12 +166,12 @@ def _drop_connections(targets: Targets) -> None:
     _retry(drop)
 
 
-def _retry(act: Callable[[], object]) -> None:
-    """Retries: the server may still be starting after the previous fault."""
+def _retry(action: Callable[[], object]) -> None:
+    """Retries the action, because a server may still be starting after the previous fault."""
     deadline = time.monotonic() + 90
     while True:
         try:
-            act()
+            action()
             return
         except Exception:
             if time.monotonic() > deadline:

@@ -1,7 +1,8 @@
-"""An author shuts a follower out while a host is lost. No host may show them the next tweets.
+"""Checks that private tweets do not leak from stale caches while a host is down.
 
-Before the loss, every host has read that the account is open and that the reader follows it. The
-reader uses our API and an app.
+Before the outage, every host has seen that the author's account is unlocked and that the reader
+follows it. During the outage, the author locks the account, removes the follower and posts. No host
+may show these tweets to the reader, through our API or the Mastodon API.
 """
 
 import threading
@@ -20,13 +21,11 @@ _TIMEOUT_SECONDS = 5.0
 
 
 class LeakCheck:
-    """Looks for leaks during one outage. `begin` starts the author and the reader, and `end` stops
-    them.
-    """
+    """Looks for leaks during one outage, between the calls of `begin` and `end`."""
 
     def __init__(self, webs: Sequence[str], set_up: SetUp) -> None:
         self.leaks: list[str] = []
-        self.reads = 0  # reads that got a response while a secret existed
+        self.reads = 0  # reads that got a response while a private tweet existed
         self._author = set_up.register(webs[0])
         self._reader, self._app_token = set_up.register_by_app(webs[0])
         self._word = unique_word()
@@ -54,7 +53,11 @@ class LeakCheck:
         self._client.close()
 
     def _write(self, webs: Sequence[str]) -> None:
-        """Repeats each step until it is acknowledged. The tweets are private by the lock alone."""
+        """Locks the account, removes the follower, and keeps posting. Each step is retried.
+
+        The tweets do not specify a visibility, so they are private only because the account is
+        locked.
+        """
         base_urls = cycle(webs)
 
         def send(method: str, path: str, body: object = None) -> Any:

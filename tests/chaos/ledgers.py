@@ -15,7 +15,7 @@ UNION ALL SELECT 'follow', following_id, follower_id FROM accounts_follow
 def compare_tweets(
     site: Site, ledgers: list[Ledger], *, word: str = "Chaos"
 ) -> tuple[list[str], list[str], int]:
-    """Returns lost writes, doubled tweets, and the number of tweets checked."""
+    """Returns lost writes, duplicated tweets, and the number of tweets checked."""
     ids_by_text: dict[str, list[int]] = {}
     for id, content in site.query(
         f"SELECT id, content FROM tweets_tweet WHERE content LIKE '{word} %'"
@@ -64,7 +64,8 @@ def compare_media(site: Site, ledgers: list[Ledger]) -> tuple[list[str], int]:
     tweet_ids = {id for (id,) in rows}
     media_urls = {id: url for ledger in ledgers for id, url in ledger.media_urls.items()}
     with httpx.Client(base_url=site.webs[0], timeout=25) as client:
-        for id in tweet_ids & media_urls.keys():  # media may rename a file while tweets is down
+        # Read the URLs again. The media service may rename a file while the tweets service is down.
+        for id in tweet_ids & media_urls.keys():
             [attachment] = client.get(f"/tweet/{id}").json()["tweet"]["media"]
             media_urls[id] = attachment["url"]
         statuses = {id: client.get(url).status_code for id, url in media_urls.items()}
@@ -77,9 +78,7 @@ def compare_media(site: Site, ledgers: list[Ledger]) -> tuple[list[str], int]:
 
 
 def compare_toggles(site: Site, people: list[Person]) -> tuple[list[str], int]:
-    """Returns the likes, reposts and follows that contradict their response, and a count
-    checked.
-    """
+    """Returns the likes, reposts and follows with a wrong state, and the number checked."""
     stored = set(site.query(_TOGGLES_SQL))
     ids = dict(site.query("SELECT username, id FROM accounts_user"))
     deleted = {id for person in people for id in person.ledger.deletions_tried}

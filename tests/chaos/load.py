@@ -1,4 +1,4 @@
-"""A mixed load. Each person records which requests were acknowledged."""
+"""Generates a mixed load. Each simulated person records which requests were acknowledged."""
 
 import random
 import threading
@@ -17,9 +17,9 @@ from upkeep.seeding.rows import PASSWORD
 
 _PAUSE_SECONDS = (0.02, 0.2)
 _MAX_ATTEMPTS = 50
-_LINKS_PER_PERSON = 50  # stays below the hourly limit of fetches
+_LINKS_PER_PERSON = 50  # stays below the hourly limit of link previews
 _RENEW_SECONDS = 600  # an access token lasts 15 minutes
-_EXPECTED_STATUSES = (200, 204, 400, 404)  # 400: following oneself
+_EXPECTED_STATUSES = (200, 204, 400, 404)  # an attempt to follow oneself gets a 400
 _OTHER_PASSWORD = f"{PASSWORD}-2"
 
 
@@ -33,7 +33,7 @@ class Ledger:
     mentioned: dict[int, str] = field(default_factory=dict)  # the mentioned username, by tweet
     media_urls: dict[int, str] = field(default_factory=dict)  # by tweet id
     deletions_tried: set[int] = field(default_factory=set)
-    deleted: set[int] = field(default_factory=set)  # acknowledged
+    deleted: set[int] = field(default_factory=set)  # deletions that were acknowledged
     # Whether each like, repost and follow exists, according to the last response. After a request
     # without a response it stays unknown (None), because that request may still take effect at any
     # time.
@@ -61,7 +61,7 @@ class Person(threading.Thread):
     ) -> None:
         super().__init__(name=name, daemon=True)
         self.ledger = Ledger()
-        self._text = f"{word} {number} number"  # a counter follows
+        self._text = f"{word} {number} number"  # each tweet appends a counter
         self._site, self._webs = site, site.webs
         self._stop_event = stop
         self._links = [
@@ -71,7 +71,7 @@ class Person(threading.Thread):
         self._client = httpx.Client(timeout=25)
         self._seen: list[str] = []  # ids of tweets
         self._others: list[tuple[str, str]] = []  # ids and usernames
-        self._acquaintances: list[tuple[str, str]] = []  # they always stay among the others
+        self._acquaintances: list[tuple[str, str]] = []  # these users are always kept in `_others`
         self._own_ids: list[int] = []
         self._renew_at = 0.0
 
@@ -90,7 +90,7 @@ class Person(threading.Thread):
         self._acquaintances.append((response.raise_for_status().json()["user"]["id"], name))
 
     def end_sessions(self) -> list[str]:
-        """Changes the password and back. Returns the Authorization headers that must be refused."""
+        """Ends all sessions by changing the password twice. Returns the revoked auth headers."""
         revoked_headers = []
         for old, new in [(PASSWORD, _OTHER_PASSWORD), (_OTHER_PASSWORD, PASSWORD)]:
             self.sign_in(old)
@@ -107,7 +107,8 @@ class Person(threading.Thread):
         actions += [self._repost, self._follow, self._remove, self._reply]
         while not self._stop_event.wait(self._rng.uniform(*_PAUSE_SECONDS) * self._site.slowness):
             if time.monotonic() > self._renew_at:
-                with suppress(httpx.HTTPError):  # it tries again before the next request
+                # a failed log-in is retried before the next request
+                with suppress(httpx.HTTPError):
                     self.sign_in()
             self._rng.choices(actions, weights=[35, 20, 10, 10, 5, 8, 5, 7])[0]()
         self._client.close()
@@ -120,7 +121,7 @@ class Person(threading.Thread):
             self._write(f"/tweet/{self._rng.choice(self._seen)}/reply")
 
     def _write(self, path: str) -> None:
-        """Half of the posts have an idempotency key and are retried; each must be written once."""
+        """Posts a tweet. Half of the posts have an idempotency key, and are retried."""
         text, name = f"{self._text} {len(self.ledger.tried)}.", ""
         if self._others and self._rng.random() < 0.3:
             name = self._rng.choice(self._others)[1]
@@ -162,7 +163,7 @@ class Person(threading.Thread):
         if response is not None and response.status_code == 200:
             for tweet in response.json()["tweets"]:
                 self._see(tweet["id"])
-                if tweet["author"]:  # null while accounts is down
+                if tweet["author"]:  # null while the accounts service is down
                     other = (tweet["user_id"], tweet["author"]["username"])
                     self._others = [*self._acquaintances, *self._others[-19:], other]
 
@@ -217,7 +218,7 @@ class Person(threading.Thread):
             self.ledger.responses[type(error).__name__] += 1
             return None
         self.ledger.responses[str(response.status_code)] += 1
-        if (path, response.status_code) == ("/media", 429):  # others occupy the threads for uploads
+        if (path, response.status_code) == ("/media", 429):  # all upload threads are busy
             return response
         if response.status_code not in (*_EXPECTED_STATUSES, *self._site.unavailable):
             self.ledger.unexpected.append(

@@ -1,7 +1,7 @@
-"""The load of polls, threads, drafts, lists, muted words, messages, reports, exports and imports.
+"""Generates load on polls, threads, drafts, lists, filters, chats, reports and archives.
 
-Each round has a new account, so a long run reaches no daily limit. Each write has a unique name,
-and is repeated with the same idempotency key until it gets a response.
+Each round uses a new account, so a long run does not hit any daily limit. Each write has a unique
+name, and is repeated with the same idempotency key until it gets a response.
 """
 
 import random
@@ -21,7 +21,7 @@ from tests.support.drafts import DRAFTS, SCHEDULED, body_of, later
 from tests.support.factories import PASSWORD
 from tests.support.people import Member, unique_word
 
-POSTS_PER_THREAD = 3  # drafts and imports have as many
+POSTS_PER_THREAD = 3  # also the number of posts in a draft and in an import
 _PAUSE_SECONDS = (0.05, 0.2)
 _DUE_SECONDS = (2, 8)
 
@@ -33,11 +33,11 @@ class _Ended(Exception):
 
 
 class Newcomers(threading.Thread):
-    """Plays rounds until `stop` is set."""
+    """Repeatedly registers a new user and uses each feature once, until `stop` is set."""
 
     def __init__(self, site: Site, stop: threading.Event, *, seed: int) -> None:
         super().__init__(daemon=True)
-        self.word = unique_word()  # begins every name
+        self.word = unique_word()  # the prefix of every write's name
         self.tried: set[Write] = set()
         self.acknowledged: set[Write] = set()
         self.responses: Counter[str] = Counter()
@@ -92,7 +92,7 @@ class Newcomers(threading.Thread):
             self._write(("published", name), me.headers, f"{DRAFTS}/{id}/publish")
 
     def _schedule(self, me: Member, name: str) -> None:
-        """After an outage it may be posted already (404), or its time may be past (422)."""
+        """Schedules a thread. A late retry may find it posted (404) or its time past (422)."""
         at = later(seconds=self._rng.uniform(*_DUE_SECONDS))
         body = body_of(*_post_texts("scheduled", name), scheduled_at=at)
         self._write(("scheduled", name), me.headers, SCHEDULED, json=body, refusals=[404, 422])
@@ -111,7 +111,10 @@ class Newcomers(threading.Thread):
         self._write(("message", name), me.headers, "/tweet", json=body)
 
     def _report(self, me: Member, name: str) -> None:
-        """The admin refuses a repeated decision by showing the page again (200)."""
+        """Reports a tweet, and decides the case as a moderator.
+
+        The admin rejects a repeated decision by showing the form again, with status 200.
+        """
         spam = self._request(
             "POST", "/tweet", headers=me.headers, json={"content": "Cheap watches."}
         )
@@ -127,7 +130,7 @@ class Newcomers(threading.Thread):
         self._write(("export", name), me.headers, "/users/me/export", json={"password": PASSWORD})
 
     def _import(self, me: Member, name: str) -> None:
-        """Others may occupy the threads for uploads (429)."""
+        """Imports an archive. It accepts a 429, which means that all upload threads are busy."""
         tweets = (x_tweet(id, text) for id, text in enumerate(_post_texts("import", name), 1))
         self._write(
             ("import", name),

@@ -35,7 +35,7 @@ class Outside(loopback_sites.Site):
 
     def compare_pushes(self, ledgers: list[Ledger]) -> tuple[list[str], int]:
         """Returns the mentions that did not get exactly one push, and the number checked."""
-        tags: dict[tuple[str, str], set[str]] = {}  # a device shows one push for each tag
+        tags: dict[tuple[str, str], set[str]] = {}  # a device merges pushes with the same tag
         for request in self.received:
             if device := self._devices.get(name := request.path.removeprefix("/push/")):
                 push = device.decrypt(request)
@@ -50,9 +50,10 @@ class Outside(loopback_sites.Site):
         return problems, len(expected)
 
     def compare_previews(self, site: Site) -> tuple[list[str], int]:
-        """Returns tweets without their preview, and the number of those checked.
+        """Returns tweets without their preview, and the number of tweets checked.
 
-        A fetch may fail if its worker is paused beyond the deadline, or is killed again and again.
+        Failed fetches are ignored. A fetch may fail if its worker is paused beyond the deadline, or
+        is killed again and again.
         """
         failed = {
             url for (url,) in site.query("SELECT url FROM media_linkpreview WHERE title = ''")

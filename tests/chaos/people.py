@@ -15,8 +15,9 @@ SHORT_NODES = 60
 
 
 def seed_people(site: Site, rng: random.Random, nodes: int | None) -> list[str]:
-    """Creates the graph's `nodes` best connected people (all if None) and the follows among
-    them.
+    """Creates users and follows from the graph, and returns the usernames.
+
+    If `nodes` is given, only that many of the best-connected users are created.
     """
     if GRAPH:
         edges = [tuple(line.split()[:2]) for line in GRAPH.read_text().splitlines() if line]
@@ -25,7 +26,7 @@ def seed_people(site: Site, rng: random.Random, nodes: int | None) -> list[str]:
         edges = [(str(a), str(b)) for a in range(200) for b in rng.sample(range(200), 10)]
     names = sorted({name for edge in edges for name in edge})
     if nodes is not None:
-        # Choosing the best connected keeps the subgraph as dense as the whole
+        # Choosing the best-connected users keeps the subgraph as dense as the whole graph.
         degrees = Counter(name for edge in edges for name in edge)
         names = sorted(names, key=lambda name: (-degrees[name], name))[:nodes]
     name_set = set(names)
@@ -34,14 +35,14 @@ def seed_people(site: Site, rng: random.Random, nodes: int | None) -> list[str]:
     file.write_text("\n".join(map(" ".join, selected_edges)))
     result = site.manage("seed_demo", "--graph", str(file))
     assert result.returncode == 0, result.stderr
-    # the whole graph is some 40,000 events
+    # The whole graph takes longer, because it causes about 40,000 events.
     wait_until(lambda: not in_flight(site), START_SECONDS if nodes else 4 * START_SECONDS)
     with_account = {name for edge in selected_edges for name in edge}
     return [f"node-{name}" for name in names if name in with_account]
 
 
 def in_flight(site: Site) -> dict[str, int]:
-    """Counts unhandled messages and events, by queue."""
+    """Counts the unhandled events in each queue and in the outbox."""
     try:
         waiting = {name: depth for name, depth in site.depths().items() if depth}
         [(pending,)] = site.query(

@@ -21,16 +21,17 @@ _PROBE_EVERY_SECONDS = 1.5
 _POLL_SECONDS = 0.5
 # The site works again when this many probes in a row have passed, one for each follower.
 FOLLOWER_COUNT = 8
-# Longer than the engines take to notice a loss: an early success may precede their failover.
+# The minimum probing time. It exceeds the time that the servers take to detect a lost host, because
+# probes may succeed before a failover has even begun.
 _MIN_SECONDS = 40.0
 _MAX_SECONDS = 150.0
 
 
 class Times(NamedTuple):
-    """Seconds since the loss, or None for a failure."""
+    """The seconds from the loss of the host until each step succeeded, or None if it failed."""
 
-    feeds: float | None  # a new tweet was accepted, and was in a follower's feed
-    search: float | None  # and a search found it
+    feeds: float | None  # until a new tweet was in a follower's feed
+    search: float | None  # until a search found that tweet
 
 
 class Probes:
@@ -47,7 +48,7 @@ class Probes:
         self._client.close()
 
     def measure(self, webs: Sequence[str]) -> Times:
-        """Probes until the site works again, and says since when it has worked without failure."""
+        """Probes until the site works again, and returns the times at which it recovered."""
         with self.run(webs) as probes, suppress(TimeoutError):
             time.sleep(_MIN_SECONDS)
             wait_until(lambda: _has_recovered(probes), _MAX_SECONDS - _MIN_SECONDS, poll_seconds=1)
@@ -74,7 +75,7 @@ class Probes:
                 starting.result()
 
     def find_failing_writes(self, webs: Sequence[str]) -> list[str]:
-        """Returns the failing writes among those that no probe makes.
+        """Tries an upload, a like and a follow on each server. Returns the URLs that fail.
 
         Each gets three attempts, because a pooled connection may be dead.
         """
@@ -136,7 +137,10 @@ def count_lost_seconds(probes: Sequence[Future[Times]]) -> float:
 
 
 def _has_recovered(probes: Sequence[Future[Times]]) -> bool:
-    """Waits for the running probes only if the finished probes show a recovery."""
+    """Returns whether the latest probes have all passed.
+
+    It waits for the running probes only if the finished probes already show a recovery.
+    """
     started = list(probes)
     if None in _summarize([probe.result() for probe in started if probe.done()]):
         return False

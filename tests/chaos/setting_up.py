@@ -1,4 +1,4 @@
-"""Makes the accounts that an outage needs, on a site that may still be busy recovering."""
+"""Creates the accounts for an outage test, on a site that may still be busy recovering."""
 
 import time
 from collections.abc import Callable
@@ -20,7 +20,7 @@ class _Unavailable(Exception):
 
 
 class SetUp:
-    """Waits out each response that says "try again", and reports it."""
+    """Sends set-up requests. While the site is unavailable, it logs that and retries."""
 
     def __init__(self, site: WebServers, say: Callable[[str], None]) -> None:
         self._site, self._say = site, say
@@ -34,7 +34,7 @@ class SetUp:
         self.send("POST", f"{web}/follow", json=body, headers=follower.headers)
 
     def register(self, web: str) -> Member:
-        """Each attempt takes a new name, because a failed attempt may have made its account."""
+        """Registers a user. Each retry uses a new name, as the previous name may be taken."""
         session = self._repeat(
             lambda: self._send("POST", f"{web}/users/register", json=_invent_identity())
         )

@@ -1,4 +1,4 @@
-"""The load and the checks reach a running system through `Site`, on one machine or on three."""
+"""`Site`, the interface through which the load and the checks access a system on 1 or 3 hosts."""
 
 import subprocess
 from abc import ABC, abstractmethod
@@ -19,7 +19,7 @@ class WebServers:
 
     # The statuses that say "try again".
     unavailable: ClassVar[tuple[int, ...]] = (503,)
-    # The load's pauses are this many times as long.
+    # The factor by which the pauses between the load's requests are multiplied.
     slowness: ClassVar[float] = 1.0
 
     webs: list[str]  # the URLs to which clients send requests
@@ -54,7 +54,8 @@ class Site(WebServers, ABC):
     def depths(self) -> dict[str, int]:
         """Returns each queue's recent number of messages, including unacknowledged messages.
 
-        A RabbitMQ that just started has not counted some queues: these count as one message.
+        Just after its start, RabbitMQ has no count for some queues. These are reported as
+        non-empty.
         """
         return {queue["name"]: int(queue.get("messages", 1)) for queue in self.list_queues()}
 

@@ -1,4 +1,4 @@
-"""A PostgreSQL standby that follows the deployment's primary."""
+"""A PostgreSQL standby that replicates the deployment's primary."""
 
 import shutil
 import subprocess
@@ -39,7 +39,7 @@ class Standby:
         return str(rows[0][0]) if rows else None
 
     def wait_for(self, acknowledged_by: str) -> None:
-        """Makes commits wait for this standby; `""` makes replication asynchronous."""
+        """Makes commits wait for the named standby. An empty name makes them asynchronous."""
         self.primary.execute(f"ALTER SYSTEM SET synchronous_standby_names = '{acknowledged_by}'")
         self.primary.execute("SELECT pg_reload_conf()")
         if acknowledged_by:
@@ -55,7 +55,7 @@ class Standby:
 
 @contextmanager
 def standby_of(deployment: Deployment) -> Iterator[Standby]:
-    """Runs a standby as in docs/operations/outages.md, on the port that the processes know."""
+    """Runs a standby as in docs/operations/outages.md, on the port in DATABASE_URL."""
     folder = deployment.folder / NAME
     folder.mkdir()
     server_ports = Ports(postgres=deployment.standby_port)

@@ -1,4 +1,4 @@
-"""The hosts of `make hosts` as a site under test, and what can happen to each of them."""
+"""The hosts of `make hosts` as a site under test, and the faults that a host can suffer."""
 
 import signal
 import subprocess
@@ -18,7 +18,7 @@ from tests.chaos.site import Site
 class Fault(NamedTuple):
     begin: Callable[[Host], object]
     end: Callable[[Host], object]
-    is_reachable: bool = False  # by clients
+    is_reachable: bool = False  # whether clients can still reach the host
 
 
 FAULTS = {
@@ -31,7 +31,7 @@ FAULTS = {
 
 
 class ThreeHosts(Site):
-    unavailable = (502, 503, 504)  # a proxy responds for a server that it has lost
+    unavailable = (502, 503, 504)  # HAProxy sends these if its backend is down
     slowness = 10.0
 
     def __init__(self, folder: Path) -> None:
@@ -49,7 +49,10 @@ class ThreeHosts(Site):
         return list(health.query_rabbitmq(HOSTS[0], "queues?columns=name,messages"))
 
     def route_to(self, hosts: list[Host]) -> None:
-        """Stands in for a load balancer. The list keeps its length, because threads read it."""
+        """Sends the load only to these hosts, as a load balancer would.
+
+        The length of `webs` must not change, because other threads are reading the list.
+        """
         self.webs[:] = [web_of(hosts[index % len(hosts)]) for index in range(len(HOSTS))]
 
 

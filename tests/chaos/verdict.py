@@ -52,7 +52,7 @@ UNION ALL SELECT 'preview', id FROM media_linkpreview WHERE due_at IS NOT NULL
 
 
 def wait_until_idle(site: Site) -> None:
-    """Waits for all work that is due in a table, and then for their events."""
+    """Waits until all background work in the database is done and its events are handled."""
     wait_until(lambda: not site.query(_DUE_WORK_SQL), START_SECONDS, poll_seconds=0.2)
     wait_until(lambda: not in_flight(site), START_SECONDS, poll_seconds=0.2)
 
@@ -79,7 +79,7 @@ def counting_losses_after_failure(
         except TimeoutError:
             say("chaos: ended early; nothing was counted, because the database does not respond")
         else:
-            with suppress(Exception):  # a server may stay down; then its waiting work is listed
+            with suppress(Exception):  # if a server is still down, pending work is reported
                 wait_until_idle(site)
             lost, twice, tweets = compare_tweets(site, list_ledgers(), word=word)
             others = [

@@ -1,4 +1,4 @@
-"""Runs a client beside a server of its own."""
+"""Runs a third-party client against a server that is started for it."""
 
 import subprocess
 from collections.abc import Iterator
@@ -11,7 +11,7 @@ from deploy.local import ports
 from tests.support.programs import environment_with
 from tests.support.serving import QUICK, start
 
-PORT_OF_SUITES = 3000  # the tests of toot and of Mastodon.py have this number in their text
+PORT_OF_SUITES = 3000  # this port is hard-coded in the tests of toot and Mastodon.py
 ONLY_LOOPBACK = Path(__file__).with_name("loopback")  # for PYTHONPATH
 
 

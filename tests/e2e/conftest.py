@@ -18,7 +18,7 @@ _WORKERS = {"tweets": "run_tweets_worker", "feed": "run_feed_worker", "search": 
 class Webs:
     users: str
     tweets: str
-    feed: str  # and search
+    feed: str  # this process also serves search
 
 
 @pytest.fixture(scope="package")

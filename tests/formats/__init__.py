@@ -1,4 +1,4 @@
 import pytest
 
-# Their failed assertions show the values, as those of a test do.
+# Makes failed assertions in these helper modules show their values, as they do in tests.
 pytest.register_assert_rewrite("tests.formats.opening", "tests.formats.using")

@@ -1,4 +1,4 @@
-"""Corrects format 4's responses to apps, where Mastodon's clients need other values."""
+"""Adjusts format 4's recorded Mastodon API responses for deliberate compatibility fixes."""
 
 import json
 import re
@@ -9,7 +9,7 @@ from tests.formats.reading import Read
 
 _OFFSET = 2 * 10**18
 _STATUS_ID_FIELDS = ("in_reply_to_id", "quoted_status_id", "status_id")
-# A boost repeated these fields of its status.
+# In format 4, a boost repeated these fields of the boosted status.
 _BOOST_FIELDS = (
     *("uri", "url", "content", "spoiler_text", "sensitive", "language", "card"),
     *("replies_count", "reblogs_count", "favourites_count", "quotes_count"),
@@ -25,11 +25,14 @@ def correct_statuses(old: Read) -> Read:
 
 
 def correct_notifications(site: Site, old: Read) -> Read:
-    """Format 4 gave apps ids of notifications that JavaScript rounds. Each leads to its new id."""
+    """Replaces the notification ids in a recorded response by their current ids.
+
+    Format 4's ids were so large that JavaScript rounded them. Each old id must still resolve.
+    """
 
     def convert(id: object) -> str:
         new = site.do(old.name, "GET", f"/api/v1/notifications/{id}")["id"]
-        assert int(new) >> 12 == int(str(id)) >> 22  # the millisecond
+        assert int(new) >> 12 == int(str(id)) >> 22  # both ids encode the same millisecond
         return new
 
     def correct(entity: Any) -> Any:
@@ -63,7 +66,7 @@ def _correct(entity: dict[str, Any]) -> Any:
         entity["uri"] = entity["url"] = re.sub(r"/0+(\d+)$", r"/\1", entity["url"])
     if "quote_approval" in entity and entity["reblog"]:
         entity = {name: value for name, value in entity.items() if name not in _BOOST_FIELDS}
-    if quoted := entity.get("quoted_status"):  # its marks were always false
+    if quoted := entity.get("quoted_status"):  # in format 4, its marks were always false
         entity["quoted_status"] = {name: quoted[name] for name in quoted.keys() - _MARKS}
     if "last_read_id" in entity.get("home", ()):
         entity["home"]["last_read_id"] = _add_offset(entity["home"]["last_read_id"])

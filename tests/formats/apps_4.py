@@ -19,14 +19,14 @@ from tests.support.loopback_sites import respond
 APP_USERS = ("heidi", "ivan", "judy", "alice", "bob")
 HEIDI_APP, IVAN_APP, JUDY_APP = map(app_of, APP_USERS[:3])
 READ_ONLY, REVOKED, WITHOUT_USER = map(app_of, ("a reader", "a former user", "nobody"))
-# The names of heidi's two devices and ivan's. A push to `BUSY` waits for its retry.
+# The names of heidi's two devices and of ivan's device. A push to `BUSY` waits for its retry.
 PHONE, LAPTOP, BUSY = "phone", "laptop", "busy"
 PUSH_RETRY_SECONDS = 1800
 WAITING_PUSH = "@ivan this push has to wait"
 
 
 def write(site: Site, servers: Servers, credentials: Credentials) -> list[str]:
-    """Returns the ids of the new tweets."""
+    """Writes the data, and returns the ids of the new tweets."""
     _authorize(site, credentials)
     _subscribe(site, servers, credentials)
     _save_preferences(site)
@@ -55,7 +55,10 @@ def _authorize(site: Site, credentials: Credentials) -> None:
 
 
 def _subscribe(site: Site, servers: Servers, credentials: Credentials) -> None:
-    """Ivan's app asks for the standard encoding, and judy's push service refuses the site."""
+    """Subscribes four devices to Web Push.
+
+    Ivan's app asks for the standard encoding, and judy's push service responds with 403.
+    """
     names = (PHONE, LAPTOP, BUSY, "refusing")
     credentials.devices = devices = {name: create_device() for name in names}
     servers.push.routes["/refusing"] = respond(403)
@@ -111,12 +114,12 @@ def _post(site: Site, servers: Servers) -> list[str]:
 
 
 def _mark_as_read(site: Site) -> None:
-    """Heidi's markers are in the middle of her lists, and judy clears her notifications."""
-    for place in (3, 2):
+    """Sets heidi's read markers to the middle of her lists, and clears judy's notifications."""
+    for index in (3, 2):
         lists = {"home": "timelines/home", "notifications": "notifications"}
         markers = {
             name: {
-                "last_read_id": site.ask(HEIDI_APP, "GET", f"/api/v1/{path}").json()[place]["id"]
+                "last_read_id": site.ask(HEIDI_APP, "GET", f"/api/v1/{path}").json()[index]["id"]
             }
             for name, path in lists.items()
         }
@@ -125,7 +128,7 @@ def _mark_as_read(site: Site) -> None:
 
 
 def begin_sessions(site: Site, credentials: Credentials) -> None:
-    """Comes last, because an authorization code expires after ten minutes."""
+    """Gets an authorization code and a refresh token. Call it last, as the code expires soon."""
     credentials.authorization_code = Browser(site, credentials.cookies).allow(credentials.app)
     login = {"email": email_of("ivan"), "password": password_of("ivan")}
     spent_token = site.do("", "POST", "/users/login", **login)["refresh"]

@@ -30,8 +30,9 @@ class Browser:
         return httpx.get(self._address + path, cookies=self.cookies, timeout=60)
 
     def submit(self, path: str, **form: object) -> str:
-        """Returns the URL to which the response redirects."""
-        # httpx would refuse a redirect to an app's own scheme, even without following it.
+        """Submits a form, and returns the URL to which the response redirects."""
+        # The transport is used directly, because httpx's client rejects a redirect to an app's
+        # custom scheme, even without following it.
         request = httpx.Request("POST", self._address + path, data=form, cookies=self.cookies)
         with httpx.HTTPTransport() as transport:
             response = transport.handle_request(request)

@@ -3,7 +3,7 @@
     python -m tests.formats.clock UNIX_TIME COMMAND ...
 
 Stored data ages: polls end, and notifications are pruned. With this clock a test has the same
-result in every year. PostgreSQL's own clock stays as it is.
+result whenever it runs. PostgreSQL's clock is not changed.
 """
 
 import runpy
@@ -12,7 +12,7 @@ import time
 from datetime import datetime, tzinfo
 from importlib import import_module
 
-# `datetime.now` is built in and cannot be replaced, so these modules get another class.
+# `datetime.now` is built in and cannot be replaced, so these modules get a `datetime` subclass.
 _PATCHED_MODULES = ("django.utils.timezone", "jwt.api_jwt", "rest_framework_simplejwt.utils")
 
 

@@ -1,6 +1,6 @@
 """The secrets that users, their apps and their devices hold for the test data.
 
-A server stores only digests or public halves of these. They belong to no real site.
+A server stores only their digests or public keys. They do not belong to any real site.
 """
 
 from dataclasses import dataclass, field

@@ -1,4 +1,4 @@
-"""The mail server and the push service to which a site of the test data sends."""
+"""A local mail server and push service, which receive what the site under test sends."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -15,14 +15,14 @@ from tests.support.mail_server import MailServer
 class Servers:
     mail: MailServer
     push: loopback_sites.Site
-    environment: dict[str, str]  # lets a site reach them
+    environment: dict[str, str]  # the variables that point a site at these servers
 
     def read_mails(self, name: str) -> list[str]:
         mails = [mail for mail in self.mail.mails if mail["To"] == email_of(name)]
         return [mail.get_content() for mail in mails]
 
     def list_pushes(self, device: str) -> list[loopback_sites.Received]:
-        """The path of a device's endpoint is its name."""
+        """Returns the requests to the device's endpoint, whose path is the device's name."""
         return [request for request in self.push.received if request.path == f"/{device}"]
 
 

@@ -2,7 +2,7 @@
 
     python -m tests.formats.make FORMAT CHECKOUT [DATABASE_URL]
 
-CHECKOUT is a folder with the code of that format and its packages in `.venv`. The URL names an
+CHECKOUT is a folder with the code of that format and its packages in `.venv`. The URL points to an
 empty PostgreSQL database; without it the database is SQLite. From format 4 on, that code also
 writes a backup of the same data.
 """
@@ -58,7 +58,7 @@ class Checkout:
 
     @contextmanager
     def serve(self, **variables: str) -> Iterator[str]:
-        """Leaves time for the events of the last writes."""
+        """Runs the server and yields its URL. Before stopping it, lets the workers catch up."""
         port = ports.find_free()
         server = self.run("serve", "--port", str(port), "--migrate", "--no-seed", **variables)
         address = f"http://127.0.0.1:{port}"
@@ -72,7 +72,7 @@ class Checkout:
 
 
 def _dump(url: str) -> str:
-    """Returns a dump that any role can load by one statement, on any version of PostgreSQL."""
+    """Returns a dump that any role can load in one query, on any version of PostgreSQL."""
     command = ["pg_dump", "--no-owner", "--no-privileges", "--inserts", "--rows-per-insert=999"]
     dump = subprocess.run([*command, url], stdout=subprocess.PIPE, check=True).stdout.decode()
     skipped_prefixes = (
@@ -82,7 +82,7 @@ def _dump(url: str) -> str:
         "\\restrict",
         "\\unrestrict",
     )
-    # The last line of a stored key begins with dashes, too, and is not a comment.
+    # The last line of a stored key begins with dashes too, and must not be dropped as a comment.
     lines = [
         line for line in dump.split("\n") if line != "--" and not line.startswith(skipped_prefixes)
     ]
@@ -144,7 +144,11 @@ def _write_and_read(format: int, checkout: Checkout, servers: Servers, data: Pat
 
 
 def _list_files(format: int, data: Path) -> list[Path]:
-    """From format 4 on, stored values need the site's keys. No other site has these keys."""
+    """Checkpoints the SQLite databases, and returns the files to archive.
+
+    From format 4 on, these include the site's keys, which some stored values depend on. No real
+    site uses these keys.
+    """
     databases = sorted(data.glob("*.sqlite3"))
     for file in databases:
         with closing(sqlite3.connect(file)) as database:

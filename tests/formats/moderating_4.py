@@ -27,7 +27,7 @@ TEXTS_FOR_MODERATORS = (
     SUSPENDED_APPEAL := "It was a joke",
     REFUSED_DOMAIN,
 )
-# The admin offers no duration under a day.
+# A script that limits judy's account for one second. The admin's shortest duration is a day.
 ENDING_AT_ONCE = f"""
 from datetime import timedelta
 
@@ -42,7 +42,7 @@ deciding.act(moderator, "limit", user_id=ids["judy"], duration=timedelta(seconds
 
 
 def write(site: Site, credentials: Credentials) -> None:
-    """The site must admit people by approval."""
+    """Writes the moderation data. The site must run with REGISTRATION=approval."""
     site.log_in(MODERATOR)
     site.submit("/admin/accounts/sitepage/add/", name="rules", text=RULES)
     site.submit("/admin/accounts/refuseddomain/add/", name=REFUSED_DOMAIN)
@@ -54,7 +54,7 @@ def write(site: Site, credentials: Credentials) -> None:
 
 
 def _invite(site: Site, credentials: Credentials) -> None:
-    """The open invitation admits one more person."""
+    """Creates two invitations and uses each once. `OPEN_INVITATION` then has one use left."""
     for note, uses, invitee in (
         (OPEN_INVITATION, 2, APPELLANT),
         (USED_INVITATION, 1, SUSPENDED_FOR_A_WEEK),
@@ -107,7 +107,10 @@ def _decide_on_appeals(site: Site, credentials: Credentials) -> None:
 
 
 def _suspend(site: Site) -> None:
-    """The report has a message, and a reply with a copy of its parent, which is deleted later."""
+    """Reports peggy, suspends her, and sends her appeal.
+
+    The report contains a direct message, and a reply whose parent is deleted afterwards.
+    """
     name = SUSPENDED_FOR_A_WEEK
     parent = site.post(APPELLANT, PARENT_OF_REPORTED)
     message = site.post(name, REPORTED_MESSAGE, recipient_ids=[site.ids[APPELLANT]])

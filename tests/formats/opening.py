@@ -1,4 +1,4 @@
-"""Starts today's code on the data of a format, compares its responses, and uses the old rows."""
+"""Runs the current code on data in an old format, and checks that the data is intact and usable."""
 
 import sqlite3
 from contextlib import closing
@@ -11,7 +11,8 @@ from tests.formats.responses import find_losses
 from tests.formats.starting import serve
 from tests.formats.stored import Vendor, find_time, read_credentials, read_responses
 
-# The port of the stored endpoints may belong to another program by now.
+# Points the stored push endpoints at this test's server, because their original port may belong to
+# another program by now.
 _MOVE_ENDPOINTS_SQL = """
     UPDATE notifications_subscription SET endpoint = replace(endpoint, '{old}', '{new}')
 """
@@ -20,11 +21,13 @@ _MOVE_ENDPOINTS_SQL = """
 def assert_opens_intact(
     folder: Path, format: int, vendor: Vendor, *, url: str = "", later: float = 0
 ) -> None:
-    """The data is in `folder/var`, and in the PostgreSQL database at `url`, if there is one.
+    """Asserts that the current code gives the recorded responses, and can use the old rows.
 
-    `format` and `vendor` name the archive. The clock starts `later` seconds after its responses.
+    The data must be in `folder/var`, and in the PostgreSQL database at `url` if that is given.
+    `format` and `vendor` identify the archive. The server's clock starts `later` seconds after the
+    responses were recorded.
     """
-    has_index = format >= 3 or vendor == "sqlite"  # earlier dumps came without one
+    has_index = format >= 3 or vendor == "sqlite"  # earlier dumps lack a search index
     before = [
         old for old in read_responses(format, vendor) if has_index or "/search" not in old.path
     ]
@@ -37,7 +40,7 @@ def assert_opens_intact(
         with serve(folder, at=start, **environment) as site:
             site.use_tokens(credentials.tokens)
             assert find_losses(site, before, format=format) == []
-            # format 1 stored no hashtags: the process writes them beside the requests
+            # Format 1 did not store hashtags, so wait until the server has backfilled them.
             wait_until(lambda: site.do("", "GET", "/tags/snow/tweets")["tweets"])
             if format >= 3:
                 using.use_format_3(site)

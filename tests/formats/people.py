@@ -1,4 +1,4 @@
-"""People who use a server of any version by its HTTP API."""
+"""An HTTP client for the users in the test data, which works with any version of the server."""
 
 import logging
 from collections.abc import Mapping
@@ -12,7 +12,8 @@ logging.getLogger("httpx").setLevel(logging.WARNING)
 Json = dict[str, Any]
 
 MODERATOR = "moira"  # from format 3 on
-# Mastodon's API has absolute URLs, and each start has another port. Nothing requests this host.
+# The site's URL is fixed, because the Mastodon API returns absolute URLs and the port differs on
+# each start. This host is never contacted.
 SITE_URL = "https://microblog.example"
 _APP = "'s app"
 
@@ -35,7 +36,7 @@ class Site:
 
     def __init__(self, address: str) -> None:
         self.address = address
-        # An open connection would delay the end of the server.
+        # Keep-alive is off, because an open connection would delay the server's shutdown.
         self._client = httpx.Client(timeout=60, limits=httpx.Limits(max_keepalive_connections=0))
         self._tokens: dict[str, str] = {}
         self.ids: dict[str, str] = {}  # user ids by username
@@ -50,6 +51,7 @@ class Site:
         return self._client.request(method, f"{self.address}{path}", headers=headers, **content)
 
     def do(self, name: str, method: str, path: str, /, **body: Any) -> Json:
+        """Sends a request like `ask`, and returns its JSON. Raises on an error status."""
         return _read_success(self.ask(name, method, path, **body))
 
     def do_once(self, key: str, name: str, path: str, /, **body: Any) -> Json:
@@ -85,7 +87,7 @@ class Site:
             self._log_in_to_admin(name)
 
     def _log_in_to_admin(self, name: str) -> None:
-        """The client keeps the session's cookie."""
+        """Logs in to the Django admin. The HTTP client stores the session cookie."""
         self._client.cookies.clear()
         self.ask("", "GET", "/admin/login/")
         self.submit("/admin/login/", username=name, password=password_of(name))

@@ -1,4 +1,4 @@
-"""A PostgreSQL database of its own for a test, and what the tests look up in it."""
+"""Creates a separate PostgreSQL database for a test, and inspects its schema and files."""
 
 import re
 from collections.abc import Iterator
@@ -26,7 +26,7 @@ _SCHEMA_SQL = """
 
 @contextmanager
 def create(purpose: str) -> Iterator[str]:
-    """Yields the URL of a new database. Its name includes this run's, so runs never share it."""
+    """Yields the URL of a new database. Its name is unique to this test run."""
     base_url = urlsplit(settings.DATABASE_URL)
     name = f"{base_url.path[1:]}_formats_{purpose}"
     with closing(psycopg2.connect(settings.DATABASE_URL)) as connection:
@@ -42,7 +42,7 @@ def create(purpose: str) -> Iterator[str]:
 
 def load(url: str, folder: Path) -> None:
     """Loads the dump that was unpacked in the folder."""
-    query(url, (folder / DUMP).read_bytes().decode())  # keeps CRLF
+    query(url, (folder / DUMP).read_bytes().decode())  # `read_text` would convert CRLF
 
 
 def query(url: str, statement: str) -> set[tuple[Any, ...]]:
@@ -56,7 +56,7 @@ def read_schema(url: str) -> set[tuple[Any, ...]]:
 
 
 def _unify_casts(value: Any) -> Any:
-    """An index that was loaded from a dump casts each item of an array, instead of the array."""
+    """Removes text casts, which differ between a new index and an index loaded from a dump."""
     if not isinstance(value, str):
         return value
     value = re.sub(r"\(('\w*'::character varying)\)::text", r"\1", value)

@@ -41,7 +41,10 @@ class Read(NamedTuple):
 
 
 def read(site: Site, name: str, path: str) -> Read:
-    """A file is kept as its hash, and a page of the admin as the stored texts that it shows."""
+    """Sends a GET request, and records the response.
+
+    A file is recorded as its hash, and an admin page as the list of known texts that it contains.
+    """
     response = site.ask(name, "GET", path)
     media_type = response.headers.get("Content-Type", "").partition(";")[0]
     if media_type == "application/json":
@@ -53,16 +56,18 @@ def read(site: Site, name: str, path: str) -> Read:
     return Read(name, path, response.status_code, body)
 
 
-def read_all(site: Site, format: int, tweets: Sequence[str], newer: Sequence[str]) -> list[Read]:
-    """Logs everybody in. `newer` has the tweets that use the features of format 3."""
+def read_all(
+    site: Site, format: int, tweets: Sequence[str], format_3_ids: Sequence[str]
+) -> list[Read]:
+    """Logs all users in and records their reads. `format_3_ids` holds the tweet ids of format 3."""
     reads = list(_read_formats_1_and_2(site, format, tweets))
     if format >= 3:
-        reads += _read_format_3(site, newer)
+        reads += _read_format_3(site, format_3_ids)
     return reads
 
 
 def read_files(site: Site, reads: Sequence[Read]) -> list[Read]:
-    """Reads each media file that the responses name."""
+    """Reads each media file that the responses refer to."""
     files = re.findall(r'(/media/files/[^"]+)"', json.dumps(reads))
     return [read(site, "", path) for path in dict.fromkeys(files)]
 

@@ -44,7 +44,7 @@ _PATHS_OF_APPS = {
 
 
 def read_all(site: Site, tweets: Sequence[str]) -> Iterator[Read]:
-    """`tweets` has those that use the features of format 4. Everybody must have logged in."""
+    """Records the reads for format 4, whose tweet ids are `tweets`. Users must be logged in."""
     for tweet in tweets:
         for name in (*PEOPLE, ""):
             yield read(site, name, f"/tweet/{tweet}")
@@ -73,7 +73,7 @@ def read_all(site: Site, tweets: Sequence[str]) -> Iterator[Read]:
 
 
 def _read_with_apps(site: Site, tweets: Sequence[str]) -> Iterator[Read]:
-    """Apps keep the ids that they have read, so the paths have those of the old responses."""
+    """Records reads through the Mastodon API, with the old ids that apps may have stored."""
     for app, paths in _PATHS_OF_APPS.items():
         for path in paths:
             yield read(site, app, f"/api/{path}")

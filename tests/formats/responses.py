@@ -1,4 +1,4 @@
-"""Compares a server's responses with those that the code of an earlier format gave."""
+"""Compares a server's responses with the responses that were recorded for an earlier format."""
 
 import json
 from collections.abc import Iterator, Mapping, Sequence
@@ -9,18 +9,19 @@ from tests.formats.app_responses import correct_notifications, correct_statuses
 from tests.formats.people import Site, is_app
 from tests.formats.reading import Read, read
 
-# The direct messages that each user has sent, by format. Their `num_tweets` counted these.
+# The number of direct messages that each user has sent, by format. These formats included direct
+# messages in `num_tweets`.
 _MESSAGE_COUNTS = {2: {"alice": 1}, 3: {"alice": 3, "bob": 1}}
-# In format 3, this word is also an option of a poll. Search did not look there.
+# In format 3, this word is also an option of a poll. That version did not search poll options.
 _POLL_SEARCH_PATH = "/search?q=kaffee"
-# In format 4, an app's history showed the newest description in every version.
+# In format 4, the Mastodon API's edit history showed the newest alt text in every version.
 _FIRST_DESCRIPTION = (".body[0].media_attachments[0].description", "A stork", "A crane")
 
 
 def find_losses(site: Site, before: Sequence[Read], *, format: int) -> list[str]:
-    """Lists what an old client would miss. The people log in with their old passwords.
+    """Repeats the recorded requests, and lists the differences that would affect a client.
 
-    The site must have the stored tokens of apps already.
+    The users log in with their old passwords. `site` must already have the apps' stored tokens.
     """
     for name in {old.name for old in before if old.name}:
         if not is_app(name):
@@ -35,7 +36,10 @@ def find_losses(site: Site, before: Sequence[Read], *, format: int) -> list[str]
 
 
 def _read_again(site: Site, old: Read, format: int) -> Read:
-    """Waits until the index has the options of polls, and leaves out the one further hit."""
+    """Repeats a recorded request.
+
+    For format 3's poll search, it waits until poll options are indexed, and removes the extra hit.
+    """
     if (format, old.path, old.status) != (3, _POLL_SEARCH_PATH, 200):
         return read(site, old.name, old.path)
     wait_until(lambda: read(site, old.name, old.path).body["total"] == old.body["total"] + 1)
@@ -58,13 +62,13 @@ def _without_messages(site: Site, old: Read, message_counts: Mapping[str, int]) 
     return old._replace(body=json.loads(json.dumps(old.body), object_hook=correct))
 
 
-def _compare(old: Any, new: Any, place: str = "") -> Iterator[str]:
-    """Objects may have new fields, and errors another message. A score falls with age."""
+def _compare(old: Any, new: Any, path: str = "") -> Iterator[str]:
+    """Yields the differences. Ignores new fields, error messages, and scores, which decay."""
     if isinstance(old, dict) and isinstance(new, dict):
         for key in old.keys() - {"score"} - ({"message"} if "code" in old else set()):
-            yield from _compare(old[key], new.get(key, "is missing"), f"{place}.{key}")
+            yield from _compare(old[key], new.get(key, "is missing"), f"{path}.{key}")
     elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
         for number, (old_item, new_item) in enumerate(zip(old, new, strict=True)):
-            yield from _compare(old_item, new_item, f"{place}[{number}]")
-    elif old != new and (place, old, new) != _FIRST_DESCRIPTION:
-        yield f"{place}: {old!r} became {new!r}"
+            yield from _compare(old_item, new_item, f"{path}[{number}]")
+    elif old != new and (path, old, new) != _FIRST_DESCRIPTION:
+        yield f"{path}: {old!r} became {new!r}"

@@ -1,4 +1,4 @@
-"""Starts today's code on the data of an earlier format."""
+"""Starts the current code on the data of an earlier format."""
 
 import sys
 from collections.abc import Iterator
@@ -10,7 +10,7 @@ from deploy.local.processes import Process
 from tests.formats.people import SITE_URL, Site
 from tests.support.serving import EMBEDDED, Server
 
-# The data has links and push endpoints, whose servers are not those of the test.
+# The data has links and push endpoints that point to servers which must not be contacted.
 NO_OUTGOING_REQUESTS = {"OUTGOING_DENY": "0.0.0.0/0,::/0"}
 
 

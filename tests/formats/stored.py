@@ -23,7 +23,7 @@ BACKED_UP_ENV = {"SITE_NAME": "Tea, Inc"}  # the `.env` in these backups
 
 RESPONSES_FILE = "answers.jsonl"
 CREDENTIALS = "credentials.json"  # from format 4 on
-DUMP = "dump.sql"  # the PostgreSQL dump; the other files are those of the data folder
+DUMP = "dump.sql"  # the PostgreSQL dump; the archive's other files come from the data folder
 
 
 def archive_of(format: int, vendor: Vendor) -> Path:
@@ -47,7 +47,7 @@ def unpack(format: int, vendor: Vendor, folder: Path) -> list[Read]:
 
 
 def unpack_backup(format: int, vendor: Vendor, folder: Path) -> None:
-    """The backup becomes a subfolder. It has the same data as the format's own archive."""
+    """Unpacks the format's backup into a subfolder. It has the same data as the archive."""
     _extract(backup_of(format, vendor), folder)
 
 

@@ -1,4 +1,4 @@
-"""Shows that stored rows still work. No response shows these things, so the checks use them."""
+"""Checks stored data that no response reveals, such as tokens and keys, by using that data."""
 
 import base64
 import re
@@ -26,7 +26,7 @@ UNTIL_RETRIES = timedelta(seconds=apps_4.PUSH_RETRY_SECONDS)
 
 
 def use_format_3(site: Site) -> None:
-    """A draft keeps its uploads, and a second import duplicates no tweet."""
+    """Checks that a draft keeps its uploads, and that a second import adds no duplicates."""
     [draft] = site.do("bob", "GET", "/users/me/drafts")["drafts"]
     first, second = site.do("bob", "POST", f"/users/me/drafts/{draft['id']}/publish")["tweets"]
     assert [image["id"] for image in first["media"]] == draft["parts"][0]["media_ids"]
@@ -38,7 +38,7 @@ def use_format_3(site: Site) -> None:
 
 
 def use_format_4(site: Site, credentials: Credentials, before: list[Read]) -> None:
-    """Registration must be closed, and link previews on."""
+    """Uses the data of format 4. Registration must be closed, and link previews must be on."""
     _use_apps(site, credentials)
     _use_sessions(site, credentials)
     _use_preferences_and_markers(site, before)
@@ -128,7 +128,7 @@ def _use_drafts(site: Site) -> None:
 
 
 def _use_link_previews(site: Site) -> None:
-    """The linked site is gone, so a new tweet can only get the stored preview."""
+    """Checks that a new tweet reuses a stored preview. The linked site itself is gone."""
     tweets = site.do("ivan", "GET", "/tweet?limit=100")["tweets"]
     previews = filter(None, (tweet["link_preview"] for tweet in tweets))
     stored = next(preview for preview in previews if preview["title"] == writing_4.PAGE_TITLE)
@@ -137,7 +137,7 @@ def _use_link_previews(site: Site) -> None:
 
 
 def _use_imports(site: Site) -> None:
-    """A second import duplicates no tweet, and the deleted tweet does not return."""
+    """Checks that a second import neither duplicates tweets nor restores a deleted tweet."""
     tweets = site.do(IMPORTER, "GET", "/tweet")["tweets"]
     writing_4.import_from_x(site)
     assert site.do(IMPORTER, "GET", "/tweet")["tweets"] == tweets
@@ -182,7 +182,10 @@ def _use_appeals(site: Site, credentials: Credentials) -> None:
 def receive_pushes_and_mails(
     site: Site, credentials: Credentials, before: list[Read], servers: Servers
 ) -> None:
-    """The subscriptions must lead to these servers, and `UNTIL_RETRIES` must have passed."""
+    """Checks that pending pushes and e-mails are sent, and that old subscriptions still work.
+
+    The subscriptions must point to `servers`, and `UNTIL_RETRIES` must have passed.
+    """
 
     def wait_for_push(name: str, text: str) -> Json:
         def find() -> list[Json]:
@@ -202,7 +205,8 @@ def receive_pushes_and_mails(
     assert notification["type"] == to_app["notification_type"] == "mention"
     assert wait_for_push(apps_4.LAPTOP, "@heidi ping")["title"] == "ivan mentioned you"
 
-    # A push service refuses another key than the one for which the device has subscribed.
+    # The server key must be unchanged, because a push service accepts only the key with which the
+    # device subscribed.
     key = next(old.body["server_key"] for old in before if old.path.endswith("/subscription"))
     assert key.rstrip("=") in servers.list_pushes(apps_4.LAPTOP)[0].headers["Authorization"]
 

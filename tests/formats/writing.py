@@ -24,7 +24,7 @@ SUSPENDED, DELETED = "dave", "erin"
 
 
 def write(site: Site, format: int) -> list[str]:
-    """Returns the ids of all tweets. The caller must still suspend dave."""
+    """Writes the data, and returns the ids of all tweets. The caller must still suspend dave."""
     old_names = RESERVED_LATER if format == 1 else ()
     for name in ("alice", "bob", SUSPENDED, DELETED, *old_names):
         site.register(name)
@@ -66,7 +66,7 @@ def write(site: Site, format: int) -> list[str]:
 
 
 def _use_format_2(site: Site, texts: list[str], thread: list[str]) -> list[str]:
-    """Returns the ids of the new tweets."""
+    """Uses the features that format 2 added, and returns the ids of the new tweets."""
     profile = {"location": "Köln", "website": "https://example.com/", "bot": True}
     fields = [{"name": "pronouns", "value": "she & her"}]
     site.do("alice", "PATCH", "/users/me", **profile, fields=fields)

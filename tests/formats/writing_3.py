@@ -40,7 +40,7 @@ _DAY = 24 * 3600
 
 
 def write(site: Site) -> list[str]:
-    """Returns the ids of the new tweets. `MODERATING` and `appeal` must follow."""
+    """Writes the data and returns the new tweets' ids. Run `MODERATING` and `appeal` next."""
     for name in (SPAMMER, TRANSIENT, MODERATOR):
         site.register(name)
     site.log_in("carol")  # her new password ended her session
@@ -60,7 +60,7 @@ def appeal(site: Site) -> None:
 
 
 def photo(width: int) -> bytes:
-    """Each width gives other bytes, so that a mix-up of two files shows."""
+    """Returns a photo. Tests use different widths, so that mixed-up files are detected."""
     return media_samples.photo((width, 32))
 
 
@@ -91,7 +91,7 @@ def _post_media(site: Site) -> list[str]:
 
 
 def _vote(site: Site) -> str:
-    """The poll ends while the old code is still running."""
+    """Posts a poll and votes in it. The poll ends while the old code is still running."""
     poll = {"options": ["Tee", "Kaffee ☕️", "Wasser"], "multiple": True, "expires_in": 5}
     tweet = site.post("alice", "Which drinks?", poll=poll)
     for name, choices in (("bob", [0, 1]), ("carol", [1])):
@@ -100,7 +100,7 @@ def _vote(site: Site) -> str:
 
 
 def _chat(site: Site) -> list[str]:
-    """Bob has replied in the chat of two, and has not read the chat of three."""
+    """Creates a chat of two users in which bob replies, and a chat of three that he hasn't read."""
     image = upload(site, "alice", photo(44))
     first = site.post("alice", "@bob a secret", visibility="mentioned", media_ids=[image])
     site.reply("bob", first, "@alice I will keep it")
@@ -135,7 +135,10 @@ def _save_drafts(site: Site, reply_to: str) -> None:
 
 
 def _write_expiring_data(site: Site) -> None:
-    """The tweets are unlisted, so that other people's pages do not change with them."""
+    """Writes an open poll, a scheduled tweet, and a filter and a mute that will expire.
+
+    The tweets are unlisted, so that other users' responses do not change as time passes.
+    """
     poll = {"options": ["Monday", "Friday"], "expires_in": 7 * _DAY}
     tweet = site.post(TRANSIENT, OPEN_POLL, poll=poll, visibility="unlisted")
     site.do("bob", "POST", f"/tweet/{tweet}/vote", choices=[1])

@@ -1,6 +1,6 @@
-"""Writes the messages, imports and link previews that format 4 added.
+"""Writes the direct messages, imports and link previews that format 4 added.
 
-New people write them, so the data of the earlier formats keeps its meaning.
+New users write them, so that the data of the earlier formats is not affected.
 """
 
 import json
@@ -28,7 +28,7 @@ PAGE_TITLE = "Nachtzüge & <b>"
 
 
 def write(site: Site, servers: Servers, credentials: Credentials) -> list[str]:
-    """Returns the ids of the new tweets."""
+    """Writes the data, and returns the ids of the new tweets."""
     for name in (*PEOPLE, IMPORTER):
         site.register(name)
     # Heidi's later tokens and subscriptions belong to her second epoch of sessions.
@@ -109,7 +109,7 @@ def _edit_description(site: Site) -> str:
 
 
 def _edit_poll(site: Site) -> str:
-    """New options erase the first vote."""
+    """Posts a poll, and edits its options after a vote, which resets that vote."""
     poll = {"options": ["Owl", "Lark"], "expires_in": 7 * 24 * 3600}
     tweet = site.post("ivan", "Which bird?", poll=poll)
     site.do("heidi", "POST", f"/tweet/{tweet}/vote", choices=[0])
@@ -124,7 +124,7 @@ def _save_drafts(site: Site) -> None:
     site.do("heidi", "POST", "/users/me/drafts", parts=[{"content": ADDRESSED_DRAFT}], **to_ivan)
     scheduled = {"parts": [{"content": SCHEDULED_MESSAGE}], "scheduled_at": in_days(30)}
     site.do("heidi", "POST", "/users/me/scheduled", **scheduled, **to_ivan)
-    # This draft has no visibility of its own, and remembers that of its parent.
+    # This draft has no visibility of its own, and stores the visibility of its parent.
     parent = site.post("ivan", "For my followers", visibility="followers")
     site.do("heidi", "POST", "/users/me/drafts", parts=[{"content": REPLY_DRAFT}], reply_to=parent)
 
@@ -153,7 +153,7 @@ def _import(site: Site) -> None:
 
 
 def import_from_x(site: Site, *more: Json) -> None:
-    """The archive also has a tweet that came with carol's export."""
+    """Imports an X archive for karl. One of its tweets was also in carol's export."""
     parent = {"in_reply_to_status_id_str": "99", "in_reply_to_screen_name": "stranger"}
     tweets = [
         x_tweet(1, "An old thread #Kaffee"),
@@ -170,7 +170,10 @@ def _import_file(site: Site, content: bytes, **fields: str) -> None:
 
 
 def post_links(site: Site) -> list[str]:
-    """Needs link previews, which must be off while tweets link to other hosts than 127.0.0.1."""
+    """Posts tweets with link previews, and returns their ids.
+
+    Previews must be turned on, but only after the tweets that link to external hosts are processed.
+    """
     image = media_samples.photo((60, 50))
     with loopback_sites.Site() as linked:
         linked.otherwise = _page(title="A page")
@@ -193,7 +196,7 @@ def post_links(site: Site) -> list[str]:
 
 
 def _page(**tags: str) -> loopback_sites.Route:
-    """Returns a page with these tags of Open Graph."""
+    """Returns a page with these Open Graph tags."""
     html = "".join(f'<meta property="og:{name}" content="{escape(tags[name])}">' for name in tags)
     return loopback_sites.respond(200, html.encode(), {"Content-Type": "text/html; charset=utf-8"})
 
@@ -203,7 +206,7 @@ def find_preview(site: Site, tweet: str) -> Json | None:
 
 
 def leave_mails_waiting(site: Site, servers: Servers) -> None:
-    """From now on, the mail server defers all mails but the first two, which it never confirms."""
+    """Leaves two e-mails pending. The mail server never confirms them, and defers retries."""
     before = len(servers.mail.mails)
     servers.mail.responses["."] = ""
     site.do("judy", "POST", "/users/me/email/resend")

@@ -35,7 +35,7 @@ tweet_ids: list[str] = []
 
 
 def prepare(environment: Environment, **_: object) -> None:
-    """Everyone follows half of the others and has written something."""
+    """Registers the accounts. Each follows half of the others, and posts one tweet."""
     try:
         for _number in range(ACCOUNTS):
             accounts.append(_register(environment))
@@ -92,7 +92,7 @@ class Reader(FastHttpUser):
 
     @task(5)
     def follow_or_unfollow(self) -> None:
-        """Accepts a 404, because simulated users who share an account may both unfollow."""
+        """Toggles a follow. A 404 is fine, as users who share an account may both unfollow."""
         other = random.choice([a.id for a in accounts if a is not self.account])
         if other not in self.account.following:
             self.account.following.add(other)

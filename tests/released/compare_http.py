@@ -19,7 +19,7 @@ def find_breaks(old: Json, new: Json) -> Iterator[str]:
 
 
 def compare_operations(old: Json, new: Json) -> Iterator[str]:
-    """Compares the routes with their requests and responses. Schemas may have other names."""
+    """Compares the routes with their requests and responses. Schemas may be renamed."""
     requests = Requests(old["schemas"], new["schemas"])
     responses = Responses(old["schemas"], new["schemas"])
     by_route = {_route(name): operation for name, operation in new["operations"].items()}
@@ -54,18 +54,18 @@ def _compare_requests(name: str, old: Json, new: Json, schemas: Requests) -> Ite
 
 def _compare_responses(name: str, old: Json, new: Json, schemas: Responses) -> Iterator[str]:
     for status, content in old.items():
-        place = f"{name} > response {status}"
+        location = f"{name} > response {status}"
         if status in new:
-            yield from _compare_content(place, content, new[status], schemas)
+            yield from _compare_content(location, content, new[status], schemas)
         elif status < "400":
-            yield f"{place}: is gone"
+            yield f"{location}: is gone"
 
 
 def _compare_content(
-    place: str, old: Json, new: Json, schemas: Requests | Responses
+    location: str, old: Json, new: Json, schemas: Requests | Responses
 ) -> Iterator[str]:
     for media_type, schema in old.items():
         if media_type in new:
-            yield from schemas.compare(place, schema, new[media_type])
+            yield from schemas.compare(location, schema, new[media_type])
         else:
-            yield f"{place}: media type {media_type} is gone"
+            yield f"{location}: media type {media_type} is gone"

@@ -26,67 +26,67 @@ class _Comparison:
         self._old_schemas, self._new_schemas = old_schemas, new_schemas
         self._compared: set[tuple[str, str]] = set()
 
-    def compare(self, place: str, old: Json, new: Json) -> Iterator[str]:
+    def compare(self, location: str, old: Json, new: Json) -> Iterator[str]:
         before, after = _expand(old, self._old_schemas), _expand(new, self._new_schemas)
-        yield from self._compare_types(place, before, after)
+        yield from self._compare_types(location, before, after)
         for type, schema in before.items():
             if (successor := _find(type, after)) is not None:
-                yield from self._compare_same_type(place, schema, successor)
+                yield from self._compare_same_type(location, schema, successor)
 
-    def _compare_same_type(self, place: str, old: Json, new: Json) -> Iterator[str]:
+    def _compare_same_type(self, location: str, old: Json, new: Json) -> Iterator[str]:
         names = old.pop("$ref", None), new.pop("$ref", None)
         if all(names) and "properties" in old:
             if names in self._compared:  # this also stops at recursive schemas
                 return
             self._compared.add(names)
             if names[0] == names[1]:
-                place = f"{names[0]} in {self.direction}"
+                location = f"{names[0]} in {self.direction}"
 
         if "enum" in new:
             for value in old.get("enum", []):
                 if value not in new["enum"]:
-                    yield f"{place}: value {value!r} is gone"
-        yield from self._compare_keywords(place, old, new)
+                    yield f"{location}: value {value!r} is gone"
+        yield from self._compare_keywords(location, old, new)
         for name, field in old.get("properties", {}).items():
             if name in new.get("properties", {}):
-                yield from self.compare(f"{place} > {name}", field, new["properties"][name])
+                yield from self.compare(f"{location} > {name}", field, new["properties"][name])
             else:
-                yield f"{place} > {name}: is gone"
+                yield f"{location} > {name}: is gone"
         for keyword in ("items", "additionalProperties"):
             inner = old.get(keyword, {}), new.get(keyword, {})
             if any(inner) and all(isinstance(schema, dict) for schema in inner):
-                yield from self.compare(f"{place} > {keyword}", *inner)
+                yield from self.compare(f"{location} > {keyword}", *inner)
 
-    def _compare_types(self, place: str, old: Json, new: Json) -> Iterator[str]:
+    def _compare_types(self, location: str, old: Json, new: Json) -> Iterator[str]:
         raise NotImplementedError
 
-    def _compare_keywords(self, place: str, old: Json, new: Json) -> Iterator[str]:
+    def _compare_keywords(self, location: str, old: Json, new: Json) -> Iterator[str]:
         raise NotImplementedError
 
 
 class Requests(_Comparison):
     direction = "requests"
 
-    def _compare_types(self, place: str, old: Json, new: Json) -> Iterator[str]:
+    def _compare_types(self, location: str, old: Json, new: Json) -> Iterator[str]:
         if any(_find(type, new) is None for type in old):
-            yield _describe_types(place, old, new)
+            yield _describe_types(location, old, new)
 
-    def _compare_keywords(self, place: str, old: Json, new: Json) -> Iterator[str]:
+    def _compare_keywords(self, location: str, old: Json, new: Json) -> Iterator[str]:
         was_required = set(old.get("required", []))
         for name in sorted(set(new.get("required", [])) - was_required):
-            yield f"{place} > {name}: is newly required"
+            yield f"{location} > {name}: is newly required"
         if needs := new.get("needs"):
             sent = [was_required | set(names) for names in old.get("needs", [[]])]
             if not all(any(fields >= set(names) for names in needs) for fields in sent):
-                yield f"{place}: newly requires one of {needs}"
+                yield f"{location}: newly requires one of {needs}"
         for form in old.get("forms", [old]) if "forms" in new else []:
             if form not in new["forms"]:
-                yield f"{place}: form {form} is gone"
+                yield f"{location}: form {form} is gone"
 
         narrowed = [
             *(k for k, unset in _LOWER_LIMITS.items() if new.get(k, unset) > old.get(k, unset)),
             *(k for k in _UPPER_LIMITS if new.get(k, math.inf) < old.get(k, math.inf)),
-            # Nothing can tell whether another pattern or format accepts as much.
+            # Any change of a pattern or format is reported, because it may accept fewer values.
             *(k for k in sorted(new.keys() - _KNOWN_KEYWORDS) if new[k] != old.get(k)),
         ]
         if "enum" in new and "enum" not in old:
@@ -98,44 +98,42 @@ class Requests(_Comparison):
         if "default" in old and old["default"] != new.get("default", old["default"]):
             narrowed.append("default")
         for keyword in narrowed:
-            yield _describe_change(place, keyword, old, new)
+            yield _describe_change(location, keyword, old, new)
 
 
 class Responses(_Comparison):
-    """A new field and a new value of an enum are additions."""
+    """Compares response schemas. New fields and new enum values are not breaking changes."""
 
     direction = "responses"
 
-    def _compare_types(self, place: str, old: Json, new: Json) -> Iterator[str]:
+    def _compare_types(self, location: str, old: Json, new: Json) -> Iterator[str]:
         if any(_find(type, old) is None for type in new):
-            yield _describe_types(place, old, new)
+            yield _describe_types(location, old, new)
 
-    def _compare_keywords(self, place: str, old: Json, new: Json) -> Iterator[str]:
+    def _compare_keywords(self, location: str, old: Json, new: Json) -> Iterator[str]:
         for name in old.get("required", []):
             if name in new.get("properties", {}) and name not in new.get("required", []):
-                yield f"{place} > {name}: became optional"
+                yield f"{location} > {name}: became optional"
         if "format" in old and old["format"] != new.get("format"):
-            yield _describe_change(place, "format", old, new)
+            yield _describe_change(location, "format", old, new)
 
 
-def _describe_types(place: str, old: Json, new: Json) -> str:
-    return f"{place}: type was {' or '.join(sorted(old))}, is {' or '.join(sorted(new))}"
+def _describe_types(location: str, old: Json, new: Json) -> str:
+    return f"{location}: type was {' or '.join(sorted(old))}, is {' or '.join(sorted(new))}"
 
 
-def _describe_change(place: str, keyword: str, old: Json, new: Json) -> str:
-    return f"{place}: {keyword} was {old.get(keyword, 'unset')}, is {new.get(keyword, 'unset')}"
+def _describe_change(location: str, keyword: str, old: Json, new: Json) -> str:
+    return f"{location}: {keyword} was {old.get(keyword, 'unset')}, is {new.get(keyword, 'unset')}"
 
 
 def _find(type: str, by_type: Json) -> Json | None:
-    """Returns the schema that takes values of this type."""
+    """Returns the schema that accepts values of this type."""
     names = (type, "number", "any") if type == "integer" else (type, "any")
     return next((dict(by_type[name]) for name in names if name in by_type), None)
 
 
 def _expand(schema: Json, named_schemas: Json) -> Json:
-    """Returns one schema for each type that the schema allows, without `allOf`, `anyOf` and
-    `oneOf`.
-    """
+    """Returns a schema for each allowed type, with `allOf`, `anyOf` and `oneOf` resolved."""
     schema = dict(schema)
     if "allOf" in schema:
         [inner] = schema.pop("allOf")  # drf-spectacular wraps a reference that has siblings

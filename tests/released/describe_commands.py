@@ -41,7 +41,7 @@ def describe() -> dict[str, Any]:
 
 
 def _find_parser(module: str) -> argparse.ArgumentParser:
-    """Runs the module with `--help`, which ends it before it does anything."""
+    """Returns the module's argument parser, by running it with `--help`, which has no effects."""
     with (
         mock.patch("sys.argv", [module, "--help"]),
         mock.patch.object(argparse.ArgumentParser, "print_help", autospec=True) as print_help,
@@ -55,7 +55,7 @@ def _find_parser(module: str) -> argparse.ArgumentParser:
 def describe_parser(
     name: str, parser: argparse.ArgumentParser, ignored_flags: Collection[str] = ("-h", "--help")
 ) -> Commands:
-    """Yields the command and its subcommands. Arguments have their position as their name."""
+    """Yields the command and its subcommands. Positional arguments are named by position."""
     inputs = {}
     positionals = [action for action in parser._actions if not action.option_strings]
     for action in parser._actions:
@@ -71,7 +71,7 @@ def describe_parser(
 def _describe_action(parser: argparse.ArgumentParser, action: argparse.Action) -> dict[str, Any]:
     minimum, maximum = _NUMBERS_OF_VALUES.get(action.nargs, (action.nargs, action.nargs))
     description: dict[str, Any] = {"values": f"{minimum} to {maximum}"}
-    # Before Python 3.12, argparse calls an argument with `nargs="*"` required.
+    # Before Python 3.12, argparse marks an argument with `nargs="*"` as required.
     if action.required and (minimum or action.option_strings):
         description["required"] = True
     if isinstance(action, argparse._AppendAction):
@@ -96,7 +96,7 @@ def _accepts(action: argparse.Action, text: str) -> bool:
 
 
 def describe_makefile(text: str) -> Commands:
-    """Each target has the variables that a user can set and that reach its recipe."""
+    """Yields each make target with the user-settable variables that affect its recipe."""
     text = re.sub(r"(?m)^#.*|## .*", "", text.replace("\\\n", " "))
     definitions = re.findall(r"(?m)^(\w+) *([?:]?=)(.*)", text)
     fixed = {name for name, operator, _ in definitions if operator != "?="} | {"CURDIR", "MAKE"}

@@ -38,7 +38,8 @@ def _operation(path: str, operation: Json) -> Json:
     if body := operation.get("requestBody"):
         description["body"] = {"required": body.get("required", False), "content": _content(body)}
 
-    # An error may cease to occur, so the statuses that have the usual body share one entry.
+    # Removing an error status does not break clients, so all error statuses with the usual body
+    # share one entry.
     responses = {status: _content(response) for status, response in operation["responses"].items()}
     errors = [content for status, content in responses.items() if status >= "400" and content]
     usual = max(errors, key=errors.count, default=None)
@@ -53,17 +54,18 @@ def _operation(path: str, operation: Json) -> Json:
 def _parameters(path: str, parameters: list[Json]) -> Json:
     """Returns the schema of an object, with a property for each parameter.
 
-    Clients send neither the name of a path parameter nor the case of a header's name.
+    Path parameters are identified by position and headers by their lower-case name, because neither
+    a path parameter's name nor a header's case matters to clients.
     """
     in_path = re.findall(r"{(\w+)}", path)
     properties, required = {}, []
     for parameter in parameters:
-        place, name = parameter["in"], parameter["name"]
-        if place == "path":
+        location, name = parameter["in"], parameter["name"]
+        if location == "path":
             name = in_path.index(name) + 1
-        key = f"{place} {name.lower() if place == 'header' else name}"
+        key = f"{location} {name.lower() if location == 'header' else name}"
         properties[key] = _schema(parameter["schema"])
-        if parameter.get("required") and place != "path":
+        if parameter.get("required") and location != "path":
             required.append(key)
     if not properties:
         return {}

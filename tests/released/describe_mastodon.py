@@ -20,10 +20,10 @@ from tests.released.describe_http import Json
 from tests.released.find_parameters import find_parameters
 
 _TYPES = {str: "string", bool: "boolean", int: "integer", float: "number", NoneType: "null"}
-# The routes that no endpoint declares. Authlib reads the parameters of the page of consent, and
+# The routes that no endpoint declares. Authlib reads the parameters of the consent page, and
 # `tests/formats` sends them.
 _OTHER_PATHS = ("/oauth/authorize", "/api/v1/streaming/health")
-# Mastodon's streams. The description has those that the server takes.
+# Mastodon's streams. The description lists the streams that the server accepts.
 _STREAMS = (
     *("user", "user:notification", "direct", "list", "hashtag", "hashtag:local"),
     *(f"public{of}{only}" for of in ("", ":local", ":remote") for only in ("", ":media")),
@@ -31,7 +31,7 @@ _STREAMS = (
 
 
 def describe() -> Json:
-    """Needs a database."""
+    """Returns the description of the Mastodon API. It needs a database."""
     entities = Entities()
     operations = {}
     for path, endpoints in DECLARED.items():
@@ -46,7 +46,7 @@ def describe() -> Json:
 
 
 def describe_endpoint(endpoint: Endpoint, entities: "Entities") -> Json:
-    """Each alternative of the return type is a form of the response, whatever its real status."""
+    """Describes an endpoint. Each alternative of its return type is listed under status 200."""
     function, scope = endpoint.function, endpoint.scope
     returned = get_type_hints(getattr(function, "func", function))["return"]
     kinds = get_args(returned) if get_origin(returned) in (Union, UnionType) else [returned]
@@ -63,7 +63,7 @@ def describe_endpoint(endpoint: Endpoint, entities: "Entities") -> Json:
 
 
 class Entities:
-    """Turns types into JSON schemas, and collects those of the `TypedDict`s by name."""
+    """Turns types into JSON schemas, and collects the schemas of the `TypedDict`s by name."""
 
     def __init__(self) -> None:
         self.schemas: Json = {}
@@ -95,9 +95,9 @@ class Entities:
 
 
 def _sample(path: str) -> Json:
-    """The types of the public descriptions of the server do not name all of their fields."""
+    """Describes an actual response, since the types of the instance endpoints omit some fields."""
     body = Client(headers={"host": "localhost"}).get(path).json()
-    caches["process"].clear()  # it has the push key of this database
+    caches["process"].clear()  # the request has cached this database's push key
     return {"sample": describe_value(body)} if isinstance(body, dict) else {}
 
 
@@ -111,7 +111,10 @@ def describe_value(value: Any) -> Json:
 
 
 def _describe_streaming() -> Json:
-    """The parameters are those of the URL and of a WebSocket's messages. Events carry entities."""
+    """Describes the streaming routes, with the parameters of URLs and WebSocket messages.
+
+    Events are not described, because they contain the same entities as other responses.
+    """
     routes = {str(route.pattern): route.callback for route in streaming.routes(connect=None)}
     methods = vars(streaming.AppClient)
     handle_message = methods.get("handle_message") or methods["obey"]  # its name in e7013a62

@@ -23,7 +23,7 @@ from tests.released.samples import find_accepted
 _PACKAGE = "twitter_project.settings"
 _REFUSALS = (ImproperlyConfigured, EnvError)
 
-# The settings module and the variables that decide which others are read or required.
+# The settings module and the variables that decide which other variables are read or required.
 _DEPLOYMENTS = {
     "development": ("dev", {}),
     "development with S3": ("dev", {"S3_BUCKET": "media"}),
@@ -61,7 +61,7 @@ def describe() -> dict[str, Any]:
 
 
 def describe_compose(text: str) -> dict[str, Any]:
-    """A variable without a default is required."""
+    """Describes the variables in Compose files. A variable without a default is required."""
     uses = re.findall(r"(?<!\$)\$\{(\w+)(:?-)?", text)
     required = {name for name, default in uses if not default}
     return {name: {"required": True} if name in required else {} for name, _ in uses}
@@ -90,9 +90,9 @@ def _describe_settings(load: Load) -> dict[str, Any]:
 def _find_required(
     load: Load, module: str, variables: Mapping[str, str]
 ) -> tuple[dict[str, str], dict[str, Any]]:
-    """Sets each variable that an error names, until the settings load.
+    """Sets each variable that an error mentions, until the settings load.
 
-    Returns these variables, and the fields of all that were read.
+    Returns these variables, and the marshmallow fields of all variables that were read.
     """
     required: dict[str, str] = {}
     while True:
@@ -114,7 +114,7 @@ def _loads(load: Load, environment: Mapping[str, str]) -> bool:
 
 
 def describe_field(field: Any) -> dict[str, Any]:
-    """Takes the marshmallow field with which environs reads a variable."""
+    """Describes the values that a variable accepts, given its marshmallow field from environs."""
 
     def accepts(text: str) -> bool:
         try:
@@ -130,7 +130,7 @@ def describe_field(field: Any) -> dict[str, Any]:
 
 
 def _load(data_folder: str, module: str, environment: Mapping[str, str]) -> dict[str, Any]:
-    """Runs the settings with these variables alone. Returns a field for each that they read."""
+    """Loads the settings with only these variables. Returns the field of each variable read."""
     loaded = _unload()
     try:
         with (

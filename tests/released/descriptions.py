@@ -22,7 +22,7 @@ _FOLDER = Path(__file__).parent / "description"
 
 class Interface(NamedTuple):
     describe: Callable[[], dict[str, Any]]
-    find_breaks: Callable[[Any, Any], Iterator[str]]  # takes the released and today's description
+    find_breaks: Callable[[Any, Any], Iterator[str]]  # called with (released, current)
 
 
 INTERFACES = {
@@ -49,7 +49,7 @@ def write(folder: Path, *, commit: str) -> None:
 
 
 def read_commit(name: str) -> str:
-    """Returns the commit that the description's first line names."""
+    """Returns the commit that the description's first line mentions."""
     return (_FOLDER / f"{name}.yaml").read_text().partition("`. Do not edit")[0].split()[-1]
 
 

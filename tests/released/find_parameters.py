@@ -1,6 +1,7 @@
 """Finds the parameters that a function of Mastodon's API reads, by following its source code.
 
-The endpoints declare no parameters. They call the readers of `Params`, and so do their helpers.
+The endpoints do not declare their parameters. Instead, they and their helpers call reader methods
+of `Params`, such as `text` and `flag`.
 """
 
 import ast
@@ -14,7 +15,7 @@ from mastodon_api.params import Params
 from tests.released.describe_http import Json
 
 _INTEGER = {"type": "integer"}
-# The schema of each reader's values. An empty schema takes text, numbers and flags alike.
+# The schema of each reader's values. An empty schema accepts text, numbers and flags alike.
 _READERS: dict[str, Json] = {
     **{name: {} for name in ("text", "clearable", "required", "option", "language")},
     **dict.fromkeys(("number", "id", "status_id"), _INTEGER),
@@ -22,7 +23,7 @@ _READERS: dict[str, Json] = {
     "texts": {"type": "array"},
     "flag": {"type": "boolean"},
 }
-# e7013a62 has the names `part`, `parts` and `refuse`.
+# In the released commit e7013a62, these methods are called `part`, `parts` and `refuse`.
 _PARTS = {"nested": "", "nested_list": "[]", "part": "", "parts": "[]"}
 _OTHER_METHODS = ("error", "refuse", "has_list")
 _FILES = object()  # stands for `request.FILES`
@@ -32,7 +33,7 @@ Values = list[Any]
 
 
 class _Part(NamedTuple):
-    """Stands for a `Params`. The prefix of the outermost one is empty."""
+    """Represents a `Params` object in the analysis. The outermost object has an empty prefix."""
 
     prefix: str = ""
 
@@ -54,7 +55,7 @@ def find_parameters(*functions: Callable[..., object]) -> Json:
 
 
 def _choose(schemas: Iterable[Json]) -> Json:
-    """A value must pass each of its readers, so the strictest schema counts."""
+    """Returns the strictest schema, because a value must pass every reader that reads it."""
     return max(schemas, key=len)
 
 
@@ -116,7 +117,7 @@ class _Walk(ast.NodeVisitor):
         return [getattr(module, node.attr) for module in modules if hasattr(module, node.attr)]
 
     def visit_Dict(self, node: ast.Dict) -> Values:
-        """Only its keys are known."""
+        """Evaluates a dict literal to its keys. Its values are unknown."""
         self.generic_visit(node)
         keys = [key.value for key in node.keys if isinstance(key, ast.Constant)]
         return [dict.fromkeys(keys)] if len(keys) == len(node.keys) else []
@@ -178,9 +179,11 @@ class _Walk(ast.NodeVisitor):
     def _read(self, parts: list[_Part], method: str, arguments: list[Values]) -> Values:
         if method in _OTHER_METHODS:
             return []
-        place = f"{self._function.__module__}.{self._function.__name__}"
+        function_name = f"{self._function.__module__}.{self._function.__name__}"
         assert method in _READERS | _PARTS, f"add Params.{method} to {__name__}"
-        assert arguments[0], f"{place} computes a parameter's name: use a constant, or a loop"
+        assert arguments[0], (
+            f"{function_name} computes a parameter's name: use a constant, or a loop"
+        )
         names = [part.name(name) for part in parts for name in arguments[0]]
         if method in _PARTS:
             return [_Part(name + _PARTS[method]) for name in names]
@@ -205,5 +208,5 @@ class _Walk(ast.NodeVisitor):
             self._variables[target.id] = values
         elif isinstance(target, ast.Tuple):
             rows = [row for row in values if type(row) is tuple and len(row) == len(target.elts)]
-            for place, name in enumerate(target.elts):
-                self._bind(name, [row[place] for row in rows])
+            for index, name in enumerate(target.elts):
+                self._bind(name, [row[index] for row in rows])

@@ -2,7 +2,7 @@
 
     python -m tests.released.make COMMIT
 
-Today's `describe_*.py` run in a temporary copy of that commit, with today's packages.
+The current `describe_*.py` run in a temporary copy of that commit, with the current packages.
 """
 
 import argparse
@@ -37,7 +37,8 @@ def make(commit: str) -> None:
     with tempfile.TemporaryDirectory() as copy:
         subprocess.run(["tar", "-x", "-C", copy], input=_git("archive", commit), check=True)
         shutil.copytree(_HERE, Path(copy, "tests", "released"), dirs_exist_ok=True)
-        # The shell's variables, such as SERVICES, would change the description.
+        # The shell's variables are not inherited, because some, such as SERVICES, would change the
+        # description.
         environment = {"DJANGO_SETTINGS_MODULE": "twitter_project.settings.dev"}
         command = [sys.executable, "-c", _WRITE, _HERE / "description", commit]
         subprocess.run(command, cwd=copy, env=environment, check=True)

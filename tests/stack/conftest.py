@@ -1,4 +1,4 @@
-"""`make stack` with data of its own, apart from the tests'."""
+"""Runs `make stack` with its own data, separate from the data of the other tests."""
 
 import signal
 import socket
@@ -24,7 +24,8 @@ from tests.support.programs import environment_with, need, need_default_servers
 
 PORTS = PORT, _ = 18000, 15051  # below the ephemeral ports
 NAME, REDIS_DB = "stack_test", 9
-# Other workers may take most of the CPU from the stack's twenty or thirty processes.
+# This is long because other pytest workers may take most of the CPU from the stack's twenty or
+# thirty processes.
 START_SECONDS = 600.0
 DEADLINES = {"DATABASE_DEADLINE_SECONDS": "15", "GRPC_DEADLINE_SECONDS": "15"}
 TOPOLOGIES = ["one", "services", "databases"]
@@ -54,7 +55,7 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
 class Stack:
     address: str
     topology: str
-    slow_client: socket.socket  # sent half a request when the stack was ready
+    slow_client: socket.socket  # a connection that has sent an incomplete request
     mails: dict[str, str]  # the newest text for each recipient
 
 
@@ -97,7 +98,8 @@ def running(
     need("haproxy")
     need("pgbouncer")
     need_default_servers()
-    store = claims.RedisDatabase(redis_url(redis_db))  # the other stores have the stack's name
+    # Only Redis needs a claim, because the other stores are named after the stack.
+    store = claims.RedisDatabase(redis_url(redis_db))
     with claims.claim([store], are_reserved=True):
         lifecycle.Stack(name, redis_db).forget()
         store.mark()

@@ -52,7 +52,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_call() -> Iterator[None]:
-    """Waits until the server reads the revocations again where a test forgets them."""
+    """Makes `revocations.reset` wait until the server has reloaded its revocations."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(revocations, "reset", lambda: time.sleep(REFRESH_SECONDS + 0.2))
         return (yield)
@@ -69,7 +69,7 @@ def runs_over_network(item: pytest.Item) -> bool:
 
 
 def send_token(request: HttpRequest, user: Any = None, token: object = None) -> None:
-    """Replaces DRF's `force_authenticate`, which would stay in this process."""
+    """Replaces DRF's `force_authenticate`, which has no effect on a remote server."""
     from accounts import tokens
     from accounts.models import User
 
@@ -88,7 +88,7 @@ def forward(connection: http.client.HTTPConnection, request: HttpRequest) -> Htt
     response = HttpResponse(raw_response.read(), status=raw_response.status)
     for name, value in raw_response.getheaders():
         response.headers[name] = value
-    response.url = response.get("Location")  # the test client follows redirects by it
+    response.url = response.get("Location")  # the test client needs this to follow redirects
     return response
 
 

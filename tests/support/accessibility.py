@@ -11,12 +11,13 @@ from tests.support.browsing import Visitor
 
 Theme = Literal["light", "dark"]
 
-# Both themes have the same markup, so the second is examined for its colours alone.
+# Both themes have the same markup, so the dark theme is checked only for its colours.
 RULES: dict[Theme, list[str]] = {
     "light": ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"],
     "dark": ["color-contrast", "link-in-text-block"],
 }
-# Returns the violations alone: to pass the whole result to Python takes longer than to find it.
+# Returns only the violations, because passing the whole result to Python takes longer than the
+# check.
 _VIOLATIONS_SCRIPT = """async rules => {
   const result = await axe.run({runOnly: rules, resultTypes: ["violations"]});
   return result.violations.flatMap(rule => rule.nodes.slice(0, 2).map(
@@ -41,4 +42,4 @@ def examine(visitor: Visitor, shot: Path, themes: Iterable[Theme] = RULES) -> No
             page.screenshot(path=f"{shot}-{theme}-{width}.png")
             assert page.evaluate("document.documentElement.scrollWidth") <= width
         assert violations(page, RULES[theme]) == []
-    visitor.problems[:] = errors  # the examination adds styles, which the page forbids
+    visitor.problems[:] = errors  # ignore CSP errors from the styles that this check injects

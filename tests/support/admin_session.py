@@ -1,4 +1,4 @@
-"""A moderator at the admin of a running server."""
+"""Signs a moderator in to the Django admin of a running server."""
 
 import re
 import secrets
@@ -22,8 +22,9 @@ INSERT INTO otp_totp_totpdevice (
 
 
 def sign_in_moderator(base_url: str, execute: Callable[[str], object]) -> dict[str, str]:
-    """Returns the headers of a new moderator's session. `execute` runs SQL in the database of
-    accounts.
+    """Creates a moderator, signs them in, and returns the headers for their session.
+
+    `execute` must run SQL in the database of the accounts service.
     """
     name, key = unique_word(), secrets.token_bytes(20)
     identity = RegistrationFactory(username=name, email=f"{name}@example.com")
@@ -49,6 +50,6 @@ def fill_decision(page: httpx.Response, kind: str, **fields: str) -> dict[str, s
 
 
 def _as_headers(cookies: httpx.Cookies) -> dict[str, str]:
-    """Production's cookies are `Secure`, so httpx would not send them to the tests' servers."""
+    """Returns the cookies as headers, because httpx sends `Secure` cookies only over HTTPS."""
     joined = "; ".join(f"{name}={value}" for name, value in cookies.items())
     return {"Cookie": joined, "X-CSRFToken": cookies["csrftoken"]}

@@ -57,7 +57,7 @@ def run_app_session(base_url: str) -> None:
             lines = events.iter_lines()
             assert next(lines) == ":"
             websocket.send(json.dumps({"type": "subscribe", "stream": "unknown"}))
-            assert json.loads(websocket.recv())["status"] == 400  # so it has joined
+            assert json.loads(websocket.recv())["status"] == 400  # proves that the stream is ready
 
             posted = app.post("statuses", json={"status": f"#{tag}", "media_ids": [media["id"]]})
             status = expect(200, posted)

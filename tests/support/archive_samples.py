@@ -89,7 +89,7 @@ def records_of(content, name="", kind=None):
 
 
 def import_file(user, content, *, kind=None, visibility="public", **options):
-    """Returns the number of used records, and the causes of the problems."""
+    """Imports the file. Returns the number of imported records, and the problems' causes."""
     outcomes = [
         importing.apply(batch, user_id=user.id, visibility=visibility, **options)
         for batch in importing.batches(records_of(content, kind=kind))
@@ -99,7 +99,7 @@ def import_file(user, content, *, kind=None, visibility="public", **options):
 
 
 def import_with_videos(user, content):
-    """Encodes videos whenever the import waits for them."""
+    """Imports the file like `import_file`, and encodes videos whenever the import waits."""
     for _ in range(3):
         with suppress(TooMany):
             return import_file(user, content)

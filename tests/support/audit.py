@@ -34,8 +34,8 @@ class Scenario:
         call_command("audit", wait=0)
 
 
-# Runs the audit with these options, expects differences and returns their lines. Then repairs them
-# and expects that none remain.
+# The type of a fixture that runs the audit with the given options, expects differences and returns
+# their lines. It then repairs them, and expects that none remain.
 Audit = Callable[..., list[str]]
 
 

@@ -1,5 +1,4 @@
-"""A pytest plugin that chooses the real servers or embedded backends before Django reads its
-settings.
+"""A pytest plugin that chooses real servers or embedded backends before Django's settings load.
 
 A run that asks for tests of the real servers, by a path or by `-m`, gets them. Any other run gets
 embedded backends. `--ds` and DJANGO_SETTINGS_MODULE take precedence.
@@ -23,16 +22,14 @@ _REAL_FOLDERS = [_TESTS / name for name in ("integration", "e2e", "stack")]
 @pytest.hookimpl(tryfirst=True)
 def pytest_load_initial_conftests(early_config: pytest.Config, args: list[str]) -> None:
     options = early_config.known_args_namespace
-    if options.ds or os.environ.get("DJANGO_SETTINGS_MODULE"):  # noqa: TID251 pytest-django's
+    if options.ds or os.environ.get("DJANGO_SETTINGS_MODULE"):  # noqa: TID251 before Django starts
         return
     if needs_real(early_config.invocation_params.dir, options.file_or_dir, options.markexpr):
         args.insert(0, "--ds=settings.test")
 
 
 def needs_real(folder: Path, arguments: Sequence[str], expression: str = "") -> bool:
-    """Returns whether `pytest <arguments> -m <expression>` in this folder asks for the real
-    servers.
-    """
+    """Returns whether `pytest <arguments> -m <expression>` in `folder` needs the real servers."""
     paths = [folder / argument.partition("::")[0] for argument in arguments] or [folder]
     return _selects_only_real(expression) or any(
         path.resolve().is_relative_to(real) for path in paths for real in _REAL_FOLDERS
@@ -40,7 +37,7 @@ def needs_real(folder: Path, arguments: Sequence[str], expression: str = "") -> 
 
 
 def _selects_only_real(expression: str) -> bool:
-    """Returns whether no test without one of REAL_MARKS can match."""
+    """Returns whether the expression matches only tests that have one of REAL_MARKS."""
     try:
         compiled = Expression.compile(expression or "not none")
     except SyntaxError:  # pytest reports it later

@@ -1,4 +1,4 @@
-"""A person with a browser."""
+"""Helpers that act as a user in a Playwright browser."""
 
 import secrets
 from collections.abc import Callable
@@ -18,7 +18,7 @@ class Visitor:
     username: str = ""
 
     def register(self) -> "Visitor":
-        """Sends the form of `sign_up` without loading a page, which saves half a test's time."""
+        """Posts the sign-up form without loading a page, which saves half a test's time."""
         self.username = f"u{secrets.token_hex(5)}"
         form = {
             "username": self.username,
@@ -41,11 +41,11 @@ class Visitor:
         return self.explore()
 
     def explore(self) -> "Visitor":
-        self.page.goto("/explore")  # keys work when the scripts have started
+        self.page.goto("/explore")  # waits for the scripts, so that keyboard shortcuts work
         return self
 
     def become(self, username: str) -> "Visitor":
-        """Sends the form of `log_in` for one of the demo's people, without loading a page."""
+        """Logs in as a demo user by posting the form, without loading a page."""
         self.username = username
         form = {"email": demo_password.email_of(username), "password": demo_password.PASSWORD}
         response = self.page.request.post("/login", form=form, max_redirects=0)
@@ -67,7 +67,8 @@ class Visitor:
             self.page.goto("/home")
         self.page.get_by_label("What is happening?").fill(text)
         self.page.get_by_role("button", name="Post", exact=True).click()
-        # An empty home page shows the tweets of other tests, which may have the same words.
+        # Match the author too, because an empty home page shows the tweets of other tests, which
+        # may have the same words.
         name = self.page.locator("body").get_attribute("data-visitor")
         own_name = self.page.locator(f':scope > header .name[href="/@{name}"]')
         tweet = self.page.locator("article.tweet", has_text=text, has=own_name).first

@@ -1,4 +1,4 @@
-"""A certificate authority for tests, which writes what it signs to files."""
+"""A certificate authority for tests, which writes its certificates to files."""
 
 from collections.abc import Sequence
 from datetime import UTC, datetime, timedelta
@@ -43,7 +43,7 @@ class Authority:
         ends_in: timedelta,
         hosts: Sequence[x509.GeneralName] = (),
     ) -> x509.Certificate:
-        """Signs a server's certificate for these hosts, or without hosts an authority's."""
+        """Signs a server certificate for the hosts, or a CA certificate if there are no hosts."""
         now = datetime.now(UTC)
         builder = (
             x509.CertificateBuilder()

@@ -33,7 +33,7 @@ def reset_channels() -> None:
 
 @contextmanager
 def outage_of(service: str, settings: Any) -> Iterator[None]:
-    """Calls to the service fail in the block."""
+    """Makes all gRPC calls to the service fail during the block."""
     channels = settings.GRPC_CHANNELS
     settings.GRPC_CHANNELS = channels | {service: network(CLOSED_PORT)}
     reset_channels()

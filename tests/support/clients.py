@@ -1,4 +1,4 @@
-"""Fixtures that inspect the real servers by plain clients, without our own code."""
+"""Fixtures that inspect the real servers with plain clients, without our own code."""
 
 import json
 import time
@@ -23,7 +23,7 @@ Query = Callable[..., list[tuple[Any, ...]]]
 
 @pytest.fixture
 def accounts_db(system: System) -> Iterator[Query]:
-    """Runs SQL in accounts' PostgreSQL: `accounts_db("SELECT … WHERE id = %s", user_id)`."""
+    """Runs SQL in the accounts database: `accounts_db("SELECT … WHERE id = %s", user_id)`."""
     with closing(connect("accounts")) as connection:
         yield lambda sql, *values: _run(connection, sql, values)
 
@@ -69,7 +69,7 @@ class Queue:
         assert declared.method.consumer_count == 0, f"a worker takes the messages of {name}"
 
     def take(self, routing_key: str, tweet_id: str, seconds: float = 15.0) -> dict[str, Any]:
-        """Waits for the message about the tweet. Other messages return when the queue closes."""
+        """Waits for the event about the tweet. Other events are requeued on disconnect."""
         deadline = time.monotonic() + seconds
         while time.monotonic() < deadline:
             method, properties, body = self._channel.basic_get(self._name)
@@ -91,7 +91,7 @@ def rabbitmq() -> Iterator[pika.BlockingConnection]:
 
 @pytest.fixture
 def general_tweets(system: System, rabbitmq: pika.BlockingConnection) -> Queue:
-    """The relay declares it and publishes to it."""
+    """The queue `general_tweets`, which the relay declares and publishes to."""
     return Queue("general_tweets", rabbitmq)
 
 

@@ -9,14 +9,15 @@ from types import MappingProxyType
 
 ROOT = Path(__file__).resolve().parents[2]
 
-# Without these a process uses embedded backends, whatever the tests use.
+# These variables are unset, so that the child process uses embedded backends, whatever the tests
+# use.
 _UNSET = [
     "DJANGO_SETTINGS_MODULE", "DATABASE_URL", "REDIS_URL", "RABBITMQ_URL",
     "ELASTICSEARCH_URL", "USERS_GRPC", "TWEETS_GRPC", "FEED_GRPC", "SEARCH_GRPC",
     "NOTIFICATIONS_GRPC", "MEDIA_GRPC", "SERVICES", "MEDIA_DIR", "ELASTICSEARCH_INDEX",
     "PYTEST_XDIST_WORKER",
 ]  # fmt: skip
-# As in manage.py.
+# Tunes the garbage collector as manage.py does.
 _TUNE_GC = "from twitter_project import gc_tuning; gc_tuning.defer_collection()\n"
 
 

@@ -118,7 +118,7 @@ class Supervisor:
 
 
 def _descendants(pid: int) -> list[int]:
-    """A process group would miss PostgreSQL's backends."""
+    """Returns the pids of all descendants. PostgreSQL's backends leave its process group."""
     try:
         return [child.pid for child in psutil.Process(pid).children(recursive=True)]
     except psutil.NoSuchProcess:

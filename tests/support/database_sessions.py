@@ -15,14 +15,17 @@ from django.test import TransactionTestCase
 
 @contextmanager
 def reset_between_tests() -> Iterator[None]:
-    """Keeps a connection only if its DSN is in use now, because tests also connect to proxies."""
+    """Makes Django reset its connections between tests instead of closing them.
+
+    Only connections with the current DSNs are kept, because some tests connect through proxies.
+    """
     current_dsns = set(map(_get_dsn, connections.all())) - {None}
 
     def reset_all(_: TransactionTestCase) -> bool:
         for connection in connections.all(initialized_only=True):
             if _get_dsn(connection) not in current_dsns or not _reset(connection):
                 connection.close()
-        return False  # otherwise Django would close the others, too
+        return False  # otherwise Django would close the reset connections, too
 
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(TransactionTestCase, "_should_reload_connections", reset_all)
@@ -35,11 +38,11 @@ def _get_dsn(connection: BaseDatabaseWrapper) -> str | None:
 
 
 def _reset(connection: BaseDatabaseWrapper) -> bool:
-    """Returns whether the next test can use the connection."""
+    """Resets the session, and returns whether the next test can reuse the connection."""
     try:
         with connection.cursor() as cursor:
             cursor.execute("SELECT pg_listening_channels()")
-            if cursor.fetchall():  # the relay would believe that it still listens
+            if cursor.fetchall():  # a reset would silently cancel the relay's LISTEN
                 return False
             cursor.execute("DISCARD ALL")
         connection.connection.prepared.clear()

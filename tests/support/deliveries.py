@@ -1,4 +1,4 @@
-"""Delivers messages to workers in any order, in batches of any size, and to two workers at once."""
+"""Delivers events to workers in any order, in batches of any size, and to two workers at once."""
 
 import random
 from collections.abc import Sequence
@@ -16,7 +16,7 @@ from common.errors import Unavailable
 from messaging.models import OutboxEvent
 from messaging.worker import Delivery, Worker
 
-# A message, and the worker of one of its queues.
+# A worker, and a queue message that is addressed to it.
 Message = tuple[Worker, Delivery]
 Batch = tuple[Worker, list[Delivery]]
 
@@ -50,7 +50,7 @@ def cut(messages: Sequence[Message], rng: random.Random) -> list[Batch]:
 
 
 def handle(batches: Sequence[Batch]) -> None:
-    """Handles a batch again, from its beginning, if a worker is interrupted as by an outage."""
+    """Handles the batches. As after an outage, a batch is retried if it raises `Unavailable`."""
     for worker, batch in batches:
         for _ in range(20):
             try:
@@ -79,7 +79,7 @@ def handle_at_once(orders: Sequence[list[Batch]]) -> None:
 
 
 class Backlog:
-    """The messages of these workers, which get each of them twice or more, in any order."""
+    """The workers' pending events. It delivers them repeatedly and in random order."""
 
     def __init__(self, *workers: Worker) -> None:
         self._workers = workers
@@ -94,10 +94,10 @@ class Backlog:
         self._messages = self._messages[len(handled) :] + handled[::3]
 
     def handle_all(self, rng: random.Random) -> None:
-        """Handlers publish events, too, so it may take several rounds."""
+        """Handles all events twice, including the further events that the handlers publish."""
         while remaining := self._take_twice():
             rng.shuffle(remaining)
-            with TestCase.captureOnCommitCallbacks(execute=True):  # they invalidate the cache
+            with TestCase.captureOnCommitCallbacks(execute=True):  # callbacks invalidate the cache
                 handle(cut(remaining, rng))
 
     def handle_all_at_once(self, rngs: Sequence[random.Random]) -> None:

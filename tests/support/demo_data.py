@@ -1,4 +1,4 @@
-"""Data folders of `make run`. Tests copy them: a copy starts in a third of the time."""
+"""Prepared data folders of `make run`. A server starts three times faster on a copy of one."""
 
 import fcntl
 import sqlite3
@@ -27,7 +27,7 @@ def demo_data(tmp_path_factory: pytest.TempPathFactory, worker_id: str) -> Path:
 def _make_once(
     name: str, make: Callable[[Path], Path], folders: pytest.TempPathFactory, worker_id: str
 ) -> Path:
-    """The first worker of pytest-xdist that asks for the folder makes it for the whole run."""
+    """Returns a folder that all xdist workers share. The first worker to need it creates it."""
     base = folders.getbasetemp()
     shared = (base if worker_id == "master" else base.parent) / name
     with shared.with_suffix(".lock").open("w") as lock:

@@ -6,19 +6,20 @@ import pytest
 from xdist.scheduler import LoadScopeScheduling
 
 _GUIDE_SCOPE = "the guide's tests"
-# One worker runs all tests of such a folder, which share processes or a port. Others go by file.
+# The tests in each of these folders share processes or a port, so one worker runs them all. Other
+# tests are distributed file by file.
 _SCOPE_BY_FOLDER = {
     **{folder: f"tests/{folder}/" for folder in ("stack", "chaos", "clients")},
     **dict.fromkeys(("integration", "e2e"), _GUIDE_SCOPE),
 }
-# Each of these files holds some sixty of PostgreSQL's 200 connections, so they run in turn.
+# Each `*_races.py` file uses about 60 of PostgreSQL's 200 connections, so one worker runs them all.
 _RACES_SCOPE = "races.py"
-# Slow tests start first, so that all workers end at about the same time. The other files follow by
-# their number of tests, so a file of few but slow tests belongs here.
+# Slow tests start first, so that all workers end at about the same time. The other files are
+# ordered by their number of tests, so a file of few but slow tests belongs here.
 _SLOWEST = (
     "tests/chaos/", "tests/stack/",
     "/test_metrics.py",  # reads the metrics of its worker, which grow with every test
-    # These mostly wait, so they run while the stack takes the CPU to start.
+    # These mostly wait, so they run while the stack's start-up uses the CPU.
     "tests/clients/", "/test_supervision.py", "/test_keepalive.py", "/test_set_aside.py",
     "/test_properties.py", "/test_any_order.py", "/test_fuzz.py", "/test_message_model.py",
     "/test_growth.py", "browser/test_pages.py", "/test_contract.py", "/test_installed.py",
@@ -37,9 +38,9 @@ class Scheduling(LoadScopeScheduling):
 
     def _assign_work_unit(self, node: Any) -> None:
         def rank(scope: str) -> int:
-            if scope == _GUIDE_SCOPE:  # the first worker has the guide's database, queues and index
+            if scope == _GUIDE_SCOPE:  # the first worker has the default database, queues and index
                 return -1 if node.gateway.id == "gw0" else len(_SLOWEST) + 1
-            slow = (place for place, name in enumerate(_SLOWEST) if name in scope)
+            slow = (position for position, name in enumerate(_SLOWEST) if name in scope)
             return next(slow, len(_SLOWEST))
 
         self.workqueue.move_to_end(min(self.workqueue, key=rank), last=False)

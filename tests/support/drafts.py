@@ -51,7 +51,7 @@ def posted() -> list[str]:
 
 
 def refer_to(tweet: Tweet, row: str, client: APIClient) -> Any:
-    """Sends the request of a row of the visibility table, which replies to or quotes the tweet."""
+    """Replies to or quotes the tweet, by the route in the given row of the visibility table."""
     path, _, field = row.removeprefix("POST ").partition(": ")
     body = body_of("hi", {"content": "hi", "quote_of": str(tweet.id)})
     if field == "a thread's parent":

@@ -10,11 +10,12 @@ from messaging.worker import Worker, workers
 
 
 def drain() -> None:
-    """Returns when the outbox and every queue are empty."""
+    """Runs the relay and the workers until the outbox and every queue are empty."""
     while True:
         routing_keys = _list_pending()
         relayed = relay_all(broker())
-        # Without new events it asks every queue, because tests and handlers also publish directly.
+        # If nothing was relayed, check every queue, because tests and handlers also publish
+        # directly to the broker.
         due = [
             worker
             for worker in workers().values()
@@ -30,6 +31,9 @@ def _list_pending() -> set[str]:
 
 
 def _run_once(worker: Worker) -> int:
-    """Skips an empty queue, because RabbitMQ writes even an empty read to the queue's log."""
+    """Handles one batch from the worker's queue, and returns its size.
+
+    It skips an empty queue, because RabbitMQ writes even an empty read to the queue's log.
+    """
     depth = broker().depth(worker.queue)
     return depth and broker().run_once(replace(worker, batch=min(depth, worker.batch)))

@@ -1,4 +1,4 @@
-"""Follows of deleted accounts, and the counters of follows."""
+"""Helpers that check the follow counters, and remove the follows of deleted accounts."""
 
 from accounts import selectors, services
 from accounts.models import User

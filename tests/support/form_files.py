@@ -1,4 +1,4 @@
-"""Small images for the file fields of forms. Their colours show which part was kept."""
+"""Small images for the file fields of forms. Their colours show which part a crop has kept."""
 
 from io import BytesIO
 
@@ -10,14 +10,14 @@ _SIDE = 120
 def stripes(*colours: str) -> bytes:
     """Returns a PNG of squares side by side."""
     image, file = Image.new("RGB", (_SIDE * len(colours), _SIDE)), BytesIO()
-    for place, colour in enumerate(colours):
-        image.paste(colour, (place * _SIDE, 0, (place + 1) * _SIDE, _SIDE))
+    for index, colour in enumerate(colours):
+        image.paste(colour, (index * _SIDE, 0, (index + 1) * _SIDE, _SIDE))
     image.save(file, "PNG")
     return file.getvalue()
 
 
 def is_all(colour: str, content: bytes) -> bool:
-    """Returns whether the image's average colour matches. The server's encoding is lossy."""
+    """Returns whether the image's average colour matches, allowing for lossy encoding."""
     mean = Image.open(BytesIO(content)).convert("RGB").resize((1, 1), Image.Resampling.BOX)
     pairs = zip(mean.tobytes(), ImageColor.getrgb(colour), strict=True)
     return all(abs(actual - expected) < 16 for actual, expected in pairs)

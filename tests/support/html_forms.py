@@ -44,7 +44,7 @@ class _Form(HTMLParser):
 
 
 def submit(page: Any, **changes: str | list[str] | None) -> Any:
-    """Sends the form with the tweet's text, and returns the next page. None unchecks a box."""
+    """Submits the page's composer form, and returns the next page. None unchecks a box."""
     form = _Form()
     form.feed(page.text)
     values = {name: value for name, value in (form.values | changes).items() if value is not None}

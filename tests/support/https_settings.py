@@ -1,4 +1,4 @@
-"""The quick settings for a site behind a proxy that ends TLS."""
+"""Extends `quick_settings` for a site behind a TLS-terminating proxy."""
 
 from tests.support.quick_settings import *  # noqa: F403
 

@@ -8,6 +8,6 @@ gc_tuning.defer_collection()  # before pytest imports the other plugins
 
 
 def pytest_collection_finish() -> None:
-    """Modules and test items live as long as the run: exempts them from garbage collection."""
+    """Exempts modules and test items from garbage collection, as they last for the whole run."""
     gc.freeze()
     gc.set_threshold(gc_tuning.GC_THRESHOLD)

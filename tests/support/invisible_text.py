@@ -1,4 +1,4 @@
-"""Texts with invisible characters, and characters that change the line that shows them."""
+"""Texts with invisible characters, and control characters that disrupt a line's layout."""
 
 INVISIBLE = [
     "\u200b",  # zero width space
@@ -10,7 +10,7 @@ INVISIBLE = [
     "\u3164",
     "\uffa0",
     "\u2800",  # a braille pattern without dots
-    "\ufffc",  # the place of an object
+    "\ufffc",  # the object replacement character
     "\U00016fe4",  # Khitan's filler
     "\ufe0f",
     "\U000e0020",  # a tag

@@ -7,12 +7,16 @@ MAX_ATTEMPTS = 10
 
 
 def assert_linear(work: Callable[[str], object], make_text: Callable[[int], str]) -> None:
-    """Fails where 4 times the text takes over 9 times the CPU time: 4 is linear, 16 quadratic."""
+    """Fails if a text of 4 times the length takes over 9 times the CPU time.
+
+    A linear function takes 4 times as long, and a quadratic function 16 times.
+    """
     text, long_text = make_text(2_000), make_text(8_000)
     work(text)
     seconds, long_seconds = [], []
     for _ in range(MAX_ATTEMPTS):
-        # Both take equally long, so that a busy machine disturbs them alike.
+        # The short text runs four times, so that both measurements take equally long and are
+        # equally affected by other load.
         seconds.append(sum(_measure(work, text) for _ in range(4)) / 4)
         long_seconds.append(_measure(work, long_text))
         if min(long_seconds) < 9 * min(seconds):

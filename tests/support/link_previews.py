@@ -48,7 +48,7 @@ def card_of(tweet_id: int, reader: Person) -> dict[str, Any] | None:
 
 
 class LinkedSite:
-    """Each path without a route is a page with the title `TITLE`."""
+    """A site that tweets link to. By default, each path serves a page with the title `TITLE`."""
 
     def __init__(self, site: Site, client: Client, drain: Drain) -> None:
         self.site, self.client, self._drain = site, client, drain
@@ -68,7 +68,7 @@ class LinkedSite:
         return [request.path for request in self.site.received]
 
     def drain(self) -> None:
-        """Handles all events, and fetches nothing."""
+        """Handles all events, without fetching any page."""
         with TestCase.captureOnCommitCallbacks(execute=True):
             self._drain()
 
@@ -90,9 +90,10 @@ class LinkedSite:
 
 @pytest.fixture
 def linked_site(settings: Settings, drain: Drain) -> Iterator[LinkedSite]:
-    """Turns previews on. Its fetcher can connect to nothing else.
+    """Turns link previews on, and yields a site with a fetcher that can reach only that site.
 
-    The guard of the worker's own fetcher refuses the site, so link only to the site.
+    Link only to this site. The worker's real fetcher refuses loopback addresses, but would fetch a
+    link to any public host.
     """
     settings.LINK_PREVIEWS = True
     settings.OUTGOING_ALLOW = []

@@ -1,4 +1,4 @@
-"""Live processes in the tests' own process, and their clients."""
+"""Runs the live-updates server inside the test process, and provides clients for it."""
 
 import asyncio
 import json
@@ -71,7 +71,7 @@ class Connection:
         self._sent.put(message)
 
     def stop_reading(self) -> None:
-        """The application's next message waits, as for a client whose network is full."""
+        """Blocks the application's sends, as a client with a full receive buffer would."""
         self._loop.call_soon_threadsafe(self._reads.clear)
 
     def read_again(self) -> None:
@@ -91,7 +91,10 @@ class Connection:
 
 
 class Client:
-    """Keeps the id of its last event. `status` is that of the handshake: 101, 200 or an error."""
+    """A client of live updates, which tracks the id of its last event.
+
+    `status` is the HTTP status of the handshake: 101, 200 or an error.
+    """
 
     def __init__(
         self,
@@ -184,13 +187,13 @@ class Client:
         self._connection.read_again()
 
     def drop(self) -> None:
-        """Loses the connection."""
+        """Simulates a lost connection."""
         kind = "websocket" if self._is_websocket else "http"
         self._connection.give({"type": f"{kind}.disconnect", "code": 1006})
 
 
 class Closed(Exception):
-    """The server ended the connection, with this code over a WebSocket."""
+    """The server closed the connection. `code` is the WebSocket close code, or None for SSE."""
 
     def __init__(self, code: int | None) -> None:
         super().__init__(code)

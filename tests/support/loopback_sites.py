@@ -1,4 +1,4 @@
-"""Web servers on the loopback interface, which simulate the sites that users name."""
+"""Web servers on the loopback interface, which simulate external sites."""
 
 import ssl
 import threading
@@ -64,7 +64,7 @@ def repeat(beginning: bytes, chunk: bytes, *, pause: float = 0.0) -> Route:
 
 
 class Site(ThreadingHTTPServer):
-    """With an authority, it speaks HTTPS."""
+    """A web server that records its requests. It uses HTTPS if given a certificate authority."""
 
     request_queue_size = 256
 
@@ -72,7 +72,7 @@ class Site(ThreadingHTTPServer):
         super().__init__(("127.0.0.1", 0), Exchange)
         self.url = f"{'https' if authority else 'http'}://127.0.0.1:{self.server_port}"
         self.routes: dict[str, Route] = {}
-        self.otherwise = respond(201)
+        self.otherwise = respond(201)  # handles the paths that are not in `routes`
         self.received: list[Received] = []
         self.num_connections = 0
         self.closing = threading.Event()
@@ -87,7 +87,7 @@ class Site(ThreadingHTTPServer):
     def finish_request(self, request: Any, client_address: Any) -> None:
         self.num_connections += 1
         with (
-            suppress(OSError),  # the client has left
+            suppress(OSError),  # the client has disconnected
             self._tls.wrap_socket(request, server_side=True)
             if self._tls
             else request as connection,

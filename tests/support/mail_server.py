@@ -1,6 +1,4 @@
-"""An SMTP server that keeps what it receives, and can misbehave in the ways that real servers
-do.
-"""
+"""An SMTP server that records the mails that it receives, and can simulate failures."""
 
 import base64
 import email
@@ -19,14 +17,15 @@ class MailServer:
     # Responses by command, such as {"RCPT": "550 no such user"}. "." stands for the end of the
     # mail's text, and an empty response closes the connection.
     responses: dict[str, str] = field(default_factory=dict)
-    certificate: tuple[str, str] | None = None  # with its key; the server then offers STARTTLS
+    # The paths of a certificate and its key. If they are set, the server offers STARTTLS.
+    certificate: tuple[str, str] | None = None
     begins_with_tls: bool = False
     on_mail: Callable[[EmailMessage], None] = lambda _: None  # runs before the confirmation
 
     port: int = 0
     mails: list[EmailMessage] = field(default_factory=list)
     greetings: list[str] = field(default_factory=list)
-    logins: list[tuple[str, bool]] = field(default_factory=list)  # password, and whether by TLS
+    logins: list[tuple[str, bool]] = field(default_factory=list)  # (password, whether TLS was on)
 
     @contextmanager
     def running(self) -> Iterator["MailServer"]:
@@ -99,7 +98,7 @@ class _Session(BaseRequestHandler):
 
 @contextmanager
 def receiving_mail(texts: dict[str, str]) -> Iterator[str]:
-    """Keeps the newest text for each recipient. Yields the server's URL."""
+    """Runs a server that stores each recipient's newest mail in `texts`. Yields its URL."""
 
     def keep(message: EmailMessage) -> None:
         texts[str(message["To"])] = message.get_content()

@@ -1,4 +1,4 @@
-"""The mails that accounts sends."""
+"""Reads the e-mails that the accounts service sends."""
 
 import re
 
@@ -8,7 +8,7 @@ from accounts import services
 
 
 def deliver() -> dict[str, str]:
-    """Does the relay's work. Returns the newest text for each recipient since the last call."""
+    """Sends the pending e-mails. Returns each recipient's newest text since the last call."""
     services.send_mails()
     services.mail_links()
     texts = {message.to[0]: str(message.body) for message in mail.outbox}

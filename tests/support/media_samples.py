@@ -1,6 +1,4 @@
-"""Generates realistic media files. When displayed correctly, each valid file looks like
-`card()`.
-"""
+"""Generates realistic media files. Each valid file shows the test pattern of `card()`."""
 
 import io
 import itertools
@@ -114,7 +112,7 @@ def video(
     sound_codec="",
     **options,
 ):
-    """`options` are for FFmpeg's muxer."""
+    """Returns a video of the test pattern. `options` are passed to FFmpeg's muxer."""
     image = _as_stored(size, orientation)
     codecs = ("libvpx", "libopus") if format == "webm" else ("libx264", "aac")
 

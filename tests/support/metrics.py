@@ -16,7 +16,7 @@ class Metrics:
 
     def __call__(self, name: str, **labels: str) -> float:
         """Returns the sum of the samples with this name and at least these labels."""
-        # Late in a run, to parse all lines would take a second.
+        # Filter first, because late in a test run parsing all lines would take a second.
         text = "\n".join(line for line in self._lines if line.startswith(name))
         return sum(
             sample.value

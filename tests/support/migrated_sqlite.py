@@ -1,5 +1,6 @@
-"""Keeps a migrated SQLite file in pytest's cache, because migrating takes longer than most files
-of tests. `pytest --cache-clear` deletes it.
+"""Stores a migrated SQLite file in pytest's cache.
+
+Migrating takes longer than running most test files. `pytest --cache-clear` deletes the file.
 """
 
 import fcntl
@@ -24,7 +25,7 @@ def migrate_with_cache(cache: Path, migrate: Callable[[], object]) -> None:
     """Starts the test database as a copy of the cached file, or fills the cache with it.
 
     Calls `migrate` in both cases, because the cached file lacks the groups and permissions. The
-    handlers of `post_migrate` create those, and their code is not part of the key.
+    handlers of `post_migrate` create those, and their code is not part of the cache key.
     """
     folders = [Path(app.path, "migrations") for app in apps.get_app_configs()]
     cached = cache / f"{hash_migrations(folders, ROOT)}.sqlite3"
@@ -39,7 +40,7 @@ def migrate_with_cache(cache: Path, migrate: Callable[[], object]) -> None:
 
 
 def _replace_cached(cached: Path) -> None:
-    """A killed run leaves no partial file under the final name."""
+    """Caches the test database atomically, so that a killed run cannot leave a partial file."""
     for outdated in cached.parent.glob("*.sqlite3"):
         outdated.unlink()
     partial = cached.with_name("partial.sqlite3")
@@ -52,7 +53,7 @@ def _replace_cached(cached: Path) -> None:
 
 
 def hash_migrations(folders: Iterable[Path], root: Path) -> str:
-    """Covers the migrations, the modules under `root` that they import, Django and SQLite."""
+    """Hashes the migrations, their imports under `root`, and the Django and SQLite versions."""
     migrations = [file for folder in folders for file in folder.glob("*.py")]
     imported = {module for file in migrations for module in _list_imported(file, root)}
     digest = hashlib.sha256(f"{django.__version__} {sqlite3.sqlite_version}".encode())

@@ -1,4 +1,4 @@
-"""Reports by the API, and a moderator at the admin's pages."""
+"""Helpers that send reports through the API, and act as a moderator in the admin."""
 
 from typing import Any
 
@@ -19,7 +19,7 @@ QUEUE = "/admin/moderation/case/"
 
 
 def make_moderator(username: str) -> User:
-    roles.create_group(alias("accounts"))  # a flush deletes it
+    roles.create_group(alias("accounts"))  # an earlier test's flush may have deleted the group
     user: User = UserFactory.create(username=username, is_staff=True)
     user.groups.add(Group.objects.get(name=roles.GROUP))
     return user
@@ -43,7 +43,7 @@ def actions_against(person: Person) -> list[dict[str, Any]]:
 
 
 class Desk:
-    """A member of staff at the page of one account."""
+    """A moderator's client for the admin page of one account's moderation case."""
 
     def __init__(self, staff: User, user_id: int) -> None:
         self.client = Client()

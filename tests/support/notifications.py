@@ -1,4 +1,4 @@
-"""Stores notifications without asking whether their recipient may see the tweet."""
+"""Stores notifications without checking whether their recipient may see the tweet."""
 
 from common.ids import new_id
 from notifications.models import Group, Notification, Request, State
@@ -7,14 +7,14 @@ from tweets.models import Tweet
 
 
 def add_mention(user_id: int, tweet: Tweet) -> None:
-    """The notification has the tweet's id."""
+    """Stores a mention notification, with the same id as the tweet."""
     ids = {"user_id": user_id, "kind": "mention"}
     group = Group.objects.create(**ids, subject_id=tweet.id, num_shown=1, newest_id=tweet.id)
     Notification.objects.create(**ids, id=tweet.id, group=group, actor_id=tweet.user_id)
 
 
 def add_request(user_id: int, tweet_id: int) -> int:
-    """A new user's mention in the tweet waits for the user. Returns the request's id."""
+    """Stores a held mention by a new user, and returns the id of its notification request."""
     id, actor_id = new_id(), UserFactory.create().id
     group, _ = Group.objects.get_or_create(user_id=user_id, kind="mention", subject_id=tweet_id)
     Notification.objects.create(

@@ -1,4 +1,4 @@
-"""A folder that stands in for the server of docs/operations/one-server.md, and runs its commands.
+"""Simulates the server of docs/operations/one-server.md in a folder, and runs its commands.
 
 It has a PostgreSQL and a Redis of its own. In place of systemd, it starts the units' commands.
 """
@@ -45,7 +45,8 @@ class OneServer:
         self._running = {"microblog": ExitStack(), "caddy": ExitStack()}
         programs = [str(need(name).parent) for name in ("psql", "git", "make")]
         self._environment = {"PATH": os.pathsep.join([*programs, os.defpath]), "HOME": str(folder)}
-        # init stores these. No command can reach the default servers of the machine.
+        # `manage.py init` stores these variables, so that no later command uses the machine's
+        # default servers.
         self.variables = {
             "DATABASE_URL": self._relocate("postgres:///microblog"),
             "BACKUP_DIR": str(self.backups),
@@ -58,7 +59,7 @@ class OneServer:
         return "".join(map(self.run, commands))
 
     def run(self, command: str, *, status: int = 0) -> str:
-        """Returns the output. As under sudo, the command gets none of the shell's variables."""
+        """Runs a command of the guide in a clean environment, like sudo. Returns its output."""
         if _NEEDS_ROOT_PATTERN.match(command) or command.startswith("cd "):
             return ""
         if command.startswith("systemctl "):
@@ -66,7 +67,7 @@ class OneServer:
             return ""
         if command.startswith("sudo -u postgres psql "):
             url = f"postgres://{USER}:{PASSWORD}@127.0.0.1:{self.server_ports.postgres}/postgres"
-            password = f"ALTER USER microblog PASSWORD '{PASSWORD}'"  # in place of peer log-ins
+            password = f"ALTER USER microblog PASSWORD '{PASSWORD}'"  # replaces peer authentication
             command = f'{command.removeprefix("sudo -u postgres ")} -c "{password}" {url}'
         command = self._relocate(command.removeprefix("sudo -u microblog "))
         if command.startswith("make "):
@@ -85,7 +86,7 @@ class OneServer:
         return command.replace("/var/backups/microblog", str(self.backups))
 
     def _lend_environment(self) -> None:
-        """This process's packages count as installed, so make downloads nothing."""
+        """Links the tests' virtual environment into the site, so that make downloads nothing."""
         environment = self.home / ".venv"
         if not environment.exists():
             environment.mkdir()

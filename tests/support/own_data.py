@@ -1,6 +1,6 @@
 """A pytest plugin that claims the run's data on the servers, for each worker of pytest-xdist.
 
-A serial run and the first worker use the names that the variables give: by default the guide's.
+A serial run and the first worker use the stores that the environment variables specify.
 Each further worker has a database, a Redis database, a virtual host and an index of its own.
 """
 
@@ -30,7 +30,7 @@ _DATABASE_VARIABLES = {
 
 @pytest.hookimpl(optionalhook=True)
 def pytest_xdist_auto_num_workers() -> int | None:
-    """Uses one more worker than cores, because tests wait. More workers would slow each other."""
+    """Returns one more worker than there are cores, because tests spend some time waiting."""
     if "PYTEST_XDIST_AUTO_NUM_WORKERS" in os.environ:  # noqa: TID251 pytest-xdist reads it
         return None
     cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count()
@@ -38,7 +38,7 @@ def pytest_xdist_auto_num_workers() -> int | None:
 
 
 def pytest_sessionstart(session: pytest.Session) -> None:
-    """A server that is down, or that holds other data, ends the run in one line."""
+    """Claims the stores. Exits with a one-line error if a server is down or has other data."""
     config = session.config
     if hasattr(config, "workerinput"):  # the main process claims for all workers
         return
@@ -47,7 +47,7 @@ def pytest_sessionstart(session: pytest.Session) -> None:
             f"{settings.SETTINGS_MODULE} is not for tests, which delete data: "
             "unset DJANGO_SETTINGS_MODULE, or pass --ds settings.test"
         )
-    if config.getoption("collectonly"):  # it touches no data, and may run beside the tests
+    if config.getoption("collectonly"):  # collecting touches no data, and may overlap a test run
         return
     _refuse_existing_files()
     if settings.RABBITMQ_URL and (problem := find_server_problem()):
@@ -67,7 +67,10 @@ def pytest_sessionstart(session: pytest.Session) -> None:
 
 
 def _refuse_existing_files() -> None:
-    """The embedded backends get a new folder for each run. A URL may name another SQLite file."""
+    """Raises if a SQLite database already exists, because the run would delete its data.
+
+    The embedded backends get a new folder for each run, but a URL may point to another file.
+    """
     for database in settings.DATABASES.values():
         if database["ENGINE"].endswith("sqlite3") and Path(database["NAME"]).exists():
             raise pytest.UsageError(
@@ -84,9 +87,7 @@ def pytest_xdist_setupnodes(specs: Sequence[Any]) -> None:
 
 
 def name_data(worker: int) -> dict[str, str]:
-    """Returns the variables that name the worker's data. The processes that it starts inherit
-    them.
-    """
+    """Returns the variables that point a worker and its child processes at its own stores."""
     variables = {
         name: url
         for name, url in os.environ.items()  # noqa: TID251 settings.test has set its defaults
@@ -136,5 +137,5 @@ def list_stores(worker: int) -> list[claims.Store]:
 
 
 def _count_possible_workers() -> int:
-    """A Redis Cluster has one database."""
+    """Returns the worker limit. Each needs a Redis database, and a cluster has only one."""
     return 1 if settings.REDIS_IS_CLUSTER else MAX_WORKERS

@@ -10,7 +10,7 @@ _IMPORT_PATTERN = re.compile(r'"(\./[\w-]+\.js)"|@import url\("(.+?)"\)')
 
 
 def load_files(client: httpx.Client, path: str) -> dict[str, httpx.Response]:
-    """Returns the responses for the files that the page names, and for those that they import."""
+    """Returns the responses for the page's static files, including the files they import."""
     page = client.get(path, headers={"Accept": "text/html"})
     assert page.status_code == 200, page.text
     pending_urls, responses = set(_PAGE_LINK_PATTERN.findall(page.text)), {}

@@ -1,4 +1,4 @@
-"""Users for tests over HTTP: registered, signed in, with names of their own."""
+"""Registers users with unique names over HTTP, and sends requests as those users."""
 
 import secrets
 from dataclasses import dataclass

@@ -1,4 +1,4 @@
-"""Serves views in the plain way and by DRF's own steps, to compare the bytes of both."""
+"""Serves each view both as a `PlainView` and through standard DRF, to compare the responses."""
 
 import time
 from collections.abc import Callable, Mapping, Sequence
@@ -14,7 +14,7 @@ from twitter_project.server.wsgi_handler import Handler
 
 
 def by_drf(view: type[PlainView]) -> type[PlainView]:
-    """Returns the view with DRF's own steps in place of those that `PlainView` replaces."""
+    """Returns a subclass of the view in which DRF's methods replace `PlainView`'s overrides."""
     steps = {
         name: getattr(APIView, name)
         for name in vars(PlainView)
@@ -30,7 +30,7 @@ class Call:
     query: str = ""
     body: bytes | None = None
     content_type: str | None = "application/json"
-    token: str | None = "valid"  # the name of an authorization
+    token: str | None = "valid"  # a key of the `authorizations` that `Served` is given
     headers: Mapping[str, str] = field(default_factory=dict)
 
 
@@ -50,7 +50,7 @@ class Served:
     def ask(self, prefix: str, call: Call) -> RawResponse:
         environ: dict[str, Any] = {
             "REQUEST_METHOD": call.method,
-            "PATH_INFO": f"/{prefix}/{call.path}".encode().decode("latin-1"),  # as WSGI has it
+            "PATH_INFO": f"/{prefix}/{call.path}".encode().decode("latin-1"),  # WSGI's encoding
             "QUERY_STRING": call.query,
             "HTTP_HOST": "localhost",
             "HTTP_X_REQUEST_ID": "the-same-request",

@@ -1,4 +1,4 @@
-"""Tests install nothing. A test is skipped if its program is missing, and fails if `CI=true`.
+"""Finds the programs that tests need. A missing program skips a test, or fails it in CI.
 
 As a pytest plugin, it also keeps the tests of `make test` from needing any program.
 """
@@ -26,7 +26,7 @@ def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object
 
 
 def need(name: str) -> Path:
-    """Returns the program, as `deploy/services/programs.py:find` names it."""
+    """Returns the program's path, or skips the test. See `deploy/services/programs.py:find`."""
     if _is_quick_test.get():
         pytest.fail(f"`make test` does not get {name}: mark this test `system`", pytrace=False)
     return programs.find(name) or _give_up(programs.describe_missing(name))

@@ -55,13 +55,13 @@ class Proxy:
         self._close_after = data
 
     def start_counting(self, data: bytes) -> None:
-        """Counts `data` in what clients send from now on."""
+        """Starts counting how often clients send `data`."""
         self._counted, self.count = data, 0
 
     def stall(self, after: bytes = b"", *, reply: bytes = b"") -> None:
-        """Stops forwarding: at once, or when `after` arrives, which is not forwarded either.
+        """Stops forwarding, either at once or when the bytes `after` arrive.
 
-        Its sender gets `reply`.
+        In the second case, those bytes are not forwarded either, and their sender gets `reply`.
         """
 
         async def stall() -> None:
@@ -103,7 +103,7 @@ class Proxy:
         self.connections += 1
         pair = {writer, onward[1]}
         self._open |= pair
-        with suppress(asyncio.CancelledError):  # by `close`
+        with suppress(asyncio.CancelledError):  # `close` cancels this task
             await asyncio.gather(
                 self._copy(reader, onward[1], back=writer, is_counted=True),
                 self._copy(onward[0], writer, back=onward[1], is_counted=False),

@@ -10,7 +10,7 @@ from deploy.local.public_data import find_public_data
 
 def read_public_data(name: str) -> str:
     path = find_public_data(name)
-    if path is None:  # one line and one reason, so that pytest reports all these tests in one line
+    if path is None:  # the reason omits the name, so that pytest groups all these skips
         pytest.skip("public test data is not here: PUBLIC_DATA_DIR names its folder")
     return path.read_text()
 

@@ -22,7 +22,7 @@ from tests.support.fixture_types import Drain
 from tests.support.loopback_sites import Received, Site
 from tests.support.third_party import check_numbers
 
-# For tests that send no push.
+# An endpoint for tests that never send a push.
 ENDPOINT = "https://push.invalid/device"
 
 
@@ -85,7 +85,7 @@ class PushService:
 def push_service(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, settings: Settings, drain: Drain
 ) -> Iterator[PushService]:
-    """Its sender can connect to nothing else."""
+    """A local push service, with a sender that can connect only to that service."""
     authority = Authority(tmp_path)
     monkeypatch.setenv("SSL_CERT_FILE", authority.file)
     settings.OUTGOING_ALLOW = [ip_network("127.0.0.1")]

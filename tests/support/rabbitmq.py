@@ -12,7 +12,7 @@ from messaging.broker import aside_queue, dead_queue
 from messaging.worker import Worker
 
 # Parts of AMQP's frames.
-PUBLISH = b"\x00\x3c\x00\x28"  # the method's number
+PUBLISH = b"\x00\x3c\x00\x28"  # the class id and method id of Basic.Publish
 BLOCKED = b"\x01\x00\x00\x00\x00\x00\x12\x00\x0a\x00\x3c\x0dlow on memory\xce"
 
 
@@ -28,7 +28,7 @@ def delete_queues_of(worker: Worker) -> None:
 
 @contextmanager
 def policy(queue: str, definition: dict[str, int]) -> Iterator[None]:
-    """Applies to the queue if it is declared inside the block."""
+    """Sets a RabbitMQ policy during the block. Declare the queue inside the block."""
     url = str(settings.RABBITMQ_URL)
     path = f"policies{urlsplit(url).path}/{queue}"
     manage(url, "PUT", path, {"pattern": f"^{queue}$", "definition": definition})

@@ -32,7 +32,7 @@ class _Racers:
         futures = [
             thread.submit(run, job) for thread, job in zip(self._threads, jobs, strict=False)
         ]
-        wait(futures)  # even after a job has failed
+        wait(futures)  # let all jobs finish before a failure is raised
         return [future.result() for future in futures]
 
     def close(self) -> None:
@@ -46,7 +46,7 @@ _shared_racers: list[_Racers] = []
 
 @pytest.fixture(scope="module")
 def kept_connections() -> Iterator[None]:
-    """The races of a file share their connections. To open one costs more than most jobs."""
+    """Lets a file's tests reuse database connections, as connecting is slower than most jobs."""
     _shared_racers.append(_Racers())
     yield
     _shared_racers.pop().close()

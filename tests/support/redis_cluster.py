@@ -1,4 +1,4 @@
-"""A Redis Cluster for all tests of a session that need one, and ways to disturb one."""
+"""A Redis Cluster that a session's tests share, and helpers that kill nodes and move slots."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -14,13 +14,13 @@ from deploy.local.redis_cluster import Node, RedisClusterServers
 from tests.support.programs import need
 from tests.support.settings import read_settings
 
-# No failover: a test that kills nodes starts a cluster of its own.
+# This is long enough to avoid failovers. A test that kills nodes starts a cluster of its own.
 NODE_TIMEOUT_SECONDS = 15.0
 _SETTINGS = ("REDIS_URL", "REDIS_NODES", "REDIS_IS_CLUSTER", "CACHES", "PROBES")
 
 
 def make_cluster(*arguments: Any, **options: Any) -> RedisClusterServers:
-    """Skips the test if Redis's programs are missing."""
+    """Returns a cluster that is not started yet. Skips the test if Redis is not installed."""
     need("redis-server")
     need("redis-cli")
     return RedisClusterServers(*arguments, **options)
@@ -37,7 +37,7 @@ def redis_cluster() -> Iterator[RedisClusterServers]:
 
 
 def on_cluster(servers: RedisClusterServers, **environment: str) -> Any:
-    """Returns settings in which `REDIS_URL` names this cluster."""
+    """Returns settings in which `REDIS_URL` points to this cluster."""
     return with_redis(servers.url, **environment)
 
 
@@ -48,13 +48,13 @@ def with_redis(url: str, **environment: str) -> Any:
 
 
 def node_of(servers: RedisClusterServers, key: str) -> Node:
-    """Returns the node that has the key, as our clients know it."""
+    """Returns the node that has the key, according to our client's slot map."""
     address = nodes().find(key).address
     return next(node for node in servers.nodes if node.address == address)
 
 
 def owner(cluster: RedisClusterServers, key: str) -> Node:
-    """Returns the master that has the key, as the nodes know it."""
+    """Returns the master that has the key, according to the cluster itself."""
     slot = key_slot(key.encode())
     for first, last, (_, port, *_), *_ in cluster.masters()[0].run("CLUSTER SLOTS"):
         if first <= slot <= last:
@@ -64,7 +64,7 @@ def owner(cluster: RedisClusterServers, key: str) -> Node:
 
 @contextmanager
 def without(servers: RedisClusterServers, node: Node) -> Iterator[None]:
-    """Kills the node. Afterwards it is there again, empty."""
+    """Kills the node for the duration of the block, and then restarts it without its data."""
     node.kill()
     try:
         yield
@@ -104,6 +104,6 @@ class Move:
 
 
 def count_errors(servers: RedisClusterServers, code: str) -> int:
-    """Returns how often the nodes have replied this, for example ASK, since they started."""
+    """Returns how often the nodes have replied with this error code, such as ASK."""
     statistics = (node.run("INFO", "errorstats").get(f"errorstat_{code}") for node in servers.nodes)
     return sum(int(entry["count"]) for entry in statistics if entry)

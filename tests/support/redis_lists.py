@@ -1,4 +1,4 @@
-"""Lists of the feed as they are in Redis."""
+"""Reads and writes the Redis lists that store timelines."""
 
 from collections.abc import Sequence
 

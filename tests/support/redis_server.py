@@ -15,7 +15,7 @@ from tests.support.redis_cluster import with_redis
 
 @pytest.fixture
 def own_redis(tmp_path: Path) -> Iterator[redis.Redis]:
-    """The settings name it as `REDIS_URL`."""
+    """Starts a Redis server, and points `REDIS_URL` at it."""
     port = ports.find_free()
     options = ["--bind", "127.0.0.1", "--port", str(port), "--dir", str(tmp_path), "--save", ""]
     process = subprocess.Popen([need("redis-server"), *options], stdout=subprocess.DEVNULL)

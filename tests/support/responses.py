@@ -15,9 +15,7 @@ from messaging.models import OutboxEvent
 
 
 def assert_refused(response: Any, status: int, *fields: str) -> None:
-    """Asserts that the response is an error envelope with this status that names exactly these
-    fields.
-    """
+    """Asserts that the response is an error with this status, about exactly these fields."""
     assert response.status_code == status, response.content
     body = response.json()
     assert set(body) == {"error"}

@@ -1,4 +1,4 @@
-"""Lets the cells of a table share one scenario."""
+"""Rolls back each case of a table-driven test, so that all cases can share one scenario."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -12,11 +12,12 @@ from deploy.local import claims
 
 @contextmanager
 def rolled_back() -> Iterator[None]:
-    """The block starts with an empty Redis and leaves no rows."""
+    """Empties Redis before the block, and rolls back the block's database writes after it."""
     claims.empty_redis(redis_client())
     points = {using: transaction.savepoint(using) for using in aliases()}
     yield
     for using, point in points.items():
         transaction.savepoint_rollback(point, using)
-        # Releases it. Thousands of nested savepoints would slow every later statement.
+        # Release the savepoint, because thousands of nested savepoints would slow every later
+        # statement.
         transaction.savepoint_commit(point, using)

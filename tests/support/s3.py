@@ -1,4 +1,4 @@
-"""A bucket on moto's server as the storage."""
+"""Fixtures that store files in a bucket on moto's mock S3 server."""
 
 from collections.abc import Iterator
 from typing import Any

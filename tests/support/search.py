@@ -16,7 +16,7 @@ INDEX: str = settings.ELASTICSEARCH_INDEX
 INDICES = f"{INDEX},{INDEX}-*"  # includes the indexes of rebuilds
 _NODE = "index.routing.allocation.require._name"  # the node on which a shard must start
 
-# Writes entries so that searches find them.
+# The type of the fixture `write`, which indexes entries and makes them searchable.
 Write = Callable[..., None]
 
 

@@ -21,7 +21,7 @@ _SECRET = "secret of the tests"
 
 @pytest.fixture(scope="module")
 def seaweedfs(tmp_path_factory: pytest.TempPathFactory) -> Iterator[int]:
-    """The port of its S3 API."""
+    """Starts SeaweedFS, and yields the port of its S3 API."""
     program = need("weed")
     folder = tmp_path_factory.mktemp("seaweedfs")
     identities = [

@@ -22,7 +22,7 @@ LEFT_OUT = pytest.StashKey[dict[str, int]]()
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
-    """Few unit tests belong to `make test-system`, and each worker would import them all."""
+    """Skips importing the unit test files that lack the markers of `make test-system`."""
     expression = config.getoption("markexpr")
     is_unit_file = collection_path.is_relative_to(_UNIT) and collection_path.match("test_*.py")
     if not is_unit_file or expression not in _MARKERS_OF:
@@ -73,7 +73,10 @@ def _list_reasons(config: pytest.Config) -> dict[str, str]:
 
 @pytest.hookimpl(optionalhook=True)
 def pytest_testnodedown(node: Any) -> None:
-    """Every worker of pytest-xdist leaves out the same tests. A crashed worker reports nothing."""
+    """Copies the counts of deselected tests from an xdist worker.
+
+    All workers have the same counts, but a crashed worker does not report any.
+    """
     if counts := getattr(node, "workeroutput", {}).get("left_out"):
         node.config.stash[LEFT_OUT] = counts
 

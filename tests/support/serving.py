@@ -1,4 +1,4 @@
-"""A server in one process on embedded backends, like that of `make run`."""
+"""A server in one process on embedded backends, as `make run` starts it."""
 
 import shutil
 from dataclasses import dataclass
@@ -10,7 +10,7 @@ from deploy.local.probes import responds
 from deploy.local.processes import Process
 from deploy.local.readiness import monitor_url
 
-# Embedded backends, whatever the tests use.
+# These variables select embedded backends, whatever the tests use.
 EMBEDDED = {
     "DJANGO_SETTINGS_MODULE": "twitter_project.settings.dev",
     **dict.fromkeys(["DATABASE_URL", "REDIS_URL", "RABBITMQ_URL", "ELASTICSEARCH_URL"], ""),
@@ -19,9 +19,10 @@ EMBEDDED = {
     "MONITOR_LISTEN": "127.0.0.1:0",
 }
 QUICK_BCRYPT = {"DJANGO_SETTINGS_MODULE": "tests.support.quick_settings"}
-# For tests that register many people.
+# These variables suit tests that register many people.
 QUICK = {"RATE_LIMITS": "false", **QUICK_BCRYPT}
-# `serve` as it runs beside RabbitMQ and Redis: on granian's WSGI server, with one pool of threads.
+# A variant of `serve` that runs as it does with real RabbitMQ and Redis: on granian's WSGI server,
+# with one pool of threads.
 _ON_WSGI = """
 from twitter_project.management.commands import serve
 
@@ -82,7 +83,7 @@ def start(
 
 
 def use_wsgi(folder: Path) -> dict[str, str]:
-    """Returns variables that put an app with another `serve` before the project's."""
+    """Writes a Django app that overrides `serve` with `_ON_WSGI`. Returns variables to use it."""
     commands = folder / "on_wsgi/management/commands"
     commands.mkdir(parents=True)
     (commands / "serve.py").write_text(_ON_WSGI)

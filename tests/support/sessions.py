@@ -30,7 +30,7 @@ def hello(token: str) -> Any:
 
 
 def claims(user: User, **overrides: Any) -> dict[str, Any]:
-    """Returns the claims of an access token from before tokens carried a family."""
+    """Returns the claims of an access token in the older format without a `family` claim."""
     now = timezone.now()
     return {
         "token_type": "access",
@@ -44,5 +44,5 @@ def claims(user: User, **overrides: Any) -> dict[str, Any]:
 
 
 def sign(payload: dict[str, Any]) -> str:
-    """Returns a token with these claims, signed with the key of accounts."""
+    """Returns a token with these claims, signed with the accounts service's key."""
     return jwt.encode(payload, settings.SIMPLE_JWT["SIGNING_KEY"], algorithm="EdDSA")

@@ -1,4 +1,4 @@
-"""Tweets as the client of tweets returns them."""
+"""Builds tweets in the form that the client of the tweets service returns."""
 
 from collections.abc import Collection
 from datetime import UTC, datetime

@@ -13,7 +13,7 @@ from tests.support.commands import ROOT
 from tests.support.programs import need
 from twitter_project.installing.system_files import BACKUP_FOLDER, Installation, render
 
-# Caddy contacts no certificate authority, and installs no root certificate.
+# These options keep Caddy from contacting a certificate authority or installing a root certificate.
 _CADDY_ON_LOOPBACK = """{{
     default_bind 127.0.0.1
     local_certs
@@ -52,7 +52,7 @@ def describe_installation(domain: str = "example.com", port: int = 8000) -> Inst
 
 @contextmanager
 def caddy(folder: Path, site_port: int, program: str = "caddy") -> Iterator[int]:
-    """Yields the proxy's port, as the others do."""
+    """Runs Caddy in front of the site, and yields its port, as `nginx` and `haproxy` do."""
     port = ports.find_free()
     caddyfile = render(describe_installation(f"http://:{port}", site_port))["caddy/Caddyfile"]
     with run_caddy(folder, caddyfile, port, https_port=ports.find_free(), program=program):

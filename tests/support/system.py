@@ -1,7 +1,8 @@
 """The system as real processes, started once for each folder whose conftest imports the fixtures.
 
-They share the test database, which is empty again when they have ended. No worker is among them: a
-test starts the worker that it needs, so no worker takes another test's messages.
+The processes share the test database, which is emptied after they have stopped. They do not include
+workers. Each test starts the workers that it needs, so that no worker consumes another test's
+events.
 """
 
 import signal
@@ -33,7 +34,7 @@ _SIGNALS = (signal.SIGTERM, signal.SIGHUP)
 class System:
     """The processes that every test over the network needs, and their addresses."""
 
-    web: str  # all services; they call each other over the network
+    web: str  # the URL of a web process with all services, which call each other by gRPC
     users_grpc: str
     tweets_grpc: str
     accounts_server: Process
@@ -42,7 +43,7 @@ class System:
 
     @property
     def environment(self) -> dict[str, str]:
-        """Makes another process call these gRPC servers."""
+        """The variables that make another process call these gRPC servers."""
         return {"USERS_GRPC": self.users_grpc, "TWEETS_GRPC": self.tweets_grpc}
 
 

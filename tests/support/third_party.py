@@ -26,14 +26,14 @@ _get_hints = cache(get_type_hints)
 
 
 class AppClient:
-    """A path without a slash at its beginning is below /api/v1/."""
+    """A client of the Mastodon API. A path without a leading slash is relative to /api/v1/."""
 
     def __init__(self, token: str | None = None) -> None:
         self.token = token
         self.client = Client(headers={"Authorization": f"Bearer {token}"} if token else {})
 
     def ask(self, method: str, path: str, **params: Any) -> Any:
-        """Returns the response, whatever its status."""
+        """Sends a request and returns the response, whatever its status."""
         url = path if path.startswith(("/", "http")) else f"/api/v1/{path}"
         if method == "GET":
             query = {name + "[]" * isinstance(value, list): value for name, value in params.items()}
@@ -82,7 +82,7 @@ def authorize_url(app: dict[str, Any], **params: str) -> str:
 
 
 def app_of(user: User | None, scope: str = EVERYTHING) -> AppClient:
-    """Returns an app that the user has allowed. Without a user, it has a token of its own."""
+    """Returns a client with an OAuth token for the user, or with an app-only token for None."""
     app: App = services.register_app(
         name="Chirper", website="", redirect_uris=[REDIRECT_URI], scope=scope
     )[0]

@@ -64,7 +64,7 @@ class Person:
         self._ok(self.client.post(f"/users/{other.id}/mute"))
 
     def mute_word(self, phrase: str, **fields: Any) -> str:
-        """Returns the filter's path."""
+        """Mutes the phrase, and returns the API path of the new filter."""
         response = self.client.post("/users/me/filters", {"phrase": phrase, **fields})
         return f"/users/me/filters/{self._ok(response)['filter']['id']}"
 
@@ -88,7 +88,7 @@ class Person:
         return page
 
     def feed_ids(self, **query: Any) -> list[int]:
-        """Returns the tweets of one page."""
+        """Returns the tweet ids on one page of the feed."""
         return [int(tweet["id"]) for tweet in self.feed(**query)["tweets"]]
 
     def feed_entries(self, limit: int = 3) -> list[int]:
@@ -96,7 +96,7 @@ class Person:
         return [int(tweet.get("entry_id", tweet["id"])) for tweet in self.feed_tweets(limit)]
 
     def feed_tweets(self, limit: int) -> list[dict[str, Any]]:
-        """Returns the tweets of the whole feed, by cursor to the end."""
+        """Returns the tweets of the whole feed, following the cursors to its end."""
         tweets: list[dict[str, Any]] = []
         page = self.feed(limit=limit, cursor=str(MAX_ID))
         while True:
@@ -131,13 +131,13 @@ def pending() -> list[Delivery]:
 
 
 def deliver(deliveries: Sequence[Delivery]) -> None:
-    """Delivers messages to the handlers of the feed workers."""
+    """Delivers events to the handlers of the feed workers."""
     for worker, batch in groupby(deliveries, key=lambda delivery: WORKER_OF[delivery.routing_key]):
         assert worker.process(list(batch)) == set()
 
 
 def deliver_again(deliveries: Sequence[Delivery]) -> None:
-    """Delivers messages that a worker may have handled."""
+    """Delivers events with the redelivery flag set."""
     deliver([replace(delivery, is_repeated=True) for delivery in deliveries])
 
 

@@ -1,4 +1,4 @@
-"""Servers that speak TLS: PostgreSQL and Redis of their own, the others behind a TLS proxy.
+"""Runs PostgreSQL and Redis with TLS, and TLS proxies for RabbitMQ and Elasticsearch.
 
 Their certificate is for 127.0.0.1 and not for localhost.
 """
@@ -32,7 +32,7 @@ class Servers:
     other_authority: str
 
     def urls(self, *, host: str = "127.0.0.1", authority: str = "") -> dict[str, str]:
-        """Returns the environment's URLs. They name `authority` where the client supports that."""
+        """Returns the URL variables, with the CA file `authority` where a URL can specify it."""
         addresses = {name: f"{host}:{port}" for name, port in self.ports.items()}
         user, redis = f"{USER}:{PASSWORD}", f"rediss://:{quote(REDIS_PASSWORD, safe='')}"
         urls = {

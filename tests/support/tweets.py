@@ -12,7 +12,7 @@ from tweets.models import Tweet, TweetVersion
 
 
 def tick() -> None:
-    """Waits for the next millisecond, since ids of one millisecond are in no order."""
+    """Waits for the next millisecond, because ids within one millisecond are unordered."""
     now = _millisecond()
     wait_until(lambda: _millisecond() > now)
 
@@ -26,7 +26,7 @@ def write(author: User, content: str = "hello", **fields: Any) -> Tweet:
 
 
 def edit_under_block(tweet_id: int, content: str) -> None:
-    """Edits a message despite a block, as earlier releases allowed."""
+    """Edits a direct message despite a block, as earlier releases allowed."""
     row = Tweet.objects.get(id=tweet_id)
     TweetVersion.objects.create(
         tweet_id=row.id,

@@ -20,7 +20,7 @@ def noise(side: int = 512) -> bytes:
 
 
 def begin_upload(base_url: str, path: str, headers: dict[str, str], length: int) -> socket.socket:
-    """Returns a client that has sent its headers, and asked whether it may send the body."""
+    """Sends an upload's headers with `Expect: 100-continue`, and returns the socket."""
     client = socket.create_connection(("127.0.0.1", int(base_url.rpartition(":")[2])), timeout=30)
     defaults = {"Host": "localhost", "Content-Type": CONTENT_TYPE, "Expect": "100-continue"}
     lines = "".join(f"{name}: {value}\r\n" for name, value in (defaults | headers).items())

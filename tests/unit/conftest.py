@@ -15,14 +15,14 @@ def _fresh_redis(empty_redis: None) -> None:
 
 @pytest.fixture(autouse=True)
 def _fresh_storage(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
-    """A rollback deletes no files. The first file makes the folder."""
+    """Gives each test its own media folder, because a rollback does not delete files."""
     with override_settings(MEDIA_ROOT=tmp_path_factory.getbasetemp() / uuid4().hex):
         yield
 
 
 @pytest.fixture
 def accounts_down(settings: Any) -> Iterator[Callable[[], None]]:
-    """A function that makes calls to accounts fail as during an outage."""
+    """A function that makes calls to the accounts service fail as during an outage."""
 
     def take_down() -> None:
         settings.GRPC_CHANNELS = settings.GRPC_CHANNELS | {"accounts": network(CLOSED_PORT)}

@@ -1,6 +1,7 @@
 """Keeps a Python process off the network. It takes effect when its folder is on `PYTHONPATH`.
 
-The tests of clients name public servers, also as the endpoints of pushes.
+The clients' tests contain public hostnames, for example as Web Push endpoints, which must never be
+contacted.
 """
 
 import socket

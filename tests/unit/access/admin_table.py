@@ -1,7 +1,8 @@
 """The admin's part of `permission_table`, with the same roles."""
 
-# With a session of the admin, which redirects every other user to its log-in (302). The attribute
-# `staff_may` of each model's admin decides what staff may do; groups have Django's own admin.
+# These requests use a session cookie. The admin redirects all but staff to its log-in page (302).
+# The attribute `staff_may` of each model's admin decides what staff may do; groups have Django's
+# own admin.
 ADMIN = """
                                                             nobody  owner  other  suspended  staff
 GET     /admin/                                             302     302    302    302        200

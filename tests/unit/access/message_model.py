@@ -1,4 +1,4 @@
-"""The rules of direct messages, as a model that knows nothing of the code. People are numbers."""
+"""A reference model of the rules for direct messages, independent of our code. Users are ints."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
@@ -9,10 +9,11 @@ class Message:
     author: int
     text: str
     mentions: frozenset[int]  # empty if the recipients are stored
-    stored: frozenset[int] | None = None
+    stored: frozenset[int] | None = None  # the explicitly stored recipients
     parent_author: int | None = None
-    inherits: bool = False  # the stored recipients are those of the post above
-    earlier: list[tuple[str, frozenset[int]]] = field(default_factory=list)  # with their members
+    inherits: bool = False  # whether the recipients come from the thread's previous post
+    # The text and the members of each earlier version.
+    earlier: list[tuple[str, frozenset[int]]] = field(default_factory=list)
 
     @property
     def members(self) -> frozenset[int]:
@@ -28,7 +29,7 @@ class World:
     messages: dict[str, Message] = field(default_factory=dict)  # by id
     blocks: set[tuple[int, int]] = field(default_factory=set)
     follows: set[tuple[int, int]] = field(default_factory=set)
-    selective: set[int] = field(default_factory=set)
+    selective: set[int] = field(default_factory=set)  # users who refuse messages from strangers
     gone: set[int] = field(default_factory=set)  # suspended or deleted
 
     def is_blocked(self, user: int, other: int) -> bool:
@@ -44,7 +45,7 @@ class World:
         return frozenset(x for x in named if x not in self.gone and not self.is_blocked(author, x))
 
     def may_send(self, message: Message, *, old_members: frozenset[int] = frozenset()) -> bool:
-        """`old_members` are the members before an edit."""
+        """Returns whether the message may be sent. For an edit, pass its `old_members`."""
         if message.parent_author not in {None, *message.members}:
             return False
         writers = {

@@ -3,13 +3,13 @@
 The objects in the routes are the owner's: a tweet by the owner, a follow of a user that the owner
 follows. `nobody` has no token, `other` is a signed-in user without a relation to the objects,
 `suspended` has a token from before the suspension, `staff` is a superuser. The tests
-fail for a route, method or RPC without a row, and for a row without its subject.
+fail for a route, method or RPC without a row, and for a row whose route or RPC does not exist.
 """
 
 ROLES = ("nobody", "owner", "other", "suspended", "staff")
 
-# With a bearer token, which gives staff no extra rights. This server can't keep connections of live
-# updates open, so users who may connect get a 503.
+# These requests use a bearer token, which gives staff no extra rights. This server can't keep
+# connections of live updates open, so users who may connect get a 503.
 API = """
                                                             nobody  owner  other  suspended  staff
 GET     /docs                                               200     200    200    200        200
@@ -178,8 +178,8 @@ GET     /live                                               401     400    400  
 GET     /live/events                                        401     503    503    401        503
 """
 
-# The same calls while the owner is suspended; the owner has a token from before. Others can still
-# defend themselves against the account.
+# The same calls while the owner is suspended; the owner has a token from before the suspension.
+# Other users can still block, mute or unfollow the account.
 OF_THE_SUSPENDED = """
                                                             nobody  owner  other  suspended  staff
 GET     /users/<name>                                       404     401    404    401        404
@@ -221,7 +221,7 @@ GET     /tweet/<tweet_id>/quotes                            404     401    404  
 
 # The callers are services. `nobody` is a caller without a token; the other roles are the users in
 # the request (as user, viewer or author). Services hide nothing from each other, but lists of users
-# exclude the suspended. `found` and `none` say whether the response has content.
+# exclude suspended users. `found` and `none` say whether the response has content.
 RPC = """
                                        nobody           owner  other  suspended  staff
 user_service.User/GetUser              UNAUTHENTICATED  found  found  none       found

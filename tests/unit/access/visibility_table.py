@@ -1,15 +1,19 @@
-"""The tweets that a viewer may see and act on, for each route and RPC that shows or takes one.
+"""The tweets that a viewer may see and act on, for each route and RPC that involves a tweet.
 
-The first line names the ways in which the viewer and the tweet's author may stand to each other.
-Each line of cells applies to the routes below it. A cell has a sign for each visibility: (p)ublic,
-(u)nlisted, (f)ollowers, (m)entioned. The letter is a tweet that is shown, or an action that is
-done; `!` an action that is forbidden; `-` a tweet that the response does not tell from one that
-does not exist; `.` a tweet of which the response tells at most the id, because the viewer marked
-it.
+The first line lists the possible relations between the viewer and the tweet's author. Each line of
+cells applies to the routes below it. A cell has one character for each visibility: (p)ublic,
+(u)nlisted, (f)ollowers, (m)entioned.
 
-- follower: the viewer follows the author. requested: the viewer has only asked to.
+- The letter: the tweet is shown, or the action succeeds.
+- `!`: the action is forbidden.
+- `-`: the response is the same as for a tweet that does not exist.
+- `.`: the response reveals at most the tweet's id, because the viewer has marked the tweet.
+
+The relations are:
+
+- follower: the viewer follows the author. requested: the viewer has a pending follow request.
 - mentioned: the tweet mentions the viewer, who does not follow the author.
-- muted, blocked: by the author. muting, blocking: the viewer does it. In these columns and in
+- muted, blocked: by the author. muting, blocking: by the viewer. In these columns and in
   `suspended`, the viewer also follows the author, and the tweet mentions the viewer.
 - anonymous: the viewer has no token.
 
@@ -20,7 +24,7 @@ The tests fail for a route or RPC without a row.
 TABLE = """
 self follower requested stranger mentioned muted muting blocked blocking suspended anonymous
 
-# After a block, both keep reading their messages.
+# After a block, both users can still read their direct messages.
 pufm puf-     pu--      pu--     pufm      pufm  pufm   ---m    ---m     ----      pu--
     GET    /tweet/<tweet_id>
     GET    /tweet/<tweet_id>: ancestors
@@ -67,11 +71,11 @@ pufm puf-     pu--      pu--     pufm      pufm  pufm   ----    ----     ----   
 ---- ----     ----      ----     ---m      ---m  ---m   ---m    ---m     ----      401
     GET    /users/me/conversations/<conversation_id>
 
-# Nobody reports themselves. A block protects no tweet that is public or addresses the reporter.
+# Users cannot report themselves. Despite a block, they can report public tweets and mentions.
 422  puf-     pu--      pu--     pufm      pufm  pufm   pufm    pufm     ----      401
     POST   /reports
 
-# People find and take back all their own marks.
+# Users can always list and undo their own marks.
 pufm puf.     pu..      pu..     pufm      pufm  pufm   ....    ....     ....      pu--
     GET    /users/<name>/tweets: the viewer's own reposts
 pufm puf.     pu..      pu..     pufm      pufm  pufm   ....    ....     ....      401
@@ -91,7 +95,7 @@ pufm puf-     pu--      pu--     pufm      pufm  ----   ----    ----     ----   
     GET    /feed: reposts
     GET    /feed: quoted
 
-# Pages show messages in chats only. A tweet for its author alone is no message.
+# Pages show direct messages only in chats, except a message that has no other recipient.
 pufm puf-     pu--      pu--     puf-      puf-  ----   ----    ----     ----      401
     GET    /feed: conversations
     GET    /feed: above a reply
@@ -109,7 +113,7 @@ p--- p---     p---      p---     p---      p---  ----   ----    ----     ----   
     GET    /trends/tweets
     GET    /tags/<tag>/tweets
 
-# Only an author shows a tweet for followers to others, and only to followers.
+# Only its author can repost or quote a followers-only tweet, and only to followers.
 puf! pu!-     pu--      pu--     pu!!      pu!!  pu!!   ----    ----     ----      401
     POST   /threads: a thread's quote
     POST   /tweet: quote_of

@@ -6,7 +6,7 @@ import pytest
 
 @pytest.fixture
 def hashes(monkeypatch: pytest.MonkeyPatch) -> list[int]:
-    """One element per hashed password."""
+    """A list that gains one element each time a password is hashed."""
     counted: list[int] = []
     real = bcrypt.hashpw
 

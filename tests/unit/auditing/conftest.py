@@ -17,7 +17,7 @@ from tests.support.timelines import Person
 
 @pytest.fixture(autouse=True)
 def _no_messages_in_progress(monkeypatch: pytest.MonkeyPatch) -> None:
-    """No worker runs beside the audit, so it does not wait for one."""
+    """Keeps the audit from waiting for workers, because none run in these tests."""
     monkeypatch.setattr(draining, "HANDLING_SECONDS", 0.0)
 
 

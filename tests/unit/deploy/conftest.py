@@ -8,7 +8,7 @@ from deploy.services.needs import SERVICES
 
 @pytest.fixture
 def tools(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Path:
-    """The only folder on PATH, empty. The cache is empty, too, and no variable names a server."""
+    """An empty folder that is the whole PATH. The cache is empty, and server URLs are unset."""
     folder = tmp_path / "tools"
     folder.mkdir()
     monkeypatch.setenv("PATH", str(folder))

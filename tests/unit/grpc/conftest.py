@@ -1,4 +1,4 @@
-"""The two kinds of channel below the clients' stubs."""
+"""Runs the gRPC tests over both an in-process channel and a network channel."""
 
 from collections.abc import Iterator
 from typing import Any

@@ -9,7 +9,7 @@ from tests.support.timelines import Person, deliver_all
 
 @pytest.fixture
 def process(transactional_db: None) -> Iterator[LiveProcess]:
-    """Its threads see committed rows only."""
+    """A live-updates server. It needs `transactional_db`, as it sees only committed rows."""
     with live_process() as process:
         yield process
 

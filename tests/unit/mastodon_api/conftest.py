@@ -15,7 +15,7 @@ from tests.unit.web.conftest import visit  # noqa: F401 fixture
 
 
 @pytest.fixture(autouse=True)
-def _new_process() -> None:
+def _clear_process_caches() -> None:
     caches["process"].clear()
     forget_accounts()
     forget_sessions()
@@ -28,17 +28,19 @@ def guest(db: None) -> AppClient:
 
 @pytest.fixture
 def alices(alice: User) -> AppClient:
-    """The app of alice."""
+    """Alice's app: a client of the Mastodon API with her OAuth token."""
     return app_of(alice)
 
 
 @pytest.fixture
 def bobs(bob: User) -> AppClient:
+    """Bob's app."""
     return app_of(bob)
 
 
 @pytest.fixture
 def carols(carol: User) -> AppClient:
+    """Carol's app."""
     return app_of(carol)
 
 

@@ -28,5 +28,5 @@ def ask_for_token(app: dict[str, Any], **params: str) -> Any:
 
 
 def works(app: AppClient) -> bool:
-    revocations.reset()  # a process reads them once a second
+    revocations.reset()  # otherwise revocations are cached for up to a second
     return app.ask("GET", VERIFY).status_code == 200

@@ -4,8 +4,8 @@ Each line of statuses applies to the routes below it. `guest` has no token, and 
 own token. The objects in the routes are the `owner`'s, and `other` has no relation to them. An
 account in a route is a third user. These roles have a token with exactly the route's scope.
 
-A token with all other scopes gets 403, and a revoked one 401. A route with the scope `-` ignores
-tokens, and one with `any` takes every valid token.
+A token with all other scopes gets 403, and a revoked token gets 401. A route with the scope `-`
+ignores tokens, and a route with `any` accepts every valid token.
 """
 
 TABLE = """
@@ -187,7 +187,7 @@ guest  app    owner  other
     POST   /api/v1/notifications/requests/<id>/accept              write:notifications
     POST   /api/v1/notifications/requests/<id>/dismiss             write:notifications
 
-# Each token has a subscription of its own, and these have none.
+# A push subscription belongs to one access token, and these roles' tokens have not subscribed.
 401    401    404    404
     GET    /api/v1/push/subscription                               push
     PUT    /api/v1/push/subscription                               push
@@ -200,7 +200,7 @@ guest  app    owner  other
 401    401    403    200
     POST   /api/v1/polls/<id>/votes                                write:statuses
 
-# Not offered.
+# This server does not support these features.
 401    401    422    422
     POST   /api/v1/domain_blocks                                   write:blocks
     POST   /api/v1/accounts/<id>/endorse                           write:accounts

@@ -19,7 +19,7 @@ from tests.support.push import ENDPOINT, Device
 from tests.support.third_party import REDIRECT_URI, AppClient, app_of, check, register_app
 from tests.unit.mastodon_api.conftest import image_file, upload
 
-# By a row's text, such as `GET /api/v1/lists/<id>`.
+# The keys are the rows of the permission table, such as `GET /api/v1/lists/<id>`.
 ENDPOINTS: dict[str, Endpoint] = {
     f"{method} {re.sub(r'<[a-z]+:', '<', path)}": endpoint
     for path, methods in DECLARED.items()
@@ -42,7 +42,7 @@ class Scenario:
         app_of(friend).post(f"statuses/{status_id}/favourite")
         refresh([Key(self.owner.id, "like", tweet_id_of(int(status_id)), friend.id)])
         group = app.post("/api/v2/filters", **self._filter("rain"))
-        # By the word before `<id>` or `<key>`.
+        # Each key is the path segment that precedes `<id>` or `<key>`.
         self.ids: dict[str, str] = {
             **dict.fromkeys(("accounts", "suggestions"), str(friend.id)),
             "follow_requests": str(requester.id),
@@ -83,7 +83,7 @@ class Scenario:
 
     @cached_property
     def _params(self) -> dict[str, dict[str, Any]]:
-        """The parameters, by a row's text without its beginning and its placeholders."""
+        """The parameters, keyed by a row's text without its API prefix and placeholders."""
         friend_id, client = self.ids["accounts"], ("client_id", "client_secret")
         return {
             "POST apps": {"client_name": "Chirper", "redirect_uris": REDIRECT_URI},

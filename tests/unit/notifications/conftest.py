@@ -27,7 +27,10 @@ def tweet(alice: User) -> Tweet:
 
 @pytest.fixture
 def notified(drain: Drain, sign_in: SignIn) -> Notified:
-    """Handles all events. Returns what a user is notified of, the newest first: `like by bob`."""
+    """A function that handles all events and lists a user's notifications, newest first.
+
+    Each notification is a string such as `like by bob`.
+    """
 
     def read(user: User, **query: Any) -> list[str]:
         drain()

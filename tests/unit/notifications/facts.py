@@ -75,8 +75,9 @@ def _reactions() -> Iterator[NotificationKey]:
 
 
 def _edits() -> Iterator[NotificationKey]:
-    """Yields notifications for users who had reacted to the tweet before an edit that does not
-    newly mention them.
+    """Yields a notification for each user who reposted, quoted or replied before an edit.
+
+    Users whom the edit newly mentions are left out.
     """
     for row in OutboxEvent.objects.filter(routing_key="tweet.edited"):
         edit = decode(row.routing_key, row.body.encode())
@@ -92,7 +93,7 @@ def _edits() -> Iterator[NotificationKey]:
 
 
 def _follows() -> Iterator[NotificationKey]:
-    """Follows of locked accounts were accepted, so only the followers are notified."""
+    """Yields follow notifications. If the account is locked, the accepted follower gets it."""
     locked = set(User.objects.filter(locked=True).values_list("id", flat=True))
     for follower, followed in Follow.objects.values_list("follower_id", "following_id"):
         if followed in locked:

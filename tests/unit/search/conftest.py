@@ -64,7 +64,7 @@ def take_down(settings: Any) -> Iterator[Callable[[str], None]]:
 
 @pytest.fixture
 def closed_index(settings: Any) -> Iterator[None]:
-    """An Elasticsearch that does not listen."""
+    """Points the search index at a closed port, as if Elasticsearch were down."""
     backend = "search.backends.elasticsearch.ElasticsearchIndex"
     settings.SEARCH_INDEX = {"BACKEND": backend, "hosts": f"http://127.0.0.1:{CLOSED_PORT}"}
     index.cache_clear()

@@ -1,6 +1,6 @@
-"""Tweets, and queries with operators whose results every backend must return. Bob searches.
+"""Tweets, and queries with operators whose results every backend must return.
 
-He follows alice and #alps. Mallory blocks him.
+The searching user is bob. He follows alice and #alps, and mallory blocks him.
 """
 
 from typing import NamedTuple
@@ -15,7 +15,7 @@ class Written(NamedTuple):
     has: str = ""
 
 
-# The oldest first. Their ids are in another order, as those of imported tweets may be.
+# The tweets are listed oldest first. Their ids are in a different order, as after an import.
 TWEETS = {
     1: Written("alice", "2012-05-01T12:00", "My first snow", "en"),
     2: Written("alice", "2025-12-31T23:59:59.999", "Rye bread for @bob", "en", has="media"),
@@ -29,7 +29,7 @@ TWEETS = {
 }
 BOOKMARKED = (2, 6)
 
-# Each digit is a tweet.
+# Each digit of a value is the number of a tweet that the query must find.
 QUERIES = {
     "from:alice": "12", "from:@alice": "12", "FROM:Alice": "12", "from:me": "37",
     "from:dr.no": "6", "from:ghost": "", "from:mallory": "", "from:alice snow": "1",
@@ -98,7 +98,7 @@ QUERIES = {
     "from:alice@localhost": "12", "from:@alice@localhost snow": "1", "from:alice@other.example": "",
     'during:"2026-01-01"': "34", 'snow -in:"library"': "1", 'from:"alice@localhost" snow': "1",
 
-    # words, not operators
+    # These are treated as plain words, not as operators.
     "has:wings": "8", "since:yesterday": "8", "from: bob": "8", '"from:bob"': "8", "in:the": "6",
     "since:2026-02-30": "", "lang:english": "", "snow - rain": "5", "snow --rain": "5",
     '"or -rain"': "5", "-": "", '-""': "", "media": "", "en": "",

@@ -106,7 +106,7 @@ QUERIES = {
     "東京": {10},
     "東": {10, 11},
     "京都": {11},
-    "タワー": {10},  # any part of a run
+    "タワー": {10},  # any substring of a text without spaces matches
     "タワーへ": {10},
     "カタカナ": {12},
     "ひらがな": {12},

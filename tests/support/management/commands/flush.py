@@ -29,7 +29,7 @@ class Command(flush.Command):
             tables.remove(append_only.TABLE)
             _empty_log(connection.alias)
         deletes = [f"DELETE FROM {connection.ops.quote_name(table)}" for table in sorted(tables)]
-        if connection.vendor == "postgresql":  # it takes them all in one round trip
+        if connection.vendor == "postgresql":  # PostgreSQL accepts all statements in one query
             deletes = ["; ".join(deletes)]
         connection.ops.execute_sql_flush(deletes)
 

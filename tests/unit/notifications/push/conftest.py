@@ -37,10 +37,12 @@ def device(browser: Client, push_service: PushService) -> Device:
 
 @pytest.fixture
 def alices(alice: User) -> AppClient:
+    """Alice's app: a client of the Mastodon API with her OAuth token."""
     return app_of(alice)
 
 
 @pytest.fixture
 def bobs(bob: User) -> AppClient:
+    """Bob's app."""
     accounts.update_profile(user_id=bob.id, display_name="Bob")
     return app_of(bob)
