@@ -9,8 +9,8 @@ _HOST_PATTERN = re.compile(r"\[(?P<bracketed>[^\]]*)\](:\d+)?|(?P<plain>[^:\[\]]
 def is_loopback(target: str) -> bool:
     """Returns whether a gRPC target is this machine.
 
-    A target is one or several `host:port`, with or without a scheme. Returns False for an
-    unreadable target.
+    A target is one or several `host:port`, with or without a scheme. Returns False if the target
+    cannot be parsed.
     """
     scheme, _, rest = target.rpartition("///") if "///" in target else ("", "", target)
     if target.startswith("unix:"):

@@ -22,7 +22,8 @@ from common.http.exceptions import STATUS
 from common.media_limits import MEGABYTE
 from common.text.lines import with_lf
 
-# The pages of a list show at most this many rows. Staff search or filter for others.
+# A change list shows at most this many rows in total. Staff find other rows by searching or
+# filtering.
 MAX_ROWS = 10_000
 # An action changes at most this many rows in one request.
 MAX_SELECTED = 500
@@ -31,9 +32,10 @@ _PLAIN_TEXT = "text/plain; charset=utf-8"
 
 
 class BoundedPaginator(Paginator):  # type: ignore[type-arg]
-    """Counts up to `MAX_ROWS`, in the list's order, which may choose its index.
+    """Counts at most `MAX_ROWS` rows, so later rows are not on any page.
 
-    Later rows have no page.
+    The count keeps the queryset's ordering, so that the database can use the same index as for the
+    list.
     """
 
     @cached_property
@@ -58,10 +60,11 @@ class LargeTableAdmin(admin.ModelAdmin):  # type: ignore[type-arg]
     ordering = ("-id",)
 
     def lookup_allowed(self, lookup: str, value: str, request: HttpRequest | None = None) -> bool:
-        """Allows no conditions in the URL but those of the list's filters.
+        """Allows a lookup in the URL only if it belongs to one of the list's filters.
 
-        Django allows conditions on every column. They may read the whole table, cause a 500 with an
-        invalid regex, and let staff guess a superuser's password hash character by character.
+        By default, Django allows lookups on every column. Such lookups may read the whole table,
+        cause a 500 with an invalid regex, and let staff guess a superuser's password hash character
+        by character.
         """
         return any(
             lookup == getattr(list_filter, "parameter_name", None)
@@ -83,7 +86,7 @@ class LargeTableAdmin(admin.ModelAdmin):  # type: ignore[type-arg]
     def response_action(
         self, request: HttpRequest, queryset: QuerySet[Any], *args: Any, **kwargs: Any
     ) -> HttpResponse | None:
-        selects_all = BooleanField().to_python(request.POST.get("select_across"))  # like Django
+        selects_all = BooleanField().to_python(request.POST.get("select_across"))  # as Django does
         if selects_all and len(queryset[: MAX_SELECTED + 1]) > MAX_SELECTED:
             name = self.opts.verbose_name_plural
             self.message_user(
@@ -136,7 +139,10 @@ def _receive_upload(view: Callable[..., HttpResponse]) -> Callable[..., HttpResp
 
 
 def format_admin_time(moment: datetime) -> str:
-    """Formats a time that a method returns. On a row's page, Django formats only fields."""
+    """Formats a datetime for a display method of a ModelAdmin.
+
+    On the change form, Django formats model fields, but not the results of methods.
+    """
     return date_format(localtime(moment), "DATETIME_FORMAT")
 
 

@@ -1,11 +1,11 @@
 """Circuit breakers for servers that hang.
 
-A server that is down refuses at once. A server that hangs would cost each request its whole
-deadline, and finally block every thread. After `FAILURE_THRESHOLD` missed deadlines in a row, calls
-fail at once for `PAUSE_SECONDS`. Then one caller tries again, while other calls still fail.
+A server that is down refuses connections at once. A server that hangs would cost each request its
+whole deadline, and finally block every thread. After `FAILURE_THRESHOLD` missed deadlines in a row,
+calls fail at once for `PAUSE_SECONDS`. Then one caller tries again, while other calls still fail.
 
-The package is `circuitbreaker`, because pybreaker holds a lock during a call, on which threads
-would queue.
+This module uses the `circuitbreaker` package rather than pybreaker, which holds a lock during each
+call and so makes threads wait for each other.
 """
 
 import threading
@@ -32,7 +32,7 @@ class Breaker:
 
     @contextmanager
     def guard(self) -> Iterator[None]:
-        """Wraps a call. Raises `Unavailable` without calling while the breaker is open."""
+        """Wraps a call. While the breaker is open, skips the call and raises `Unavailable`."""
         state = self._circuit.state
         if state == STATE_CLOSED:
             with self._circuit:

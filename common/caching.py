@@ -1,4 +1,4 @@
-"""Results that all processes share, such as the trends."""
+"""Caches results that all processes share, such as the trends."""
 
 from collections.abc import Callable
 from typing import TypeVar, cast
@@ -15,7 +15,7 @@ def once_a_minute(name: str, calculate: Callable[[], T]) -> T:
     """Returns the cached result. The first request in a minute calculates it for all processes.
 
     Other requests get the previous result meanwhile. While Redis is down, each process calculates
-    its own.
+    its own result.
     """
     shared_cache = caches["default"]
     cached_result: T | None = shared_cache.get(name)

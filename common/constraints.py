@@ -6,7 +6,9 @@ from django.db.migrations.state import ProjectState
 
 
 class AddCheckForNewRows(AddConstraint):
-    """Adds a check that all existing rows satisfy, because it is about a new column.
+    """Adds a check constraint without validating the existing rows on PostgreSQL.
+
+    Use it for a constraint on a new column, which all existing rows satisfy.
 
     Django's `AddConstraint` would make PostgreSQL read the whole table while it blocks writers.
     """

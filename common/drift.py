@@ -20,7 +20,7 @@ def find_drift(
 ) -> list[Drift]:
     """Returns the counters whose stored value is wrong.
 
-    `actual_counts` maps each counter to the number of rows by the owner's id.
+    `actual_counts` maps each counter's name to `{owner id: number of rows}`.
     """
     counters = [
         Drift(owner, row.pk, counter, getattr(row, counter), counts.get(row.pk, 0))

@@ -1,7 +1,8 @@
 """Counts the embedded backends of this process. There must be one of each.
 
 Two brokers or two Redis servers in one process would each hold some of the data. So the backends in
-`settings.EMBEDDED_PARTS` are created before any thread starts, and /ready reports a second one.
+`settings.EMBEDDED_PARTS` are created before any thread starts, and /ready reports any second
+instance.
 """
 
 import gc

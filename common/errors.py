@@ -1,9 +1,9 @@
 """The errors that services raise, by meaning.
 
 Each protocol translates them in one module: HTTP in `common.http.exceptions`, gRPC in
-`grpc_services.errors`, and events, where an outage is a retry and any other error a dead letter, in
-`messaging.worker`. Other code catches them to respond without a service that is down, to show the
-message on an HTML page, or to skip an object that is gone.
+`grpc_services.errors`, and events in `messaging.worker`, which retries after an outage and
+dead-letters the event after any other error. Other code catches them to respond without a service
+that is down, to show the message on an HTML page, or to skip an object that is gone.
 """
 
 from collections.abc import Mapping, Sequence
@@ -16,7 +16,7 @@ FieldErrors = Mapping[str, Sequence[str]]
 
 
 class ServiceError(Exception):
-    """The client sees `message` and `fields`, so they hold no internals."""
+    """The base class. Clients see `message` and `fields`, which must not reveal internals."""
 
     code = "error"
 
@@ -81,8 +81,8 @@ class Unavailable(ServiceError):
     code = "unavailable"
 
 
-# Errors of the drivers while a server is down, or refuses writes because it is full or a replica. A
-# deadlock counts, too: the statement can be retried.
+# Errors of the drivers while a server is down, or refuses writes because it is full or a replica.
+# Deadlocks are included, because the statement can be retried.
 OUTAGES = (
     OperationalError,
     InterfaceError,
@@ -91,7 +91,7 @@ OUTAGES = (
     redis.exceptions.BusyLoadingError,
     redis.exceptions.OutOfMemoryError,
     redis.exceptions.ReadOnlyError,
-    redis.exceptions.ClusterError,  # no master, for now, for the slot of a key
+    redis.exceptions.ClusterError,  # a key's slot temporarily has no master
 )
 
 
@@ -100,7 +100,7 @@ class NodeDown(redis.exceptions.ConnectionError):
 
 
 class NodeReadOnly(NodeDown, redis.exceptions.ReadOnlyError):
-    """A node of a Redis Cluster takes no writes, for example because it is full."""
+    """A node of a Redis Cluster refuses writes, for example because it is full."""
 
 
 def one_line(error: object) -> str:

@@ -12,7 +12,8 @@ from common.text.mentions import AtWord, find_at_words
 def is_own_host(host: str, site: str = "") -> bool:
     """Returns whether the host is this site's.
 
-    `site` overrides `SITE_URL`. If neither is set, the exact names in `ALLOWED_HOSTS` count.
+    `site` overrides `SITE_URL`. If neither is set, the host must equal a name in `ALLOWED_HOSTS`;
+    wildcards do not match.
     """
     if not (site := site or settings.SITE_URL):
         name, _ = split_domain_port(host)
@@ -29,10 +30,11 @@ def is_foreign(word: AtWord) -> bool:
 
 
 def find_whole_names(text: str, *, with_attached: bool = False) -> list[str]:
-    """Returns the `@` words of a restricted text, in order and without their signs.
+    """Returns the names that a restricted tweet mentions, in order and without the leading `@`.
 
-    A word that may mean a user of this site is the username in lower case. Any other word stays as
-    it was typed, so it equals no username.
+    A mention that may refer to a user of this site is returned as the username in lower case. Any
+    other mention is returned as it was typed, so it never matches a username. `with_attached`
+    includes mentions that touch another character, as in "*@alice*".
     """
     return [
         word.name.lower()

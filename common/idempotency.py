@@ -1,4 +1,4 @@
-"""The header that lets a client repeat a write."""
+"""The header that lets a client retry a write safely."""
 
 from drf_spectacular.utils import OpenApiParameter
 

@@ -1,4 +1,4 @@
-"""Ids: 64-bit integers that sort by time and need no server.
+"""Ids: 64-bit integers that sort by time and are generated without a central server.
 
 An id has 41 bits of milliseconds since 2020-01-01 UTC and 22 random bits. The ids of one process
 ascend. A primary key keeps them unique; `common.database.transactions.with_new_id` retries with
@@ -20,13 +20,13 @@ _STEP_BITS = 10
 EPOCH = datetime(2020, 1, 1, tzinfo=UTC)
 EPOCH_MS = int(EPOCH.timestamp() * 1000)
 MAX_ID = 2**63 - 1
-# Apps know a tweet by its id plus this number: see `mastodon_api.ids`.
+# In the Mastodon API, a tweet's id is increased by this number: see `mastodon_api.ids`.
 STATUS_ID_OFFSET = 2 * 10**18
 
 # The decimal form. Such a number may still exceed `MAX_ID`.
 ID_PATTERN = r"[1-9][0-9]{0,18}"
 
-# A username of digits only has at most this many. A longer number in a URL is an id.
+# An all-digit username has at most this many digits. A longer number in a URL is an id.
 MAX_USERNAME_DIGITS = 15
 
 _ID_REGEX = re.compile(ID_PATTERN)
@@ -35,9 +35,10 @@ _last_id = 0
 
 
 def new_id(*, after: int = 0) -> int:
-    """Returns an id greater than `after`, and than this process's earlier ids made without it.
+    """Returns a new id that is greater than `after`.
 
-    An `after` from a machine whose clock is ahead raises this id only, not later ids.
+    The ids of one process ascend, with one exception: an `after` from a machine whose clock is
+    ahead increases only this id, not later ids.
     """
     global _last_id
     with _lock:
@@ -56,8 +57,9 @@ def _next(id: int) -> int:
 
 
 def _random_bits(bits: int) -> int:
-    """Uses `random`, as ids are not secret. The system's generator releases the GIL at each
-    call.
+    """Returns random bits from `random`, which is enough because ids are not secret.
+
+    The system's generator is avoided because it releases the GIL at each call.
     """
     return random.getrandbits(bits)
 
@@ -94,9 +96,10 @@ def require_id(text: str, noun: str) -> int:
 
 
 def possible_tweet_ids(id: int) -> tuple[int, ...]:
-    """Returns the ids to try, in order, for the id in a link. Apps build links from statuses' ids.
+    """Returns the tweet ids to try, in order, for the id in a link.
 
-    The id as given comes first, because tweets' own ids will pass the offset in 2035.
+    Mastodon apps build links from ids that include `STATUS_ID_OFFSET`. The id as given comes first,
+    because tweets' own ids will exceed the offset in 2035.
     """
     return (id, id - STATUS_ID_OFFSET) if id > STATUS_ID_OFFSET else (id,)
 

@@ -70,7 +70,7 @@ class RemoveIndexOnline(RemoveIndexIfExists):
 def _index_names(connection: BaseDatabaseWrapper, table: str) -> set[str]:
     """Returns the names of the table's indexes, and on PostgreSQL also of its constraints."""
     with connection.cursor() as cursor:
-        if connection.vendor == "sqlite":  # Django would parse the table's SQL, which is slow
+        if connection.vendor == "sqlite":  # faster than Django, which parses the table's SQL
             cursor.execute("SELECT name FROM pragma_index_list(%s)", [table])
             return {name for (name,) in cursor.fetchall()}
         return set(connection.introspection.get_constraints(cursor, table))

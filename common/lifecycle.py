@@ -1,7 +1,7 @@
 """The flag that says whether this server is stopping.
 
-The workers that the server forks share the flag, so /ready says 503 in each of them and a load
-balancer sends its requests elsewhere.
+The workers that the server forks share the flag, so /ready responds with 503 in each of them and a
+load balancer sends its requests elsewhere.
 """
 
 import mmap
@@ -10,7 +10,7 @@ _flag = mmap.mmap(-1, 1)
 
 
 def mark_stopping(stopping: bool = True) -> None:
-    """Sets the flag. It takes no lock, so a signal handler may call it."""
+    """Sets the flag. It does not take a lock, so a signal handler may call it."""
     _flag[0] = stopping
 
 

@@ -1,6 +1,7 @@
-"""Checks the sender and the log-in for the mail server. The module needs no settings.
+"""Validates the sender and the credentials for the mail server, without reading the settings.
 
-A site starts with a wrong sender or password, and keeps its mails until they are corrected.
+A wrong sender or password does not prevent the site from starting. Its mails remain queued until
+the configuration is corrected.
 """
 
 from django.core.exceptions import ImproperlyConfigured
@@ -16,7 +17,7 @@ def check_login(name: str, user: str, password: str) -> None:
 
 
 def check_sender(name: str, sender: str) -> str:
-    """Returns the bare e-mail address."""
+    """Validates the sender, and returns its e-mail address without the display name."""
     try:
         email = sanitize_address(sender, "utf-8").rpartition("<")[2].removesuffix(">")
     except ValueError:

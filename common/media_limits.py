@@ -8,7 +8,8 @@ MAX_IMAGE_BYTES = 20 * MEGABYTE
 MAX_ALT_LENGTH = 1500
 MAX_VIDEO_BYTES = 250 * MEGABYTE  # animated GIFs, too
 
-# Checked before decoding, in whole megapixels and seconds: a "64 megapixel" camera makes 64.2.
+# These limits are checked before decoding. Fractions of a megapixel or second are ignored, because
+# a "64 megapixel" camera produces 64.2.
 MAX_MEGAPIXELS = 64
 MAX_VIDEO_MEGAPIXELS = 20  # a 6K screen
 MAX_VIDEO_SECONDS = 140  # as on X
@@ -20,7 +21,8 @@ MAX_LINK_PIXELS = 4096 * 4096  # for a link preview's image; most JPEGs may have
 
 # The sizes of processed media, in pixels. Nothing is enlarged.
 IMAGE_SIDE = 4096
-# A long image, such as a screenshot of a page, keeps this width within the area IMAGE_SIDE².
+# A long image, such as a screenshot of a page, is not scaled below this width, unless its area
+# would exceed IMAGE_SIDE².
 LONG_IMAGE_WIDTH = 2048
 PREVIEW_SIDE = 640
 VIDEO_SIDE = 1280
@@ -28,7 +30,7 @@ PROFILE_SIZES = {"avatar": (400, 400), "header": (1500, 500)}
 VIDEO_FRAME_RATE = 60
 VIDEO_BITS_PER_SECOND = 4_000_000
 
-# The child processes that decode. Each process that takes uploads has its own.
+# The number of child processes that decode media, in each process that accepts uploads.
 DECODERS = 2
 DECODER_WAIT_SECONDS = 8  # the wait for a free decoder
 DECODER_THREADS = 4  # per codec; each thread takes memory
@@ -41,14 +43,14 @@ DECODER_VIDEO_SECONDS = 1200
 MAX_ARRIVING = 12
 MAX_ARRIVING_PER_PERSON = MAX_PER_TWEET
 MAX_ARRIVING_ARCHIVES = 4  # uploads larger than any video; at most one per person
-# After its first seconds an upload must keep up this average.
+# After the grace period, an upload must maintain this average speed.
 MIN_UPLOAD_BYTES_PER_SECOND = 4 * 1024
 UPLOAD_GRACE_SECONDS = 30
 
-# Quotas of one person. They count the stored files.
+# Per-user quotas. They are measured by the stored files.
 QUOTA_BYTES = 5000 * MEGABYTE
-# This limits a file to import, and also all unfinished imports together. The export of a full quota
-# fits.
+# This limits the size of a file to import, and the total size of all unfinished imports. It is
+# large enough for the export of a user whose quota is full.
 MAX_ARCHIVE_BYTES = 2 * QUOTA_BYTES
 QUOTA_DAILY_BYTES = 1000 * MEGABYTE
 QUOTA_UPLOADS = 20_000

@@ -1,8 +1,8 @@
 """The only code that requests URLs which users choose. Only workers use it.
 
-The guard sees each IP address just before the connection to it. So a name cannot resolve to a
-public address for the check, and to a private address for the request. Requests carry no cookies
-and no credentials, and use no proxy.
+To prevent SSRF, each IP address is checked just before the connection to it. So a hostname cannot
+resolve to a public address for the check, and to a private address for the request. Requests are
+sent without cookies, credentials or a proxy.
 """
 
 import asyncio
@@ -36,7 +36,7 @@ _MAX_HEADER_BYTES = 65_536
 _MAX_TOTAL_HEADER_BYTES = 262_144
 # Parsing a header blocks all other requests, and its time can grow with the square of the length.
 _MAX_PARSED_HEADER_LENGTH = 8190
-# A look-up of a name blocks a thread, also after its request has timed out.
+# A DNS lookup blocks a thread, even after its request has timed out.
 _LOOKUP_THREADS = 128
 # Besides the characters that RFC 3986 allows, browsers send brackets and bars unescaped.
 _SAFE_CHARACTERS = "%/?:@!$&'()*+,;=[]|"
@@ -70,7 +70,7 @@ class Download(NamedTuple):
 
 
 class _Denied(OSError):
-    """An `OSError`, so that aiohttp tries the host's next address."""
+    """The IP address is not allowed. As an `OSError`, it makes aiohttp try the next address."""
 
 
 class _HeaderLimit(asyncio.Protocol):
@@ -81,7 +81,8 @@ class _HeaderLimit(asyncio.Protocol):
         self._num_bytes = 0
 
     def data_received(self, data: bytes) -> None:
-        # Only earlier data counts, because this data may include the beginning of the body.
+        # Check before adding this chunk's size, because the chunk may include the beginning of the
+        # body.
         if self._num_bytes > _MAX_TOTAL_HEADER_BYTES:
             self._transport.abort()
             return
@@ -133,7 +134,7 @@ class Client:
         self._session = asyncio.run_coroutine_threadsafe(self._open(), self._loop).result()
 
     def post_all(self, posts: Iterable[Post]) -> list[Future[Response]]:
-        """Sends the POST requests. Follows no redirect, and never reads a response's body."""
+        """Sends the POST requests. Does not follow redirects or read response bodies."""
         return self._submit([self._post(*post) for post in posts])
 
     def download(
@@ -148,7 +149,7 @@ class Client:
         """Writes the body of a GET to the file, and truncates it at its limit after decompression.
 
         `max_bytes` has the limit of each media type, such as `image/*`, and the first type is
-        preferred. The download fails for another type, and unless the status is 200.
+        preferred. The download fails for any other type, and for any status other than 200.
         """
         preferred_type, *other_types = max_bytes
         accept = ", ".join([preferred_type, *(f"{type};q=0.9" for type in other_types)])
@@ -166,12 +167,12 @@ class Client:
         connector = aiohttp.TCPConnector(
             socket_factory=self._make_socket,
             ssl=_get_tls_context(ssl.get_default_verify_paths()),
-            limit=0,  # callers limit their requests, so that none waits here within its deadline
+            limit=0,  # callers limit concurrency, since waiting here would use up the timeout
         )
         return aiohttp.ClientSession(
             connector=connector,
             cookie_jar=aiohttp.DummyCookieJar(),
-            timeout=aiohttp.ClientTimeout(),  # `_guard` has the deadline
+            timeout=aiohttp.ClientTimeout(),  # `_guard` enforces the timeout
             trust_env=False,
             max_headers=_MAX_HEADERS,
             max_field_size=_MAX_HEADER_BYTES,
@@ -264,7 +265,10 @@ class Client:
 
 
 def _parse_url(text: str) -> URL:
-    """Normalizes the host and the dot segments, but keeps escapes, because hosts may sign URLs."""
+    """Parses a URL, and normalizes its host and its dot segments.
+
+    Percent-escapes are kept as they are, because changing them would break signed URLs.
+    """
     normalized_url, raw_url = URL(text), URL(text, encoded=True)
     target = URL.build(
         scheme=normalized_url.scheme,
@@ -294,8 +298,9 @@ def _check_parsed_headers(response: aiohttp.ClientResponse) -> None:
 
 
 def _read_content_type(response: aiohttp.ClientResponse) -> tuple[str, str]:
-    """Returns the media type and charset. Python's parser raises various errors for a bad
-    header.
+    """Returns the media type and the charset.
+
+    It catches every exception, because Python's parser raises various errors for a bad header.
     """
     try:
         return response.content_type, response.charset or ""

@@ -14,10 +14,13 @@ Decision = ServiceError | bool
 
 
 class Rule(Generic[Facts]):
-    """Decides from facts alone: the caller reads them, under a lock where they must not change.
+    """A decorator that turns a pure function into a permission rule.
+
+    A rule decides from its arguments alone. The caller loads them, under a lock if they must not
+    change.
 
     The decorated function is named after the action. It returns True, or the error that the client
-    gets. Every other value refuses, so a rule that forgets a case denies it.
+    gets. Any other value denies the action, so a case that a rule forgets is denied.
     """
 
     def __init__(self, decide: Callable[Facts, Decision]) -> None:
@@ -36,5 +39,8 @@ class Rule(Generic[Facts]):
 
 
 def may_moderate(*, by_superuser: bool, of_staff: bool) -> bool:
-    """Only superusers act on the accounts of staff, and on their tweets and uploads."""
+    """Returns whether a moderator may act on a user's account, tweets and uploads.
+
+    If that user is a staff member, only superusers may.
+    """
     return by_superuser or not of_staff

@@ -1,8 +1,8 @@
 """Refuses to create private data that processes of an older version would not hide.
 
 During an upgrade from a version without blocks, locked accounts and restricted tweets, old
-processes still show everything. `PRIVACY=false` refuses to create any of these until they are gone:
-see docs/operations/upgrading.md.
+processes still show everything. `PRIVACY=false` refuses to create any of these until the old
+processes have stopped: see docs/operations/upgrading.md.
 """
 
 from django.conf import settings

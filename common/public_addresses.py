@@ -1,7 +1,7 @@
-"""The IP addresses to which a request for a user's URL may go.
+"""Decides to which IP addresses the site may connect when it requests a user-supplied URL.
 
-Python's versions disagree on `is_global`, so the ranges are listed here. They are those of
-https://www.iana.org/assignments/iana-ipv4-special-registry and of its counterpart for IPv6.
+Python's versions disagree on `is_global`, so the ranges are listed here. They come from
+https://www.iana.org/assignments/iana-ipv4-special-registry and its counterpart for IPv6.
 """
 
 from ipaddress import IPv4Address, IPv6Address, ip_address, ip_network
@@ -43,7 +43,10 @@ def is_public(address: IPv4Address | IPv6Address) -> bool:
 
 
 def may_connect(ip: str, port: int) -> bool:
-    """`OUTGOING_DENY` takes precedence over `OUTGOING_ALLOW`, whose networks may use any port."""
+    """Returns whether an outgoing request may connect to this IP address and port.
+
+    `OUTGOING_DENY` takes precedence over `OUTGOING_ALLOW`, whose networks may use any port.
+    """
     address = ip_address(ip)
     if any(address in network for network in settings.OUTGOING_DENY):
         return False

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection
 
-# The subscopes of `read` and `write`, with the words that the pages use for them.
+# The subscopes of `read` and `write`, with the words that the website uses for them.
 SUBJECTS = {
     "accounts": "profile",
     "blocks": "blocks",
@@ -28,7 +28,8 @@ _FOLLOW_SUBJECTS = ("follows", "blocks", "mutes")
 def is_scope(text: str) -> bool:
     """Returns whether the text is a valid scope.
 
-    Some apps ask every user for `admin:read`. It is accepted, and no endpoint needs it.
+    Some apps ask every user for `admin:read`. That scope is accepted, although no endpoint needs
+    it.
     """
     kind, colon, subject = text.partition(":")
     if not colon:

@@ -44,7 +44,7 @@ class _PatientSMTPS(_PatientSMTP, smtplib.SMTP_SSL):
 
 
 class EmailBackend(smtp.EmailBackend):
-    """Also uses STARTTLS where the server offers it, and trusts TLS_CA_FILE."""
+    """An SMTP backend that uses STARTTLS whenever the server offers it, and trusts TLS_CA_FILE."""
 
     # The reason why the open connection has no TLS; empty if it is encrypted.
     why_unencrypted = ""
@@ -72,9 +72,7 @@ class EmailBackend(smtp.EmailBackend):
         return True
 
     def close(self) -> None:
-        """Closes the connection and never raises, so that an accepted mail does not count as
-        failed.
-        """
+        """Closes the connection. It never raises, so that a sent mail is not treated as failed."""
         if self.connection:
             with suppress(OSError):
                 self.connection.quit()
@@ -96,7 +94,11 @@ class EmailBackend(smtp.EmailBackend):
         self.connection.ehlo_or_helo_if_needed()
 
     def _encrypt(self) -> None:
-        """With `smtp://`, a failed STARTTLS falls back to plain text, as between mail servers."""
+        """Upgrades the connection with STARTTLS, if the server offers it or the settings ask.
+
+        With `smtp://`, a failed STARTTLS falls back to plain text, as is usual between mail
+        servers.
+        """
         assert self.connection
         self.why_unencrypted = ""
         if self.use_ssl:

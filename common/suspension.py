@@ -1,6 +1,7 @@
 """The token with which a suspended person reads and appeals moderators' decisions.
 
-Accounts issues it in exchange for the password, and moderation reads it. It allows nothing else.
+The accounts service issues it in exchange for the password, and the moderation service verifies it.
+It allows nothing else.
 """
 
 from datetime import timedelta
@@ -9,7 +10,7 @@ from django.core import signing
 
 from common.errors import Unauthenticated
 
-# The error of a suspended account's log-in.
+# The error message for an attempt to log in to a suspended account.
 SUSPENDED_MESSAGE = "this account is suspended"
 TOKEN_LIFETIME = timedelta(hours=1)
 _SALT = "suspension"

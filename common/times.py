@@ -11,7 +11,10 @@ def format_time(moment: datetime) -> str:
 
 
 def parse_time(text: str) -> datetime:
-    """Raises ValueError unless the text is a time with a zone, of the years 1 to 9999 in UTC."""
+    """Parses an ISO 8601 time and converts it to UTC.
+
+    Raises `ValueError` if it has no time zone, or is outside the years 1 to 9999 in UTC.
+    """
     moment = datetime.fromisoformat(text)
     if moment.tzinfo is None:
         raise ValueError(f"{text!r} has no time zone")

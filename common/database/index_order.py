@@ -1,14 +1,15 @@
-"""Makes PostgreSQL read one owner's rows by the owner's index, however many the owner has.
+"""Makes PostgreSQL read one owner's rows by the owner's index, however many rows that owner has.
 
 For `WHERE user_id = 7 ORDER BY id DESC LIMIT 20`, the planner assumes that a frequent value is
 spread evenly, and walks the primary key until it has found 20 rows. If the user stopped writing two
 years ago, that reads two years of everybody's rows.
 
-A range of one value has the same rows. But the planner then needs the column in the order, too,
-which only the owner's index provides.
+`user_id BETWEEN 7 AND 7` matches the same rows, but the planner does not treat the column as a
+constant. So it must honour `ORDER BY user_id, id DESC`, and only the index on the owner's column
+provides that order.
 
 Statements that are written by hand put the value and the limit into subqueries instead. The planner
-then knows neither, and chooses the index that yields its first row soonest.
+then knows neither of the two, and chooses the index that yields its first row soonest.
 """
 
 from typing import Any, TypeVar
@@ -21,7 +22,11 @@ Rows = TypeVar("Rows", bound=QuerySet[Any])
 
 
 class _EqualsAsRange(Lookup):
-    """Equality. SQLite keeps the plain form: after a range, it would not seek to a cursor."""
+    """Tests equality with BETWEEN on PostgreSQL.
+
+    SQLite gets a plain `=`, because after a range condition it cannot use the index's next column
+    to seek to a page's cursor.
+    """
 
     def as_sql(self, compiler: Any, connection: Any) -> tuple[str, tuple[Any, ...]]:
         column, _ = self.process_lhs(compiler, connection)
@@ -34,7 +39,8 @@ class _EqualsAsRange(Lookup):
 def by_index(rows: Rows, column: str, value: int | str | Param, order: tuple[str, ...]) -> Rows:
     """Returns the rows whose column has the value.
 
-    `order` has the column and the key, as an index has them or both reversed.
+    `order` lists the column and the sort key. Their directions must both match an index, or both be
+    the opposite.
     """
     expression = value if isinstance(value, Param) else Value(value)
     return rows.filter(_EqualsAsRange(F(column), expression)).order_by(*order)

@@ -28,8 +28,8 @@ def lease(
 ) -> list[Row]:
     """Leases and returns the rows that have been due longest.
 
-    `max_per_value` maps a column to the number of running and new rows that may share a value in
-    it.
+    `max_per_value` limits each owner's share. It maps a column to the maximum number of rows,
+    running or newly leased, that may have the same value in that column.
     """
     now = timezone.now()
     counts = Counter((column, getattr(row, column)) for row in running for column in max_per_value)
@@ -39,7 +39,7 @@ def lease(
             value for (name, value), count in counts.items() if name == column and count >= maximum
         ]
         due_rows = due_rows.exclude(**{f"{column}__in": full_values})
-    # on SQLite, a transaction keeps all other writers waiting
+    # Check first, because on SQLite even an empty transaction blocks all other writers.
     if not limit or not due_rows.exists():
         return []
 

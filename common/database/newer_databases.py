@@ -1,14 +1,15 @@
 """Refuses a database that a newer version has migrated.
 
 Only one process serves an SQLite database. A newer migration there means that somebody went back to
-an old version, so it is refused.
+an old version, so the database is refused.
 
 Old and new processes share a PostgreSQL database during an upgrade, and old processes may restart
-then, or return if the new version fails. That is safe, because migrations only add. So old code
-refuses only a migration that breaks it. `_breaking_` in the migration's name says so, because the
-name is all that old code can read.
+then, or be deployed again if the new version fails. That is safe, because migrations only add to
+the schema. So old code refuses only a migration that breaks it. Such a migration has `_breaking_`
+in its name, because the name is all that old code can read.
 
-A process checks each database once, at its first connection, so an upgrade ends no running process.
+A process checks each database once, at its first connection, so an upgrade does not stop running
+processes.
 """
 
 import math

@@ -26,7 +26,7 @@ _ANY_PATTERN = re.compile(r"= ANY\((%\(\w+\)s)\)")
 
 
 class FrequentStatement(str):
-    """Marks a statement for `common.postgresql.prepared`."""
+    """A statement that `common.postgresql.prepared` runs as a prepared statement."""
 
     __slots__ = ()
 
@@ -45,7 +45,7 @@ class Param(Expression):
 def to_sql(rows: QuerySet[Any, Any]) -> str:
     """Compiles a queryset for `fetch`. Every value from a request must be a `Param`.
 
-    The other values become a part of the text, so that the plan can use partial indexes.
+    The other values are inlined in the SQL, so that the plan can use partial indexes.
     """
     sql, values = rows.query.get_compiler(rows.db).as_sql()
     return str(sql).replace("%%", "%%%%") % tuple(map(_to_sql_literal, values))
@@ -54,7 +54,8 @@ def to_sql(rows: QuerySet[Any, Any]) -> str:
 def fetch(service: str, statement: str, **values: int | str | list[int]) -> list[tuple[Any, ...]]:
     """Returns the rows of a statement with parameters such as `%(user_id)s`.
 
-    A list is for `= ANY(%(ids)s)`, or if it is not empty for `SELECT unnest(%(ids)s)`.
+    Any list can be used in `= ANY(%(ids)s)`. A non-empty list can also be used in `SELECT
+    unnest(%(ids)s)`.
     """
     connection = connections[alias(service)]
     with connection.cursor() as cursor:

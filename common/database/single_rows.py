@@ -1,4 +1,4 @@
-"""Prepares the statements of workers for batches of one row, which are usual on a small site."""
+"""Uses prepared statements for workers' batches of one row, which are usual on a small site."""
 
 from collections.abc import Collection, Sequence
 from functools import cache

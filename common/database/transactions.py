@@ -1,8 +1,8 @@
 """Transactions on a service's database.
 
 A service may have a database of its own, so a bare `transaction.atomic()` could open a transaction
-on another one. Ruff bans it and `on_commit` outside this module. `settings.SERVICE_DATABASES` maps
-services to aliases; services that share a URL share an alias.
+on the wrong database. Ruff bans `atomic` and `on_commit` outside this module.
+`settings.SERVICE_DATABASES` maps services to aliases; services that share a URL share an alias.
 """
 
 import time
@@ -51,7 +51,7 @@ def on_commit(service: str, action: Callable[[], None]) -> None:
 
 
 def lock(service: str, name: str) -> None:
-    """Makes transactions with the same name wait for each other, where no row exists to lock."""
+    """Takes a named lock until the transaction ends. Use it where there is no row to lock."""
     connection = connections[alias(service)]
     if connection.vendor == "postgresql":  # SQLite has one writer at a time
         with connection.cursor() as cursor:
@@ -68,10 +68,10 @@ def execute(service: str, statement: str, values: Sequence[Any]) -> list[tuple[A
 def execute_with_values(
     service: str, statement: str, rows: Collection[Sequence[Any]]
 ) -> list[tuple[Any, ...]]:
-    """Replaces `{rows}` in the statement by a subquery of the rows, and runs it if there are any.
+    """Runs the statement with `{rows}` replaced by a subquery, unless `rows` is empty.
 
-    Joined with such a subquery, a table is read by its index, row by row. The ORM compares lists,
-    which finds every combination.
+    A table that is joined with the subquery is read with one index lookup per row. The ORM can only
+    filter each column by an `IN` list, which matches every combination of the values.
     """
     if not rows:
         return []
@@ -89,7 +89,7 @@ def _subquery_of(rows: Collection[Sequence[Any]], *, has_arrays: bool) -> tuple[
         if has_arrays:  # PostgreSQL reads and plans a few arrays faster than many rows
             columns = map(list, zip(*rows, strict=True))
             arrays = [f"'{{{str(column)[1:-1]}}}'::bigint[]" for column in columns]
-            return f"SELECT * FROM unnest({','.join(arrays)})", []  # noqa: S608 numbers
+            return f"SELECT * FROM unnest({','.join(arrays)})", []  # noqa: S608 only integers
         return f"VALUES {str([*map(tuple, rows)])[1:-1].replace(',)', ')')}", []
     literals = [[str(v) if type(v) is int else "%s" for v in row] for row in rows]
     params = [value for row in rows for value in row if type(value) is not int]
@@ -99,7 +99,7 @@ def _subquery_of(rows: Collection[Sequence[Any]], *, has_arrays: bool) -> tuple[
 def now_us(service: str) -> int:
     """Returns the time of the database server's clock, in microseconds since 1970."""
     connection = connections[alias(service)]
-    if connection.vendor == "sqlite":  # it uses the host's clock, with milliseconds
+    if connection.vendor == "sqlite":  # SQLite has the same clock, but only in milliseconds
         return time.time_ns() // 1_000
     with connection.cursor() as cursor:
         cursor.execute("SELECT floor(extract(epoch FROM clock_timestamp()) * 1000000)::bigint")
@@ -107,7 +107,10 @@ def now_us(service: str) -> int:
 
 
 def violated(error: IntegrityError, *names: str) -> bool:
-    """Returns whether one of the named constraints failed. SQLite names the columns instead."""
+    """Returns whether one of the named constraints failed.
+
+    SQLite's errors contain column names instead, so `names` should include those too.
+    """
     diag = getattr(error.__cause__, "diag", None)
     if diag is not None:
         return diag.constraint_name in names
@@ -117,7 +120,7 @@ def violated(error: IntegrityError, *names: str) -> bool:
 def with_new_id(write: Callable[[int], T], *, model: type[Model] | tuple[type[Model], ...]) -> T:
     """Runs the transaction `write(id)`, with another new id if the first one is taken.
 
-    `model` names the tables to which it may write the id.
+    `model` specifies the tables into which `write` may insert the id.
     """
     tables = [
         model_class._meta.db_table
@@ -136,7 +139,8 @@ def with_new_id(write: Callable[[int], T], *, model: type[Model] | tuple[type[Mo
 def prune(expired_rows: QuerySet[Any], *, by: str) -> int:
     """Deletes a batch of the rows, in the order of the index on `by`. Returns their number.
 
-    A row that is renewed meanwhile remains. Rows that another process deletes first do not count.
+    A row that stops matching the queryset meanwhile is not deleted. The number excludes rows that
+    another process deletes first.
     """
     keys = list(expired_rows.order_by(by).values_list("pk", flat=True)[:PRUNE_BATCH_SIZE])
     _, deleted_counts = expired_rows.filter(pk__in=keys).delete()
@@ -146,12 +150,13 @@ def prune(expired_rows: QuerySet[Any], *, by: str) -> int:
 def in_transaction(using: str) -> bool:
     """Returns whether a transaction is open, ignoring the transactions that wrap a test.
 
-    Django refuses a durable block inside a transaction, unless a test case opened it.
+    It tries to open a durable block, which Django refuses inside any transaction except a test
+    case's.
     """
     if not connections[using].in_atomic_block:
         return False
     try:
-        with transaction.atomic(using=using, durable=True, savepoint=False):  # noqa: TID251 as above
+        with transaction.atomic(using=using, durable=True, savepoint=False):  # noqa: TID251
             return False
     except RuntimeError:
         return True

@@ -1,7 +1,7 @@
 """Authenticates requests by bearer tokens.
 
-Accounts signs the tokens (EdDSA). Every process verifies them by the signature and the revocations,
-without a database.
+The accounts service signs the tokens (EdDSA). Every process checks a token's signature and whether
+it is revoked, without querying a database.
 """
 
 import time
@@ -44,7 +44,7 @@ class Session(NamedTuple):
 
     viewer: Viewer
     epoch: int
-    family: str | None  # None for tokens of older versions
+    family: str | None  # the session's id; None in tokens that older versions issued
     expires_at: int
 
     @property
@@ -94,10 +94,10 @@ def read_token(raw_token: bytes) -> Session:
 
 @lru_cache(_MAX_CACHED_TOKENS)
 def _verify(raw_token: bytes) -> Session:
-    """Verifies the signature. It is memoized, because that costs as much as a cached page."""
+    """Verifies the signature. It is memoized, because it is as slow as serving a cached page."""
     try:
         token = JWTStatelessUserAuthentication().get_validated_token(raw_token)
-    except RecursionError:  # its header is parsed as JSON before the signature is verified
+    except RecursionError:  # the token's header is parsed as JSON before the signature is verified
         raise InvalidToken("the token is malformed") from None
     user_id = parse_id(str(token.get("user_id", "")))
     epoch, family = token.get("epoch"), token.get("family")

@@ -86,7 +86,7 @@ def _convert_validation_error(error: exceptions.ValidationError) -> errors.Servi
 
 
 def _flatten(details: Any, prefix: str = "") -> Iterator[tuple[str, str]]:
-    """Yields one field's error messages and codes. Nested errors name the inner field."""
+    """Yields one field's error messages and codes. Nested errors begin with the inner field."""
     if isinstance(details, list):
         for detail in details:
             yield from _flatten(detail, prefix)

@@ -1,7 +1,7 @@
-"""Fills a page from a list of which the viewer may not see every row, in either direction.
+"""Fills a page from a list in which some rows are hidden from the viewer.
 
-A list needs only one query: its rows after a key. `read_upwards` finds the rows above a key with
-that same query, so the other direction needs no second statement or index.
+A list needs only one query, which returns its rows after a key. `read_upwards` uses the same query
+to page upwards, towards greater keys, so that direction does not need a second statement or index.
 """
 
 from collections.abc import Callable, Iterable, Sequence
@@ -16,17 +16,18 @@ from common.ids import MAX_ID
 class Keyed(Protocol):
     @property
     def key(self) -> int:
-        """The row's place in its list."""
+        """The value by which the list is sorted and paged."""
 
 
 Row = TypeVar("Row", bound=Keyed)
 Item = TypeVar("Item")
-# Finds a list's rows after a key, or its first ones, up to a limit.
+# `find(key, limit)` returns a list's rows after the key, or its first rows if the key is None.
 FindRows: TypeAlias = Callable[[int | None, int], Sequence[Row]]
 
-# A page that is still short after this many queries has a cursor, too.
+# A page that is still short after this many queries is returned as it is, with a cursor.
 MAX_QUERIES = 8
-# The fewest rows that a step of `read_upwards` asks for. Most clients are less far behind.
+# The minimum number of rows per query of `read_upwards`. Most clients have missed fewer rows than
+# this, so one query is enough for them.
 _MIN_STEP_ROWS = 100
 
 
@@ -43,11 +44,11 @@ class BoundsQuery(LowerBoundsQuery, total=False):
 
 @dataclass(frozen=True, slots=True)
 class Bounds:
-    """The part of a list that a page is from. The keys themselves are outside it."""
+    """The range of keys from which a page is read. Both bounds are exclusive."""
 
     cursor: int | None = None
     lowest: int | None = None  # only for a list with descending keys
-    is_upwards: bool = False  # the page is the one next to `lowest`
+    is_upwards: bool = False  # read the rows just above `lowest`, not those below `cursor`
 
     @classmethod
     def read(cls, **query: Unpack[BoundsQuery]) -> "Bounds":
@@ -76,7 +77,10 @@ class Bounds:
     def make_page(
         self, keyed_items: Sequence[tuple[int, Item]], stopped_at: int | None
     ) -> Page[Item]:
-        """Builds a page from keys and items in reading order. `stopped_at` is None at the end."""
+        """Builds a page from keys and items in reading order.
+
+        `stopped_at` is the last key that was read, or None if the list has no more rows.
+        """
         keys, items = [key for key, _ in keyed_items], [item for _, item in keyed_items]
         if self.is_upwards:
             return Page(items[::-1], min(keys, default=None), stopped_at or max(keys, default=None))
@@ -123,9 +127,10 @@ def fill_page(
 def read_upwards(find: FindRows[Row], lowest: int, highest: int, limit: int) -> list[Row]:
     """Returns the first rows between two keys in ascending order, using a descending query.
 
-    One query is enough if it reaches down to `lowest`. Otherwise the next one begins where the
-    rows' density suggests, and each later one halves the range. So the number of queries grows
-    with the logarithm of the rows between the keys, and is under 70.
+    One query is enough if it returns all rows above `lowest`. Otherwise the second query starts at
+    a key that is estimated from the density of the rows, and each later query halves the range. So
+    the number of queries grows with the logarithm of the number of rows between the keys, and is
+    under 70.
     """
     size = max(2 * limit, _MIN_STEP_ROWS)
     ascending_rows: list[Row] = []
@@ -134,8 +139,8 @@ def read_upwards(find: FindRows[Row], lowest: int, highest: int, limit: int) -> 
         rows = _above(find(start, size), lowest)
         guess = MAX_ID
         if len(rows) == size:  # there may be more below them
-            # These rows stay in the range. Without them it might hold less than a page, and the
-            # halving would go on through an empty gap.
+            # Keep these rows in the search range. Otherwise the range might hold less than a page,
+            # and the binary search would continue through keys that have no rows.
             ceiling = rows[0].key
             if start == highest:
                 guess = (rows[0].key - rows[-1].key) * 3 // 4
@@ -144,7 +149,7 @@ def read_upwards(find: FindRows[Row], lowest: int, highest: int, limit: int) -> 
             lowest = start - 1
             if start >= highest:
                 break
-            if start >= ceiling:  # those rows were deleted meanwhile
+            if start >= ceiling:  # the rows at the ceiling were deleted meanwhile
                 ceiling = highest
         width = ceiling - lowest
         start = lowest + max(min(guess, width // 2), min(width, size))

@@ -1,7 +1,7 @@
 """Sets the headers that every response has, at a fraction of Django's cost.
 
-Django checks the encoding of each name and value, which for some twenty headers takes a twentieth
-of a request. These headers hold only our own constants, numbers and times, never a user's text.
+Django checks the encoding of each name and value, which for some twenty headers takes 5% of a
+request's time. These headers hold only our own constants, numbers and times, never a user's text.
 """
 
 from collections.abc import Mapping

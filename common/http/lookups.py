@@ -1,4 +1,4 @@
-"""Query parameters that name several objects, such as `ids=1,2,3`."""
+"""Query parameters that list several objects, such as `ids=1,2,3`."""
 
 import re
 from typing import Any

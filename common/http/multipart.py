@@ -1,6 +1,6 @@
 """Requests with files. Only routes that are marked by `takes_files` accept a large body.
 
-The body is read once its sender is known, and goes to temporary files.
+The body is read only after its sender is authenticated, and is written to temporary files.
 """
 
 import time
@@ -44,7 +44,7 @@ _archive_bytes: dict[int, int] = {}  # the size of each arriving archive, by sen
 
 
 def takes_files(view: View, max_bytes: int = limits.MAX_VIDEO_BYTES) -> View:
-    """Marks a view as accepting uploads. A page's view then finds the files in `request.FILES`."""
+    """Marks a view as accepting uploads. An HTML view then finds the files in `request.FILES`."""
     vars(view)["max_body_bytes"] = max_bytes + _MAX_FIELD_BYTES
     return view
 
@@ -64,7 +64,7 @@ def is_large(headers: Mapping[str, Any]) -> bool:
 
 @extend_schema_field(OpenApiTypes.BINARY)
 class FileField(TextField):
-    """Makes an operation's body multipart. The operation gets the file's key in the storage."""
+    """A file in an operation's multipart body. The operation gets the file's storage key."""
 
     default_error_messages = {"wrong_type": "must be a file"}  # noqa: RUF012
 
@@ -89,14 +89,13 @@ class FileField(TextField):
 def receiving(request: HttpRequest, sender_id: int | None) -> Iterator[None]:
     """Fills `request.POST` and `request.FILES`. Raises `common.errors`.
 
-    The block counts as a part of the upload, because decoding occupies the thread, too. A small
-    form without a file does not count.
+    The request holds an upload slot until the `with` block ends, because decoding the file also
+    occupies the thread. A small form without a file does not need a slot.
     """
     is_unread = is_large(request.META)
-    request.META.pop(IS_UPLOAD, None)  # error pages run the middleware of pages again
-    _set_form_data(
-        request, QueryDict(), MultiValueDict()
-    )  # keeps error pages from reading a refused body
+    request.META.pop(IS_UPLOAD, None)  # an error page runs the HTML middleware again
+    # Empty form data keeps an error page from reading a refused body.
+    _set_form_data(request, QueryDict(), MultiValueDict())
     if not is_unread:
         _parse(request)
         with _upload_slot(sender_id) if request.FILES else nullcontext():
@@ -113,8 +112,8 @@ def receiving(request: HttpRequest, sender_id: int | None) -> Iterator[None]:
 def read_leading_fields(request: HttpRequest) -> QueryDict:
     """Returns the text fields at the start of an upload that `receiving` has refused.
 
-    The result is empty if they are unreadable. The sender may be anybody, so this reads no more
-    than a form without files may have, and for one request per process at a time.
+    The result is empty if they are unreadable. The sender may be unauthenticated, so this reads at
+    most `MAX_BODY_BYTES`, and each process does so for only one request at a time.
     """
     if "HTTP_EXPECT" in request.META:  # not a browser; this client sends no body until asked
         return QueryDict()
@@ -152,9 +151,10 @@ def _upload_slot(sender_id: int | None) -> Iterator[int]:
 
 @contextmanager
 def _reserve_archive_space(size: int, sender_id: int) -> Iterator[None]:
-    """Limits the archives that arrive at once.
+    """Limits the number of concurrent archive uploads, and checks that the disk has room.
 
-    They take hours, and must neither fill the disk nor take all threads from other uploads.
+    These uploads can take hours, and must neither fill the disk nor take all threads from other
+    uploads.
     """
     if size <= MAX_BYTES:
         yield
@@ -163,7 +163,7 @@ def _reserve_archive_space(size: int, sender_id: int) -> Iterator[None]:
         if sender_id in _archive_bytes or len(_archive_bytes) >= limits.MAX_ARRIVING_ARCHIVES:
             raise TooMany("another large file is arriving: try again later", retry_after=60)
         _archive_bytes[sender_id] = size
-        needed_bytes = 2 * sum(_archive_bytes.values())  # each is copied into the storage
+        needed_bytes = 2 * sum(_archive_bytes.values())  # the temporary file and the stored copy
     try:
         with uploads.storage_access():
             has_room = uploads.has_room(needed_bytes)
@@ -205,7 +205,7 @@ def _too_large(max_bytes: int, subject: str = "an upload") -> Invalid:
 class _CheckedBody:
     """Refuses a body that is too large or too slow, or ends early.
 
-    Django's parser would take half a body for a form without its last file.
+    Without this, Django's parser would accept a truncated body as a form without its last file.
     """
 
     def __init__(self, request: HttpRequest) -> None:
@@ -240,7 +240,7 @@ class _UnnamedFileHandler(FileUploadHandler):
 
     def new_file(self, *args: Any, **kwargs: Any) -> None:
         super().new_file(*args, **kwargs)
-        self.file = uploads.temporary_file()  # see `_set_form_data`
+        self.file = uploads.temporary_file()  # Django closes it with the response
 
     def receive_data_chunk(self, raw_data: bytes, start: int) -> None:
         self.file.write(raw_data)

@@ -9,8 +9,8 @@ from django.utils.cache import get_conditional_response
 
 from common.errors import no_such
 
-# A paused player stops reading and would occupy a thread. So it gets a short range, and requests
-# the next range later.
+# A paused video player stops reading, so a long response would occupy a thread. Players therefore
+# get at most this many bytes, and request the next range later.
 MAX_PLAYER_BYTES = 2 * 1024 * 1024
 _BLOCK_BYTES = 64 * 1024
 _RANGE_PATTERN = re.compile(r"bytes=([0-9]{0,18})-([0-9]{0,18})")

@@ -1,13 +1,14 @@
 """Revokes access tokens before they expire.
 
 Tokens are verified without a database, so every process reads the revocations from Redis, at most
-once a second. They are members of one sorted set: *the tokens of this user before epoch n*, and
-*the tokens of this family*. A restore adds *all tokens issued before this time*. The score is the
-time at which the last such token has expired.
+once a second. Each revocation is a member of one sorted set, and stands for either *the tokens of
+this user before epoch n* or *the tokens of this family* (a family is one session). Restoring a
+backup adds *all tokens issued before this time*. The score is the time at which the last such token
+has expired.
 
-While Redis is down, processes use the last set that they read. Accounts also stores the revocations
-in its database and writes them to Redis again every few seconds, so a loss heals by itself: see
-`accounts.services.revocations`.
+While Redis is down, processes use the last set that they read. The accounts service also stores the
+revocations in its database and writes them to Redis again every few seconds, so they return if
+Redis loses its data: see `accounts.services.revocations`.
 """
 
 import logging
@@ -30,8 +31,9 @@ EVERY_EPOCH = 2**31
 _FAMILY = "family"
 _EVERYBODY = "everybody"
 REFRESH_SECONDS = 1.0
-# Threads use a set up to this age while another thread reloads it. A read times out sooner, so a
-# server that hangs stops only the first requests of a process.
+# While one thread reloads the set, other threads keep using the old set up to this age. A read from
+# Redis times out sooner, so if Redis hangs, only a process's first requests wait for the reloading
+# thread.
 _MAX_STALE_SECONDS = 10.0
 
 log = logging.getLogger(__name__)
@@ -59,8 +61,8 @@ def everybody_member() -> str:
 def expiry() -> datetime:
     """Returns the time by which all access tokens issued so far have expired on every host."""
     lifetime: timedelta = settings.SIMPLE_JWT["ACCESS_TOKEN_LIFETIME"]
-    # Three processes' clocks count: one issued the token, one verifies it, and one removes the
-    # member. Any two clocks differ by the leeway at most.
+    # The clocks of three processes matter: one process issued the token, one verifies it, and one
+    # removes the member. Any two clocks differ by the leeway at most.
     leeway: timedelta = settings.SIMPLE_JWT["LEEWAY"]
     return timezone.now() + lifetime + 3 * leeway
 
@@ -108,7 +110,7 @@ class _Revocations:
         )
 
     def reset(self) -> None:
-        """Restores the state of a new process. Tests use it."""
+        """Forgets the revocations that this process has read. Tests use it."""
         self._read_at = float("-inf")
         self._first_valid_epoch = {}
         self._ended_families = frozenset()

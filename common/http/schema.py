@@ -1,4 +1,4 @@
-"""The parts of the OpenAPI schema that all calls share: errors, examples and authentication.
+"""The parts of the OpenAPI schema that endpoints share: errors, examples and authentication.
 
 @extend_schema(responses={200: TweetAnswer, **errors(400, 401, 404)})
 """
@@ -80,10 +80,10 @@ ERRORS: dict[int, tuple[str, dict[str, Any]]] = {
     ),
 }
 
-# Statuses of every call with a body.
+# The error statuses that every endpoint with a request body may return.
 BODY_STATUSES = (400, 413, 415)
 
-# Statuses of every call.
+# The error statuses that every endpoint may return.
 _COMMON_STATUSES = (414, 429)
 _HEADERS_TOO_LARGE = OpenApiResponse(
     description="The URL and the headers are too long. The answer has no body."
@@ -119,10 +119,10 @@ def response_example(value: object, name: str = "answer", status: int = 200) -> 
 
 
 class Schema(AutoSchema):
-    """drf-spectacular's schema of an operation, with the body of a DELETE that declares one."""
+    """Extends drf-spectacular's `AutoSchema` so that a DELETE can declare a request body."""
 
     def get_request_serializer(self) -> Any:
-        """`extend_schema(request=…)` overrides this. A DELETE without it has no body."""
+        """Returns None for a DELETE, unless `extend_schema(request=…)` overrides this method."""
         if self.method == "DELETE":
             return None
         return super().get_request_serializer()
@@ -147,7 +147,7 @@ class Schema(AutoSchema):
 
 
 class StrictSerializerExtension(OpenApiSerializerExtension):  # type: ignore[no-untyped-call]
-    """Describes that unknown fields are refused, and `needs_one_of`."""
+    """Adds two rules to a body's schema: unknown fields are refused, and `needs_one_of`."""
 
     target_class = "common.http.serializers.StrictSerializer"
     match_subclasses = True

@@ -20,7 +20,8 @@ class StrictSerializer(serializers.Serializer[Any]):
 
     default_error_messages = {"wrong_type": "must be a JSON object"}  # noqa: RUF012
 
-    # Optional fields of which a body has at least one. The error names the first.
+    # A body must have at least one of these optional fields. If it has none, the error says that
+    # the first is required.
     needs_one_of: tuple[str, ...] = ()
 
     def to_internal_value(self, data: Any) -> Any:
@@ -41,7 +42,7 @@ class StrictSerializer(serializers.Serializer[Any]):
 
 
 class TextField(serializers.CharField):
-    """Accepts strings only. Removes white space at both ends, and makes each line break LF."""
+    """Accepts strings only. Strips white space and converts line breaks to LF."""
 
     default_error_messages = {  # noqa: RUF012
         "required": "is required",
@@ -123,7 +124,7 @@ class FlagField(serializers.BooleanField):
 
 
 class CountField(serializers.IntegerField):
-    """Accepts JSON's integers only, among them 7.0. DRF's field also accepts "7"."""
+    """Accepts only JSON integers, including 7.0. DRF's field also accepts "7"."""
 
     default_error_messages = {  # noqa: RUF012
         "null": "must not be null",
@@ -175,10 +176,10 @@ def validate(serializer_class: type[StrictSerializer], data: Any) -> dict[str, A
 
 
 def _parse_plain_request(request: HttpRequest) -> Any:
-    """Returns the `data` of DRF's request, for a `PlainView`.
+    """Parses the body of a `PlainView`'s request, as DRF's `request.data` does.
 
-    Most clients send this media type and a body, and need no negotiation of a parser: making DRF's
-    request would take four times as long as parsing and validating.
+    Most clients send a body as plain `application/json`, which is parsed directly. Creating DRF's
+    request to choose a parser takes four times as long as parsing and validating.
     """
     if request.META.get("CONTENT_TYPE") == JSON and request.body:
         return read_json(request.body)
@@ -197,7 +198,7 @@ def _get_minimal_serializer(
 ) -> tuple[StrictSerializer, frozenset[str]]:
     """Returns a serializer without the optional fields, and the names of its remaining fields.
 
-    DRF raises and catches an error for each optional field that a body lacks.
+    It is faster, because DRF raises and catches an error for each optional field that a body lacks.
     """
     serializer = serializer_class()
     for name, field in list(serializer.fields.items()):

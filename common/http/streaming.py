@@ -7,5 +7,5 @@ HAS_EVENT_LOOP = "microblog.has_event_loop"
 
 
 def can_stream(request: HttpRequest) -> bool:
-    """Returns whether the view may respond with an asynchronous stream, which takes no thread."""
+    """Returns whether the view may respond with an asynchronous stream, which needs no thread."""
     return HAS_EVENT_LOOP in request.META

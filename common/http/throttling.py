@@ -1,16 +1,18 @@
 """Rate limits, by token buckets.
 
-Requests with a token count by user and kind of route, other requests by IP address and kind of
-route. All requests of an address count together, too. Every limit on an IPv6 address has a second
-limit for its /48 network.
+Signed-in requests are counted by user and kind of route, and other requests by IP address and kind
+of route. A further limit applies to all requests from one IP address. In this module, a *token* is
+a unit of a bucket, and a bucket's *owner* is the user, session or IP address that it limits. Every
+limit on an IPv6 address has a second limit for its /48 network.
 
 `settings.RATES` holds the rates. The kind of a route is `read` or `write`, unless the view's
-attribute `rates` names another one for the method. A refused request gets a 429 with
+attribute `rates` specifies another kind for the method. A refused request gets a 429 with
 `Retry-After`. Responses carry the `RateLimit-*` headers of draft-ietf-httpapi-ratelimit-headers-06.
 
-A page must not wait for a round trip to Redis to be counted. So a process takes tokens in batches
-and spends them locally. All processes together never take more tokens than the bucket has. Other
-processes can't use the tokens that this one took and doesn't spend, until the bucket has refilled.
+Counting a request should not cost a round trip to Redis. So a process takes tokens in batches and
+spends them locally. All processes together never take more tokens than the bucket has. The drawback
+is that the unspent tokens of one process are unavailable to other processes, which must wait for
+the bucket to refill.
 """
 
 import ipaddress
@@ -40,7 +42,7 @@ _BATCHES_IN_BUCKET = 20
 # A process holds the tokens of at most this many owners, at about 500 bytes each.
 _MAX_OWNERS = 10_000
 
-# The rate of a /48 network is that of this many addresses.
+# A /48 network may send this many times as many requests as a single address.
 _ADDRESSES_IN_NETWORK = 10
 
 _READ_METHODS = frozenset({"GET", "HEAD", "OPTIONS"})
@@ -51,8 +53,8 @@ class Verdict(NamedTuple):
 
     rate: Rate
     remaining: int
-    full_in: int  # seconds, rounded up
-    wait: int  # seconds, rounded up; 0 if the request may pass
+    full_in: int  # seconds until the bucket is full, rounded up
+    wait: int  # seconds until the client may retry, rounded up; 0 if the request is allowed
 
     def headers(self) -> Mapping[str, str]:
         headers = {
@@ -115,7 +117,7 @@ class LocalTokens:
                 self._find(scope, owner).wait_until = 0.0
 
     def reset(self) -> None:
-        """Restores the state of a new process. Tests use it."""
+        """Discards all tokens that this process holds. Tests use it."""
         self._owners.clear()
 
     def _find(self, scope: str, owner: str) -> _OwnerTokens:
@@ -189,7 +191,7 @@ def count_ip_address(scope: str, ip_address: str) -> Verdict | None:
 def client_address(request: HttpRequest | Request) -> str:
     """Returns the client's IP address as our outermost proxy saw it, or its /64 network for IPv6.
 
-    A client with one IPv6 address has all 2^64 of its network, and often those of the /48 network:
+    A client with one IPv6 address controls its whole /64 network, and often the whole /48 network:
     see `surrounding_network`.
     """
     proxies: int = settings.NUM_PROXIES
@@ -239,7 +241,7 @@ def _ipv6_network(ip_address: int, prefix: int) -> str:
 
 
 class Throttle(BaseThrottle):
-    """Counts by user and kind of route, or by IP address if the request has no token."""
+    """Limits requests by kind of route and by user, or by IP address if nobody is signed in."""
 
     _verdict: Verdict | None = None
 
@@ -262,7 +264,7 @@ class Throttle(BaseThrottle):
 
 
 def _find_owner(request: Request, view: Any) -> str | None:
-    """Returns the user that the view's `find_owner` names, or else the viewer, or None."""
+    """Returns the bucket's owner: the result of `view.find_owner`, the viewer's id, or None."""
     owner: str | None = view.find_owner(request) if hasattr(view, "find_owner") else None
     if owner is not None:
         return owner

@@ -1,4 +1,4 @@
-"""Counts the threads that wait for a client to send or to read a file."""
+"""Limits the number of threads that wait for a client to upload or download a file."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -12,9 +12,11 @@ _refused_uploads = Semaphore(1)  # for reading the first bytes of a refused uplo
 
 
 def share_threads(count: int, waiters: Semaphore) -> None:
-    """Lets transfers use `count` of the threads that may wait.
+    """Allows `count` transfers at once, each of which also takes a slot of `waiters`.
 
-    A server calls it if it has no separate threads for files.
+    `waiters` limits all of the server's threads that may block for a long time.
+
+    A server calls this function if it has no separate threads for files.
     """
     global _transfers, _waiters
     _transfers, _waiters = Semaphore(count), waiters

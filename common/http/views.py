@@ -22,16 +22,16 @@ from common.http.throttling import Verdict
 
 
 class APIView(views.APIView):
-    """Has no OPTIONS, which DRF would name in `Allow` for every view."""
+    """Disables OPTIONS, which DRF otherwise lists in the `Allow` header of every view."""
 
-    http_method_names = ["get", "head", "post", "put", "patch", "delete"]  # noqa: RUF012 as in DRF
+    http_method_names = ["get", "head", "post", "put", "patch", "delete"]  # noqa: RUF012
     verdict: Verdict | None = None  # set by the throttle that counted the request
 
     def __init_subclass__(cls) -> None:
         """Defines `head` on the class, to avoid a reference cycle.
 
-        Django would bind `head` to each view instance. The view, its request and its response would
-        then stay in memory until the next garbage collection.
+        Otherwise Django would bind `head` to each view instance. The view, its request and its
+        response would then stay in memory until the next garbage collection.
         """
         super().__init_subclass__()
         if "get" in vars(cls):
@@ -54,7 +54,7 @@ class PlainView(APIView):
     `read_query` and `read_body` accept this request. It has no `data` and no `query_params`.
     """
 
-    format_kwarg = None  # `initial` of DRF sets it, and its `finalize_response` reads it
+    format_kwarg = None  # normally set by DRF's `initial`; `finalize_response` reads it
 
     def initialize_request(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpRequest:  # type: ignore[override]
         return request
@@ -76,5 +76,5 @@ class PlainView(APIView):
     def permission_denied(
         self, request: HttpRequest, message: str | None = None, code: str | None = None
     ) -> NoReturn:
-        """Uses DRF's request, which knows whether the client lacks a token or a permission."""
+        """Raises a 401 or a 403 error. DRF needs its own request class to choose between them."""
         super().permission_denied(super().initialize_request(request), message, code)

@@ -1,8 +1,8 @@
-"""A dialect is another protocol for live updates, such as that of Mastodon's apps.
+"""A dialect is an alternative protocol for live updates, such as Mastodon's streaming API.
 
 A gateway implements these types, and `live.dialects` keeps the connections. Neither imports the
 other: `twitter_project.urls` joins them. The hub, the visibility rules, and the limits are
-those of our own protocol.
+the same as in our own protocol.
 """
 
 from collections.abc import Callable, Collection, Sequence
@@ -17,7 +17,7 @@ class Delivery(NamedTuple):
     """One of our events for one client."""
 
     client: "Client"
-    name: str  # as in `common.live.log`
+    name: str  # one of the event names in `common.live.log`
     data: bytes  # JSON
     topics: tuple[str, ...]  # the client's topics that match the event
 
@@ -30,11 +30,12 @@ class Client(Protocol):
     subprotocol: str | None  # confirmed in the WebSocket handshake
 
     def handle_message(self, message: bytes) -> Sequence[str]:
-        """Handles a message of the client. Returns the frames that respond to it."""
+        """Handles a message from the client. Returns the frames that respond to it."""
 
     def find_topics(self) -> Collection[str]:
-        """Returns the client's topics. They may change, so it runs after each message and every
-        minute.
+        """Returns the client's topics.
+
+        They may change, so this is called after each message from the client, and every minute.
         """
 
     @staticmethod

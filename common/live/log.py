@@ -1,11 +1,11 @@
 """The log of events for connected clients. Every live process reads all of it.
 
-It is a Redis stream of records that name tweets and users and hold no content: a live process reads
-the content when it delivers a record, as each viewer may see it. Records are kept for some minutes,
-so that a client that lost its connection can continue where it was.
+It is a Redis stream of records that contain only the ids of tweets and users: a live process reads
+the content when it delivers a record, and applies each viewer's visibility rules. Records are kept
+for some minutes, so that a client that lost its connection can resume from its last position.
 
-An *epoch* names a log without gaps. A new epoch begins when records may have been lost: clients
-then load their pages again.
+Here, an *epoch* is a random id for a period in which the log has no gaps. A new epoch begins when
+records may have been lost: clients then load their pages again.
 """
 
 import logging
@@ -23,8 +23,8 @@ from common.live import keys
 from common.redis.commands import run
 from common.redis.scripts import Script, read_script
 
-# Topics of records. Others are `tag:NAME`, `tweet:ID` (its replies), `watch:ID` (the tweet) and
-# `author:ID` (a user's tweets, for lists of people).
+# The fixed topics. The other topics are `tag:NAME`, `tweet:ID` (its replies), `watch:ID` (the
+# tweet) and `author:ID` (a user's tweets, for lists of people).
 HOME = "home"
 NOTIFICATIONS = "notifications"
 PUBLIC = "public"
@@ -42,8 +42,8 @@ UNREAD = "unread"
 RESET = "reset"
 TICK = "tick"  # has no recipient; it keeps the positions of idle clients recent
 
-# The subject of a `reset` for a list that has changed as a whole, as by a follow. With any other
-# subject, the client has missed events.
+# The `subject_id` of a `reset` event that is sent because a whole list has changed, for example
+# after the user followed somebody. With any other subject, the client has missed events.
 NOTHING_LOST = 1
 
 # Each live process appends a record at least this often.
@@ -52,7 +52,7 @@ RETENTION_SECONDS = 390
 MAX_RECORDS = 20_000
 # An unused log expires after this time.
 EXPIRY_SECONDS = 24 * 3600
-# A record names at most this many users, with 8 bytes for each.
+# A record has at most this many recipients, with 8 bytes for each.
 MAX_USERS = 1000
 _BATCH_SIZE = 100  # records
 
@@ -85,11 +85,11 @@ _has_lost_records = False
 def reset_clients_on_outage() -> Iterator[None]:
     """Suppresses outages in the block. Clients load their pages again when Redis is back.
 
-    So an outage of Redis delays no handler, and no record is lost silently.
+    This way, an outage of Redis does not delay event handlers, and no record is lost silently.
     """
     global _has_lost_records
     if _has_lost_records:
-        with suppress(*OUTAGES):  # then the next block begins the epoch
+        with suppress(*OUTAGES):  # if Redis is still down, the next call tries again
             _append([], is_new_epoch=True)
             _has_lost_records = False
     try:

@@ -1,7 +1,7 @@
 """The clients connected to live updates, and their subscriptions.
 
-A client counts as connected for some minutes after it dropped. So the events of that time are in
-the log when it returns.
+A client counts as connected for some minutes after its connection drops. So its events are still
+written to the log, and it gets them when it reconnects.
 """
 
 import time
@@ -31,10 +31,10 @@ def connect(connection: str, *, user_id: int, topics: Collection[str] = ()) -> b
 
 
 def expect(user_id: int) -> str:
-    """Registers a user whose page is about to connect, before the page is read.
+    """Registers a user as connected, before the data for the user's HTML page is read.
 
-    Returns the id with which its client resumes, so that it misses nothing of `home` and
-    `notifications` meanwhile.
+    Returns the log position from which the page resumes when it connects, so that it does not miss
+    the `home` and `notifications` events in between.
     """
     epoch, ms = _EXPECT_SCRIPT(
         keys=[keys.CONNECTED, keys.STATE],
@@ -58,7 +58,7 @@ def _connect_arguments(connection: str, user_id: int, topics: Collection[str]) -
 
 
 def disconnect(connection: str, *, user_id: int) -> None:
-    """Frees the connection. The subscriptions last for some minutes."""
+    """Unregisters the connection. Its subscriptions remain for some minutes."""
     run("ZREM", keys.connections(user_id), connection)
 
 

@@ -1,7 +1,8 @@
 """Tickets, by which a page in a browser connects to live updates without an access token.
 
-The gateway that serves the page keeps the token and issues the ticket. A ticket is signed with the
-key that all processes share. It is valid only for live updates, for one minute and for one use.
+The gateway that serves the page keeps the access token and issues the ticket. A ticket is signed
+with the key that all processes share. It is valid only for live updates, for one minute and for one
+use.
 """
 
 import secrets
@@ -17,7 +18,7 @@ from common.redis.commands import run
 LIFETIME_SECONDS = 60
 
 # The separator is a dot, because a ticket is sent in the header Sec-WebSocket-Protocol, which
-# allows no colon.
+# does not allow colons.
 _signer = TimestampSigner(sep=".", salt="live ticket")
 
 

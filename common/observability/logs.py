@@ -1,4 +1,4 @@
-"""Log formats, with the request of each line and without secrets."""
+"""Log formatters that add the current request to each line and redact secrets."""
 
 import logging
 import re
@@ -20,7 +20,7 @@ _SECRET_PATTERNS = [
     ("://", re.compile(r"(://[^\s:/@]*):[^\s@/]+@"), r"\1:***@"),  # the password in a URL
     # an e-mail address, with any that follow it without a separator
     ("@", re.compile(r"(?<![\w.+%-])[\w.+%-]+@[\w-]+\.[\w.+%@-]*[\w-]"), "***@***"),
-    ("eyJ", re.compile(r"eyJ[\w-]+\.[\w-]+\.[\w-]*|eyJ[\w-]{40,}"), "***"),  # a JWT, or a part
+    ("eyJ", re.compile(r"eyJ[\w-]+\.[\w-]+\.[\w-]*|eyJ[\w-]{40,}"), "***"),  # (part of) a JWT
     ("earer ", re.compile(r"(?i)\b(bearer)\s+[^\s\"',\\]+"), r"\1 ***"),
     *(
         (
@@ -66,7 +66,7 @@ def request_id() -> str | None:
 
 
 def log_user(user_id: int | None) -> None:
-    """Adds the user for whom a gateway calls to the further lines of the request."""
+    """Adds the user on whose behalf a gateway calls to the request's later log lines."""
     if logged_request := _current_request.get():
         logged_request.user_id = user_id
 

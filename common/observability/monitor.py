@@ -78,13 +78,14 @@ def start(ready: ReadinessCheck, *collectors: str) -> str | None:
 def share_metrics() -> Iterator[None]:
     """Makes the processes forked in the block write metrics to one folder, which `/metrics` reads.
 
-    prometheus_client decides this at import, so a process that has imported it counts separately.
+    prometheus_client chooses its multiprocess mode when it is imported. If it is already imported,
+    this has no effect, and each process keeps its own metrics.
     """
     if not settings.MONITOR_LISTEN or "prometheus_client" in sys.modules:
         yield
         return
     folder = tempfile.mkdtemp(prefix="microblog-metrics-")
-    os.environ["PROMETHEUS_MULTIPROC_DIR"] = folder  # noqa: TID251 its only switch
+    os.environ["PROMETHEUS_MULTIPROC_DIR"] = folder  # noqa: TID251 the library reads only this
     try:
         yield
     finally:
@@ -95,7 +96,7 @@ def _registry() -> "CollectorRegistry":
     from prometheus_client import REGISTRY, CollectorRegistry
     from prometheus_client.multiprocess import MultiProcessCollector
 
-    if "PROMETHEUS_MULTIPROC_DIR" not in os.environ:  # noqa: TID251 as above
+    if "PROMETHEUS_MULTIPROC_DIR" not in os.environ:  # noqa: TID251 set by `share_metrics`
         return REGISTRY
     registry = CollectorRegistry()
     MultiProcessCollector(registry)  # type: ignore[no-untyped-call]

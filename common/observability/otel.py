@@ -81,7 +81,7 @@ class ExceptionTextRemover(SynchronousMultiSpanProcessor):
 
 
 def start(processor: SpanProcessor | None) -> Tracer:
-    """Sends spans to `processor`, or by OTLP."""
+    """Starts tracing. Spans are sent to `processor`, or exported by OTLP if it is None."""
     provider = TracerProvider(
         resource=Resource.create({"service.name": settings.TRACED_AS}),
         sampler=ParentBased(RequestSampler(settings.TRACED_SHARE)),

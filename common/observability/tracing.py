@@ -1,9 +1,9 @@
 """OpenTelemetry traces of a request and its events, across processes.
 
 `OTEL_EXPORTER_OTLP_ENDPOINT` turns tracing on. Without it nothing is imported, and every span is a
-constant without effect. A trace starts at the first of our servers: a client's `traceparent` is
-ignored, because it would decide what is sampled. Our processes pass the trace on in gRPC metadata,
-outbox rows and message headers.
+no-op. A trace starts at the first of our servers: a client's `traceparent` is ignored, so that
+clients cannot decide what is sampled. Our processes pass the trace on in gRPC metadata, outbox rows
+and message headers.
 """
 
 from collections.abc import Iterator, Sequence
@@ -55,7 +55,7 @@ def span(
 
 
 def batch(name: str, parents: Sequence[str | None]) -> AbstractContextManager[Any]:
-    """Opens a span for the work on several messages.
+    """Opens a span for the handling of a batch of queue messages.
 
     It is in the trace of the first message. Each other trace gets a span that links to it.
     """
@@ -100,7 +100,7 @@ def trace_id() -> str | None:
 
 def _context(parent: str | None) -> Any:
     if parent is None:
-        return None  # the open span
+        return None  # makes the open span the parent
     from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
 
     return TraceContextTextMapPropagator().extract({HEADER: parent})

@@ -5,14 +5,15 @@ it, its socket is readable, which costs a microsecond to find out. A network tha
 connections leaves no such sign. So Django's own `SELECT 1` runs only if the socket is readable, or
 after `IDLE_SECONDS` without use.
 
-**Hosts.** libpq would stop at the first host that hangs, because `common.postgresql.waiting` waits
-in its place. So this module tries one host after the other, first the last known primary. Once a
-thread has found a new primary, the other threads drop their connections to the old primary. If its
-host is dead, each of them would otherwise wait for its own deadline.
+**Hosts.** libpq's own support for several hosts gets stuck at a host that hangs, because
+`common.postgresql.waiting` replaces its waiting and its timeouts. So this module tries the hosts in
+turn, beginning with the last known primary. Once a thread has found a new primary, the other
+threads drop their connections to the old primary. Otherwise, if the old primary's host is dead,
+each thread would wait for its own deadline.
 
 **A former primary.** A primary that was frozen still serves reads for some seconds after it wakes,
-and the cache would keep these old rows for an hour. It has lost its synchronous standby to its
-successor, so a host without that standby is the last choice.
+and the cache would keep these old rows for an hour. A former primary has lost its synchronous
+standby in the failover, so a host without that standby is used only if no other host is available.
 """
 
 import logging
@@ -63,7 +64,7 @@ def breaker(host: str, port: str) -> Breaker:
 
 class _Operations(DatabaseOperations):
     def last_executed_query(self, cursor: Any, sql: str, params: Any) -> Any:
-        """Debug logs and tests get a prepared statement's text instead of its name."""
+        """Returns a prepared statement's SQL instead of its name, for debug logs and tests."""
         if isinstance(sql, FrequentStatement) and not cursor.closed:
             return cursor.mogrify(sql, params).decode()
         return super().last_executed_query(cursor, sql, params)
@@ -79,7 +80,10 @@ class DatabaseWrapper(base.DatabaseWrapper):
     _server: Server  # the open connection's server
 
     def get_new_connection(self, conn_params: Mapping[str, Any]) -> Any:
-        """A timed-out statement closes its connection; the next statement reconnects here."""
+        """Connects to the primary among the configured hosts.
+
+        A timed-out statement closes its connection; the next statement reconnects here.
+        """
         configured_servers = str(conn_params.get("host", "")), str(conn_params.get("port", ""))
         previous_primary = _primaries.get(configured_servers)
         servers = sorted(
@@ -114,7 +118,7 @@ class DatabaseWrapper(base.DatabaseWrapper):
 
     def _connect(self, conn_params: Mapping[str, Any], server: Server) -> Any:
         host, port = server
-        # libpq fills in None from its environment, but not an empty string
+        # libpq falls back to its environment variables for None, but not for an empty string.
         params = {**conn_params, "host": host or None, "port": port or None}
         params |= {"connection_factory": prepared.Connection, "cursor_factory": prepared.Cursor}
         try:
@@ -131,7 +135,10 @@ class DatabaseWrapper(base.DatabaseWrapper):
         return _ErrorWrapper(self)
 
     def close_if_health_check_failed(self) -> None:
-        """Django calls this before the first statement of each request."""
+        """Closes the connection if it is dead, or if its server may be a former primary.
+
+        Django calls this before the first statement of each request.
+        """
         if self.connection is None or not self.health_check_enabled or self.health_check_done:
             return
         now = time.monotonic()

@@ -9,7 +9,8 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 
 _CONNECT_SECONDS = 5.0
-# This applies in a process with a deadline, where other requests may wait for the thread.
+# A process with a deadline uses this shorter timeout, because other requests may wait for the
+# thread.
 _SERVER_CONNECT_SECONDS = 2.0
 
 _process_deadline: float | None = None

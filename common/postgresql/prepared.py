@@ -1,7 +1,7 @@
 """Prepared statements, which psycopg2 lacks: PostgreSQL then plans a frequent read only once.
 
 Planning a page's query takes several times as long as running it. A prepared statement belongs to
-one server process, so behind a pooler each statement is sent whole.
+one server process, so behind a pooler statements are not prepared.
 """
 
 import re
@@ -13,14 +13,15 @@ from psycopg2 import errors, extensions
 
 from common.database.queries import FrequentStatement
 
-# This limit is per connection. Further statements are sent whole.
+# This limit is per connection. Further statements are not prepared.
 MAX_STATEMENTS = 100
 
 _TABLE_PATTERN = re.compile(r'FROM "?([a-z]+_[a-z]+)')
 _SQL_TYPES = {int: "bigint", str: "text", list: "bigint[]"}
-# By default, PostgreSQL would go on planning each run of a statement whose limit is a parameter.
-# Without knowing the limit, it expects a tenth of all rows, for which it might compile the
-# statement or start parallel workers. Either takes far longer than reading a page.
+# Without `force_generic_plan`, PostgreSQL plans every execution of a statement whose limit is a
+# parameter. A generic plan does not know the limit and expects a tenth of all rows, so PostgreSQL
+# might JIT-compile the statement or start parallel workers. Either takes far longer than reading a
+# page, so both are turned off.
 _PREPARE_SQL = """
 SET plan_cache_mode = force_generic_plan; SET jit = off; SET max_parallel_workers_per_gather = 0;
 PREPARE {name} ({types}) AS {statement}
@@ -54,7 +55,7 @@ class Cursor(extensions.cursor):
             return super().execute(query, vars)
 
     def _prepare(self, statement: str, values: Mapping[str, object]) -> str:
-        """Returns the text to send in place of the statement."""
+        """Prepares the statement if possible, and returns the SQL that runs it."""
         connection = self.connection
         if connection.may_prepare is None:
             super().execute("SELECT pg_backend_pid()")  # a pooler reports a made-up process id
@@ -62,7 +63,8 @@ class Cursor(extensions.cursor):
         if not connection.may_prepare or len(connection.prepared) >= MAX_STATEMENTS:
             return statement
 
-        table = _TABLE_PATTERN.search(statement)  # `pg_stat_activity` shows only the name
+        # The statement is named after its table, because `pg_stat_activity` shows only the name.
+        table = _TABLE_PATTERN.search(statement)
         name = f"{table[1] if table else 'read'}_{sha256(statement.encode()).hexdigest()[:16]}"
         numbered_sql = statement % {key: f"${number}" for number, key in enumerate(values, 1)}
         types = ", ".join(_SQL_TYPES[type(value)] for value in values.values())

@@ -6,7 +6,7 @@ from typing import Any, Self
 from django.db.backends.postgresql.schema import DatabaseSchemaEditor
 
 # While a migration waits for a table's lock, all requests for the table wait behind it. This is
-# less than PostgreSQL's deadlock_timeout, so in a deadlock the migration ends, not a request.
+# less than PostgreSQL's deadlock_timeout, so in a deadlock the migration is aborted, not a request.
 LOCK_MILLISECONDS = 500
 
 _QUOTED_NAME = re.compile(r'"\w+"')
@@ -22,17 +22,18 @@ _OUTWAIT_AUTOVACUUM_SQL = """
     FROM pg_settings WHERE name = 'deadlock_timeout'
 """
 
-# Maps each database alias to the names that this process's last migration used, if it has failed.
+# Maps each database alias to the quoted identifiers in the SQL of the current migration. They are
+# kept if it fails, so that its next attempt can lock all its tables at the start.
 _failed_migration_names: dict[str, set[str]] = {}
 
 
 class SchemaEditor(DatabaseSchemaEditor):
-    """Ends a migration that does not get a lock soon. The command `migrate` repeats it.
+    """Aborts a migration that does not get a lock soon. The command `migrate` retries it.
 
-    Autovacuum never yields within so short a wait. So each table is first locked in the mode that
-    autovacuum holds. Requests don't conflict with that mode, so this wait may be long, but only
-    before the migration has changed a table. A migration that meets autovacuum later fails at once,
-    and its next attempt locks all its tables at the start.
+    Autovacuum does not release its lock within so short a wait. So each table is first locked in
+    the mode that autovacuum holds. Requests don't conflict with that mode, so this wait may be
+    long, but only before the migration has changed a table. A migration that is blocked by
+    autovacuum later fails at once, and its next attempt locks all its tables at the start.
     """
 
     _locked_tables: set[str]

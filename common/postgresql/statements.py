@@ -36,8 +36,8 @@ class Increment:
     model: type[Model]
     id: int
     counter: str  # the counter's column
-    # A column that may only rise, and its new value. If the row already has at least this value, it
-    # counts as missing.
+    # A column that may only increase, and its new value. If the row already has at least this
+    # value, the row is treated as missing.
     raised: tuple[str, int] | None = None
 
 
@@ -53,11 +53,11 @@ class _Insert(NamedTuple):
 
 
 def insert_together(service: str, *rows: Row, counted: Increment | None = None) -> int | None:
-    """Inserts all rows atomically, and increments the counter that `counted` names.
+    """Inserts all rows atomically, and increments the counter that `counted` specifies.
 
     Returns the counter's new value, or the number of rows if there is no counter. If the counted
     row is missing, it inserts nothing and returns None. It locks the counted row, then inserts the
-    first row, then the others. Like `bulk_create`, it sends no signals and doesn't return ids that
+    first row, then the others. Like `bulk_create`, it does not send signals or return ids that
     the database generates.
     """
     connection = connections[alias(service)]
@@ -107,7 +107,7 @@ def _join(inserts: tuple[str, ...], increment: str | None = None) -> str:
     ctes |= {f"row_{number}": insert for number, insert in enumerate(other_inserts)}
     with_clause = ", ".join(f"{name} AS ({cte})" for name, cte in ctes.items())
     sql = f"WITH {with_clause} {first_insert}" if with_clause else first_insert
-    return f"{sql} RETURNING (SELECT value FROM counted)" if increment else sql  # noqa: S608 our names
+    return f"{sql} RETURNING (SELECT value FROM counted)" if increment else sql  # noqa: S608 no user input
 
 
 def _run_sequentially(
@@ -143,7 +143,7 @@ def _build_insert(model: type[Model], columns: tuple[str, ...]) -> _Insert:
     placeholders = ", ".join(["%s"] * len(all_columns))
     return _Insert(
         f"{insert_into} VALUES ({placeholders})",  # PostgreSQL plans it in less time than a SELECT
-        f"{insert_into} SELECT {placeholders} WHERE EXISTS (SELECT FROM counted)",  # noqa: S608 our names
+        f"{insert_into} SELECT {placeholders} WHERE EXISTS (SELECT FROM counted)",  # noqa: S608 no user input
         tuple(defaults.values()),
     )
 
@@ -171,7 +171,7 @@ def _build_update_sql(model: type[Model], counter: str, rising_column: str | Non
         changes += f", {rising_column} = %s"
         condition += f" AND ({rising_column} IS NULL OR {rising_column} < %s)"
     table = _quoted(model._meta.db_table)
-    return f"UPDATE {table} SET {changes} WHERE {condition} RETURNING {counter} AS value"  # noqa: S608 our names
+    return f"UPDATE {table} SET {changes} WHERE {condition} RETURNING {counter} AS value"  # noqa: S608 no user input
 
 
 def _quoted(name: str) -> str:

@@ -1,8 +1,8 @@
 """Waits for PostgreSQL's responses, up to the deadline.
 
-libpq waits as long as the connection is open, and the kernel of a server that hangs keeps it open.
-So psycopg2 calls `_wait` instead, which costs some five microseconds per statement. It also lets
-Ctrl-C interrupt a statement, and rules out COPY.
+On its own, libpq waits as long as the connection is open, which is forever if the server hangs. So
+psycopg2 calls `_wait` instead, which costs some five microseconds per statement. As side effects,
+Ctrl-C can interrupt a statement, and psycopg2 does not support COPY.
 """
 
 import select
@@ -30,7 +30,7 @@ def hung_recently() -> bool:
 
 
 def forget_hangs() -> None:
-    """Restores the state of a new process. Tests use it."""
+    """Forgets the last missed deadline. Tests use it."""
     global _hung_at
     _hung_at = float("-inf")
 
@@ -41,7 +41,7 @@ def _wait(connection: Any) -> None:
     ends_at = None if seconds is None else time.monotonic() + seconds
     while (state := connection.poll()) != POLL_OK:
         poller = select.poll()
-        # each round may have another socket, while libpq tries a host name's addresses
+        # The socket may change between iterations, while libpq tries a host name's addresses.
         poller.register(connection.fileno(), _READABLE if state == POLL_READ else _WRITABLE)
         remaining_ms = None if ends_at is None else max(0.0, ends_at - time.monotonic()) * 1000
         if not poller.poll(remaining_ms):

@@ -4,10 +4,12 @@ A bucket holds as many tokens as its rate allows in its period, and fills up eve
 Redis stores it as one number. One script changes it, so no two processes take the same token.
 
 Several buckets are changed one after the other, because a cluster may hold them on different nodes.
-No bucket gives more than its rate allows. A request that the last bucket refuses gives the tokens
-of the others back within milliseconds; other requests miss them until then.
+No bucket gives more than its rate allows. If a later bucket refuses a request, the tokens taken
+from the earlier buckets are refunded within milliseconds. Until then, other requests cannot use
+them.
 
-Without Redis each process counts alone, by the same rates: an outage locks no client out.
+While Redis is down, each process uses its own buckets with the same rates, so an outage does not
+lock clients out.
 """
 
 import hashlib
@@ -26,12 +28,12 @@ from common.errors import OUTAGES
 from common.rates import Rate
 from common.redis.scripts import Script, read_script
 
-# The pause before Redis is tried again after an outage: each try of a hung server takes seconds.
+# After a failure, Redis is skipped for this long, because each call to a hung server takes seconds.
 RETRY_SECONDS = 5.0
 # A process keeps at most this many buckets in memory, at about 300 bytes each.
 MAX_LOCAL_BUCKETS = 50_000
 _TOKEN_EPSILON = 0.001  # a tolerance, because calculations with times are not exact
-# If it runs twice because a connection broke, it takes or returns one batch too many.
+# If this script runs twice because a connection broke, it takes or returns one batch too many.
 _TAKE_SCRIPT = Script(read_script("common.redis/take_tokens"))
 
 log = logging.getLogger(__name__)
@@ -82,7 +84,7 @@ class TokenBuckets:
         tokens = max_tokens
         changes = []
         for bucket in buckets:
-            changes.append(self._change(bucket, tokens))  # asks for the wait if tokens is 0
+            changes.append(self._change(bucket, tokens))  # with 0 tokens, it only reads the wait
             tokens = changes[-1].tokens
         for index, change in enumerate(changes):
             if change.tokens > tokens:
@@ -99,7 +101,7 @@ class TokenBuckets:
             self._change(bucket, -tokens)
 
     def reset(self, *, local_for: float = 0.0) -> None:
-        """Restores the state of a new process, which skips Redis for `local_for` seconds."""
+        """Discards this process's buckets, and skips Redis for `local_for` seconds."""
         self._local = LocalBuckets()
         self._retry_redis_at = time.monotonic() + local_for
 
@@ -107,7 +109,7 @@ class TokenBuckets:
         if time.monotonic() >= self._retry_redis_at:
             try:
                 return _change_in_redis(bucket, tokens)
-            # a ResponseError counts too, because Redis may refuse to write for lack of memory
+            # A ResponseError is treated as an outage, because Redis may be out of memory.
             except (*OUTAGES, redis.exceptions.ResponseError) as error:
                 log.warning("rate limits are counted per process: %s", error)
                 self._retry_redis_at = time.monotonic() + RETRY_SECONDS

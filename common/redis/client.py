@@ -1,4 +1,4 @@
-"""Clients of Redis, which `settings.CACHES["default"]` names: one server, or a cluster.
+"""Clients for the Redis server or cluster that is configured in `settings.CACHES["default"]`.
 
 Most commands go through `common.redis.commands`, whose connections are faster. This client is for
 scans, administration and tests.

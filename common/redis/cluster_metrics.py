@@ -1,4 +1,4 @@
-"""Metrics of the Redis Cluster. Each scrape of `/metrics` asks its nodes anew."""
+"""Metrics of the Redis Cluster. Each scrape of `/metrics` queries the nodes."""
 
 import logging
 from collections import Counter

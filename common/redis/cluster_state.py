@@ -1,6 +1,7 @@
 """The state of a Redis Cluster, as one of its nodes sees it.
 
-Doctor, `/ready` and the metrics read it. Requests don't: their client discovers the nodes itself.
+The `doctor` command, `/ready` and the metrics read it. Requests don't: their client discovers the
+nodes itself.
 """
 
 import random
@@ -29,17 +30,17 @@ class Node:
 
 @dataclass(frozen=True, slots=True)
 class ClusterState:
-    is_ok: bool  # False where the node cannot reach most masters, so that it serves no key
+    is_ok: bool  # False if the node refuses all keys because it cannot reach most masters
     nodes: tuple[Node, ...]
 
     @property
     def unserved_slots(self) -> int:
-        """The slots whose master is down or missing: their keys are refused."""
+        """The number of slots whose master is down or missing. Commands on their keys fail."""
         return SLOTS - sum(node.slots for node in self.nodes if node.is_up)
 
     @property
     def masters_without_replica(self) -> list[Node]:
-        """Masters whose slots nobody serves if they fail now."""
+        """The masters that have slots, but no running replica that could take over."""
         replicated_ids = {
             node.master_id for node in self.nodes if not node.is_master and node.is_up
         }
@@ -51,7 +52,7 @@ class ClusterState:
 
 
 def read_state(urls: Sequence[str], *, timeout: float) -> ClusterState:
-    """Asks the nodes in random order until one responds. Otherwise raises the last error."""
+    """Asks the nodes in random order until one responds. If none does, raises the last error."""
     error: Exception = redis.ConnectionError("no nodes")
     for url in random.sample(urls, len(urls)):
         try:

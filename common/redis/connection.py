@@ -12,9 +12,9 @@ import redis
 from common.breakers import Breaker
 from common.errors import Unavailable
 
-# Replies of a server that takes no writes for now: its disk is full, its replicas are gone, it is a
-# replica itself, or a script is running. Inside a script, Redis 6 puts its own words before the
-# code. redis-py recognises some of the codes, and only as the first word.
+# Replies of a server that temporarily refuses writes: its disk is full, its replicas are gone, it
+# is a replica itself, or a script is running. Inside a script, Redis 6 puts other text before the
+# error code. redis-py recognises some of the codes, and only as the first word.
 _REFUSAL_PATTERN = re.compile(r"(^|-)(MISCONF|NOREPLICAS|MASTERDOWN|BUSY|READONLY|OOM|LOADING)\b")
 _RECEIVE_BUFFER_BYTES = 64 * 1024
 
@@ -26,7 +26,7 @@ def breaker(host: str, port: int) -> Breaker:
 
 
 def is_refusal(error: redis.ResponseError) -> bool:
-    """Returns whether the server takes no writes for now, which counts as an outage."""
+    """Returns whether the server temporarily refuses writes, which is treated as an outage."""
     return bool(_REFUSAL_PATTERN.search(str(error)))
 
 
@@ -45,7 +45,7 @@ class Connection(redis.Connection):
             raise redis.ConnectionError(error.message) from None
 
     def _connect(self) -> socket:
-        """Keeps the socket for `receive`. The base class leaves this method to subclasses."""
+        """Opens the socket and keeps it for `receive`. redis-py lets subclasses override this."""
         self.raw_socket = super()._connect()  # type: ignore[no-untyped-call]
         self.reply_reader = hiredis.Reader(replyError=redis.ResponseError)
         return self.raw_socket
@@ -53,8 +53,8 @@ class Connection(redis.Connection):
     def receive(self, count: int) -> list[Any]:
         """Returns the next replies. An error is a `redis.ResponseError` with its code in its text.
 
-        `read_response` takes 1 to 2 µs of Python for each reply, as long as Redis takes for a
-        command. No reply may be left unread before a command is sent.
+        It bypasses `read_response`, which spends 1 to 2 µs in Python on each reply, as long as
+        Redis takes for a command. No reply may be left unread before a command is sent.
         """
         replies: list[Any] = []
         try:
@@ -70,16 +70,14 @@ class Connection(redis.Connection):
         except TimeoutError:
             timeout_error = redis.TimeoutError(f"no answer from Redis at {self.host}:{self.port}")
             with suppress(redis.TimeoutError, Unavailable), breaker(self.host, self.port).guard():
-                raise timeout_error from None  # the breaker counts it
+                raise timeout_error from None  # raised here so that the breaker records it
             raise timeout_error from None
         except (OSError, hiredis.ProtocolError) as error:
             raise redis.ConnectionError(f"the connection to Redis broke: {error}") from error
         return replies
 
     def read_response(self, *args: Any, **kwargs: Any) -> Any:
-        """Raises `ReadOnlyError`, which counts as an outage, for every reply in
-        `_REFUSAL_PATTERN`.
-        """
+        """Reads a reply. Raises a refusal as `ReadOnlyError`, which is treated as an outage."""
         try:
             return super().read_response(*args, **kwargs)
         except redis.ResponseError as error:

@@ -1,7 +1,7 @@
 """Makes django_redis, and with it `redis_client`, use a client of a Redis Cluster.
 
-`CACHES` names the factory if `REDIS_URL` names a cluster. The client belongs to the process: all
-threads share it, its connections to each node, and its map of the slots.
+`CACHES` uses this factory if `REDIS_URL` points to a cluster. The client belongs to the process:
+all threads share it, its connections to each node, and its map of the slots.
 """
 
 import threading
@@ -23,9 +23,7 @@ _lock = threading.Lock()
 
 class ClusterFactory(ConnectionFactory):  # type: ignore[misc]
     def connect(self, url: str) -> Any:
-        """Returns the client. If no node responds, it is a lazy client that connects on first
-        use.
-        """
+        """Returns the client or, if no node responds, a lazy client that connects on first use."""
         try:
             return self._find_or_make(url)
         except redis.ConnectionError:
@@ -42,15 +40,15 @@ class ClusterFactory(ConnectionFactory):  # type: ignore[misc]
         return _clients[url]
 
     def _make(self, url: str) -> "_Client":
-        # The scheme rediss:// would choose redis-py's own connections.
+        # With the scheme rediss://, redis-py would use its own connection class instead of ours.
         parameters = self.make_connection_params(url.replace("rediss://", "redis://", 1))
         try:
             return _Client(
                 startup_nodes=[_node(node_url) for node_url in self.options["NODES"][1:]],
-                # Discovery always starts at the nodes of REDIS_URL, because their names may
-                # get new addresses.
+                # Discovery always starts at the nodes of REDIS_URL, because their hostnames may
+                # later resolve to other IP addresses.
                 dynamic_startup_nodes=False,
-                require_full_coverage=False,  # keys of other slots are served
+                require_full_coverage=False,  # keep working while some slots have no master
                 # One retry is enough: a failure makes the client reload the slot map.
                 retry=Retry(NoBackoff(), 1),
                 maint_notifications_config=MaintNotificationsConfig(enabled=False),
@@ -62,7 +60,7 @@ class ClusterFactory(ConnectionFactory):  # type: ignore[misc]
 
 class _Client(RedisCluster):
     def execute_command(self, *args: Any, **options: Any) -> Any:
-        """Raises `ConnectionError` if no node responds, or no node serves the slot of a key."""
+        """Runs a command. Raises `ConnectionError` if no node responds or serves the key's slot."""
         try:
             return super().execute_command(*args, **options)  # type: ignore[no-untyped-call]
         except RedisClusterException as error:

@@ -1,7 +1,8 @@
 """The embedded Redis: one fakeredis server for the whole process.
 
 fakeredis creates a server at the first connection and each of its databases at the first use. Two
-threads that come first at the same time would get one each, so both are created at import.
+threads that race for the first use could each create their own, so the server and the database are
+created at import.
 """
 
 from typing import Any

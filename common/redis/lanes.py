@@ -31,8 +31,8 @@ class Batch:
 
     node: Node
     payload: bytes  # in Redis' wire format
-    positions: Sequence[int]  # the commands' indexes, which `command` takes
-    command: Callable[[int], Command]
+    positions: Sequence[int]  # the commands' indexes in the caller's list
+    command: Callable[[int], Command]  # returns the command at a position, for retries
     is_write: bool
 
 
@@ -95,8 +95,9 @@ class Lane:
     def _attempt(self, action: Callable[[], T]) -> T | None:
         """Returns the action's result, or None if the connection failed.
 
-        The lane then resends its windows once, because Redis may have closed the connection while
-        it was idle. Otherwise the lane has failed.
+        If a reused connection broke, the lane resends its windows once, because Redis may have
+        closed the connection while it was idle. After any other failure, all remaining commands
+        fail.
         """
         was_in_use = self._connection.was_in_use
         try:

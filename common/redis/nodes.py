@@ -64,7 +64,7 @@ os.register_at_fork(after_in_child=lambda: _connections.idle.clear())
 
 
 def thread_connections() -> list["NodeConnection"]:
-    """Returns this thread's connections."""
+    """Returns this thread's idle connections, which excludes any inside a `with` block."""
     return [
         connection
         for idle_connections in _connections.idle.values()
@@ -73,13 +73,14 @@ def thread_connections() -> list["NodeConnection"]:
 
 
 class NodeConnection:
-    """A connection to a node. It opens at the next command after a failure."""
+    """A connection to a node. After a failure, the next command reconnects."""
 
     def __init__(self, node: Node, idle: list["NodeConnection"]) -> None:
         self.node = node
         self._idle = idle
         self.was_in_use = False  # it has received a reply since it was opened
-        # Both flags cover the time since `common.redis.replication` last waited
+        # The next two flags are reset whenever `common.redis.replication` waits for the replicas to
+        # confirm the writes.
         self.has_written = self.has_closed_after_writing = False
         if node is NO_NODE:
             raise redis.ConnectionError("no node of the Redis Cluster has the slot")
@@ -93,8 +94,9 @@ class NodeConnection:
         self._idle.append(self)
 
     def run(self, payload: bytes) -> Any:
-        """Runs one command and returns its reply. Resends it if Redis closed the idle
-        connection.
+        """Runs one command and returns its reply.
+
+        The command is sent again if Redis had closed the connection while it was idle.
         """
         was_in_use = self.was_in_use
         try:
@@ -117,7 +119,7 @@ class NodeConnection:
         """Returns the next replies. An error reply is a `redis.ResponseError` among them."""
         try:
             replies: list[Any] = self._connection.receive(count)
-        except BaseException:  # the next command would read this command's reply
+        except BaseException:  # otherwise the next command would read this command's reply
             self.close()
             raise
         self.was_in_use = True
@@ -154,11 +156,7 @@ class OneServer:
     def refresh(
         self, *, after_seconds: float = _REFRESH_SECONDS, is_contradicted: bool = False
     ) -> None:
-        """Reads which node has which slots, unless it was read within `after_seconds`.
-
-        `is_contradicted` means that a node disagrees with the table. Another node is then asked
-        first.
-        """
+        """Does nothing, because a single server has no slots."""
 
 
 class Cluster:
@@ -194,6 +192,11 @@ class Cluster:
     def refresh(
         self, *, after_seconds: float = _REFRESH_SECONDS, is_contradicted: bool = False
     ) -> None:
+        """Reloads the table of slots, unless it was loaded within the last `after_seconds`.
+
+        `is_contradicted` means that a node's reply disagrees with the table. The node that supplied
+        the table is then not preferred as the source.
+        """
         with self._lock:
             if time.monotonic() - self._read_at < after_seconds:
                 return
@@ -210,10 +213,11 @@ class Cluster:
         return self._slots
 
     def _read_slots(self) -> list[Node]:
-        """Asks one node after another. Raises `redis.ConnectionError` if none responds."""
+        """Returns each slot's master. Raises `redis.ConnectionError` if no node responds."""
         addresses = [*self._last_responder, *(node.address for node in self._masters)]
         options = settings.CACHES["default"]["OPTIONS"]
-        addresses += map(_address, options["NODES"])  # their names may have new addresses
+        # Also try the configured hostnames, which may resolve to other IP addresses by this time.
+        addresses += map(_address, options["NODES"])
         for address in dict.fromkeys(addresses):
             try:
                 with self._node(address).connection() as connection:
@@ -254,7 +258,7 @@ _thread_state = threading.local()
 
 
 def nodes() -> Nodes:
-    """Returns the nodes that the settings name."""
+    """Returns the configured server or cluster."""
     cache = caches["default"]
     if getattr(_thread_state, "cache", None) is not cache:
         _thread_state.nodes, _thread_state.cache = _find_nodes(), cache

@@ -1,7 +1,8 @@
 """Waits for the replicas of a Redis Cluster, which replicates asynchronously.
 
-A worker acknowledges its messages when a replica has its writes. So no change of a timeline dies
-with a master: the message is handled again after the failover.
+A worker acknowledges its queue messages only after a replica has its writes. So a change to a
+timeline is not lost if a master fails: the unacknowledged message is handled again after the
+failover.
 """
 
 import redis
@@ -43,7 +44,8 @@ def wait() -> None:
 def _has_replica(connection: NodeConnection) -> bool:
     """Returns whether the connection's node has a replica.
 
-    A node without slots keeps its last known value, because its replica may have taken over.
+    For a node that has lost its slots, the last known value is used, because its replica may have
+    taken over without having received the writes.
     """
     has_replica_by_node = {node: node.has_replica for node in nodes().all()}
     return has_replica_by_node.get(connection.node, connection.node.has_replica)

@@ -12,7 +12,7 @@ class Failure(Enum):
     """Why a command has no final reply."""
 
     LOST = auto()  # the connection broke, or the node did not reply in time
-    REFUSED = auto()  # the node takes no writes for now
+    REFUSED = auto()  # the node temporarily refuses writes
     # Redis' error codes
     MOVED = auto()
     ASK = auto()
@@ -21,7 +21,7 @@ class Failure(Enum):
     NOSCRIPT = auto()
 
 
-# After these failures a retry may succeed at once, on the same node or where the error points.
+# After these failures a retry may succeed at once, on the same node or after a redirection.
 RETRYABLE_FAILURES = frozenset({Failure.MOVED, Failure.ASK, Failure.TRYAGAIN, Failure.NOSCRIPT})
 
 

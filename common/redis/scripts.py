@@ -14,7 +14,7 @@ from common.redis.lanes import Command
 class Script:
     """A Lua script. In a cluster, all keys of a call must be in one slot.
 
-    A script must be harmless when it runs twice: it runs again after a broken connection.
+    A script must be safe to run twice, because it is sent again after a broken connection.
     """
 
     def __init__(self, source: str) -> None:

@@ -1,4 +1,4 @@
-"""django-storages' S3, with bounds on memory and time, and without old versions of uploads."""
+"""An S3 storage backend that limits memory and time, and erases old versions of uploads."""
 
 import logging
 from datetime import datetime
@@ -13,8 +13,9 @@ from common.media_limits import MEGABYTE
 
 log = logging.getLogger(__name__)
 
-# Raw uploads, imports and exports. A photo still has its location there, so a versioned bucket must
-# not keep them after their deletion. Old versions of processed files are the operator's choice.
+# The prefixes of raw uploads, imports and exports. Photos in them may still contain a GPS position,
+# so a versioned bucket must not keep these files after their deletion. Old versions of processed
+# files are the operator's choice.
 TEMPORARY_PREFIXES = ("uploads/", "archives/")
 _MAX_VERSIONS = 10_000  # per call of `erase_versions`
 
@@ -23,7 +24,8 @@ class Storage(S3Storage):  # type: ignore[misc]
     def get_default_settings(self) -> dict[str, Any]:
         return {
             **super().get_default_settings(),
-            # By default, ten parts of a saved file are in memory, and all of an opened file.
+            # By default, saving a file keeps ten parts in memory, and opening a file loads all of
+            # it.
             "transfer_config": TransferConfig(use_threads=False),
             "max_memory_size": MEGABYTE,
             "client_config": Config(
@@ -59,7 +61,7 @@ class Storage(S3Storage):  # type: ignore[misc]
                 log.warning("the bucket keeps an old version of %s: %s", name, error)
 
     def hide(self, key: str) -> bool:
-        """Deletes by name. Returns whether the bucket is versioned, and so keeps the bytes."""
+        """Deletes the object. Returns whether the bucket is versioned, and so keeps its data."""
         try:
             response = self.client.delete_object(Bucket=self.bucket_name, Key=key)
         except ClientError as error:
@@ -71,7 +73,8 @@ class Storage(S3Storage):  # type: ignore[misc]
     def erase_versions(self, prefix: str) -> None:
         """Deletes the old versions and delete markers of the keys with this prefix.
 
-        Markers go last: without its marker, an old version would become current again.
+        The markers are deleted last, because without its marker, an old version would become
+        current again.
         """
         versions: list[dict[str, Any]] = []
         markers: list[dict[str, Any]] = []
@@ -90,7 +93,10 @@ class Storage(S3Storage):  # type: ignore[misc]
             )
 
     def abort_uploads(self, begun_before: datetime) -> None:
-        """Aborts the multipart uploads that killed processes left. No listing shows their parts."""
+        """Aborts the multipart uploads that killed processes left unfinished.
+
+        Their parts take up space, but do not appear in a listing of objects.
+        """
         listing = self.client.get_paginator("list_multipart_uploads")
         for prefix in (*TEMPORARY_PREFIXES, "files/"):
             for page in listing.paginate(Bucket=self.bucket_name, Prefix=prefix):
@@ -101,9 +107,7 @@ class Storage(S3Storage):  # type: ignore[misc]
                         )
 
     def sweep(self, uploads_before: datetime) -> None:
-        """Deletes unfinished uploads and old versions, if the access key and the server allow
-        it.
-        """
+        """Deletes unfinished uploads and old versions, if the credentials and server allow it."""
         try:
             self.abort_uploads(uploads_before)
         except ClientError as error:

@@ -1,7 +1,9 @@
 """Keeps one thread of a WSGI server free, so that pages load while the storage hangs.
 
-granian's WSGI server has one pool for all requests. The last free thread waits a moment for a slot.
-If it gets none, it refuses further work on files at once, until a call has ended.
+granian's WSGI server has one thread pool for all requests, so calls to the storage get one slot
+fewer than there are threads. If all slots are taken, the last free thread waits briefly for a slot.
+After that wait has timed out once, further calls fail without waiting, until a running call
+finishes.
 """
 
 from collections.abc import Iterator
@@ -13,7 +15,7 @@ from common.observability.metrics import STORAGE_FAILURES
 
 _WAIT_SECONDS = 1.0  # below the 2 s that load balancers give a probe
 
-_slots: Semaphore | None = None  # None where files have threads of their own
+_slots: Semaphore | None = None  # None if the server has separate threads for files
 _is_stalled = Event()
 
 
@@ -24,7 +26,7 @@ def leave_one_free(threads: int) -> None:
 
 @contextmanager
 def storage_slot() -> Iterator[None]:
-    """Wraps a call to the storage. Raises `Unavailable`. Blocks must not be nested."""
+    """Wraps a call to the storage. Raises `Unavailable`. It must not be nested."""
     slots = _slots
     if slots is None:
         yield

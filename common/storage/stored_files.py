@@ -1,4 +1,4 @@
-"""Reads and moves large files of the storage, without holding them in memory or on this machine.
+"""Reads and moves large stored files, without copying them into memory or to the local disk.
 
 Each function raises `Unavailable` while the storage is down.
 """
@@ -74,9 +74,9 @@ def open_seekable(key: str) -> BinaryIO:
 
 
 def move(key: str, new_key: str) -> None:
-    """Moves a file without downloading it. A bucket moves 5 GB at most.
+    """Moves a file without downloading it. In an S3 bucket, this works for up to 5 GB.
 
-    Only processes of an earlier version leave a file to move in a bucket.
+    In a bucket, a file needs moving only if a process of an earlier version received it.
     """
     storage: Any = default_storage
     with storage_access():

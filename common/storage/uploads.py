@@ -1,15 +1,16 @@
-"""Uploads on their way from the process that received them to the service that takes them.
+"""Passes uploads from the process that received them to the service that handles them.
 
 A call between processes is one JSON message. So the file goes into the storage that all processes
-share (Django's `default_storage`), and the call names its key:
+share (Django's `default_storage`), and the call contains its key:
 
     with uploads.stored(request.FILES["file"]) as key:
         media.upload(file=key)
 
 After a call that succeeds, the service deletes the file.
 
-With a bucket, an archive is stored under its job's key at once. An image skips the bucket if media
-runs in this process, which saves three requests and keeps the original out of it.
+With a bucket, an archive is stored under its import job's final key from the start. An image skips
+the bucket if the media service runs in this process, which saves three requests and keeps the
+unprocessed image out of the bucket.
 """
 
 import logging
@@ -45,13 +46,13 @@ _TIMEOUT_ERRORS = ("ConnectTimeoutError", "ReadTimeoutError")  # raised by S3's 
 _breaker = Breaker("the storage", lambda kind, _: kind.__name__ in _TIMEOUT_ERRORS)
 
 
-# Uploads that are not in the bucket, because this process takes them itself.
+# Uploads that are not in the bucket, because this process handles them itself.
 _in_process: dict[str, "File[Any]"] = {}
 
 
 @contextmanager
 def stored(file: "File[Any]", *, is_archive: bool = False) -> Iterator[str]:
-    """Stores the file for media or archives and yields its key. Deletes it if the block raises."""
+    """Stores the file and yields its key. Deletes the file if the block raises."""
     is_bucket = not isinstance(default_storage, FileSystemStorage)
     is_final = is_bucket and is_archive  # a bucket can't rename
     key = f"archives/{new_id()}/upload" if is_final else f"{FOLDER}/{secrets.token_hex(16)}"
@@ -63,7 +64,8 @@ def stored(file: "File[Any]", *, is_archive: bool = False) -> Iterator[str]:
         yield key
     except Exception as error:
         is_refused = isinstance(error, ServiceError) and not isinstance(error, Unavailable)
-        # After another error, a job may have the archive. The worker's sweep decides then.
+        # Unless the service refused the call, it may have created an import job that needs the
+        # archive. So the archive is kept, and the worker's sweep deletes it if it is unused.
         if key not in _in_process and (is_refused or not is_final):
             with suppress(Unavailable), storage_access():
                 default_storage.delete(key)
@@ -85,7 +87,8 @@ def ensure_stored(key: str) -> None:
 
 def _save(key: str, file: "File[Any]") -> None:
     with storage_access():
-        default_storage.save(key, File(file))  # without the client's name and type, which S3 keeps
+        # The wrapper keeps the client's file name and content type out of S3's metadata.
+        default_storage.save(key, File(file))
 
 
 def temporary_file() -> IO[bytes]:
@@ -94,7 +97,7 @@ def temporary_file() -> IO[bytes]:
 
 
 def has_room(size: int) -> bool:
-    """Returns whether `size` bytes of temporary files leave room to spare. Raises `OSError`."""
+    """Returns whether the disk has room for `size` bytes, plus a reserve. Raises `OSError`."""
     return shutil.disk_usage(_temporary_folder()).free >= size + _SPARE_BYTES
 
 
@@ -106,7 +109,10 @@ def _temporary_folder() -> Path:
 
 @contextmanager
 def storage_access() -> Iterator[None]:
-    """Raises `Unavailable` if the storage is full or down. A missing file keeps its own error."""
+    """Wraps a call to the storage, and raises `Unavailable` if the storage is full or down.
+
+    `FileNotFoundError` passes through unchanged.
+    """
     try:
         with storage_threads.storage_slot(), _breaker.guard():
             yield

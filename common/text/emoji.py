@@ -1,12 +1,12 @@
 """Emoji sequences by Unicode's grammar (UTS #51).
 
-New versions of Unicode change nothing here: `Extended_Pictographic` includes code points reserved
-for future emoji, and new sequences join existing emoji.
+New versions of Unicode do not require changes here: `Extended_Pictographic` includes code points
+reserved for future emoji, and new sequences join existing emoji.
 """
 
 import re
 
-# Extended_Pictographic.
+# The ranges of code points with Unicode's property Extended_Pictographic.
 PICTOGRAPHS = [
     (0xA9, 0xA9), (0xAE, 0xAE), (0x203C, 0x203C), (0x2049, 0x2049), (0x2122, 0x2122),
     (0x2139, 0x2139), (0x2194, 0x2199), (0x21A9, 0x21AA), (0x231A, 0x231B), (0x2328, 0x2328),

@@ -1,9 +1,9 @@
-"""Folds the spellings of a word into one.
+"""Folds case and accents, so that different spellings of a word compare as equal.
 
 Latin and Greek letters lose their accents: a letter that decomposes into an ASCII or Greek letter
 and marks becomes that letter. The table holds the folds that Unicode's decompositions don't give.
-Letters of other scripts keep their marks: й is not и, が is not か. Only the points of Hebrew and
-Arabic are dropped, which most writers leave out.
+Letters of other scripts keep their marks: й is not и, が is not か. Only the vowel marks of Hebrew
+and Arabic are dropped, because most writers leave them out.
 """
 
 import re

@@ -10,7 +10,7 @@ from common.text.spans import Span, drop_starting_in
 # A longer word is not a hashtag. A letter with its accents counts once, as in a tweet.
 MAX_LENGTH = 280
 
-_SIGN = re.compile("[#＃]")  # noqa: RUF001 a sign of East Asian keyboards
+_SIGN = re.compile("[#＃]")  # noqa: RUF001 the full-width sign of East Asian keyboards
 _SPECIAL_CHARACTERS = frozenset(
     "_\u200c\u200d\ua67e\u05be\u05f3\u05f4～〜\u309b\u309c゠・〃\u0f0b\u0f0c·"  # noqa: RUF001
 )
@@ -20,12 +20,13 @@ _KEYCAP = "\ufe0f\u20e3"
 # A URL with a path and any scheme and host, which need not be a link.
 _URL_WITH_PATH = re.compile(r"(?<!\w)\w+://[^\s/?#]+[/?]")
 _HAS_PATH = re.compile(r"(?:\w+://)?[^/?]+[/?]")
-# The rest of a URL after a letter that twitter-text allows in no path: a fragment may follow.
+# twitter-text ends a link at a letter that it does not allow in a path. This matches the rest of
+# such a URL, so that its `#fragment` is not taken for a hashtag.
 _URL_TAIL = re.compile(r"[\w\-.~:/?#\[\]@!$&*+,;=%]*")
 
 
 def find_hashtags(text: str) -> list[Span]:
-    """Returns the span of each hashtag, including its sign."""
+    """Returns the span of each hashtag, including its `#`."""
     hashtags = [
         span for sign in _SIGN.finditer(text) if (span := _read_hashtag(text, sign.start()))
     ]
@@ -57,7 +58,7 @@ def _is_allowed(character: str) -> bool:
 
 def find_urls_with_path(text: str) -> list[Span]:
     """Returns the spans of the URLs that have a path, including their fragments, in order."""
-    if "/" not in text and "?" not in text:  # saves the search for links
+    if "/" not in text and "?" not in text:  # a shortcut that avoids the search for links
         return []
     spans = [match.span() for match in _URL_WITH_PATH.finditer(text)]
     spans += [

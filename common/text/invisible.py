@@ -1,4 +1,4 @@
-"""Characters that are not drawn, and characters that change the line that shows them."""
+"""Detects invisible characters, and characters that break a line or change its direction."""
 
 import re
 

@@ -21,8 +21,8 @@ MAX_CHARACTERS = 4000
 # A thread that is posted in one request has at most this many tweets.
 MAX_THREAD_POSTS = 25
 
-# Most tweets are ASCII without a match: they have neither links nor emoji, and each character
-# counts 1.
+# Most tweets are ASCII and do not match this pattern: they have neither links nor emoji, and each
+# character counts 1.
 _MAY_BE_LINK = re.compile(r"\.\w")
 
 

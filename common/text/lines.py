@@ -1,4 +1,4 @@
-"""Line breaks, which browsers change in the texts that their forms send back."""
+"""Normalizes and compares line breaks, which browsers change when they submit a form."""
 
 import re
 

@@ -45,8 +45,8 @@ _PROTOCOL = re.compile(
 )
 _MAX_PROTOCOL_LENGTH = len("https://")
 
-# A path holds pairs of parentheses, with one more pair in each. A path and a query end in no
-# punctuation, and a path ends in a pair only if that follows a letter or another pair.
+# A path may contain balanced parentheses, nested up to two deep. A path or a query does not end
+# with punctuation. A path ends with parentheses only if they follow a letter or another pair.
 _PATH_LETTER = rf"[-a-z\u0400-\u04ff0-9+=_#/{ACCENTED}]"
 _PATH_PUNCTUATION = r"[!*';:,.$%\[\]\u2013~@|&]"
 _IN_PARENTHESES = rf"[-a-z\u0400-\u04ff0-9+=_#/{ACCENTED}!*';:,.$%\[\]\u2013~@|&]"
@@ -78,7 +78,7 @@ _PRIVATE_TOP_LEVELS = frozenset(
 
 
 def find_urls(text: str) -> list[Span]:
-    """Returns the links that readers can follow. A tweet's length uses `find_links` instead."""
+    """Returns the spans to render as links. A tweet's length is based on `find_links` instead."""
     links = find_links(text)
     if "://" not in text or not (private_urls := list(_find_private_urls(text))):
         return links
@@ -104,7 +104,8 @@ def _find_private_urls(text: str) -> Iterator[Span]:
 def _is_private(host: str, *, has_port_or_path: bool) -> bool:
     """Returns whether the host is an IP address or a name in a private network.
 
-    Any name outside the public top-level domains counts if a port or a path follows it.
+    Any name outside the public top-level domains is treated as private if a port or a path follows
+    it.
     """
     last_label = host.rpartition(".")[2].lower()
     if host.startswith("[") or last_label.isdigit():
@@ -124,7 +125,8 @@ def find_links(text: str) -> list[Span]:
         if "." not in match[0].strip("."):
             continue
         run = _Run(text, *match.span())
-        # Like twitter-text, it takes the character before a URL from the text after `position`.
+        # As in twitter-text, a match includes the character before the URL, and that character must
+        # not be part of the previous URL.
         while domain := run.find_domain(
             run.start if run.start > position or not position else position + 1
         ):
@@ -178,7 +180,7 @@ def _find_bare_links(text: str, domain: Span, rest: re.Match[str]) -> list[Span]
 class _Run:
     """The characters between two separators, which may contain domains.
 
-    It computes once, for each dot, where a domain ends that has the dot after its first label. All
+    It computes once, for each dot, the end of the domain whose first label precedes that dot. All
     domains of the run are then found in one pass, whichever character they start at.
     """
 

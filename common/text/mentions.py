@@ -1,8 +1,8 @@
 """Finds the `@` words of a text, such as "@alice" and "@alice@example.com", in linear time.
 
-The scanner takes each word whole. In a public text, a word ends where twitter-text ends it, so
-"@bobです" is `bob`. In a restricted text a mention grants access, so the letters of all scripts
-belong to the word.
+The scanner always matches a whole word, never a prefix. In a public tweet, a word ends where
+twitter-text ends it, so "@bobです" is `bob`. In a restricted tweet, a mention grants access, so the
+letters of all scripts belong to the word.
 """
 
 import re
@@ -15,12 +15,12 @@ from common.text.spans import Span, drop_starting_in
 # The syntax of a username, for patterns that ignore case.
 USERNAME = r"[a-z0-9_](?:[a-z0-9_.-]{0,28}[a-z0-9_])?"
 
-_SIGNS = "@＠"  # noqa: RUF001 a sign of East Asian keyboards
+_SIGNS = "@＠"  # noqa: RUF001 the full-width sign of East Asian keyboards
 _SIGN = f"[{_SIGNS}]"
 _LETTER = f"[a-z0-9_{ACCENTED}]"
 _FLAGS = re.IGNORECASE | re.ASCII
 
-# The quantifiers are possessive, so the pattern cannot back off to a shorter name.
+# The quantifiers are possessive, so the pattern cannot backtrack to a shorter name.
 _WORD = re.compile(
     rf"(?<!{_SIGN}){_SIGN}(?P<name>{_SIGN}*+(?:[.-]*+{_LETTER}++)++(?:://)?+)"
     rf"(?:{_SIGN}(?P<host>(?:[.-]*+(?:{_LETTER}|{_SIGN})|:[0-9])*+))?+",
@@ -31,19 +31,19 @@ _MAY_PRECEDE = re.compile(r"(?<![a-z0-9_!#$%&*])", _FLAGS)
 _RETWEET = re.compile(r"(?<![a-z0-9_+~.-])RT", _FLAGS)  # "RT@alice"
 _ACCENTED = re.compile(f"[{ACCENTED}]")
 
-# These may stand inside a name on another site, or look like a dot or a hyphen.
+# These characters may occur inside a username on another site, or look like a dot or a hyphen.
 _JOINERS = ".-+~\u2010\u2011\u2012\u2013\u2212\ufe63\uff0d\uff0e"
-# So may any punctuation before the end of a handle's name, as in "@o'brien@example.com".
+# Other punctuation is part of the name if a second `@` follows, as in "@o'brien@example.com".
 _IN_HANDLE = rf"(?P<in_handle>[^\w\s,.{_SIGNS}-](?=[^\s,{_SIGNS}]{{0,64}}\w{_SIGN}))"
 _SPECIAL_CHARACTER = re.compile(rf"{_IN_HANDLE}|[^\x00-\x7f]|[+~]|[.-](?={_SIGN})")
 _IN_EMAIL = re.compile("(?<=[a-z0-9])", _FLAGS)
 
 
 class AtWord(NamedTuple):
-    start: int  # at the sign
+    start: int  # the position of the `@`
     end: int
     name: str  # as typed, so it may not be a valid username
-    host: str | None  # as typed; None without a second sign
+    host: str | None  # as typed; None without a second `@`
 
     @property
     def usernames(self) -> list[str]:
@@ -62,8 +62,8 @@ class AtWord(NamedTuple):
 def find_at_words(text: str, *, is_restricted: bool, with_attached: bool = False) -> list[AtWord]:
     """Returns the words outside links and e-mail addresses.
 
-    A word that is attached to a symbol or a letter, as in "*@alice*", mentions nobody. Its author
-    may still mean somebody, so `with_attached` includes it.
+    A word that is attached to a symbol or a letter, as in "*@alice*", is not a mention. Its author
+    may still have intended a mention, so `with_attached` includes it.
     """
     if not any(sign in text for sign in _SIGNS):
         return []
@@ -78,7 +78,10 @@ def find_at_words(text: str, *, is_restricted: bool, with_attached: bool = False
 
 
 def find_mentions(text: str) -> list[Span]:
-    """Returns the sign and the longest username of each word without a host in a public text."""
+    """Returns the spans of the mentions in a public text, except mentions with a host.
+
+    Each span covers the `@` and the longest valid username after it.
+    """
     return [
         (word.start, word.start + 1 + len(usernames[0]))
         for word in find_at_words(text, is_restricted=False)

@@ -1,7 +1,7 @@
 """Unicode normalization in linear time.
 
 Python sorts a run of combining marks in quadratic time, which takes seconds for 64 kB. No language
-has long runs, so these are normalized in pieces.
+has long runs, so such runs are normalized in pieces.
 """
 
 import re

@@ -1,4 +1,4 @@
-"""Finds a word or phrase in a text, however either is spelled. A phrase is never a pattern."""
+"""Finds a word or phrase in a text, ignoring differences of spelling. There are no wildcards."""
 
 import re
 import unicodedata
@@ -12,7 +12,7 @@ from common.text.links import find_urls
 from common.text.normalizing import to_normal_form
 
 _JOINER = "\u200d"  # within an emoji
-# Scripts without spaces between all words, by the beginning of their characters' names.
+# Scripts that do not put spaces between all words, as prefixes of Unicode's character names.
 _UNSPACED_SCRIPTS = (
     "CJK", "IDEOGRAPHIC", "HIRAGANA", "KATAKANA", "HANGUL",
     "THAI", "LAO", "KHMER", "MYANMAR", "TIBETAN",
@@ -21,10 +21,11 @@ _UNSPACED_SCRIPTS = (
 _SEPARATORS = str.maketrans("", "", " -\u2010_#'")
 _HYPHEN = r"(?<=\w)[-\u2010](?=\w)"
 _BETWEEN_WORDS = re.compile(rf"{_HYPHEN}|(?<=\w) #(?=\w)")
-# The score 2-1 is not the number 21.
+# A hyphen between digits is kept, because the score 2-1 is not the number 21.
 _JOINING_HYPHEN = re.compile(rf"(?!(?<=\d).\d){_HYPHEN}")
 _APOSTROPHE = re.compile(r"(?<=\w)'(?=\w)")
-# Such a mark ends a URL, but its ASCII form would make the hashtag an anchor.
+# A space is inserted between non-ASCII punctuation and a hashtag. Such punctuation ends a URL, but
+# its ASCII form does not, so normalizing would otherwise turn the hashtag into the URL's anchor.
 _BEFORE_HASHTAG = re.compile(r"(?<=[^\w\x00-\x7f])(?=[#\uff03])")
 _UNDERSCORE = re.compile(r"(?<=\w)_(?=\w)")
 
@@ -32,7 +33,8 @@ _UNDERSCORE = re.compile(r"(?<=\w)_(?=\w)")
 def normalise(text: str) -> str:
     """Returns the folded text with one space between words. It may be empty.
 
-    Each emoji becomes a word, because the halves of two flags could be a third flag.
+    Each emoji becomes a separate word. Otherwise the adjacent halves of two flags could match a
+    third flag.
     """
     if not text.isascii():
         text = _BEFORE_HASHTAG.sub(" ", SEQUENCE.sub(r" \g<0> ", text))
@@ -57,12 +59,12 @@ def contains(text: str, phrase: str, *, whole_word: bool) -> bool:
 
 @lru_cache(4096)
 def _remove_separators(text: str) -> str:
-    """Maps all spellings of a text to one. It is memoized, as a page repeats texts and phrases."""
+    """Removes spaces, hyphens and the like. It is memoized, as a page repeats texts and phrases."""
     return text.translate(_SEPARATORS)
 
 
 def _occurs_joined(text: str, phrase: str) -> bool:
-    """Finds "e-mail" by "email" and the reverse. Only whole words count, so "home-mail" fails."""
+    """Matches "e-mail" with "email" and vice versa, but only whole words, so not "home-mail"."""
     text, phrase = _JOINING_HYPHEN.sub("", text), _JOINING_HYPHEN.sub("", phrase)
     plain_phrase = _APOSTROPHE.sub("", phrase)
     forms = {phrase} if plain_phrase in OTHER_WORDS else {phrase, plain_phrase}

@@ -6,8 +6,9 @@ Span = tuple[int, int]
 
 
 def drop_starting_in(spans: Iterable[Span], exclusions: Iterable[Span]) -> Iterator[Span]:
-    """Yields the spans that start outside all `exclusions`. Both must be sorted by start and
-    end.
+    """Yields the spans that start outside all `exclusions`.
+
+    Both arguments must be sorted by start and by end.
     """
     remaining_exclusions = iter(exclusions)
     exclusion = next(remaining_exclusions, None)

@@ -1,4 +1,4 @@
-"""The hashtags of a text, folded."""
+"""Finds the hashtags of a text, and folds their case and accents."""
 
 from typing import NamedTuple
 
@@ -9,18 +9,18 @@ from common.text.normalizing import to_normal_form
 
 
 class Hashtag(NamedTuple):
-    name: str  # folded, without its sign
-    start: int  # at its sign
+    name: str  # folded, without the `#`
+    start: int  # the position of the `#`
     end: int
 
 
 def hashtags(text: str) -> list[str]:
-    """Returns the distinct hashtags, folded and without their signs."""
+    """Returns the distinct hashtags, folded and without the `#`."""
     return list(dict.fromkeys(hashtag.name for hashtag in find_hashtags(text)))
 
 
 def require_hashtag(text: str) -> str:
-    """Folds a hashtag's name, given without a sign. Raises `NotFound` for any other text."""
+    """Folds a hashtag's name, given without the `#`. Raises `NotFound` for any other text."""
     match find_hashtags(f"#{text}"):
         case [Hashtag(name, 0, end)] if end == len(text) + 1:
             return name

@@ -26,7 +26,7 @@ class TweetUrl(NamedTuple):
 
 
 def parse_tweet_url(text: str) -> TweetUrl | None:
-    """Parses a tweet's URL on any host, because a site may have several names."""
+    """Parses a tweet's URL on any host, because a site may have several hostnames."""
     match = _TWEET_URL.fullmatch(text)
     if match is None or (tweet_id := parse_id(match["id"].lstrip("0"))) is None:
         return None

@@ -1,10 +1,10 @@
 -- Appends records to the log, and trims the log by age and by length.
--- KEYS: the log, its state, a key that only this call has. ARGV: a new epoch, '1' to begin it in any case,
+-- KEYS: the log, its state, a key unique to this call. ARGV: a new epoch, '1' to begin it in any case,
 -- the seconds for which a record is kept, the maximum length, the seconds until an unused log expires, then
 -- the fields of each record.
 local log, state = KEYS[1], KEYS[2]
 if not redis.call('SET', KEYS[3], '', 'NX', 'EX', ARGV[3]) then return 0 end -- a retry of a completed call
-if ARGV[2] == '1' then redis.call('HDEL', state, 'epoch', 'floor') end -- open.lua needs 'run'
+if ARGV[2] == '1' then redis.call('HDEL', state, 'epoch', 'floor') end -- keeps 'run' for open.lua
 redis.call('HSETNX', state, 'epoch', ARGV[1])
 for i = 6, #ARGV, 4 do
   redis.call('XADD', log, '*',

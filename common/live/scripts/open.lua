@@ -1,4 +1,4 @@
--- Begins to read the log. KEYS: the log, its state. ARGV: the id of this run of Redis, a new epoch, the
+-- Prepares the log for a reader. KEYS: the log, its state. ARGV: Redis's run_id, a new epoch, the
 -- seconds until an unused log expires. The epoch changes if Redis has restarted: it may have restored an
 -- older log, or be a replica that lacks the last records.
 local log, state = KEYS[1], KEYS[2]
