@@ -36,7 +36,7 @@ _APP_ORDER = ("moderation", "accounts", "tweets", "media")
 
 
 class SignInForm(OTPAdminAuthenticationForm):  # type: ignore[misc]
-    """Asks for a code where ADMIN_TWO_FACTOR is set, or where the user has a device."""
+    """Requires a one-time code if ADMIN_TWO_FACTOR is set or the user has an OTP device."""
 
     otp_error_messages = OTPAdminAuthenticationForm.otp_error_messages | {
         "token_required": "Enter the one-time code from your authenticator app.",
@@ -74,7 +74,7 @@ class SignInForm(OTPAdminAuthenticationForm):  # type: ignore[misc]
         return cleaned_data
 
     def _check_code(self, user: Any) -> None:
-        """Commits the device's count of failures even if the code is wrong."""
+        """Verifies the one-time code. Raises only after the device's failure count is committed."""
         code_error: ValidationError | None = None
         with atomic("accounts"):
             try:
@@ -90,11 +90,11 @@ class SignInForm(OTPAdminAuthenticationForm):  # type: ignore[misc]
         return next(iter(devices_for_user(user, for_verify=True)), None)
 
     def _update_form(self, user: Any) -> None:
-        """Sends no password back with the form."""
+        """Does nothing, so that django-otp does not render the password back into the form."""
 
 
 class OwnPasswordForm(AdminPasswordChangeForm):
-    """Counts wrong old passwords as the API does."""
+    """A password change form that rate-limits wrong old passwords, as the API does."""
 
     user: User
 
@@ -115,7 +115,7 @@ class OwnPasswordForm(AdminPasswordChangeForm):
         return password
 
     def save(self, commit: bool = True) -> User:
-        """Ends all sessions of the user but this one, which the view renews."""
+        """Sets the password and ends the user's sessions. The view renews the current session."""
         new_password = self.cleaned_data["new_password1"]
         updated_user = services.set_password(user_id=self.user.id, new_password=new_password)
         self.user.password, self.user.session_epoch = (
@@ -137,7 +137,10 @@ class Site(AdminSite):
     login_template = "twitter_project/admin_login.html"
 
     def each_context(self, request: HttpRequest) -> dict[str, Any]:
-        """Adds `waiting`, which is read at rendering, after the view's transaction has ended."""
+        """Adds the version, and `waiting`: the numbers of items that wait for moderators.
+
+        `waiting` is lazy, so it is read during rendering, after the view's transaction has ended.
+        """
         return super().each_context(request) | {
             "waiting": SimpleLazyObject(partial(_find_waiting, request)),
             "microblog_version": describe_version(),
@@ -162,7 +165,10 @@ class Site(AdminSite):
         return view(request)
 
     def get_log_entries(self, request: HttpRequest) -> "QuerySet[LogEntry]":
-        """Omits deleted tweets, because older entries may hold the text of direct messages."""
+        """Returns the admin's log without the entries about tweets.
+
+        Older entries about deleted tweets may contain the text of direct messages.
+        """
         return super().get_log_entries(request).exclude(content_type__app_label="tweets")
 
     def has_permission(self, request: HttpRequest) -> bool:
@@ -175,7 +181,7 @@ class Site(AdminSite):
 
 
 def _find_waiting(request: HttpRequest) -> dict[str, int]:
-    """Counts the items that wait for moderators. The result is empty while moderation is down."""
+    """Counts the items that wait for moderators. Returns {} if the moderation service is down."""
     try:
         counts = count_waiting(cast(User, request.user))
     except Unavailable:
@@ -184,7 +190,7 @@ def _find_waiting(request: HttpRequest) -> dict[str, int]:
 
 
 def _refuse_bad_ids(view: View) -> View:
-    """Refuses a bulk action on a malformed id with 400. Django would pass it to the database."""
+    """Refuses a bulk action with 400 if an id is malformed, before Django queries by that id."""
 
     @wraps(view)
     def checked(request: HttpRequest, *args: Any, **kwargs: Any) -> Any:

@@ -1,4 +1,4 @@
-"""The commands of `manage.py`, which an installed copy calls `microblog`."""
+"""The entry point of `manage.py`, which is named `microblog` in an installed package."""
 
 import os
 import sys
@@ -18,14 +18,18 @@ from upkeep.program import INSTALLED_NAME, PROGRAM
 from upkeep.version import describe_version
 
 _SETTINGS_VARIABLE = env_file.SETTINGS_VARIABLE
-# These write the installation's `.env`, so they start without settings and call `set_up` later.
+# These commands write the installation's `.env`, so they start without settings and call `set_up`
+# later.
 _SITE_CREATING_COMMANDS = ("init", "restore")
 
 
 def run(arguments: Sequence[str]) -> None:
-    """Reports Ctrl-C and errors of the environment or a server in one line, not in a traceback."""
+    """Runs a management command.
+
+    Ctrl-C, configuration errors and outages are reported in one line, without a traceback.
+    """
     if PROGRAM.startswith(INSTALLED_NAME) and "--version" in arguments:
-        print(describe_version())  # noqa: T201 Django would print its own
+        print(describe_version())  # noqa: T201 Django's --version prints Django's version
         return
     try:
         _execute([PROGRAM, *arguments[1:]])
@@ -63,7 +67,7 @@ def _execute(arguments: list[str]) -> None:
 
 
 def _protect_site(file: Path, command: str | None) -> None:
-    """Refuses harmful commands that reach a real site only because they run in its folder."""
+    """Refuses commands that would harm the real site whose `.env` was loaded implicitly."""
     try:
         folders.refuse_root(file)
     except CommandError as error:

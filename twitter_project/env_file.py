@@ -1,7 +1,7 @@
-"""The file `.env`, which holds an installation's variables. The module needs no settings.
+"""Reads and writes `.env`, the file with an installation's variables, without the settings.
 
-Without it, a command in a site's folder would fall back to the development settings, and pair
-the site's files with an empty database.
+If the file were not loaded, a command in a site's folder would fall back to the development
+settings, and use the site's files with an empty database.
 """
 
 import os
@@ -21,17 +21,18 @@ _loaded_file: Path | None = None
 
 
 def path() -> Path:
-    """Returns the file that ENV_FILE names, else `.env` beside manage.py or in the data folder."""
+    """Returns the path in ENV_FILE, or else `.env` beside manage.py or in the data folder."""
     if configured_path := os.environ.get("ENV_FILE"):
         return Path(configured_path)
     return (folders.BASE_DIR if folders.IS_CHECKOUT else folders.find_data_folder()) / ".env"
 
 
 def load(*, may_be_missing: bool = False) -> None:
-    """Sets the file's variables that are not set yet. With an empty ENV_FILE, it reads no file.
+    """Sets the file's variables that are not set yet. Does nothing if ENV_FILE is empty.
 
-    The default file counts only if it names the settings. Compose's `.env` does not: its variables
-    are meant for the containers. `may_be_missing` is for commands that create the file.
+    The default file is used only if it sets DJANGO_SETTINGS_MODULE. Docker Compose's `.env` does
+    not: its variables are meant for the containers. `may_be_missing` is for commands that create
+    the file.
     """
     global _loaded_file
     configured_path = os.environ.get("ENV_FILE")
@@ -45,13 +46,14 @@ def load(*, may_be_missing: bool = False) -> None:
             if may_be_missing or not configured_path:
                 return
         elif not configured_path and SETTINGS_VARIABLE in os.environ:
-            return  # systemd, for example, has read a file that only root may read
+            return  # for example, only root may read the file, and systemd has loaded it
         raise _explain_unreadable(file, error) from None
     if not configured_path and not re.search(
         rf"^\s*(export\s+)?{SETTINGS_VARIABLE}\s*=", text, re.MULTILINE
     ):
         return
-    # A service has its variables already, perhaps from a line that only systemd can read.
+    # Malformed lines are skipped under systemd, which has already set the variables and may accept
+    # a syntax that this parser does not.
     for name, value in read(file, skip_malformed=SETTINGS_VARIABLE in os.environ).items():
         os.environ.setdefault(name, value)
     _loaded_file = file

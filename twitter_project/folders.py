@@ -1,4 +1,4 @@
-"""The folders of this installation. The module needs no settings."""
+"""The folders of this installation. The module works without Django's settings."""
 
 import os
 import pwd
@@ -27,7 +27,10 @@ def find_data_folder(data_dir: str | None = None) -> Path:
 
 
 def refuse_root(path: Path) -> None:
-    """Raises if root runs a command on another user's site, which could not use root's files."""
+    """Raises if root runs a command on another user's site.
+
+    That user could not access the files that root creates.
+    """
     existing_path = nearest_existing_path(path.resolve())
     if os.geteuid() == 0 and (owner := existing_path.stat().st_uid) != 0:
         name = find_username(owner)

@@ -1,18 +1,20 @@
-"""Tunes Python's garbage collector. The module needs no settings."""
+"""Tunes Python's garbage collector. The module works without Django's settings."""
 
 import atexit
 import gc
 
-# An event for hundreds of sockets makes thousands of short-lived objects. At Python's threshold of
-# 700 they count as old, and cause full collections, which stop the process.
+# Sending an event to hundreds of sockets creates thousands of short-lived objects. At Python's
+# default threshold of 700, they are promoted to the oldest generation and cause full collections,
+# which pause the process.
 GC_THRESHOLD = 10_000
 _STARTUP_GC_THRESHOLD = 400_000
 
 
 def defer_collection() -> None:
-    """Defers garbage collection until the imports are done, because their objects all stay.
+    """Defers garbage collection until the imports are done, since imports leave little garbage.
 
-    With Python's defaults it would spend a third of a short command on them, also at the exit.
+    With Python's defaults, the collector spends a third of a short command's time on scanning the
+    imported objects, at start-up and again at exit.
     """
 
     def resume(phase: str, _: object) -> None:

@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 from pathlib import Path
 
-# None drops an option that has no meaning here.
+# Maps Django's options to pytest's. None drops an option that pytest does not need.
 _OPTIONS = {
     "--failfast": "--exitfirst",
     "--settings": "--ds",
@@ -36,7 +36,7 @@ def translate(words: Sequence[str], root: Path) -> list[str]:
 
 
 def _locate(label: str, root: Path) -> str:
-    """Returns a label's path, with `::` before a class or function. An app means its unit tests."""
+    """Converts a Django test label to a pytest node id. An app's name selects its unit tests."""
     if re.fullmatch(r"\w+(\.\w+)*|\w+/", label):
         parts = label.rstrip("/").split(".")
         for folder in (root / "tests/unit", root):

@@ -1,4 +1,4 @@
-"""Chooses the settings with which `restore` runs. An existing `.env` always stays as it is."""
+"""Chooses the settings with which `restore` runs. An existing `.env` is never changed."""
 # ruff: noqa: TID251 it prepares the environment for the settings
 
 import os
@@ -37,7 +37,7 @@ class EnvChoice:
 
 
 def set_up(backup: Path, manifest: Manifest) -> EnvChoice:
-    """Loads the settings, and writes no `.env` yet: the restore may still be refused."""
+    """Loads the settings. It does not write `.env` yet, as the restore may still be refused."""
     if file := env_file.loaded():
         _refuse_mixed_sites(env_file.read(file))
     choice = _choose(backup / ENV, manifest)
@@ -82,8 +82,9 @@ def _choose(backup_file: Path, manifest: Manifest) -> EnvChoice:
 
 
 def _refuse_mixed_sites(site_variables: Mapping[str, str]) -> None:
-    """Refuses another DATA_DIR with the servers of `.env`, whose site might be running
-    unnoticed.
+    """Refuses to run if DATA_DIR is overridden, but the servers are still those of `.env`.
+
+    The site that uses those servers might be running, and the restore would not notice.
     """
     folder = folders.find_data_folder().resolve()
     site_folder = Path(site_variables.get("DATA_DIR") or folders.BASE_DIR / "var").resolve()

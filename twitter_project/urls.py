@@ -17,7 +17,7 @@ from twitter_project.server.routes import decorated, route_middleware
 from web.middleware import Sessions
 
 admin.autodiscover()
-admin.site.unregister(TOTPDevice)  # it shows keys; `manage.py enrol_staff` makes devices
+admin.site.unregister(TOTPDevice)  # its page shows secret keys; use `manage.py enrol_staff`
 admin_urls = decorated(
     admin.site.urls,
     route_headers(ADMIN_HEADERS),
@@ -38,8 +38,9 @@ _SERVICES_BY_TRAFFIC = (
 
 
 def _list_mastodon_routes() -> list[Any]:
-    """Returns Mastodon's API routes. They share one prefix, so other requests pay one
-    comparison.
+    """Returns the routes of Mastodon's API.
+
+    They are included under one prefix, so the resolver skips them all with a single comparison.
     """
     patterns = []
     if "live" in settings.SERVICES:

@@ -23,7 +23,7 @@ from twitter_project.server.routes import View
 from twitter_project.server.static_files import StaticFiles
 from upkeep import probes
 
-# Nothing from other origins. Swagger UI uses inline styles and images.
+# The page may not load anything from other origins. Swagger UI uses inline styles and images.
 _DOCS_POLICY = (
     "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; "
     "img-src 'self' data:; font-src 'self' data:; connect-src 'self'; "
@@ -78,7 +78,7 @@ def static_file(request: HttpRequest, path: str) -> HttpResponseBase:
 
 @cache
 def _static_files() -> StaticFiles:
-    """Lists the files at the first request."""
+    """Returns the handler of static files. It is created lazily, because it lists all files."""
     return StaticFiles(not_found)
 
 

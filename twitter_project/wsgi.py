@@ -27,18 +27,18 @@ application = Handler()
 
 deadlines.set_for_process(settings.DATABASE_DEADLINE_SECONDS)
 
-# Django runs these around each request. Database connections are checked at the end of a request,
-# so not at the start of the next one. Redis connections stay open, only DEBUG records queries, and
-# every request sets the URLconf anew.
+# Disconnect the signal handlers that Django runs around each request, but that are not needed.
+# Database connections are checked at the end of a request, so not at the start of the next one.
+# Redis connections stay open, only DEBUG records queries, and every request sets the URLconf anew.
 request_started.disconnect(close_old_connections)
 request_started.disconnect(reset_queries)
 request_finished.disconnect(close_caches)
 request_finished.disconnect(reset_urlconf)
 
-# No log format has these.
+# Skip collecting thread and process details, which our log formats do not use.
 logging.logThreads = logging.logProcesses = logging.logMultiprocessing = False
 
-_ = get_resolver().url_patterns  # imports the views, which the first request would wait for
+_ = get_resolver().url_patterns  # imports the views, so that the first request need not
 if "search" in settings.SERVICES:
     import_string(settings.SEARCH_INDEX["BACKEND"])  # speeds up the first search
 # Objects loaded here live as long as the process: exempt them from garbage collection.

@@ -1,4 +1,4 @@
-"""The first administrator. Only `ask` works before the settings are loaded."""
+"""Creates the first administrator. Only `ask` works before the settings are loaded."""
 
 from dataclasses import dataclass, field
 from io import StringIO
@@ -12,7 +12,8 @@ from django.db import connections, router
 from accounts import passwords, usernames
 from twitter_project.installing.questions import Questions
 
-PASSWORD_VARIABLE = "DJANGO_SUPERUSER_PASSWORD"  # noqa: S105 as for `createsuperuser`
+# `createsuperuser` reads the same variable.
+PASSWORD_VARIABLE = "DJANGO_SUPERUSER_PASSWORD"  # noqa: S105 only a variable's name
 _MAX_EMAIL_LENGTH = 254
 
 
@@ -35,12 +36,12 @@ def exists() -> bool:
     from accounts.models import User
 
     tables = connections[router.db_for_write(User)].introspection.table_names()
-    # The query names one column, because others may await their migration.
+    # The query uses only one column, because other columns may not have been migrated yet.
     return User._meta.db_table in tables and User.objects.filter(is_superuser=True).exists()
 
 
 def create(administrator: Administrator) -> str:
-    """Creates the account and its second factor, or neither. Returns the lines with the key."""
+    """Creates the account and its OTP device atomically. Returns the text with the OTP key."""
     from accounts.models import User
     from common.database.transactions import atomic
 

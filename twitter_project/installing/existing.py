@@ -1,4 +1,4 @@
-"""Refuses a folder or a shell in which init would make half a site, or mix two sites."""
+"""Refuses a folder or environment in which `init` would create a broken site, or mix two sites."""
 
 import os
 import re
@@ -15,12 +15,13 @@ from twitter_project.installing.questions import Questions
 from twitter_project.installing.variables import NO_MAIL, PRODUCTION_SETTINGS, VARIABLE_BY_FLAG
 
 _MULTI_PROCESS_VARIABLES = re.compile(r"RABBITMQ_URL|SERVICES|[A-Z]+_GRPC")
-# The service would not get these from the shell, and would look for its data elsewhere.
+# If these are set only in the shell, the systemd service does not get them, and looks for its data
+# on other servers than `init` used.
 _OTHER_SERVER_VARIABLES = re.compile(r"ELASTICSEARCH_URL|[A-Z]+_DATABASE_URL")
 
 
 def check_owner(folder: Path) -> None:
-    """Refuses another user's folder: the service runs as init's user, and must read its files."""
+    """Refuses another user's folder, because the site will run as the user who runs `init`."""
     existing_path = nearest_existing_path(folder)
     owner = existing_path.stat().st_uid
     if owner == os.geteuid():
@@ -71,7 +72,8 @@ def _simplify(value: str) -> str:
 def check_no_data(data: Path, media: Path) -> None:
     """Refuses folders with files of the demo or another site, which a new site must not adopt.
 
-    Any command without `.env` leaves keys and an empty database, which do no harm.
+    Development keys and an empty database are accepted, because any command that runs without
+    `.env` creates them.
     """
     has_media = any(names for _, _, names in os.walk(media))
     if has_media or (data / "search.sqlite3").exists() or _has_accounts(data / "db.sqlite3"):

@@ -1,4 +1,4 @@
-"""Creates files. A file appears whole or not at all, and never replaces another."""
+"""Creates files atomically, and never overwrites an existing file."""
 
 import os
 import tempfile
@@ -8,7 +8,7 @@ from django.core.management.base import CommandError
 
 
 def create(path: Path, text: str, *, mode: int) -> bool:
-    """Returns False if the file exists."""
+    """Creates the file and returns True, or returns False if it already exists."""
     if os.path.lexists(path):
         return False
     try:

@@ -9,8 +9,8 @@ from typing import Any
 from django.core.exceptions import ImproperlyConfigured
 from django.core.management.base import CommandError
 
-# Takes the value's name for messages, and the value. Returns the value as it is to be stored, or
-# raises ImproperlyConfigured.
+# `check(name, value)` validates a value, and uses the name in error messages. It returns the value
+# as it is to be stored, or raises ImproperlyConfigured.
 Check = Callable[[str, str], str]
 
 
@@ -36,7 +36,10 @@ class Questions:
         return _repeat(lambda: check(flag, input(prompt).strip() or default or ""))
 
     def ask_password(self, variable: str, question: str, check: Check) -> str:
-        """Reads a password from a variable or the terminal. Other users could read a flag."""
+        """Reads a password from an environment variable or the terminal.
+
+        There is no flag for it, because other users can see a process's arguments.
+        """
         if value := self.environment.get(variable):
             return check(variable, value)
         if not self.has_terminal:

@@ -1,4 +1,4 @@
-"""Checks the servers that the settings name, and prepares Redis."""
+"""Checks the configured servers, and prepares Redis."""
 
 import redis
 from django.conf import settings
@@ -54,7 +54,7 @@ def check_redis(*, must_be_empty: bool) -> None:
 
 
 def check_mail_server() -> None:
-    """Connects and logs in. It sends no mail."""
+    """Connects to the mail server and logs in, without sending a mail."""
     try:
         with mail.get_connection():
             pass
@@ -68,8 +68,8 @@ def check_mail_server() -> None:
 def turn_off_snapshots() -> str | None:
     """Turns off Redis' snapshots, which would restore outdated timelines and tweets after a crash.
 
-    Changes only a Redis without any keys, which no other program uses. Returns a line for the
-    operator, unless snapshots were off.
+    Redis is changed only if it has no keys at all, because otherwise another program may be using
+    it. Returns a message for the operator, or None if snapshots were already off.
     """
     warning = 'Warning: Redis may keep snapshots. Add `save ""` to its configuration.'
     try:

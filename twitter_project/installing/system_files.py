@@ -70,7 +70,8 @@ def _render_sandbox(installation: Installation) -> str:
         "env_file": _join(f"ENV_FILE={installation.env_file}"),
         "home": "read-only" if needs_home else "yes",
         "writable": _join(*data),
-        # These may be inside the data folder. With a minus sign, the path may be missing.
+        # These paths may be inside the writable data folder. A leading minus sign tells systemd
+        # that a path may be missing.
         "read_only": _join(code, installation.env_file, *optional_paths),
     }
     return _fill_template("sandbox.conf", values)

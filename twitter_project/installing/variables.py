@@ -28,7 +28,8 @@ VARIABLE_BY_FLAG = {
 }
 _LABEL = r"[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?"
 _DOMAIN_PATTERN = re.compile(rf"localhost|(?=.{{,253}}$)({_LABEL}\.)+(?=[a-z]){_LABEL}")
-# init uses these where the shell has them, so the service must get them, too.
+# If these variables are set in the shell, `init` uses them. They are copied to `.env`, so that the
+# systemd service uses the same values.
 _PATH_VARIABLES = ("DATA_DIR", "MEDIA_DIR", "BACKUP_DIR", "TLS_CA_FILE")
 _INHERITED_VARIABLES = re.compile(r"PORT|S3_\w+")
 
@@ -57,7 +58,7 @@ def ask(questions: Questions) -> dict[str, str]:
 
 
 def check_domain(name: str, value: str) -> str:
-    """Returns the domain in lower case."""
+    """Validates the domain, and returns it in lower case."""
     if not value.isascii():
         raise ImproperlyConfigured(f"{name}: must be in ASCII; use the form that begins with xn--")
     domain = value.lower().removesuffix(".")
@@ -152,9 +153,7 @@ def _inherit(environment: Mapping[str, str]) -> dict[str, str]:
 
 
 def _generate_secrets() -> dict[str, str]:
-    """Generates the keys. One process makes no remote gRPC calls, so it needs no
-    GRPC_TOKEN_KEYS.
-    """
+    """Generates the secret keys. A single-process site does not need GRPC_TOKEN_KEYS."""
     keys = local_keys.generate()
     return {
         "SECRET_KEY": keys["secret_key"],

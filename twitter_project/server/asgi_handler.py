@@ -1,4 +1,4 @@
-"""The application of a server that also keeps connections open: HTTP by WSGI, and live updates."""
+"""The ASGI application. It serves live updates, and passes HTTP requests to WSGI."""
 
 from typing import Any
 

@@ -1,7 +1,8 @@
-"""Serves an application that keeps connections open. granian starts and watches the process.
+"""Serves the ASGI application with uvicorn, in a process that granian starts and supervises.
 
 granian's own server reads WebSocket messages of up to 64 MB, and each connection could fill as much
-memory before the application sees a byte. uvicorn refuses a message by its header.
+memory before the application sees a byte. uvicorn refuses an oversized message as soon as it has
+read the frame's header.
 """
 
 import asyncio
@@ -52,7 +53,7 @@ def serve(
 ) -> None:
     """Serves in a worker until SIGTERM. It is granian's `spawn_target`."""
     (specification, shared_socket), _ = listeners
-    holder = shared_socket or specification.build()  # on Linux each worker listens for itself
+    holder = shared_socket or specification.build()  # on Linux each worker has its own socket
     run(load(), [socket.socket(fileno=holder.get_fd())])
 
 

@@ -9,6 +9,6 @@ from common.http.views import APIView
 
 class ApiCors(CorsMiddleware):
     def is_enabled(self, request: HttpRequest) -> bool:
-        """Allows API views only. The pages and the admin use cookies, so they stay same-origin."""
+        """Enables CORS only for API views, because the website and the admin use cookies."""
         match = is_valid_path(request.path_info)
         return issubclass(getattr(match.func, "cls", object), APIView) if match else False

@@ -5,7 +5,8 @@ from django.http import FileResponse, HttpResponse, HttpResponseBase, JsonRespon
 from common.http import transfers
 from common.http.exceptions import RETRY_AFTER_SECONDS, error_body
 
-# Most images, and the ranges that video players get, are sent from memory without a thread.
+# Responses up to this size are sent from memory, without occupying a thread. That covers most
+# images, and the ranges that video players get.
 _MAX_BUFFERED_BYTES = 2 * 1024 * 1024
 
 

@@ -1,4 +1,4 @@
-"""Errors outside any view: a page for browsers, JSON for programs."""
+"""Responds to errors outside any view, with HTML for browsers and JSON for other clients."""
 
 from typing import cast
 
@@ -15,7 +15,11 @@ from web.visitors import Request
 
 
 def not_found(request: HttpRequest, exception: Exception | None = None) -> HttpResponseBase:
-    """Responds with 404, but redirects a page's URL with a trailing slash, also for crawlers."""
+    """Responds with 404, or redirects if the URL exists without its trailing slash.
+
+    Browsers are always redirected. Other clients, such as crawlers, are redirected only to HTML
+    pages.
+    """
     page = f"/{request.path_info.strip('/')}"
     match = is_valid_path(page) if page != request.path_info else None
     if match and (_is_browser(request) or match.func.__module__.startswith("web.")):
@@ -29,7 +33,11 @@ def not_found(request: HttpRequest, exception: Exception | None = None) -> HttpR
 def forbidden(
     request: HttpRequest, exception: Exception | None = None, *, reason: str = ""
 ) -> HttpResponseBase:
-    """Responds with 403, also to cross-site forms and to admin forms from before a log-in."""
+    """Responds with 403.
+
+    It also handles CSRF failures: cross-site forms, and admin forms that were loaded before a
+    log-in.
+    """
     error = errors.Forbidden(
         "this form is out of date or came from another site: load the page again, and retry"
     )
@@ -50,7 +58,7 @@ def _respond(
 ) -> HttpResponseBase:
     if not _is_browser(request):
         return json_response
-    # Django calls this outside the middleware of the pages.
+    # Django calls this outside the website's middleware, so `Sessions` is applied here.
     response = Sessions(lambda page_request: render_error(cast(Request, page_request), error))(
         request
     )

@@ -47,7 +47,7 @@ def route_headers(headers: Mapping[str, str]) -> Decorator:
 
     def decorate(view: View) -> View:
         @wraps(view)
-        def copy(*args: Any, **kwargs: Any) -> Any:  # other routes may use the view itself
+        def copy(*args: Any, **kwargs: Any) -> Any:  # other routes may share `view`
             return view(*args, **kwargs)
 
         vars(copy)["route_headers"] = {**headers, **getattr(view, "route_headers", {})}

@@ -1,4 +1,4 @@
-"""uvicorn's HTTP/1.1 on httptools, with the limits that it lacks and fewer system calls."""
+"""Extends uvicorn's HTTP/1.1 protocol with size and time limits, and saves system calls."""
 
 import asyncio
 import time
@@ -18,9 +18,10 @@ from twitter_project.server.threaded_wsgi import SEND_WHOLE, Headers
 
 # A connection may be idle for this long, and a request's headers may take as long again.
 IDLE_TIMEOUT_SECONDS = 30.0
-# The parser queues all requests that a client sends ahead, at some kilobytes each.
+# The parser queues all requests that a client pipelines, at some kilobytes each.
 MAX_PIPELINED = 100
-# Closing a connection with unread bytes resets it, and the client may lose the refusal.
+# After a refusal, up to this many bytes are read and discarded. Closing a connection with unread
+# bytes resets it, and the client could then lose the error response.
 _MAX_DROPPED_BYTES = 1024 * 1024
 
 
@@ -36,9 +37,8 @@ class Protocol(HttpToolsProtocol):
     _head_bytes = 0  # counts the request line and the complete headers
     _pending_bytes = 0  # received since the parser last yielded a request or a part of a body
     _refusal: int | None = None  # the HTTP status of the refusal
-    _running_cycle: RequestResponseCycle | None = (
-        None  # `cycle` is the last request that has arrived
-    )
+    # The request that is being served. uvicorn's `cycle` is the last request that has arrived.
+    _running_cycle: RequestResponseCycle | None = None
 
     def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
         super().connection_made(transport)
@@ -67,7 +67,7 @@ class Protocol(HttpToolsProtocol):
             self._refuse(431)
 
     def _parse(self, data: bytes) -> bytes:
-        """Returns the bytes that remain to be parsed."""
+        """Feeds the data to the parser. Returns the bytes that remain to be parsed."""
         try:
             self.parser.feed_data(data)
         except httptools.HttpParserUpgrade as upgrade:
@@ -79,7 +79,7 @@ class Protocol(HttpToolsProtocol):
         return b""
 
     def _decline_upgrade(self) -> bytes:
-        """Returns the request's head without `Upgrade`, for a new parser.
+        """Starts a new parser, and returns the request's head without `Upgrade` to parse again.
 
         curl and Java offer HTTP/2 in this header. httptools mistakes the body for the new protocol.
         """
@@ -96,7 +96,7 @@ class Protocol(HttpToolsProtocol):
             self._waiting_since = self.loop.time()
 
     def on_header(self, name: bytes, value: bytes) -> None:
-        """Drops trailers, which would pass for headers that the proxy has checked."""
+        """Records a header. Drops trailers, which could be mistaken for proxy-checked headers."""
         if self._is_in_head:
             self._head_bytes += len(name) + len(value) + len(b": \r\n")
             super().on_header(name, value)
@@ -162,8 +162,9 @@ class Protocol(HttpToolsProtocol):
         return True
 
     def on_response_complete(self) -> None:
-        """Starts the next request. Unlike uvicorn, it starts no timer: the connection has its
-        own.
+        """Starts the next pipelined request, if there is one.
+
+        Unlike uvicorn's method, it does not start a keep-alive timer, because `_timer` covers that.
         """
         self._running_cycle, self._waiting_since = None, self.loop.time()
         if self.transport.is_closing():
@@ -189,7 +190,7 @@ class Protocol(HttpToolsProtocol):
         self._refusal = status
         if self._running_cycle is None:
             self._send_refusal(status)
-        elif self.cycle.more_body:  # the application would wait for the rest of a broken body
+        elif self.cycle.more_body:  # disconnect, or the view waits for the rest of the body
             if not self._running_cycle.response_started:
                 self._send_refusal(status)
             self._running_cycle.disconnected = True

@@ -1,6 +1,6 @@
-"""The middleware of every request: one layer, whose steps are in the modules of their subjects.
+"""The only global middleware. Its steps are implemented in neighbouring modules.
 
-Django calls each layer through an exception handler, at each request.
+It is a single layer, because Django wraps every layer in an exception handler, which costs time.
 See docs/decisions/README.md#api-views-use-the-plain-django-request.
 """
 
@@ -19,7 +19,8 @@ from twitter_project.server.request_telemetry import observe
 from twitter_project.server.routes import Handler
 from twitter_project.views import HealthView, ReadyView
 
-# A process caches this many allowed Host headers. A pattern in ALLOWED_HOSTS allows any number.
+# A process caches at most this many allowed Host headers. The limit is needed because a wildcard in
+# ALLOWED_HOSTS matches any number of hosts.
 _MAX_HOSTS = 1000
 
 
@@ -78,7 +79,7 @@ class EveryRequest:
         return response
 
     def _check_host(self, request: HttpRequest) -> None:
-        """Raises `DisallowedHost`. Caches allowed hosts, because Django parses each anew."""
+        """Raises `DisallowedHost` for an unknown host. Caches allowed hosts to skip the parsing."""
         host = request.META.get("HTTP_HOST")
         if host not in self._allowed_hosts:
             request.get_host()

@@ -6,7 +6,7 @@ thread reads from it. Clients that send headers and no body could occupy all thr
 never waits for a body: it serves other requests, such as `/health`, and refuses further bodies
 with 503 until one of the awaited bodies has arrived.
 
-A large upload is left to its route, which knows the sender (`common.http.multipart`).
+A large upload is read later by its view, which knows the sender (`common.http.multipart`).
 """
 
 from collections.abc import Mapping
@@ -20,19 +20,21 @@ from common.http import multipart, transfers
 from common.storage import storage_threads
 
 _MAX_LENGTH_DIGITS = 15
-# How long a body waits for a reader. A body that has arrived is read within microseconds.
+# How long a request waits for a slot in `_readers`. A body that has arrived is read within
+# microseconds.
 _WAIT_SECONDS = 0.25
 
-# Set when a body's wait times out, until a body arrives. Meanwhile further bodies are refused at
-# once, since each would occupy the free thread for the time of its wait.
+# This is set when that wait times out, and cleared when a read finishes. Meanwhile further bodies
+# are refused at once, since each would occupy the free thread for the time of its wait.
 _is_stalled = Event()
 _readers = Semaphore(1_000_000)  # no limit in practice, for servers with a thread per request
 
 
 def leave_one_free(threads: int, *, for_files_too: bool) -> None:
-    """Lets all but one of these threads wait for bodies. A single thread has to wait itself.
+    """Limits the threads that may wait for request bodies to all but one, and at least one.
 
-    Uploads and downloads that have no threads of their own get half of the threads.
+    `for_files_too` means that uploads and downloads run on the same threads. They may then use half
+    of them.
     """
     global _readers
     _readers = Semaphore(max(threads - 1, 1))
@@ -42,7 +44,7 @@ def leave_one_free(threads: int, *, for_files_too: bool) -> None:
 
 
 class Refused(Exception):
-    """The body is refused: the status, code and message of the response."""
+    """The body is refused. The exception has the status, code and message for the response."""
 
     def __init__(self, status: int, code: str, message: str) -> None:
         super().__init__(message)
@@ -61,8 +63,8 @@ def is_upload(method: str, content_type: str, path: str) -> bool:
 def expect_unknown_length(environ: dict[str, Any]) -> None:
     """Lets Django read a chunked body, which has no Content-Length, up to a limit.
 
-    Django treats such a body as empty. granian's stream ends with the body; on servers that don't
-    promise this (`wsgi.input_terminated`), `read` refuses it.
+    Without this, Django treats such a body as empty. granian's stream ends with the body; on
+    servers that don't promise this (`wsgi.input_terminated`), `read` refuses a chunked body.
     """
     if _lacks_length(environ) and environ.get("wsgi.input_terminated"):
         environ[multipart.LENGTH_IS_UNKNOWN] = True

@@ -10,7 +10,7 @@ from twitter_project.server.routes import Handler
 
 
 def apply_limits(request: HttpRequest, get_response: Handler) -> HttpResponseBase:
-    """Makes the cheapest check first, and reports the rate in `RateLimit-*` headers."""
+    """Checks the rate and size limits, cheapest first, and adds the `RateLimit-*` headers."""
     verdict = count_ip_address("address", client_address(request))
     if verdict and verdict.wait:
         response: HttpResponseBase = _too_many(verdict)

@@ -13,7 +13,8 @@ from common.observability.logs import log_context
 from common.observability.metrics import http_requests
 from twitter_project.server.routes import Handler
 
-# Other methods, and paths that match no route, share one label: clients could make up any number.
+# Other methods, and paths that match no route, share one metric label. Otherwise clients could
+# create any number of time series.
 _METHODS = {"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"}
 _OTHER_LABEL = "other"
 _REQUEST_ID_PATTERN = re.compile(r"[A-Za-z0-9._-]{8,64}", re.ASCII)
@@ -54,7 +55,7 @@ def _trace(request: HttpRequest, get_response: Handler) -> HttpResponseBase:
 
 
 def route(request: HttpRequest) -> str:
-    """Returns the URL pattern. With the path, each id would make a time series."""
+    """Returns the URL pattern. Labelling by the path would create a time series for each id."""
     match = request.resolver_match
     return f"/{match.route}" if match else _OTHER_LABEL
 
@@ -63,7 +64,7 @@ def _request_id(request: HttpRequest) -> str:
     client_id: str = request.META.get("HTTP_X_REQUEST_ID", "")
     if client_id and _REQUEST_ID_PATTERN.fullmatch(client_id):
         return client_id
-    # unique, not secret: the system's generator would release the GIL
+    # The id need not be secret, so this avoids the system's generator, which releases the GIL.
     return f"{random.getrandbits(64):016x}"
 
 
@@ -72,9 +73,12 @@ def _method(request: HttpRequest) -> str:
 
 
 def _log(request: HttpRequest, response: HttpResponseBase, seconds: float) -> None:
-    """Logs neither path nor query: they hold names, cursors and search terms."""
+    """Writes a line of the access log.
+
+    It omits the path and the query, because they contain usernames, cursors and search terms.
+    """
     method, pattern, status = _method(request), route(request), response.status_code
     fields = {"method": method, "route": pattern, "status": status, "ms": round(seconds * 1000, 2)}
-    if log.isEnabledFor(logging.INFO):  # `log.info` would search the stack for its caller
+    if log.isEnabledFor(logging.INFO):  # faster than `log.info`, which inspects the stack
         message = f"{method} {pattern} {status}"
         log.handle(log.makeRecord(log.name, logging.INFO, "", 0, message, (), None, extra=fields))

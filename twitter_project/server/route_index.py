@@ -1,6 +1,7 @@
 """Finds a request's route among the few that share its path's prefix.
 
-Django tries several hundred routes one after the other, which can take longer than the view.
+Without this, Django tries several hundred routes one after the other, which can take longer than
+the view.
 """
 
 import re
@@ -16,7 +17,8 @@ _MAX_MEMOIZED_LENGTH = 200
 def resolve(root: URLResolver, path: str) -> ResolverMatch:
     """Returns the same result as `root.resolve`.
 
-    Requests share the result, so a converter's value must depend on the path alone.
+    The result is cached and shared between requests, so a converter's value must depend on the path
+    alone.
     """
     return (_find if len(path) <= _MAX_MEMOIZED_LENGTH else _find.__wrapped__)(root, path)
 
@@ -56,5 +58,5 @@ def _narrow(group: URLResolver, prefix: str) -> URLResolver:
 
 
 def _prefix_of(route: URLPattern | URLResolver) -> str:
-    """Returns the text before the first parameter. A regular expression may begin with anything."""
+    """Returns the route's text before its first parameter, or "" for a regular expression."""
     return str(route.pattern).partition("<")[0] if isinstance(route.pattern, RoutePattern) else ""

@@ -18,7 +18,8 @@ Included = tuple[Any, str | None, str | None]  # the result of `include()`, or a
 def route_middleware(*middleware: Callable[..., Any]) -> Decorator:
     """Runs this middleware around the view, in this order.
 
-    A view's exception propagates through it. Django converts that to a response later.
+    A view's exception propagates through the middleware. Django converts the exception to a
+    response later.
     """
 
     def decorate(view: View) -> View:
@@ -33,8 +34,9 @@ def route_middleware(*middleware: Callable[..., Any]) -> Decorator:
 
 
 def _wrap_with_middleware(factory: Callable[..., Any]) -> Decorator:
-    """Adapts middleware without hooks. It is created for each request, with the view's
-    arguments.
+    """Turns middleware that has no `process_*` hooks into a view decorator.
+
+    The middleware is instantiated for each request, so that it can pass on the view's arguments.
     """
 
     def decorate(view: View) -> View:

@@ -4,7 +4,7 @@ The hash is in the name of the top folder, as in `web.3f2a9c1b7d4e/app.js`, and 
 that folder. Imports and source maps are relative, so no URL is rewritten, and a page loads only
 modules of one version. Django's manifest hashes each file, which fails for circular imports.
 
-A style sheet is served as one file with the sheets that it imports, also without `collectstatic`.
+A style sheet is served as one file with the sheets that it imports, even without `collectstatic`.
 """
 
 import hashlib
@@ -29,7 +29,7 @@ _HASH_PATTERN = re.compile(rf"\.[0-9a-f]{{{_HASH_LENGTH}}}(?=/|$)")
 _IGNORE_PATTERNS = [".*", "*~"]
 # The files are public, and different users may collect and serve them.
 _FILE_MODE, _FOLDER_MODE = 0o644, 0o755
-# Only a sheet of the same folder matches, so its relative URLs stay valid.
+# Only imports from the same folder are inlined, so that their relative URLs stay valid.
 _IMPORT_PATTERN = re.compile(rb'^@import url\("([\w-]+\.css)"\);', re.MULTILINE)
 
 
@@ -44,8 +44,9 @@ def _read_joined(source: Path) -> bytes:
 
 
 class HashedStorage(StaticFilesStorage):
-    """Falls back to the plain name of a file whose current version `collectstatic` has not
-    copied.
+    """Stores each top-level folder of static files under a name with its hash.
+
+    URLs fall back to the plain name if `collectstatic` has not copied the current version.
     """
 
     def __init__(self, **options: Any) -> None:
@@ -102,7 +103,11 @@ class HashedStorage(StaticFilesStorage):
         )
 
     def _copy(self, folder: str, hashed_name: str) -> None:
-        """Writes to a staging folder and renames it, as browsers cache half a file for a year."""
+        """Copies and compresses the folder's files to the hashed folder.
+
+        It writes to a staging folder and renames that. Otherwise a browser could get a partly
+        written file, and cache it for a year.
+        """
         staging, target = (
             Path(self.location, f".{folder}.unfinished"),
             Path(self.location, hashed_name),
@@ -136,9 +141,10 @@ class StaticFiles(WhiteNoiseMiddleware):  # type: ignore[misc]
     FOREVER = 365 * 24 * 3600
 
     def __call__(self, request: HttpRequest) -> HttpResponseBase:
-        """Serves a file. For an unknown version it serves its own, which is cached for a minute.
+        """Serves a static file.
 
-        During an upgrade, a page may come from a process with another version.
+        During an upgrade, a page may come from a process with another version. So if the URL has an
+        unknown hash, this process's version of the file is served, and cached for only a minute.
         """
         path = request.path_info
         for candidate in (path, _HASH_PATTERN.sub("", path, count=1)):
@@ -156,7 +162,7 @@ class StaticFiles(WhiteNoiseMiddleware):  # type: ignore[misc]
         return cast(HttpResponseBase, fallback(request))
 
     def _serve_joined(self, url: str, request: HttpRequest) -> HttpResponse | None:
-        """Joins a style sheet from its current sources. Returns None for a file without imports."""
+        """Serves a style sheet with its imports inlined. Returns None if it has no imports."""
         source = url.endswith(".css") and finders.find(url.removeprefix(self.static_prefix))
         if not source or not _IMPORT_PATTERN.search(Path(source).read_bytes()):
             return None

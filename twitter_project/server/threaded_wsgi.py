@@ -4,8 +4,8 @@ Long-lived connections need an ASGI server, and HTTP is many times faster by WSG
 ASGI handler. So a process that serves both hands its HTTP requests to the WSGI
 application, which reads bodies and streams responses as on a WSGI server.
 
-Uploads have a pool of their own, and so have downloads of stored files: a hanging storage stops no
-other request. Apart from uploads, a client that sends or reads slowly occupies no thread.
+Uploads and downloads of stored files each have their own pool, so that a hanging storage does not
+block other requests. Except for uploads, a slow client does not occupy a thread.
 """
 
 import asyncio
@@ -43,14 +43,14 @@ STALLED_SECONDS = 30.0
 # A thread reads the chunks of a streamed response for this long, or until it has this many bytes.
 _READ_SECONDS = 0.01
 _READ_BYTES = 256 * 1024
-# Two threads are left to refuse uploads.
+# Two spare threads can still send a refusal while `MAX_ARRIVING` uploads are in progress.
 _UPLOAD_THREADS = media_limits.MAX_ARRIVING + 2
 # Each of these threads may hold a connection to the database.
 _FILE_THREADS = 4
 # Further requests for files get 503 while this many wait for a thread or for the storage.
 MAX_WAITING_FILES = 500
-# Refused uploads are read for this long. They take turns with a pause, so that hundreds of them
-# leave the event loop to other requests.
+# The rest of a refused upload is read and discarded for this long. After each chunk, the upload
+# sleeps under a shared lock, so that hundreds of them cannot starve the event loop.
 _LINGER_SECONDS = 5.0
 _DROP_PAUSE_SECONDS = 0.002
 
@@ -83,11 +83,11 @@ class ThreadedWSGI:
         self._drop_lock = asyncio.Lock()
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        send_whole = scope.pop(SEND_WHOLE, None)  # it refers to the scope, which makes a cycle
+        send_whole = scope.pop(SEND_WHOLE, None)  # removed to break a reference cycle
         length = _content_length(scope)
         is_upload = length != 0 and _is_upload(scope)
-        # A large body is read lazily, so a client that expects `100 Continue` sends no refused
-        # file.
+        # A large body is read lazily, so a client that expects `100 Continue` does not send the
+        # file if the view refuses the request.
         is_large = is_upload and (length is None or length > settings.MAX_BODY_BYTES)
         body = _Upload(receive) if is_large else await _read_body(length, receive)
         if scope["method"] == "GET" and self._file_paths.search(scope["path"]):
@@ -137,7 +137,7 @@ class ThreadedWSGI:
         return Response(int(status[:3]), headers, content)
 
     async def _refuse_upload(self, response: Response, receive: Receive, send: Send) -> None:
-        """Responds at once, and drops the rest of the body for some seconds.
+        """Responds at once, then reads and discards the rest of the body for some seconds.
 
         Closing a connection with unread bytes resets it, and the client may lose the response.
         """
@@ -152,7 +152,7 @@ class ThreadedWSGI:
 
 
 def encode_headers(headers: Headers) -> list[tuple[bytes, bytes]]:
-    # Django's cookies begin with a space.
+    # Values are stripped, because Django's Set-Cookie values begin with a space.
     return [(name.encode("latin-1"), value.strip().encode("latin-1")) for name, value in headers]
 
 
@@ -229,7 +229,10 @@ async def _wait_for_disconnect(receive: Receive) -> None:
 
 
 def make_environ(scope: Scope, body: Any) -> dict[str, Any]:
-    """Builds the environment as granian does: if a header is repeated, its last value counts."""
+    """Builds the WSGI environment as granian does.
+
+    Repeated Cookie headers are joined. For any other repeated header, the last value wins.
+    """
     server, client = scope.get("server") or ("", 0), scope.get("client") or ("", 0)
     environ: dict[str, Any] = {
         **_CONSTANT_ENVIRON,
@@ -258,7 +261,7 @@ def _make_key(header: bytes) -> str:
 async def _read_body(length: int | None, receive: Receive) -> Any:
     """Waits for the body without a thread, and returns it as a file.
 
-    A body beyond the limit is cut, because the application refuses it.
+    A body beyond the limit is truncated, because the application refuses it anyway.
     """
     if length == 0:
         return BytesIO()
@@ -280,7 +283,10 @@ async def _read_body(length: int | None, receive: Receive) -> Any:
 
 
 class _BrokenBody(RawIOBase):
-    """The client has stalled or gone. The part that arrived must not pass for the whole."""
+    """The body of a client that has stalled or disconnected.
+
+    Reading it fails, so that a partial body is not mistaken for a complete body.
+    """
 
     def readinto(self, buffer: Any) -> int:
         raise OSError("the body is incomplete")

@@ -1,4 +1,4 @@
-"""Django's WSGI handler, which corrects a request's headers before Django reads them."""
+"""A WSGI handler that corrects a request's headers before Django reads them."""
 
 from collections.abc import Callable, Iterable
 from typing import Any, cast
@@ -14,7 +14,7 @@ from twitter_project.server.route_index import resolve
 
 
 def _read_headers(environ: dict[str, Any]) -> WSGIRequest:
-    """Drops a Content-Type that Django can't read.
+    """Builds Django's request from corrected headers, and drops an unreadable Content-Type.
 
     The constructor raises for an unknown charset, and Django's handler calls it outside its own
     exception handling.
@@ -38,7 +38,9 @@ class Handler(WSGIHandler):
     def __call__(  # type: ignore[override]
         self, environ: dict[str, Any], start_response: Callable[..., Any]
     ) -> Iterable[bytes]:
-        """Returns a list where it can: granian sends it at once, and calls back for an iterable.
+        """Handles a request, and returns the body as a list unless the response is streamed.
+
+        granian sends a list at once, but calls back into Python for each item of another iterable.
 
         For a file, Django may return the server's own wrapper, which has no `streaming` attribute.
         """

@@ -1,7 +1,7 @@
 """Checks addresses of servers when a process starts.
 
-A client would refuse them at its first request. Errors name the variable and never show a URL,
-which may hold a password.
+Otherwise a malformed address would fail only when it is first used. Errors name the variable and
+never show a URL, which may hold a password.
 """
 
 import re
@@ -48,9 +48,7 @@ def check_one_host(name: str, url: str) -> None:
 
 
 def read_origin(name: str, origin: str) -> str:
-    """Returns the origin as a browser sends it: in lower case, without a slash or a default
-    port.
-    """
+    """Returns the origin as browsers send it: in lower case, without a slash or default port."""
     origin = origin.strip().lower().removesuffix("/")
     match = _ORIGIN_PATTERN.fullmatch(origin)
     if not match:

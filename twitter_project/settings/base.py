@@ -57,7 +57,7 @@ INSTALLED_APPS = [
 # django_elasticsearch_dsl is not listed, because every process would then import Elasticsearch's
 # client. search/documents.py configures it.
 
-# Pages have no session in Django's sense.
+# Flash messages are stored in a cookie, because the website does not use Django's sessions.
 MESSAGE_STORAGE = "django.contrib.messages.storage.cookie.CookieStorage"
 
 # The first engine that has a template renders it. Only the pages of `web` use Jinja2.
@@ -81,8 +81,9 @@ TEMPLATES = [
 ]
 STATIC_ROOT: Path | None = None
 
-# Functions that make this process's embedded backends. They run before any other thread starts: two
-# threads that both used a backend first would create it twice. Redis is made by its import.
+# Functions that make this process's embedded backends. They run before any other thread starts:
+# otherwise two threads could race and create a backend twice. The embedded Redis is created when
+# its module is imported.
 EMBEDDED_PARTS: list[str] = []
 if EMBEDDED_DATABASE:
     EMBEDDED_PARTS.append("messaging.wakeup.backend")

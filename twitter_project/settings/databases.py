@@ -27,8 +27,8 @@ def read_database_url(name: str, url: str) -> dict[str, Any]:
     parameters = _read_libpq_url(name, url)
     if parameters.get("sslrootcert", tls.SYSTEM_AUTHORITIES) != tls.SYSTEM_AUTHORITIES:
         tls.check_authority(name, parameters["sslrootcert"])
-    # A postgres:// URL has no scheme that asks for TLS, so TLS_CA_FILE asks for it. The URL's own
-    # sslmode and sslrootcert take precedence.
+    # A postgres:// URL has no scheme that asks for TLS, so setting TLS_CA_FILE turns TLS on. The
+    # URL's own sslmode and sslrootcert take precedence.
     tls_options = {"sslmode": "verify-full", "sslrootcert": TLS_CA_FILE} if TLS_CA_FILE else {}
     return {
         "ENGINE": "common.postgresql",  # Django's own, with a cheaper health check
@@ -41,7 +41,8 @@ def read_database_url(name: str, url: str) -> dict[str, Any]:
         "PASSWORD": parameters.pop("password", ""),
         "HOST": parameters.pop("host", ""),
         "PORT": parameters.pop("port", ""),
-        # On a network that drops all packets, a wait without a deadline ends after a minute.
+        # If the network drops all packets, these options end the connection within a minute, even
+        # for a statement without a deadline.
         "OPTIONS": {
             "keepalives_idle": 30,
             "keepalives_interval": 10,
@@ -55,7 +56,7 @@ def read_database_url(name: str, url: str) -> dict[str, Any]:
 
 def _read_libpq_url(name: str, url: str) -> dict[str, str]:
     """Parses the URL as libpq does. If it has several hosts, libpq picks the writable host."""
-    from psycopg2 import ProgrammingError  # SQLite needs no psycopg2
+    from psycopg2 import ProgrammingError  # imported late, as SQLite does not need it
     from psycopg2.extensions import parse_dsn
 
     try:
@@ -77,7 +78,7 @@ def _read_libpq_url(name: str, url: str) -> dict[str, str]:
 
 
 DATABASE_URL: str = env.str("DATABASE_URL", "") or f"{_SQLITE}{DATA_DIR / 'db.sqlite3'}"
-# A file on this machine. The process that serves it also migrates and seeds it.
+# Whether the database is an SQLite file. The process that serves it also migrates and seeds it.
 EMBEDDED_DATABASE: bool = DATABASE_URL.startswith(_SQLITE)
 DATABASES = {"default": read_database_url("DATABASE_URL", DATABASE_URL)}
 SERVICE_DATABASES = {"messaging": "default"}
@@ -94,7 +95,7 @@ DATABASE_ROUTERS = ["common.database.transactions.ServiceRouter"]
 DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 
 # The first deadline is for the statements of requests and RPCs, the second for those of the relay
-# and the workers. Commands that end by themselves have no deadline.
+# and the workers. One-off management commands have no deadline.
 DATABASE_DEADLINE_SECONDS: float = read_seconds("DATABASE_DEADLINE_SECONDS", 5.0)
 DATABASE_PATIENCE_SECONDS: float = read_seconds("DATABASE_PATIENCE_SECONDS", 30.0)
 

@@ -1,4 +1,4 @@
-"""Development: local keys, and embedded backends unless the environment names servers."""
+"""Development: local keys, and embedded backends unless the environment has servers' URLs."""
 
 from .base import *
 from .local_keys import keys

@@ -1,11 +1,12 @@
-"""E-mail, for confirmations and forgotten passwords. Without a server, the console shows it."""
+"""E-mail, for confirmations and forgotten passwords. Without a server, mails are only printed."""
 
 from urllib.parse import unquote
 
 from .addresses import SMTP_PORTS, check_url
 from .environment import env
 
-# The sender. Without one the site sends no e-mail, and a forgotten password is lost.
+# The sender. If it is empty, the site does not send e-mail, and users cannot reset a forgotten
+# password.
 DEFAULT_FROM_EMAIL: str = env.str("EMAIL_FROM", "microblog@localhost")
 EMAIL_URL: str | None = env.str("EMAIL_URL", "") or None
 EMAIL_TIMEOUT = 10  # seconds

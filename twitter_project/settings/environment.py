@@ -1,4 +1,4 @@
-"""The environment's reader, and the settings that several files of this folder need."""
+"""The reader of environment variables, and the settings that several of these files need."""
 
 import warnings
 
@@ -14,8 +14,8 @@ env = Env()
 BASE_DIR = folders.BASE_DIR
 DATA_DIR = folders.find_data_folder(env.str("DATA_DIR", ""))
 
-# These services have no processes of their own. Each runs in its host's web processes, gRPC
-# servers and workers, and by default in its host's database.
+# Maps each service without processes of its own to the service that hosts it. A hosted service runs
+# in its host's web processes, gRPC servers and workers, and by default in its host's database.
 SERVICE_HOSTS = {"moderation": "notifications", "archives": "media"}
 ALL_SERVICES = (
     *("accounts", "tweets", "feed", "search", "notifications", "media", "live", "web"),
@@ -25,7 +25,8 @@ ALL_SERVICES = (
 SERVICES: list[str] = env.list("SERVICES", list(ALL_SERVICES))
 if unknown := set(SERVICES) - set(ALL_SERVICES):
     raise ImproperlyConfigured(f"SERVICES: there is no service {min(unknown)!r}")
-# Without a server of media, the pages take uploads in their own process, so it serves the files.
+# Without a separate media server, the website handles uploads in its own process. So that process
+# must also run the media service, which serves the files.
 if "web" in SERVICES and "media" not in SERVICES and not env.str("MEDIA_GRPC", ""):
     SERVICES.append("media")
 SERVICES += [
@@ -34,14 +35,14 @@ SERVICES += [
     if host in SERVICES and hosted_service not in SERVICES
 ]
 
-# The authority that signed the servers' certificates, for every URL that asks for TLS.
+# The certificate authority that signed the servers' certificates, for every URL that asks for TLS.
 TLS_CA_FILE: str | None = env.str("TLS_CA_FILE", "") or None
 if TLS_CA_FILE:
     tls.check_authority("TLS_CA_FILE", TLS_CA_FILE)
 
 
 def ignore(name: str, remedy: str) -> None:
-    """Accepts a variable of an earlier version that has lost its effect."""
+    """Warns if an obsolete variable of an earlier version is set."""
     if env.str(name, ""):
         warnings.warn(f"{name} has no effect: {remedy}", stacklevel=2)
 

@@ -30,7 +30,8 @@ GRPC_LISTEN = {
 GRPC_TOKEN_KEYS: list[str] = env.list("GRPC_TOKEN_KEYS", [])
 if any(len(_key) < 32 for _key in GRPC_TOKEN_KEYS):
     raise ImproperlyConfigured("GRPC_TOKEN_KEYS: each key must have at least 32 characters")
-# Files: the authority that signed all certificates, this process's certificate, and its key.
+# The paths of three files: the authority that signed all certificates, this process's certificate,
+# and its key.
 GRPC_TLS: dict[str, str] = {
     _name: _path
     for _name in ("ca", "certificate", "key")
@@ -39,7 +40,8 @@ GRPC_TLS: dict[str, str] = {
 if len(GRPC_TLS) not in (0, 3):
     raise ImproperlyConfigured("GRPC_TLS_CA, GRPC_TLS_CERTIFICATE, GRPC_TLS_KEY: set all or none")
 GRPC_DEADLINE_SECONDS: float = read_seconds("GRPC_DEADLINE_SECONDS", 5.0)
-# Servers up to format 3 close a connection that pings often, so the operator must ask for it.
+# Keepalive pings are off by default, because servers of older versions (up to format 3) close a
+# connection that pings often.
 GRPC_KEEPALIVE_SECONDS: float | None = env.float("GRPC_KEEPALIVE_SECONDS", None)
 if GRPC_KEEPALIVE_SECONDS is not None and not 2 <= GRPC_KEEPALIVE_SECONDS <= 3600:
     raise ImproperlyConfigured("GRPC_KEEPALIVE_SECONDS: must be from 2 to 3600")

@@ -13,7 +13,8 @@ from .environment import env
 PORT: int = env.int("PORT", 8000, validate=validate.Range(0, 65535))  # for `manage.py serve`
 
 SITE_NAME: str = env.str("SITE_NAME", "Microblog")  # shown by the web client
-# The URL that links in e-mails begin with. `serve` and `runserver` set their own by default.
+# The URL that links in e-mails begin with. If it is unset, `serve` and `runserver` use the URL on
+# which they listen.
 SITE_URL: str = env.str("SITE_URL", "").rstrip("/")
 REGISTRATION: str = env.str(
     "REGISTRATION", "open", validate=validate.OneOf(["open", "approval", "closed"])
@@ -37,8 +38,8 @@ WSGI_APPLICATION = "twitter_project.wsgi.application"
 ASGI_APPLICATION = "twitter_project.asgi.application"
 APPEND_SLASH = False
 
-# For every request. Sessions, sign-in, static files and the like belong to routes, which name them
-# by `route_middleware` (twitter_project/server/routes.py).
+# Only this middleware runs for every request. Middleware for sessions, sign-in and the like is
+# added to individual routes by `route_middleware` (twitter_project/server/routes.py).
 MIDDLEWARE = ["twitter_project.server.middleware.EveryRequest"]
 
 STATIC_URL = "/static/"
@@ -46,13 +47,14 @@ WHITENOISE_USE_FINDERS = True  # serves files from the apps, without collectstat
 WHITENOISE_ALLOW_ALL_ORIGINS = False  # only our own pages load them
 WHITENOISE_MIMETYPES = {"prefetch_rules.json": "application/speculationrules+json"}
 
-# Rates of requests, enforced by common/http/throttling.py and, for guesses, accounts/attempts.py.
+# Rates of requests, enforced by common/http/throttling.py and, for password guesses,
+# accounts/attempts.py.
 RATES: dict[str, str | None] = {
     scope: env.str(f"{scope.upper()}_RATE", rate)
     for scope, rate in {
         "address": "6000/min",  # all requests of one IP address
-        # These count by user, by IP address for anonymous clients, or by session where a refresh
-        # token is sent.
+        # These limits apply by user, by IP address for anonymous clients, or by session where a
+        # refresh token is sent.
         "read": "600/min",
         "search": "120/min",
         "write": "120/min",
@@ -60,17 +62,18 @@ RATES: dict[str, str | None] = {
         "login": "120/min",
         "register": "60/min",
         "app": "60/hour",  # registrations of third-party apps, by IP address
-        # Links for forgotten passwords: by client, and by e-mail address.
+        # Links for forgotten passwords: by IP address, and by e-mail address.
         "forgot": "20/hour",
         "forgot_account": "5/hour",
-        # Links that confirm an e-mail address: by client; by account, and by e-mail address.
+        # Links that confirm an e-mail address: the first limit is by IP address, the second both by
+        # account and by e-mail address.
         "confirm": "20/hour",
         "confirm_account": "5/hour",
-        "application": "10/hour",  # by client, where registration is by approval
-        # Wrong passwords count, in this order: per account and IP address, per account from all
-        # unknown IP addresses, per account from its signed-in clients, and per IP address. A bucket
-        # gives twice its rate in its first hour, so an account is open to at most 100 guesses an
-        # hour.
+        "application": "10/hour",  # sign-ups that need approval, by IP address
+        # The next four rates limit wrong passwords, respectively: per account and IP address, per
+        # account from all unknown IP addresses, per account from its signed-in clients, and per IP
+        # address. A bucket starts full and allows twice its rate in its first hour, so an account
+        # is open to at most 100 guesses an hour.
         "guess": "20/hour",
         "guess_account": "20/hour",
         "guess_signed_in": "10/hour",
@@ -93,7 +96,7 @@ PROXY_HEADERS: str = env.str(
     "PROXY_HEADERS", "x-forwarded", validate=validate.OneOf(["x-forwarded", "forwarded"])
 )
 
-# Proxies must buffer this much, or a client that stalls occupies a thread: `tune.bufsize` in
+# Proxies must buffer this much, or a client that stalls occupies a thread. See `tune.bufsize` in
 # deploy/stack/haproxy.cfg.
 MAX_BODY_BYTES = 64 * 1024
 MAX_HEADER_BYTES = 32 * 1024  # request line and headers; the server refuses more

@@ -20,7 +20,7 @@ class Keys(TypedDict):
 
 
 def keys(path: Path) -> Keys:
-    """Returns the keys in this file. If processes start together, the first one writes it."""
+    """Returns the keys in the file, creating it if needed. If processes race, the first wins."""
     try:
         return _read_or_create(path)
     except OSError as error:
@@ -32,9 +32,8 @@ def keys(path: Path) -> Keys:
 def _read_or_create(path: Path) -> Keys:
     if not path.exists():
         path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-        with tempfile.NamedTemporaryFile(
-            "w", dir=path.parent
-        ) as file:  # readable by this user alone
+        # A temporary file is readable only by this user.
+        with tempfile.NamedTemporaryFile("w", dir=path.parent) as file:
             json.dump(generate(), file)
             file.flush()
             with contextlib.suppress(FileExistsError):

@@ -11,7 +11,7 @@ if RABBITMQ_URL:
     check_one_host("RABBITMQ_URL", RABBITMQ_URL)
     check_url("RABBITMQ_URL", RABBITMQ_URL, ("amqp", "amqps"))
     RABBITMQ_URL = tls.with_authority("RABBITMQ_URL", RABBITMQ_URL, TLS_CA_FILE)
-# `doctor` needs it, because AMQP does not tell on which nodes a queue is.
+# `doctor` needs the management API, because AMQP does not tell which nodes host a queue.
 RABBITMQ_MANAGEMENT_URL: str | None = env.str("RABBITMQ_MANAGEMENT_URL", None)
 if RABBITMQ_MANAGEMENT_URL:
     check_url("RABBITMQ_MANAGEMENT_URL", RABBITMQ_MANAGEMENT_URL, ("http", "https"))

@@ -12,12 +12,12 @@ from .messaging import RABBITMQ_URL
 from .redis import REDIS_IS_CLUSTER, REDIS_NODES, REDIS_URL
 from .search import ELASTICSEARCH_URL
 
-# Where this process serves its health and its metrics: a port of loopback, or HOST:PORT.
+# Where this process serves its health and its metrics: a port on loopback, or HOST:PORT.
 MONITOR_LISTEN: str = env.str("MONITOR_LISTEN", "")
 # OpenTelemetry reads its own variables; tracing is off without an endpoint.
 TRACING: bool = bool(env.str("OTEL_EXPORTER_OTLP_ENDPOINT", ""))
 TRACED_AS: str = env.str("OTEL_SERVICE_NAME", "") or " ".join(["microblog", *sys.argv[1:2]])
-# The share of requests that are traced, with all that follows from them.
+# The share of requests that are traced, including the calls and events that they cause.
 TRACED_SHARE: float = env.float("OTEL_TRACES_SAMPLER_ARG", 1.0)
 # Whether calls to other services are counted or traced.
 INSTRUMENT_CALLS: bool = bool(MONITOR_LISTEN) or TRACING
@@ -38,7 +38,7 @@ PROBES = {
     "search": _probe("elasticsearch", ELASTICSEARCH_URL, otherwise="embedded_search"),
     "accounts": _probe("grpc", GRPC_TARGETS["accounts"], service="accounts"),
     "tweets": _probe("grpc", GRPC_TARGETS["tweets"], service="tweets"),
-    # only gateways, and writes with media, call these
+    # Only gateways, and requests that attach media, call these servers.
     **{
         f"{_service}_server": _probe("grpc", GRPC_TARGETS[_service], service=_service)
         for _service in ("feed", "search", "notifications", "media")
@@ -89,7 +89,7 @@ LOGGING: dict[str, Any] = {
         "pika": {"level": "CRITICAL"},  # messaging logs each failure in one line
         "elastic_transport": {"level": "ERROR"},
         "django_redis": {"level": "ERROR"},
-        "authlib": {"level": "WARNING"},  # its debug lines have tokens
+        "authlib": {"level": "WARNING"},  # its debug lines contain access tokens
         # This skips the 4xx that clients cause, and logs a 5xx once, where its exception was
         # raised.
         "django.request": {"level": "ERROR", "filters": ["has_exception"]},

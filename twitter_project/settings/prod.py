@@ -20,7 +20,7 @@ def _require(name: str) -> str:
 
 
 def _require_key(name: str, kind: str) -> str:
-    """Returns a key in PEM. The variable may hold only its middle line, to fit a `.env` file."""
+    """Returns a key in PEM. The variable may omit the BEGIN and END lines, to fit in `.env`."""
     key = _require(name)
     if key == "none" or "-----BEGIN" in key:
         return key
@@ -30,7 +30,8 @@ def _require_key(name: str, kind: str) -> str:
 for _name in ("DATABASE_URL", "REDIS_URL"):
     _require(_name)
 # One process can keep the queues in PostgreSQL and the search index in DATA_DIR. The operator must
-# ask for it, because several processes without these URLs would each have an index of their own.
+# opt in with SINGLE_PROCESS, because several processes without these URLs would each have an index
+# of their own.
 if not env.bool("SINGLE_PROCESS", False):
     _require("RABBITMQ_URL")
     if "search" in SERVICES:
@@ -38,7 +39,7 @@ if not env.bool("SINGLE_PROCESS", False):
 
 SECRET_KEY = _require("SECRET_KEY")
 _signing_key = _require_key("JWT_SIGNING_KEY", "PRIVATE") if "accounts" in SERVICES else "none"
-# "none" in processes that don't serve accounts, and so sign no tokens
+# The key is "none" in processes that do not run the accounts service, which alone signs tokens.
 SIMPLE_JWT["SIGNING_KEY"] = "" if _signing_key == "none" else _signing_key
 SIMPLE_JWT["VERIFYING_KEY"] = _require_key("JWT_VERIFYING_KEY", "PUBLIC")
 ALLOWED_HOSTS = _require("ALLOWED_HOSTS").split(",")
@@ -67,8 +68,8 @@ STATIC_ROOT = DATA_DIR / "static"  # filled by `manage.py collectstatic`
 STORAGES["staticfiles"] = {"BACKEND": "twitter_project.server.static_files.HashedStorage"}
 SECURE_SSL_REDIRECT = env.bool("SECURE_SSL_REDIRECT", True)
 SECURE_PROXY_SSL_HEADER = ("HTTP_X_FORWARDED_PROTO", "https")
-# Browsers refuse plain HTTP for this long, whatever the site sends later. So by default it holds
-# only for the host itself, and for a day.
+# Browsers refuse plain HTTP for this long, whatever the site sends later. So by default, HSTS
+# applies only to the host itself, and for a day.
 SECURE_HSTS_SECONDS = env.int("SECURE_HSTS_SECONDS", 24 * 3600, validate=validate.Range(0))
 SECURE_HSTS_INCLUDE_SUBDOMAINS = env.bool("SECURE_HSTS_INCLUDE_SUBDOMAINS", False)
 SECURE_HSTS_PRELOAD = env.bool("SECURE_HSTS_PRELOAD", False)

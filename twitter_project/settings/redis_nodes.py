@@ -1,7 +1,8 @@
 """The forms of REDIS_URL: one server, or nodes of a Redis Cluster.
 
-`redis+cluster://[user:password@]host:port,host:port,...` names a cluster, and `rediss+cluster://`
-adds TLS. Not every node must be listed: the client discovers the rest from any node that responds.
+`redis+cluster://[user:password@]host:port,host:port,...` specifies a cluster, and
+`rediss+cluster://` adds TLS. Not every node must be listed: the client discovers the rest from any
+node that responds.
 """
 
 import re
@@ -28,7 +29,10 @@ def read_nodes(name: str, url: str, authority: str | None) -> list[str]:
 
 
 def _split(url: str) -> list[str]:
-    """Returns a URL per host. Since a security fix, `urlsplit` refuses IPv6 among several hosts."""
+    """Splits a cluster's URL into one URL per host.
+
+    It avoids `urlsplit`, which since a security fix refuses an IPv6 address in a list of hosts.
+    """
     scheme, _, rest = url.partition(f"{_CLUSTER_SUFFIX}://")
     location, *path = re.split(r"(?=[/?#])", rest, maxsplit=1)
     user, at, hosts = location.rpartition("@")
@@ -36,7 +40,7 @@ def _split(url: str) -> list[str]:
 
 
 def _check(name: str, url: str, *, is_cluster: bool) -> None:
-    from redis import ConnectionPool  # embedded backends need no client
+    from redis import ConnectionPool  # imported late, as only a real server needs it
 
     schemes = (
         _SCHEMES

@@ -14,7 +14,7 @@ if ELASTICSEARCH_URL:
     _parts = check_url("ELASTICSEARCH_URL", ELASTICSEARCH_URL, ("http", "https"))
     if _parts.port is None:
         raise ImproperlyConfigured("ELASTICSEARCH_URL: must name a port, as in http://host:9200")
-# Elasticsearch's client takes the authority as an option, not from the URL.
+# Elasticsearch's client takes the CA file as an option, not from the URL.
 ELASTICSEARCH_TLS: dict[str, Any] = {"ca_certs": TLS_CA_FILE} if TLS_CA_FILE else {}
 ELASTICSEARCH_INDEX: str = env.str("ELASTICSEARCH_INDEX", "tweets")
 ELASTICSEARCH_SHARDS: int = env.int("ELASTICSEARCH_SHARDS", 1, validate=validate.Range(1, 1024))

@@ -10,12 +10,12 @@ AUTH_PASSWORD_VALIDATORS = [{"NAME": "accounts.passwords.LengthValidator"}]
 PASSWORD_HASHERS = [
     "django.contrib.auth.hashers.BCryptSHA256PasswordHasher",  # 12 rounds
 ]
-MAX_FOLLOWING: int = env.int("MAX_FOLLOWING", 7500)  # lowering it removes no follows
+MAX_FOLLOWING: int = env.int("MAX_FOLLOWING", 7500)  # lowering it keeps existing follows
 REQUIRE_CONFIRMED_EMAIL: bool = env.bool("REQUIRE_CONFIRMED_EMAIL", False)  # before posting
 # Lets third-party apps ask for a user's password instead of opening the consent page.
 OAUTH_PASSWORD_GRANT: bool = env.bool("OAUTH_PASSWORD_GRANT", False)
 
-# False refuses blocks, locked accounts and tweets that are not for everyone: see common/privacy.py.
+# False refuses blocks, locked accounts and restricted tweets: see common/privacy.py.
 PRIVACY: bool = env.bool("PRIVACY", True)
 
 # The largest difference between a machine's clock and a server's that `doctor` accepts. Two
@@ -35,22 +35,21 @@ ADMIN_TWO_FACTOR = False  # True: all staff need a code; False: only staff with 
 OTP_TOTP_ISSUER = "microblog admin"
 OTP_ADMIN_HIDE_SENSITIVE_DATA = True
 SESSION_COOKIE_SAMESITE = "Strict"
-# With Strict, a link from another site would replace the secret and break the forms of open pages.
+# With Strict, a link from another site would replace the CSRF secret and break the forms of open
+# pages.
 CSRF_COOKIE_SAMESITE = "Lax"
 SESSION_COOKIE_AGE = 12 * 3600
 SESSION_EXPIRE_AT_BROWSER_CLOSE = True
 CSRF_FAILURE_VIEW = "twitter_project.server.errors.forbidden"
-# twitter_project.server.headers sends these, the first over HTTPS alone.
+# twitter_project.server.headers sends these two headers instead, the first only over HTTPS.
 SECURE_CROSS_ORIGIN_OPENER_POLICY = SECURE_REFERRER_POLICY = None
 
 SILENCED_SYSTEM_CHECKS = [
     "auth.E003",  # usernames are unique by a constraint on their lower case
-    *("admin.E408", "admin.E409", "admin.E410"),  # its middleware is in twitter_project/urls.py
+    *("admin.E408", "admin.E409", "admin.E410"),  # urls.py adds the admin's middleware
     "security.W001",  # twitter_project.server.middleware calls SecurityMiddleware, as a test checks
-    *("security.W005", "security.W021"),  # HSTS for subdomains and preloading are the operator's
-    *(
-        "security.W002",
-        "security.W022",
-    ),  # twitter_project.server.headers denies frames and referrers
+    *("security.W005", "security.W021"),  # the operator chooses these HSTS options
+    # twitter_project.server.headers sets X-Frame-Options and Referrer-Policy
+    *("security.W002", "security.W022"),
     "security.W003",  # the admin's views check CSRF by a decorator
 ]

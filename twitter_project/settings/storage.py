@@ -31,17 +31,19 @@ if S3_BUCKET:
         },
     }
 
-# Whether media takes the uploads that this process receives without a call to another process.
+# Whether the media service runs in this process, so that uploads need not be passed to another.
 UPLOADS_STAY_IN_PROCESS = not env.str("MEDIA_GRPC", "")
-# The paths whose responses are read from the storage. They have threads of their own.
+# The paths whose responses are read from the storage. They are served by a separate thread pool.
 FILE_PATHS = (
     r"^/(media/files/|users/me/export$|settings/data/export$)|/media/media/\d+/(file|reported)/$"
 )
 
-# Functions that look up some stored files in their service's tables (`messaging.pairing`).
+# Functions that check whether a sample of the stored files has rows in the database. They tell
+# `messaging.pairing` whether the storage belongs to this site.
 STORAGE_SAMPLES = ["media.services.pruning.sample_files", "archives.services.pruning.sample_files"]
 
-# None is the system's temporary folder, which may be in memory.
+# The folder for uploads in progress. None means the system's temporary folder, which may be in
+# memory.
 ARRIVING_UPLOADS_DIR: Path | None = None if S3_BUCKET and not _folder else MEDIA_ROOT
 DATA_UPLOAD_MAX_NUMBER_FILES = 10
 FILE_UPLOAD_PERMISSIONS = 0o640

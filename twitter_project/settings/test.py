@@ -28,17 +28,18 @@ for _database in DATABASES.values():
         raise ImproperlyConfigured(
             f"{_database['NAME']!r} is not a test database: its name must contain 'test'"
         )
-    # The tests and the processes that they start use this database itself.
+    # The tests and the processes that they start use this database, not a `test_` copy of it.
     _database["TEST"] = {"NAME": _database["NAME"]}
 
-# Files without a row are deleted, so tests must not see those of another database.
+# The site deletes stored files that have no database row, so tests must never use a real site's
+# storage.
 if S3_BUCKET and "test" not in S3_BUCKET:
     raise ImproperlyConfigured(f"{S3_BUCKET!r} is not a test bucket: its name must contain 'test'")
 if "test" not in Path(env.str("MEDIA_DIR", "")).name:
     MEDIA_ROOT = ARRIVING_UPLOADS_DIR = DATA_DIR / "test_media"
 
-INSTALLED_APPS.append("tests.support")  # its command `flush` runs after many tests
+INSTALLED_APPS.append("tests.support")  # overrides `flush`, which runs after many tests
 
 PASSWORD_HASHERS = ["accounts.hashers.FewRoundsBCrypt"]
-if not env.bool("RATE_LIMITS", False):  # tests of rates set their own
+if not env.bool("RATE_LIMITS", False):  # tests of rate limits set their own rates
     RATES = dict.fromkeys(RATES)

@@ -1,7 +1,8 @@
 """TLS to PostgreSQL, Redis, RabbitMQ and Elasticsearch, where their URLs ask for it.
 
-TLS_CA_FILE names the certificate authority for all servers; a URL may name its own by its client's
-parameter. Clients verify certificate and host name unless a URL says otherwise.
+TLS_CA_FILE is the certificate authority for all servers. A URL can override it with the query
+parameter that its client library defines. Clients verify certificate and host name unless a URL
+says otherwise.
 """
 
 import ssl
@@ -12,7 +13,7 @@ from django.core.exceptions import ImproperlyConfigured
 
 SYSTEM_AUTHORITIES = "system"  # libpq: the authorities that the operating system trusts
 
-# The parameter for the authority, by URL scheme. pika's is a dict in Python syntax.
+# The parameter for the authority, by URL scheme. For pika, the value is a dict in Python syntax.
 _CA_PARAMETERS = {"rediss": "ssl_ca_certs", "amqps": "ssl_options"}
 
 
@@ -26,7 +27,7 @@ def check_authority(name: str, file: object) -> None:
 
 
 def with_authority(name: str, url: str, file: str | None) -> str:
-    """Adds the CA file to a URL that asks for TLS and names no authority itself."""
+    """Adds the CA file to a URL that asks for TLS and does not specify its own."""
     parts = urlsplit(url)
     parameter = _CA_PARAMETERS.get(parts.scheme)
     if parameter is None:

@@ -24,7 +24,7 @@ class Command(BaseCommand):
         "Copies the databases, the media files and the secrets into a new subfolder of FOLDER. "
         "The site may run meanwhile. Files that the previous backup has take no more space."
     )
-    requires_system_checks = ()  # they import the modules of the web process
+    requires_system_checks = ()  # skipped, because they import all of the web modules
 
     def add_arguments(self, parser: argparse.ArgumentParser) -> None:
         parser.add_argument(

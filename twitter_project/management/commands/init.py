@@ -106,7 +106,10 @@ class Command(BaseCommand):
         return admin
 
     def _resume(self, file: Path, questions: Questions) -> administrator.Administrator | None:
-        """Goes on with an existing `.env`. Returns None if the site has an administrator."""
+        """Continues an installation that already has a `.env`.
+
+        Returns the administrator to create, or None if the site already has an administrator.
+        """
         file_variables = env_file.read(file)
         existing.check_env_file(file, file_variables, questions)
         existing.check_shell(environ, file_variables)

@@ -15,7 +15,7 @@ _BUSY_MESSAGE = "another transaction holds a lock that the migration needs"
 
 
 class Command(migrate.Command):
-    """Repeats a migration that did not get a table's lock (`common/postgresql/schema.py`)."""
+    """Retries a migration that did not get a table's lock (`common/postgresql/schema.py`)."""
 
     def handle(self, *args: Any, **options: Any) -> None:
         for _ in range(_MAX_ATTEMPTS):
@@ -36,6 +36,6 @@ class Command(migrate.Command):
 
 
 def _assign_site_id() -> None:
-    """Does nothing until all databases are migrated, so that they get the same id."""
+    """Assigns the site id, but only once all databases are migrated, so they get the same id."""
     with suppress(DatabaseError):
         assign_site_id()

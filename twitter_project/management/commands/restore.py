@@ -80,13 +80,15 @@ class Command(BaseCommand):
 def _choose_and_verify(folder: Path, name: str | None, report: Report) -> tuple[Path, Manifest]:
     """Returns the verified backup and its manifest.
 
-    It never falls back to an older backup, because the operator would lose more than expected.
+    It never falls back to an older backup, because the operator would lose more data than expected.
     """
     try:
         backup = folders.choose(folder, name)
         manifest = Manifest.read(backup)
-        with report.step(f"Verifying {backup} ({_describe(manifest)})", manifest.bytes) as advance:
-            verify(backup, manifest, advance)
+        with report.step(
+            f"Verifying {backup} ({_describe(manifest)})", manifest.bytes
+        ) as report_progress:
+            verify(backup, manifest, report_progress)
     except Damaged as error:
         raise CommandError(
             f"{error}; {_UNCHANGED_MESSAGE}. "
@@ -126,10 +128,13 @@ def _restore(backup: Path, manifest: Manifest, options: dict[str, Any], report: 
 
 
 def _prepare_redis(report: Report) -> None:
-    """Turns off snapshots as `init` does. After the restore, `init` would find Redis in use."""
+    """Turns off Redis' snapshots, as `init` does.
+
+    Running `init` after the restore is too late, because it does not change a Redis with keys.
+    """
     from twitter_project.installing import servers
 
-    with suppress(*OUTAGES):  # the restore reports it
+    with suppress(*OUTAGES):  # the restore itself reports an outage
         if not settings.REDIS_IS_CLUSTER and (note := servers.turn_off_snapshots()):
             report.info(note)
 

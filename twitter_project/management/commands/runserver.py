@@ -18,7 +18,8 @@ class Server:
     """Replaces Django's `WSGIServer`. It runs in this process, where a debugger works."""
 
     def __init__(self, address: tuple[str, int], *_: Any, ipv6: bool = False) -> None:
-        find_free_port(*address[:2])  # its error says how to choose another port
+        # This is only a check: if the port is in use, it raises an error that suggests another.
+        find_free_port(*address[:2])
         family = socket.AF_INET6 if ipv6 else socket.AF_INET
         self.socket = socket.create_server(address[:2], family=family)
         self.server_port = self.socket.getsockname()[1]
@@ -46,13 +47,13 @@ class Command(Runserver):
         super().handle(*args, **options)
 
     def inner_run(self, *args: Any, **options: Any) -> None:
-        """Runs in the child process that serves, after each reload."""
+        """Prepares the database and serves. It runs in a child process, after each reload."""
         host, port = self.addr, self.port  # type: ignore[attr-defined]  # set by Django's handle()
         try:
             prepare(host, port, migrate=settings.EMBEDDED_DATABASE, seed=None)
         except CommandError as error:
             self.stderr.write(f"CommandError: {error}")
-            os._exit(1)  # an exception would end this thread alone; Django exits here as well
+            os._exit(1)  # as Django does, because an exception would end only this thread
         super().inner_run(*args, **options)
 
     def on_bind(self, server_port: int) -> None:

@@ -10,7 +10,7 @@ from upkeep.program import PROGRAM
 
 
 class Command(sendtestemail.Command):
-    """Django's command, which also reports the result."""
+    """Extends Django's command to check the configuration and to report the result."""
 
     def handle(self, *args: Any, **options: Any) -> None:
         check_sender("EMAIL_FROM", settings.DEFAULT_FROM_EMAIL)

@@ -84,7 +84,8 @@ class Command(BaseCommand):
             return super().execute(*args, **options)
 
     def handle(self, *args: Any, **options: Any) -> None:
-        from twitter_project.server import request_bodies  # has metrics: import after share_metrics
+        # This module imports the metrics, which must not happen before `share_metrics`.
+        from twitter_project.server import request_bodies
 
         host, port = _resolve(options["host"]), options["port"]
         if options["workers"] > 1 and (settings.BACKGROUND_THREADS or not settings.REDIS_URL):
@@ -95,7 +96,7 @@ class Command(BaseCommand):
         connections.close_all()  # before the fork
         request_bodies.leave_one_free(options["threads"], for_files_too=not self.keeps_connections)
 
-        # Workers inherit Django and the settings. From Python 3.14 on, fork is not the default.
+        # Workers must be forked to inherit the loaded Django. Python 3.14 has another default.
         multiprocessing.set_start_method("fork", force=True)
         WorkerProcess.is_alive = _is_alive  # type: ignore[method-assign, assignment]
         server = Granian(
@@ -117,7 +118,7 @@ class Command(BaseCommand):
         load = partial(_load_application, options["threads"] if self.keeps_connections else None)
         spawn = None
         if self.keeps_connections:
-            from twitter_project.server import asgi_server  # other servers need no uvicorn
+            from twitter_project.server import asgi_server  # only this mode needs uvicorn
 
             spawn = asgi_server.serve
         server.serve(spawn, target_loader=load, wrap_loader=False)
@@ -128,7 +129,7 @@ class Command(BaseCommand):
 
 
 def format_greeting(url: str, *, with_demo: bool) -> str:
-    """Returns the lines that a server prints once it listens. They name only working log-ins."""
+    """Returns the text that a server prints once it listens, with the demo log-ins that work."""
     lines = [f"Serving on {url} (the API: {url}/docs). Ctrl-C stops."]
     if settings.EMBEDDED_DATABASE:
         lines.append(f"The data is in {settings.DATA_DIR.resolve()}")
@@ -145,7 +146,7 @@ def format_greeting(url: str, *, with_demo: bool) -> str:
 
 
 def prepare(host: str, port: int | str, *, migrate: bool, seed: bool | None) -> str:
-    """Readies the databases for a server that will listen there. Returns its URL.
+    """Prepares the databases for a server on this host and port. Returns its URL.
 
     With `seed=None` it seeds only an embedded database that has never had an account.
     """
@@ -161,7 +162,7 @@ def prepare(host: str, port: int | str, *, migrate: bool, seed: bool | None) -> 
     if _should_seed(seed):
         embedded_database.seed(is_public=is_public, if_new=not seed)
     if is_public:
-        from upkeep.seeding import demo  # has metrics: import after share_metrics
+        from upkeep.seeding import demo  # must be imported after `share_metrics`
 
         demo.refuse_known_admin()
     connections.close_all()
@@ -172,12 +173,12 @@ def _should_seed(option: bool | None) -> bool:
     return bool(settings.EMBEDDED_DATABASE) if option is None else option
 
 
-# Hooks of `on_startup`: granian calls them in the main process, after it has set its signal
-# handlers and before it forks its workers.
+# The next three functions are `on_startup` hooks. granian calls them in the main process, after it
+# has set its signal handlers and before it forks its workers.
 
 
 def _drain_before_stopping(seconds: float) -> None:
-    """Makes /ready say 503 at SIGTERM and SIGINT, and granian stop `seconds` later."""
+    """On SIGTERM or SIGINT, makes /ready respond with 503, and stops granian `seconds` later."""
     for number in _STOP_SIGNALS:
         stop = signal.getsignal(number)
         assert callable(stop)
@@ -217,10 +218,11 @@ def _call_when_listening(host: str, port: int, action: Callable[[], None]) -> No
 
 
 def _load_application(threads: int | None) -> Callable[..., Any]:
-    """Imports the application in a worker. granian handles signals only seconds later, after this.
+    """Imports the application in a worker, which takes seconds.
 
-    Until then SIGTERM ends the worker at once: it has no requests to finish. SIGINT stays blocked:
-    a terminal sends it to all processes, and the main process stops the workers.
+    granian installs its signal handlers only afterwards. Until then, SIGTERM ends the worker at
+    once: it has no requests to finish. SIGINT stays blocked: a terminal sends it to all processes,
+    and the main process stops the workers.
     """
     signal.signal(signal.SIGTERM, signal.SIG_DFL)
     signal.pthread_sigmask(signal.SIG_UNBLOCK, [signal.SIGTERM])
@@ -229,21 +231,22 @@ def _load_application(threads: int | None) -> Callable[..., Any]:
 
 
 def _is_alive(worker: WorkerProcess) -> bool:
-    """Replaces granian's method, which would warn that it kills a worker that has just ended.
+    """Returns whether the worker process is still running.
 
-    Another of its threads may have collected the exit status, and not stored it yet.
+    It replaces granian's method, which has a race: another thread may have collected the exit
+    status and not stored it yet. granian then warns that it kills a worker that has already ended.
     """
     return bool(worker.inner.is_alive()) and not wait([worker.inner.sentinel], 0)
 
 
 def _ready() -> dict[str, bool]:
-    from upkeep import probes  # has metrics: import after share_metrics
+    from upkeep import probes  # must be imported after `share_metrics`
 
     return {**probes.run_probes(probes.databases()), "server": not lifecycle.is_stopping()}
 
 
 def _resolve(host: str) -> str:
-    """Returns the host's first IPv4 address, or else IPv6 address. granian accepts no names."""
+    """Resolves a hostname, preferring IPv4, because granian accepts only IP addresses."""
     try:
         address_infos = socket.getaddrinfo(host, None, type=socket.SOCK_STREAM)
     except (OSError, UnicodeError):
@@ -253,7 +256,7 @@ def _resolve(host: str) -> str:
 
 
 def find_free_port(host: str, port: int) -> int:
-    """Returns the port, or the kernel's choice for port 0. Raises if the port is taken."""
+    """Raises if the port is in use. Returns the port, or the kernel's choice for port 0."""
     with _open_socket(host) as probe:
         probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         try:

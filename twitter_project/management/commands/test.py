@@ -39,9 +39,10 @@ class Command(BaseCommand):
         if not find_spec("pytest"):
             raise CommandError("pytest is not installed: run `make .venv/dev`, or `make test`")
         command = [sys.executable, "-m", "pytest", *translate(args, settings.BASE_DIR)]
-        environment = dict(os.environ)  # noqa: TID251 for pytest
-        # The variable takes precedence over pytest.ini, and tests empty the servers that they use.
+        environment = dict(os.environ)  # noqa: TID251 passed on to pytest
+        # Unset other settings, which would override pytest.ini: the tests erase the data on the
+        # servers that they use.
         if not environment.get(_SETTINGS_VARIABLE, "").startswith(_TEST_SETTINGS):
             environment.pop(_SETTINGS_VARIABLE, None)
         os.chdir(settings.BASE_DIR)
-        os.execve(sys.executable, command, environment)  # noqa: S606 this interpreter
+        os.execve(sys.executable, command, environment)  # noqa: S606 runs this interpreter
