@@ -50,7 +50,7 @@ class Backlog(Collector):
     """Collects the gauges, without the values of a database or broker that is down."""
 
     def __init__(self) -> None:
-        # one thread for each server, which keeps its connection
+        # Each server has its own thread, so that the thread's connection is reused between scrapes.
         self._threads: dict[str, ThreadPoolExecutor] = defaultdict(
             partial(ThreadPoolExecutor, 1, thread_name_prefix="backlog")
         )

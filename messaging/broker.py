@@ -1,4 +1,4 @@
-"""The interface of a message broker. `settings.BROKER` names the backend."""
+"""The interface of a message broker. `settings.BROKER` selects the backend."""
 
 import threading
 from collections.abc import Sequence
@@ -19,7 +19,7 @@ def dead_queue(queue: str) -> str:
 
 
 def aside_queue(queue: str) -> str:
-    """Returns the name of the queue in which messages wait while a node that they need is down."""
+    """Returns the delay queue in which messages wait while a Redis node that they need is down."""
     return f"{queue}.aside"
 
 
@@ -40,13 +40,13 @@ class Message:
 
 
 class Broker(Protocol):
-    """Every method raises `common.errors.Unavailable` while the broker can't be reached."""
+    """A message broker. Every method raises `Unavailable` while the broker is unreachable."""
 
     def declare(self, workers: Sequence[Worker]) -> None:
         """Creates the exchange and the workers' queues, without which messages would be lost."""
 
     def publish(self, messages: Sequence[Message]) -> list[Message]:
-        """Waits until every queue has confirmed or refused its messages.
+        """Publishes the messages, and waits until every queue has confirmed or refused them.
 
         Returns the refused messages, each with the `queue` that was full.
         """

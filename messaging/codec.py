@@ -36,7 +36,7 @@ def encode(event: Event) -> str:
 
 
 def decode(routing_key: str, body: bytes) -> Event:
-    """Raises `Poison` for an unknown type and for a body that doesn't fit its type.
+    """Decodes a message into its event. Raises `Poison` for an unknown type or an invalid body.
 
     The publisher may be newer or older than this process, so unknown fields are ignored and missing
     fields take their default.
@@ -61,7 +61,8 @@ def decode(routing_key: str, body: bytes) -> Event:
                 raise Poison(f"{name} is not {description}: {_quote(value)}") from None
     if len(values) < len(readers):
         raise Poison(f"{next(name for name in readers if name not in values)} is missing")
-    # A frozen dataclass's constructor would take as long as all the rest. Events have no logic.
+    # Bypass the frozen dataclass's constructor, which would double the time of decoding. That is
+    # safe because events have no logic in their constructors.
     event = object.__new__(event_class)
     vars(event).update(values)
     return event

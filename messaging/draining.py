@@ -11,9 +11,10 @@ from messaging.broker import aside_queue, broker
 from messaging.models import OutboxEvent, RefusedMessage
 
 _POLL_SECONDS = 0.1
-# The time for the batches in progress, which are not in their queues.
+# An extra wait for the batches that workers are handling, which a queue's depth does not include.
 HANDLING_SECONDS = 0.5
-# A handler may publish further events: a large author's fan-out publishes its next slice.
+# The wait is repeated because a handler may publish further events. For example, the fan-out to
+# many followers publishes its next slice.
 _DRAIN_ROUNDS = 2
 
 

@@ -1,6 +1,6 @@
 """Tracks whether this process's loops are up: the relay, and the worker of each queue.
 
-A loop that waits for a server is down, and comes up when the server is back.
+A loop is reported as down while it waits for an unavailable server.
 """
 
 from common.observability.metrics import LOOP_UP

@@ -23,7 +23,7 @@ class OutboxEvent(models.Model):
     created_at = models.DateTimeField()
     # when the broker confirmed it; null until then
     published_at = models.DateTimeField(null=True, blank=True)
-    # the trace of the change
+    # the trace context of the request that caused the event
     traceparent = models.CharField(max_length=55, null=True, blank=True)  # noqa: DJ001 null without tracing
 
     objects = OutboxEventQuerySet.as_manager()
@@ -47,7 +47,7 @@ class OutboxEvent(models.Model):
 class RefusedMessage(models.Model):
     """A message that a full queue of RabbitMQ refused. The relay publishes it to that queue again.
 
-    Its event is marked as published, and the other queues have it.
+    Its event is marked as published, and the other queues have received their copies.
     """
 
     id = models.BigAutoField(primary_key=True)
@@ -86,12 +86,12 @@ class QueuedMessage(models.Model):
 
 
 class SiteId(models.Model):
-    """The one row that names this database's site. See `messaging.pairing`."""
+    """The single row with the id of this database's site. See `messaging.pairing`."""
 
     id = models.SmallIntegerField(primary_key=True, default=1)
     # random; the storage and the search index carry it, too
     value = models.CharField(max_length=32)
-    # the site had no account, tweet or upload when it got the id
+    # whether the site had no account, tweet or upload when it got the id
     began_empty = models.BooleanField()
 
     def __str__(self) -> str:

@@ -19,7 +19,7 @@ from messaging.models import OutboxEvent
 
 # Published events are kept this long, so that operators can check whether an event was sent.
 EVENT_RETENTION = timedelta(days=2)
-# Rows in one statement. Old versions of SQLite accept 999 values.
+# The maximum number of rows per INSERT, because SQLite limits the values in a statement.
 _BATCH_SIZE = 240
 
 
@@ -36,7 +36,7 @@ def publish(*events: Event, service: str) -> None:
 
 
 def publish_alone(*events: Event, service: str) -> None:
-    """Writes events that describe no change in the database, such as the next slice of a task."""
+    """Writes events that do not accompany a database change, such as a task's next slice."""
     if events:
         with transactions.atomic(service):
             publish(*events, service=service)
@@ -83,7 +83,7 @@ def _insert(events: Sequence[Event], using: str) -> None:
         ]
         with connection.cursor() as cursor:
             cursor.execute(
-                f"INSERT INTO {table} (id, routing_key, body, created_at, traceparent) "  # noqa: S608 our name
+                f"INSERT INTO {table} (id, routing_key, body, created_at, traceparent) "  # noqa: S608 no user input
                 f"VALUES {', '.join(['(%s, %s, %s, %s, %s)'] * len(rows))} "
                 "ON CONFLICT (id) DO NOTHING RETURNING id",
                 [value for row in rows for value in row],

@@ -1,4 +1,4 @@
-"""Calls the functions that services list in `settings.PERIODIC`, again and again.
+"""Periodically calls the functions that services list in `settings.PERIODIC`.
 
 The relay runs each in a thread of its own, so that none waits for the broker or for another
 function.
@@ -52,17 +52,17 @@ def when(*work: WorkQuery) -> Callable[[F], F]:
 
 
 def paths() -> list[str]:
-    """Returns the functions of the services that this process serves."""
+    """Returns the periodic functions' paths for the services that this process serves."""
     return [path for service in settings.SERVICES for path in settings.PERIODIC.get(service, [])]
 
 
 def list_work(path: str) -> list[QuerySet[Any]]:
-    """Returns the queries that `when` has given to the function."""
+    """Returns the queries that the function declares with `@when`."""
     return [work(Now()) for work in _work_queries.get(import_string(path), ())]
 
 
 def run(path: str, stop: threading.Event) -> None:
-    """Runs until `stop` is set, whatever the function raises."""
+    """Calls the function periodically until `stop` is set, even if it raises errors."""
     seconds = (
         FAST_TICK_SECONDS if import_string(path) in _high_frequency_functions else TICK_SECONDS
     )
@@ -93,7 +93,7 @@ class Job:
 
     @property
     def idle_seconds(self) -> float:
-        """The time until the next call without work. Negative after work or an error."""
+        """The time until the next call if no work arrives; negative after work or an error."""
         return self._idle_until - time.monotonic()
 
     def run_once(self) -> None:

@@ -1,7 +1,7 @@
 """Publishes the events of the outbox to the broker, at least once, in the order of their ids.
 
 A full queue refuses its messages. The relay stores them in the database and publishes them again
-when the queue has room, so the other queues get theirs without delay.
+when the queue has room, so the other queues get their messages without delay.
 """
 
 import logging
@@ -32,8 +32,9 @@ from messaging.pruning import prune_batch
 from messaging.worker import Worker, workers
 
 BATCH_SIZE = 500
-# After a batch of this size the relay lets further events gather. Each batch costs the broker and
-# every worker some round trips, and each web process would wake the relay fifty times a second.
+# After a batch of this size the relay pauses, so that further events accumulate. Each batch costs
+# the broker and every worker some round trips, and without the pause each web process would wake
+# the relay fifty times a second.
 BUSY_BATCH_SIZE = 8
 GATHER_SECONDS = 0.08
 TIMER_SECONDS = 0.5  # the outbox is checked this often without a wake-up
@@ -41,8 +42,9 @@ RETRY_REFUSED_SECONDS = 1.0
 DECLARE_SECONDS = 60.0  # a deleted queue is declared again within this time
 PRUNE_SECONDS = 60.0
 PRUNE_BATCH_SECONDS = 1.0  # the pause after a batch that deleted some rows
-# The smallest full batch of old rows. After it the relay publishes pending events, and then prunes
-# again without a pause: a large site makes thousands of such rows a second.
+# If pruning deletes at least this many rows, more are probably waiting. The relay then publishes
+# pending events and prunes again without a pause, because a large site produces thousands of old
+# rows a second.
 FULL_PRUNE_BATCH_SIZE = 500
 
 log = logging.getLogger(__name__)
@@ -94,7 +96,7 @@ def relay_all(target_broker: Broker) -> int:
 
 
 def publish_refused(using: str, target_broker: Broker, limit: int = BATCH_SIZE) -> int:
-    """Publishes the messages that full queues refused to these queues again, oldest first.
+    """Retries publishing the messages that full queues have refused, oldest first.
 
     Returns the number that the queues accepted.
     """
@@ -111,7 +113,7 @@ def _publish_to_queue(using: str, target_broker: Broker, worker: Worker, limit: 
     stored_messages = RefusedMessage.objects.using(using).filter(queue=worker.queue)
     if not stored_messages.exists():
         return 0
-    target_broker.declare([worker])  # without its queue, RabbitMQ would refuse them again
+    target_broker.declare([worker])  # in case they were refused because the queue is missing
     with _atomic(using):
         rows = list(stored_messages.order_by("id").select_for_update(skip_locked=True)[:limit])
         refused_ids = {
@@ -148,7 +150,7 @@ def _read_refused(row: RefusedMessage) -> Message:
 def run(stop: threading.Event) -> None:
     """Runs until `stop` is set, in a thread for each database and each periodic function.
 
-    So an outage of one database delays no other.
+    With separate threads, an outage of one database does not delay the other databases.
     """
     down_databases = set(aliases())
     loops = {
@@ -190,7 +192,11 @@ def _relay_database(using: str, stop: threading.Event, down_databases: set[str])
 def _relay(
     using: str, watch: watches.Watch, stop: threading.Event, down_databases: set[str]
 ) -> None:
-    """Retries after outages of the broker and the database. All threads share `down_databases`."""
+    """Relays one database's outbox and prunes its old rows, until `stop` is set.
+
+    It retries after outages of the broker or the database. All relay threads share
+    `down_databases`.
+    """
     target_broker = broker()
     pauses = waits()
     is_woken = True
@@ -236,13 +242,13 @@ def _relay(
 
 
 def _mark_published(using: str, ids: Iterable[str]) -> None:
-    """Marks the events by raw SQL. With 500 ids, the ORM takes longer than the database."""
+    """Marks the events as published, in raw SQL: for 500 ids the ORM is slower than the query."""
     connection = connections[using]
     table = connection.ops.quote_name(OutboxEvent._meta.db_table)
     now = connection.ops.adapt_datetimefield_value(timezone.now())
     with connection.cursor() as cursor:
         cursor.execute(
-            f"UPDATE {table} SET published_at = %s WHERE id IN ({', '.join(ids)})",  # noqa: S608 our ids
+            f"UPDATE {table} SET published_at = %s WHERE id IN ({', '.join(ids)})",  # noqa: S608 no user input
             [now],
         )
 

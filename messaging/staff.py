@@ -1,4 +1,4 @@
-"""Publishes the actions of the services' own admin pages, for moderation's log."""
+"""Publishes the actions of the services' own admin pages, for the moderation log."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
@@ -10,7 +10,7 @@ from common.ids import new_id
 from messaging.events import StaffActed
 from messaging.outbox import publish
 
-# An event has the beginnings of the first tweets only, because its size is limited.
+# An event's size is limited, so it contains only the first few texts, and truncates them.
 _MAX_TEXTS, _MAX_TEXT_LENGTH = 20, 300
 
 

@@ -1,10 +1,10 @@
 """Wakes the relay after a commit, so that it publishes within milliseconds.
 
-`wake` never waits and never fails. If a wake-up is lost, the relay's timer finds the event.
-A `NOTIFY` inside the writing transaction would make all commits queue on one lock, which costs two
-thirds of the write throughput (docs/decisions/outbox.md). So a thread sends it
-after the commit, at most once in 20 ms. Each `NOTIFY` costs as much CPU as a tenth of a post.
-A process that runs the relay itself wakes it through a socket instead.
+`wake` never waits and never fails. If a wake-up is lost, the relay's timer finds the event. A
+`NOTIFY` inside the writing transaction would make all commits queue on one lock, which costs two
+thirds of the write throughput (docs/decisions/outbox.md). So a thread sends it after the commit, at
+most once in 20 ms. Each `NOTIFY` costs a tenth of the CPU time of posting a tweet. A process that
+runs the relay itself wakes it through a socket instead.
 """
 
 import logging
@@ -57,7 +57,7 @@ class InProcessWakeup:
 
 
 class _LocalRelay:
-    """The calling thread, and a socket by which other threads end its wait for PostgreSQL."""
+    """A relay thread of this process, with a socket through which other threads wake it."""
 
     def __init__(self) -> None:
         self.thread = threading.current_thread()
@@ -90,7 +90,7 @@ class PostgresWakeup:
             relay.wake()
             return
         if using in self._pending and self._sender and self._sender.is_alive():
-            return  # the next `NOTIFY` is sent after this commit
+            return  # a `NOTIFY` is already pending, and will cover this commit
         with self._lock:
             self._pending.add(using)
             if self._sender is None or not self._sender.is_alive():
@@ -109,8 +109,8 @@ class PostgresWakeup:
         connection = connections[using]
         try:
             with connection.wrap_database_errors:
-                # psycopg2 may have read a notification with a query's result; the socket stays
-                # silent then
+                # psycopg2 may already have read a notification along with a query's result. In that
+                # case the socket does not become readable, so check first.
                 if _take_notifications(connection.connection):
                     return True
                 ready, _, _ = select.select(
@@ -141,7 +141,7 @@ class PostgresWakeup:
     def _listen(self, using: str) -> bool:
         """Runs LISTEN, unless the connection already listens. Returns whether it did.
 
-        A pooler would lose the notifications.
+        This needs a direct connection, because notifications are lost behind a connection pooler.
         """
         connection = connections[using]
         connection.ensure_connection()

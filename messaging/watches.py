@@ -1,7 +1,8 @@
 """Tells a process's loops whether they have work, by one statement for all of them.
 
 Some thirty loops wait for rows: periodic jobs, the relay and the embedded broker's consumers. If
-each asked by itself, an idle site would spend most of its time on building and running queries.
+each loop polled separately, an idle site would spend most of its time on building and running
+queries.
 
 Time is divided into ticks. The first thread that asks in a tick runs the statement, and the others
 read its result. Idle loops sleep: one thread asks at the beginning of each tick, and wakes the
@@ -44,13 +45,14 @@ class Watch:
     group: "_Group"
 
     def has_work(self) -> bool:
-        """Returns whether a query has a row in this tick. A slow database counts as work, too."""
+        """Returns whether a query has a row in this tick, or True if the database is slow."""
         return self.group.has_work(self)
 
     def subscribe(self, wake: Callable[[], None], stop: threading.Event) -> None:
         """Calls `wake` from another thread in each tick with work, and once `stop` is set.
 
-        A statement that fails or is slow counts as work, so that each loop tries for itself.
+        If the shared statement fails or is slow, `wake` is called too, so that each loop runs its
+        own query.
         """
         self.group.subscribe(self, wake, stop)
 
@@ -93,7 +95,8 @@ class _Group:
         _call_all(self._subscribers.pop(stop).copy().values())
 
     def _wake_due(self, subscribers: dict[Watch, Callable[[], None]]) -> None:
-        # A lock on one loop's table must not delay the other loops.
+        # If the statement is slow, wake all loops. Otherwise a lock on one loop's table would delay
+        # the other loops.
         slow_query_timer = threading.Timer(self._seconds, _call_all, [subscribers.values()])
         slow_query_timer.start()
         try:
@@ -101,7 +104,7 @@ class _Group:
             for watch, wake in subscribers.items():
                 if watch in self.watches and self.has_work(watch):
                     wake()
-        except Exception:  # each loop meets the error itself, and reports it
+        except Exception:  # wake all loops, so that each runs into the error and reports it
             _call_all(subscribers.values())
         finally:
             slow_query_timer.cancel()
@@ -152,7 +155,7 @@ _groups: dict[tuple[str, float], _Group] = {}
 def watching(*queries: QuerySet[Any], seconds: float) -> Iterator[Watch]:
     """Yields a watch on the queries.
 
-    They must share a database, and each needs an order that makes it use its index.
+    They must share a database, and each needs an `order_by` that makes it use its index.
     """
     using = queries[0].db
     subqueries = [rows.values("pk")[:1].query.get_compiler(using).as_sql() for rows in queries]

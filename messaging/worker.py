@@ -2,8 +2,8 @@
 
 A handler takes a batch of events of one type, and must be idempotent. If it raises an outage, the
 broker backend keeps the messages and retries with backoff. While only a node of a Redis Cluster is
-down, it sets them aside for some seconds and goes on with others. Any other error makes its message
-a dead letter.
+down, the backend moves the affected messages to a delay queue for some seconds ("sets them aside"),
+and continues with other messages. Any other error makes its message a dead letter.
 """
 
 import logging
@@ -84,10 +84,10 @@ class _Failures:
 class Worker:
     queue: str
     handlers: Mapping[str, Handler]
-    # Handlers of repeated deliveries, where they differ.
+    # These handlers replace those in `handlers` for messages that are delivered again.
     redelivery_handlers: Mapping[str, Handler] = field(default_factory=dict)
     batch: int = BATCH_SIZE
-    # Whether a batch is handled type by type, for handlers that do not depend on their order.
+    # Whether a batch is handled type by type, for handlers that do not depend on the events' order.
     sorts_by_type: bool = False
     # Paths of functions that are called periodically beside the worker (`messaging.periodic`).
     periodic: Sequence[str] = ()
@@ -100,7 +100,7 @@ class Worker:
         """Handles the deliveries. Returns the tags of those that must become dead letters.
 
         Raises `Unavailable` while a dependency is down, and `PartlyUnavailable` while only one of
-        its nodes is. All deliveries can be handled again.
+        its nodes is. In both cases it is safe to handle all deliveries again.
         """
         decoded_deliveries = self._read_all(deliveries)
         failures = _Failures(
@@ -147,7 +147,7 @@ class Worker:
         return decoded_deliveries
 
     def read(self, routing_key: str, body: bytes) -> Event:
-        """Raises `Poison` for a message that none of the handlers can handle."""
+        """Decodes a message. Raises `Poison` if it is unreadable, too large or has no handler."""
         if routing_key not in self.handlers:
             raise Poison(f"{self.queue} does not handle {routing_key!r}")
         if len(body) > MAX_BODY_BYTES:
@@ -167,7 +167,7 @@ class Worker:
                 raise
             raise Unavailable(f"a dependency of {self.queue} is down: {error}") from error
         except Exception:
-            if len(group) > 1:  # one by one, so that only the failing events become dead letters
+            if len(group) > 1:  # retry one by one, to dead-letter only the failing events
                 return set().union(*(self._handle(handler, [pair]) for pair in group))
             delivery = group[0][0]
             log.exception(

@@ -43,10 +43,10 @@ def list_hosted_workers(service: str) -> list[Worker]:
 
 
 class WorkerCommand(BaseCommand):
-    """Runs `workers` and those of the services that its app hosts, each in a thread of its own."""
+    """Runs `workers`, and the workers of the services that its app hosts, in one thread each."""
 
     workers: tuple[Worker, ...]
-    requires_system_checks = ()  # they import the modules of the web process
+    requires_system_checks = ()  # skipped, because they import all of the web modules
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -74,6 +74,6 @@ class WorkerCommand(BaseCommand):
             future.result()
 
     def _ready(self, stop: threading.Event) -> dict[str, bool]:
-        """Returns whether each queue is being consumed, with its handlers' servers responding."""
+        """Returns, for each queue, whether it is consumed and its handlers' dependencies are up."""
         queues = (worker.queue for worker in self.workers)
         return {queue: loop_health.is_up(queue) and not stop.is_set() for queue in queues}

@@ -1,8 +1,8 @@
-"""The embedded broker. Its queues are rows, so a restart loses no message.
+"""The embedded broker. Its queues are in a database table, so messages survive a restart.
 
 It publishes in the relay's transaction, so an event moves from the outbox to the queues atomically.
 It works in one process only, because a `threading.Event` wakes the consumers. A consumer that
-keeps up also gets its messages in memory, so its only statement is the one that deletes them.
+keeps up also gets its messages in memory, so it queries the database only to delete them.
 """
 
 import logging
@@ -27,8 +27,9 @@ from messaging.broker import Message, dead_queue
 from messaging.models import QueuedMessage
 from messaging.worker import Delivery, Worker, workers
 
-# `bindings` has the routing keys by queue, as JSON. Each row has the number of events and
-# a message. Without messages, there is one row with nulls.
+# Moves pending events from the outbox into the queues. `bindings` maps each queue to its routing
+# keys, as JSON. Each result row has the total number of events and one queued message. If no
+# message was queued, there is one row with nulls.
 _MOVE_SQL = """
 WITH event AS (
     UPDATE messaging_outboxevent SET published_at = now() WHERE id = ANY(ARRAY(
@@ -50,14 +51,15 @@ SELECT id, message_id, routing_key, body, traceparent FROM messaging_queuedmessa
 WHERE queue = %s ORDER BY id LIMIT %s
 """
 _DELETE_SQL = "DELETE FROM messaging_queuedmessage WHERE id IN ({rows})"
-# The commit does not wait for the disk. If PostgreSQL loses it, the messages are handled again.
+# With this suffix, the commit does not wait for the disk. If a crash loses the deletion, the
+# messages are handled again.
 _WITHOUT_FLUSH_SQL = " RETURNING set_config('synchronous_commit', 'off', true)"
 
 log = logging.getLogger(__name__)
 
 
 class _Arrivals:
-    """Wakes the consumer of a queue. Keeps the messages of one commit at most."""
+    """Wakes the consumer of a queue, and hands it the messages of at most one commit in memory."""
 
     def __init__(self) -> None:
         self._lock = threading.Lock()
@@ -125,7 +127,7 @@ class InProcessBroker:
     def consume(self, worker: Worker, stop: threading.Event) -> None:
         queued_messages = self._queue(worker.queue).order_by("id")
         with watches.watching(queued_messages, seconds=watches.TICK_SECONDS) as watch:
-            # for messages from other processes, such as dead letters that are sent back
+            # The watch notices messages that other processes add, such as requeued dead letters.
             watch.subscribe(self._arrivals_in(worker.queue).announce, stop)
             self._consume(worker, stop)
 

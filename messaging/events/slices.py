@@ -1,4 +1,4 @@
-"""Events that a service sends to itself, to go on with work that is too much for one message."""
+"""Events that a service sends to itself, to continue work that is too much for one message."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -8,7 +8,7 @@ from messaging.events.base import Event
 
 @dataclass(frozen=True, kw_only=True)
 class RemovalSliced(Event):
-    """For tweets only: a deleted account may have more tweets, likes and reposts to delete."""
+    """Tells the tweets service to go on deleting a deleted account's tweets, likes and reposts."""
 
     routing_key = "tweets.removal_sliced"
     user_id: int
@@ -17,7 +17,7 @@ class RemovalSliced(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class RemainsSliced(Event):
-    """For tweets only: a deleted tweet has more likes, reposts or replies to process."""
+    """Tells the tweets service to process more of a deleted tweet's likes, reposts and replies."""
 
     routing_key = "tweets.remains_sliced"
     tweet_id: int
@@ -28,10 +28,10 @@ class RemainsSliced(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class FanOutSliced(Event):
-    """For feed only: the next slice of a large author's followers must get an entry."""
+    """Tells the feed service to push an entry to the next slice of its author's followers."""
 
     routing_key = "feed.sliced"
-    action: str  # push; earlier versions also publish remove
+    action: str  # "push"; earlier versions also publish "remove"
     entry_id: int
     author_id: int
     after_id: int  # followers up to this id are done
@@ -40,7 +40,7 @@ class FanOutSliced(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class PullEnded(Event):
-    """Only earlier versions publish it. Queues may still hold some, which feed ignores."""
+    """An event of earlier versions. Queues may still contain it; the feed service ignores it."""
 
     routing_key = "feed.pull_ended"
     author_id: int
@@ -51,7 +51,7 @@ class PullEnded(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class MergeSliced(Event):
-    """For feed only: more timelines lack the entries of a restored author."""
+    """Tells the feed service to merge a restored author's entries into more timelines."""
 
     routing_key = "feed.merge_sliced"
     author_id: int
@@ -61,7 +61,7 @@ class MergeSliced(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class AuthorSliced(Event):
-    """For search only: more of an author's tweets must be hidden or shown again."""
+    """Tells the search service to hide or unhide more of an author's tweets."""
 
     routing_key = "search.sliced"
     user_id: int
@@ -71,7 +71,10 @@ class AuthorSliced(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class AuthorCheckDeferred(Event):
-    """For search only: these tweets were indexed while accounts was down."""
+    """Tells the search service to check the authors of these tweets.
+
+    The tweets were indexed without that check, because the accounts service was down.
+    """
 
     routing_key = "search.check_deferred"
     ids: tuple[int, ...]
@@ -81,7 +84,7 @@ class AuthorCheckDeferred(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class NotificationsSliced(Event):
-    """For notifications only: a change concerns more notifications than one message handles.
+    """Tells the notifications service to apply a change to the next slice of notifications.
 
     The affected notifications match all ids that are set.
     """
@@ -97,7 +100,7 @@ class NotificationsSliced(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class PollSliced(Event):
-    """For notifications only: more voters must be notified of a poll's end or reset."""
+    """Tells the notifications service to notify more voters of a poll's end or reset."""
 
     routing_key = "notifications.poll_sliced"
     tweet_id: int
@@ -109,7 +112,7 @@ class PollSliced(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class FilteringSliced(Event):
-    """For notifications only: changed muted words concern more of a user's notifications."""
+    """Tells the notifications service to apply changed muted words to more notifications."""
 
     routing_key = "notifications.filtering_sliced"
     user_id: int
@@ -119,7 +122,7 @@ class FilteringSliced(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class EditSliced(Event):
-    """For notifications only: more users who reacted to an edited tweet must be notified."""
+    """Tells the notifications service to notify more users who reacted to an edited tweet."""
 
     routing_key = "notifications.edit_sliced"
     tweet_id: int
@@ -130,7 +133,10 @@ class EditSliced(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class EntryRemovalSliced(Event):
-    """For feed only: more followers of an author or of hashtags may have these deleted entries."""
+    """Tells the feed service to remove deleted entries from more timelines.
+
+    The timelines belong to the followers of the author or of the hashtags.
+    """
 
     routing_key = "feed.removal_sliced"
     ids: tuple[int, ...]
@@ -142,7 +148,10 @@ class EntryRemovalSliced(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class BuildDeferred(Event):
-    """For feed only: one of many users who just followed somebody needs a timeline."""
+    """Tells the feed service to build the timeline of a user who has just followed somebody.
+
+    The build is deferred when many such users need a timeline at once.
+    """
 
     routing_key = "feed.build_deferred"
     user_id: int
@@ -151,10 +160,10 @@ class BuildDeferred(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class RenamingSliced(Event):
-    """For media only: more of an author's uploads may need new names."""
+    """Tells the media service to give new file names to more of an author's uploads, if needed."""
 
     routing_key = "media.renaming_sliced"
     user_id: int
-    other_ids: tuple[int, ...] = ()  # the other users of blocks; none after a lost follower
+    other_ids: tuple[int, ...] = ()  # the other party of each block; empty for a lost follower
     before_id: int  # uploads with this id or greater are done
     at: datetime

@@ -20,8 +20,8 @@ class TweetCreated(Event):
     visibility: str = "public"
     mentioned_ids: tuple[int, ...] = ()  # for a direct message, its stored recipients
     language: str = ""
-    has: tuple[str, ...] = ()  # see `grpc_services.tweet_parts`
-    is_sensitive: bool = False  # it is marked so, or has a content warning
+    has: tuple[str, ...] = ()  # the kinds of content in it: see `grpc_services.tweet_parts`
+    is_sensitive: bool = False  # it is marked as sensitive, or has a content warning
     # its warning, alt texts and poll options; empty for a direct message
     other_texts: tuple[str, ...] = ()
 
@@ -51,7 +51,10 @@ class TweetEdited(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class TweetsAmended(Event):
-    """These tweets changed without an edit: they lost media, or were marked or completed."""
+    """These tweets changed without an edit.
+
+    For example, they lost media, were marked as sensitive, or had derived columns backfilled.
+    """
 
     routing_key = "tweet.amended"
     ids: tuple[int, ...]
@@ -64,16 +67,17 @@ class TweetDeleted(Event):
     id: int
     user_id: int
     deleted_at: datetime
-    tags: tuple[str, ...] = ()  # folded; only for a public tweet
+    tags: tuple[str, ...] = ()  # folded hashtags; set only for a public tweet
     visibility: str = "public"
     mentioned_ids: tuple[int, ...] = ()  # its recipients
     parent_id: int | None = None
     parent_user_id: int | None = None
     quote_of: int | None = None
     quote_user_id: int | None = None
-    deleted_by: str = "author"  # or moderator
-    media_ids: tuple[int, ...] | None = None  # covers all versions; None from processes of format 3
-    discarded_media_ids: tuple[int, ...] = ()  # the author does not want to post them again
+    deleted_by: str = "author"  # "author" or "moderator"
+    # The uploads of all versions of the tweet. None if an older release (format 3) sent the event.
+    media_ids: tuple[int, ...] | None = None
+    discarded_media_ids: tuple[int, ...] = ()  # uploads that the author will not post again
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -96,7 +100,10 @@ class TweetUnliked(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class PollVoted(Event):
-    """A vote was counted, or removed with its account. The choices stay in tweets."""
+    """A vote was cast, or was removed because the voter's account was deleted.
+
+    The event omits the chosen options, which only the tweets service knows.
+    """
 
     routing_key = "poll.voted"
     tweet_id: int
@@ -145,7 +152,7 @@ class MediaChanged(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class LinkChanged(Event):
-    """A tweet's link for a preview was added, changed or removed, or it gave no preview."""
+    """The link that a tweet previews was added, changed or removed, or yielded no preview."""
 
     routing_key = "tweet.link_changed"
     tweet_id: int
@@ -184,7 +191,7 @@ class TrendModerated(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class DraftFailed(Event):
-    """A scheduled draft was refused at its time."""
+    """A scheduled draft could not be posted when it was due."""
 
     routing_key = "draft.failed"
     id: int
@@ -204,7 +211,10 @@ class DraftFailureCleared(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class MarksChanged(Event):
-    """For tweets only: a user's bookmarks, pins or muted threads changed. It names no tweet."""
+    """Tells the tweets service that a user's bookmarks, pins or muted threads changed.
+
+    The event does not say which tweet is affected.
+    """
 
     routing_key = "tweets.marks_changed"
     user_id: int
@@ -213,7 +223,7 @@ class MarksChanged(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class ChatRead(Event):
-    """A member has read a chat's messages up to this id, or has written after them."""
+    """A member has read a chat's direct messages up to `up_to`, or has sent a later message."""
 
     routing_key = "chat.read"
     user_id: int

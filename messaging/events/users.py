@@ -38,7 +38,7 @@ class UserRestored(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class UserLimited(Event):
-    """Search, trends and public lists leave a user out, or do so no longer."""
+    """A user was excluded from search, trends and public lists, or was included again."""
 
     routing_key = "user.limited"
     id: int
@@ -47,14 +47,14 @@ class UserLimited(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class StaffActed(Event):
-    """A member of staff acted on an account in the admin, outside moderation's queue."""
+    """A member of staff acted on an account in the admin, outside the moderation queue."""
 
     routing_key = "staff.acted"
     id: int  # the action's id
     user_id: int
     moderator: str  # a username
     kind: str  # suspend, restore, remove, remove_media or remove_preview
-    subject_ids: tuple[int, ...] = ()  # the tweets, the uploads, or the suspensions that end
+    subject_ids: tuple[int, ...] = ()  # the affected tweets or uploads, or the ended suspensions
     texts: tuple[str, ...] = ()  # the texts of the first few tweets
     media_ids: tuple[int, ...] = ()  # the tweets' uploads
     link_keys: tuple[str, ...] = ()  # the keys of their removed previews
@@ -73,7 +73,7 @@ class ModerationDecided(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class ModerationRequested(Event):
-    """For moderation only: a report or an appeal about a user has entered the queue."""
+    """Tells the moderation service that a report or appeal about a user awaits a moderator."""
 
     routing_key = "moderation.requested"
     user_id: int
@@ -82,7 +82,7 @@ class ModerationRequested(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class ReportsClosed(Event):
-    """An action closed reports of these users. It does not say whom they reported."""
+    """A moderator closed reports that these users filed. The event omits whom they reported."""
 
     routing_key = "reports.closed"
     id: int  # this event's id
@@ -99,7 +99,7 @@ class UserDeleted(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class FollowersRemoved(Event):
-    """A batch of a deleted account's follows was deleted."""
+    """A batch of followers was removed from a deleted account."""
 
     routing_key = "user.followers_removed"
     user_id: int  # the account that they followed
@@ -145,7 +145,7 @@ class FollowRequested(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class FollowAccepted(Event):
-    """The locked account accepts; a `user.followed` is published, too."""
+    """A locked account accepted a follow request. A `user.followed` event is published, too."""
 
     routing_key = "follow.accepted"
     follower_id: int
@@ -155,7 +155,7 @@ class FollowAccepted(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class FollowRefused(Event):
-    """The locked account refuses, or the follower withdraws the request."""
+    """A follow request was refused by the locked account, or withdrawn by its sender."""
 
     routing_key = "follow.refused"
     follower_id: int
@@ -206,7 +206,7 @@ class FiltersChanged(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class TagFollowed(Event):
-    """A user follows a hashtag, or follows it no longer."""
+    """A user followed or unfollowed a hashtag."""
 
     routing_key = "tag.followed"
     user_id: int

@@ -1,8 +1,9 @@
 """The site id, which pairs a site's databases with its storage and its search index.
 
-Files without a row are deleted, and so are documents without a tweet. Beside the wrong database
-that would be all of them. So every such deletion first compares the ids.
+The site deletes stored files that have no database row, and search documents that have no tweet. If
+it were connected to the wrong database, it would delete all of them. So every such deletion first
+compares the ids.
 
-The package is here because this app has its tables in every database. `search/pairing.py` handles
-the index.
+The package is in `messaging` because this app has its tables in every database. `search/pairing.py`
+handles the index.
 """

@@ -26,10 +26,11 @@ def assign_id(databases: Collection[str], *, began_empty: bool) -> None:
         using for using in databases if not SiteId.objects.using(using).exists()
     )
     value = secrets.token_hex(16)
-    # Another process may be first. The databases commit one right after the other.
+    # An IntegrityError means that another process has assigned an id first. The transactions are
+    # nested, so that the databases commit one right after the other.
     with suppress(IntegrityError), ExitStack() as transactions:
         for using in unpaired_databases:
-            transactions.enter_context(transaction.atomic(using))  # noqa: TID251 not for a service
+            transactions.enter_context(transaction.atomic(using))  # noqa: TID251 takes a database, not a service
             SiteId.objects.using(using).create(value=value, began_empty=began_empty)
 
 
@@ -47,7 +48,7 @@ def require_one_site(databases: Collection[str]) -> None:
 
 
 def adopt() -> None:
-    """Gives all databases the id of accounts' database."""
+    """Gives all databases the site id of the accounts service's database."""
     site = get_site("accounts")
     for using in connections:
         values = {"value": site.id, "began_empty": site.began_empty}
@@ -61,6 +62,7 @@ def describe(using: str) -> str:
 def _get(using: str) -> Site:
     rows = SiteId.objects.using(using)
     if (row := rows.first()) is None:
-        assign_id({using, *aliases()}, began_empty=True)  # the stricter rule of `belongs_to_site`
+        # `began_empty=True` selects the stricter rule in `belongs_to_site`.
+        assign_id({using, *aliases()}, began_empty=True)
         row = rows.get()
     return Site(row.value, row.began_empty)

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 # This many files or documents are looked up in the database. It is far more than the demo has:
-# listings are ordered, so a small sample could hold nothing else.
+# listings are ordered, so a small sample could consist of demo data alone.
 SAMPLE_SIZE = 20_000
 
 REMEDY_MESSAGE = (
@@ -47,7 +47,7 @@ def belongs_to_site(site: Site, sample: Sample) -> bool:
     """Returns whether the database has rows for most of the sample.
 
     A database that began empty must have rows for all of it. Otherwise a development database could
-    outnumber a small site's files by its demo data.
+    claim a small site's storage, once its demo files outnumber the site's own files there.
     """
     return not sample.unknown_count or (
         not site.began_empty and sample.known_count > sample.unknown_count

@@ -44,7 +44,10 @@ def read_id() -> str | None:
 
 
 def check() -> bool:
-    """Returns whether the storage has its id yet. Raises `Mismatch`, and writes no file."""
+    """Raises `Mismatch` if the storage belongs to another site. It does not write anything.
+
+    Returns True if the storage has this site's id, and False if it has no id yet.
+    """
     site, storage_id = databases.get_site("media"), read_id()
     database = databases.describe(alias("media"))
     if storage_id == site.id:
@@ -59,14 +62,20 @@ def check() -> bool:
 
 
 def require() -> None:
-    """Raises `Mismatch` unless files may be deleted. Pairs a storage that is evidently ours."""
+    """Raises `Mismatch` unless files may be deleted.
+
+    If the storage has no id yet and its files match the database, this writes the site id to it.
+    """
     databases.require_one_site(aliases())
     if not check():
         adopt()
 
 
 def may_delete() -> bool:
-    """Runs `require` for periodic jobs. Logs a mismatch, and samples again only after a pause."""
+    """Returns whether a periodic job may delete files, as decided by `require`.
+
+    A mismatch is logged, and the files are not sampled again for `_PAUSE_SECONDS`.
+    """
     global _last_refusal
     state = (describe(), read_id(), databases.get_site("media").id)
     if (
@@ -86,12 +95,12 @@ def may_delete() -> bool:
 
 
 def belongs_to_another_site() -> bool:
-    """Returns whether the storage has another site's id. A missing id does not count."""
+    """Returns whether the storage has another site's id. Returns False if it has no id."""
     return read_id() not in (None, databases.get_site("media").id)
 
 
 def adopt() -> None:
-    """Writes the id of media's database, whole or not at all."""
+    """Writes the site id of the media service's database to the storage, atomically."""
     content = f"{databases.get_site('media').id}\n"
     with storage_access():
         if not isinstance(default_storage, FileSystemStorage):

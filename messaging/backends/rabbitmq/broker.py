@@ -29,12 +29,13 @@ from messaging.worker import BATCH_SIZE, Worker, workers
 
 # RabbitMQ keeps giving messages to the consumer of a dead host until it has missed two heartbeats.
 HEARTBEAT_SECONDS = 10
-# A connection for single calls sends no heartbeats while it is idle.
+# The connection for one-off calls does not send heartbeats while idle, so its timeout is longer.
 IDLE_HEARTBEAT_SECONDS = 60
-# A publisher holds rows of the outbox, so it finds a dead connection sooner.
+# The relay locks rows of the outbox while it publishes, so its publisher must detect a dead
+# connection sooner.
 PUBLISHER_HEARTBEAT_SECONDS = 5
 
-# How often a dead letter is returned to its queue before a copy replaces it.
+# Listing a dead letter requeues it. After this many times, it is replaced by a fresh copy.
 _MAX_RETURNS = 10
 
 T = TypeVar("T")
@@ -50,7 +51,9 @@ class RabbitMQBroker:
         self._thread = threading.local()
 
     def declare(self, workers: Sequence[Worker]) -> None:
-        """Declares on a new connection. An idle connection may be dead, which takes a minute to
+        """Declares the exchange and the workers' queues.
+
+        It opens a new connection, because an idle connection may be dead, which takes a minute to
         detect.
         """
         try:
@@ -87,7 +90,8 @@ class RabbitMQBroker:
     def _publisher(self) -> Publisher:
         """Returns this thread's publisher. Declares all queues before it opens a new publisher.
 
-        RabbitMQ may have lost them with the last connection, and drops messages without a queue.
+        RabbitMQ may have lost the queues when the last connection broke, and it drops a message
+        that has no queue.
         """
         publisher: Publisher | None = getattr(self._thread, "publisher", None)
         if publisher is None or not publisher.is_open:
@@ -147,10 +151,11 @@ class RabbitMQBroker:
         self._call(lambda channel: channel.queue_purge(queue))
 
     def dead_letters(self, worker: Worker, limit: int) -> list[Message]:
-        """Returns the oldest dead letters, and replaces often-returned messages by fresh copies.
+        """Returns the oldest dead letters, and replaces often-requeued messages by fresh copies.
 
-        RabbitMQ counts how often a message was returned, and deletes it at the queue's delivery
-        limit, which is 20 by default since version 4.0.
+        Reading a message without acknowledging it requeues it. RabbitMQ counts these deliveries,
+        and deletes the message at the queue's delivery limit, which is 20 by default since version
+        4.0.
         """
         queue = dead_queue(worker.queue)
 

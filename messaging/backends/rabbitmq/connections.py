@@ -20,8 +20,9 @@ log = logging.getLogger(__name__)
 class _TolerantProperties(spec.BasicProperties):
     """Properties that are empty if they can't be decoded.
 
-    For example, a header's time in milliseconds lies beyond Python's years. An error here would end
-    the worker, and then each worker to which RabbitMQ delivers the message next.
+    For example, a header's timestamp in milliseconds is out of range for `datetime`. Without this
+    class, the error would crash the worker, and then each worker to which RabbitMQ delivers the
+    message next.
     """
 
     def decode(self, encoded: bytes, offset: int = 0) -> Any:
@@ -33,7 +34,7 @@ class _TolerantProperties(spec.BasicProperties):
             return self
 
 
-# The table by which pika decodes the properties of a message.
+# Make pika decode the properties of all messages with that class.
 spec.props[spec.Basic.INDEX] = _TolerantProperties
 
 
@@ -41,7 +42,7 @@ def connect(parameters: pika.URLParameters) -> pika.BlockingConnection:
     try:
         return pika.BlockingConnection(parameters)
     except (OSError, AMQPConnectorException) as error:
-        # for example an unknown host, a refused certificate, a handshake that hangs
+        # For example, the host is unknown, the certificate is refused, or the handshake hangs.
         raise AMQPConnectionError(error) from error
 
 

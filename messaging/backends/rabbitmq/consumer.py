@@ -23,7 +23,7 @@ from messaging.backends.rabbitmq.queues import acknowledge, declare_queue
 from messaging.broker import EXCHANGE, Message, aside_queue
 from messaging.worker import Delivery, PartlyUnavailable, Worker
 
-# A consumer holds at most this many messages and batches. Other consumers handle the rest.
+# A consumer prefetches at most this many messages and batches. Other consumers handle the rest.
 _MAX_PREFETCHED_MESSAGES = 1000
 _MAX_PREFETCHED_BATCHES = 10
 
@@ -59,7 +59,7 @@ class Heartbeats:
 
     @contextmanager
     def in_background(self) -> Iterator[None]:
-        """Sends heartbeats, so the caller must not use the connection inside the block."""
+        """Lends the connection to the heartbeat thread. The block must not use the connection."""
         self._in_use.release()
         try:
             yield
@@ -89,7 +89,7 @@ class Consumer:
         stop: threading.Event,
         publish: Callable[[Sequence[Message]], list[Message]],
     ) -> None:
-        """`publish` uses another connection: RabbitMQ's alarms block publishing connections."""
+        """`publish` must use another connection, since RabbitMQ blocks publishers in an alarm."""
         self._connection = connection
         self._heartbeats = heartbeats
         self._worker = worker
@@ -115,7 +115,7 @@ class Consumer:
             return False
         queue = self._worker.queue
         for pause in waits():
-            close_old_connections()  # a worker has no requests after which Django would do it
+            close_old_connections()  # Django does this only around HTTP requests
             try:
                 with self._heartbeats.in_background():
                     dead_tags = self._process(batch)
@@ -133,7 +133,10 @@ class Consumer:
         return True
 
     def _process(self, batch: Sequence[Delivery]) -> set[int]:
-        """Returns the tags of the dead letters. All others are handled or set aside."""
+        """Handles the batch, and returns the tags of the messages to dead-letter.
+
+        Messages that need a Redis node that is down are set aside: they are moved to a delay queue.
+        """
         queue = self._worker.queue
         try:
             return self._worker.process(batch)
@@ -148,8 +151,10 @@ class Consumer:
             return set(error.dead_tags)
 
     def _set_aside(self, messages: Sequence[Message]) -> None:
-        """Publishes with its own retries, as handling the batch again would set aside a second
-        copy.
+        """Publishes the messages to the delay queue, and retries until that succeeds.
+
+        It does not leave the retry to the caller, because handling the batch again would set aside
+        a second copy.
         """
         for pause in waits():
             try:
@@ -184,6 +189,6 @@ class Consumer:
             seconds -= _POLL_SECONDS
 
     def _require_open(self) -> None:
-        """Raises if a heartbeat has found the connection lost. pika would raise ValueError."""
+        """Raises an AMQP error if the connection is lost. pika itself would raise ValueError."""
         if not self._connection.is_open:
             raise AMQPConnectionError("the connection was lost during a handler")

@@ -1,6 +1,6 @@
 """Finds quorum queues that would not survive a node's loss, because a member is offline or behind.
 
-A member that has returned counts as online before it has caught up with its leader.
+RabbitMQ reports a restarted member as online even before it has caught up with its leader.
 """
 
 import time
@@ -52,7 +52,8 @@ def find_lagging_queues(
     if offline_names or not has_status:
         return offline_names
 
-    # Under load a follower is always a little behind, so it gets a second look.
+    # Under load a follower is always a little behind, so a lagging queue is checked again after a
+    # pause.
     target_indexes = {}
     for queue in queues:
         status = _read_status(fetch_json, queue)
@@ -84,5 +85,5 @@ def _has_reached(status: Status, index: int) -> bool:
 
 
 def _read_number(member: dict[str, Any], column: str) -> int:
-    """Returns 0 for a member that does not respond, whose columns are empty."""
+    """Returns the column's value, or 0 if it is empty because the member does not respond."""
     return int(member[column] or 0)

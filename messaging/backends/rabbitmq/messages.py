@@ -40,7 +40,11 @@ def count_returns(method: Any, properties: BasicProperties, body: bytes) -> int:
 
 
 def _routing_key(method: Any, properties: BasicProperties) -> str:
-    """Returns the event's type. A dead letter's routing key is its queue's name instead."""
+    """Returns the event's type.
+
+    The delivery's routing key is only a fallback, because dead-lettering replaces it with the name
+    of a queue.
+    """
     if properties.type:
         return _text(properties.type)
     deaths: Any = (properties.headers or {}).get("x-death")

@@ -55,18 +55,18 @@ class Publisher:
     """A connection in confirm mode.
 
     Its event loop runs in a thread of its own, so heartbeats find a dead connection between
-    batches, too. The methods are for one other thread.
+    batches, too. Only one other thread may call its methods.
 
     A late confirm does not mean that the message is lost. During a memory or disk alarm RabbitMQ
-    reads nothing from a connection that publishes, and handles everything in it afterwards. So the
-    publisher remembers the messages of a failed `publish`, and a repeated call waits for their
-    confirms instead of publishing them again. `forget` ends this.
+    reads nothing from a connection that publishes, and processes the pending data once the alarm
+    ends. So the publisher remembers the messages of a failed `publish`, and a repeated call waits
+    for their confirms instead of publishing them again. `forget` clears the remembered messages.
     """
 
     def __init__(self, parameters: pika.URLParameters) -> None:
         self._changed = threading.Condition()
         self._error = ""
-        self._alarm = ""  # why RabbitMQ takes no messages now: low on memory or disk
+        self._alarm = ""  # why RabbitMQ is blocking publishers: low on memory or disk
         self._channel: Any = None
         self._tags: dict[_Key, int] = {}  # delivery tags of the messages since the last `forget`
         self._last_tag = 0
@@ -103,7 +103,7 @@ class Publisher:
         return str((self._connection.server_properties or {})["version"])
 
     def publish(self, messages: Sequence[Message]) -> list[Message]:
-        """Returns the messages that a full queue refused or that are in no queue.
+        """Publishes the messages. Returns those that were unroutable or refused by a full queue.
 
         Raises `Unavailable` during an alarm, or if the confirms take too long.
         """
@@ -143,9 +143,7 @@ class Publisher:
                 raise Unavailable(f"RabbitMQ: no confirm within {_CONFIRM_SECONDS:.0f} s")
 
     def close(self) -> None:
-        """Closes the connection. During an alarm it returns at once, and the connection closes
-        later.
-        """
+        """Closes the connection. During an alarm, it returns without waiting for the close."""
 
         def close() -> None:
             if self._connection.is_open:
@@ -173,10 +171,10 @@ class Publisher:
         self._channel = channel
 
     def _probe(self) -> None:
-        """Publishes a message for no queue.
+        """Publishes an empty, unroutable message, to find out whether RabbitMQ has an alarm.
 
-        RabbitMQ tells a connection about an alarm only when it publishes. So no other message is in
-        progress when an alarm meets a new connection.
+        RabbitMQ reports an alarm to a connection only when that connection publishes. With this
+        probe, a new connection learns of the alarm before it sends any real message.
         """
         self._channel.basic_publish("", "", b"")
         with self._changed:
@@ -195,7 +193,7 @@ class Publisher:
             self._on_channel_close(None, error)
 
     def _on_return(self, _: Any, method: Any, properties: BasicProperties, body: bytes) -> None:
-        """Marks a message that reached no queue as refused. Its confirm follows."""
+        """Marks an unroutable message as refused. RabbitMQ still confirms it afterwards."""
         queue = None if method.exchange else method.routing_key
         tag = self._tags.get((str(properties.message_id or ""), queue, body))
         if tag is not None:

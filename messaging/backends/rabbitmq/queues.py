@@ -9,16 +9,16 @@ from pika.spec import BasicProperties
 from messaging.broker import EXCHANGE, aside_queue, dead_queue
 from messaging.worker import Delivery, Worker
 
-# The last resort against a message that kills its worker. Unreadable messages are rejected at once.
+# A message is dead-lettered after this many deliveries, in case it keeps crashing its worker.
+# Unreadable messages are rejected at once.
 DELIVERY_LIMIT = 50
 MAX_LENGTH = 1_000_000
 MAX_DEAD_LETTERS = 100_000
 # Messages that are set aside return to their queue after this time.
 ASIDE_SECONDS = 2.0
 
-ReceivedMessage: TypeAlias = tuple[
-    Any, BasicProperties, bytes
-]  # pika's method, properties and body
+# pika's method frame, properties and body.
+ReceivedMessage: TypeAlias = tuple[Any, BasicProperties, bytes]
 
 
 def declare_queue(channel: BlockingChannel, worker: Worker) -> None:
@@ -42,7 +42,7 @@ def _dead_letter_arguments(queue: str) -> dict[str, Any]:
     """Returns the arguments that send a queue's rejected and expired messages to `queue`."""
     return {
         "x-max-length": MAX_LENGTH,
-        "x-overflow": "reject-publish",  # a condition of at-least-once dead letters
+        "x-overflow": "reject-publish",  # required for at-least-once dead-lettering
         "x-dead-letter-exchange": "",
         "x-dead-letter-routing-key": queue,
         "x-dead-letter-strategy": "at-least-once",

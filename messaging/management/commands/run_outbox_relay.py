@@ -11,7 +11,7 @@ from messaging.worker_command import require_broker, stop_on_signals
 
 
 class Command(BaseCommand):
-    requires_system_checks = ()  # they import the modules of the web process
+    requires_system_checks = ()  # skipped, because they import all of the web modules
     help = (
         "Publishes the events of the outbox to RabbitMQ until SIGTERM or Ctrl-C. It also runs the "
         "periodic jobs, which post scheduled tweets, end polls and mutes, send mail and delete old "
