@@ -1,6 +1,6 @@
-"""Keeps a restore apart from the servers and backups that use the same data folder.
+"""A lock that keeps a restore from running while a server or a backup uses the data folder.
 
-They lock the folder itself, so a server needs no right to write to it.
+The lock is taken on the folder itself, so a server does not need write permission there.
 """
 
 import fcntl

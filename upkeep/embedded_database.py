@@ -55,6 +55,10 @@ def _lock_path() -> Path:
 
 
 def seed(*, is_public: bool, if_new: bool) -> None:
-    """Writes the demo data once; with an admin only on loopback, since its password is printed."""
+    """Writes the demo data, unless it exists.
+
+    alice becomes an administrator only if the server listens on loopback, because her password is
+    public.
+    """
     admin = settings.EMBEDDED_DATABASE and not is_public
     call_command("seed_demo", admin=admin, if_new=if_new, verbosity=0)

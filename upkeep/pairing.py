@@ -1,4 +1,4 @@
-"""The site id in all backends of a site. `messaging.pairing` explains it."""
+"""Assigns and checks the site id across all backends. See `messaging.pairing`."""
 
 from collections.abc import Callable, Collection
 

@@ -1,8 +1,8 @@
 """The probes behind /ready, which find out which backends respond.
 
-A busy process must not look as if its database were down: its traffic would move to the others
-and overload them. So a result is shared by all requests of a second, and stays valid for some
-seconds more while the next probe runs.
+A busy process must not look as if its database were down: its traffic would move to the other
+processes and overload them. So a result is shared by all requests within a second, and stays valid
+for some seconds more while the next probe runs.
 
 Backends are probed in parallel, each by one thread, so a server that hangs costs one thread.
 """
@@ -52,9 +52,7 @@ _runners: dict[str, "_ProbeRunner"] = {}
 
 
 def run_probes(probes: Mapping[str, Probe]) -> dict[str, bool]:
-    """Returns whether each backend is up. A probe without a result by the deadline counts as
-    down.
-    """
+    """Returns whether each backend is up. A probe that misses the deadline is reported as down."""
     with _lock:
         runners = {name: _runners.get(name) or _ProbeRunner(name) for name in probes}
         _runners.update(runners)
@@ -65,7 +63,7 @@ def run_probes(probes: Mapping[str, Probe]) -> dict[str, bool]:
 
 
 def reset() -> None:
-    """Drops all results and threads. A forked process has results without the threads."""
+    """Drops all results and threads. It runs after a fork, which does not copy threads."""
     global _lock
     _lock = threading.Lock()
     for runner in _runners.values():
@@ -153,13 +151,19 @@ def redis(url: str) -> None:
 
 
 def redis_cluster(urls: Sequence[str]) -> None:
-    """Fails only if the whole cluster is down. No other process could serve a missing slot."""
+    """Raises only if the whole cluster is down.
+
+    An unserved slot is ignored, because moving the traffic to another process would not help.
+    """
     if not read_state(urls, timeout=_NODE_TIMEOUT_SECONDS).is_ok:
         raise RuntimeError("the cluster is down")
 
 
 def rabbitmq(url: str) -> None:
-    """Connects, over TLS if the URL asks for it. RabbitMQ logs unfinished AMQP handshakes."""
+    """Opens a TCP connection, with TLS if the URL asks for it.
+
+    It does not begin an AMQP handshake, because RabbitMQ logs unfinished handshakes.
+    """
     parts = urlsplit(url)
     host, is_secure = parts.hostname or "localhost", parts.scheme == "amqps"
     address = (host, parts.port or (5671 if is_secure else 5672))
@@ -169,14 +173,14 @@ def rabbitmq(url: str) -> None:
 
 
 def _tls_context(url: str) -> ssl.SSLContext:
-    import pika  # web processes need it here alone
+    import pika  # imported late, because web processes need it only here
 
     options = pika.URLParameters(url).ssl_options
     return options.context if options else ssl.create_default_context()
 
 
 def elasticsearch(url: str) -> None:
-    from elasticsearch import Elasticsearch  # a slow import, needed with a real index alone
+    from elasticsearch import Elasticsearch  # a slow import, needed only with Elasticsearch
 
     with Elasticsearch(
         url, request_timeout=_TIMEOUT_SECONDS, max_retries=0, **settings.ELASTICSEARCH_TLS
@@ -186,10 +190,10 @@ def elasticsearch(url: str) -> None:
 
 
 def is_index_red(client: "Elasticsearch") -> bool:
-    """Returns whether the search index lacks a shard. The cluster's other indices don't count."""
+    """Returns whether the search index lacks a shard. Ignores the cluster's other indices."""
     name = settings.ELASTICSEARCH_INDEX
     health = client.cluster.health(index=f"{name}*", level="indices")
-    # this also happens while a restarted cluster has not found its indices
+    # Either the index does not exist, or a restarted cluster has not found its indices yet.
     if not health["indices"]:
         return bool(health["status"] == "red")
     return any(
@@ -220,7 +224,10 @@ def embedded_search() -> None:
 
 
 def embedded_broker() -> None:
-    """Dead letters count as down: only our own code publishes to this broker."""
+    """Raises if the embedded broker exists twice, or has dead letters.
+
+    Only our own code publishes to this broker, so a dead letter means that something is broken.
+    """
     _require_one("broker")
     _require_one("wakeup")
     close_old_connections()

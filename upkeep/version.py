@@ -1,7 +1,7 @@
 """The version of this code, and the format of the data that it stores.
 
-Both numbers are written here, because an image or a source archive has no git history to derive
-them from. The wheel takes its version from this file. docs/operations/upgrading.md lists the
+Both numbers are written here, because a container image or a source archive has no git history to
+derive them from. The wheel takes its version from this file. docs/operations/upgrading.md lists the
 formats.
 """
 
@@ -11,5 +11,5 @@ DATA_FORMAT = 5
 
 
 def describe_version() -> str:
-    """Returns a line whose first word is the version, so that a script can cut it out."""
+    """Returns a line whose first word is the version, so that a script can extract it."""
     return f"{VERSION} (data format {DATA_FORMAT})"

@@ -1,4 +1,5 @@
-"""`manage.py audit`: compares everything derived from the databases with the databases.
+"""`manage.py audit`: checks that all derived data still agrees with the databases.
 
-Each module is one check. `checks.py` describes a check, `runner.py` runs them.
+Most modules define one check. `checks.py` defines the type `Check`, and `runner.py` runs the
+checks.
 """

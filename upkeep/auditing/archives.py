@@ -1,4 +1,4 @@
-"""Exports and imports: each job has its owner, each export its file, and each file its job."""
+"""Checks that each export or import has an owner, each export a file, and each file a job."""
 
 from collections.abc import Collection, Iterator, Sequence
 
@@ -30,7 +30,7 @@ def recheck(findings: Sequence[Finding]) -> list[Finding]:
 
 
 def repair(findings: Sequence[Finding]) -> None:
-    """Deletes the broken jobs and folders. The owner of a lost export can start another."""
+    """Deletes the broken jobs and folders. The owner of a lost export can export again."""
     for finding in findings:
         if finding.subject.startswith(files.FOLDER):
             files.delete_folder(finding.id)
@@ -62,7 +62,8 @@ CHECK = Check(
     recheck=recheck,
     repair=repair,
     waits_for=lambda finding: ["archives"] if finding.problem == _OWNER_DELETED else [],
-    # An export can be made again, and the worker deletes folders without a job anyway.
+    # Other deletions are not limited, because an export can be made again, and the worker deletes
+    # folders without a job anyway.
     deletes=lambda finding: "jobs" if finding.problem == _OWNER_DELETED else "",
     paired_with="storage",
 )

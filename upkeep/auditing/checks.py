@@ -13,8 +13,8 @@ from messaging.worker import workers
 class Finding:
     """One difference. The same difference, found twice, gives equal findings."""
 
-    subject: str  # "feed:123", "tweet 123"
-    problem: str  # "lacks", "num_likes"
+    subject: str  # for example "feed:123" or "tweet 123"
+    problem: str  # for example "lacks" or "num_likes"
     id: int = 0  # the subject's id: the timeline's owner, the tweet or the event
     item: int = 0  # the entry or field, where a subject can have several findings
     detail: str = field(default="", compare=False)
@@ -41,9 +41,9 @@ class Check:
     """Compares one part of the system with the databases.
 
     `find` reads everything, page by page, without locks. While users write, some of its findings
-    are only events in progress. The runner therefore waits for the workers that `waits_for` names,
-    then calls `recheck` until the finding is gone or its time is up. `repair` receives the findings
-    that remain.
+    are caused by events that have not been handled yet. The runner therefore waits for the workers
+    that `waits_for` returns, then calls `recheck` until the finding is gone or its time is up.
+    `repair` receives the findings that remain.
     """
 
     name: str
@@ -56,7 +56,8 @@ class Check:
     waits_for: Callable[[Finding], Collection[str]] = every_worker
     # The stored content that the finding's repair deletes, such as "files"; "" for derived data.
     deletes: Callable[[Finding], str] = lambda _: ""
-    count_stored: Callable[[], int] | None = None  # limits those deletions, in place of `count`
+    # Returns the total of which a repair may delete only a small share. The default is `count`.
+    count_stored: Callable[[], int] | None = None
     # The backend that must carry the databases' site id: "storage" or "index".
     paired_with: str = ""
 

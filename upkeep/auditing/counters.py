@@ -43,7 +43,7 @@ def find() -> Iterator[CheckedPage]:
 
 
 def recheck(findings: Sequence[Finding]) -> list[Finding]:
-    """Counts again. A user's or tweet's row is locked meanwhile, except for `num_tweets`."""
+    """Recounts. A user's or tweet's row is locked meanwhile, except for `num_tweets`."""
     drift: list[Drift] = []
     for ids in _id_batches(findings, _FOLLOW_COUNTERS):
         with atomic("accounts"):
@@ -56,7 +56,7 @@ def recheck(findings: Sequence[Finding]) -> list[Finding]:
 
 
 def repair(findings: Sequence[Finding]) -> None:
-    """Counts again before it writes, because the numbers may have changed."""
+    """Corrects the counters. It recounts first, because the numbers may have changed."""
     for ids in _id_batches(findings, _FOLLOW_COUNTERS):
         accounts.services.repair_follow_counters(user_ids=ids)
     for mismatch in _recount_num_tweets(findings):
@@ -68,8 +68,10 @@ def repair(findings: Sequence[Finding]) -> None:
 
 
 def waits_for(finding: Finding) -> Collection[str]:
-    """Names the worker that updates `num_tweets`. Other counters change together with their
-    rows.
+    """Returns the workers whose pending events may explain the finding.
+
+    Only `num_tweets` is updated by a worker. The other counters change in the same transaction as
+    the rows that they count.
     """
     return ["tweets"] if finding.problem in _TWEET_COUNTERS else []
 

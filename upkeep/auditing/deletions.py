@@ -1,4 +1,4 @@
-"""Rows that belong to deleted accounts: tweets, reposts, likes, marks, follows, other relations."""
+"""Finds rows left over from deleted accounts: tweets, reposts, likes, marks and relations."""
 
 from collections.abc import Callable, Collection, Iterator, Sequence
 from datetime import timedelta
@@ -22,7 +22,8 @@ from tweets.services.deletion import MARK_MODELS
 from upkeep.auditing.checks import Check, CheckedPage, Finding
 
 PAGE_SIZE = 1000
-# One slice of a removal takes less time than this. Each slice publishes the message for the next.
+# One slice of a removal takes less time than this. Each slice publishes the event for the next
+# slice, so a removal without such a recent event has stopped.
 _MAX_SLICE_DURATION = timedelta(minutes=5)
 
 # Maps each kind to its rows and their user column. Likes and reposts of deleted tweets are left

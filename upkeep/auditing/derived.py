@@ -43,6 +43,7 @@ def _ids(findings: Sequence[Finding]) -> list[int]:
 HASHTAGS = _make_check(
     "hashtags", "has other hashtags than its content", tweets.selectors.hashtag_drift
 )
+# Finds tweets whose stored root id is not the first tweet of their thread.
 THREADS = _make_check(
     "threads", "has another first tweet than its thread", tweets.selectors.thread_drift
 )

@@ -23,7 +23,11 @@ def recheck(findings: Sequence[Finding]) -> list[Finding]:
 
 
 def repair(findings: Sequence[Finding]) -> None:
-    """Rebuilds the whole index if it has wrong tombstones: no version is above a tombstone's."""
+    """Rewrites the wrong documents.
+
+    If an existing tweet has a tombstone, the whole index is rebuilt, because a tombstone has the
+    highest version and cannot be overwritten.
+    """
     audit.rewrite([finding.id for finding in findings if finding.problem != audit.TOMBSTONED])
     if any(finding.problem == audit.TOMBSTONED for finding in findings):
         rebuild()

@@ -1,4 +1,4 @@
-"""Link previews: each tweet's copy equals its row, and each use has its link."""
+"""Checks that each tweet's copy of its link preview is current, and that it still has the link."""
 
 from collections.abc import Collection, Iterator, Sequence
 
@@ -34,7 +34,7 @@ def repair(findings: Sequence[Finding]) -> None:
     for ids in batched(_ids_of(findings), PAGE_SIZE):
         refresh_links(ids)
         apply_suspensions({links.user_id for links in get_links(ids).values()})
-        store_previews(dict.fromkeys(ids))  # a wrong copy may be that of an earlier link
+        store_previews(dict.fromkeys(ids))  # clear first: a copy may belong to an earlier link
         store_previews(_find_expected(ids))
 
 

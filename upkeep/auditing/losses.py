@@ -1,6 +1,7 @@
 """Keeps a repair from deleting more than a small share of the users' content.
 
-So much damage is more likely a mistake, such as a storage that is only half copied.
+Damage on that scale is more likely an operator's mistake, such as a storage that is only half
+copied.
 """
 
 from collections import Counter
@@ -12,7 +13,7 @@ MAX_PERCENT = 5
 
 
 class MassDeletion(Exception):
-    """The message says how much the repair would delete."""
+    """A repair would delete too much. The error message says how much."""
 
 
 class DeletionGuard:

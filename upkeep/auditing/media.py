@@ -1,4 +1,4 @@
-"""Media: each row has its files, each file its row, and each copy equals its row."""
+"""Checks that media rows and files match, and that tweets and profiles have current copies."""
 
 from collections.abc import Collection, Iterator, Sequence
 from typing import Any
@@ -31,7 +31,8 @@ _UNUSED = "has a wrong record of its use: nothing shows it"
 _STALE = "has an outdated copy in"
 _GONE = "is gone, and still shown by"
 
-# An upload that nothing shows is deleted a day after its repair.
+# The content that the repair of each problem deletes. `_UNUSED` is included, because an upload is
+# deleted a day after the repair has marked it as unused.
 _DELETED_BY_REPAIR = {
     _NO_ROW: "files",
     _NO_FILE: "pictures",
@@ -82,7 +83,7 @@ def repair(findings: Sequence[Finding]) -> None:
             changes.remove(row)
         elif finding.problem in (_NO_PREVIEW, _ONLY_PREVIEW):
             _remake(row.filter(state=State.READY).first(), finding.problem)
-    # Copies are refreshed here, so that the repair needs no worker.
+    # Copies are refreshed here, so that the repair does not depend on a running worker.
     for batch in batched(findings, BATCH_SIZE):
         ids = [finding.id for finding in batch]
         profile_images = Media.objects.filter(id__in=ids).exclude(purpose="tweet")
@@ -107,7 +108,10 @@ def _remake(media: Media | None, problem: str) -> None:
 
 
 def _deletes(finding: Finding) -> str:
-    """Names the content that the repair deletes. Abandoned uploads are deleted anyway."""
+    """Returns the kind of content that the repair deletes, or "".
+
+    Abandoned uploads are exempt, because the worker deletes them anyway.
+    """
     return (
         ""
         if finding.subject.startswith(uploads.FOLDER)
@@ -153,7 +157,8 @@ def _compare_rows(rows: Collection[Media]) -> list[Finding]:
 def _is_recorded(use: selectors.Use, media: Media) -> bool:
     """Returns whether the row records this use.
 
-    Processes of format 4 do not clear `former_holder_id` when they record a holder.
+    Processes of an older release (format 4) do not clear `former_holder_id` when they record a
+    holder.
     """
     if use.holder_id or media.holder_id:
         return use.holder_id == media.holder_id
@@ -176,7 +181,11 @@ def _find_lost_files(media: Media) -> list[Finding]:
 
 
 def _compare_files(keys: Collection[str]) -> list[Finding]:
-    """Finds files without a row. A row names a file before it is saved and until it is deleted."""
+    """Finds files that no row refers to.
+
+    A row refers to its file from before the file is saved until after it is deleted, so work in
+    progress is not reported.
+    """
     upload_keys = {key for key in keys if key.startswith(uploads.FOLDER)}
     orphans = filter(files.exists, set(keys) - upload_keys - pruning.find_referenced(keys))
     return [Finding(key, _NO_ROW) for key in (*orphans, *pruning.find_abandoned(upload_keys))]

@@ -1,4 +1,4 @@
-"""Moderation: each action has its effect, and deleted accounts are forgotten."""
+"""Checks that moderators' actions are in effect, and that deleted accounts are forgotten."""
 
 from collections.abc import Collection, Iterator, Sequence
 
@@ -12,7 +12,7 @@ from tweets.models import SensitiveMark, Tweet
 from upkeep.auditing.checks import Check, CheckedPage, Finding, pages
 
 PAGE_SIZE = 1000
-# Each action may name a thousand tweets.
+# Pages of actions are small, because each action may refer to a thousand tweets.
 _ACTION_PAGE_SIZE = 25
 _NO_EFFECT = "differs from its effect"
 _DELETED_USER_REMAINS = "is deleted but has a case or is a reporter"

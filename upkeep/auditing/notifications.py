@@ -1,4 +1,4 @@
-"""Notifications: each needs its reason, and each recent event needs its notifications.
+"""Checks that each notification's cause still exists, and that no recent one is missing.
 
 The counters of recipients and groups are compared with the rows.
 """
@@ -46,9 +46,11 @@ def repair(findings: Sequence[Finding]) -> None:
 
 
 def waits_for(finding: Finding) -> Collection[str]:
-    """Names the workers to wait for. Counters need none: they change together with their rows.
+    """Returns the workers whose pending events may explain the finding.
 
-    The worker of tweets deletes the remaining rows of deleted accounts and tweets.
+    Counters do not depend on a worker, because they change in the same transaction as their rows.
+    The tweets service's worker matters because it deletes the remaining rows of deleted accounts
+    and tweets.
     """
     return [] if finding.problem == _MISCOUNTED else ["tweets", "notifications"]
 

@@ -1,7 +1,8 @@
-"""The outbox: events that were not sent, and rows without their event.
+"""Finds outbox events that were not sent, and rows whose event is missing.
 
-The outbox keeps sent events for two days, so each younger row must have its event there. A deleted
-row can't be checked: if its event is lost, timelines, index and counters differ.
+The outbox keeps sent events for two days, so each younger row must have its event there. A deletion
+can't be checked here. If its event is lost, the checks of timelines, index and counters find the
+difference.
 """
 
 from collections.abc import Callable, Hashable, Iterator, Sequence
@@ -30,7 +31,8 @@ from upkeep.auditing.checks import Check, CheckedPage, Finding, pages
 PAGE_SIZE = 1000
 # Older rows may have lost their event to pruning.
 MAX_AGE = EVENT_RETENTION - timedelta(minutes=10)
-# The ids of a row and its event are generated within this time. `recheck` looks further.
+# The ids of a row and its event are generated at most this far apart. `recheck` also searches later
+# events.
 _MAX_ID_GAP = timedelta(seconds=10)
 
 _UNSENT = "is not sent"
@@ -64,7 +66,7 @@ _SOURCES = (
         name="repost",
         service="tweets",
         event=TweetReposted,
-        # without reposts of deleted tweets, which are about to be deleted, too
+        # Reposts of deleted tweets are skipped, because they are about to be deleted, too.
         rows=lambda: (
             Tweet.objects.reposts()
             .filter(repost_of__user_id__isnull=False)
@@ -121,7 +123,10 @@ def recheck(findings: Sequence[Finding]) -> list[Finding]:
 
 
 def repair(findings: Sequence[Finding]) -> None:
-    """Publishes the missing events and sends all. Duplicates are safe: handlers are idempotent."""
+    """Writes the missing events to the outbox, and relays all pending events.
+
+    Duplicates are safe, because handlers are idempotent.
+    """
     for source in _SOURCES:
         rows = _find_unpublished(source, findings)
         if rows:

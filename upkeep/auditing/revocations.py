@@ -1,7 +1,8 @@
-"""Revocations of access tokens: Redis must hold every revocation that accounts stores.
+"""Checks that Redis has every revocation of access tokens that the accounts service stores.
 
-The relay writes them again every few seconds, so a missing revocation shows that it doesn't run or
-uses another Redis. On embedded backends the set is in the serving process and not compared.
+The relay writes them again every few seconds, so a missing revocation shows that the relay is not
+running or uses another Redis. The check is skipped with the embedded Redis, which only the serving
+process can read.
 """
 
 from collections.abc import Collection, Iterator, Sequence

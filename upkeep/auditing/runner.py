@@ -71,10 +71,11 @@ def run(
     advance: Callable[[int], object],
     allow_mass_deletion: bool = False,
 ) -> Iterator[Result]:
-    """Runs one check. `advance` receives the number of units after each page.
+    """Runs one check. `report_progress` receives the number of units after each page.
 
-    `seconds` limits the wait for pending events, and then the rechecks, of each result.
-    Raises `MassDeletion` after the last result, and has deleted no stored content then.
+    For each batch of findings, it waits up to `seconds` for pending events, and then rechecks for
+    up to `seconds`. If the repair would delete too much, no stored content is deleted, and
+    `MassDeletion` is raised after the last result.
     """
     guard = DeletionGuard(check)
     for suspects in _find_suspects(check, advance):
@@ -84,16 +85,18 @@ def run(
             remaining = _repair(check, damage if allow_mass_deletion else guard.hold_back(damage))
         yield Result(damage=damage, remaining=remaining, uncertain=uncertain)
     for held_findings in batched(guard.release(), _MAX_SUSPECTS):
-        # the check may have taken hours
+        # Recheck before deleting, because the findings may be hours old.
         confirmed_findings = _recheck_until_certain(check, held_findings, 0)
         yield Result(damage=[], remaining=_repair(check, confirmed_findings), uncertain=[])
 
 
-def _find_suspects(check: Check, advance: Callable[[int], object]) -> Iterator[list[Finding]]:
+def _find_suspects(
+    check: Check, report_progress: Callable[[int], object]
+) -> Iterator[list[Finding]]:
     suspects: list[Finding] = []
     for page in check.find():
         suspects += page.findings
-        advance(page.count)
+        report_progress(page.count)
         if len(suspects) >= _MAX_SUSPECTS:
             yield suspects
             suspects = []
@@ -114,7 +117,7 @@ def _classify(
 
 
 def _repair(check: Check, damage: Sequence[Finding]) -> list[Finding]:
-    """Returns the damage that remains."""
+    """Repairs the damage, and returns the findings that remain afterwards."""
     if not damage:
         return []
     check.repair(damage)

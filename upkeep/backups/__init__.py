@@ -1,5 +1,5 @@
 """The commands `backup` and `restore`. docs/operations/backup.md describes them.
 
 `restore` reads a backup before the settings exist, so `manifest`, `folder`, `copying` and
-`reporting` need none.
+`reporting` must work without settings.
 """

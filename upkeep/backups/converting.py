@@ -1,8 +1,8 @@
 """Restores a backup of SQLite into PostgreSQL.
 
-A schema beside the old tables gets the migrations that the backup has, and then its rows, table by
-table. No model is involved, so a backup of any earlier version works. The commit moves the tables
-into place.
+It creates a staging schema, applies the backup's migrations to it, and copies the backup's rows
+into it, table by table. No model is involved, so a backup of any earlier version works. The commit
+moves the tables into place.
 """
 
 import sqlite3
@@ -33,7 +33,12 @@ _SEQUENCES_SQL = """
 
 @contextmanager
 def load(
-    alias: str, file: Path, migrations: Sequence[str], advance: Advance, *, with_outbox: bool
+    alias: str,
+    file: Path,
+    migrations: Sequence[str],
+    report_progress: Advance,
+    *,
+    with_outbox: bool,
 ) -> Iterator[Commit]:
     """Works like `Database.load`. If several databases share a backup, only one gets its outbox."""
     with Postgresql(alias).snapshot() as snapshot:
@@ -58,7 +63,7 @@ def load(
         ]
         executor.migrate(targets)
         with closing(sqlite.connect(file, "immutable=1")) as source:
-            _copy_tables(source, alias, advance, with_outbox=with_outbox)
+            _copy_tables(source, alias, report_progress, with_outbox=with_outbox)
         yield commit
 
 
@@ -85,7 +90,7 @@ def _in_staging_schema(alias: str) -> Iterator[None]:
 
 
 def _copy_tables(
-    source: sqlite3.Connection, alias: str, advance: Advance, *, with_outbox: bool
+    source: sqlite3.Connection, alias: str, report_progress: Advance, *, with_outbox: bool
 ) -> None:
     """Copies all tables in one transaction, because foreign keys are checked at its end."""
     connection = connections[alias]
@@ -95,7 +100,7 @@ def _copy_tables(
         for table in tables:
             if with_outbox or table not in _OUTBOX_TABLES:
                 try:
-                    _copy_rows(source, cursor, table, advance)
+                    _copy_rows(source, cursor, table, report_progress)
                     _set_sequence(source, cursor, table)
                 except (DriverError, ValueError) as error:
                     raise CommandError(
@@ -108,13 +113,15 @@ def _copy_tables(
 _OUTBOX_TABLES = ("messaging_outboxevent", "messaging_refusedmessage", "messaging_queuedmessage")
 
 
-def _copy_rows(source: sqlite3.Connection, cursor: Any, table: str, advance: Advance) -> None:
-    cursor.execute(f'SELECT 1 FROM "{table}" LIMIT 1')  # noqa: S608 our names
-    if cursor.fetchone():  # written by the migrations
-        cursor.execute(f'DELETE FROM "{table}"')  # noqa: S608 our names
-    rows = source.execute(f'SELECT * FROM "{table}"')  # noqa: S608 our names
+def _copy_rows(
+    source: sqlite3.Connection, cursor: Any, table: str, report_progress: Advance
+) -> None:
+    cursor.execute(f'SELECT 1 FROM "{table}" LIMIT 1')  # noqa: S608 no user input
+    if cursor.fetchone():  # the migrations have inserted rows
+        cursor.execute(f'DELETE FROM "{table}"')  # noqa: S608 no user input
+    rows = source.execute(f'SELECT * FROM "{table}"')  # noqa: S608 no user input
     columns = ", ".join(f'"{column[0]}"' for column in rows.description)
-    insert = f'INSERT INTO "{table}" ({columns}) VALUES %s'  # noqa: S608 our names
+    insert = f'INSERT INTO "{table}" ({columns}) VALUES %s'  # noqa: S608 no user input
     while page := rows.fetchmany(_ROWS_PER_STATEMENT):
         execute_values(
             cursor,
@@ -122,7 +129,7 @@ def _copy_rows(source: sqlite3.Connection, cursor: Any, table: str, advance: Adv
             [[*map(_as_literal, row)] for row in page],
             page_size=_ROWS_PER_STATEMENT,
         )
-        advance(len(cursor.query))
+        report_progress(len(cursor.query))
 
 
 def _as_literal(value: object) -> object:
@@ -131,14 +138,14 @@ def _as_literal(value: object) -> object:
 
 
 def _set_sequence(source: sqlite3.Connection, cursor: Any, table: str) -> None:
-    """Advances the table's sequences past all ids that SQLite has used, also for deleted rows."""
+    """Advances the table's sequences past all ids that SQLite has used, even for deleted rows."""
     last_id_row = source.execute(
         "SELECT seq FROM sqlite_sequence WHERE name = ?", [table]
     ).fetchone()
     cursor.execute(_SEQUENCES_SQL, {"table": f'"{table}"'})
     for column, sequence in cursor.fetchall():
         if sequence:
-            max_id_sql = f'SELECT max("{column}") FROM "{table}"'  # noqa: S608 our names
+            max_id_sql = f'SELECT max("{column}") FROM "{table}"'  # noqa: S608 no user input
             cursor.execute(
                 f"SELECT setval(%s, nullif(greatest(({max_id_sql}), %s, 0), 0))",
                 [sequence, last_id_row[0] if last_id_row else 0],

@@ -11,12 +11,12 @@ from typing import IO
 from upkeep.backups.manifest import hash_file
 
 BLOCK_BYTES = 1 << 20
-# The site may be on the same disk, and must not find it full.
+# This much disk space is left free, because the running site may use the same disk.
 SPARE_BYTES = 50_000_000
 
 
 def write(source: IO[bytes], target: Path, mode: int = 0o600) -> str:
-    """Creates the file. Returns its SHA-256."""
+    """Copies the stream into a new file. Returns its SHA-256."""
     digest = hashlib.sha256()
     target.parent.mkdir(parents=True, exist_ok=True)
     with open(target, "xb", opener=lambda path, flags: os.open(path, flags, mode)) as copy:
@@ -30,10 +30,11 @@ def write(source: IO[bytes], target: Path, mode: int = 0o600) -> str:
 
 
 def link_if_equal(earlier_file: Path, target: Path, digest: str) -> bool:
-    """Makes `target` a hard link to `earlier_file` if that has this SHA-256.
+    """Makes `target` a hard link to `earlier_file` if that file's SHA-256 equals `digest`.
 
-    It reads the whole file, so that no damage passes from one backup to the next. Returns False
-    also if the file system has no links, or the file has too many.
+    It reads the whole file, so that no damage passes from one backup to the next. Returns whether
+    the link was made. That fails if the file system does not support hard links, or the file has
+    too many.
     """
     with suppress(OSError):
         if (
@@ -70,7 +71,7 @@ def sync_folders(top: Path) -> None:
 
 
 def replace_text(file: Path, text: str) -> None:
-    """Writes a file that only its owner can read, whole or not at all."""
+    """Atomically writes a file that only its owner can read."""
     temporary_file = file.with_name(f"{file.name}.new")
     temporary_file.unlink(missing_ok=True)
     temporary_file.touch(mode=0o600)

@@ -42,7 +42,7 @@ _WRONG_SETTINGS_REMEDY = "run this command in the site's folder, with the site's
 class NewBackup:
     path: Path
     manifest: Manifest
-    new_bytes: int  # the bytes that share no space with another backup
+    new_bytes: int  # the bytes that are not hard-linked to another backup
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -81,7 +81,7 @@ def check_site(folder: Path, *, allow_proxy: bool) -> None:
 def _check_pairing(databases: Mapping[str, Database]) -> None:
     """Raises unless the databases and the media folder belong to one site.
 
-    A bucket is not checked, because the backup must work while it is down.
+    A bucket is not checked, because the backup must work while the bucket is down.
     """
     ids = set()
     for database in databases.values():
@@ -93,7 +93,8 @@ def _check_pairing(databases: Mapping[str, Database]) -> None:
         return
     try:
         storage_id = storage.read_id()
-        # Without an id in the database, `check` would need today's tables.
+        # A database without a site id may not be migrated yet, so `check` is skipped for it: it
+        # needs the current tables.
         is_own = storage_id in ids or (storage_id is None and (None in ids or not storage.check()))
     except Mismatch:
         is_own = False
@@ -108,7 +109,10 @@ def _check_pairing(databases: Mapping[str, Database]) -> None:
 
 
 def read_history(folder: Path) -> History:
-    """Raises `ForeignFolder` if the folder has only backups of sites that never ran here."""
+    """Returns this site's newest backup in the folder, and the backups of replaced sites.
+
+    Raises `ForeignFolder` if the folder's other backups belong to another site.
+    """
     all_manifests = folders.read_manifests(folder)
     if not all_manifests:
         return History(newest=None, replaced_site_backups=[])
@@ -156,7 +160,7 @@ def create(folder: Path, env: Path | None, earlier_media: Path | None, report: R
         path = writer.folder.rename(folders.next_backup_path(folder))
         sync_folder(folder)
     finally:
-        folders.delete_unfinished(folder)  # the site may need the space
+        folders.delete_unfinished(folder)  # frees the disk space after a failure
     return NewBackup(path=path, manifest=manifest, new_bytes=writer.bytes - writer.linked_bytes)
 
 
@@ -170,9 +174,7 @@ def private_umask() -> Iterator[None]:
 
 
 def read_keys() -> dict[str, str]:
-    """Returns the keys in use, whatever their source, in the format of the generated
-    `keys.json`.
-    """
+    """Returns the keys in use, whatever their source, in the format of `keys.json`."""
     return {
         "secret_key": settings.SECRET_KEY,
         "signing_key": settings.SIMPLE_JWT["SIGNING_KEY"],
@@ -195,8 +197,8 @@ def _write_data(writer: Writer, earlier_media: Path | None, report: Report) -> M
     databases, known_migrations = list_databases(), list_known_migrations()
     media = None if settings.S3_BUCKET else MediaCopy(writer, earlier_media, report)
     if media:
-        with report.step(f"Copying the media files in {settings.MEDIA_ROOT}") as advance:
-            media.copy_all(advance)
+        with report.step(f"Copying the media files in {settings.MEDIA_ROOT}") as report_progress:
+            media.copy_all(report_progress)
     media_alias = settings.SERVICE_DATABASES["media"]
     for _ in range(_MAX_ATTEMPTS):
         with ExitStack() as stack:
@@ -212,9 +214,9 @@ def _write_data(writer: Writer, earlier_media: Path | None, report: Report) -> M
             except SnapshotOutdated:
                 continue
             for alias, database in databases.items():
-                with report.step(f"Copying {database.place}") as advance:
+                with report.step(f"Copying {database.place}") as report_progress:
                     name = manifests.database_file_name(alias, database.vendor)
-                    snapshots[alias].dump(writer, name, advance)
+                    snapshots[alias].dump(writer, name, report_progress)
             accounts = snapshots[settings.SERVICE_DATABASES["accounts"]]
             return Manifest(
                 created_at=now.isoformat(timespec="seconds"),
@@ -239,7 +241,7 @@ def _describe(
     """Describes the databases for the manifest.
 
     Old code may run on a newer PostgreSQL database, and must accept its own backup. So unknown
-    migrations are left out there, unless they are breaking.
+    migrations are left out for PostgreSQL, unless they are breaking.
     """
     return {
         alias: manifests.Database(

@@ -1,4 +1,4 @@
-"""The configured databases, read by connections of their own.
+"""Accesses the configured databases through dedicated connections, instead of Django's.
 
 Django's connections would create a missing SQLite file, and would refuse a database of a newer
 version, which a restore must be able to replace.
@@ -34,18 +34,18 @@ class Snapshot(Protocol):
     def query(self, statement: str, values: Sequence[Any] = ()) -> list[Row]:
         """Runs a statement with `%s` placeholders and returns its rows."""
 
-    def dump(self, writer: Writer, name: str, advance: Advance) -> None: ...
+    def dump(self, writer: Writer, name: str, report_progress: Advance) -> None: ...
 
 
-# Puts the loaded data in the place of the old. Old files go to the folder that the argument
-# returns for their own folder.
+# Replaces the old data by the loaded data. Its argument, `find_old_folder(folder)`, returns where
+# to move the replaced files of `folder`.
 Commit = Callable[[Callable[[Path], Path]], None]
 
 
 class Database(Protocol):
     alias: str
     vendor: str
-    place: str  # for messages; without a password
+    place: str  # as shown to the operator; it never includes the password
 
     def snapshot(self) -> AbstractContextManager[Snapshot]:
         """Opens a snapshot, without tables if the database does not exist. Raises `Unreadable`."""
@@ -54,10 +54,10 @@ class Database(Protocol):
         """Raises `CommandError` if `Snapshot.dump` can't work."""
 
     def check_restore(self, vendor: str, *, allow_proxy: bool) -> None:
-        """Raises `CommandError` if the database is in use or can't take a backup of this vendor."""
+        """Raises `CommandError` if the database is in use, or can't load a `vendor` backup."""
 
-    def load(self, file: Path, advance: Advance) -> AbstractContextManager[Commit]:
-        """Loads a backup beside the old data, which stays unless the block commits."""
+    def load(self, file: Path, report_progress: Advance) -> AbstractContextManager[Commit]:
+        """Stages a backup. The old data is replaced only when the yielded function is called."""
 
 
 def list_databases() -> dict[str, Database]:
@@ -77,7 +77,7 @@ def _make(alias: str) -> Database:
         from upkeep.backups.sqlite import Sqlite
 
         return Sqlite(alias, Path(connections[alias].settings_dict["NAME"]))
-    from upkeep.backups.postgresql import Postgresql  # SQLite needs no psycopg2
+    from upkeep.backups.postgresql import Postgresql  # imported late: it needs psycopg2
 
     return Postgresql(alias)
 
@@ -96,7 +96,7 @@ def list_migrations(snapshot: Snapshot) -> list[str]:
 
 
 def read_identity(snapshot: Snapshot) -> Identity:
-    """Reads the site's identity from a snapshot of accounts' database."""
+    """Reads the site's identity from a snapshot of the accounts service's database."""
     first_migration, ids = [], []
     if "django_migrations" in snapshot.tables:
         first_migration = snapshot.query(
@@ -104,7 +104,7 @@ def read_identity(snapshot: Snapshot) -> Identity:
         )
     if _SITE_TABLE in snapshot.tables:
         ids = snapshot.query(
-            f"SELECT value FROM {_SITE_TABLE}"  # noqa: S608 our name
+            f"SELECT value FROM {_SITE_TABLE}"  # noqa: S608 no user input
         )
     return Identity(
         site_id=str(ids[0][0]) if ids else None,

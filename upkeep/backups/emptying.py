@@ -1,4 +1,4 @@
-"""Deletes the site's keys in Redis and its messages in RabbitMQ. They are newer than the backup."""
+"""Deletes the site's keys in Redis and its messages in RabbitMQ, which a restore makes stale."""
 
 import re
 
@@ -12,7 +12,8 @@ from common.redis.commands import run_all
 from messaging.broker import broker, list_queues
 from messaging.worker import workers
 
-# This matches every key that any version writes. Other programs may use the same Redis database.
+# This matches every key that any version writes. Only these keys are deleted, because other
+# programs may use the same Redis database.
 SITE_KEY_PATTERN = re.compile(
     rb"""
       (feed|unfollows|authored|pulls|tweet|user) (\.\d+)? : \d+
@@ -39,7 +40,7 @@ def check_servers() -> None:
 
 
 def _find_consumed_queue(url: str) -> str | None:
-    from pika.exceptions import AMQPError  # other sites need no pika
+    from pika.exceptions import AMQPError  # imported late, as only RabbitMQ needs pika
 
     from messaging.backends.rabbitmq.connections import connect, reason, url_parameters
 

@@ -107,9 +107,8 @@ def prune(folder: Path, identity: Identity, keep: int) -> list[Path]:
         if manifest.identity.is_same(identity) and not backup.is_symlink()
     ]
     for backup in site_backups[:-keep]:
-        backup.rename(
-            folder / UNFINISHED_NAME
-        )  # a kill must not leave half a backup under its name
+        # Rename it first, so that an interrupted deletion does not leave what looks like a backup.
+        backup.rename(folder / UNFINISHED_NAME)
         sync_folder(folder)
         delete_unfinished(folder)
     return site_backups[:-keep]

@@ -6,7 +6,7 @@
     media/          the files, under their storage keys
     secrets/        keys.json, and the installation's .env as env
 
-The list of files is read line by line, because it may have millions.
+The list of files is read line by line, because it may have millions of lines.
 """
 
 import hashlib
@@ -64,16 +64,16 @@ class Manifest:
     accounts: int
     is_production: bool
     has_rabbitmq: bool
-    bucket: str  # the bucket with the media files, which the backup then lacks
+    bucket: str  # if set, the media files are in this bucket and not in the backup
     databases: dict[str, Database]  # by alias
-    services: dict[str, str]  # the alias of each service
-    files: int  # without the manifest and the list
+    services: dict[str, str]  # the database alias of each service
+    files: int  # the number of files, excluding manifest.json and SHA256SUMS
     bytes: int
-    lost_files: int  # files that rows name but the site had lost before
+    lost_files: int  # the number of media files that have a row, but were already missing
 
     @classmethod
     def read(cls, backup: Path) -> Self:
-        """Ignores fields that a later version has added to the same format."""
+        """Reads a backup's manifest. Ignores fields that a later version has added."""
         file = backup / MANIFEST
         try:
             with file.open("rb") as stream:
@@ -115,7 +115,7 @@ def database_file_name(alias: str, vendor: str) -> str:
 
 
 def is_safe(name: str) -> bool:
-    """Returns whether the name stays inside the backup, and fits on a line of the list."""
+    """Returns whether the name stays inside the backup, and fits on a line of SHA256SUMS."""
     return name.isprintable() and "\\" not in name and not {"", ".", ".."} & set(name.split("/"))
 
 
@@ -131,8 +131,11 @@ def iter_entries(backup: Path) -> Iterator[Entry]:
             yield Entry(match[1], match[2])
 
 
-def verify(backup: Path, manifest: Manifest, advance: Callable[[int], object]) -> None:
-    """Reads every file. Raises `Damaged`. `advance` receives the bytes of each file."""
+def verify(backup: Path, manifest: Manifest, report_progress: Callable[[int], object]) -> None:
+    """Verifies the checksums of all files, and raises `Damaged` if any is wrong or missing.
+
+    `report_progress` receives the size of each file.
+    """
     backup = backup.resolve()
     required_names = {MANIFEST, KEYS}
     required_names |= {
@@ -149,7 +152,7 @@ def verify(backup: Path, manifest: Manifest, advance: Callable[[int], object]) -
             raise Damaged(file, "is behind a symbolic link")
         if hash_file(file) != entry.digest:
             raise Damaged(file, "does not match its checksum")
-        advance(file.stat().st_size)
+        report_progress(file.stat().st_size)
         required_names.discard(entry.name)
         count += 1
     if required_names or count != manifest.files + 1:

@@ -1,8 +1,9 @@
 """Copies the media folder while the site adds and deletes files.
 
-A stored file never changes, and a new URL moves no file. So most files are copied before the
-databases' snapshots are taken. Directly afterwards, `complete` adds the files that the snapshot's
-rows name. If the site has deleted one of them in that moment, the caller takes new snapshots.
+A stored file never changes, and is not moved when its URL changes. So most files are copied before
+the databases' snapshots are taken. Directly afterwards, `complete` adds the files that the
+snapshot's rows refer to. If the site has deleted one of them since the snapshot, the caller takes
+new snapshots.
 """
 
 import os
@@ -30,7 +31,7 @@ _COLUMNS = "id, state, due_at, upload_key, file_key, preview_key, file_bytes, pr
 
 
 class SnapshotOutdated(Exception):
-    """The site has deleted a file that the snapshot names."""
+    """The site has deleted a file that the snapshot refers to."""
 
 
 class _RequiredFile(NamedTuple):
@@ -51,7 +52,7 @@ def iter_keys(root: Path, folder: str) -> Iterator[str]:
 
 
 def require_files(snapshot: Snapshot) -> None:
-    """Raises if rows name files, but the media folder has neither files nor the site's id."""
+    """Raises if rows refer to files, but the media folder has neither files nor a site id."""
     root = Path(settings.MEDIA_ROOT)
     if not ((root / SITE_ID).exists() or any(iter_keys(root, FILES))) and any(
         _iter_required_files(snapshot)
@@ -70,14 +71,14 @@ class MediaCopy:
         self._writer, self._earlier_folder, self._report = writer, earlier_folder, report
         self._warning_count = 0
 
-    def copy_all(self, advance: Advance) -> None:
+    def copy_all(self, report_progress: Advance) -> None:
         """Copies all files except `uploads/`, where a photo may still hold its GPS position."""
         for folder in (FILES, ARCHIVES):
             for key in iter_keys(self._root, folder):
-                advance(self._copy(key) or 0)
+                report_progress(self._copy(key) or 0)
 
     def complete(self, snapshot: Snapshot, database: Database) -> int:
-        """Copies the missing files that the snapshot names. Raises `SnapshotOutdated`.
+        """Copies the missing files that the snapshot refers to. Raises `SnapshotOutdated`.
 
         Returns the number of lost or truncated files without a good copy.
         """
@@ -101,7 +102,10 @@ class MediaCopy:
         return lost_count
 
     def _copy(self, key: str) -> int | None:
-        """Returns the file's size, or None if it is gone. Replaces a copy of half a file."""
+        """Copies a file into the backup. Returns its size, or None if it is gone or was skipped.
+
+        An existing copy of another size is replaced, because the file was still being written.
+        """
         name, file = MEDIA + key, self._root / key
         if not is_safe(name):
             self._warn(f"{file!r} is not copied, because the site writes no such name")
@@ -135,7 +139,7 @@ class MediaCopy:
             earlier_digest = hash_file(earlier_file)
         except OSError:
             return False
-        if earlier_digest == digest:  # the file system has no links
+        if earlier_digest == digest:  # the files are equal, but hard links are not supported
             return False
         if key.startswith(f"{FILES}/") and earlier_digest == self._earlier_sums.get(MEDIA + key):
             self._warn(f"{self._root / key} is damaged, so the backup takes it from {earlier_file}")
@@ -146,9 +150,7 @@ class MediaCopy:
 
     @cached_property
     def _earlier_sums(self) -> dict[str, str]:
-        """The earlier backup's checksums. They are read only to tell which of two copies is
-        intact.
-        """
+        """The earlier backup's checksums, which tell which of two differing copies is intact."""
         assert self._earlier_folder
         try:
             return {entry.name: entry.digest for entry in iter_entries(self._earlier_folder.parent)}
@@ -158,7 +160,7 @@ class MediaCopy:
     def _carry_over(self, required_file: _RequiredFile) -> bool:
         """Takes a lost or truncated file from the earlier backup. Returns whether it could.
 
-        Otherwise pruning would delete the last good copy.
+        Without this, pruning the old backups would delete the last good copy.
         """
         file, name = self._root / required_file.key, MEDIA + required_file.key
         earlier_file, size = (
@@ -199,7 +201,7 @@ class MediaCopy:
 
 
 def _iter_required_files(snapshot: Snapshot) -> Iterator[_RequiredFile]:
-    """Yields the files that rows name. The newest come first, because they are not copied yet."""
+    """Yields the files that rows refer to, newest first, as those may not be copied yet."""
     before_id: int | None = 2**63 - 1
     while before_id is not None and "media_media" in snapshot.tables:
         required_files, before_id = _read_required_files(snapshot, "id < %s", before_id)
@@ -209,9 +211,12 @@ def _iter_required_files(snapshot: Snapshot) -> Iterator[_RequiredFile]:
 def _read_required_files(
     snapshot: Snapshot, condition: str, id: int
 ) -> tuple[list[_RequiredFile], int | None]:
-    """Returns the files of a page of rows, and its last id. A waiting video needs its original."""
+    """Returns the files that a page of media rows refers to, and the last row's id.
+
+    For a video that still waits for processing, that is its original upload.
+    """
     rows = snapshot.query(
-        f"SELECT {_COLUMNS} FROM media_media WHERE {condition} ORDER BY id DESC LIMIT {_PAGE_SIZE}",  # noqa: S608 our names
+        f"SELECT {_COLUMNS} FROM media_media WHERE {condition} ORDER BY id DESC LIMIT {_PAGE_SIZE}",  # noqa: S608 no user input
         [id],
     )
     required_files = []

@@ -17,9 +17,10 @@ from upkeep.backups.manifest import MEDIA, Damaged, Entry, hash_file, iter_entri
 from upkeep.backups.media_files import iter_keys
 from upkeep.backups.reporting import Advance
 
-# Anything else in the media folder stays.
+# A restore replaces these subfolders, and does not touch anything else in the media folder.
 _FOLDERS = (files.FOLDER, ARCHIVES, UPLOADS)
-# The staging folder is inside the media folder, which may be a disk of its own.
+# The staging folder is inside the media folder, which may be a separate disk, so that it can be
+# renamed into place.
 _STAGING = ".restoring"
 
 
@@ -28,10 +29,10 @@ def has_files() -> bool:
 
 
 @contextmanager
-def load(backup: Path, advance: Advance, *, lacks_files: bool) -> Iterator[Commit]:
-    """Works like `Database.load`. A bucket gets the files that it lacks, and loses none."""
+def load(backup: Path, report_progress: Advance, *, lacks_files: bool) -> Iterator[Commit]:
+    """Works like `Database.load`. With a bucket, it uploads missing files and deletes nothing."""
     if settings.S3_BUCKET:
-        _upload(backup, advance)
+        _upload(backup, report_progress)
         yield lambda _: None
         return
     root: Path = settings.MEDIA_ROOT.resolve()
@@ -49,10 +50,11 @@ def load(backup: Path, advance: Advance, *, lacks_files: bool) -> Iterator[Commi
     staging.mkdir(parents=True)
     try:
         for key, entry in _iter_files(backup):
-            # No link leads to the backup: damage to the site's file would then destroy both.
+            # Never hard-link to the backup's file, because damage to the site's file would then
+            # destroy both.
             if not copying.link_if_equal(root / key, staging / key, entry.digest):
                 _copy(backup / entry.name, staging / key, entry.digest)
-            advance((staging / key).stat().st_size)
+            report_progress((staging / key).stat().st_size)
         if lacks_files:
             _keep_own_files(root, staging)
         copying.sync_folders(staging)
@@ -65,7 +67,7 @@ def _keep_own_files(root: Path, staging: Path) -> None:
     """Adds the site's files that the backup lacks or has truncated.
 
     A stored file never changes, so the longer copy is better. The repair at the end of the
-    restore deletes the files that no row names.
+    restore deletes the files that no row refers to.
     """
     for folder in (files.FOLDER, UPLOADS):
         for key in iter_keys(root, folder):
@@ -83,7 +85,7 @@ def _copy(file: Path, target: Path, digest: str) -> None:
             raise Damaged(file, "does not match its checksum")
 
 
-def _upload(backup: Path, advance: Advance) -> None:
+def _upload(backup: Path, report_progress: Advance) -> None:
     for key, entry in _iter_files(backup):
         file = backup / entry.name
         with storage_access():
@@ -91,7 +93,7 @@ def _upload(backup: Path, advance: Advance) -> None:
         if not is_there:
             with file.open("rb") as source:
                 files.save(key, source)
-        advance(file.stat().st_size)
+        report_progress(file.stat().st_size)
 
 
 def _iter_files(backup: Path) -> Iterator[tuple[str, Entry]]:

@@ -27,7 +27,7 @@ _NO_TIMEOUTS_SQL = (
     "SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 0"
 )
 _TABLES_SQL = "SELECT tablename FROM pg_tables WHERE schemaname = current_schema()"
-# Sessions of other roles, such as a monitor's, are not the site.
+# Counts the site's other sessions. It ignores unrelated roles, such as a monitoring tool's.
 _OTHER_SESSIONS_SQL = """
     SELECT count(*) FROM pg_stat_activity JOIN pg_database ON pg_database.oid = datid
     WHERE pg_database.datname = current_database() AND pid <> pg_backend_pid()
@@ -62,17 +62,20 @@ class PostgresqlSnapshot:
             cursor.execute(statement, values or None)
             return list(cursor.fetchall()) if cursor.description else []
 
-    def dump(self, writer: Writer, name: str, advance: Advance) -> None:
+    def dump(self, writer: Writer, name: str, report_progress: Advance) -> None:
         [(snapshot,)] = self.query("SELECT pg_export_snapshot()")
         options = f"--snapshot={snapshot}", f"--exclude-schema={STAGING_SCHEMA}"
         with self.start("pg_dump", "--format=custom", *options) as dump:
-            writer.write(name, cast(IO[bytes], _CountingReader(dump.output, advance)))
+            writer.write(name, cast(IO[bytes], _CountingReader(dump.output, report_progress)))
             dump.finish()
         if not writer.find_size(name):
             raise CommandError("pg_dump wrote nothing: check which program PATH names")
 
     def start(self, name: str, *arguments: str) -> AbstractContextManager[programs.RunningProgram]:
-        """Connects a program to the same server. Other users can read its command line."""
+        """Starts a PostgreSQL client program that connects to the same database.
+
+        The password is passed in the environment, because other users can read the command line.
+        """
         info = self.connection.info
         parameters = {
             key: value
@@ -141,9 +144,10 @@ class Postgresql:
                 snapshot.query("SELECT pg_stat_clear_snapshot()")
 
     def _require_direct(self, snapshot: PostgresqlSnapshot, allow_proxy: bool) -> None:
-        """Refuses a pooler, which would give the site a session whose search_path pg_dump cleared.
+        """Raises if the connection goes through a pooler, unless `allow_proxy` is set.
 
-        A pooler makes up the process id that a client receives at its log-in.
+        pg_dump clears its session's search_path, and a pooler could then hand that session to the
+        site. A pooler is detected by the made-up process id that it reports when a client connects.
         """
         [(pid,)] = snapshot.query("SELECT pg_backend_pid()")
         if pid != snapshot.connection.info.backend_pid and not allow_proxy:
@@ -154,10 +158,11 @@ class Postgresql:
             )
 
     @contextmanager
-    def load(self, file: Path, advance: Advance) -> Iterator[Commit]:
+    def load(self, file: Path, report_progress: Advance) -> Iterator[Commit]:
         """Drops the old tables and creates the new tables in one transaction.
 
-        psql gets no COMMIT before the block asks for it, so a kill or a failure changes nothing.
+        COMMIT is sent only when the yielded function is called, so an earlier crash or failure
+        changes nothing.
         """
         with self.snapshot() as snapshot:
             drops, schema = snapshot.list_drops(), snapshot.schema
@@ -175,7 +180,7 @@ class Postgresql:
             if not any(line.strip() == _LOADED_MARKER for line in session.output):
                 session.finish()
                 raise CommandError("psql ended early: check which program PATH names")
-            advance(file.stat().st_size)
+            report_progress(file.stat().st_size)
 
             def commit(_: object) -> None:
                 with suppress(BrokenPipeError):
@@ -199,8 +204,8 @@ def _send_dump(file: Path, schema: str, output: IO[bytes]) -> None:
 
 
 class _CountingReader(RawIOBase):
-    def __init__(self, stream: IO[bytes], advance: Advance) -> None:
-        self._stream, self._advance = stream, advance
+    def __init__(self, stream: IO[bytes], report_progress: Advance) -> None:
+        self._stream, self._advance = stream, report_progress
 
     def read(self, size: int = -1) -> bytes:
         block = self._stream.read(size)

@@ -25,7 +25,7 @@ def require(name: str, server_version: int) -> None:
     path = shutil.which(name)
     if path is None:
         raise CommandError(f"{name} is not on PATH: {remedy}")
-    result = subprocess.run(  # noqa: S603 our arguments
+    result = subprocess.run(  # noqa: S603 no untrusted input
         [path, "--version"], capture_output=True, text=True, check=False
     )
     match = re.search(r"\(PostgreSQL\) (\d+)", result.stdout)
@@ -53,11 +53,12 @@ class RunningProgram:
 
 @contextmanager
 def start(name: str, *arguments: str, variables: Mapping[str, str]) -> Iterator[RunningProgram]:
-    """Starts a program and kills it at the end of the block. If this process dies, its pipes end
-    it.
+    """Starts a program, and kills it at the end of the block.
+
+    If this process dies, the program exits because its pipes are closed.
     """
     with tempfile.TemporaryFile() as errors:
-        process = subprocess.Popen(  # noqa: S603 our arguments
+        process = subprocess.Popen(  # noqa: S603 no untrusted input
             [name, *arguments],
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,

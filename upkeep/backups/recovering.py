@@ -1,4 +1,4 @@
-"""Makes a site out of restored databases and files. Every step can be repeated."""
+"""Migrates restored data, and rebuilds what is derived from it. Every step can be repeated."""
 
 from datetime import datetime, timedelta
 from pathlib import Path
@@ -30,7 +30,7 @@ from upkeep.doctor.demo import check_demo_accounts
 from upkeep.program import PROGRAM
 from web.models import Session
 
-# Events that were published this shortly before the backup may still have been in RabbitMQ.
+# Events that were published within this time before the backup may still have been in RabbitMQ.
 _IN_FLIGHT_WINDOW = timedelta(minutes=1)
 
 
@@ -90,7 +90,8 @@ def _delete_embedded_index() -> None:
 def _publish_again(since: datetime) -> None:
     """Marks recent events as pending again, which is safe because handlers are idempotent.
 
-    An audit is not enough: it cannot tell that a block has not yet revoked a URL.
+    An audit is not enough: for example, it cannot detect that a media URL still has to be revoked
+    because one user blocked another.
     """
     for using in connections:
         OutboxEvent.objects.using(using).filter(published_at__gte=since).update(published_at=None)
@@ -108,9 +109,12 @@ def _repair(*, with_files: bool) -> None:
 
 
 def _handle_events() -> None:
-    """Empties the outbox and the queues. Their events are as old as the rows, so they are valid."""
+    """Handles all events in the outbox and the queues.
+
+    The restored events come from the same snapshot as the rows, so they are still valid.
+    """
     embedded_broker = InProcessBroker() if settings.RABBITMQ_URL else broker()
-    # A repair publishes to the configured broker.
+    # Both brokers are drained, because a repair publishes to the configured broker.
     queues = [
         (backend, worker)
         for backend in {embedded_broker, broker()}
@@ -123,7 +127,7 @@ def _handle_events() -> None:
 
 
 def _collect_static_files(report: Report) -> None:
-    """Runs collectstatic. It only warns of errors, as a container's image has read-only copies."""
+    """Runs collectstatic. Errors are only warnings, as the folder is read-only in a container."""
     try:
         with report.step("Collecting the static files"):
             call_command("collectstatic", interactive=False, verbosity=0, skip_checks=True)

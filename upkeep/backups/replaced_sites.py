@@ -1,7 +1,8 @@
 """The sites that `restore --replace` has replaced in this installation.
 
-A folder of backups belongs to one site, and `backup` refuses another site's folder. This record
-lets it tell the backups of a replaced site, which it moves into a subfolder, from a wrong folder.
+A folder of backups belongs to one site, and `backup` refuses another site's folder. With this
+record, `backup` can tell a wrong folder from a folder with the backups of a replaced site. It moves
+such backups into a subfolder.
 """
 
 import json
@@ -25,7 +26,7 @@ def record(identity: Identity) -> None:
 def select_backups(manifests: Mapping[Path, Manifest], current: Identity) -> list[Path]:
     """Returns the backups that a site made before it was replaced here.
 
-    A later backup shows that the site runs elsewhere, so the folder is still its own.
+    A later backup shows that the site runs elsewhere, so the folder still belongs to that site.
     """
     sites = [
         (Identity(**entry["identity"]), datetime.fromisoformat(entry["replaced_at"]))

@@ -32,8 +32,9 @@ class Report:
 
     @contextmanager
     def step(self, text: str, total: int | None = None) -> Iterator[Advance]:
-        """Prints the step. A terminal also gets a bar, which the yielded function advances by
-        bytes.
+        """Prints the step, and shows a progress bar on a terminal.
+
+        The yielded function advances the bar by a number of bytes.
         """
         self.info(f"{text} …")
         if not (self.verbosity and self.stderr.isatty()):

@@ -49,10 +49,10 @@ class Request:
 
 @dataclass(frozen=True, kw_only=True)
 class _Marker:
-    places: list[str]
-    old_name: str  # the name of the folders to which old files move, each beside its files
-    saved: str  # the backup of the replaced data, if one was possible
-    keeps_old: bool  # there was old data, and no backup of it
+    places: list[str]  # the locations of the databases and of the media folder
+    old_name: str  # replaced files move into a subfolder with this name in their own folder
+    saved: str  # the path of the backup of the replaced data; empty if none was made
+    keeps_old: bool  # keep the replaced files, because they were not backed up
 
 
 def restore(request: Request, report: Report) -> None:
@@ -120,9 +120,10 @@ def _prepare(
 
 
 def _save_old_data(request: Request, report: Report) -> str:
-    """Makes a backup that undoes the restore. It links the media files, so it needs little space.
+    """Backs up the existing data, so that the restore can be undone. Returns the path, or "".
 
-    Damaged data is a reason for a restore. It does not stop a restore on SQLite, whose old files
+    The backup hard-links the media files, so it needs little space. It may fail, since damaged data
+    is a common reason for a restore. On SQLite the restore then continues, because the old files
     are kept.
     """
     folder = Path(settings.DATA_DIR, "replaced")
@@ -154,40 +155,45 @@ def _delete_unneeded_undo_backup(marker: _Marker) -> None:
 def _load(
     request: Request, databases: Mapping[str, Database], stack: ExitStack, report: Report
 ) -> list[Commit]:
-    """Loads the files first, because a loaded database may hold a transaction open."""
+    """Stages the media files and the databases. Returns the functions that commit them.
+
+    The files are loaded first, because a loaded database may hold a transaction open.
+    """
     manifest, commits = request.manifest, []
     if not manifest.bucket:
-        with report.step("Copying the media files") as advance:
+        with report.step("Copying the media files") as report_progress:
             loading = media_loading.load(
-                request.backup, advance, lacks_files=manifest.lost_files > 0
+                request.backup, report_progress, lacks_files=manifest.lost_files > 0
             )
             commits.append(stack.enter_context(loading))
     for database in databases.values():
-        with report.step(f"Loading {database.place}") as advance:
-            commits.append(stack.enter_context(_load_database(request, database, advance)))
-    return commits[::-1]  # a commit of PostgreSQL is the likeliest to fail
+        with report.step(f"Loading {database.place}") as report_progress:
+            commits.append(stack.enter_context(_load_database(request, database, report_progress)))
+    return commits[::-1]  # databases first, as PostgreSQL's commit is the likeliest to fail
 
 
 def _load_database(
-    request: Request, database: Database, advance: Advance
+    request: Request, database: Database, report_progress: Advance
 ) -> AbstractContextManager[Commit]:
     backup_databases = request.manifest.databases
     alias = targets.find_source(database.alias, request.manifest)
     file = request.backup / database_file_name(alias, backup_databases[alias].vendor)
     if backup_databases[alias].vendor == database.vendor:
-        return database.load(file, advance)
-    from upkeep.backups import converting  # SQLite needs no psycopg2
+        return database.load(file, report_progress)
+    from upkeep.backups import converting  # imported late: it needs psycopg2
 
     with_outbox = len(backup_databases) > 1 or database.alias == "default"
     migrations = backup_databases[alias].migrations
-    return converting.load(database.alias, file, migrations, advance, with_outbox=with_outbox)
+    return converting.load(
+        database.alias, file, migrations, report_progress, with_outbox=with_outbox
+    )
 
 
 def _restore_keys(request: Request, *, is_same_site: bool) -> bool:
-    """Returns whether the site will have the backup's keys.
+    """Restores `keys.json` if appropriate. Returns whether the site will have the backup's keys.
 
-    Keys that the operator has set stay, and so do the site's own keys: they may have replaced
-    leaked keys.
+    Keys that the operator has configured are kept. The current keys are also kept if the backup is
+    of the same site, because they may have replaced leaked keys.
     """
     text = (request.backup / KEYS).read_text()
     backup_keys, keys_file = json.loads(text), Path(settings.DATA_DIR, "keys.json")
@@ -241,7 +247,8 @@ def _lacks_files(backup: Path) -> bool:
 def _retire_sqlite(marker: _Marker, manifest: Manifest, report: Report) -> None:
     """Renames the site's SQLite database after a move to PostgreSQL.
 
-    It has the site's id. A command without the variables would use it, and delete all newer files.
+    That database has the site's id. If it stayed, a command that runs without DATABASE_URL would
+    use it, and would delete all newer media files as orphans.
     """
     file = Path(settings.DATA_DIR, "db.sqlite3")
     old_database = Sqlite("default", file)

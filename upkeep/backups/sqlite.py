@@ -15,7 +15,8 @@ from upkeep.backups.writing import Writer
 
 _PAGES_PER_STEP = 2048
 _TIMEOUT_SECONDS = 20
-# The database comes last: a log that stayed without it would corrupt the next database.
+# The database file is moved last, because a log that was left behind without it would corrupt the
+# next database.
 _SUFFIXES = ("-wal", "-shm", "-journal", "")
 
 
@@ -27,16 +28,16 @@ def connect(file: Path, options: str, timeout: float = _TIMEOUT_SECONDS) -> sqli
 class SqliteSnapshot:
     schema = ""
 
-    def __init__(self, connection: sqlite3.Connection, place: str) -> None:
-        self._connection, self._place = connection, place
-        connection.execute("BEGIN DEFERRED")  # with a write-ahead log, it blocks no writer
+    def __init__(self, connection: sqlite3.Connection, display_name: str) -> None:
+        self._connection, self._place = connection, display_name
+        connection.execute("BEGIN DEFERRED")  # with a write-ahead log, this does not block writers
         rows = self.query("SELECT name FROM sqlite_master WHERE type = 'table'")
         self.tables = {name for (name,) in rows}
 
     def query(self, statement: str, values: Sequence[Any] = ()) -> list[Row]:
         return self._connection.execute(statement.replace("%s", "?"), values).fetchall()
 
-    def dump(self, writer: Writer, name: str, advance: Advance) -> None:
+    def dump(self, writer: Writer, name: str, report_progress: Advance) -> None:
         """Copies by SQLite's backup API, in the open transaction, so writers do not restart it."""
         file = writer.folder / name
         file.parent.mkdir(exist_ok=True)
@@ -44,7 +45,9 @@ class SqliteSnapshot:
         copying.require_room(file.parent, pages * size)
         with closing(sqlite3.connect(file, isolation_level=None)) as copy:
             self._connection.backup(
-                copy, pages=_PAGES_PER_STEP, progress=lambda *_: advance(_PAGES_PER_STEP * size)
+                copy,
+                pages=_PAGES_PER_STEP,
+                progress=lambda *_: report_progress(_PAGES_PER_STEP * size),
             )
             copy.execute("PRAGMA journal_mode = DELETE")  # one file, readable on a read-only disk
             [(result,)] = copy.execute("PRAGMA quick_check(1)")
@@ -85,9 +88,7 @@ class Sqlite:
             raise CommandError(f"another process uses {self.place}: stop the site first")
 
     def is_open(self) -> bool:
-        """Returns whether the database is in use. In WAL mode, even idle connections hold a
-        lock.
-        """
+        """Returns whether the database is in use. In WAL mode, it detects idle connections too."""
         if not self._file.exists():
             return False
         with closing(connect(self._file, "mode=rw", timeout=0)) as connection:
@@ -100,7 +101,7 @@ class Sqlite:
         return False
 
     @contextmanager
-    def load(self, file: Path, advance: Advance) -> Iterator[Commit]:
+    def load(self, file: Path, report_progress: Advance) -> Iterator[Commit]:
         staging_file = self._file.with_name(f"{self._file.name}.restoring")
 
         def commit(find_old_folder: Callable[[Path], Path]) -> None:
@@ -112,7 +113,7 @@ class Sqlite:
         try:
             with file.open("rb") as source:
                 copying.write(source, staging_file)
-            advance(file.stat().st_size)
+            report_progress(file.stat().st_size)
             yield commit
         finally:
             staging_file.unlink(missing_ok=True)

@@ -1,4 +1,4 @@
-"""Examines the installation before a restore. It changes no data."""
+"""Examines the installation before a restore, without changing any data."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -18,12 +18,13 @@ from upkeep.backups.manifest import Identity, Manifest
 from upkeep.backups.reporting import describe_count
 from upkeep.backups.sqlite import Sqlite
 
-# Each of our databases has one of these, unless it has only the tables that Django creates first.
+# Each of our databases has one of these tables, unless it has only the tables that Django creates
+# first.
 _OUR_TABLES = {
     *("messaging_outboxevent", "accounts_spentrefresh", "archives_problem", "media_media")
 }
 _FRAMEWORK_TABLE_PREFIXES = ("django_", "auth_", "sqlite_")
-# A database without rows in these has nothing that a restore could destroy.
+# A database without rows in these tables has nothing that a restore could destroy.
 _CONTENT_TABLES = (
     "tweets_tweet",
     "media_media",
@@ -38,7 +39,7 @@ class ExistingData:
     refusal: str = ""  # the error about a backend that even `--replace` must not touch
     has_rows: bool = False
     is_same_site: bool = False
-    identity: Identity | None = None  # None if the database of accounts is damaged
+    identity: Identity | None = None  # None if the accounts service's database is damaged
 
 
 def check(databases: Mapping[str, Database], manifest: Manifest, *, allow_proxy: bool) -> None:
@@ -138,7 +139,7 @@ def _examine(
         existing.has_rows = True
         existing.data.append(f"{database.place} has {describe_count(accounts, 'account')}")
     elif any(
-        snapshot.query(f"SELECT 1 FROM {table} LIMIT 1")  # noqa: S608 our names
+        snapshot.query(f"SELECT 1 FROM {table} LIMIT 1")  # noqa: S608 no user input
         for table in snapshot.tables.intersection(_CONTENT_TABLES)
     ):
         existing.has_rows = True
@@ -150,7 +151,7 @@ def _examine(
 
 def _examine_paired(manifest: Manifest, existing: ExistingData) -> None:
     own_ids = (None, manifest.identity.site_id, existing.identity and existing.identity.site_id)
-    if settings.S3_BUCKET or manifest.bucket:  # the restore deletes no file then
+    if settings.S3_BUCKET or manifest.bucket:  # with a bucket, the restore does not delete files
         if storage.read_id() not in own_ids and any(files.iter_keys(files.FOLDER)):
             existing.refusal = (
                 f"{storage.describe()} holds another site's files: check S3_BUCKET and MEDIA_DIR"

@@ -1,4 +1,4 @@
-"""Writes the files of one backup, and their list."""
+"""Writes the files of one backup, and their list of checksums."""
 
 import os
 from contextlib import suppress
@@ -32,11 +32,11 @@ class Writer:
         return True
 
     def add(self, name: str) -> None:
-        """Lists a file that the caller has written into the folder."""
+        """Records the checksum of a file that the caller has written into the folder."""
         self._add_entry(Entry(hash_file(self.folder / name), name))
 
     def remove(self, name: str) -> None:
-        """Deletes a file. It rewrites the whole list, so it is for rare cases."""
+        """Deletes a file. It rewrites the whole list of checksums, so it is for rare cases."""
         temporary_file = self.folder / f"{CHECKSUMS}.new"
         with temporary_file.open("w", encoding="utf-8") as stream:
             stream.writelines(

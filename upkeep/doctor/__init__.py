@@ -1,4 +1,4 @@
-"""Checks that every component of the system responds, has a supported version, and is in order.
+"""Checks that every component of the system responds, has a supported version, and is healthy.
 
 A check yields findings of one line each. A finding with a remedy is a problem or a warning.
 """
@@ -58,13 +58,11 @@ def run_checks() -> Iterator[Finding]:
 
 
 def run_check(component: str, check: Check) -> Iterator[Finding]:
-    """Yields the check's findings. An exception becomes a finding, so that other checks still
-    run.
-    """
+    """Yields the check's findings. An exception becomes a finding, so other checks still run."""
     try:
         yield from check()
     except Exception as error:
-        # Elasticsearch's client has the reason in the cause.
+        # Elasticsearch's client puts the real error in `__cause__`.
         source = error.__cause__ if isinstance(error, TransportError) else error
         text = one_line(source) or type(error).__name__
         remedy = "start it, or correct its URL"

@@ -1,6 +1,4 @@
-"""Checks that the access key has the needed permissions, and that deleted files leave the
-bucket.
-"""
+"""Checks the S3 access key's permissions, and that the bucket does not retain deleted files."""
 
 import secrets
 from collections.abc import Callable, Iterator
@@ -19,7 +17,7 @@ _MANUAL = "docs/operations/data.md"
 
 def check_bucket(storage: Storage) -> Iterator[Finding]:
     """Checks a bucket that is already known to accept and delete files."""
-    place, client = f"the bucket {storage.bucket_name}", storage.client
+    bucket_label, client = f"the bucket {storage.bucket_name}", storage.client
     key = f"{uploads.FOLDER}/{secrets.token_hex(16)}"
     in_bucket = {"Bucket": storage.bucket_name, "Prefix": key}
 
@@ -27,10 +25,12 @@ def check_bucket(storage: Storage) -> Iterator[Finding]:
     try:
         if code := _find_refusal(lambda: _read(storage, key)):
             yield Finding(
-                _COMPONENT, f"{place} gives no files: {code}", _permission_remedy("s3:GetObject")
+                _COMPONENT,
+                f"{bucket_label} gives no files: {code}",
+                _permission_remedy("s3:GetObject"),
             )
         if code := _find_refusal(lambda: client.list_objects(**in_bucket)):
-            text = f"{place} can't be listed, so expired files stay: {code}"
+            text = f"{bucket_label} can't be listed, so expired files stay: {code}"
             yield Finding(_COMPONENT, text, _permission_remedy("s3:ListBucket"))
     finally:
         is_versioned = storage.hide(key)
@@ -39,26 +39,28 @@ def check_bucket(storage: Storage) -> Iterator[Finding]:
     if is_versioned or _has_versioning(storage):
         yield from _check_versions(storage, key, rules)
     else:
-        yield Finding(_COMPONENT, f"{place} keeps no old versions")
+        yield Finding(_COMPONENT, f"{bucket_label} keeps no old versions")
     code = _find_refusal(lambda: client.list_multipart_uploads(**in_bucket))
     if code and not any("AbortIncompleteMultipartUpload" in rule for rule in rules):
-        text = f"{place} may keep unfinished multipart uploads: {code}"
+        text = f"{bucket_label} may keep unfinished multipart uploads: {code}"
         yield Finding(_COMPONENT, text, f"add the lifecycle rule of {_MANUAL}", is_warning=True)
 
 
 def _check_versions(storage: Storage, key: str, rules: list[Any]) -> Iterator[Finding]:
-    place = f"the bucket {storage.bucket_name}"
+    bucket_label = f"the bucket {storage.bucket_name}"
     expires = any("NoncurrentVersionExpiration" in rule for rule in rules)
     if code := _find_refusal(lambda: storage.erase_versions(key)):
-        text = f"{place} is versioned, and keeps raw uploads with their locations: {code}"
+        text = f"{bucket_label} is versioned, and keeps raw uploads with their locations: {code}"
         remedy = _permission_remedy("s3:ListBucketVersions and s3:DeleteObjectVersion")
         yield Finding(_COMPONENT, text, remedy, is_warning=expires)
     if expires:
         yield Finding(
-            _COMPONENT, f"{place} is versioned, and a lifecycle rule deletes old versions"
+            _COMPONENT, f"{bucket_label} is versioned, and a lifecycle rule deletes old versions"
         )
     else:
-        text = f"{place} is versioned, and no lifecycle rule is seen to expire deleted pictures"
+        text = (
+            f"{bucket_label} is versioned, and no lifecycle rule is seen to expire deleted pictures"
+        )
         yield Finding(_COMPONENT, text, f"add the rule of {_MANUAL}", is_warning=True)
 
 

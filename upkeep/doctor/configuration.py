@@ -1,4 +1,4 @@
-"""Secrets, settings, and an unfinished restore."""
+"""Checks the secrets and the settings, and looks for an unfinished restore."""
 
 import os
 from collections.abc import Iterator

@@ -1,4 +1,4 @@
-"""Databases: version, TLS, migrations, clock, outbox."""
+"""Checks each database's version, TLS, migrations, clock and outbox."""
 
 from collections.abc import Iterator
 from datetime import datetime
@@ -20,7 +20,7 @@ from upkeep.program import PROGRAM
 from upkeep.unmigrated import find_unapplied
 
 MAX_OUTBOX_SECONDS = 60.0  # the relay publishes an event within milliseconds
-UNVERIFIED_SSL_MODES = {"allow", "prefer", "require", "verify-ca"}  # none compares the host name
+UNVERIFIED_SSL_MODES = {"allow", "prefer", "require", "verify-ca"}  # these skip the hostname check
 
 
 def check_database(using: str) -> Iterator[Finding]:
@@ -28,7 +28,7 @@ def check_database(using: str) -> Iterator[Finding]:
     try:
         try:
             connection.ensure_connection()
-        except CommandError as error:  # common/database/newer_databases.py refuses it
+        except CommandError as error:  # a newer version has migrated it: see newer_databases.py
             text, _, remedy = str(error).partition(": ")
             yield Finding(component, text, remedy)
             return

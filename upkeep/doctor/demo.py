@@ -1,4 +1,4 @@
-"""Demo accounts on a production site."""
+"""Warns of demo accounts on a production site."""
 
 from collections.abc import Iterator
 

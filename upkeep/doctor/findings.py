@@ -17,7 +17,7 @@ class Finding:
     component: str
     text: str
     remedy: str = ""
-    is_warning: bool = False  # the installation may be meant this way
+    is_warning: bool = False  # True if the operator may have intended this state
 
     @property
     def is_problem(self) -> bool:
@@ -27,7 +27,7 @@ class Finding:
 def compare_clock(component: str, read: Callable[[], float]) -> Finding:
     """Compares the server's clock with this machine's at the middle of the round trip.
 
-    Tokens and the order of ids depend on clocks.
+    The expiry of access tokens and the order of ids depend on synchronized clocks.
     """
     started_at = time.time()
     server_time = read()

@@ -1,4 +1,4 @@
-"""Names the components that would not survive the loss of one host, on a site that has several.
+"""On a site with several hosts, reports the components that would not survive a host's loss.
 
 These are warnings, because an operator may accept the risk.
 """
@@ -25,11 +25,9 @@ from upkeep.doctor.findings import TIMEOUT_SECONDS, Finding, parse_version
 from upkeep.program import PROGRAM
 
 _MAX_KEEPALIVE_SECONDS = 60
-_QUORUM_NODES = 3  # the fewest that have a majority after a loss
-_SELF_HEALING_RABBITMQ_VERSION = (
-    4,
-    2,
-)  # the first version that keeps its metadata with Raft by default
+_QUORUM_NODES = 3  # the smallest cluster that keeps a majority after losing a node
+# The first version that replicates its metadata with Raft by default.
+_SELF_HEALING_RABBITMQ_VERSION = (4, 2)
 _FAILOVER_SQL = """
 SELECT (SELECT count(*) FROM pg_stat_replication),
     current_setting('synchronous_standby_names') <> ''
@@ -114,7 +112,7 @@ def check_redis_placement(state: ClusterState) -> Iterator[Finding]:
 
 
 def check_queue_members() -> Iterator[Finding]:
-    """Checks the members of the quorum queues, which do not grow when nodes join the cluster."""
+    """Checks that the quorum queues have enough members. New nodes are not added automatically."""
     if not settings.RABBITMQ_URL:
         return
     if not settings.RABBITMQ_MANAGEMENT_URL:

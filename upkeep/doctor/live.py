@@ -1,4 +1,4 @@
-"""Live updates: whether a process serves the users who have a page open."""
+"""Checks that a process serves live updates to the users who have a page open."""
 
 import time
 from collections.abc import Iterator
@@ -14,7 +14,7 @@ _COMPONENT = "live updates"
 
 
 def check_live() -> Iterator[Finding]:
-    """Reports no outage of Redis, which has a check of its own."""
+    """Checks live updates. Yields nothing if Redis is down, which `check_redis` reports."""
     if not settings.REDIS_URL:
         yield Finding(_COMPONENT, "embedded")
         return

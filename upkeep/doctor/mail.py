@@ -1,5 +1,7 @@
-"""Checks e-mail. Often only the relay knows the mail server. Elsewhere the queue shows if it
-works.
+"""Checks that e-mail can be sent.
+
+Often only the relay's process has EMAIL_URL. In other processes, the age of the queued mails shows
+whether sending works.
 """
 
 import smtplib
@@ -41,7 +43,7 @@ def check_mail() -> Iterator[Finding]:
 
 
 def _check_server(sender: str) -> Iterator[Finding]:
-    """Goes through a delivery up to the recipient, and so sends nothing."""
+    """Runs an SMTP session up to RCPT TO, without sending a mail."""
     host = str(settings.EMAIL_HOST)
     server = f"[{host}]:{settings.EMAIL_PORT}" if ":" in host else f"{host}:{settings.EMAIL_PORT}"
     backend = EmailBackend()
@@ -75,7 +77,7 @@ def _check_server(sender: str) -> Iterator[Finding]:
 
 
 def _offer_mail(backend: EmailBackend, sender: str) -> str:
-    """Returns the server's refusal of the site, if any."""
+    """Sends MAIL FROM and RCPT TO. Returns the response if it refuses this site, or else ""."""
     assert backend.connection
     code, reason = backend.connection.mail(sender)
     recipient = _find_waiting_recipient() or sender
@@ -86,7 +88,11 @@ def _offer_mail(backend: EmailBackend, sender: str) -> str:
 
 
 def _find_waiting_recipient() -> str | None:
-    """Returns a real recipient, as a server may accept its own domain and refuse to relay."""
+    """Returns the recipient of the oldest queued mail, if that address is usable.
+
+    It is a better test than the sender's address, because a server may accept mail for its own
+    domain and still refuse to relay to other domains.
+    """
     try:
         email = QueuedMail.objects.order_by("created_at").values_list("email", flat=True).first()
     except Error:

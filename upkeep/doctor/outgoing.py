@@ -1,4 +1,4 @@
-"""Checks push notifications and link previews. It reads their tables, and requests nothing."""
+"""Checks push notifications and link previews from their tables, without network requests."""
 
 from collections.abc import Iterator
 from contextlib import suppress
@@ -37,8 +37,8 @@ def _check_pushes() -> Iterator[Finding]:
     if num_late := Push.objects.filter(due_at__lt=timezone.now() - _MAX_DELAY).count():
         text = f"{num_late} pushes have been due for over five minutes"
         yield Finding("push", text, f"start the site, or {PROGRAM} run_notifications_worker")
-    # These are only warnings, because any user can subscribe with a service that refuses or never
-    # responds.
+    # These are only warnings, because any user can subscribe with a push service that refuses or
+    # never responds.
     if num_retried := Push.objects.filter(num_failures__gte=2).count():
         text = f"{num_retried} pushes have failed twice or more"
         remedy = "check that the notifications worker can reach the internet on port 443"

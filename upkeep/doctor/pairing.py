@@ -43,5 +43,6 @@ def _are_databases_paired() -> bool:
 
 def _is_index_paired() -> bool:
     if not settings.GRPC_TARGETS["tweets"]:
-        databases.get_site("tweets")  # behind an RPC, a failure would be logged with a traceback
+        # Fail here if the database is broken. Inside the RPC, that would log a traceback.
+        databases.get_site("tweets")
     return index.check()

@@ -1,4 +1,4 @@
-"""RabbitMQ and its queues."""
+"""Checks RabbitMQ and its queues."""
 
 from collections.abc import Iterator
 from contextlib import closing

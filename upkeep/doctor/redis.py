@@ -1,4 +1,4 @@
-"""Redis: one server, or each node of a cluster and the cluster as a whole."""
+"""Checks a single Redis server, or a Redis Cluster and each of its nodes."""
 
 from collections.abc import Collection, Iterator, Sequence
 from urllib.parse import urlsplit
@@ -114,7 +114,7 @@ def _check_node(node: Node) -> Iterator[Finding]:
 def _check_membership(component: str, node: Node) -> Iterator[Finding]:
     option = "cluster-require-full-coverage"
     with single_use_client(node.url, timeout=TIMEOUT_SECONDS) as client:
-        # Only the two nodes know that a slot moves.
+        # Each node must be asked, because only a migrating slot's source and target report it.
         if any(peer["migrations"] for peer in client.cluster("NODES").values()):
             remedy = "wait; if nobody moves them: redis-cli --cluster fix"
             yield Finding(component, "slots are being moved from or to it", remedy)

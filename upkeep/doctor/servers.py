@@ -1,4 +1,4 @@
-"""Elasticsearch, the gRPC servers, and the process that serves the embedded database."""
+"""Checks Elasticsearch, the gRPC servers, and the process that serves the embedded database."""
 
 import json
 from collections.abc import Iterator
@@ -95,7 +95,7 @@ def check_server() -> Iterator[Finding]:
 def _ask_ready(url: str) -> dict[str, str]:
     try:
         response = urlopen(f"{url}/ready", timeout=TIMEOUT_SECONDS)  # noqa: S310 always http
-    except HTTPError as error:  # 503
+    except HTTPError as error:  # a 503 also has the backends' states in its body
         response = error
     with response:
         backends: dict[str, str] = json.load(response)["parts"]

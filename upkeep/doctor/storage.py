@@ -1,4 +1,4 @@
-"""Checks that the media storage accepts files, and has the files of the other processes."""
+"""Checks that the media storage accepts files, and that all machines share the same storage."""
 
 import secrets
 import shutil
@@ -23,31 +23,33 @@ from upkeep.program import PROGRAM
 
 _COMPONENT = "storage"
 _SAMPLE_SIZE = 50  # enough recent uploads to have come through every machine
-_MIN_FREE_BYTES = 2 * MAX_VIDEO_BYTES  # an upload is copied once
+_MIN_FREE_BYTES = 2 * MAX_VIDEO_BYTES  # an upload briefly exists in two copies
 _LATE_MINUTES = 15
 
 
 def check_storage() -> Iterator[Finding]:
     if not {"media", "web"} & set(settings.SERVICES):
         return
-    place = f"the bucket {settings.S3_BUCKET}" if settings.S3_BUCKET else str(settings.MEDIA_ROOT)
+    location = (
+        f"the bucket {settings.S3_BUCKET}" if settings.S3_BUCKET else str(settings.MEDIA_ROOT)
+    )
     try:
         with uploads.storage_access():
             key = f"{uploads.FOLDER}/{secrets.token_hex(16)}"
             default_storage.delete(default_storage.save(key, ContentFile(b"doctor")))
     except Unavailable as error:
-        text = f"{place} takes no files: {one_line(error.__cause__ or error)[:200]}"
+        text = f"{location} takes no files: {one_line(error.__cause__ or error)[:200]}"
         yield Finding(_COMPONENT, text, "correct MEDIA_DIR and its owner, or the S3_… variables")
         return
     if settings.S3_BUCKET:
         from upkeep.doctor.bucket import check_bucket  # imports boto3
 
-        yield Finding(_COMPONENT, f"{place} takes files")
+        yield Finding(_COMPONENT, f"{location} takes files")
         yield from check_bucket(cast(Any, default_storage))
     else:
         yield _check_space()
     with suppress(DatabaseError):  # the database has a check of its own
-        yield from _check_shared(place)
+        yield from _check_shared(location)
         yield from _check_videos()
         yield from _check_jobs()
 
@@ -58,14 +60,16 @@ def _check_space() -> Finding:
     return Finding(_COMPONENT, text, "" if free_bytes >= _MIN_FREE_BYTES else "give it more space")
 
 
-def _check_shared(place: str) -> Iterator[Finding]:
+def _check_shared(location: str) -> Iterator[Finding]:
     newest_uploads = Media.objects.filter(state=State.READY).order_by("-id")[:_SAMPLE_SIZE]
     if missing_count := sum(not default_storage.exists(media.file_key) for media in newest_uploads):
         remedy = (
             "give all machines the same S3_BUCKET or one shared MEDIA_DIR; "
             f"{PROGRAM} audit --only media lists the pictures"
         )
-        yield Finding(_COMPONENT, f"{place} lacks {missing_count} of the newest pictures", remedy)
+        yield Finding(
+            _COMPONENT, f"{location} lacks {missing_count} of the newest pictures", remedy
+        )
 
 
 def _check_videos() -> Iterator[Finding]:

@@ -114,7 +114,7 @@ def is_new_site() -> bool:
 def refuse_known_admin() -> None:
     """Raises `CommandError` if the demo's public password lets anyone sign in to the admin.
 
-    ADMIN_TWO_FACTOR asks for a code besides the password.
+    With ADMIN_TWO_FACTOR there is no risk, because the admin also asks for a one-time code.
     """
     if settings.ADMIN_TWO_FACTOR:
         return
@@ -130,10 +130,8 @@ def refuse_known_admin() -> None:
 
 def write(now: datetime, progress: Progress, *, with_admin: bool) -> None:
     """Writes the demo in one transaction per database, and cleans up after interrupted runs."""
-    from upkeep.seeding import (
-        demo_images,
-        demo_links,  # they load Pillow; later starts do not
-    )
+    # These modules load Pillow, which a start without seeding does not need.
+    from upkeep.seeding import demo_images, demo_links
 
     people, threads = read()
     _refuse_taken(people)
@@ -201,7 +199,8 @@ def _users(people: Iterable[Person], since: datetime, rng: random.Random) -> dic
     users: dict[str, User] = {}
     for person in people:
         since += timedelta(minutes=rng.uniform(5, 600))
-        # A drawn avatar has the hue `id % 360`. The golden angle keeps the demo's avatars apart.
+        # A generated avatar has the hue `id % 360`. Steps of the golden angle (137°) give the
+        # demo's avatars distinct colours.
         hue = len(users) * 137 % 360
         users[person.username] = User(
             id=id_at(since, rng) // 360 * 360 + hue,
@@ -283,7 +282,10 @@ def _reactions(
     now: datetime,
     rng: random.Random,
 ) -> tuple[list[Like], list[Tweet]]:
-    """Builds likes and reposts: 30% and 2% of tweets by followers, a tenth of that by others."""
+    """Builds random likes and reposts.
+
+    A follower likes 30% and reposts 2% of an author's tweets. Other users do so a tenth as often.
+    """
     pairs = {(follow.follower_id, follow.following_id) for follow in follows}
     likes: list[Like] = []
     reposts: list[Tweet] = []

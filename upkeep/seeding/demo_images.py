@@ -1,4 +1,4 @@
-"""The images of the demo's people and tweets. They are ours, so they need no decoder."""
+"""The images of the demo's people and tweets. They are trusted, so they skip the decoder."""
 
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
@@ -15,7 +15,8 @@ from media.selectors import attachment_of
 from tweets.models import Tweet
 from upkeep.seeding.drawings import bowl, door, landscape, loaf, portrait, tomatoes
 
-# Skin, hair and its style. Carol, Ivan and Peter show how a profile without an avatar looks.
+# Each person's skin colour, hair colour and hair style. Carol, Ivan and Peter show how a profile
+# without an avatar looks.
 _PORTRAITS = {
     "alice": ("#f5cdb0", "#b5562b", "long"),
     "bob": ("#8a5a3c", "#1f1815", "beard"),
@@ -100,7 +101,7 @@ def attach(
 
 
 def encode(image: Image.Image, row: Media) -> dict[str, bytes]:
-    """Completes the row. Returns its files by key."""
+    """Encodes the image and fills in the row's metadata. Returns the files' contents by key."""
     with files.work_folder() as folder:
         result = images.write(image, folder, is_drawing=True)
         file, preview = result.file.read_bytes(), result.preview.read_bytes()

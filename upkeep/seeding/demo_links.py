@@ -1,4 +1,4 @@
-"""The demo's link previews. They are prepared rows, so the demo requests nothing."""
+"""The demo's link previews. They are hard-coded, so seeding does not fetch any page."""
 
 from collections.abc import Callable, Sequence
 from functools import partial

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from accounts.models import ListMember, PeopleList, User
 from common.ids import new_id, new_ids
 
-# She follows only heidi, so the list differs from her home feed.
+# Of these members, alice follows only heidi, so the list differs from her home feed.
 _NAME, _MEMBERS = "Outdoors", ("dave", "frank", "heidi", "mia")
 
 

@@ -1,4 +1,4 @@
-"""The demo's open poll, which tops alice's feed, and her unread message."""
+"""The demo's open poll, which is at the top of alice's feed, and her direct messages."""
 
 from collections.abc import Callable, Mapping, Sequence
 from datetime import timedelta
@@ -24,7 +24,7 @@ _MESSAGES = (
 
 
 def make_tweets(write: Callable[[str, str, timedelta], Tweet]) -> list[Tweet]:
-    """Returns the poll, then the messages. `write` takes an author, a content and an age."""
+    """Returns the poll, then the direct messages. `write` takes an author, content and age."""
     question = write("bob", _QUESTION, timedelta(minutes=20))
     question.poll = polls.dump(start_poll({"options": list(_VOTERS), "expires_in": 7 * 24 * 3600}))
     messages = [
@@ -45,5 +45,5 @@ def add_votes_and_chat(tweets: Sequence[Tweet], users: Mapping[str, User]) -> No
         for name in names
     )
     repair_polls([question.id])
-    # As for scheduled messages, nothing is marked read: that would change the notifications.
+    # `is_scheduled` keeps the chat from being marked as read, which would change the notifications.
     file_in_chats([message.id for message in messages], is_scheduled=True)

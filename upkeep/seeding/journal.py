@@ -43,7 +43,10 @@ def recorded(user_ids: Collection[int], file_keys: Collection[str]) -> Iterator[
 
 
 def _read(key: str) -> _Journal:
-    """Reads a journal. A truncated journal counts as empty: its seeding wrote nothing else."""
+    """Reads a journal.
+
+    A truncated journal is treated as empty, because its run stopped before writing anything else.
+    """
     with storage_access(), default_storage.open(key) as file, suppress(orjson.JSONDecodeError):
         return _Journal(**orjson.loads(file.read()))
     return _Journal(user_ids=[], file_keys=[])

@@ -1,6 +1,6 @@
 """`make run LIVELY=1`: the demo's people keep posting, replying, liking, and welcoming newcomers.
 
-They log in and act through the services' clients, as the pages do for everybody.
+They log in and act through the services' clients, as the website does for real users.
 """
 
 import atexit
@@ -24,11 +24,11 @@ from operations.json_types import Tweet
 from tweets import operations as tweets
 
 TEXT_FILE = Path(__file__).with_name("lively.txt")
-# Visitors sign in as these, so nobody else speaks for them.
+# Visitors sign in as these users, so the simulation never acts as them.
 _VISITORS = {"alice", "bob", "carol"}
 _REPLY_KEY, _WELCOME_KEY = "?", "!"
 _IP_ADDRESS = "127.0.0.1"
-_PAUSE_RANGE_SECONDS = (2.0, 7.0)  # seconds, between two actions
+_PAUSE_RANGE_SECONDS = (2.0, 7.0)  # between two actions
 _RECENT_COUNT = 25  # tweets and newcomers that people look at
 _CHOICE_PATTERN = re.compile(r"\[([^]]+)\]")
 
@@ -45,7 +45,7 @@ def start() -> None:
 
 
 def _run(stop: threading.Event) -> None:
-    rng = random.Random()  # noqa: S311 a demo
+    rng = random.Random()  # noqa: S311 not for security
     tokens: dict[str, str] = {}
     action: _Action | None = _post  # so that a visitor soon sees that the site is lively
     while not stop.wait(rng.uniform(*_PAUSE_RANGE_SECONDS)):
@@ -60,7 +60,8 @@ def _run(stop: threading.Event) -> None:
 def act_once(rng: random.Random, tokens: dict[str, str], action: _Action | None = None) -> None:
     """Makes a demo user do the action, or a random action. `tokens` caches access tokens by name.
 
-    Only people whose log-in works act: failed log-ins would count against this machine's address.
+    Only users who still have the demo's password are chosen, because failed log-ins would use up
+    the rate limit of this machine's IP address.
     """
     names = demo.find_logins(name for name in _read_lines() if name.isalpha())
     if not names:

@@ -30,7 +30,7 @@ from tweets.events import tweet_created, tweet_reposted
 from tweets.models import Like, Tweet, TweetMedia, TweetTag
 from tweets.recipients import chat_of
 
-PASSWORD = demo_password.PASSWORD  # a graph's users have it, too
+PASSWORD = demo_password.PASSWORD  # also used for the users of `seed_graph`
 
 
 def id_at(moment: datetime, rng: random.Random) -> int:
@@ -111,7 +111,7 @@ def add_reposts(reposts: Sequence[Tweet]) -> None:
 def add_notifications(
     times: Mapping[Key, datetime], posts: Iterable[Tweet], rng: random.Random, *, unread: int
 ) -> None:
-    """Inserts notifications with these times. Each recipient's newest `unread` are unread."""
+    """Inserts notifications at these times. `unread` is the number left unread per recipient."""
     groups = {
         key[:3]: Group(user_id=key.user_id, kind=key.kind, subject_id=key.subject_id)
         for key in times

@@ -128,7 +128,7 @@ def _follow(id: int, pair: tuple[int, int]) -> Follow:
 
 
 def _write_tweets(contents: Sequence[str], authors: Sequence[int], progress: Progress) -> None:
-    """Creates the missing tweets. Times and authors follow from the file and the first user."""
+    """Creates the missing tweets. Times and authors are the same in every run."""
     first_joined_at = User.objects.filter(id__in=authors).aggregate(Min("created_at"))[
         "created_at__min"
     ]

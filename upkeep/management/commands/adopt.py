@@ -46,7 +46,10 @@ class Command(BaseCommand):
 
 
 def _refuse_unknown_content(backends: list[str]) -> None:
-    """Protects an operator who follows the advice to adopt, but has the wrong database."""
+    """Raises if a backend has content that the database does not know.
+
+    This protects an operator who follows the advice to run `adopt`, but has the wrong database.
+    """
     site = databases.get_site("accounts")
     if "storage" in backends and not belongs_to_site(site, sample := storage.take_sample()):
         problem = f"{_database('media')} has no row for {sample} sampled files"

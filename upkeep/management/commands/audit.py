@@ -47,7 +47,7 @@ class Command(BaseCommand):
         parser.add_argument(
             "--only",
             action="append",
-            type=lambda name: "timelines" if name == "pulling" else name,  # a released name
+            type=lambda name: "timelines" if name == "pulling" else name,  # its former name
             choices=[check.name for check in runner.CHECKS],
             metavar="PART",
             help="check this part alone; may be repeated. One of: "
@@ -89,7 +89,7 @@ class Command(BaseCommand):
     def _check(self, check: Check, options: dict[str, Any], bars: Progress, task: TaskID) -> None:
         checked = 0
 
-        def advance(count: int) -> None:
+        def report_progress(count: int) -> None:
             nonlocal checked
             checked += count
             bars.update(task, completed=checked)
@@ -98,7 +98,7 @@ class Command(BaseCommand):
             check,
             seconds=options["wait"],
             repair=options["repair"],
-            advance=advance,
+            advance=report_progress,
             allow_mass_deletion=options["allow_mass_deletion"],
         ):
             for finding in sorted([*result.damage, *result.uncertain]):

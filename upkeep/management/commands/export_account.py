@@ -20,7 +20,7 @@ class Command(BaseCommand):
         if user is None:
             raise CommandError(f"username: there is no user {username!r}")
         try:
-            file.touch(mode=0o600, exist_ok=False)  # the archive has private messages
+            file.touch(mode=0o600, exist_ok=False)  # the archive contains direct messages
         except OSError as error:
             raise CommandError(f"file: cannot create {file}: {error.strerror}") from None
         try:

@@ -62,7 +62,7 @@ class Command(BaseCommand):
         )
 
     def _write_demo(self, *, with_admin: bool, if_new: bool) -> str:
-        """Returns the line to print."""
+        """Writes the demo data if the database allows it. Returns the line to print."""
         if if_new and not demo.is_new_site():
             return "wrote nothing: the database has or had accounts"
         if User.objects.is_taken("alice"):
