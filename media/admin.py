@@ -1,6 +1,6 @@
 """The admin's pages of uploads: staff view and remove them.
 
-An upload that may belong to a direct message is listed without its file and its description.
+An upload that may belong to a direct message is listed without its file and its alt text.
 """
 
 from django.contrib import admin
@@ -109,7 +109,7 @@ class MediaAdmin(ContentAdmin):
         return self._send(request, media)
 
     def reported_view(self, request: HttpRequest, object_id: str) -> HttpResponseBase:
-        """Shows moderators a file as long as a report has it, even after its removal."""
+        """Sends a file to a moderator while a report refers to it, even after its removal."""
         if not request.user.has_perm("moderation.view_case"):
             raise PermissionDenied
         media = Media.objects.filter(id=parse_id(object_id) or 0).first()
@@ -142,7 +142,8 @@ class MediaAdmin(ContentAdmin):
 def _may_be_private(media: Media) -> bool:
     """Returns whether the upload may belong to a direct message.
 
-    An upload without a known tweet may be in a message that is a draft, just sent or deleted.
+    An upload without a known tweet may belong to a direct message that is still a draft, was just
+    sent, or was deleted.
     """
     return media.purpose == "tweet" and media.visibility in ("", MENTIONED)
 

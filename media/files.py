@@ -1,4 +1,4 @@
-"""The files in the storage. Each function raises `Unavailable` while the storage is down."""
+"""Reads and writes stored files. Each function raises `Unavailable` while the storage is down."""
 
 import hashlib
 import secrets
@@ -31,7 +31,10 @@ def save(key: str, content: IO[bytes]) -> str:
 
 
 def fetch(key: str, folder: Path) -> Path:
-    """Returns the file's local path, or that of a copy in `folder`. Raises `FileNotFoundError`."""
+    """Returns a local path to the file. Raises `FileNotFoundError`.
+
+    If the storage is a bucket, the file is first copied into `folder`.
+    """
     storage: Any = default_storage
     with storage_access():
         if isinstance(storage, FileSystemStorage):
@@ -59,7 +62,7 @@ def delete(keys: Iterable[str]) -> None:
 
 
 def sweep_bucket(upload_age: timedelta) -> None:
-    """Deletes old versions of uploads, and unfinished multipart uploads of this age."""
+    """Deletes old versions of uploads, and unfinished multipart uploads older than this."""
     storage: Any = default_storage
     if not isinstance(storage, FileSystemStorage):
         with storage_access():

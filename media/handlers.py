@@ -1,4 +1,8 @@
-"""The handlers of the queue `media`, which revoke access to files. Slow work has other threads."""
+"""The event handlers of the queue `media`. Most of them revoke access to files.
+
+To *rename* an upload is to give its files new URLs, so that the old URLs stop working. Slow work
+runs in other threads, so that it does not delay these handlers.
+"""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -24,7 +28,7 @@ def release_from_tweets(batch: Sequence[events.TweetDeleted]) -> None:
     )
     for event in batch:
         if event.discarded_media_ids:
-            # Another tweet may have one of them already.
+            # Skip the uploads that have meanwhile been attached to another tweet.
             is_free = held_by([event.id]) | Q(holder_id=None, former_holder_id=None)
             changes.remove(Media.objects.filter(is_free, id__in=event.discarded_media_ids))
     url_rotation.release_deleted(tweet_ids)
@@ -33,7 +37,11 @@ def release_from_tweets(batch: Sequence[events.TweetDeleted]) -> None:
 
 
 def _find_uploads(batch: Sequence[events.TweetDeleted]) -> dict[int, int]:
-    """Maps uploads to their tweets. Events of format 4 omit the uploads of earlier versions."""
+    """Maps the id of each upload of the deleted tweets to its tweet's id.
+
+    It also queries the table, because events from an older release (format 4) omit the uploads of a
+    tweet's earlier versions.
+    """
     former_uploads = Media.objects.filter(
         holder_id=None, former_holder_id__in=[event.id for event in batch]
     )
@@ -62,7 +70,10 @@ def rename_after_unfollows(batch: Sequence[events.UserUnfollowed]) -> None:
 
 
 def rename_after_blocks(batch: Sequence[events.UserBlocked]) -> None:
-    """Makes one pass over each user's uploads, because an import causes many blocks at once."""
+    """Renames the restricted uploads that the two users of each block had shared.
+
+    It makes one pass over each user's uploads, because an import causes many blocks at once.
+    """
     other_ids_by_user = defaultdict(set)
     for event in batch:
         other_ids_by_user[event.user_id].add(event.blocked_id)

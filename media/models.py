@@ -1,4 +1,4 @@
-"""One row for each upload. Its files are in the storage, under keys that no client sees.
+"""Each upload has a `Media` row. Its files are in the storage, under keys that no client sees.
 
 The image of a link preview is such a row, too.
 """
@@ -11,10 +11,11 @@ from django.db.models import Q
 
 from grpc_services.constants import FOLLOWERS, MENTIONED
 
-# The upload's tweet is not for everyone.
+# Matches the uploads of restricted tweets.
 RESTRICTED = Q(visibility__in=(FOLLOWERS, MENTIONED))
 
-# The purpose and the owner of a link preview's image. It counts for nobody's quota.
+# The purpose and the owner of a link preview's image. Such an image does not count towards any
+# user's quota.
 LINK_PURPOSE, NO_OWNER = "link", 0
 
 
@@ -36,13 +37,14 @@ def new_secret() -> str:
 
 class Media(models.Model):
     id = models.BigIntegerField(primary_key=True)
-    user_id = models.BigIntegerField()  # accounts' id; foreign keys never cross services
+    user_id = models.BigIntegerField()  # not a foreign key, as users belong to another service
     purpose = models.CharField(max_length=16)  # tweet, avatar, header or link
     state = models.CharField(max_length=16, choices=State)
-    error = models.TextField(default="")  # why it failed, for its owner
+    error = models.TextField(default="")  # why processing failed; shown to the owner
     is_hidden = models.BooleanField("owner is suspended", default=False)
 
-    # Tweets and profiles copy these (`Attachment`). Each change raises the version.
+    # Tweets and profiles keep a copy of these fields (`Attachment`). Each change increments the
+    # version.
     version = models.BigIntegerField(default=0)
     kind = models.CharField(max_length=16)
     width = models.IntegerField(default=0)
@@ -62,24 +64,28 @@ class Media(models.Model):
     file_bytes = models.BigIntegerField(default=0)  # the original's size, until it is encoded
     preview_bytes = models.BigIntegerField(default=0)
 
-    # The tweet or the user that showed it when media last asked, and that tweet's visibility.
+    # The tweet or profile that showed the upload when the media service last checked, and that
+    # tweet's visibility.
     holder_id = models.BigIntegerField("used by", null=True)
     visibility = models.CharField(max_length=16, default="")
-    # The tweet that shows it only in earlier versions. `holder_id` and `unused_since` are null
-    # then, so processes of format 4 neither prune it nor report a wrong record of its use.
+    # The tweet that shows the upload only in its edit history. `holder_id` and `unused_since` are
+    # null then, so that processes of an older release (format 4) neither prune the upload nor
+    # report it in their audit.
     former_holder_id = models.BigIntegerField("in the history of", null=True)
     claimed_at = models.DateTimeField(null=True)  # set while the holder may be changing
     unused_since = models.DateTimeField(null=True)
-    # It is removed, but a report shows it. The worker asks moderation again after this time.
+    # Set if the upload is removed, but its files are kept for a report. After this time, the worker
+    # asks the moderation service whether they are still needed.
     kept_until = models.DateTimeField(null=True)
 
-    # A worker may begin to encode it after this time. The encoding worker keeps postponing it.
+    # A worker may begin to encode the video after this time. It also serves as the lease, which the
+    # encoding worker keeps extending.
     due_at = models.DateTimeField(null=True)
     attempts = models.SmallIntegerField(default=0)
 
     idempotency_key = models.TextField(default="")
     request_hash = models.TextField(default="")
-    # SHA-256 of the original file; empty in uploads of format 3
+    # SHA-256 of the original file; empty for uploads made by an older release (format 3)
     upload_digest = models.CharField(max_length=64, default="", db_default="")
 
     class Meta:
@@ -108,7 +114,7 @@ class Media(models.Model):
             models.Index(
                 fields=("user_id",), condition=~Q(purpose="tweet"), name="media_of_profile"
             ),
-            # finds the uploads that were posted again after a tweet
+            # finds uploads that were reused in a newer tweet: see `release_from_tweets`
             models.Index(fields=("user_id", "holder_id", "id"), name="media_by_use"),
         )
 
@@ -129,12 +135,12 @@ class Ban(models.Model):
 
     # the upload's id
     id = models.BigIntegerField(primary_key=True)
-    # accounts' id of the owner; 0 if the ban was lifted before it was imposed
+    # the owner's id; 0 if the ban was lifted before it was imposed
     user_id = models.BigIntegerField(db_index=True)
     # SHA-256 of the original file, and of the file that the site served and exported
     upload_digest = models.CharField(max_length=64, default="")
     file_digest = models.CharField(max_length=64, default="")
-    # The row stays after a granted appeal, so that a late call cannot impose the ban again.
+    # The row is kept after a successful appeal, so that a late call cannot impose the ban again.
     is_lifted = models.BooleanField(default=False)
 
     def __str__(self) -> str:
@@ -142,14 +148,14 @@ class Ban(models.Model):
 
 
 class LinkPreview(models.Model):
-    """The result of one fetch of a URL. It has no title while it waits, and after a failure."""
+    """The result of one fetch of a URL. The title is empty if the fetch is pending or failed."""
 
     id = models.BigAutoField(primary_key=True)
     # The URL without its fragment. After a redirect to another host, it is the URL on that host.
     url = models.TextField()
     # SHA-256 of the posted URL. It becomes null when new tweets must not use this fetch any more.
     key = models.CharField(max_length=64, null=True, unique=True)  # noqa: DJ001
-    # the URL's host and port, and the user who caused the fetch, for the limits
+    # the URL's host and port, and the user who caused the fetch; fetches are limited by both
     origin = models.TextField()
     user_id = models.BigIntegerField()
     asked_at = models.DateTimeField()
@@ -162,8 +168,8 @@ class LinkPreview(models.Model):
     description = models.TextField(default="")
     picture_id = models.BigIntegerField(null=True)  # the id of a `Media` row
 
-    # A week after this time, it is deleted if no tweet uses it. It is null while a tweet is known
-    # to use it.
+    # A week after this time, the preview is deleted if no tweet uses it. The field is null while a
+    # tweet is known to use the preview.
     released_at = models.DateTimeField(null=True)
 
     class Meta:
@@ -184,14 +190,14 @@ class LinkPreview(models.Model):
 
 
 class LinkUse(models.Model):
-    """A tweet shows a preview, or waits for it."""
+    """Connects a tweet to the link preview that it shows or waits for."""
 
     id = models.BigIntegerField(primary_key=True)  # the tweet's id
     url = models.TextField()  # as it was posted
     preview = models.ForeignKey(LinkPreview, models.PROTECT, related_name="uses")
-    # the tweet's earlier links, which gave no preview; a line each
+    # the tweet's earlier links, which yielded no preview, one per line
     skipped = models.TextField(default="", db_default="")
-    # accounts' id of the tweet's author; null in rows of format 4, until the worker completes them
+    # the author's id; null in rows of an older release (format 4) until the worker backfills it
     user_id = models.BigIntegerField(null=True)
     is_hidden = models.BooleanField("author is suspended", default=False, db_default=False)
 
@@ -212,9 +218,9 @@ class LinkBan(models.Model):
     id = models.BigAutoField(primary_key=True)
     # SHA-256 of the URL, as in `LinkPreview`
     key = models.CharField(max_length=64)
-    # moderation's id
+    # the id of the action in the moderation service
     action_id = models.BigIntegerField()
-    # The row stays, so that a late call cannot impose the ban again.
+    # The row of a lifted ban is kept, so that a late call cannot impose the ban again.
     is_lifted = models.BooleanField(default=False)
 
     class Meta:

@@ -1,7 +1,7 @@
 """The public names of files: `<id>-<signature>.<extension>`.
 
 The signature derives from the row's secret and generation. So one UPDATE gives any number of
-uploads new names, no file moves, and an old name reveals nothing about the next.
+uploads new names without moving any file, and an old name reveals nothing about the next name.
 """
 
 import hmac

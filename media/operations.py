@@ -1,4 +1,4 @@
-"""Uploading an image or a video, describing it, and previewing a link before posting."""
+"""Operations to upload an image or video, to set its alt text, and to preview a link."""
 
 from common import media_limits as limits
 from common.idempotency import key_header

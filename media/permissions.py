@@ -6,7 +6,7 @@ from common.errors import Forbidden, Invalid, no_such
 from common.permissions import Decision, Rule
 from media.models import State
 
-# Actions that the admin offers to staff, by model. Staff need Django's permission for it, too.
+# Actions that the admin offers to staff, by model. Staff also need Django's matching permission.
 STAFF_MAY: Mapping[str, Container[str]] = {
     "media": {"view", "delete"},
 }
@@ -20,17 +20,23 @@ def upload_file(*, is_banned: bool) -> Decision:
 
 @Rule
 def use_upload(*, user_id: int, owner_id: int, state: str) -> Decision:
-    """Only the owner may read, describe or attach an upload. Others do not learn that it exists."""
+    """Only the owner may read, edit or attach an upload. Others do not learn that it exists."""
     return (user_id == owner_id and state != State.REMOVED) or no_such("upload")
 
 
 @Rule
 def describe_in_message(*, is_under_block: bool) -> Decision:
-    """A block freezes the alt text like the message's text: a recipient may need it as evidence."""
+    """Refuses to edit the alt text in a direct message if sender and recipient have a block.
+
+    Like the message's text, it is frozen because the recipient may need it as evidence.
+    """
     return not is_under_block or Forbidden("the message with this upload can no longer be changed")
 
 
 @Rule
 def load_file(*, knows_name: bool, state: str, is_hidden: bool) -> Decision:
-    """The name is the credential, because browsers send no token for an image."""
+    """Allows anybody who knows a file's current name to load it, unless the upload is hidden.
+
+    The name is the credential, because browsers do not send an access token for an image.
+    """
     return (knows_name and state == State.READY and not is_hidden) or no_such("file")

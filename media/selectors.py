@@ -1,4 +1,4 @@
-"""Reads uploads, and asks tweets and accounts which of them are in use."""
+"""Reads uploads, and asks the tweets and accounts services which of them are in use."""
 
 from collections.abc import Collection
 from dataclasses import replace
@@ -19,7 +19,7 @@ from media.models import LinkUse, Media, State
 
 
 class Use(NamedTuple):
-    """An upload's place in a tweet or a profile."""
+    """The tweet or profile that uses an upload. All fields are empty for an unused upload."""
 
     holder_id: int | None = None
     visibility: str = ""
@@ -72,7 +72,10 @@ def attachment_of(media: Media) -> Attachment:
 
 
 def build_previews(uses: Collection[LinkUse]) -> dict[int, LinkPreview]:
-    """Returns each tweet's copy of its preview, by tweet id. Load the uses with their previews."""
+    """Returns each tweet's copy of its link preview, by tweet id.
+
+    The caller should load the uses with `select_related("preview")`.
+    """
     ready_uses = [use for use in uses if use.preview.title]
     ids = [id for use in ready_uses if (id := use.preview.picture_id)]
     images = {image.id: image for image in get_attachments(ids)} if ids else {}
@@ -103,7 +106,10 @@ def build_preview(use: LinkUse, image: Attachment | None) -> LinkPreview:
 
 
 def _serialize_for_export(media: Media) -> Row:
-    """Adds `key`, by which the export reads the file. The export keeps it out of the archive."""
+    """Serializes an upload for an export.
+
+    The export reads the file by the extra field `key`, and leaves that field out of the archive.
+    """
     return {"key": media.file_key, **serialize_attachment(attachment_of(media))}
 
 
@@ -115,7 +121,11 @@ OWN_DATA = {"media": Source(_select_own, per_row(_serialize_for_export))}
 
 
 def find_uses(rows: Collection[Media]) -> dict[int, Use]:
-    """Returns each upload's use by id. Omits suspended and deleted profiles, which are unknown."""
+    """Returns each upload's use, by upload id.
+
+    The profile images of suspended and deleted users are omitted, because the accounts service does
+    not return those users.
+    """
     uses = {media.id: Use() for media in rows if media.purpose == "tweet"}
     holder_tweets = tweets.get_tweets_by_media(list(uses))
     current_uses = {

@@ -1,4 +1,4 @@
-"""The bodies and responses of media's operations."""
+"""The bodies and responses of the media service's operations."""
 
 from typing import Any
 

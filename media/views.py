@@ -15,11 +15,11 @@ from media.models import Media
 from media.processing import CONTENT_TYPES
 
 _HEADERS = {
-    # A shared cache would go on serving the file after the name has changed.
+    # Private, because a shared cache would go on serving the file after the name has changed.
     "Cache-Control": "private, max-age=86400, immutable",
     "Cross-Origin-Resource-Policy": "cross-origin",  # for feed readers and third-party apps
-    "Access-Control-Allow-Origin": "*",  # web apps draw on a canvas; no cookie counts here
-    # A browser plays a video's URL in a page that it makes itself.
+    "Access-Control-Allow-Origin": "*",  # for web apps' canvases; this view ignores cookies
+    # A browser that opens a video's URL generates a player page, which needs `media-src`.
     "Content-Security-Policy": "default-src 'none'; media-src 'self'; frame-ancestors 'none'",
 }
 
@@ -27,7 +27,7 @@ _HEADERS = {
 class FileView(PlainView):
     authentication_classes = ()
     permission_classes = (AllowAny,)  # `permissions.load_file` decides
-    throttle_classes = ()  # a page shows dozens; the IP address's rate limit still applies
+    throttle_classes = ()  # a page loads dozens of files; the limit per IP address still applies
 
     @extend_schema(exclude=True)
     def get(self, request: HttpRequest, file_name: str) -> HttpResponseBase:

@@ -1,6 +1,6 @@
 """Turns an upload into files that are safe to serve. Nothing here uses Django.
 
-Only child processes import the decoders (`child.py`), so a bad file cannot end a server.
+Only child processes import the decoders (`child.py`), so a bad file cannot crash a server.
 """
 
 from .pool import encode_video, make_preview, process, read_oembed, read_page, stop_idle_decoders

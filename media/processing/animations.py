@@ -1,4 +1,4 @@
-"""Checks and decodes animated GIF, WebP, PNG and AVIF files. They last as long as in a browser."""
+"""Checks and decodes animated GIF, WebP, PNG and AVIF files, with the frame timing of browsers."""
 
 from collections.abc import Iterator
 from contextlib import suppress
@@ -60,7 +60,7 @@ def _display_ms(milliseconds: int) -> int:
 
 
 def _decode_gif(source: Path) -> Iterator[tuple[av.VideoFrame, int]]:
-    """Decodes with FFmpeg, which is several times as fast. Pillow continues if it stops early."""
+    """Decodes with FFmpeg, which is much faster. If it stops early, Pillow decodes the rest."""
     durations, decoded_count = truncation.read_gif_frames(source), 0
     with open_video(source) as (container, video, _), suppress(av.InvalidDataError):
         # The padding after the last frame is never decoded.
@@ -73,7 +73,7 @@ def _decode_gif(source: Path) -> Iterator[tuple[av.VideoFrame, int]]:
 
 def _decode_with_pillow(source: Path, format: str) -> Iterator[tuple[av.VideoFrame, int]]:
     animation, colours, rotation = open_image(source, format)
-    has_cover = bool(animation.info.get("default_image"))  # for programs that show no animations
+    has_cover = bool(animation.info.get("default_image"))  # a still fallback, not a frame
     for step in islice(ImageSequence.Iterator(animation), int(has_cover), None):
         step.load()
         image = in_srgb(in_plain_mode(step), colours)

@@ -1,4 +1,4 @@
-"""Repairs AVIF files whose alpha channel states no size, as libavif wrote them until 2020.
+"""Repairs AVIF files whose alpha channel lacks a size, as libavif wrote them until 2020.
 
 Browsers show them. Pillow's decoder is strict, and has no option to accept them.
 """
@@ -11,9 +11,10 @@ _INDEX_MASK = 0x7F  # the highest bit marks an essential property
 
 
 def with_all_sizes(content: bytes) -> bytes:
-    """Gives the first size (`ispe`) to each item that has none, in place of its depth (`pixi`).
+    """Gives each item without a size (`ispe`) the file's first size, replacing its `pixi`.
 
-    The decoder finds the depth in the stream, too. No box grows, so all offsets stay right.
+    `pixi` is the bit depth, which the decoder also finds in the stream. No box grows, so all
+    offsets stay right.
     """
     names = _list_properties(content)
     start = content.index(b"ipma") + 4

@@ -1,4 +1,4 @@
-"""Finds the charset of a page whose HTTP header and meta tags name none."""
+"""Finds the charset of a page whose HTTP header and meta tags do not declare one."""
 
 import re
 
@@ -7,7 +7,7 @@ import webencodings
 
 _PROLOG = re.compile(rb"""\s*<\?xml\s[^>]*?encoding\s*=\s*["']([\w.:-]+)""")
 _PROLOG_BYTES = 1024
-_ISO_2022_JP_ESCAPE = b"\x1b$B"  # the charset has only the bytes of ASCII
+_ISO_2022_JP_ESCAPE = b"\x1b$B"  # identifies this charset, which otherwise looks like ASCII
 # No multibyte character of the candidates contains one of these bytes.
 _DELIMITERS = re.compile(rb'[<>"\n]+')
 _SAMPLE_BYTES = 10_000
@@ -26,8 +26,9 @@ _CANDIDATES = {
 
 
 def look_up_declared(label: str) -> webencodings.Encoding | None:
-    """Returns the declared encoding. UTF-16 means UTF-8, as the declaration was readable as
-    ASCII.
+    """Returns the encoding for a label that the page itself declares.
+
+    A declared UTF-16 is treated as UTF-8, because the declaration was readable as ASCII.
     """
     encoding = webencodings.lookup(label)
     return webencodings.UTF8 if encoding and encoding.name.startswith("utf-") else encoding

@@ -24,7 +24,7 @@ _MACHINE_FAULTS = (errno.ENOSPC, errno.EDQUOT, errno.EROFS, errno.EMFILE, errno.
 
 
 def main() -> None:
-    signal.signal(signal.SIGINT, signal.SIG_IGN)  # Ctrl-C is for the parent
+    signal.signal(signal.SIGINT, signal.SIG_IGN)  # the parent handles Ctrl-C
     response_pipe = os.dup(1)
     os.dup2(2, 1)  # a library that prints must not disturb the responses
     _limit_resources()
@@ -55,7 +55,7 @@ def _run_job(job: dict[str, Any]) -> dict[str, Any]:
         if isinstance(error, OSError) and error.errno in _MACHINE_FAULTS:
             return {"outage": str(error)}
         if not isinstance(error, OSError | ValueError | SyntaxError | EOFError | LookupError):
-            traceback.print_exc()  # unusual: it may be our fault
+            traceback.print_exc()  # an unusual error type may be a bug in our code
         return {"refused": DAMAGED_MESSAGE}
 
 
@@ -87,7 +87,8 @@ def _process(source: Path, folder: Path, purpose: str, crop: Crop | None) -> Pro
 def _is_animation(source: Path, format: str) -> bool:
     """Returns whether the file is animated.
 
-    Without FFmpeg, only a GIF counts. The other formats then give their first frame.
+    Without FFmpeg, only a GIF is treated as animated. The other formats are then converted as a
+    still image of their first frame.
     """
     if format == "gif":
         _check_bytes(source, limits.MAX_VIDEO_BYTES, "an animation")
@@ -102,7 +103,7 @@ def _encode(source: Path, folder: Path) -> Processed:
     _require_ffmpeg()
     from . import videos
 
-    os.nice(5)  # requests and images go first
+    os.nice(5)  # gives requests and images priority over video encoding
     return videos.encode(source, folder)
 
 
@@ -142,7 +143,7 @@ def _check_bytes(source: Path, limit: int, noun: str) -> None:
 def _limit_resources() -> None:
     def watch(parent: int) -> None:
         while os.getppid() == parent:
-            # macOS does not enforce RLIMIT_DATA. It counts the peak in bytes.
+            # macOS does not enforce RLIMIT_DATA, so poll the peak there. Its ru_maxrss is in bytes.
             peak = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
             if sys.platform == "darwin" and peak > limits.DECODER_BYTES:
                 break
@@ -150,11 +151,11 @@ def _limit_resources() -> None:
         os._exit(1)
 
     threading.Thread(target=watch, args=[os.getppid()], daemon=True).start()
-    resource.setrlimit(resource.RLIMIT_CORE, (0, 0))  # a dump would hold the upload
+    resource.setrlimit(resource.RLIMIT_CORE, (0, 0))  # a core dump would contain the upload
     if sys.platform == "linux":
         with suppress(ValueError):  # a lower limit is set already
             resource.setrlimit(resource.RLIMIT_DATA, (limits.DECODER_BYTES, limits.DECODER_BYTES))
-        with suppress(OSError):  # a machine without free memory kills this process first
+        with suppress(OSError):  # makes the OOM killer choose this process first
             Path("/proc/self/oom_score_adj").write_text("1000")
 
 

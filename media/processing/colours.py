@@ -20,7 +20,7 @@ from . import pngs
 _OTHER_PRIMARIES = (4, 5, 6, 7, 8, 9, 11, 12, 22)
 _PQ = 16  # the curve of most HDR images
 # The exponents by which browsers show the other curves that differ from sRGB's. HLG (18), the other
-# HDR curve, is made to look right on such a screen, too.
+# HDR curve, is made to look right on an ordinary screen, too.
 _EXPONENTS = {1: 2.4, 4: 2.2, 5: 2.8, 6: 2.4, 8: 1.0, 14: 2.4, 15: 2.4, 17: 2.6, 18: 2.8}
 # Browsers treat a PNG's gamma within this range as sRGB.
 _USUAL_GAMMA = (0.432, 0.477)

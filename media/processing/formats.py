@@ -1,4 +1,4 @@
-"""A file's first bytes choose the one decoder that may read it."""
+"""Detects a file's format from its first bytes. Only that format's decoder may read the file."""
 
 import re
 from pathlib import Path
@@ -7,7 +7,7 @@ from .results import UNKNOWN_TYPE_MESSAGE, Refused
 
 VIDEO_FORMATS = ("mov", "matroska")  # FFmpeg's names; they include MP4 and WebM
 
-# The first match counts. AVIF, HEIC and MP4 share a container and differ in its "brands".
+# The first match wins. AVIF, HEIC and MP4 share a container and differ in its "brands".
 _SIGNATURES = {
     "jpeg": rb"\xff\xd8\xff",
     "png": rb"\x89PNG\r\n",

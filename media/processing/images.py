@@ -1,4 +1,7 @@
-"""Still images: upright, in sRGB, scaled down, and encoded again from their pixels alone."""
+"""Converts still images: rotates them upright, converts to sRGB, scales down and re-encodes.
+
+Only the pixels are encoded again, so all metadata is dropped.
+"""
 
 import math
 from pathlib import Path
@@ -15,7 +18,7 @@ from .results import Crop, Processed, Refused
 Size = tuple[int, int]
 
 QUALITY = 85
-_BLURHASH_SIDE = 24  # its encoder is pure Python
+_BLURHASH_SIDE = 24  # small, because the BlurHash encoder is pure Python and slow
 _MIN_LINK_SIDE = 50  # smaller images are icons or tracking pixels
 # The longest sides that the formats allow.
 _MAX_JPEG_SIDE = 65_500
@@ -42,12 +45,12 @@ def convert(
         image = _cropped(image, profile_size, crop or (0, 0, 1, 1))
     image = in_srgb(image, colours)
     if image.mode == "RGBA":
-        image = image.convert("RGBa").convert("RGBA")  # erased pixels may still hold their colours
+        image = image.convert("RGBa").convert("RGBA")  # wipes the colours of transparent pixels
     return write(image, folder, is_drawing=format in ("png", "gif", "bmp"))
 
 
 def convert_for_link(source: Path, format: str, folder: Path) -> Processed:
-    """Converts at a preview's size only. Refuses an image that takes much memory to decode."""
+    """Converts a link preview's image at preview size. Refuses it if it is tiny or huge."""
     image, colours, rotation = open_image(source, format)
     size = fit_size(image.size, limits.PREVIEW_SIDE)
     if min(size) < _MIN_LINK_SIDE:
@@ -77,8 +80,8 @@ def write(image: Image.Image, folder: Path, *, is_drawing: bool) -> Processed:
 
 
 def save(image: Image.Image, stem: Path, *, is_drawing: bool = False) -> Path:
-    """Saves as WebP or JPEG. A drawing gets no chroma subsampling, which blurs coloured text."""
-    image.info = {}  # Pillow would copy a comment from here
+    """Saves as WebP or JPEG. Drawings skip chroma subsampling, which blurs coloured text."""
+    image.info = {}  # otherwise Pillow copies the original's comment into the new file
     if image.mode == "RGBA":
         path = stem.with_suffix(".webp")
         image.save(path, quality=QUALITY, method=2)

@@ -24,7 +24,8 @@ _NCLX = re.compile(rb"colrnclx\0(.)\0(.)", re.DOTALL)
 _AVIF_HEADER_BYTES = 65_536
 _FURTHER_BYTES = bytes(range(1, 255))
 _MAX_COMPARED_PIXELS = 13_000_000
-# Browsers show these curves of BT.709 and its relatives as that of sRGB, except in a PNG.
+# Browsers treat these transfer curves (BT.709 and its relatives) as the sRGB curve, except in a
+# PNG.
 _VIDEO_CURVES = (1, 6, 14, 15)
 
 # Maps each EXIF orientation to the operation that makes the image upright.
@@ -72,7 +73,7 @@ def in_plain_mode(image: Image.Image) -> Image.Image:
 
 
 def _open(source: Path | bytes, format: str) -> ImageFile.ImageFile:
-    """Reads the header alone."""
+    """Opens the image and checks its size. Only the header is read."""
     file = source if isinstance(source, Path) else io.BytesIO(source)
     try:
         with warnings.catch_warnings(action="error", category=Image.DecompressionBombWarning):
@@ -120,9 +121,11 @@ def _open_jpeg(source: Path) -> Image.Image:
 
 
 def _check_last_scan(complete_content: bytes, size: tuple[int, int]) -> None:
-    """Refuses a truncated last scan, for which extra bytes before the end mark change the pixels.
+    """Refuses a progressive JPEG whose last scan is truncated.
 
-    A larger image is refused unseen, because decoding it would take too much memory.
+    The scan is truncated if inserting extra bytes before the end marker changes the decoded pixels.
+    An image above `_MAX_COMPARED_PIXELS` is refused without this test, which would take too much
+    memory.
     """
     padded_content = complete_content[:-2] + _FURTHER_BYTES + complete_content[-2:]
     if math.prod(size) > _MAX_COMPARED_PIXELS or (
@@ -142,7 +145,7 @@ def _open_png(source: Path) -> OpenedImage:
     elif "transparency" in info and image.mode == "RGB" and bits == 16:
         info["transparency"] = tuple(value >> 8 for value in info["transparency"])
     if png.exif:
-        info["exif"] = png.exif  # Pillow finds it only before the pixels
+        info["exif"] = png.exif  # Pillow finds EXIF only if it precedes the pixel data
     opened_image = _describe(image)
     if len(png.code_points) == 4:
         return opened_image._replace(colours=Colours(None, *png.code_points[:2]))

@@ -1,4 +1,4 @@
-"""Reads the JSON that describes a page: JSON-LD and oEmbed. Any value may have any type."""
+"""Reads the JSON that describes a page: JSON-LD and oEmbed. Values' types are not trusted."""
 
 import json
 import re

@@ -1,6 +1,7 @@
 """Cuts the few elements that describe a page out of its HTML.
 
-The tree of a whole page takes 20 times its size, and gigabytes for a malicious page.
+Parsing a whole page into a tree would take 20 times its size in memory, and gigabytes for a
+malicious page.
 """
 
 import re
@@ -12,7 +13,8 @@ from selectolax.lexbor import LexborHTMLParser
 _MAX_TAG_LENGTH = 20_000
 _MAX_EXCERPT_LENGTH = 100_000
 _MAX_JSON_LENGTH = 200_000
-# A comment, or a start tag and its name. Each also ends with the text, so the search is linear.
+# Matches a comment, or a start tag and its name. An unclosed one matches up to the end of the text,
+# which keeps the search linear.
 _TAG = re.compile(
     r"<!(?=--).*?(?:--!?>|\Z)"
     r"""|<([a-z][^\s/>]*)(?:[^>=]+|=\s*(?:"[^"]*"?|'[^']*'?)?)*+>?""",

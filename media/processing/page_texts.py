@@ -13,18 +13,19 @@ MAX_DESCRIPTION_LENGTH = 300
 _ENTITY = re.compile(r"&(?:#[0-9]{1,7}|#[xX][0-9a-fA-F]{1,6}|([a-zA-Z0-9]+));")
 _BLOCKS = "p|br|hr|div|h[1-6]|ul|ol|li|blockquote|pre|figure|figcaption|table|tbody|tr|td|th"
 _ELEMENTS = f"{_BLOCKS}|a|b|i|u|s|em|strong|span|code|small|sub|sup|font|img"
-# A site may cut its description within a tag.
+# This also matches an unclosed tag at the end, because a site may truncate its description there.
 _TEXT_TAG = re.compile(rf"</?(?:({_BLOCKS})|{_ELEMENTS})(?:[\s/][^<>]*)?(?:>|\Z)", re.IGNORECASE)
 # A start tag within a sentence is no evidence of HTML, as in "The <p> element".
 _SIGN_OF_HTML = re.compile(
     rf"\A<(?:{_ELEMENTS})>|</(?:{_ELEMENTS})>|<br ?/?>|<(?:{_ELEMENTS})\s+[\w-]+=[\"']",
     re.IGNORECASE,
 )
-# A decoder leaves U+FFFD where the charset was wrong. JSON can have half a character.
+# A decoder leaves U+FFFD where the charset was wrong. JSON can contain a lone surrogate.
 _UNDECODED = re.compile("[\ufffd\ud800-\udfff]")
 
 _SEPARATORS = "-|:·•»\u2013\u2014"
-# A script would fill in the title beside the site's name, as in "- VideoSite".
+# These patterns match placeholder titles that JavaScript would later complete, such as "-
+# VideoSite".
 _NAME = r"\S+(?: \S+){0,2}"
 _PLACEHOLDER = re.compile(
     rf"[{_SEPARATORS}](?: {_NAME})?|{_NAME} [{_SEPARATORS}]|https?://\S+"
@@ -48,7 +49,7 @@ def choose_description(texts: Iterable[str]) -> str:
 
 
 def _unescape(text: str) -> str:
-    """Decodes the entities of a text that was escaped twice. The `&copy=1` of a URL stays."""
+    """Decodes the entities of a text that was escaped twice. Keeps `&copy=1` in a URL."""
 
     def decode(entity: re.Match[str]) -> str:
         return html5.get(f"{entity[1]};", entity[0]) if entity[1] else html.unescape(entity[0])

@@ -30,8 +30,8 @@ _REFRESH = re.compile(
     r"""\s*+(\d{1,9})[\d.]*+[\s;,]++(?:url\s*+=\s*+)?(?:'([^']*)|"([^"]*)|(.*))""",
     re.IGNORECASE | re.DOTALL,
 )
-# A page that redirects later is meant to be read. It redirects for a reason such as an ended
-# session.
+# A meta refresh with a longer delay is not followed. Such a page is meant to be read, and redirects
+# only for a reason such as a session timeout.
 _MAX_REFRESH_SECONDS = 10
 
 _BYTE_ORDER_MARKS = (codecs.BOM_UTF8, codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)
@@ -106,7 +106,8 @@ def _find_href(document: LexborHTMLParser, selector: str) -> str:
 def _find_refresh(excerpt: Excerpt, *, has_title: bool) -> str:
     """Returns the target of a meta refresh, or "".
 
-    On a page with a title, it ignores a late refresh and a refresh inside `<noscript>`.
+    On a page with a title, it ignores a refresh with a long delay and a refresh inside
+    `<noscript>`.
     """
     selector = 'meta[http-equiv="refresh" i]'
     noscript_tags = [] if has_title else take_excerpt(excerpt.noscript).document.css(selector)

@@ -1,4 +1,4 @@
-"""Reads a PNG as browsers do: its pixels must be whole, and its other chunks need not be."""
+"""Reads a PNG as browsers do: its pixel data must be intact, but other chunks may be damaged."""
 
 import struct
 import zlib

@@ -31,14 +31,16 @@ _INHERITED_PREFIXES = (
     "SYSTEMROOT",
     "COVERAGE_",
 )
-# A photo fills 100 MB of new memory. In small pages, the kernel's work for it takes up to a third
+# A photo fills 100 MB of new memory. With normal memory pages, the page faults take up to a third
 # of the time. This setting makes glibc ask for transparent huge pages; other systems ignore it.
 _HUGE_PAGES = {"GLIBC_TUNABLES": "glibc.malloc.hugetlb=1"}
-# A job that ran out of time is the file's fault if it had a core for this share of the time.
+# A timeout is blamed on the file only if the job got the CPU for at least this share of the time.
+# Otherwise the machine was overloaded.
 FILE_FAULT_CPU_SHARE = 0.8
-# A child that the kernel killed is the file's fault if it had grown to this many kilobytes.
+# An out-of-memory kill is blamed on the file only if the child had grown to this many kilobytes.
 _FILE_FAULT_KILOBYTES = 300_000
-# A real page takes some milliseconds. Other previews wait while a malicious page is parsed.
+# The time limit for parsing an HTML page. A real page takes some milliseconds, and other previews
+# wait while a malicious page is parsed.
 _PAGE_SECONDS = 2
 _TOO_BUSY_MESSAGE = "the server is too busy to process the file; try again in a moment"
 
@@ -97,7 +99,7 @@ class _Decoder:
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
         )
-        self._cpu_seconds = 0.0  # at the end of its last job
+        self._cpu_seconds = 0.0  # the child's total CPU time at the end of its last job
         if not self._exchange(b"", limits.DECODER_START_SECONDS):
             self.close()
             logger.error("a decoder did not start: exit code %s", self.child.returncode)
@@ -131,7 +133,7 @@ class _Decoder:
             self.child.kill()
 
     def _reap(self) -> tuple[float, int]:
-        """Closes the child. Returns its CPU time and the peak of its memory."""
+        """Closes the child. Returns its CPU time and its peak memory in kilobytes."""
         usage_totals = 0.0, 0
         self._kill()
         with suppress(ChildProcessError):
@@ -143,7 +145,7 @@ class _Decoder:
         return usage_totals
 
     def _kill(self) -> None:
-        """Unlike `Popen.kill`, this never reaps the child, which would discard its usage."""
+        """Kills the child. `Popen.kill` might also reap it, and so lose its resource usage."""
         if self.child.returncode is None:
             with suppress(ProcessLookupError):
                 os.kill(self.child.pid, signal.SIGKILL)

@@ -19,7 +19,7 @@ DAMAGED_MESSAGE = "is damaged or incomplete"
 
 
 class Refused(Exception):
-    """The file is at fault. The message is for its owner, and follows the words "the file"."""
+    """The file is at fault. The message is shown to the user after the words "the file"."""
 
 
 class Busy(Exception):
@@ -56,7 +56,7 @@ class Page:
     description: str = ""
     images: list[str] = field(default_factory=list)  # URLs, best first
     site_names: list[str] = field(default_factory=list)
-    base: str = ""  # the URL that the page names as the base of relative URLs
-    oembed: str = ""  # the URL of its description in JSON
+    base: str = ""  # the URL in the page's <base> element
+    oembed: str = ""  # the URL of the page's oEmbed document
     refresh: str = ""  # the URL to which a meta tag redirects
     has_password_field: bool = False

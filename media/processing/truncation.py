@@ -1,4 +1,4 @@
-"""Tells whether a file has all its pixels, without decoding them. An end mark may be missing."""
+"""Detects truncated files without decoding them. A missing end marker alone is tolerated."""
 
 import mmap
 import os
@@ -21,10 +21,11 @@ _GIF_TIMING = b"\x21\xf9\x04"
 def complete_jpeg(
     content: bytes, *, pixels_at: int, components: int, is_progressive: bool
 ) -> bytes:
-    """Adds the bytes that the decoder needs in place of a missing end mark.
+    """Adds the bytes that the decoder needs in place of a missing end marker.
 
-    The decoder notices a baseline file that ends early. A progressive file would take hundreds of
-    megabytes for that, so this refuses it unless the last scan of each component has begun.
+    The decoder notices a baseline file that ends early. For a progressive file, the decoder would
+    need hundreds of megabytes to find out, so this function refuses such a file unless the last
+    scan of each component has begun.
     """
     if content.rfind(_JPEG_END) >= pixels_at:
         return content

@@ -12,7 +12,8 @@ from common import media_limits as limits
 from . import formats, truncation
 from .results import DAMAGED_MESSAGE, UNKNOWN_TYPE_MESSAGE, Refused
 
-# FFmpeg has hundreds of decoders. Cameras, browsers and editors need these.
+# FFmpeg has hundreds of decoders. Only these are allowed, which cover cameras, browsers and
+# editors.
 _VIDEO_DECODERS = (
     *("h264", "hevc", "vp8", "vp9", "libdav1d", "prores"),
     *("mpeg4", "h263", "mjpeg", "gif"),
@@ -22,18 +23,22 @@ _AUDIO_DECODERS = (
     *("pcm_s16le", "pcm_s16be", "pcm_s24le", "pcm_s24be", "pcm_s32le", "pcm_s32be"),
     *("pcm_f32le", "pcm_f32be", "pcm_u8", "pcm_s8", "pcm_alaw", "pcm_mulaw"),
 )
-# A frame may be larger than its header says. The margin lets `check` name the limit for 8K.
+# A frame may be larger than its header says, so the decoder has a limit, too. It is twice ours, so
+# that an 8K video still opens and `check` can refuse it with a clear message.
 _DECODER_OPTIONS = {"max_pixels": str(2 * limits.MAX_VIDEO_MEGAPIXELS * 1_000_000)}
 _MAX_PACKETS = 2 * limits.MAX_FRAME_RATE * limits.MAX_VIDEO_SECONDS
 _CONTAINER_OPTIONS = {
-    "protocol_whitelist": "none",  # no file or URL that the video names is opened
+    "protocol_whitelist": "none",  # no file or URL that the video refers to is opened
     "codec_whitelist": ",".join(_VIDEO_DECODERS + _AUDIO_DECODERS),
     "max_streams": "32",
 }
 
 
 def check(source: Path) -> av.VideoFrame:
-    """Reads all packets, because headers may be missing or wrong. Returns the first frame."""
+    """Checks the video's size, length and integrity. Returns its first frame.
+
+    It reads all packets, because headers may be missing or wrong.
+    """
     with open_video(source) as (container, video, _):
         check_size(video.width, video.height)
         start = start_of(container)

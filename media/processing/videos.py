@@ -29,7 +29,7 @@ _X264_OPTIONS = {
     "crf": "23",
     "maxrate": str(limits.VIDEO_BITS_PER_SECOND),
     "bufsize": str(2 * limits.VIDEO_BITS_PER_SECOND),
-    "bf": "0",  # reordered frames of unequal durations give an MP4 a wrong length
+    "bf": "0",  # no B-frames: with variable frame durations, they make the MP4's length wrong
 }
 
 
@@ -76,7 +76,7 @@ def _encode_animation(source: Path, format: str, output: OutputContainer) -> Non
 
 
 class _VideoTrack:
-    """The first frame decides the size. A frame of another shape gets black bars."""
+    """Encodes the video stream. The first frame sets the size; other shapes get black bars."""
 
     def __init__(
         self,
@@ -108,13 +108,16 @@ class _VideoTrack:
         codec.thread_type, codec.thread_count = "FRAME", limits.DECODER_THREADS
 
     def add(self, frame: av.VideoFrame) -> None:
-        """Keeps the last frame of each sixtieth of a second: a screen may rest on it for long."""
+        """Adds a frame. Of several frames within 1/60 of a second, only the last is kept.
+
+        The last frame matters because a screen recording may stay on it for a long time.
+        """
         seconds = (frame.time or 0) - self._start
         self._frames += 1
         check_length(self._frames, seconds)
         check_size(frame.width, frame.height)
 
-        # Frames keep their times, which must rise.
+        # Frames keep their timestamps, which must strictly increase.
         pts = max(round(seconds / TIME_BASE), self._last_pts + 1)
         end = pts + round(frame.duration * (frame.time_base or 0) / TIME_BASE)
         if self._pending_frame is None or _tick_of(pts) > _tick_of(self._last_pts):
@@ -158,7 +161,7 @@ class _VideoTrack:
 
     def _write(self, frame: av.VideoFrame | None) -> None:
         for packet in self._stream.encode(frame):
-            if packet.pts == self._last_pts:  # a GIF often rests on its last frame
+            if packet.pts == self._last_pts:  # a GIF often pauses on its last frame
                 packet.duration = self._last_duration
             self._output.mux(packet)
 
@@ -201,14 +204,14 @@ def _scaling_filters(frame: av.VideoFrame, width: int, height: int) -> list[str]
         # HLG, the HDR of most phones. Its curve suits ordinary screens; its gamut looks pale there.
         return [scale, "colorspace=iall=bt2020:all=bt709:range=tv:format=yuv420p"]
     if frame.color_trc == ColorTrc.SMPTE2084:
-        # HDR10 needs tone mapping. That is slow, so it gets the smaller frames.
+        # HDR10 needs tone mapping. That is slow, so it runs after the frames are scaled down.
         mapping = "out_primaries=bt709:out_transfer=bt709:intent=perceptual"
         return [scale, f"scale={colours}:{mapping}", "format=yuv420p"]
     if frame.colorspace == _UNSPECIFIED and min(frame.width, frame.height) >= 720:
         colours += ":in_color_matrix=bt709"  # players assume this for HD; FFmpeg does not
     filters = [f"{scale}:{colours}", "format=yuv420p"]
     if frame.color_primaries in _WIDE_PRIMARIES:
-        # Browsers show the curves of ordinary video as that of sRGB.
+        # Browsers treat the transfer curves of ordinary video as the sRGB curve.
         filters.append("colorspace=itrc=srgb:all=bt709:trc=srgb:range=tv")
     return filters
 
@@ -224,7 +227,7 @@ def _rotation_filters(frame: av.VideoFrame) -> list[str]:
 
 
 def describe(kind: str, path: Path, folder: Path) -> Processed:
-    """Saves the poster of an encoded video in `folder`."""
+    """Saves an encoded video's poster in `folder`, and returns the video's metadata."""
     with open_video(path) as (container, video, _):
         size = images.fit_size((video.width, video.height), limits.PREVIEW_SIDE)
         poster = _poster(container.decode(video), size)

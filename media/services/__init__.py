@@ -1,1 +1,1 @@
-"""The functions that change media's rows and files."""
+"""The functions that change the media service's rows and files."""

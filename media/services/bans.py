@@ -1,6 +1,6 @@
 """Moderators' removals. The owner of a removed upload cannot upload the same file again.
 
-A ban knows a file by its digest, so it does not recognize a copy that was changed in any way.
+A ban identifies a file by its digest, so it does not recognize a copy that was changed in any way.
 """
 
 from collections.abc import Collection, Sequence
@@ -43,7 +43,7 @@ def remove_and_ban(media_ids: Collection[int]) -> None:
 
 
 def remove_as_staff(rows: QuerySet[Media], *, moderator: str) -> None:
-    """Removes uploads for the admin's list. Moderation logs it and notifies the owners."""
+    """Removes uploads from the admin. The moderation service logs it and notifies the owners."""
     with atomic("media"):
         removed_items = [RemovedItem(*row) for row in rows.values_list("id", "user_id")]
         publish_removals("remove_media", removed_items, moderator=moderator, service="media")
@@ -59,7 +59,7 @@ def lift(media_ids: Collection[int]) -> None:
 
 
 def ban_links(keys: Collection[str], *, action_id: int, is_lifted: bool) -> None:
-    """Imposes or lifts an action: see `grpc_services.clients.enforcement`."""
+    """Bans these links' previews, or lifts the ban: see `grpc_services.clients.enforcement`."""
     bans = (LinkBan(key=key, action_id=action_id, is_lifted=is_lifted) for key in keys)
     LinkBan.objects.bulk_create(bans, ignore_conflicts=True)
     if is_lifted:
@@ -78,7 +78,10 @@ def check_file(digest: str, *, user_id: int) -> None:
 
 
 def add_file_digests(media_ids: Collection[int]) -> None:
-    """Reads the stored files of banned uploads. The worker calls it before it deletes them."""
+    """Adds the digest of each banned upload's processed file to its ban.
+
+    The worker calls this before it deletes the files.
+    """
     incomplete_bans = Ban.objects.filter(id__in=media_ids, file_digest="", is_lifted=False)
     for media in Media.objects.filter(id__in=incomplete_bans.values("id")).exclude(file_key=""):
         with suppress(FileNotFoundError), files.work_folder() as folder:

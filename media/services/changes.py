@@ -1,4 +1,4 @@
-"""Changes that tweets and profiles must copy: texts, new names, removal."""
+"""Changes to uploads that tweets and profiles must copy: alt texts, new URLs and removals."""
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping
@@ -23,7 +23,7 @@ BATCH_SIZE = 200
 def describe(
     *, media_id: int, user_id: int, alt: str | None, focus: Mapping[str, float] | None
 ) -> Media:
-    """Sets the values that are given, also after the upload was posted."""
+    """Sets the alt text and the focus if they are given, even after the upload was posted."""
     upload = selectors.get_own(media_id, user_id=user_id)
     if upload.purpose == "tweet" and (upload.holder_id or upload.claimed_at):
         for tweet in tweets.get_tweets_by_media([media_id]):
@@ -73,7 +73,7 @@ def _publish(rows: Collection[Media]) -> None:
 
 
 def apply_suspensions(user_ids: Collection[int]) -> None:
-    """Hides the files of suspended users, and shows those of the others.
+    """Hides the files of suspended users, and unhides the files of the other given users.
 
     It checks again after writing, because it may have overwritten another worker's newer state.
     """

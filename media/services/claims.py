@@ -15,15 +15,16 @@ from media.models import Media, State
 from media.services.changes import BATCH_SIZE, change, rename
 from messaging import periodic
 
-# A holder has written its copy by then, or its request has failed.
+# Within this time after a claim, the holder has stored its copy of the upload's metadata, or its
+# request has failed.
 CLAIM_DURATION = timedelta(minutes=2)
 
-# The field of the holder's request, by purpose.
+# The request field that holds the upload's id, by purpose. Errors are reported under it.
 FIELD_BY_PURPOSE = {"tweet": "media_ids", "avatar": "avatar_id", "header": "header_id"}
 
 
 def claim(ids: Sequence[int], *, owner_id: int, purpose: str) -> list[Media]:
-    """Checks the uploads, and keeps them from being pruned while their holder writes."""
+    """Checks the uploads, and keeps them from being pruned until their holder is saved."""
     rows = Media.objects.filter(id__in=ids)
     with atomic("media"):
         own_uploads = {
@@ -58,8 +59,9 @@ def _find_problem(ids: Sequence[int], own_uploads: dict[int, Media], purpose: st
 def keep_for_history(ids: Collection[int], *, tweet_id: int, visibility: str | None = None) -> None:
     """Records the uploads as belonging to the tweet's earlier versions, and claims them.
 
-    Confirming the claim later finds the uploads that the tweet still shows. It does not ask tweets
-    first, because a worker of format 4 might release them meanwhile.
+    When the claims are confirmed later, the uploads that the tweet still shows get their holder
+    back. This function does not ask the tweets service first, because a worker of an older release
+    (format 4) might release the uploads meanwhile.
     """
     rows = Media.objects.filter(Q(holder_id=None) | Q(holder_id=tweet_id), id__in=ids)
     rows.filter(purpose="tweet", state=State.READY).update(
@@ -117,13 +119,13 @@ def _record(media: Media, use: selectors.Use) -> None:
         if media.any_holder_id not in (None, holder_id):
             rename(row)
         elif use.copy and use.copy != selectors.attachment_of(media):
-            change(row)  # it changed between the claim and the holder's write
+            change(row)  # the holder's copy is outdated, so publish `media.changed`
 
 
 def release(rows: QuerySet[Media]) -> None:
     """Marks the uploads as unused, and gives them new names.
 
-    They count as claimed, because the owner may be posting them again at this moment.
+    They are also marked as claimed, because the owner may be posting them again at this moment.
     """
     now = timezone.now()
     rename(

@@ -24,7 +24,7 @@ from messaging.pairing import storage
 log = logging.getLogger(__name__)
 
 LEASE_DURATION = timedelta(seconds=30)
-# The last resort against a video that kills its worker.
+# A video fails after this many attempts, in case it keeps crashing its worker.
 MAX_ATTEMPTS = 5
 
 _LOST_MESSAGE = "the file could not be processed; upload it again"
@@ -79,7 +79,7 @@ def take_next() -> Media | None:
 
 
 def encode(media: Media) -> None:
-    """Makes a leased video ready or failed, and deletes the original upload."""
+    """Encodes a leased video, marks it as ready or failed, and deletes the original upload."""
     try:
         values = (
             _failure_values(media, _LOST_MESSAGE)
@@ -100,7 +100,7 @@ def _convert(media: Media) -> dict[str, Any]:
         try:
             source = files.fetch(media.upload_key, folder)
         except FileNotFoundError:
-            if not storage.may_delete():  # the right storage may have it
+            if not storage.may_delete():  # the storage is misconfigured, so retry later
                 raise Unavailable("the storage belongs to another site") from None
             log.error("%s is missing: all processes must share one storage", media.upload_key)
             return _failure_values(media, _LOST_MESSAGE)
@@ -113,7 +113,8 @@ def _convert(media: Media) -> dict[str, Any]:
 def _failure_values(media: Media, error: str) -> dict[str, Any]:
     """Returns a failed row's values. They free the idempotency key, so a retry is a new attempt.
 
-    An import keeps its key: it repeats its upload to learn the result, and would never end.
+    An imported upload keeps its key. The import polls for the result by repeating the upload, so
+    without the key it would start new attempts forever.
     """
     key = media.idempotency_key if media.idempotency_key.startswith(UPLOAD_KEY_PREFIX) else ""
     return {"state": State.FAILED, "error": error, "idempotency_key": key}

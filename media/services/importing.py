@@ -13,16 +13,18 @@ _BUSY_SECONDS = 10
 
 
 def import_upload(file: ArchivedFile, *, user_id: int) -> Media:
-    """Raises `Invalid` for a refused file. After `TooMany`, the import repeats the call.
+    """Processes a file from an archive like an ordinary upload, and returns its row.
 
-    An upload from an earlier import gets the kind and the focus that it lacks.
+    Raises `Invalid` for a refused file, and `TooMany` if the import should repeat the call later.
+    If an earlier import has already created the upload, its kind and focus are filled in.
     """
     try:
         media = uploading.upload(
             file.upload_key, user_id=user_id, alt=file.alt, key=file.idempotency_key
         )
     except Unavailable as error:
-        if isinstance(error.__cause__, processing.Busy):  # the job need not read its file again
+        # With `TooMany`, the import retries this call and need not read its archive again.
+        if isinstance(error.__cause__, processing.Busy):
             raise TooMany(error.message, retry_after=_BUSY_SECONDS) from None
         raise
     if media.state not in (State.PROCESSING, State.READY):
@@ -31,6 +33,6 @@ def import_upload(file: ArchivedFile, *, user_id: int) -> Media:
     values: dict[str, Any] = {"kind": "gif"} if file.is_gif and media.kind == "video" else {}
     if (file.focus_x or file.focus_y) and not (media.focus_x or media.focus_y):
         values |= {"focus_x": file.focus_x, "focus_y": file.focus_y}
-    if values and media.state == State.READY:  # the encoder would overwrite the kind
+    if values and media.state == State.READY:  # not earlier, as encoding overwrites the kind
         change(Media.objects.filter(id=media.id), **values)
     return media

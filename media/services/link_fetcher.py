@@ -22,7 +22,7 @@ from media.services.links import finish
 
 log = logging.getLogger(__name__)
 
-MAX_ATTEMPTS = 3  # the last resort against a page that kills its worker
+MAX_ATTEMPTS = 3  # in case a page keeps crashing its worker
 LEASE_DURATION = timedelta(minutes=2)
 MAX_RUNNING = 200
 # A user gets only one of an origin's slots, so the others stay free for other users.
@@ -41,7 +41,7 @@ class _Fetch(NamedTuple):
 
 
 class Fetcher:
-    """One thread calls `run` again and again. Downloads go on between the calls."""
+    """Runs the fetches. One thread calls `run` repeatedly; downloads continue between calls."""
 
     def __init__(self, client: outgoing.Client) -> None:
         self._client = client
@@ -52,9 +52,10 @@ class Fetcher:
         return not self._fetches
 
     def run(self) -> None:
-        """Returns when no preview is due and no download has ended.
+        """Starts due fetches and handles finished downloads, until there are none or time is up.
 
-        A fetch that meets an outage of this site is abandoned, and repeated after its lease.
+        If one of our own backends is down, a fetch is abandoned, and retried when its lease
+        expires.
         """
         deadline = time.monotonic() + _RUN_SECONDS
         while time.monotonic() < deadline:

@@ -9,7 +9,8 @@ from media.processing import Page
 
 _WORDS = "log[-_]?(?:in|on)|sign[-_]?in|(?:cookie[-_]?)?consent|authwall|sso"
 _GATE_HOST = re.compile(rf"(?:{_WORDS})\.[^.]+\.")
-# Only a language or an account's folder may come first, because /wiki/Consent is an article.
+# Only a language code or a segment such as /accounts may precede the word, because /wiki/Consent is
+# an article.
 _GATE_PATH = re.compile(
     rf"(?:/(?:\w\w(?:-\w\w)?|accounts?|users?|auth))*/(?:{_WORDS})(?:\.\w+)?(?:/|\Z)", re.IGNORECASE
 )
@@ -17,12 +18,13 @@ _GATE_TITLE = re.compile(
     r"(?:log ?in|sign[ -]?in|before you continue)(?:\W*\Z| to | ?[-|:·•\u2013\u2014] )",
     re.IGNORECASE,
 )
-# Ordinary redirects name the earlier URL in such parameters, for their statistics.
+# Ordinary redirects put the earlier URL into such tracking parameters, so these are not a sign of a
+# gate.
 _SOURCE_PARAMETER = re.compile("utm_|ref|from|source|src|via", re.IGNORECASE)
 
 
 def is_gate(urls: Sequence[str], page: Page) -> bool:
-    """Returns whether the link led to a gate. A direct link to a gate does not count.
+    """Returns whether the link led to a gate, unless the posted URL itself is a gate's.
 
     `urls` are the posted link and its redirects.
     """

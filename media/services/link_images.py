@@ -1,4 +1,4 @@
-"""Hides the image of a link preview while only suspended users' tweets have it."""
+"""Hides the image of a link preview while all tweets that show it are by suspended users."""
 
 from collections.abc import Collection
 
@@ -19,8 +19,9 @@ def lock_previews(ids: Collection[int]) -> list[int]:
 
 
 def update_image_visibility(preview_ids: Collection[int]) -> None:
-    """Hides or shows the images. Call it in the transaction that locked the previews and changed
-    their uses.
+    """Hides or unhides the previews' images, according to the tweets that use them.
+
+    Call it in the transaction that locked the previews and changed their `LinkUse` rows.
     """
     uses = LinkUse.objects.filter(preview=OuterRef("id"))
     rows = LinkPreview.objects.filter(id__in=preview_ids).exclude(picture_id=None)
@@ -33,7 +34,7 @@ def update_image_visibility(preview_ids: Collection[int]) -> None:
 
 
 def apply_suspensions(user_ids: Collection[int]) -> None:
-    """Hides the uses of suspended users, and shows those of the other users.
+    """Sets `is_hidden` on these users' `LinkUse` rows, according to whether each is suspended.
 
     It checks again after writing, because it may have overwritten another worker's newer state.
     """
@@ -62,7 +63,7 @@ def _incomplete() -> QuerySet[LinkUse]:
 
 @periodic.when(lambda now: _incomplete())
 def complete_uses() -> None:
-    """Fills in the authors of a batch of uses that format 4 wrote."""
+    """Backfills the author in a batch of `LinkUse` rows that an older release (format 4) wrote."""
     uses = list(_incomplete().only("id")[:BATCH_SIZE])
     if not uses:
         return

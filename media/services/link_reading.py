@@ -27,14 +27,15 @@ MAX_PAGE_BYTES = 2 * media_limits.MEGABYTE  # the rest is not read
 MAX_IMAGE_BYTES = 8 * media_limits.MEGABYTE
 MAX_OEMBED_BYTES = 100_000
 MAX_SECONDS = 60  # no request begins after this time, so that the fetch ends within its lease
-_MAX_URL_LENGTH = 2000  # for a redirect, because each tweet keeps a copy
+_MAX_URL_LENGTH = 2000  # limits a redirect's target, because each tweet stores a copy of it
 
 _LINK_SIZE_LIMITS = {
     "text/html": MAX_PAGE_BYTES,
     "application/xhtml+xml": MAX_PAGE_BYTES,
     "image/*": MAX_IMAGE_BYTES,
 }
-# Some storages name no type for an image. The decoder tells it from the content.
+# Some servers send images with a generic content type. The decoder detects the format from the
+# content.
 _IMAGE_SIZE_LIMITS = dict.fromkeys(
     ("image/*", "application/octet-stream", "binary/octet-stream"), MAX_IMAGE_BYTES
 )
@@ -43,7 +44,7 @@ _OEMBED_SIZE_LIMITS = dict.fromkeys(
 )
 
 T = TypeVar("T")
-# The steps of a fetch. They yield each download, and go on when it is done.
+# A fetch is a generator, which yields each download's future and is resumed when that is done.
 Steps: TypeAlias = Generator[Future[outgoing.Download], None, T]
 
 
@@ -55,7 +56,7 @@ class LinkReader:
         self._deadline = time.monotonic() + MAX_SECONDS
 
     def describe(self) -> Steps[None]:
-        """Sets the preview's fields. If only the images fail, the texts stay.
+        """Fetches the link and fills in the preview. If only the images fail, it keeps the texts.
 
         Raises `Busy` or `Unavailable` for an outage of this site.
         """
@@ -63,7 +64,7 @@ class LinkReader:
             download, page = yield from self._follow()
             if page is None:
                 self._set_image(download)
-                # The preview opens the posted link, because a storage's URL often expires.
+                # The preview opens the posted link, because it may redirect to a URL that expires.
                 posted_url = urlsplit(self._urls[0])
                 name = unquote(posted_url.path.rpartition("/")[2])
                 self._set_texts(
@@ -75,7 +76,10 @@ class LinkReader:
                 yield from self._describe_page(page)
 
     def _follow(self) -> Steps[tuple[outgoing.Download, processing.Page | None]]:
-        """Follows both kinds of redirects. There is no page if they end at an image."""
+        """Downloads the link, following HTTP redirects and meta refreshes.
+
+        Returns the last download and its parsed page. The page is None if the download is an image.
+        """
         url = self._preview.url
         while True:
             download = yield from self._download(
@@ -159,7 +163,7 @@ class LinkReader:
 
     @contextmanager
     def _tolerating(self, subject: str) -> Iterator[None]:
-        """Logs a failure that is the linked site's fault, without a URL."""
+        """Suppresses a failure that is the linked site's fault, and logs it without the URL."""
         try:
             yield
         except (outgoing.Refused, outgoing.Failed, processing.Refused) as error:
@@ -169,9 +173,10 @@ class LinkReader:
 
 
 def _find_landing_url(urls: list[str]) -> str:
-    """Returns the URL at which the redirects reach the page's host for good.
+    """Returns the first URL of the redirect chain from which the host does not change again.
 
-    An earlier host could send readers elsewhere. A later URL may have the fetcher's session.
+    The preview opens this URL. An earlier host could redirect readers elsewhere than it did the
+    fetcher, and a later URL may contain the fetcher's session id.
     """
     hosts = [(urlsplit(url).hostname or "").removeprefix("www.") for url in urls]
     return urls[max((n + 1 for n, host in enumerate(hosts) if host != hosts[-1]), default=0)]

@@ -1,7 +1,7 @@
 """Records which tweets need which link preview: see `grpc_services.link_previews`.
 
-Writers of a preview's uses lock the preview, so a new use either finds the result or gets it from
-the worker that stores it.
+A *use* is a `LinkUse` row, which connects a tweet to a preview. Code that changes uses locks their
+preview. So a new use either sees the finished preview, or is seen by the worker that finishes it.
 """
 
 from collections.abc import Collection
@@ -89,7 +89,7 @@ def release_links(tweet_ids: Collection[int]) -> None:
 
 
 def _withdraw(unused_previews: QuerySet[LinkPreview]) -> None:
-    """Cancels waiting fetches, and removes images. The rows still count for the hourly limit."""
+    """Cancels waiting fetches and removes images. The rows are kept for the hourly rate limit."""
     rows = list(
         unused_previews.exclude(due_at=None, picture_id=None).values_list("id", "picture_id")
     )
@@ -132,7 +132,7 @@ def request_preview(content: str, *, user_id: int) -> link_previews.LinkPreview 
 
 
 def _add_use(tweet_id: int, links: Links, *, num_tried: int) -> None:
-    """Uses the first link that is not known to give no preview, or else the last link."""
+    """Creates the tweet's use for its first link that has not failed, or else for its last link."""
     urls = without_banned(links.urls[num_tried:])
     for url in urls:
         with atomic("media"):
@@ -152,7 +152,10 @@ def _add_use(tweet_id: int, links: Links, *, num_tried: int) -> None:
 
 
 def _lock_or_queue(link: str, user_id: int) -> LinkPreview | None:
-    """Returns the link's fresh or waiting row, or None if a fetch would exceed the user's limit."""
+    """Locks and returns the link's preview. Queues a fetch if it is missing or stale.
+
+    Returns None if that fetch would exceed the user's hourly limit.
+    """
     url, now = link.partition("#")[0], timezone.now()
     rows = LinkPreview.objects.filter(key=key_of(url))
     preview = rows.select_for_update().first()
@@ -213,7 +216,7 @@ def finish(preview: LinkPreview) -> None:
             update_image_visibility([preview.id])
             uses = list(LinkUse.objects.filter(preview=preview).select_related("preview"))
             _publish(uses)
-            if not preview.title:  # their tweets may have further links
+            if not preview.title:  # the fetch failed, so let the tweets try their next links
                 now = timezone.now()
                 publish(*(LinkChanged(tweet_id=use.id, at=now) for use in uses), service="media")
 

@@ -25,7 +25,7 @@ def fetch_previews() -> None:
 
 @cache
 def _fetcher() -> "Fetcher":
-    """Imports the fetcher late, as aiohttp would slow the start of a site that fetches nothing."""
+    """Returns this process's fetcher. It is imported late, because aiohttp is slow to import."""
     from common.outgoing import Client
     from media.services.link_fetcher import Fetcher
 

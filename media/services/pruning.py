@@ -23,7 +23,8 @@ from messaging.pairing import storage
 from messaging.pairing.rules import SAMPLE_SIZE, Sample
 from messaging.watches import Now
 
-# This is longer than the encoding of a video, and than the time between an upload and its row.
+# This is longer than encoding a video takes, and than the time from storing a file to creating its
+# row.
 ABANDONED_AFTER = timedelta(minutes=30)
 _MAX_MULTIPART_AGE = timedelta(days=1)  # longer than storing the largest archive takes
 _REPORT_RECHECK_INTERVAL = timedelta(hours=1)
@@ -32,8 +33,10 @@ _next_sweep = 0.0
 
 
 def _unused(now: datetime | Now) -> QuerySet[Media]:
-    """Selects old unused uploads. Skips suspended users, as accounts hides which images they
-    use.
+    """Selects old unused uploads.
+
+    Suspended users are skipped, because the accounts service does not reveal which profile images
+    they use.
     """
     return Media.objects.filter(
         state__in=(State.PROCESSING, State.READY, State.FAILED),
@@ -68,7 +71,8 @@ def _remove_unused() -> None:
     ids = list(old_uploads.values_list("id", flat=True)[:BATCH_SIZE])
     if not ids or not storage.may_delete():
         return
-    # A draft's uploads get another day. Drafts come first, because one may become a tweet now.
+    # A draft's uploads are kept for another day. Drafts are checked before tweets, so that a draft
+    # that is being posted right now is found as one or the other.
     old_uploads.filter(id__in=drafts.find_drafted_media(ids)).update(unused_since=timezone.now())
     batch = old_uploads.filter(id__in=ids)
     reconcile(batch)

@@ -31,14 +31,17 @@ def remake_preview(media: Media) -> None:
 
 
 def remake_file(media: Media) -> None:
-    """Copies the preview, which must have the full size."""
+    """Recreates a lost file by copying its preview, which must have the full size."""
     with files.work_folder() as folder:
         preview = files.fetch(media.preview_key, folder)
         _replace(media, "file", preview, Path(media.preview_key).suffix)
 
 
 def _replace(media: Media, field_prefix: str, path: Path, suffix: str = "") -> None:
-    """Saves under a new key, so a crash leaves an orphaned file, never a row with half a file."""
+    """Stores a new file or preview, and points the row to it.
+
+    It uses a new key, so a crash can leave an orphaned file, but never a row with a partial file.
+    """
     with path.open("rb") as content:
         key = files.save(files.new_key(media.id, suffix or path.suffix), content)
     values = {f"{field_prefix}_key": key, f"{field_prefix}_bytes": path.stat().st_size}

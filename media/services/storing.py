@@ -17,7 +17,8 @@ def in_progress(media: Media) -> QuerySet[Media]:
 def store(media: Media, result: Processed) -> dict[str, Any]:
     """Saves the files. Returns the values that make the row ready.
 
-    The row names the files first, so after a crash they are pruned with it.
+    The keys are written to the row before the files are saved, so that after a crash the files are
+    pruned with the row.
     """
     files.delete([media.file_key, media.preview_key])  # left by an earlier attempt
     paths = {files.new_key(media.id, path.suffix): path for path in (result.file, result.preview)}

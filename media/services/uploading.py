@@ -1,4 +1,4 @@
-"""Takes an upload: converts an image at once, and leaves a video to the worker."""
+"""Accepts an upload: converts an image at once, and leaves a video to the worker."""
 
 import hashlib
 import logging
@@ -36,8 +36,7 @@ def upload(
     crop: str | None = None,
     key: str | None = None,
 ) -> Media:
-    """Processes the file that `common.storage.uploads` stored under `upload_key`, and returns its
-    row.
+    """Processes the file that is stored under `upload_key`, and returns its row.
 
     A repeated idempotency `key` returns the earlier upload.
     """
@@ -52,7 +51,7 @@ def upload(
         media = _find_repeated(new_media, key)
         if media is None:
             check_file(new_media.upload_digest, user_id=user_id)
-            _check_quotas(new_media)  # before the work, and again under a lock
+            _check_quotas(new_media)  # fails early; `_insert` checks again under a lock
             result = _process(source, folder, purpose, box)
             new_media.kind = result.kind
             if isinstance(result, processing.Pending):
@@ -62,7 +61,7 @@ def upload(
                 new_media.file_bytes = result.file.stat().st_size
             media = _create(new_media, result, key)
     if media.upload_key != upload_key and uploads.find_in_process(upload_key) is None:
-        with suppress(Unavailable):  # then the worker deletes it
+        with suppress(Unavailable):  # if this fails, the worker's sweep deletes the file
             files.delete([upload_key])
     return media
 
@@ -115,7 +114,10 @@ def _process(
 def _create(
     new_media: Media, result: processing.Processed | processing.Pending, key: str | None
 ) -> Media:
-    """Saves the row and files. The key is written last, so a retry never finds half an upload."""
+    """Saves the row and the files.
+
+    The idempotency key is written last, so that a retry never finds an incomplete upload.
+    """
     with_new_id(lambda id: _insert(new_media, id), model=Media)
     try:
         if isinstance(result, processing.Processed):

@@ -1,6 +1,7 @@
-"""Gives uploads new names when somebody loses the right to see them.
+"""Renames uploads, which changes their URLs, when somebody loses the right to see them.
 
-A needless new name only makes readers load the tweet again, so any doubt leads to a new name.
+An unnecessary rename only makes readers load the tweet again, so when in doubt, uploads are
+renamed.
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -28,7 +29,7 @@ WITH asked (id) AS ({rows}) SELECT id FROM asked WHERE EXISTS (
     SELECT 1 FROM media_media WHERE user_id = asked.id
         AND visibility IN ('followers', 'mentioned') AND visibility = 'followers'
 )
-"""  # the first condition is that of the index `media_restricted`
+"""  # the redundant IN condition matches the partial index `media_restricted`
 
 
 def release_deleted(tweet_ids: Mapping[int, int]) -> None:
@@ -42,9 +43,10 @@ def release_deleted(tweet_ids: Mapping[int, int]) -> None:
 
 
 def release_from_tweets(authors: Mapping[int, int], *, moderated_ids: Collection[int]) -> None:
-    """Releases uploads for events that name none, and removes the uploads of moderated tweets.
+    """Releases the uploads of deleted tweets whose events do not list their uploads.
 
-    `authors` maps deleted tweets to their authors.
+    The uploads of tweets that a moderator deleted are removed and banned. `authors` maps the
+    deleted tweets to their authors.
     """
     author_uploads = Media.objects.filter(purpose="tweet", user_id__in=set(authors.values()))
     if not author_uploads.exists():
@@ -70,7 +72,8 @@ def rename_in_tweets(authors: Mapping[int, int]) -> None:
 def rename_for_authors(other_ids_by_author: Mapping[int, Collection[int]]) -> None:
     """Renames the authors' restricted uploads after blocks or lost followers.
 
-    Each author maps to the other users of the blocks, or to no users for a lost follower.
+    Each author maps to the other parties of the new blocks. An empty collection means that the
+    author lost a follower.
     """
     _rename_claimed(set(other_ids_by_author))
     for user_id, other_ids in other_ids_by_author.items():
@@ -93,10 +96,11 @@ def rename_for_followers(author_ids: Collection[int]) -> None:
 
 
 def rename_slice(user_id: int, *, other_ids: tuple[int, ...], before_id: int = MAX_ID) -> None:
-    """Renames among the author's next uploads, newest first, and publishes the next slice.
+    """Renames the affected uploads in one batch, newest first, and publishes the next slice.
 
-    A lost follower could see all uploads for followers. A block ends follows by their own events,
-    so it concerns only the tweets that address the other user.
+    After a lost follower, all followers-only uploads are affected. After a block, only the uploads
+    of tweets that address the other user are, because the follows that a block ends have their own
+    events.
     """
     rows = newest_of(Media.objects.filter(RESTRICTED, id__lt=before_id), "user_id", user_id)
     if not other_ids:
@@ -112,10 +116,10 @@ def rename_slice(user_id: int, *, other_ids: tuple[int, ...], before_id: int = M
 
 
 def _select_addressed_to(user_ids: set[int], media_ids: Sequence[int]) -> set[int]:
-    """Leaves out the uploads of tweets that address none of the users."""
+    """Returns the upload ids, except those whose tweet is known to address none of the users."""
     try:
         holder_tweets = tweets.get_tweets_by_media(media_ids)
-    except Unavailable:  # new names do not wait for the end of an outage
+    except Unavailable:  # rename all of them, rather than wait for the outage to end
         holder_tweets = []
     unrelated_tweets = (
         tweet for tweet in holder_tweets if user_ids.isdisjoint(tweet.recipient_ids)
@@ -132,7 +136,7 @@ def release_from_profiles(user_ids: Collection[int]) -> None:
 
 
 def _rename_claimed(user_ids: Collection[int]) -> None:
-    """Finds the tweets of the users' claimed uploads, and renames those whose tweet is unknown."""
+    """Confirms the users' pending claims, and renames the uploads whose tweet is still unknown."""
     claimed_uploads = Media.objects.filter(
         purpose="tweet", user_id__in=user_ids, claimed_at__isnull=False
     )
