@@ -34,7 +34,7 @@ def temporary_file() -> IO[bytes]:
 
 
 class ChunkWriter:
-    """A non-seekable output stream. `finish` stores the last chunk. `close` discards it."""
+    """A non-seekable output stream. Call `finish` before `close`, or the last chunk is lost."""
 
     def __init__(self, job_id: int, run: int) -> None:
         self._job_id, self._run = job_id, run

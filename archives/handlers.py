@@ -1,4 +1,8 @@
-"""The queue `archives` deletes the jobs of deleted accounts. Jobs run in other threads."""
+"""The worker of the archives service.
+
+Its only event handler deletes the jobs of deleted accounts. The jobs themselves run in the threads
+of its periodic functions.
+"""
 
 from collections.abc import Sequence
 

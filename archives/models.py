@@ -1,4 +1,4 @@
-"""One row for each export and import. Its files are in the storage: see `archives.files`."""
+"""Each export and import is a `Job`. Its files are in the storage: see `archives.files`."""
 
 from datetime import timedelta
 
@@ -20,7 +20,7 @@ class State(models.TextChoices):
     RUNNING = "running"
     DONE = "done"
     FAILED = "failed"
-    REMOVED = "removed"  # by its owner; the row still counts for the daily limit
+    REMOVED = "removed"  # removed by its owner; the row still counts towards the daily limit
 
 
 UNFINISHED_STATES = (State.WAITING, State.RUNNING)
@@ -28,15 +28,15 @@ UNFINISHED_STATES = (State.WAITING, State.RUNNING)
 
 class Job(models.Model):
     id = models.BigIntegerField(primary_key=True)
-    user_id = models.BigIntegerField()  # not a foreign key, because accounts owns the users
+    user_id = models.BigIntegerField()  # not a foreign key, as users belong to another service
     kind = models.CharField(max_length=8, choices=Kind)
     state = models.CharField(max_length=8, choices=State, default=State.WAITING)
-    error = models.TextField(default="")  # why it failed, for its owner
+    error = models.TextField(default="")  # why it failed; shown to the owner
     expires_at = models.DateTimeField(db_index=True)
 
     file_name = models.TextField(default="")
     size = models.BigIntegerField(default=0)  # bytes in the upload or the finished export
-    has_files = models.BooleanField(default=True)  # until the worker has deleted them
+    has_files = models.BooleanField(default=True)  # False once the worker has deleted the files
     # An import's kind (one of `archives.reading.KINDS`), and the widest visibility of its tweets.
     content = models.CharField(max_length=16, default="")
     visibility = models.CharField(max_length=16, default="")
@@ -45,13 +45,15 @@ class Job(models.Model):
     # `archives.reading.VERSION` of the worker that counted the records.
     reader_version = models.SmallIntegerField(null=True)
 
-    # Numbers of records. An import resumes after `done`.
+    # The numbers of all records, of those processed so far, and of those that could be used. An
+    # interrupted import resumes after `done` records.
     total = models.IntegerField(null=True)
     done = models.IntegerField(default=0)
     used = models.IntegerField(default=0)
     num_problems = models.IntegerField(default=0)
 
-    # A worker may take the job after this time. The worker with the lease keeps postponing it.
+    # A worker may take the job after this time. The worker with the lease keeps extending this
+    # time.
     due_at = models.DateTimeField(default=timezone.now)
     # Increases whenever a worker takes the job, so that an earlier worker can't write any more.
     run = models.IntegerField(default=0)
@@ -77,8 +79,8 @@ class Problem(models.Model):
     """A line of an imported file that could not be used, or only in part."""
 
     job = models.ForeignKey(Job, on_delete=models.CASCADE, related_name="problems", db_index=False)
-    where = models.TextField()  # "line 7"
-    text = models.TextField()  # from the file
+    where = models.TextField()  # for example "line 7"
+    text = models.TextField()  # an excerpt from the file
     cause = models.TextField()
 
     class Meta:

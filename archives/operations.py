@@ -1,4 +1,4 @@
-"""Exports and imports of a user's data. They have no scope, so third-party apps can't use them."""
+"""Exports and imports of a user's data. They have no OAuth scope, so apps can't use them."""
 
 from django.http import HttpRequest, HttpResponseBase
 
@@ -15,7 +15,7 @@ from operations.declaring import Json, SignedIn, operation
 _IDEMPOTENCY_HEADER = key_header(
     "starts no second job and gets the first one, as long as that exists"
 )
-_MOVE_SECONDS = 600  # S3 copies the upload
+_MOVE_SECONDS = 600  # extra time for the call, because S3 moves a file by copying it
 
 _EXAMPLE_ID = 905226700000000011
 _EXAMPLE_EXPORT = {"kind": Kind.EXPORT, "file_name": "alice-2026-11-02.zip"}

@@ -1,4 +1,4 @@
-"""Rules for jobs. The admin does not show them: an export holds private data."""
+"""Permission rules for jobs. The admin does not show jobs, because an export holds private data."""
 
 from common.errors import no_such
 from common.permissions import Decision, Rule

@@ -12,7 +12,7 @@ NEEDS_FILES = Q(state__in=UNFINISHED_STATES) | Q(kind=Kind.EXPORT, state=State.D
 
 
 def current_jobs() -> QuerySet[Job]:
-    """Returns the jobs that are neither removed nor expired, regardless of pruning."""
+    """Returns the jobs that are neither removed nor expired."""
     return Job.objects.filter(expires_at__gt=timezone.now()).exclude(state=State.REMOVED)
 
 

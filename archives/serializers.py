@@ -1,4 +1,4 @@
-"""The bodies, queries and responses of archives' operations."""
+"""The bodies, queries and responses of the archives service's operations."""
 
 from typing import Any, get_args
 

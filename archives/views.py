@@ -25,7 +25,10 @@ class ExportView(PlainView):
     @extend_schema(
         operation_id="download_export",
         summary="Download my export",
-        description="The ZIP that `POST` started, from when it is done until it expires.",
+        description=(
+            "Downloads the export that was requested with `POST`. "
+            "The ZIP is available from the end of the job until it expires."
+        ),
         tags=["archives"],
         responses={
             (200, _ZIP_CONTENT_TYPE): OpenApiResponse(OpenApiTypes.BINARY, "The archive."),
@@ -42,7 +45,7 @@ class ExportView(PlainView):
 
 
 def send(request: HttpRequest, own_jobs: Sequence[Json]) -> HttpResponseBase:
-    """Sends the finished export. Reads no rows, so it works in a gateway without the database."""
+    """Sends the finished export. It does not query the database, so gateways can call it."""
     job = next((job for job in own_jobs if job["download"]), None)
     if job is None:
         raise NotFound(

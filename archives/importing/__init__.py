@@ -1,4 +1,4 @@
-"""Applies a file's records by calls to the services. Applying twice equals applying once."""
+"""Imports a file's records by calling the other services. Importing is idempotent."""
 
 from archives.importing.applying import apply, batches
 from archives.importing.outcomes import Outcome

@@ -14,7 +14,8 @@ from grpc_services.clients import accounts
 _BATCH_WEIGHT = 200
 _LIST_ENTRY_WEIGHT = 4
 _MIN_ATTACHMENT_WEIGHT = 25
-_BYTES_PER_WEIGHT = 100_000  # a batch that waits for a video uploads all its files again
+# Large files weigh more, because a batch that waits for a video uploads all its files again.
+_BYTES_PER_WEIGHT = 100_000
 
 
 def batches(records: Iterable[Record]) -> Iterator[list[Record]]:

@@ -17,7 +17,7 @@ _TOO_MANY_MESSAGE = f"a tweet can bring {_MAX_FILES} files at most"
 
 
 def upload_all(tweet: Tweet, user_id: int) -> tuple[list[imports.Upload], list[str]]:
-    """Returns the uploads, and the cause for each attachment that could not be uploaded."""
+    """Uploads the attachments. Returns the uploads, and a reason for each one that failed."""
     completed_uploads: list[imports.Upload] = []
     causes = [_TOO_MANY_MESSAGE] if len(tweet.attachments) > _MAX_FILES else []
     for number, attachment in enumerate(tweet.attachments[:_MAX_FILES]):
@@ -34,7 +34,7 @@ def upload_all(tweet: Tweet, user_id: int) -> tuple[list[imports.Upload], list[s
 
 
 def list_truncations(tweet: Tweet) -> list[str]:
-    """Returns a problem if a description is too long to be kept whole."""
+    """Returns a problem if an alt text is too long and will be truncated."""
     max_length = media_limits.MAX_ALT_LENGTH
     is_truncated = any(
         len(storable(attachment.alt)) > max_length for attachment in tweet.attachments
@@ -66,7 +66,7 @@ def group(uploaded: Sequence[imports.Upload], present_ids: Collection[int]) -> l
 def were_any_removed(user_id: int) -> bool:
     """Returns whether moderators have removed any of the user's media.
 
-    Their action does not record which media.
+    The exported action does not say which media were removed.
     """
     cursor: int | None = 0
     while cursor is not None:

@@ -62,6 +62,10 @@ def add_bookmarks(lines: Sequence[ListEntry], user_id: int, outcome: Outcome) ->
 
 
 def _is_local_host(host: str) -> bool:
-    """Ignores patterns in `ALLOWED_HOSTS`: with `*`, users would follow local namesakes."""
+    """Returns whether the host is empty or one of this site's hostnames.
+
+    Wildcards in `ALLOWED_HOSTS` do not match. Otherwise, with `*`, a handle from another site would
+    be taken for the local user with the same name.
+    """
     allowed_hosts = (name.lower().removeprefix(".") for name in settings.ALLOWED_HOSTS)
     return host in {"", urlsplit(settings.SITE_URL).hostname, *allowed_hosts}

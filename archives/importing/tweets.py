@@ -33,8 +33,8 @@ _VIDEO_POLL_SECONDS = 3  # while a video is being encoded
 
 
 class _Media(NamedTuple):
-    groups: Sequence[Sequence[int]] = ()  # the ids for the tweet, and for each reply to it
-    losses: Sequence[str] = ()
+    groups: Sequence[Sequence[int]] = ()  # upload ids for the tweet, then for each continuation
+    losses: Sequence[str] = ()  # a reason for each attachment that is left out
     is_ready: bool = True
 
 
@@ -63,7 +63,7 @@ def apply(
             outcome.add(tweet, None)
             outcome.report(tweet, _WIDER_VISIBILITY_MESSAGE)
         elif is_new or to_repair:
-            if to_repair:  # its new continuations get no more readers than it has
+            if to_repair:  # new continuations must not be more visible than the existing tweet
                 post = replace(post, visibility=to_repair.visibility)
             media = _import_media(tweet, user.id, to_repair, were_any_removed)
             is_ready &= media.is_ready
@@ -72,7 +72,8 @@ def apply(
                 (tweet, [*tweet.losses, *media.losses, *attachments.list_truncations(tweet)])
             )
         else:
-            # The response says whether it was deleted.
+            # The tweet was imported before. It is sent anyway, because the response says whether
+            # the user has deleted it since.
             posts.append(replace(post, content=post.content[:MAX_CONTENT_LENGTH]))
             lacks_media = tweet.attachments and existing and not existing.media_ids
             sent_tweets.append((tweet, [_UNCHANGED_MESSAGE] if lacks_media else []))

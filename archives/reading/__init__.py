@@ -1,4 +1,4 @@
-"""Recognises the files that people import, and streams their records. Needs no Django."""
+"""Recognises the files that people import, and streams their records, without using Django."""
 
 from archives.reading.files import count, read, recognise
 from archives.reading.records import KINDS, VERSION, Kind, Problem, Record, Unreadable

@@ -1,6 +1,6 @@
 """Reads Mastodon's CSV files of follows, blocks, mutes and bookmarks, and lists typed by hand.
 
-Each row is parsed by itself, so a stray quote costs one row at most.
+Each row is parsed by itself, so a stray quote spoils at most one row.
 """
 
 import csv
@@ -103,7 +103,7 @@ def recognise(file: IO[bytes], *, name: str, kind: Kind | None) -> Kind:
             candidate for word, candidate in _KIND_BY_NAME.items() if re.search(word, name.lower())
         }
     if not all(len([*filter(None, row)]) == 2 for row in rows if _find_handles_or_urls(row)):
-        detected_kinds.discard("lists")  # a line of that file has a list's name and a member
+        detected_kinds.discard("lists")  # each line of lists.csv has a list's name and a member
     return _choose_kind(kind, detected_kinds)
 
 
@@ -124,7 +124,8 @@ def _choose_kind(chosen_kind: Kind | None, detected_kinds: set[Kind]) -> Kind:
             "is needed for this list: choose follows, blocks, mutes, bookmarks or lists",
             field="kind",
         )
-    # Blocking or muting the accounts of any list is harmless enough.
+    # Refuse a choice that contradicts the file. As an exception, the user may block or mute the
+    # accounts of any kind of account list, which is harmless.
     if (
         detected_kinds
         and chosen_kind not in detected_kinds
@@ -199,7 +200,7 @@ def _find_hide_notifications(cells: Sequence[str], header: _Header) -> str:
 
 
 def find_account(cell: str) -> re.Match[str] | None:
-    """The match has the groups `name` and `host`."""
+    """Parses a cell as a handle or profile URL. The match has the groups `name` and `host`."""
     return _match(_split(_normalised(cell))[0], "follows")
 
 
@@ -228,7 +229,7 @@ def _find_header(head: Sequence[_Line]) -> _Header:
 
 
 def _find_first_data_line(head: Sequence[_Line]) -> int:
-    """Returns the number of the first line below the titles of a list without a header."""
+    """Returns the number of the first line that is not a heading, in a list without a header."""
     for number, text, _ in head:
         first = _split(text)[0]
         is_heading = " " in first or any(
@@ -264,7 +265,11 @@ def _split_once(text: str) -> list[str]:
 
 
 def read_rows(file: IO[bytes]) -> Iterator[_Line]:
-    """Joins the lines of a quoted cell, so that no word of a note counts as a username."""
+    """Yields the file's rows.
+
+    The lines of a quoted multi-line cell are joined. Otherwise a word in a note could be taken for
+    a username.
+    """
     pending_lines: list[_Line] = []
     for line in _read_lines(file):
         has_odd_quote = line.text.count('"') % 2

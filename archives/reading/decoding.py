@@ -16,7 +16,8 @@ _UNDECODED_PATTERN = re.compile("[\udc80-\udcff]+")
 def as_text(file: IO[bytes]) -> Iterator[IO[str]]:
     """Reads UTF-8, -16 and -32 from the start, with any line ends. Leaves the file open.
 
-    Bytes of a code page become surrogates: see `as_windows_1252`.
+    Bytes that cannot be decoded, as from a legacy code page, become surrogates: see
+    `as_windows_1252`.
     """
     file.seek(0)
     encoding = json.detect_encoding(file.read(4))

@@ -21,11 +21,12 @@ from archives.reading.zips import Zip, folder_of
 _HEAD_LENGTH = 16_384
 _HEAD_OBJECTS = 5
 _BINARY_PATTERN = re.compile("[\x01-\x08]")
-# X's files of deleted and of private tweets have the same shape under other names.
+# X's files of deleted and of private tweets differ from tweets.js only in the name of their
+# JavaScript variable. This pattern recognises them, so that they are refused.
 _OTHER_X_FILE_PATTERN = re.compile(r"YTD\.(?!tweets?\.)")
 _X_CSV_PATTERN = re.compile(r"tweet_id\W+in_reply_to_status_id", re.IGNORECASE)
 _SPREADSHEET_MESSAGE = "is a spreadsheet; save it as CSV"
-# The reasons to refuse other ZIPs, by a file in them.
+# Maps a pattern of file names to the error for a ZIP that has such a file and is not an archive.
 _ZIP_REFUSALS = {
     r"xl/workbook\.xml|content\.xml|index/document\.iwa": _SPREADSHEET_MESSAGE,
     r"[^/]*\.(?:zip|csv)": "has no tweets; unpack it, and import the ZIP or each CSV file in it",
@@ -40,8 +41,9 @@ class _Archive(NamedTuple):
 def recognise(
     file: IO[bytes], *, name: str = "", kind: Kind | None = None, visibility: str | None = None
 ) -> Kind:
-    """Returns the file's kind, reading only its beginning or a ZIP's directory. Raises
-    `Unreadable`.
+    """Returns the file's kind, or raises `Unreadable`.
+
+    It reads only the file's beginning, or a ZIP's list of files and first records.
 
     `kind` and `visibility` are the user's choices. They are required if the file lacks them.
     """

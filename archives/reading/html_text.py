@@ -27,15 +27,16 @@ _ATTRIBUTE_PATTERN = re.compile(r"""([^\s/=]++)(?:\s*+=\s*+(?:"([^"]*+)"|'([^']*
 _NUMBER_PATTERN = re.compile(r"-?[0-9]{1,9}")
 _BLOCK_TAGS = {"p", "blockquote", "pre", "ul", "ol", "div", *(f"h{level}" for level in range(1, 7))}
 _SYNONYMS = {"s": "del", "strike": "del"}
-# Each level copies the text inside it, so deeper levels get no marks of their own.
+# Elements that are nested deeper than this are not formatted, because each level copies the text
+# inside it.
 _MAX_DEPTHS = {"a": 1, "del": 1, "blockquote": 3}
 _MAX_NAME_LENGTH = 320  # limited because every link to a mentioned account repeats its name
 
 
 def as_text(html: str, names: Mapping[str, str]) -> str:
-    """Writes quotations, deletions and lists as Markdown does.
+    """Converts HTML to plain text. Quotations, strikethrough and lists get Markdown's syntax.
 
-    `names` has each mentioned account, such as `@bob@example.org`, by its URL.
+    `names` maps the URL of each mentioned account to its handle, such as `@bob@example.org`.
     """
     writer = _Writer(names)
     position = 0
@@ -72,7 +73,8 @@ class _List:
 
 class _Writer:
     def __init__(self, names: Mapping[str, str]) -> None:
-        # A link leads to the account's page, which may differ from its URL in `names`.
+        # A mention links to the account's profile page, whose URL may differ from the URL in
+        # `names`. So the handles are also indexed by `username@host`.
         self._names = {
             f"{name.split('@')[1]}@{url.split('/')[2]}".lower(): name
             for url, name in names.items()
@@ -174,7 +176,7 @@ def _format_quotation(text: str) -> str:
 
 
 def _format_deletion(text: str) -> str:
-    """Keeps the marks apart from a URL, because they would become part of it."""
+    """Wraps the text in `~~`. Spaces keep the tildes from becoming part of a URL in the text."""
     words = text.strip()
     if not words:
         return text

@@ -1,6 +1,6 @@
 """Streams the objects of a JSON array, of X's `window.YTD.… = […]`, or of JSON lines.
 
-The parser sees a window of the text, which bounds a record's size and the memory.
+The parser works on a sliding window of the text, which limits a record's size and the memory use.
 """
 
 import json
@@ -18,7 +18,8 @@ Json: TypeAlias = dict[str, Any]
 # Reading an object raises these errors if values are missing or have the wrong type.
 SHAPE_ERRORS = (LookupError, TypeError, AttributeError, ValueError, OverflowError)
 
-# White space, marks that editors leave, Markdown's fences, comments and separators.
+# The text that is skipped between values: white space, byte order and end-of-file marks, Markdown's
+# fences, comments and separators.
 _GAP = r"(?:[\s\ufeff\x1a,;]++|```[a-z]*+|//[^\n]*+|/\*(?s:.*?)\*/)*+"
 _GAP_PATTERN = re.compile(_GAP)
 START_PATTERN = re.compile(
@@ -134,24 +135,24 @@ def id_of(value: object) -> int:
 
 
 def optional_text(value: object) -> str:
-    """Returns a string as it is, and an empty one for any other value."""
+    """Returns the value if it is a string, and otherwise an empty string."""
     return value if isinstance(value, str) else ""
 
 
 def optional_object(value: object) -> Json:
-    """Returns an object as it is, and an empty one for any other value."""
+    """Returns the value if it is a JSON object, and otherwise an empty dict."""
     return value if isinstance(value, dict) else {}
 
 
 def optional_id(value: object) -> int:
-    """Returns 0 for a value that is not an id."""
+    """Parses an id like `id_of`, but returns 0 if the value is invalid."""
     with suppress(ValueError):
         return id_of(value)
     return 0
 
 
 def list_of(value: object) -> list[object]:
-    """Accepts a single value in place of a list, as ActivityPub does."""
+    """Returns the value as a list. ActivityPub allows a single value in place of a list."""
     return value if isinstance(value, list) else [value] if value else []
 
 

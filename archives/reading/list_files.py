@@ -10,7 +10,7 @@ from archives.reading.records import ListEntry, Preference, Record, problem
 from common.text.normalizing import to_normal_form
 from common.text.storable import storable
 
-# Our export puts an apostrophe before anything that a spreadsheet would compute.
+# Our export puts an apostrophe before anything that a spreadsheet would evaluate as a formula.
 _FORMULA_ESCAPE_PATTERN = re.compile(r"(^|[;\t])'(?=[\s\"]*[-+=@])")
 _HEADER_PATTERN = re.compile(r"list[ _]?(name)?\W+(account|member)", re.IGNORECASE)
 

@@ -48,13 +48,14 @@ CREATE INDEX post_by_time ON post (at);
 _PUBLIC_AUDIENCES = {"https://www.w3.org/ns/activitystreams#Public", "as:Public", "Public"}
 _ACCOUNT_URL_PATTERN = re.compile(r"https?://(?P<host>[^/]+)/(?:users/|@)(?P<name>[\w.-]+)/")
 _INLINE_QUOTE_PATTERN = re.compile(r"RE: https?://\S+")
-# glitch-soc marks a local-only post only by this emoji at its end. A server may append a quote.
+# glitch-soc, a fork of Mastodon, marks a local-only post only by this emoji at its end. A server
+# may append a quote.
 _LOCAL_ONLY_PATTERN = re.compile(r"\N{EYE}\ufe0f?\s*+(?:RE: https?://[!-~]++)?\Z")
 _LOCAL_ONLY_MESSAGE = (
     "this post ends with the eye emoji, which marks local-only posts, so it is not made public"
 )
 _MEDIA_FOLDER = "media_attachments/"
-_MAX_WARNING_LENGTH = 100  # characters on this site
+_MAX_WARNING_LENGTH = 100  # this site's limit, in characters
 _HEAD_BYTES = 4096
 _UNREADABLE_WARNING_MESSAGE = "the content warning can't be read, so it is left out"
 _NO_ITEMS_PATTERN = re.compile(rb'"orderedItems"\s*:\s*\[\s*\]')
@@ -114,7 +115,10 @@ def _to_record(post: Json, zip: Zip | None, folder: str) -> Tweet | Problem:
 
 
 def _read_post(post: Json, where: str, zip: Zip | None, folder: str) -> Tweet:
-    """Raises `SHAPE_ERRORS` only for the text. Other unreadable fields are left out."""
+    """Converts a post to a tweet.
+
+    An unreadable text raises one of `SHAPE_ERRORS`. Other unreadable fields are left out.
+    """
     names = _read_mentions(post)
     languages = optional_object(post.get("contentMap"))
     html = text_of(post.get("content") or optional_text(next(iter(languages.values()), "")))
@@ -184,7 +188,7 @@ def _read_options(post: Json) -> list[tuple[str, object]]:
 
 
 def _key_of(uri: str) -> str:
-    """Hashes the whole URI, because a post's number is unique only on its server."""
+    """Returns a post's import key: a hash of its URI, as its number is unique only per server."""
     return f"m:{sha256(uri.encode(errors='replace')).hexdigest()[:32]}"
 
 
@@ -220,7 +224,10 @@ def _visibility_of(post: Json) -> str:
 
 
 def _find_author(uri: str, names: dict[str, str]) -> str:
-    """Returns the author of a post, whose URI begins with the author's URI or contains the name."""
+    """Returns the handle of the author of the post with this URI, or "" if it is unknown.
+
+    A post's URI usually begins with its author's URI, or contains the author's username.
+    """
     for account, name in names.items():
         if uri.startswith(f"{account}/") and "@" in name[1:]:
             return name.removeprefix("@")

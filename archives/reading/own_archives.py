@@ -127,7 +127,8 @@ def read_zip(zip: Zip, folder: str) -> Iterator[Record]:
     manifest = _read_manifest(zip, folder)
     yield from own_preferences.read(zip, folder, manifest)
     context = _read_context(zip, folder, manifest)
-    # Each file is in the order of its ids. A tweet in one may reply to a tweet in the other.
+    # Each file is in the order of its ids. The two files are merged, because a tweet in one may
+    # reply to a tweet in the other.
     streams = [zip.read_objects(name, folder) for name in (r"tweets\.jsonl", r"messages\.jsonl")]
     yield from read_tweets(heapq.merge(*streams, key=_sort_key), context)
     yield from _read_bookmarks(zip, folder)
@@ -187,7 +188,7 @@ def _with_expiry_times(mutes: Iterable[Record], zip: Zip, folder: str) -> Iterat
     """Adds each mute's expiry time from the JSON file, because Mastodon's CSV lacks it."""
     expiry_times = {}
     for _, entry in islice(zip.read_objects(r"mutes\.jsonl", folder), MAX_LINES):
-        with suppress(*SHAPE_ERRORS):  # an endless mute has null
+        with suppress(*SHAPE_ERRORS):  # `until` is null for a permanent mute
             expiry_times[excerpt(entry["username"]).lower()] = parse_time(entry["until"])
     for mute in mutes:
         yield (

@@ -9,7 +9,7 @@ from archives.reading.zips import Zip
 from common.text.storable import storable
 from common.times import parse_time
 
-# These limits exceed those of accounts. They only bound the size of a call.
+# These limits exceed those that the accounts service enforces. They only bound the size of an RPC.
 _MAX_LENGTH = 500
 _MAX_NOTE_LENGTH = 4000
 _MAX_CONTEXTS = 10

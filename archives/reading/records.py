@@ -1,4 +1,4 @@
-"""The records of a file, and the limits on it."""
+"""The types of records that the readers yield, and the limits on an imported file."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
@@ -11,7 +11,8 @@ from grpc_services.attributes import Attributes
 Kind: TypeAlias = Literal["follows", "blocks", "mutes", "bookmarks", "tweets", "lists"]
 KINDS: tuple[Kind, ...] = get_args(Kind)
 
-# Increase it whenever a file yields different records, because a job resumes by record number.
+# Increase this whenever a change to a reader makes the same file yield different records, because a
+# job resumes by record number.
 VERSION = 3
 
 MAX_ENTRIES = 50_000  # files in a ZIP
@@ -25,7 +26,7 @@ _EXCERPT_LENGTH = 100
 
 
 class Unreadable(Exception):
-    """The file can't be imported. `message` continues the name of the request's `field`."""
+    """The file can't be imported. `field` and `message` form an error like "file: is empty"."""
 
     def __init__(self, message: str, *, field: str = "file") -> None:
         super().__init__(message)
@@ -38,7 +39,7 @@ class Problem:
     """A line or a tweet that was not used, or only in part."""
 
     where: str
-    text: str  # from the file
+    text: str  # an excerpt from the file
     cause: str
 
 
@@ -68,12 +69,12 @@ class ListEntry:
     text: str
     kind: Kind | Literal["members", "notes"]
     name: str  # a username in lower case, or a tweet's id
-    host: str  # in lower case, without a port; empty if the line names none
+    host: str  # in lower case, without a port; empty if the line has no host
     hides_notifications: bool = True  # mutes only
     until: datetime | None = None  # mutes only
     list_name: str = ""  # list members only
     folder: str = ""  # bookmarks only
-    alias: str = ""  # the bookmarked tweet's alias
+    alias: str = ""  # bookmarks only: see `Tweet.alias`
     note: str = ""
 
 
@@ -104,7 +105,7 @@ class Attachment:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Tweet(Attributes):
-    """A tweet. Its keys are those of `grpc_services.clients.imports.ImportedTweet`."""
+    """A tweet. For its keys and `alias`, see `grpc_services.clients.imports.ImportedTweet`."""
 
     where: str
     text: str
@@ -112,7 +113,7 @@ class Tweet(Attributes):
     created_at: datetime
     visibility: str | None  # None if the archive does not say
     alias: str = ""
-    author_id: int = 0  # on the site that exported it, if that runs this program
+    author_id: int = 0  # the author's id on the exporting site; only in our own archives
     url: str = ""  # the original's URL, which shows any media that can't be imported
     parent_key: str = ""
     parent_url: str | None = None  # None unless it is a reply; empty if the URL is unknown

@@ -1,4 +1,4 @@
-"""Sorts records in a temporary SQLite file, which keeps the memory flat."""
+"""Sorts records in a temporary SQLite file, which keeps the memory use constant."""
 
 import sqlite3
 from contextlib import closing

@@ -1,6 +1,7 @@
 """Reads X's archives, the oldest tweet first, so that a reply follows its parent.
 
-X's files have no order. An edited tweet takes the time of its first version.
+X's files are not sorted. An edited tweet gets the time of its first version. A *note* is X's
+separate record of the full text of a long tweet.
 """
 
 import json
@@ -43,7 +44,8 @@ CREATE TABLE note (at_ms, json);
 CREATE INDEX note_by_time ON note (at_ms);
 CREATE TABLE restricted (id INTEGER PRIMARY KEY);
 """
-# A note's time may differ a little from its tweet's. A thread has 25 posts at most.
+# A note's time may differ a little from its tweet's. At most 25 notes share a time, because that is
+# X's limit for a thread.
 _NEARBY_NOTES_SQL = "SELECT json FROM note WHERE at_ms BETWEEN :at - 2000 AND :at + 2000 LIMIT 25"
 _MULTI_FILE_PATTERN = re.compile(r"\.part[1-9]|Grailbird")
 _MAX_PROTECTION_CHANGES = 100
@@ -181,7 +183,8 @@ def _find_key(id: int, database: sqlite3.Connection) -> str | None:
 def _with_attachments(record: Tweet, tweet: XTweet, context: _ZipContext) -> Tweet:
     """Adds the tweet's media files.
 
-    A file is named after the tweet's id and the name in its URL. Videos are named differently.
+    A file is named after the tweet's id and the name in its URL. Videos are named differently, so
+    they get the tweet's files that match no name.
     """
     paths = context.paths.get(str(tweet.id)) or context.paths.get(str(tweet.first_id), [])
     by_name = {path.rpartition("/")[2].partition("-")[2]: path for path in paths}

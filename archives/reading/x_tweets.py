@@ -1,6 +1,6 @@
 """Reads single tweets of X's archives.
 
-An unreadable id, date or text raises `MISSHAPEN`. Other unreadable fields are left out.
+An unreadable id, date or text raises one of `SHAPE_ERRORS`. Other unreadable fields are left out.
 """
 
 import re
@@ -24,22 +24,23 @@ from archives.reading.json_records import (
 from archives.reading.records import MAX_RECORD_LENGTH
 from common.times import parse_time, to_ms
 
-_ID_EPOCH_MS = 1288834974657  # X's ids count milliseconds from here, above 22 other bits
+_ID_EPOCH_MS = 1288834974657  # in X's ids, `id >> 22` is the milliseconds since this time
 _SHORT_LINK_PATTERN = re.compile(r"https?://t\.co/[A-Za-z0-9]+")
-# X escapes these only. `html.unescape` would also change the `&copy=1` of a link.
+# X escapes only these characters. `html.unescape` would also change the `&copy=1` of a link.
 _ESCAPES = {"&lt;": "<", "&gt;": ">", "&quot;": '"', "&#39;": "'", "&amp;": "&"}
 _RETWEET_PATTERN = re.compile(r"RT @\w+: ")
-# Before X had a button for it, people typed "RT", often with a comment of their own.
+# Before X had a retweet button, people typed "RT", often with a comment of their own.
 _RETWEETS_SINCE_MS = to_ms(datetime(2009, 11, 5, tzinfo=UTC))
 _LINK_PATTERN = re.compile(r"https?://\S+")
 _STATUS_URL_PATTERN = re.compile(
     r"https?://(?:\w+\.)?(?:twitter|x)\.com/[\w/]+?/status(?:es)?/([0-9]{1,19})(?:\?\S*)?(?!\S)"
 )
-_EDIT_WINDOW_MS = 86_400_000  # X allows edits for an hour
+_EDIT_WINDOW_MS = 86_400_000  # a day, which is generous: X allows edits for an hour
 _LEADING_MENTIONS_PATTERN = re.compile(r"(?:@\w+ )*")
 _COMPARED_LENGTH = 100
 _MAX_FURTHER_LINKS = 10  # each link costs a search of the whole note
-# X has outdated codes, and three-letter codes for tweets without a language.
+# Corrects X's outdated language codes. Three-letter codes that are not listed here are dropped,
+# because X uses them for tweets without a language.
 _LANGUAGES = {"in": "id", "iw": "he", "ckb": "ckb"}
 
 
@@ -60,7 +61,7 @@ class XTweet(NamedTuple):
     newest_id: int  # the id of its newest version
     first_id: int
     files: list[tuple[str, str, bool]]  # each file's name, its alt text, and whether it is a GIF
-    files_link: str  # shows the media on X
+    files_link: str  # the URL of the media's page on X
 
 
 def is_tweet(entry: Json) -> bool:
@@ -89,7 +90,8 @@ def read_tweet(entry: Json) -> XTweet:
     parents = [tweet.get("in_reply_to_status_id_str"), tweet.get("in_reply_to_status_id")]
     language = keyword_of(optional_text(tweet.get("lang"))).partition("-")[0]
     at_ms, first_at_ms = _read_time(tweet["created_at"], id), _time_from_id(min(versions))
-    # The monthly archives have `user`, and mark each real retweet.
+    # Tweets in the old monthly archives have the field `user`. Those archives mark each real
+    # retweet, so there is no need to guess from "RT".
     may_be_retweet = at_ms >= _RETWEETS_SINCE_MS and "user" not in tweet
     return XTweet(
         id=id,
@@ -158,7 +160,7 @@ def find_full_text(tweet: XTweet, notes: Iterable[str]) -> str:
     text = tweet.text
     body = _LEADING_MENTIONS_PATTERN.sub("", text, count=1)
     beginning = body.rpartition("…")[0].rstrip()
-    if not beginning and len(body) > _COMPARED_LENGTH:  # cut without a mark
+    if not beginning and len(body) > _COMPARED_LENGTH:  # truncated without an ellipsis
         beginning = body[:_COMPARED_LENGTH]
     for note in notes:
         note_body = _LEADING_MENTIONS_PATTERN.sub("", note, count=1)
@@ -169,9 +171,7 @@ def find_full_text(tweet: XTweet, notes: Iterable[str]) -> str:
 
 
 def _find_further_links(end: str, note: str, id: int) -> list[str]:
-    """Returns the links after the truncation, such as a quote, but not X's link to the full
-    text.
-    """
+    """Returns the links after the truncation, such as a quote, except the link to the note."""
     return [
         link
         for link in _LINK_PATTERN.findall(end)[:_MAX_FURTHER_LINKS]
@@ -180,7 +180,10 @@ def _find_further_links(end: str, note: str, id: int) -> list[str]:
 
 
 def find_quote(text: str) -> tuple[int, str]:
-    """X shows the last link to a tweet as a quote. Returns its id and the link, or 0."""
+    """Returns the id and the URL of the quoted tweet, or `(0, "")`.
+
+    X shows a text's last link to a tweet as a quote.
+    """
     links = [
         (int(link[1]), link[0])
         for link in _STATUS_URL_PATTERN.finditer(text)

@@ -1,4 +1,4 @@
-"""Reads a ZIP within limits. No name in it is ever used as a path."""
+"""Reads a ZIP with limits on its size. Its entries' names are never used as file system paths."""
 
 import re
 import shutil
@@ -25,9 +25,8 @@ from common.media_limits import MEGABYTE
 _MACOS_METADATA_FOLDER = "__macosx/"
 _MAX_DIRECTORY_ENTRIES = 2 * MAX_ENTRIES
 _MAX_DIRECTORY_BYTES = 300 * _MAX_DIRECTORY_ENTRIES
-_ZIP64_END_PATTERN = re.compile(
-    rb"PK\x06\x06.{28}(.{8})", re.DOTALL
-)  # captures the number of entries
+# Matches the end record of a ZIP64, and captures the number of entries.
+_ZIP64_END_PATTERN = re.compile(rb"PK\x06\x06.{28}(.{8})", re.DOTALL)
 _END_BYTES = 98  # the trailer of a ZIP64 without a comment
 _TOO_MANY_MESSAGE = (
     f"must hold at most {MAX_ENTRIES:,} files; pack only the tweets and their pictures"
@@ -46,7 +45,10 @@ _ENCRYPTED_FLAG = 0x1
 
 
 class _LimitedFile:
-    """Refuses a huge directory, which `zipfile` reads in one call and parses as a whole."""
+    """A file wrapper that refuses a huge central directory, which is the ZIP's list of files.
+
+    `zipfile` reads that list in one call and parses all of it.
+    """
 
     def __init__(self, file: IO[bytes]) -> None:
         self._file = file
@@ -56,7 +58,7 @@ class _LimitedFile:
         if size > _MAX_DIRECTORY_BYTES:
             raise Unreadable(_TOO_MANY_MESSAGE)
         content = self._file.read(size)
-        # Only a directory is read in pieces of this size.
+        # Only the central directory is read in pieces of this size.
         if size > 4 * MEGABYTE and content.count(b"PK\1\2") > _MAX_DIRECTORY_ENTRIES:
             raise Unreadable(_TOO_MANY_MESSAGE)
         return content
@@ -114,7 +116,11 @@ class Zip:
     def take_attachment(
         self, path: str, alt: str, *, is_gif: bool = False, focus: tuple[float, float] = (0, 0)
     ) -> Attachment | None:
-        """Returns each file only once, so that all attachments stay within the unpacked size."""
+        """Returns the file as an attachment, or None if it is missing or was already taken.
+
+        Each file is returned only once. Otherwise many references to one file could exceed the
+        limit on the unpacked size.
+        """
         entry = self._entries.get(path.lower())
         if entry is None or entry in self._taken:
             return None

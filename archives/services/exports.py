@@ -15,7 +15,7 @@ _PROGRESS_INTERVAL_SECONDS = 0.5
 
 def export_steps(job: Job) -> leases.Steps:
     earlier_chunks = files.list_keys(job.id)
-    leases.record(job, done=0)  # proves that no later run wrote them
+    leases.record(job, done=0)  # raises if a newer run has the job, and so owns these chunks
     for key in earlier_chunks:
         files.delete(key)
         yield None

@@ -20,9 +20,11 @@ _POLL_SECONDS = 0.1
 
 
 def import_steps(job: Job) -> leases.Steps:
-    """Runs the import. Another thread reads, as counting, sorting and skipping scan the whole file.
+    """Runs the import in short steps.
 
-    When a job stops, its file closes first: that ends the thread.
+    The file is read in another thread, because counting, sorting and skipping records scan the
+    whole file, which is too long for one step. When the job stops, the file is closed first, which
+    ends that thread.
     """
     kind = cast(reading.Kind, job.content)
     with ThreadPoolExecutor(1) as reader, open_seekable(files.upload_key(job.id)) as file:
@@ -35,7 +37,7 @@ def import_steps(job: Job) -> leases.Steps:
 
 
 def _begin(job: Job, total: int) -> None:
-    """Records the total, and discards the progress of an older worker, whose records differ."""
+    """Records the total, and discards any progress made with another version of the readers."""
     with atomic("archives"):
         leases.record(
             job, total=total, reader_version=reading.VERSION, done=0, used=0, num_problems=0

@@ -1,6 +1,4 @@
-"""A worker holds a lease on each of its jobs. If it dies, the lease expires and another takes
-over.
-"""
+"""Leases jobs to workers. If a worker dies, its leases expire and another worker takes over."""
 
 from collections.abc import Collection, Generator
 from datetime import timedelta
@@ -14,7 +12,8 @@ from archives.models import JOB_RETENTION, Job, State
 
 LEASE_DURATION = timedelta(seconds=15)
 
-# A job's work. It yields after each short step: nothing, or the seconds that it has to wait.
+# A job runs as a generator. After each short step it yields None, or the seconds to wait before the
+# next step.
 Steps: TypeAlias = Generator[float | None, None, None]
 
 
@@ -40,7 +39,7 @@ def renew(job: Job) -> bool:
 
 
 def record(job: Job, **values: Any) -> None:
-    """Writes progress or the end to the row and to `job`. Raises `LeaseLost`."""
+    """Saves the job's progress or final state, and updates `job`. Raises `LeaseLost`."""
     if not _leased_row(job).update(expires_at=timezone.now() + JOB_RETENTION, **values):
         raise LeaseLost
     for name, value in values.items():

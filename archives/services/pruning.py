@@ -19,7 +19,7 @@ from messaging.pairing.rules import SAMPLE_SIZE, Sample
 from messaging.watches import Now
 
 BATCH_SIZE = 100
-# Longer than the time between an upload and its row.
+# This is longer than the time from storing an upload to creating its job.
 ABANDONED_AFTER = timedelta(minutes=30)
 
 _next_sweep = 0.0
@@ -30,7 +30,10 @@ def _expired(now: datetime | Now) -> QuerySet[Job]:
 
 
 def _with_needless_files(now: datetime | Now) -> QuerySet[Job]:
-    """Returns the jobs whose files can go. Until its lease ends, a worker may still write them."""
+    """Returns the jobs whose files can be deleted.
+
+    It skips jobs whose lease has not expired, because a worker may still be writing their files.
+    """
     return Job.objects.filter(~selectors.NEEDS_FILES, has_files=True, due_at__lte=now)
 
 
@@ -77,7 +80,7 @@ def _delete_abandoned() -> None:
 
 
 def sample_files() -> Sample:
-    """Counts the folders of jobs."""
+    """Counts how many of a sample of the stored folders have a job, for `messaging.pairing`."""
     ids = files.list_job_ids()[:SAMPLE_SIZE]
     known_count = sum(
         Job.objects.filter(id__in=batch).count() for batch in batched(ids, BATCH_SIZE)

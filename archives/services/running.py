@@ -21,13 +21,13 @@ from messaging.watches import Now
 log = logging.getLogger(__name__)
 
 MAX_OPEN_JOBS = 32  # per worker; each job holds a few megabytes
-# The last resort against a job that kills its worker.
+# A job fails after this many attempts in a row, in case it keeps crashing its worker.
 MAX_ATTEMPTS = 8
 
 _TURN_SECONDS = 0.5
-_CALL_SECONDS = 3.0  # a stopping process waits this long, plus one step
+_CALL_SECONDS = 3.0  # `run_jobs` returns after this time, so that its process can stop
 _OUTAGE_RETRY_SECONDS = 5.0
-_MAX_OPEN_PAUSE_SECONDS = 60.0  # a job that waits longer makes room for another
+_MAX_OPEN_PAUSE_SECONDS = 60.0  # a job that must wait longer is released, to free its slot
 
 _INTERNAL_ERROR_MESSAGE = "something went wrong on our side: try again"
 

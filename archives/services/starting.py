@@ -50,7 +50,7 @@ def start_import(
 ) -> Job:
     """Starts importing the file with the key `upload`. Reads only enough of it to recognise it.
 
-    A key in the folder of a job gives the job its id.
+    If the file is already stored under `archives/<id>/`, the new job gets that id.
     """
     job = _new_job(user_id, Kind.IMPORT, key)
     if is_final := uploads.ARCHIVE_KEY_PATTERN.fullmatch(upload):
@@ -107,7 +107,7 @@ def _new_job(user_id: int, kind: Kind, key: str | None) -> Job:
 
 
 def _save(job: Job) -> Job:
-    """Returns the job, or the earlier job with its idempotency key."""
+    """Saves and returns the job, or returns an earlier job with the same idempotency key."""
     with atomic("archives"):
         lock("archives", f"jobs of {job.user_id}")
         same_key = selectors.current_jobs().filter(

@@ -1,1 +1,1 @@
-"""Writes a user's archive: JSON lines, CSV files for Mastodon, pages to read, and the media."""
+"""Writes a user's archive: JSON lines, CSV files for Mastodon, HTML pages, and the media."""

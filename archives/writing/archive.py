@@ -38,7 +38,7 @@ _jinja.filters["time"] = lambda moment: f"{parse_time(moment):%-d %B %Y, %H:%M} 
 
 
 class _Page(NamedTuple):
-    """A written page, for the index."""
+    """An HTML page that has been written, as index.html lists it."""
 
     size: int
     begins_at: str | None
@@ -51,7 +51,7 @@ class Archive:
         self._written: dict[str, list[_Page]] = defaultdict(list)
 
     def write(self) -> Iterator[int]:
-        """Yields after each short step, with the number of rows that it finished."""
+        """Writes the archive. After each short step, yields the number of rows that it wrote."""
         with self._zip:
             profile = self._write_profile()
             for section in SECTIONS:
@@ -85,7 +85,11 @@ class Archive:
         return profiles[0]
 
     def _write_section(self, section: Section) -> Iterator[int]:
-        """Writes a section. A ZIP takes one entry at a time, so long entries wait in temp files."""
+        """Writes a section's HTML pages, JSON lines and CSV file.
+
+        Only one entry of a ZIP can be open at a time, so the JSON lines and the CSV are collected
+        in temporary files first.
+        """
         table = tables.TABLES.get(section.name)
         with files.temporary_file() as lines, files.temporary_file() as csv:
             if table and table.titles:
@@ -107,7 +111,11 @@ class Archive:
                 yield from self._copy(table.file_name, csv)
 
     def _iter_pages(self, section: Section) -> Iterator[tuple[Sequence[Row], bool]]:
-        """Holds rows back until it knows whether more follow. Yields after each call."""
+        """Yields each page of the section's rows, and whether more rows follow.
+
+        A page is held back until that is known. To keep the job's steps short, it yields after
+        every RPC, with no rows if none are ready.
+        """
         cursor: int | None = 0
         pending_rows: Sequence[Row] = ()
         while cursor is not None:
@@ -168,7 +176,11 @@ class Archive:
                 yield 0
 
     def _make_zip_info(self, name: str) -> ZipInfo:
-        """Deflates all entries: some readers refuse a stored entry whose size follows it."""
+        """Returns the metadata for a new entry.
+
+        All entries use Deflate, because some unzip tools refuse an uncompressed entry whose size
+        comes after its data, as it does in a streamed ZIP.
+        """
         info = ZipInfo(name, self._now.timetuple()[:6])
         info.compress_type = ZIP_DEFLATED
         return info

@@ -1,11 +1,11 @@
-"""The sections of an archive. Each is a file `<name>.jsonl`, and pages that show it."""
+"""The sections of an archive. Each is a file `<name>.jsonl`, and HTML pages that show it."""
 
 from typing import NamedTuple
 
 
 class Section(NamedTuple):
     service: str
-    name: str  # in that service's `OWN_DATA`
+    name: str  # a key of that service's `OWN_DATA`
     title: str
 
 

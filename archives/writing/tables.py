@@ -11,8 +11,8 @@ from django.conf import settings
 
 from grpc_services.clients.own_data import Row
 
-# A spreadsheet computes a cell that begins with one of these signs. Depending on its language, it
-# also begins a cell after a semicolon or a tab.
+# A spreadsheet evaluates a cell as a formula if it begins with one of these signs. Depending on its
+# locale, it also begins a cell after a semicolon or a tab.
 _FORMULA_PATTERN = re.compile(r"""(?<![\s"])[\s"]*+[-+=@\uff0d\uff0b\uff1d\uff20]""")
 _SEPARATOR_PATTERN = re.compile(r"[\t\r\n]")
 
@@ -20,7 +20,7 @@ _SEPARATOR_PATTERN = re.compile(r"[\t\r\n]")
 class Table(NamedTuple):
     file_name: str
     lines_of: Callable[[Row], Iterable[Sequence[str]]]
-    titles: Sequence[str] = ()  # Mastodon expects none in some files
+    titles: Sequence[str] = ()  # the header row; Mastodon expects some files without it
 
 
 def site_url() -> str:
