@@ -3,8 +3,8 @@
     @endpoint("POST /api/v1/lists", scope="write:lists")
     def create(call: Call) -> PeopleList:
 
-The gateway checks the scope of a token. The operations decide everything else, including what an
-anonymous visitor may do.
+The gateway checks the scope of the app's OAuth token. The operations decide everything else,
+including what an anonymous visitor may do.
 """
 
 import logging
@@ -41,7 +41,7 @@ PREFLIGHT_HEADERS = {
     "Access-Control-Allow-Headers": "Authorization, *",  # `*` does not cover `Authorization`
     "Access-Control-Max-Age": "7200",
 }
-# The fields in operations' errors that have another name here.
+# Maps the field names in operations' errors to the names of Mastodon's parameters.
 _RENAMED_FIELDS = {
     "alt": "description",
     "bio": "note",
@@ -85,7 +85,7 @@ class Call:
         return self.request.META.get("HTTP_IDEMPOTENCY_KEY") or None
 
     def require_user(self) -> str:
-        """Returns the viewer's id. Refuses an anonymous caller, whom an operation may accept."""
+        """Returns the viewer's id, or raises `Unauthenticated` if no user is logged in."""
         if self.viewer_id is None:
             raise errors.Unauthenticated("this needs an access token: log in first")
         return self.viewer_id
@@ -187,7 +187,8 @@ def _call(endpoint: Endpoint, request: HttpRequest, path_arguments: dict[str, st
         return _run(
             endpoint, _authenticate(endpoint, request, read_params(request)), path_arguments
         )
-    # The sender must be known before a large body is read. Its access token may expire meanwhile.
+    # The sender must be known before a large body is read. The request is authenticated again
+    # afterwards, because the access token may expire during the upload.
     session = _authenticate(endpoint, request, read_query(request)).session
     with multipart.receiving(request, session.user_id if session else None):
         return _run(

@@ -1,4 +1,4 @@
-"""A small cache in the process. Django's local cache would unpickle a value at each read."""
+"""A small in-process cache. Unlike Django's LocMemCache, it does not unpickle at each read."""
 
 import time
 from typing import Generic, TypeVar

@@ -1,7 +1,8 @@
 """The ids that apps see for tweets, and for the bounds of pages.
 
-A status's id is its tweet's id plus an offset. Some apps compare ids as texts, so all need the same
-length, and others parse them as numbers, so none may begin with a zero.
+A status's id is its tweet's id plus an offset. The offset gives all ids the same length, because
+some apps compare them as strings. Padding with zeros would not work, because other apps parse them
+as numbers.
 """
 
 from collections.abc import Callable
@@ -15,7 +16,10 @@ def status_id(tweet_id: str) -> str:
 
 
 def tweet_id_of(status_id: int) -> int:
-    """A number below the offset is a tweet's own id, which apps may have cached."""
+    """Converts a status's id to its tweet's id.
+
+    A number below the offset is already a tweet's id, which an app may have cached.
+    """
     return status_id - STATUS_ID_OFFSET if status_id >= STATUS_ID_OFFSET else status_id
 
 

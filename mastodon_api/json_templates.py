@@ -1,6 +1,7 @@
 """Memoizes the JSON of statuses and notifications, which apps ask for again and again.
 
-Each is kept without its accounts, so that it outlives a change of their counts.
+The JSON is cached as a template with gaps for the accounts, so that it stays valid when an
+account's counts change.
 """
 
 from collections.abc import Mapping, Sequence
@@ -16,9 +17,11 @@ from operations.json_types import Notification, Tweet, UserSummary
 
 # The number of statuses that a process memoizes. Each takes about 3 kB with its tweet.
 _CACHE_SIZE = 4096
-# Surrounds an author. JSON never has this byte, because it escapes control characters.
+# Marks the start and the end of a gap, which holds an author's JSON. JSON never has this byte,
+# because it escapes control characters.
 _GAP_MARKER = b"\0"
-# Stands for any viewer who is not an author of the tweet. Their marks are in the tweet's JSON.
+# A placeholder for any viewer who is not an author of the tweet, so that such viewers share a
+# template. That is safe because a viewer's marks are in the tweet's JSON, which is the cache key.
 _OTHER_USER_ID = "0"
 
 
@@ -26,7 +29,8 @@ class Template(NamedTuple):
     """The JSON of a status or a notification, with a gap for each account."""
 
     start: bytes
-    gaps: Sequence[tuple[bytes, bytes]]  # the JSON of an author, and the JSON after its account
+    # For each gap: the JSON of the author whose account fills it, and the JSON that follows it.
+    gaps: Sequence[tuple[bytes, bytes]]
     author_ids: Sequence[str]
 
     def fill(self, accounts: Mapping[bytes, bytes]) -> bytes:
@@ -37,7 +41,11 @@ class Template(NamedTuple):
 
 
 def find_template(tweet: bytes, site: str, viewer_id: str | None) -> Template | None:
-    """Returns None if an author is unknown, or if the status would name the viewer's filters."""
+    """Returns the template of a tweet's status.
+
+    Returns None if an author is unknown, or if the tweet matches the viewer's filters, which the
+    status must then list.
+    """
     template = _make_template(tweet, site, viewer_id and _OTHER_USER_ID)
     if template and viewer_id in template.author_ids:
         return _make_template(tweet, site, viewer_id)
@@ -56,7 +64,7 @@ def _make_template(json: bytes, site: str, viewer_id: str | None) -> Template | 
 
 @lru_cache(_CACHE_SIZE // 2)
 def find_notification_template(json: bytes, site: str, viewer_id: str | None) -> Template | None:
-    """Returns None where `find_template` would for the notification's tweet."""
+    """Returns a notification's template, or None in the same cases as `find_template`."""
     item: Notification = orjson.loads(json)
     tweet, actor = item["tweet"], item["actors"][0]
     authors = list(authors_of(tweet)) if tweet else []

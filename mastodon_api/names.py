@@ -1,4 +1,7 @@
-"""Apps write a user as `@name` or as `@name@host`. This site has no users on other hosts."""
+"""Parses the handles, URLs and account ids that apps send.
+
+Apps write a user as `@name` or as `@name@host`. This site has no users on other hosts.
+"""
 
 import re
 
@@ -9,7 +12,7 @@ from grpc_services.constants import USERNAME_PATTERN
 
 
 def find_username(handle: str, site: str) -> str | None:
-    """Returns None for a user on another host, and for an invalid username."""
+    """Returns the username in a handle, or None if it is invalid or on another host."""
     name, _, host = handle.strip().removeprefix("@").partition("@")
     is_ours = not host or is_own_host(host, site)
     return (
@@ -24,7 +27,7 @@ def is_own_url(url: str, site: str) -> bool:
 
 
 def require_account_id(id: str) -> str:
-    """Raises `NotFound` for a short number, which operations would read as a username."""
+    """Returns the id. Raises `NotFound` for a short number, which would be read as a username."""
     if find_named_id(id) is None:
         raise no_such("user")
     return id

@@ -1,4 +1,4 @@
-"""Turns Mastodon's bounds into those of operations, and their cursors into the header `Link`."""
+"""Translates Mastodon's paging parameters for operations, and their cursors to a `Link` header."""
 
 from collections.abc import Callable, Mapping
 from functools import lru_cache, partial
@@ -56,7 +56,8 @@ def read_page(
     **arguments: Any,
 ) -> Page:
     """Returns a page of an operation that takes a `common.http.pagination.BoundedQuery`."""
-    # With any lower bound, the response has the cursor of the newer page.
+    # `since` defaults to 0, because an operation returns the cursor of the newer page only if it
+    # gets a lower bound.
     since, after = _read_bound(call, "since_id", bounds), _read_bound(call, "min_id", bounds)
     lower_bounds = {"since": str(since or 0), "after": None if after is None else str(after)}
     return read_older_page(call, read, sizes, bounds, **lower_bounds, **arguments)
@@ -88,7 +89,11 @@ def read_older_page(
 
 
 def _read_bound(call: Call, name: str, bounds: BoundCodec) -> int | None:
-    """`MAX_ID` stands for every larger number, too, and so stays above all items."""
+    """Reads a paging parameter, and converts it to an operation's cursor.
+
+    `Params` caps larger numbers at `MAX_ID`. That value is not converted, so that it remains
+    greater than every id.
+    """
     number = call.params.number(name)
     return number if number is None or number == MAX_ID else bounds.decode(number)
 
@@ -104,7 +109,7 @@ def _link_prefix(call: Call) -> str:
 
 @lru_cache(64)  # apps repeat a few URLs
 def _escape(path: str, query: str) -> str:
-    query = quote(query, safe="%&=+", encoding="latin-1")  # as WSGI has decoded its bytes
+    query = quote(query, safe="%&=+", encoding="latin-1")  # WSGI decoded the bytes as Latin-1
     return f"{escape_uri_path(path)}?{query}"
 
 

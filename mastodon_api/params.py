@@ -30,9 +30,10 @@ _FLAGS = dict.fromkeys(("true", "1", "on", "t"), True) | dict.fromkeys(
 
 
 class Params:
-    """Each reader returns None for an absent value, which an operation takes as not given.
+    """Typed access to a request's parameters.
 
-    A value of the wrong type raises `Malformed`.
+    The methods for single values return None for an absent parameter, which an operation treats as
+    not given. A value of the wrong type raises `Malformed`.
     """
 
     def __init__(self, values: object, prefix: str = "") -> None:
@@ -44,7 +45,7 @@ class Params:
         return bool(self.nested_list(name)) or self._values.get(name) in ([], {})
 
     def clearable(self, name: str) -> str | None:
-        """Returns the text even if it is empty. If the name is repeated, the last value counts."""
+        """Returns the text even if it is empty. If the name is repeated, the last value wins."""
         items = self._items(name) if name in self._values else ()
         return self._as_text(name, items[-1]) if items else None
 
@@ -79,16 +80,16 @@ class Params:
         return None if number is None else str(number)
 
     def ids(self, name: str) -> list[str]:
-        """Returns each id once."""
+        """Returns the ids, without duplicates."""
         return list(dict.fromkeys(map(str, self.numbers(name))))
 
     def status_id(self, name: str) -> str | None:
-        """Returns the id of the status's tweet."""
+        """Reads a status's id, and returns its tweet's id."""
         number = self.number(name)
         return None if number is None else str(tweet_id_of(number))
 
     def status_ids(self, name: str) -> list[str]:
-        """Returns the id of each tweet once."""
+        """Reads a list of statuses' ids, and returns their tweets' ids without duplicates."""
         return list(dict.fromkeys(str(tweet_id_of(number)) for number in self.numbers(name)))
 
     def language(self, name: str) -> str | None:
@@ -120,7 +121,10 @@ class Params:
         return f"{self._prefix}[{name}]" if self._prefix else name
 
     def _items(self, name: str) -> list[Any]:
-        """Indexes only order the items, so a large one costs nothing.
+        """Returns the parameter's values as a list.
+
+        Indexes, as in `name[3]`, are used only for sorting, so a huge index does not allocate
+        memory.
 
         With a negative index, the items keep the order of the request, as they do on Mastodon.
         """
@@ -154,7 +158,10 @@ def read_query(request: HttpRequest) -> Params:
 
 
 def read_params(request: HttpRequest) -> Params:
-    """Merges the query and the body, which wins. A multipart body must already be received."""
+    """Merges the parameters of the query and the body. The body takes precedence.
+
+    A multipart body must already have been received.
+    """
     values = _read_query(request)
     if request.content_type == MULTIPART:
         values |= _nest(_interleave(request.POST.lists()))
@@ -202,7 +209,10 @@ def _interleave(fields: Iterable[tuple[str, list[Any]]]) -> list[tuple[str, str]
 
 
 def _nest(pairs: Iterable[tuple[str, str]]) -> dict[str, Any]:
-    """Every plain value is in a list, because any name may be repeated."""
+    """Builds nested dicts and lists from a form's name-value pairs.
+
+    Every plain value is wrapped in a list, because any name may be repeated.
+    """
     root: dict[str, Any] = {}
     for name, value in pairs:
         if match := _NAME_PATTERN.fullmatch(name):

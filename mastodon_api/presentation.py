@@ -1,6 +1,6 @@
 """Turns tweets into statuses, which need the authors' whole profiles and the viewer's filters.
 
-A page takes at most one call for the profiles and one for the filters.
+A page needs at most one service call for the profiles and one for the filters.
 """
 
 from collections.abc import Iterable, Sequence
@@ -19,8 +19,8 @@ from mastodon_api.json_templates import Template, find_template
 from operations.json_types import Tweet, UserSummary
 from tweets import operations as tweets
 
-# Counts and bios in statuses and notifications may be this old. A changed name, avatar or lock
-# appears at once, because each tweet comes with these.
+# Counts and bios in statuses and notifications may be this old. A change of name, avatar or locked
+# state appears at once, because these fields come with each tweet and are part of the cache key.
 _CACHE_SECONDS = 60
 _CACHE_SIZE = 10_000
 _BATCH_SIZE = 1000
@@ -43,14 +43,17 @@ def serialize_tweets(viewer: Viewer, page: Sequence[Tweet]) -> list[Status]:
 
 
 def serialize_raw_tweets(viewer: Viewer, page: Sequence[bytes]) -> list[Status]:
-    """Returns serialized statuses, which callers can only pass on."""
+    """Turns the JSON of tweets into statuses.
+
+    Despite their type, they may be opaque `orjson.Fragment`s, so callers must not read them.
+    """
     site, viewer_id = viewer.site, viewer.viewer_id
     templates = [find_template(tweet, site, viewer_id) for tweet in page]
     return fill_templates(templates, site) or _translate(viewer, list(map(orjson.loads, page)))
 
 
 def fill_templates(templates: list[Template | None], site: str) -> list[Any] | None:
-    """Returns None if a template is missing."""
+    """Fills the accounts into the templates. Returns None if any template is None."""
     if None in templates:
         return None
     complete_templates = cast(list[Template], templates)
@@ -61,7 +64,10 @@ def fill_templates(templates: list[Template | None], site: str) -> list[Any] | N
 
 
 def serialize_tweet(viewer: Viewer, tweet: Tweet | None) -> Status:
-    """Raises `NotFound` for None, which operations return for a tweet that is hidden."""
+    """Turns a tweet into a status.
+
+    Raises `NotFound` for None, which operations return for a tweet that is hidden.
+    """
     if tweet is None:
         raise no_such("status")
     return _translate(viewer, [tweet])[0]
@@ -75,7 +81,7 @@ def _translate(viewer: Viewer, page: Sequence[Tweet]) -> list[Status]:
 
 
 def get_tweet(id: str) -> Tweet:
-    """Raises `NotFound` unless the viewer may see the tweet. Also accepts a repost's id."""
+    """Returns the tweet or repost with this id. Raises `NotFound` unless the viewer may see it."""
     matches = tweets.look_up_tweets(id)["tweets"] if int(id) else []
     if not matches:
         raise no_such("status")
@@ -89,7 +95,10 @@ def list_filters() -> list[Filter]:
 
 
 def get_accounts(authors: Iterable[UserSummary | None], site: str) -> dict[str, Account]:
-    """Returns serialized accounts by id, which callers can only pass on."""
+    """Returns the authors' accounts by id.
+
+    Despite their type, they are opaque `orjson.Fragment`s, so callers must not read them.
+    """
     by_json = {}
     for author in authors:
         if author is None:
@@ -100,7 +109,11 @@ def get_accounts(authors: Iterable[UserSummary | None], site: str) -> dict[str, 
 
 
 def _read_accounts(authors: Iterable[bytes], site: str) -> dict[bytes, bytes]:
-    """Raises `Unavailable` for an unknown author, because an app would cache an incomplete page."""
+    """Maps each author's JSON to the JSON of the full account, using the cache.
+
+    Raises `Unavailable` for an unknown author instead of omitting the status, because an app would
+    cache the incomplete page.
+    """
     account_json: dict[bytes, bytes] = {}
     missing: dict[bytes, str] = {}
     for author in authors:
@@ -125,7 +138,7 @@ def _read_accounts(authors: Iterable[bytes], site: str) -> dict[bytes, bytes]:
 
 
 def forget_accounts() -> None:
-    """Restores the state of a new process. Tests use it."""
+    """Clears the cache of accounts. Tests use it."""
     _accounts.clear()
 
 

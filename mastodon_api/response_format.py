@@ -1,6 +1,6 @@
-"""The headers and the form of errors that every response of the gateway has.
+"""Adds the gateway's headers to every response, and converts errors to Mastodon's format.
 
-The middleware applies them, so that its own refusals, such as a 413, have them too.
+The middleware calls this module, so that its own refusals, such as a 413, are covered too.
 """
 
 import math

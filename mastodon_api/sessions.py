@@ -1,4 +1,4 @@
-"""Exchanges an app's token for an access token, with which the gateway calls operations.
+"""Exchanges an app's OAuth token for an access token, with which the gateway calls operations.
 
 A process caches the result. A revoked token still fails, because each use checks the revocations.
 """
@@ -19,15 +19,16 @@ from hydration.shapes import Json
 from mastodon_api.expiring_cache import ExpiringCache
 
 _TOKEN_PATTERN = re.compile(r"[A-Za-z0-9_-]{43}")
-_CACHE_SECONDS = 600  # an access token lasts 900
-# No revocation is published for an app's own token.
+_CACHE_SECONDS = 600  # an access token lasts 900 seconds
+# An app's own token, which has no user, is cached only briefly, because its revocation is not
+# published.
 _CACHE_SECONDS_WITHOUT_USER = 3
 _CACHE_SIZE = 10_000
 
 
 @dataclass(frozen=True, slots=True)
 class AppSession:
-    access_token: str | None  # None for the app's own token; no response may have it
+    access_token: str | None  # None if there is no user; it must never be sent to the app
     user_id: int | None
     scopes: frozenset[str]
     app: Json
@@ -41,7 +42,7 @@ _sessions = ExpiringCache[bytes, AppSession](_CACHE_SIZE)  # the key is the toke
 
 
 def open_session(token: str, *, address: str) -> AppSession:
-    """Raises `Unauthenticated` unless the app's token is valid.
+    """Returns the session of an app's OAuth token. Raises `Unauthenticated` if it is invalid.
 
     An invalid token counts against the rate limit of the IP address. The operation's own limit is
     per token, so it would not stop a client that guesses tokens.
@@ -54,7 +55,7 @@ def open_session(token: str, *, address: str) -> AppSession:
 
 
 def forget_sessions() -> None:
-    """Restores the state of a new process. Tests use it."""
+    """Clears the cache of sessions. Tests use it."""
     _sessions.clear()
 
 

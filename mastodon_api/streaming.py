@@ -139,7 +139,7 @@ class AppClient:
 
 
 class _Batch:
-    """Reads all authors in one call, and translates each payload once for all viewers alike."""
+    """Reads all authors in one call, and translates each payload only once where it can."""
 
     def __init__(self, deliveries: Sequence[Delivery]) -> None:
         # The type of each value depends on the name of its event.
@@ -167,7 +167,7 @@ class _Batch:
                     yield client.frame(stream, event, self._payload(client, event, delivery.data))
 
     def _event_name(self, delivery: Delivery, stream: Stream) -> str | None:
-        """Returns mastodon's name of the event, if the stream has it."""
+        """Returns Mastodon's name for the event, or None if the stream does not deliver it."""
         name, data = delivery.name, self._parsed[delivery.data]
         if stream.name == "direct":
             return "conversation" if _is_new_message(name, data, delivery) else None
@@ -182,7 +182,7 @@ class _Batch:
         parsed = self._parsed[data]
         if event == "delete":
             return status_id(parsed["id"])
-        tweet = parsed.get("tweet", parsed)  # a notification has one, or None
+        tweet = parsed.get("tweet", parsed)  # a notification's `tweet` may be None
         is_personal = tweet is not None and (
             "filtered" in tweet
             or event == "conversation"
@@ -257,7 +257,10 @@ def _report_health(request: HttpRequest) -> HttpResponse:
 
 
 def _is_new_message(name: str, data: Json, delivery: Delivery) -> bool:
-    """The viewer's own direct messages arrive as tweets, and all others as notifications."""
+    """Returns whether the event is about a new direct message.
+
+    The viewer's own direct messages arrive as tweets, and all others as notifications.
+    """
     if name == NOTIFICATION:
         tweet = data["tweet"] if data["kind"] in ("mention", "reply", "quote") else None
         return bool(tweet and tweet.get("conversation_id"))

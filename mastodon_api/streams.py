@@ -31,7 +31,10 @@ class Stream:
 
     @property
     def scopes(self) -> list[str]:
-        """The stream `user` leaves out notifications if the token may not read them."""
+        """The OAuth scopes that the stream requires.
+
+        `user` does not require `read:notifications`. Without that scope, it omits notifications.
+        """
         if self.name == "user:notification":
             return ["read:notifications"]
         return ["read:statuses", "read:lists"] if self.name == "list" else ["read:statuses"]
@@ -41,7 +44,7 @@ class Stream:
 
 
 def read_stream(name: str, params: Params) -> Stream:
-    """The stream of a list has no topics yet: see `with_members`."""
+    """Builds the stream with this name. A list's stream gets its topics from `with_members`."""
     if name in _TOPICS:
         return Stream(name, topics=frozenset(_TOPICS[name]))
     if name == "list":
@@ -62,7 +65,7 @@ def with_members(stream: Stream) -> Stream:
 
 
 def list_all_members(list_id: str) -> list[User]:
-    """A list has at most 500 members."""
+    """Returns a list's members from all pages. A list has at most 500 members."""
     pages = [accounts.list_members(list_id, limit=MAX_LIMIT)]
     while pages[-1]["next"]:
         pages.append(accounts.list_members(list_id, cursor=pages[-1]["next"], limit=MAX_LIMIT))

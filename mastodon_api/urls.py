@@ -18,7 +18,7 @@ class IdConverter(StringConverter):
 
 
 class StatusIdConverter(IdConverter):
-    """Gives the view the id of the tweet."""
+    """Converts a status's id in the URL to its tweet's id."""
 
     def to_python(self, value: str) -> str:
         return str(tweet_id_of(int(value)))
@@ -29,7 +29,10 @@ register_converter(StatusIdConverter, "status")
 
 
 def _routes(prefix: str, paths: list[str]) -> list[URLPattern]:
-    """Fixed paths come first, and then frequent ones. A slash at the end needs no redirect."""
+    """Builds the routes, with fixed paths first and frequently used paths next.
+
+    Each path is also routed with a trailing slash, which avoids a redirect.
+    """
     ordered = sorted(paths, key=lambda name: ("<" in name, not name.endswith(_FREQUENT_SUFFIXES)))
     view_by_path = {name: make_view(DECLARED[name]) for name in ordered}
     return [

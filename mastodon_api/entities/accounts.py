@@ -152,7 +152,7 @@ def serialize_muted_account(user: User, site: str) -> MutedAccount:
 def serialize_own_account(
     user: User, preferences: Json, num_requests: int, site: str
 ) -> CredentialAccount:
-    """Leaves out the e-mail address, which no app needs."""
+    """Serializes the viewer's own account, without the e-mail address, which no app needs."""
     account = serialize_account(user, site)
     source: Source = {
         "privacy": VISIBILITIES[preferences["visibility"]],
@@ -177,7 +177,10 @@ def serialize_own_account(
 
 
 def serialize_relationship(user: User) -> Relationship:
-    """`blocked_by` is always false, because users must not learn who blocks them."""
+    """Serializes the viewer's relation to the user.
+
+    `blocked_by` is always false, because users must not learn who blocks them.
+    """
     relation = user["relation"]
     return {
         "id": user["id"],

@@ -22,7 +22,7 @@ _Link: TypeAlias = tuple[int, int, Callable[[str, str], str]]
 
 
 def render_content(text: str, entities: Entities, site: str) -> str:
-    """Renders a tweet's text, with the entities that it stores."""
+    """Renders a tweet's text, and links the URLs, mentions and hashtags in `entities`."""
     if not any(entities.values()):
         return _in_paragraphs(escape(text))
     return _render_with_entities(text, orjson.dumps(entities), site)
@@ -30,7 +30,7 @@ def render_content(text: str, entities: Entities, site: str) -> str:
 
 @lru_cache(4096)
 def _render_with_entities(text: str, dumped_entities: bytes, site: str) -> str:
-    """The result is memoized, because many readers get the same tweets."""
+    """Renders a text with its links. It is memoized, because many readers get the same tweets."""
     entities = orjson.loads(dumped_entities)
     kinds = (("urls", _render_url), ("mentions", _render_mention), ("hashtags", _render_hashtag))
     links = [
@@ -48,7 +48,7 @@ def render_paragraphs(text: str, site: str) -> str:
 
 
 def render_line(text: str, site: str) -> str:
-    """Renders a text without stored entities. Its mentions are not resolved, and stay text."""
+    """Renders a text without stored entities. Its mentions are not linked."""
     kinds = ((find_urls, _render_url), (find_hashtags, _render_hashtag))
     links = [(start, end, render) for find, render in kinds for start, end in find(text)]
     return _with_links(text, links, site, {})

@@ -1,4 +1,4 @@
-"""Notifications, single and in groups, and the policy that holds some as requests."""
+"""Notifications, their groups, the notification policy and notification requests."""
 
 from collections.abc import Mapping
 from typing import NotRequired, TypedDict
@@ -77,7 +77,7 @@ class NotificationRequest(TypedDict):
 def serialize_notification(
     item: json_types.Notification, statuses: Mapping[str, Status], actor: Account
 ) -> Notification:
-    """`statuses` maps tweet ids to their statuses."""
+    """Serializes one notification. `statuses` maps tweet ids to their statuses."""
     notification: Notification = {
         "id": item["app_id"],
         "type": mastodon_type_of(item),
@@ -99,7 +99,7 @@ def serialize_group(item: json_types.Notification, *, is_grouped: bool) -> Notif
         "type": mastodon_type_of(item),
         "most_recent_notification_id": int(item["app_id"]),
         # Apps request the next page with this id. A group is sorted by its newest notification, so
-        # the id of the oldest would skip other groups.
+        # using the id of its oldest notification would skip other groups.
         "page_min_id": item["app_id"],
         "page_max_id": item["app_id"],
         "latest_page_notification_at": item["created_at"],

@@ -49,7 +49,7 @@ class Poll(TypedDict):
 class Quote(TypedDict):
     state: Literal["accepted", "deleted"]
     quoted_status: NotRequired["Status | None"]
-    quoted_status_id: NotRequired[str]  # within a quoted status
+    quoted_status_id: NotRequired[str]  # replaces `quoted_status` in a nested quote
 
 
 class QuoteApproval(TypedDict):
@@ -105,7 +105,7 @@ class Conversation(TypedDict):
 
 @dataclass(frozen=True, slots=True)
 class StatusContext:
-    """The facts that statuses need besides their tweets."""
+    """The data that is needed to serialize a status, besides its tweet."""
 
     site: str
     viewer_id: str | None
@@ -126,7 +126,10 @@ def authors_of(tweet: Tweet) -> Iterator[Author | None]:
 
 
 def serialize_status(tweet: Tweet, context: StatusContext) -> Status:
-    """A repost becomes an empty status of its own, with the tweet in `reblog`."""
+    """Serializes a tweet or a repost.
+
+    A repost becomes an empty status of its own, with the tweet in `reblog`.
+    """
     status = _serialize_tweet(tweet, context)
     if "entry_id" not in tweet:
         return status
@@ -161,12 +164,16 @@ def serialize_status(tweet: Tweet, context: StatusContext) -> Status:
 
 
 def is_sensitive(tweet: TweetContent) -> bool:
-    """On Mastodon, every status with a warning is sensitive."""
+    """Returns the status's `sensitive`. On Mastodon, a content warning implies that flag."""
     return bool(tweet["sensitive"] or tweet["content_warning"])
 
 
 def spoiler_text_of(tweet: TweetContent) -> str:
-    """Apps hide only media for `sensitive`, so a text that the pages fold needs a warning."""
+    """Returns the content warning, or "Sensitive" for a sensitive tweet without media.
+
+    Our website folds the text of such a tweet. In apps, `sensitive` hides only media, so they need
+    a warning to do the same.
+    """
     is_folded = tweet["sensitive"] and not tweet.get("media")
     return tweet["content_warning"] or ("Sensitive" if is_folded else "")
 
@@ -175,7 +182,8 @@ def serialize_poll(tweet: Tweet, viewer_id: str | None) -> Poll:
     poll = tweet["poll"]
     assert poll
     votes = [option["num_votes"] for option in poll["options"]]
-    # Mastodon has null only with `hide_totals`, and toot crashes on it.
+    # A hidden count is sent as 0 where possible. Mastodon sends null only with `hide_totals`, and
+    # the client toot crashes on null.
     hidden_count = None if poll["hide_totals"] else 0
     entity: Poll = {
         "id": status_id(tweet["id"]),
@@ -253,7 +261,10 @@ def _serialize_tweet(tweet: Tweet, context: StatusContext) -> Status:
 
 
 def _serialize_mentions(tweet: Tweet, site: str) -> list[Mention]:
-    """A direct message lists its recipients, so that an app's reply keeps them."""
+    """Returns the mentioned users.
+
+    All recipients of a direct message are included, so that an app addresses its reply to them.
+    """
     if not (tweet["entities"]["mentions"] or "recipients" in tweet):
         return []
     names = {mention["user_id"]: mention["username"] for mention in tweet["entities"]["mentions"]}

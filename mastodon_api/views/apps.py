@@ -108,7 +108,7 @@ def revoke_token(call: Call) -> None:
 @endpoint("GET /oauth/userinfo", scope="profile")
 @endpoint("POST /oauth/userinfo", scope="profile")
 def describe_user(call: Call) -> UserInfo:
-    """`sub` has the user's id, which no other account ever gets."""
+    """Returns the OpenID user info. `sub` contains the user's id, which is never reused."""
     account = serialize_account(accounts.get_account()["user"], call.site)
     return {
         "iss": f"{call.site}/",

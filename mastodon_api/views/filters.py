@@ -139,7 +139,7 @@ def _read_group(params: Params) -> Json:
 
 
 def _read_contexts_and_duration(params: Params) -> Json:
-    """An empty `expires_in` means for ever."""
+    """Reads where and how long a filter applies. An empty `expires_in` means no expiry."""
     names = params.texts("context")
     if not _CONTEXTS.keys() >= set(names):
         raise params.error("context", f"must be some of {', '.join(_CONTEXTS)}")

@@ -1,6 +1,4 @@
-"""Apps read these endpoints before anything else, to learn what the server is and what it can
-do.
-"""
+"""Describes the server and its features. Apps read these endpoints before any others."""
 
 import re
 from typing import TypedDict
@@ -131,13 +129,13 @@ def get_privacy_policy(call: Call) -> ExtendedDescription:
 
 @endpoint("GET /api/v1/instance/languages", scope=None)
 def list_languages(call: Call) -> list[Language]:
-    """A status may also have any other code of ISO 639."""
+    """Lists the languages that Django knows. A status may also have any other code of ISO 639."""
     return [Language(code=code, name=name) for code, name in LANGUAGES if "-" not in code]
 
 
 @endpoint("GET /api/v1/instance/translation_languages", scope=None)
 def list_translations(call: Call) -> dict[str, list[str]]:
-    """The site translates nothing."""
+    """Returns no languages, because the site does not offer translation."""
     return {}
 
 
@@ -148,7 +146,7 @@ def find_nodeinfo(call: Call) -> dict[str, list[dict[str, str]]]:
 
 @endpoint("GET /nodeinfo/2.0", scope=None)
 def get_nodeinfo(call: Call) -> NodeInfo:
-    """Libraries choose their dialect by `upstream`."""
+    """Returns the NodeInfo. Client libraries read `upstream` to decide which API to use."""
     totals = accounts.count_totals()
     return {
         "version": "2.0",
@@ -175,6 +173,6 @@ def _find_email(site: Json) -> str:
 
 
 def _serialize_rules(site: Json) -> list[Rule]:
-    """Each paragraph of the page is a rule."""
+    """Returns one rule for each paragraph of the site's rules page."""
     paragraphs = filter(None, map(str.strip, re.split(r"\n\s*\n", site["pages"].get("rules", ""))))
     return [Rule(id=str(number), text=text, hint="") for number, text in enumerate(paragraphs, 1)]

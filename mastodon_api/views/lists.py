@@ -67,7 +67,10 @@ def list_members(call: Call, id: str) -> list[Account]:
 
 @endpoint("POST /api/v1/lists/<id:id>/accounts", scope="write:lists")
 def add_members(call: Call, id: str) -> None:
-    """As on Mastodon, an app adds only followed users. One other user fails the whole call."""
+    """Adds users to a list.
+
+    As on Mastodon, the viewer must follow them. If any of them is not followed, none is added.
+    """
     accounts.get_list(id)
     users = look_up_profiles(call, "account_ids")
     allowed = {call.viewer_id, *(user["id"] for user in users if user["relation"]["following"])}
@@ -92,7 +95,7 @@ def _refuse_exclusive(call: Call) -> None:
 
 
 def _serialize_list(people_list: Json) -> PeopleList:
-    """A list shows all replies. Of Mastodon's policies, `followed` is the widest."""
+    """Serializes a list. Our lists show all replies, and `followed` is the closest policy."""
     return {
         "id": people_list["id"],
         "title": people_list["name"],

@@ -1,4 +1,4 @@
-"""The places up to which a user has read the home feed and the notifications."""
+"""Markers: the positions up to which a user has read the home feed and the notifications."""
 
 from typing import TypedDict
 
@@ -29,7 +29,10 @@ def get(call: Call) -> Markers:
 
 @endpoint("POST /api/v1/markers", scope="write:statuses")
 def save(call: Call) -> Markers:
-    """The marker of notifications marks them as read, so apps and pages agree."""
+    """Saves the markers.
+
+    The marker for notifications also marks them as read, so that apps and the website agree.
+    """
     call.require_user()
     ids = {
         name: call.params.nested(name).number("last_read_id") for name in ("home", "notifications")

@@ -38,7 +38,11 @@ for _name, (_write, _scope) in _MARKS.items():
 
 @endpoint("POST /api/v1/statuses/<status:id>/reblog", scope="write:statuses")
 def repost(call: Call, id: str) -> Status:
-    """A repost has no audience of its own: it is as wide as the tweet and the account allow."""
+    """Reposts a status.
+
+    A repost has no visibility of its own: the tweet and the reposter's account decide who sees it.
+    So a request for a private or direct repost is refused if the repost would be seen more widely.
+    """
     user = accounts.get_account()["user"]
     visibility = call.params.option("visibility", OUR_VISIBILITIES)
     if visibility == MENTIONED or (

@@ -16,7 +16,7 @@ from mastodon_api.params import Params, without_none
 from media import operations as media
 from operations.json_types import Upload
 
-# Version 1 responds when a video is ready, and after this long at the latest.
+# `POST /api/v1/media` waits until a video is ready, but at most this long.
 _MAX_WAIT_SECONDS = 30
 _POLL_SECONDS = 0.5
 
@@ -51,7 +51,7 @@ def update(call: Call, id: str) -> MediaAttachment:
 
 
 def store(file: "File[bytes]", name: str, **options: str | None) -> Upload:
-    """Uploads the file. A refusal of the file names the parameter `name`."""
+    """Uploads the file. If it is refused, the error refers to the parameter `name`."""
     try:
         with uploads.stored(file) as key:
             uploaded = media.upload(key, **without_none(**options))["media"]
@@ -63,7 +63,10 @@ def store(file: "File[bytes]", name: str, **options: str | None) -> Upload:
 
 
 def read_description(params: Params) -> Json:
-    """Validates the description early, because an edit saves it after changing the status."""
+    """Reads and validates an upload's alt text and focus.
+
+    They are validated here because an edit saves them only after it has changed the status.
+    """
     text = params.clearable("description")
     if text and len(with_lf(text).strip()) > MAX_ALT_LENGTH:
         raise params.error("description", f"must have at most {MAX_ALT_LENGTH} characters")
@@ -75,13 +78,17 @@ def save_description(id: str, description: Json) -> Upload:
 
 
 def find_purpose(id: str) -> str | None:
-    """Returns None for an upload that no status and no profile uses."""
+    """Returns the upload's purpose if a status or a profile uses it, and otherwise None."""
     purpose: str | None = media.get_use(id)["purpose"]
     return purpose
 
 
 def _save_description_if_allowed(call: Call, id: str, description: Json) -> Upload:
-    """The scope `write:media` alone changes no status and no profile."""
+    """Saves an upload's alt text and focus.
+
+    If a status or a profile already uses the upload, `write:media` is not enough: the app also
+    needs the scope to change that status or profile.
+    """
     if call.session and (purpose := find_purpose(id)):
         call.session.check_scope("write:statuses" if purpose == "tweet" else "write:accounts")
     return save_description(id, description)

@@ -1,4 +1,4 @@
-"""The notification policy, and the requests of the users whose notifications it holds."""
+"""The notification policy, and notification requests: held notifications, grouped by sender."""
 
 from collections.abc import Sequence
 from typing import Literal, TypedDict
@@ -110,7 +110,7 @@ def dismiss_many(call: Call) -> None:
 
 
 def _valid_ids(ids: Sequence[str]) -> list[str]:
-    """Drops numbers that cannot be ids, so that they count as unknown requests."""
+    """Drops numbers that cannot be ids, so that they are treated as unknown requests."""
     return [id for id in ids if parse_id(id)]
 
 

@@ -139,7 +139,7 @@ def _read_kinds(call: Call) -> str:
 
 
 def _read_grouped(call: Call) -> _Flag:
-    """Either all types that can be grouped are, or none is."""
+    """Returns whether to group. A request to group any groupable type groups all of them."""
     types = call.params.texts("grouped_types")
     is_grouped = not types or not GROUPED_KINDS.keys().isdisjoint(types)
     return "true" if is_grouped and not call.params.text("account_id") else "false"

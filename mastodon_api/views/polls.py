@@ -17,7 +17,7 @@ def get(call: Call, id: str) -> Poll:
 
 @endpoint("POST /api/v1/polls/<status:id>/votes", scope="write:statuses")
 def vote(call: Call, id: str) -> Poll:
-    """The errors use Mastodon's wording, which clients compare."""
+    """Votes in a poll. The errors use Mastodon's wording, which clients compare."""
     call.require_user()
     poll, choices = get(call, id), call.params.numbers("choices")
     if any(choice >= len(poll["options"]) for choice in choices):

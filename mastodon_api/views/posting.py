@@ -28,7 +28,8 @@ from mastodon_api.views.scheduled import ScheduledStatus, read_time, serialize_s
 from operations.json_types import Attachment, Tweet
 from tweets import operations as tweets
 
-# Matches an @ that begins a word. The second @ of a handle stays, as in an e-mail address.
+# Matches an @ that begins a word. It does not match the second @ of a handle, or the @ of an e-mail
+# address.
 _LEADING_AT_PATTERN = re.compile(r"(?<![A-Za-z0-9_])[@\uff20]")
 
 
@@ -59,7 +60,8 @@ def post(call: Call) -> Status | ScheduledStatus:
 
     key = without_none(idempotency_key=call.idempotency_key)
     if params.text("scheduled_at"):
-        # A default is only a ceiling, because the account may be locked before that time.
+        # A default visibility is stored only as an upper bound, because the account may be locked
+        # before the status is posted.
         ceiling = None if chosen_visibility or default_visibility == PUBLIC else default_visibility
         audience = without_none(visibility=chosen_visibility, widest_visibility=ceiling)
         response = tweets.schedule(
@@ -74,7 +76,7 @@ def post(call: Call) -> Status | ScheduledStatus:
 
 @endpoint("PUT /api/v1/statuses/<status:id>", scope="write:statuses")
 def edit(call: Call, id: str) -> Status:
-    """Apps send the whole status again. The operation gets only what may change."""
+    """Edits a status. Apps resend all of it, but only editable fields go to the operation."""
     params, tweet = call.params, _get_own_tweet(call, id)
     descriptions = {
         attributes.id("id"): read_description(attributes)
@@ -82,7 +84,8 @@ def edit(call: Call, id: str) -> Status:
     }
     current_ids, media_ids = [media["id"] for media in tweet["media"]], params.ids("media_ids")
     is_partial = params.clearable("status") is None
-    # A form cannot send an empty list, so a whole status without `media_ids` has no media.
+    # A form cannot send an empty list, so a complete request without `media_ids` removes the media.
+    # A request that has no text, or that has `media_attributes`, keeps them.
     if (descriptions or is_partial) and not (media_ids or params.has_list("media_ids")):
         media_ids = current_ids
     keeps_text = tweet["content"] and is_partial
@@ -103,7 +106,7 @@ def edit(call: Call, id: str) -> Status:
     if tweet["visibility"] == MENTIONED:
         _check_reachable(_find_names(text) - _find_names(tweet["content"]))
 
-    # An unused upload gets its description first, so that the edit makes only one version.
+    # An unused upload gets its alt text first, so that the edit makes only one version.
     for media_id in filter(descriptions.get, set(media_ids) - set(current_ids)):
         if find_purpose(media_id) is None:
             save_description(media_id, descriptions.pop(media_id))
@@ -112,7 +115,7 @@ def edit(call: Call, id: str) -> Status:
     updated_media = {
         media_id: save_description(media_id, descriptions[media_id]) for media_id in changed_ids
     }
-    # The tweet gets the new descriptions a moment later.
+    # The stored tweet gets the new alt texts asynchronously, so patch them into the response.
     edited["media"] = [
         cast(Attachment, updated_media.get(media["id"], media)) for media in edited["media"]
     ]
@@ -121,7 +124,10 @@ def edit(call: Call, id: str) -> Status:
 
 @endpoint("DELETE /api/v1/statuses/<status:id>", scope="write:statuses")
 def delete(call: Call, id: str) -> Status:
-    """The response has `text`, with which an app redrafts the status."""
+    """Deletes a status or a repost.
+
+    The response has `text`, with which an app redrafts the status.
+    """
     tweet = _get_own_tweet(call, id, may_be_repost=True)
     status = serialize_tweet(call, tweet)
     if "entry_id" in tweet:
@@ -143,7 +149,10 @@ def _get_own_tweet(call: Call, id: str, *, may_be_repost: bool = False) -> Tweet
 
 
 def _read_texts(call: Call, *, needs_text: bool) -> Json:
-    """As on Mastodon, the warning of a status without a text becomes its text."""
+    """Reads the status's text, content warning and language.
+
+    As on Mastodon, the warning of a status without a text becomes its text.
+    """
     params = call.params
     text, warning = params.clearable("status"), params.clearable("spoiler_text")
     if needs_text and warning and not (text or "").strip():
@@ -158,7 +167,8 @@ def _read_texts(call: Call, *, needs_text: bool) -> Json:
 def _read_sensitive_change(params: Params, tweet: Tweet, warning: str, *, has_media: bool) -> Json:
     """Returns the changes that the parameter `sensitive` asks for.
 
-    In apps, the flag applies only to media. They also send it back if a warning has caused it.
+    In apps, the flag applies only to media. Apps also send the flag back when it was set only
+    because the status has a content warning.
     """
     flag = params.flag("sensitive")
     if has_media:
@@ -187,9 +197,12 @@ def _read_poll(poll: Params) -> Json | None:
 
 
 def _read_new_poll(params: Params, tweet: Tweet) -> Json | None:
-    """Returns None for an unchanged poll: saving it again would move its end or erase its votes.
+    """Returns the poll of an edit, or None if it is unchanged.
 
-    Apps send a duration with every edit, and one app always sends `hide_totals` as false.
+    Saving an unchanged poll again would move its end or erase its votes.
+
+    Apps send a duration with every edit, and one app always sends `hide_totals` as false, so
+    neither is treated as a change.
     """
     new_poll, poll = _read_poll(params.nested("poll")), tweet["poll"]
     if (new_poll is None) != (poll is None):
@@ -210,7 +223,10 @@ def _read_new_poll(params: Params, tweet: Tweet) -> Json | None:
 
 
 def _check_quote_policy(params: Params, visibility: str) -> None:
-    """Refuses to restrict quotes of an open status. Others cannot quote a restricted status."""
+    """Refuses a quote policy that limits who may quote a public or unlisted status.
+
+    Any policy is accepted for a restricted status, which other users cannot quote anyway.
+    """
     policy = params.text("quote_approval_policy")
     if visibility not in (FOLLOWERS, MENTIONED) and policy not in (None, "public"):
         problem = "everybody may quote a public or unlisted status here"
@@ -219,7 +235,10 @@ def _check_quote_policy(params: Params, visibility: str) -> None:
 
 
 def _check_allowed_mentions(call: Call, text: str, visibility: str) -> None:
-    """An empty list allows no mention."""
+    """Refuses mentions of users who are not in `allowed_mentions`, if that parameter is sent.
+
+    An empty list forbids all mentions.
+    """
     params, name = call.params, "allowed_mentions"
     if not params.has_list(name) and params.clearable(name) is None:
         return
@@ -239,7 +258,8 @@ def _check_parent_author_mentioned(
 ) -> None:
     """Refuses a restricted reply that does not mention the author of its parent.
 
-    On Mastodon, removing the name excludes that user. Here they can read every reply.
+    On Mastodon, removing the mention hides the reply from that user. Here the parent's author can
+    read every reply, which the sender would not expect.
     """
     if (
         parent_author is None
@@ -255,7 +275,10 @@ def _check_parent_author_mentioned(
 
 
 def _check_reachable(names: set[str]) -> None:
-    """A user who blocks the author looks like one who does not exist."""
+    """Refuses a direct message if any of these users cannot receive it.
+
+    The error is the same for a user who blocks the author and for a user who does not exist.
+    """
     if len(names) > MAX_RECIPIENTS + 1:
         raise Invalid.of_field("status", f"must mention {MAX_RECIPIENTS} users at most")
     valid_names = ",".join(name for name in names if re.fullmatch(USERNAME_PATTERN, name))
@@ -289,14 +312,14 @@ def _find_names(text: str) -> set[str]:
 
 
 def _text_for_redraft(tweet: Tweet) -> str:
-    """Returns the text. That of a direct message is changed to mention exactly its recipients."""
+    """Returns the text. A direct message's text is changed to mention exactly its recipients."""
     text: str = tweet["content"]
     recipients = [user["username"] for user in tweet.get("recipients", ())]
     if tweet["visibility"] != MENTIONED or _find_names(text) == {
         name.lower() for name in recipients
     }:
         return text
-    while words := find_at_words(text, is_restricted=True):  # a removed sign may uncover a word
+    while words := find_at_words(text, is_restricted=True):  # removing an @ may expose another
         for start, end, _, _ in reversed(words):
             text = text[:start] + _LEADING_AT_PATTERN.sub("", text[start:end]) + text[end:]
     return " ".join([*(f"@{name}" for name in recipients), text])

@@ -26,7 +26,8 @@ from operations.json_types import Upload
 _DATA_URI_PATTERN = re.compile(r"data:[^,]*;base64,(.+)", re.DOTALL)
 # Web apps send these for an image that the user has not changed.
 _UNCHANGED_IMAGE_VALUES = ("undefined", "null")
-_QUOTE_POLICIES = {"public": False, "followers": True, "nobody": True}  # whether each restricts
+# Maps each policy to whether it restricts quoting.
+_QUOTE_POLICIES = {"public": False, "followers": True, "nobody": True}
 
 Preferences = TypedDict(
     "Preferences",
@@ -49,7 +50,7 @@ def get(call: Call) -> CredentialAccount:
 
 @endpoint("PATCH /api/v1/accounts/update_credentials", scope="write:accounts", takes_files=True)
 def update(call: Call) -> CredentialAccount:
-    """The website and the location stay as they are, because apps do not know them."""
+    """Updates the profile and preferences, except website and location, which apps do not know."""
     call.require_user()
     params = call.params
     preferences = _read_preferences(params)
@@ -128,7 +129,7 @@ def _is_private(params: Params, visibility: str | None) -> bool:
     was_locked, locked = accounts.get_account()["user"]["locked"], params.flag("locked")
     if was_locked if locked is None else locked:
         return True
-    if visibility is None and not was_locked:  # a lock hides the stored default
+    if visibility is None and not was_locked:  # a locked account's stored default is masked
         visibility = accounts.get_preferences()["visibility"]
     return visibility in (FOLLOWERS, MENTIONED)
 
@@ -141,9 +142,12 @@ def _upload_image(call: Call, purpose: str) -> Upload | None:
 
 
 def _read_data_uri(call: Call, name: str) -> bytes | None:
-    """Returns None if the image is unchanged, as when an app sends its URL back.
+    """Decodes an image that is sent as a `data:` URI.
 
-    Django reads a multipart field without a file name as text, which destroys an image.
+    Returns None if the image is unchanged, as when an app sends its URL back.
+
+    An image in a multipart field without a file name is refused, because Django reads such a field
+    as text and so corrupts it.
     """
     with suppress(Malformed, ValueError):
         text = call.params.text(name)
@@ -155,7 +159,7 @@ def _read_data_uri(call: Call, name: str) -> bytes | None:
 
 
 def _read_fields(params: Params) -> list[Json] | None:
-    """Apps send all four rows of their form, also the empty ones."""
+    """Reads the profile's custom fields. It drops the empty rows that apps send with them."""
     if not params.has_list("fields_attributes"):
         return None
     rows = [

@@ -9,7 +9,8 @@ from mastodon_api.views.apps import get_push_key
 from notifications import operations as notifications
 
 _TYPES = MASTODON_TYPES | {"message": "mention"}
-# Apps fail on a response that lacks an alert. This site has no such notifications.
+# This site does not have these types of notifications. They are still listed, because apps fail if
+# a type is missing from `alerts`.
 _OTHER_TYPES = ("status", "quoted_update", "admin.sign_up", "admin.report")
 _POLICIES: dict[str, PushPolicy] = {name: name for name in get_args(PushPolicy)}
 
@@ -47,7 +48,7 @@ def get(call: Call) -> WebPushSubscription:
 
 @endpoint("PUT /api/v1/push/subscription", scope="push")
 def change(call: Call) -> WebPushSubscription:
-    """As on Mastodon, an alert that the request does not name is turned off."""
+    """Replaces the alerts and the policy. As on Mastodon, an omitted alert is turned off."""
     call.require_user()
     return _serialize_subscription(
         notifications.change_subscription(_read_kinds(call), _read_policy(call))
@@ -65,7 +66,7 @@ def _read_kinds(call: Call) -> list[str]:
 
 
 def _read_policy(call: Call) -> PushPolicy:
-    """Some apps send the policy within `data`, and others beside it."""
+    """Reads the push policy, which some apps send inside `data` and others at the top level."""
     nested_policy = call.params.nested("data").option("policy", _POLICIES)
     return nested_policy or call.params.option("policy", _POLICIES) or "all"
 

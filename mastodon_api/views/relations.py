@@ -17,7 +17,7 @@ from mastodon_api.paging import OTHER_PAGE_SIZES, read_accounts, read_older_page
 from mastodon_api.views.people import look_up_profiles
 from operations.responses import UserResponse
 
-# A follow ignores `notify`, `reblogs` and `languages`, and its response shows that.
+# A follow ignores `notify`, `reblogs` and `languages`, and its response has fixed values for them.
 _ACTIONS: dict[str, tuple[Callable[[str], UserResponse], str]] = {
     "accounts/<id:id>/follow": (accounts.follow_user, "write:follows"),
     "accounts/<id:id>/unfollow": (accounts.unfollow_user, "write:follows"),
@@ -56,7 +56,7 @@ def write_note(call: Call, id: str) -> Relationship:
 @endpoint("POST /api/v1/accounts/<id:id>/unpin", scope="write:accounts")
 @endpoint("POST /api/v1/accounts/<id:id>/unendorse", scope="write:accounts")
 def unendorse(call: Call, id: str) -> Relationship:
-    """Profiles feature no other accounts, so there is nothing to undo."""
+    """Returns the unchanged relationship, because this site does not have endorsements."""
     call.require_user()
     return change_relation(accounts.get_user, call, id)
 

@@ -37,7 +37,7 @@ def report(call: Call) -> Report:
     if not (users := accounts.get_public_profiles([user_id])["users"]):
         raise no_such("user")
     category = params.text("category") or "other"
-    # Moderators see no other trace of the chosen rules.
+    # A report has no field for the chosen rules, so they are appended to its text.
     rules = ", ".join(params.ids("rule_ids"))
     text = "\n".join(
         filter(None, (params.text("comment"), rules and f"Paragraphs of the rules: {rules}"))

@@ -1,7 +1,8 @@
-"""Scheduled statuses: the drafts with a time that an app can represent.
+"""Scheduled statuses, which are the scheduled drafts that an app can represent.
 
-Apps edit one by deleting it and posting it anew. That would lose the later posts of a thread, and
-the recipients that a message's text does not name, so such drafts are left out.
+Apps edit a scheduled status by deleting it and posting it anew. That would lose the later posts of
+a thread, and the recipients that a direct message's text does not mention, so such drafts are left
+out.
 """
 
 from datetime import UTC, datetime
@@ -79,7 +80,7 @@ def cancel(call: Call, id: str) -> None:
 
 
 def read_time(params: Params) -> str:
-    """A time without a zone is in UTC."""
+    """Reads `scheduled_at`. A time without a zone is in UTC."""
     try:
         moment = datetime.fromisoformat(params.required("scheduled_at"))
         return format_time(moment if moment.tzinfo else moment.replace(tzinfo=UTC))

@@ -37,7 +37,10 @@ class Results(TypedDict):
 
 @endpoint("GET /api/v2/search", scope="read:search")
 def find(call: Call) -> Results:
-    """Searching by words needs a log-in. Anybody can look up a username or a status's URL."""
+    """Searches for accounts, hashtags and statuses.
+
+    Searching by words needs a log-in. Anybody can look up a username or a status's URL.
+    """
     text = call.params.required("q").strip()
     type = call.params.option("type", _TYPES) or (
         "hashtags" if re.fullmatch(r"#\S+", text) else None
@@ -95,7 +98,10 @@ def _find_accounts(call: Call, text: str, limits: PageSizes) -> list[Account]:
 
 
 def _find_tweets(call: Call, text: str) -> list[Tweet]:
-    """Without `read:statuses`, a token finds only the tweets that anybody can find."""
+    """Finds tweets by a URL or by words.
+
+    Without the scope `read:statuses`, an app gets only the tweets that anybody can find.
+    """
     if _URL_PATTERN.fullmatch(text):
         matches, open_visibilities = _find_by_url(call, text), {PUBLIC, UNLISTED}
     else:

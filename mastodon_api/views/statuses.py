@@ -98,7 +98,7 @@ def list_likers(call: Call, id: str) -> list[Account]:
 def _serialize_version(
     version: TweetVersion, status: Status, current_media: list[Attachment], site: str
 ) -> StatusEdit:
-    version.setdefault("media", current_media)  # servers of format 4 send none
+    version.setdefault("media", current_media)  # servers of an older release (format 4) omit it
     options = [{"title": title} for title in version["poll_options"]]
     return {
         "content": html.render_content(version["content"], version["entities"], site),

@@ -71,14 +71,14 @@ for _name, _write, _scope in (
 
 @endpoint("GET /api/v1/followed_tags", scope="read:follows")
 def list_followed(call: Call) -> list[Tag]:
-    """A user follows at most 100 hashtags, so one page has all."""
+    """Lists all followed hashtags on one page, because a user follows at most 100."""
     return serialize_tags(call, [tag["name"] for tag in accounts.list_tags()["tags"]])
 
 
 @endpoint("GET /api/v1/trends", scope=ANY_SCOPE)
 @endpoint("GET /api/v1/trends/tags", scope=ANY_SCOPE)
 def list_trends(call: Call) -> list[Tag]:
-    """Trends count authors, so that number also stands for the uses."""
+    """Lists the trending hashtags. We count only authors, so `uses` repeats that number."""
     trends = tweets.list_trends()["trends"][call.params.number("offset") or 0 :]
     trends = trends[: read_limit(call, PageSizes(10, 20))]
     tags, today = (
@@ -147,7 +147,7 @@ def serialize_tags(call: Call, names: Collection[str]) -> list[Tag]:
 
 
 def _serialize_within_scope(call: Call, names: Collection[str]) -> list[Tag]:
-    """Leaves out `following` unless the token may read follows."""
+    """Serializes the hashtags. Omits `following` unless the app has the scope `read:follows`."""
     tags = serialize_tags(call, names)
     if call.session and not covers(call.session.scopes, "read:follows"):
         for tag in tags:

@@ -17,7 +17,11 @@ from tweets import operations as tweets
 
 @endpoint("GET /api/v1/trends/statuses", scope=None)
 def list_statuses(call: Call) -> list[Status]:
-    """Treats a token that may not read statuses as anonymous, instead of refusing it."""
+    """Lists the trending statuses.
+
+    A request whose OAuth token is invalid or lacks `read:statuses` is treated as anonymous, instead
+    of being refused.
+    """
     address = client_address(call.request)
     session = _find_reader(call, address)
     with acting(token=session.access_token if session else None, address=address):
@@ -34,7 +38,11 @@ def _find_reader(call: Call, address: str) -> AppSession | None:
 
 
 def _read(call: Call) -> list[Status]:
-    """`offset` counts the statuses that the viewer is shown, so it is not a cursor."""
+    """Returns a page of trending statuses, and sets the `Link` header.
+
+    It always reads from the top, because `offset` counts only the statuses that the viewer sees,
+    and so cannot be used as a cursor.
+    """
     offset, limit = call.params.number("offset") or 0, read_limit(call, STATUS_PAGE_SIZES)
     end = offset + limit
     page = tweets.list_trending_tweets(limit=min(end, MAX_LIMIT))

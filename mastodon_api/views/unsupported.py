@@ -1,6 +1,6 @@
 """Features of Mastodon that this server lacks. Their lists are empty, and their writes fail.
 
-All other endpoints that it lacks respond with 404, which apps take as "not offered".
+All other endpoints that it lacks respond with 404, which apps interpret as "not offered".
 """
 
 from functools import partial
