@@ -1,17 +1,19 @@
 """Rate limits for wrong passwords. Guessing is slow, and an attacker cannot lock the owner out.
 
-Only failures count, since a success returns its tokens. A failure counts in several buckets:
+Each attempt takes a token from several rate-limit buckets. A successful attempt is refunded, so
+only failures drain them. The buckets are keyed:
 
 - by account and IP address: an attacker at one address is slowed there, and no other client is;
 - by account, over all addresses without a recent log-in to it: many machines that guess one
-  password are slowed together, while the owner still gets in from the usual address;
-- by account, over the same addresses, with a token of it: the thief of a token is slowed at every
-  address, clients without a token cannot fill this bucket, and the owner can still change the
-  password from the usual address;
-- by address, over all accounts: one password tried on many accounts. An IPv6 network of /48 counts,
-  too, since it holds 65,536 networks of /64, each of which counts as one address.
+  password are slowed together, while the owner can still log in from the usual address;
+- by account, for signed-in requests from addresses without a recent log-in: an attacker with a
+  stolen access token is slowed at every address, anonymous clients cannot drain this bucket, and
+  the owner can still change the password from the usual address;
+- by IP address, over all accounts: this slows an attacker who tries one password on many accounts.
+  An IPv6 /48 network also has a bucket, because it contains 65,536 /64 networks, each of which is
+  treated as one address.
 
-An account that doesn't exist is counted like any other.
+An account that doesn't exist is rate-limited like any other.
 """
 
 import math
@@ -34,14 +36,14 @@ _FAILURES = (Unauthenticated, Forbidden, ValidationError)
 
 @contextmanager
 def limit_attempts(*, account: str, ip_address: str, is_signed_in: bool = False) -> Iterator[None]:
-    """Wraps one attempt. Raises `TooMany` before the costly hash.
+    """Rate-limits one password check. Raises `TooMany` before the costly hash is computed.
 
-    `account` is the name that the client sent, of an existing account or not.
+    `account` is the name that the client sent, whether or not such an account exists.
     """
     account = account.strip().lower()
     buckets = _buckets(account, ip_address, is_signed_in=is_signed_in)
     if not buckets:
-        yield  # the settings set no rate
+        yield  # no rate limit is configured
         return
     result = take(buckets)
     if not result.tokens:
@@ -67,7 +69,11 @@ def remember_ip_address(*, account: str, ip_address: str) -> None:
 
 
 def _buckets(account: str, ip_address: str, *, is_signed_in: bool) -> list[Bucket]:
-    """Puts the client's own buckets first: once they are empty, the account's loses no token."""
+    """Returns the rate-limit buckets that apply to an attempt.
+
+    The client's own buckets come first, so that a client that is already throttled cannot drain the
+    account-wide bucket.
+    """
     per_address, network = rate_of("guess_address"), surrounding_network(ip_address)
     limits = [
         ("guess", f"{account} {ip_address}", rate_of("guess")),
@@ -82,7 +88,10 @@ def _buckets(account: str, ip_address: str, *, is_signed_in: bool) -> list[Bucke
 
 
 def _is_known(account: str, ip_address: str) -> bool:
-    """Returns false while Redis is down."""
+    """Returns whether the account has recently logged in from this IP address.
+
+    The result is false while Redis is down.
+    """
     return cache.get(_known_key(account, ip_address)) is not None
 
 

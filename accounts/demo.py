@@ -10,9 +10,9 @@ from accounts.models import User
 
 
 def list_with_public_password() -> list[User]:
-    """Returns the demo's users, and those of an imported graph, who have the public password.
+    """Returns the users created by `seed_demo` who still have the public demo password.
 
-    They share one hash, which is checked once.
+    They share one password hash, so the slow check runs only once.
     """
     candidates = User.objects.filter(
         Q(username__in=USERNAMES) | Q(username__startswith=GRAPH_PREFIX)

@@ -5,12 +5,13 @@ from functools import lru_cache
 from django.contrib.auth.hashers import check_password
 
 PASSWORD = "password"  # noqa: S105 not secret: the commands print it
-# The users of `upkeep/seeding/demo.txt`. Stored data has them too, so never remove a name.
+# The users of `upkeep/seeding/demo.txt`. Existing databases also contain these users, so never
+# remove a name.
 USERNAMES = (
     *("alice", "bob", "carol", "dave", "erin", "frank", "grace"),
     *("heidi", "ivan", "judy", "mia", "noor", "oskar", "peter"),
 )
-GRAPH_PREFIX = "node-"  # begins the names of the users that `seed_demo --graph` adds
+GRAPH_PREFIX = "node-"  # the prefix of the usernames that `seed_demo --graph` adds
 
 
 def email_of(username: str) -> str:
@@ -25,7 +26,8 @@ def is_public(*, username: str, email: str, password_hash: str) -> bool:
 
 @lru_cache(64)
 def _is_demo_password(password_hash: str) -> bool:
-    """Checks the hash. It is memoized, because a check is slow and the demo's users share a
-    hash.
+    """Returns whether this is a hash of the demo's password.
+
+    The result is memoized, because the check is slow and the demo's users share one hash.
     """
     return check_password(PASSWORD, password_hash)

@@ -1,6 +1,4 @@
-"""Hands a mail to the mail server, and decides whether the site or the recipient caused a
-refusal.
-"""
+"""Sends mail over SMTP, and decides whether the site or the recipient caused a refusal."""
 
 import logging
 import re
@@ -18,14 +16,15 @@ log = logging.getLogger(__name__)
 # Addresses may have control characters and encoded words (RFC 2047). Python's mail library fails on
 # them, or decodes them to another person's address.
 _UNDELIVERABLE_PATTERN = re.compile(r"=\?|[\x00-\x1f\x7f]")
-# Many servers refuse the sender, the greeting or a missing log-in only when they get the recipient.
-# The codes are from RFC 3463. The keywords are for servers that send no such code, for example
-# Exim.
+# Many servers refuse the sender, the greeting or a missing log-in only at the RCPT TO command. The
+# status codes are from RFC 3463. The keywords are for servers that do not send such codes, for
+# example Exim.
 _STATUS_PATTERN = re.compile(r"\b5\.\d+\.\d+\b")
 _SITE_STATUS_PATTERN = re.compile(r"5\.7\.\d+|5\.1\.[78]|5\.5\.2")
 _SITE_KEYWORD_PATTERN = re.compile(r"relay|authenticat|sender|\bhelo\b|rcpthosts", re.IGNORECASE)
-# Amazon SES, SendGrid and Microsoft 365 refuse the sender only after the mail's text. These rules
-# are narrower, because at that step 5.7.1 and the word "sender" also occur in refusals of one mail.
+# Amazon SES, SendGrid and Microsoft 365 refuse the sender only after the DATA command. These
+# patterns are narrower, because at that step 5.7.1 and the word "sender" also occur in refusals
+# that affect only a single mail.
 _SENDER_STATUS_PATTERN = re.compile(r"5\.1\.[78]|5\.2\.252|5\.7\.(2[0-7]|57|60|515)")
 _RECIPIENT_STATUS_PATTERN = re.compile(r"5\.1\.([1-6]|10)|5\.2\.[1-3]")
 _SENDER_KEYWORD_PATTERN = re.compile(
@@ -39,11 +38,14 @@ _SENDER_KEYWORD_PATTERN = re.compile(
 class Outcome(Enum):
     DONE = auto()  # sent, or permanently refused
     DEFERRED = auto()  # refused for now, for example by greylisting
-    UNCONFIRMED = auto()  # perhaps sent
+    UNCONFIRMED = auto()  # the server may have accepted the mail, but did not confirm it
 
 
 def deliver(subject: str, text: str, *, email: str, username: str) -> Outcome:
-    """Raises `Unavailable` if the server or the site's configuration is at fault."""
+    """Sends one mail, and returns the outcome.
+
+    Raises `Unavailable` if the mail server or the site's configuration is at fault.
+    """
     if not is_deliverable(email):
         log.warning("no mail can reach the address of @%s", username)
         return Outcome.DONE
@@ -66,7 +68,7 @@ def deliver(subject: str, text: str, *, email: str, username: str) -> Outcome:
             raise Unavailable(f"the mail server refuses this site's mail: {response}") from None
     except OSError as error:
         raise Unavailable(f"the mail server takes no mail: {error}") from error
-    except UnicodeEncodeError:  # its message would quote the password
+    except UnicodeEncodeError:  # replaced, because its message quotes the SMTP password
         raise Unavailable("EMAIL_URL: the user and password must be ASCII") from None
     except ValueError as error:
         if settings.DEFAULT_FROM_EMAIL in str(error):
@@ -84,9 +86,7 @@ def is_deliverable(email: str) -> bool:
 
 
 def format_smtp_response(code: int, reason: bytes | str, email: str) -> str:
-    """Returns the server's response in one line, without the recipient, which logs must not
-    have.
-    """
+    """Formats the server's response as one line for the log, without the recipient's address."""
     text = reason.decode(errors="replace") if isinstance(reason, bytes) else reason
     text = re.sub(re.escape(email), "recipient", text, flags=re.IGNORECASE)
     return f"{code} {' '.join(text.split())[:300]}"
@@ -104,7 +104,7 @@ def is_site_at_fault(response: str) -> bool:
 
 
 def _is_sender_at_fault(response: str) -> bool:
-    """Returns whether a mail's text was permanently refused because of the site that sends it."""
+    """Returns whether the site caused a permanent refusal of the DATA command."""
     if not response.startswith("5"):
         return False
     status = match[0] if (match := _STATUS_PATTERN.search(response)) else ""

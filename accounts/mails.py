@@ -22,8 +22,8 @@ If @{username} is not your account, take your address off it. You can then regis
 
 {url}/release?link={link}"""
 
-# The subject and the paragraphs of each kind. Anybody can name a recipient, so the username is the
-# only user-supplied text in them.
+# The subject and the paragraphs of each kind of mail. Anybody can have mail sent to any address, so
+# the username is the only user-supplied text in them.
 TEXTS: Mapping[str, tuple[str, ...]] = {
     "reset": (
         "A new password for {site}",
@@ -111,10 +111,10 @@ def make_link(user_id: int, email: str) -> str:
 def read_link(link: str) -> tuple[int, str]:
     """Returns the user's id, and the fingerprint of the address. Raises `Invalid`."""
     try:
-        user_id, mailbox = signing.loads(link, salt=_SALT, max_age=LINK_LIFETIME)
+        user_id, email_fingerprint = signing.loads(link, salt=_SALT, max_age=LINK_LIFETIME)
     except signing.BadSignature:
         raise outdated_link_error() from None
-    return user_id, mailbox
+    return user_id, email_fingerprint
 
 
 def fingerprint(email: str) -> str:

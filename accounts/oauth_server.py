@@ -1,6 +1,6 @@
 """An OAuth 2 server, built on Authlib's framework-independent core and `accounts.models.apps`.
 
-Only a log-in by an app imports this module, so other processes do not load Authlib.
+This module is imported only when an app logs in, so other processes do not load Authlib.
 """
 
 import re
@@ -28,16 +28,15 @@ from common.errors import Invalid, Unauthenticated
 
 _AUTH_METHODS = ["client_secret_post", "client_secret_basic"]
 _RESPONSE_MODES = ("query", "fragment", "form_post")
-_CHALLENGE_PATTERN = re.compile(
-    r"[A-Za-z0-9._~-]{43,128}"
-)  # Authlib's pattern allows a final line break
+# Authlib checks the PKCE challenge too, but its pattern allows a trailing line break.
+_CHALLENGE_PATTERN = re.compile(r"[A-Za-z0-9._~-]{43,128}")
 # A desktop app listens on whichever port is free (RFC 8252, 7.3).
 _LOOPBACK_PORT_PATTERN = re.compile(r"^(http://(?:127\.0\.0\.1|\[::1\])):[0-9]{1,5}(?=[/?]|\Z)")
 
 
 class Response(NamedTuple):
     status: int
-    body: Any  # JSON, or after a decision the parameters for the app
+    body: Any  # the JSON body, or the redirect parameters of an authorization response
 
 
 class Decision(NamedTuple):
@@ -50,7 +49,10 @@ class Consent:
     """An app's request for a user's consent."""
 
     def __init__(self, query: Mapping[str, str]) -> None:
-        """Raises `Invalid`. No error goes to the redirect URI, since anybody can register one."""
+        """Validates the authorization request, and raises `Invalid` if it is faulty.
+
+        Errors are never sent to the redirect URI, because anybody can register any URI.
+        """
         self._request = _Request(query)
         self._mode = query.get("response_mode") or "query"
         try:
@@ -75,7 +77,7 @@ class Consent:
         uri, code = self.redirect_uri, response.body.get("code")
         if self._mode == "form_post":
             return Decision(uri, code, response.body)
-        # Authlib's own URL would turn `app://` into `app:`.
+        # The URL is built here because Authlib would turn `app://` into `app:`.
         separator = "#" if self._mode == "fragment" else "&" if "?" in uri else "?"
         return Decision(uri + separator + urlencode(response.body), code, None)
 
@@ -123,7 +125,10 @@ class _Client(rfc6749.ClientMixin):
         return secrets.compare_digest(digest_of(client_secret), self.app.secret_digest)
 
     def check_endpoint_auth_method(self, method: str, endpoint: str) -> bool:
-        """Refuses `none`, for which Authlib would demand PKCE of every app."""
+        """Accepts only methods with a client secret.
+
+        If the method `none` were accepted, Authlib would require PKCE from every app.
+        """
         return method in _AUTH_METHODS
 
     def check_response_type(self, response_type: str) -> bool:
@@ -200,7 +205,11 @@ class _CodeGrant(rfc6749.AuthorizationCodeGrant[_Client, User, _Code]):
         return issue_token(self.request.client.app, user, scope, self._digest_code())
 
     def _digest_code(self) -> str:
-        """Hashes the verifier too, so that an intercepted code alone cannot revoke the token."""
+        """Returns the digest of the authorization code and the PKCE verifier.
+
+        Reusing a code revokes its token. The verifier is included so that an attacker who has
+        intercepted only the code cannot trigger this.
+        """
         form = self.request.form
         return digest_of(f"{form['code']} {form.get('code_verifier', '')}")
 
@@ -223,7 +232,7 @@ class _ClientCredentialsGrant(rfc6749.ClientCredentialsGrant[_Client, User]):
 
 
 class _OnlyS256(CodeChallenge):
-    SUPPORTED_CODE_CHALLENGE_METHOD = ["S256"]  # noqa: RUF012 as Authlib's
+    SUPPORTED_CODE_CHALLENGE_METHOD = ["S256"]  # noqa: RUF012 Authlib declares it as a list
 
 
 class _Server(rfc6749.AuthorizationServer[_Client, User, Response]):

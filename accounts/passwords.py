@@ -5,7 +5,7 @@ import unicodedata
 from django.contrib.auth.hashers import make_password
 from django.core.exceptions import ValidationError
 
-# In characters of the composed form. The API's contract has no other rule.
+# Counted in characters after NFC normalization. The API does not impose any other password rule.
 MIN_LENGTH, MAX_LENGTH = 7, 128
 
 
@@ -17,7 +17,7 @@ def normalize_password(password: str) -> str:
     """Normalizes to NFC: keyboards send an accented letter as one character or as two.
 
     A password that is too long in any form is returned unchanged, because normalizing takes time
-    quadratic in the length of a run of combining marks: a second for a request's 64 kB.
+    quadratic in the length of a run of combining marks: a 64 kB request would take a second.
     """
     if len(password) > MAX_UNNORMALIZED_LENGTH:
         return password

@@ -7,7 +7,7 @@ from common.errors import Forbidden, Invalid, Malformed, Unauthenticated, no_suc
 from common.permissions import Decision, Rule, may_moderate
 from common.suspension import SUSPENDED_MESSAGE
 
-# Actions that the admin offers to staff, by model. Staff need Django's permission for it, too.
+# Actions that the admin offers to staff, by model. Each also requires the Django permission.
 STAFF_MAY: Mapping[str, Container[str]] = {
     "user": {"view", "change"},  # no deletion, which cannot be undone; staff suspend instead
     "follow": {"view"},
@@ -47,7 +47,10 @@ def confirm_email(*, user_id: int, owner_id: int) -> Decision:
 
 @Rule
 def reset_password(*, has_trusted_email: bool, is_unused: bool) -> Decision:
-    """Allows an unconfirmed address, which may be a stranger's, to reset only an unused account."""
+    """Allows a password reset if the e-mail address is trusted or the account is unused.
+
+    An unconfirmed address may belong to a stranger, who must not gain access to the user's data.
+    """
     return has_trusted_email or is_unused
 
 
@@ -88,7 +91,11 @@ def confirm(*, password_is_right: bool) -> Decision:
 
 @Rule
 def allow_app(*, token_epoch: int | None, epoch: int) -> Decision:
-    """Keeps a revoked access token, which works for a few seconds, from creating a grant."""
+    """Allows a user to authorize an app only with an access token of the current epoch.
+
+    A revoked access token keeps working for a few seconds, and must not create a grant in that
+    time.
+    """
     return token_epoch == epoch or Unauthenticated("the session has ended; log in again")
 
 
@@ -113,7 +120,7 @@ def see_follows(*, viewer_id: int | None, user_id: int, hides_follows: bool) -> 
 def see_user(*, blocked_by: bool) -> Decision:
     """Decides whether the viewer may see a user's profile, and act on the user.
 
-    The error is that of an unknown user, so that nobody learns who blocks them.
+    The error is the same as for an unknown user, so that nobody learns who blocks them.
     """
     return not blocked_by or no_such("user")
 
@@ -130,7 +137,8 @@ def act_on(
 ) -> Decision:
     """Requires both accounts to be active.
 
-    Protective actions, such as blocks, also work on a suspended target, because it may return.
+    Protective actions, such as blocks, also work on a suspended target, because the account may be
+    restored.
     """
     session = use_account.decide(user)
     if session is not True:
@@ -176,7 +184,7 @@ def feature_one_more_tag(*, num_featured: int, limit: int) -> Decision:
     return num_featured < limit or Invalid.of_field("name", message)
 
 
-# Muted words and lists. To others, they do not exist.
+# Muted words and lists. Anybody but the owner gets a 404.
 
 
 @Rule

@@ -1,4 +1,4 @@
-"""The texts of a profile: validation, and the stored form of its fields."""
+"""Validates the texts of a profile, and converts its custom fields to and from stored JSON."""
 
 from collections.abc import Iterable, Sequence
 from typing import TypedDict, Unpack
@@ -15,7 +15,7 @@ from grpc_services.clients.accounts import ProfileField
 from grpc_services.constants import MessagesFrom
 
 MAX_PROFILE_FIELDS = 4
-# The lengths of a custom field's texts, in characters.
+# The maximum lengths of a custom field's name and value, in characters.
 MAX_FIELD_NAME_LENGTH, MAX_FIELD_VALUE_LENGTH = 50, 200
 
 _NOT_VISIBLE_MESSAGE = "must contain a visible character"
@@ -42,7 +42,7 @@ class Profile(TypedDict, total=False):
 
 
 def check_profile(**changes: Unpack[Profile]) -> None:
-    """Raises `Invalid`. Empty texts are valid."""
+    """Validates the given profile texts, and raises `Invalid` on errors. Empty texts are valid."""
     lines = {
         "display_name": [changes.get("display_name", "")],
         "location": [changes.get("location", "")],
@@ -80,7 +80,10 @@ def _check_lines(texts: Iterable[str]) -> str | None:
 
 
 def is_website(text: str) -> bool:
-    """Refuses a user name before the host, which can look like another site."""
+    """Returns whether the text is empty or an acceptable HTTP(S) URL.
+
+    URLs of the form `user@host` are refused, because the user part can imitate another site.
+    """
     if not text:
         return True
     try:

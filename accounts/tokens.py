@@ -1,9 +1,9 @@
-"""Access and refresh tokens, which only accounts can sign.
+"""Access and refresh tokens, which only the accounts service can sign.
 
-Both carry the user, the session epoch and the family: all tokens that descend from one log-in.
-Tokens of older versions carry no family; refreshing one starts a family. `services.refresh_session`
-stores the `jti` of a used refresh token as spent. Its successor's `jti` is derived from it, so that
-the successor is the same however often it is issued.
+Both carry the user, the session epoch and the family, an id that is shared by all tokens that
+descend from one log-in. Tokens from older versions lack a family, and get one when they are
+refreshed. `services.refresh_session` stores the `jti` of a used refresh token as spent. Its
+successor's `jti` is derived from it, so that the successor is the same however often it is issued.
 """
 
 import hashlib
@@ -21,7 +21,8 @@ from accounts.models import EmailState, User
 from common.errors import Unauthenticated
 from common.ids import parse_id
 
-# Rows and revocations outlive their token by this: see `common.http.revocation`.
+# `SpentRefresh` rows and revocations are kept this long after their token expires: see
+# `common.http.revocation`.
 _EXPIRY_MARGIN: timedelta = 3 * settings.SIMPLE_JWT["LEEWAY"]
 
 
@@ -37,7 +38,7 @@ class RefreshClaims:
     epoch: int
     family: str
     jti: str
-    expires_at: datetime  # after which no host accepts the token, whatever its clock
+    expires_at: datetime  # the token's expiry, plus a margin for clock skew between hosts
 
     @property
     def successor_jti(self) -> str:
@@ -59,10 +60,11 @@ def issue(user: User, *, family: str | None = None, jti: str | None = None) -> T
 
 
 def read_refresh(text: str) -> RefreshClaims:
-    """Raises `Unauthenticated` unless it is a refresh token of ours that has not expired."""
+    """Returns a refresh token's claims. Raises `Unauthenticated` if it is invalid or expired."""
     try:
         claims = RefreshToken(text)  # type: ignore[arg-type]
-    except (TokenError, RecursionError):  # a deeply nested header, read before the signature
+    # The header is parsed before the signature is checked, and deep nesting raises RecursionError.
+    except (TokenError, RecursionError):
         raise invalid_token_error() from None
     user_id, epoch = parse_id(str(claims.get("user_id"))), claims.get("epoch")
     family = claims.get("family")
@@ -83,7 +85,7 @@ def _derive(purpose: str, jti: str) -> str:
 
 
 def find_session(text: str) -> str | None:
-    """Returns the rate limiter's name for the session of a valid refresh token."""
+    """Returns the family of a valid refresh token, as the rate-limit key for its session."""
     try:
         return read_refresh(text).family
     except Unauthenticated:
@@ -91,9 +93,7 @@ def find_session(text: str) -> str | None:
 
 
 def latest_refresh_expiry() -> datetime:
-    """Returns when every refresh token issued until now has expired, whatever a host's clock
-    says.
-    """
+    """Returns when all refresh tokens issued so far will have expired, allowing for clock skew."""
     lifetime: timedelta = settings.SIMPLE_JWT["REFRESH_TOKEN_LIFETIME"]
     return timezone.now() + lifetime + _EXPIRY_MARGIN
 

@@ -8,12 +8,12 @@ from common.text.mentions import USERNAME
 _USERNAME_REGEX = re.compile(USERNAME, re.IGNORECASE | re.ASCII)
 
 MAX_LENGTH = 30
-# No mail reaches this domain (RFC 2606), and nobody can register with it.
+# This domain cannot receive mail (RFC 2606), and nobody can register with it.
 PLACEHOLDER_DOMAIN = "@released.invalid"
 
-# Words in the routes, which nobody can register: `/users/me` must never mean a user. An account
-# that is older than the reservation of its name keeps it. A new word refuses registrations that
-# worked before, so add one only if a route would hide the user.
+# Words in the routes, which nobody can register: `/users/me` must never mean a user. Existing
+# accounts keep their names when a word is added. Adding a word rejects registrations that were
+# valid before, so add it only if a route would otherwise shadow the user's URL.
 RESERVED_USERNAMES = frozenset(
     {
         "about",
@@ -91,7 +91,10 @@ RESERVED_USERNAMES = frozenset(
 
 
 def is_username(text: str) -> bool:
-    """Returns whether an account can have this name. A longer run of digits would read as an id."""
+    """Returns whether an account can have this name.
+
+    A name that consists only of digits must be short, so that it cannot be mistaken for an id.
+    """
     return _USERNAME_REGEX.fullmatch(text) is not None and not (
         text.isdigit() and len(text) > MAX_USERNAME_DIGITS
     )
@@ -103,5 +106,5 @@ def is_reserved(username: str) -> bool:
 
 
 def placeholder_email(username: str) -> str:
-    """Fills the unique column of an account without an e-mail address."""
+    """Returns a unique dummy value for the `email` column of an account without an address."""
     return username + PLACEHOLDER_DOMAIN

@@ -1,4 +1,4 @@
-"""The admin of applications, invitations and refused e-mail domains."""
+"""Admin pages for account applications, invitations and refused e-mail domains."""
 
 from collections.abc import Callable
 from functools import partial
@@ -27,7 +27,10 @@ class ApplicationAdmin(LargeTableAdmin):
     actions = ("approve", "refuse", "discard")
 
     def has_change_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
-        """Allows the actions only: saving a form could bring a decided application back."""
+        """Allows the list's actions, but not the change form.
+
+        Saving the form could recreate an application that has been decided in the meantime.
+        """
         return obj is None and super().has_change_permission(request)
 
     @admin.action(description="Approve the selected applications", permissions=["change"])
@@ -61,12 +64,15 @@ class ApplicationAdmin(LargeTableAdmin):
             if user:
                 self.log_addition(request, user, "Approved the application.")
             else:
-                self.log_deletions(request, [application])  # type: ignore[arg-type]  # iterates
+                self.log_deletions(request, [application])  # type: ignore[arg-type]  # any iterable works
         self.message_user(request, f"{count} {outcome}")
 
 
 class AdmissionAdmin(LargeTableAdmin):
-    """An admin for staff who approve applications, so existing groups need no new permission."""
+    """The base of admin pages that are open to staff who may approve applications.
+
+    It reuses that permission, so existing groups do not need a new one.
+    """
 
     def has_view_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
         return self._is_allowed(request, "view")

@@ -1,4 +1,4 @@
-"""Django's admin of groups. A change to a group can end its members' right to invite."""
+"""Extends Django's group admin to withdraw the invitations of staff who lose a permission."""
 
 from typing import Any
 

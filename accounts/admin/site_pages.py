@@ -1,4 +1,4 @@
-"""The admin of the site's pages."""
+"""Admin pages for editing the site's rules, privacy policy and contact page."""
 
 from django.contrib import admin
 

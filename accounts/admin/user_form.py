@@ -39,11 +39,12 @@ def _value_input(row: int) -> forms.CharField:
 
 
 class UserForm(forms.ModelForm):  # type: ignore[type-arg]
-    """Validates as `services.update_profile` does.
+    """Edits a user, with the same validation as `services.update_profile`.
 
-    Carries the values that it was opened with, so that `changed_data` lists only what this member
-    of staff changed. Saving then does not restore a flag or group that somebody else removed while
-    the form was open. A request without these values is compared with the row.
+    The form has its initial values in hidden inputs, so that `changed_data` lists only what this
+    member of staff changed. Saving then does not restore a flag or group that somebody else removed
+    while the form was open. If a request lacks these inputs, its values are compared with the
+    database row.
     """
 
     name_1, value_1 = _name_input(1), _value_input(1)

@@ -1,7 +1,7 @@
-"""The admin of users and follows.
+"""Admin pages for users and follows.
 
-Changes that have events go through `services`.
-Staff suspend accounts. They cannot delete one: see `manage.py delete_account`.
+Changes that publish events go through `services`.
+Staff can suspend accounts but cannot delete them: see `manage.py delete_account`.
 """
 
 import re
@@ -24,7 +24,7 @@ from common.ids import find_named_id
 
 _IDENTITY_FIELDS = ("id", "username", "email", "email_state")
 _ACTIVITY_FIELDS = ("tweets", "followers", "following", "joined", "suspended_at", "last_login")
-# Access to the admin, and permissions in it.
+# The fields that control access to the admin and permissions in it.
 _FLAGS = ("is_staff", "is_superuser")
 _PRIVILEGES = (*_FLAGS, "groups")
 _GROUP_ID_PATTERN = re.compile(r"[0-9]{1,9}")  # the column has 32 bits
@@ -111,7 +111,10 @@ class UserAdmin(LargeTableAdmin):
         return "\n".join(f"{name}: {value}" for name, value in load_fields(user.fields))
 
     def get_fields(self, request: HttpRequest, obj: User | None = None) -> Any:
-        """Replaces the custom fields' inputs on a read-only page, where Django shows them empty."""
+        """Lists the page's fields. A read-only page shows the custom profile fields as text.
+
+        Django would display their form inputs as empty on such a page.
+        """
         if self.has_change_permission(request, obj):
             return self.fields
         return (

@@ -28,7 +28,7 @@ class Invitation(models.Model):
     )
     num_uses = models.PositiveSmallIntegerField("people admitted", default=0, editable=False)
     expires_at = models.DateTimeField("valid until", default=in_a_week, help_text="In UTC.")
-    # a username
+    # the username of the staff member who created the invitation
     created_by = models.CharField(max_length=MAX_LENGTH, editable=False)
 
     def __str__(self) -> str:

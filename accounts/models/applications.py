@@ -14,7 +14,8 @@ MAX_REASON_LENGTH = 500
 class Application(models.Model):
     """A request for an account. It is not a `User`, so no page or service can show it."""
 
-    # in lower case; not unique, or an application would lock the address's owner out
+    # In lower case. It is not unique, so that an application with somebody else's address cannot
+    # prevent the real owner from applying.
     email = models.EmailField(max_length=254, db_index=True)
     username = models.CharField(max_length=MAX_LENGTH)
     # hashed

@@ -22,7 +22,8 @@ class App(models.Model):
     redirect_uris = models.JSONField()
     # the widest scopes that it may request: names from `common.scopes`, separated by spaces
     scope = models.TextField()
-    # An app that has had a token is kept, because apps do not register again
+    # True once a token has been issued. Such an app is never pruned, because clients store their
+    # credentials and do not register again.
     was_used = models.BooleanField(default=False)
 
     class Meta:
@@ -35,7 +36,7 @@ class App(models.Model):
 
 
 class AppCode(models.Model):
-    """A user's consent, until the app exchanges it for a token."""
+    """An OAuth authorization code: a user's consent, until the app exchanges it for a token."""
 
     digest = models.CharField(max_length=64, primary_key=True)
     app = models.ForeignKey(App, models.DO_NOTHING, "+", db_constraint=False, db_index=False)
@@ -63,7 +64,7 @@ class Grant(models.Model):
     )
     epoch = models.IntegerField()
     scope = models.TextField()
-    # exact to about an hour
+    # accurate to about an hour
     used_at = models.DateTimeField()
     # the digest of the code and the PKCE verifier that the token was issued for, or empty
     code_digest = models.CharField(max_length=64, blank=True, db_default="")
@@ -79,7 +80,7 @@ class Grant(models.Model):
 
     @property
     def family(self) -> str:
-        """The family of the access tokens with which a gateway acts for the app."""
+        """The `family` claim of the access tokens with which a gateway acts for the app."""
         return f"grant{self.id}"
 
     @staticmethod

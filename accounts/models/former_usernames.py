@@ -1,4 +1,4 @@
-"""Usernames of deleted accounts. Nobody gets them again, because old mentions lead there."""
+"""Usernames of deleted accounts. They cannot be reused, because old mentions still link to them."""
 
 from hashlib import sha256
 
@@ -6,7 +6,7 @@ from django.db import models
 
 
 class FormerUsername(models.Model):
-    """Only the hash is kept, because the owner asked to be forgotten."""
+    """A deleted account's username. Only a hash is kept, since the owner asked to be forgotten."""
 
     hash = models.CharField(primary_key=True, max_length=64)
 

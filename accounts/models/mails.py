@@ -1,4 +1,4 @@
-"""Mails that wait for the relay."""
+"""Queued mails, which the relay process sends."""
 
 from django.db import models
 from django.utils import timezone
@@ -7,7 +7,10 @@ from accounts.usernames import MAX_LENGTH
 
 
 class QueuedMail(models.Model):
-    """The relay writes the text when it sends the mail, so the table holds no links."""
+    """A mail that is waiting to be sent.
+
+    The relay renders the text when it sends the mail, so secret links are never stored here.
+    """
 
     # a key of `accounts.mails.TEXTS`
     kind = models.CharField(max_length=20)
@@ -18,7 +21,7 @@ class QueuedMail(models.Model):
     created_at = models.DateTimeField(default=timezone.now, db_index=True)
     # the earliest time at which a relay sends it
     try_at = models.DateTimeField(default=timezone.now, db_index=True)
-    # the mail server got it once without confirming it
+    # true if an earlier attempt transmitted the mail, but the mail server did not confirm it
     was_unconfirmed = models.BooleanField(default=False, db_default=False)
 
     def __str__(self) -> str:
@@ -26,7 +29,7 @@ class QueuedMail(models.Model):
 
 
 class Alert(models.Model):
-    """The state of a moderator's mails about waiting work: see `accounts.services.alerts`."""
+    """The schedule of one moderator's mails about pending work: see `accounts.services.alerts`."""
 
     user_id = models.BigIntegerField(primary_key=True)
     # when the newest work arrived

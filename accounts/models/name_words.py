@@ -1,4 +1,7 @@
-"""The words of users' names. For `Words`, PostgreSQL has an index; SQLite reads all users."""
+"""SQL expressions for searching the words of users' names.
+
+PostgreSQL has an index on `Words`. SQLite scans all users instead.
+"""
 
 import json
 from typing import Any
@@ -17,7 +20,11 @@ class Names(models.Func):
 
 
 class FirstWord(models.Func):
-    """A text up to its first space. SQLite uses no index for an expression with parameters."""
+    """The part of a text before its first space.
+
+    The space is a literal in the SQL, because SQLite does not use an index for an expression that
+    has bound parameters.
+    """
 
     template = "substr(%(expressions)s, 1, %(function)s(%(expressions)s || ' ', ' ') - 1)"
     function = "strpos"
@@ -27,7 +34,7 @@ class FirstWord(models.Func):
 
 
 class LastWord(models.Func):
-    """A text after its last space: `rtrim` removes all other characters from the end."""
+    """The part of a text after its last space, which `rtrim` finds by stripping non-spaces."""
 
     template = (
         "substr(%(expressions)s,"
@@ -36,7 +43,9 @@ class LastWord(models.Func):
 
 
 class IsAmong(models.Func):
-    """Works like IN, for thousands of texts. It hides their number, so the planner uses the
+    """Works like IN, but is suitable for thousands of strings.
+
+    They are passed as one JSON parameter. The planner cannot see how many there are, so it uses the
     index.
     """
 
@@ -53,7 +62,10 @@ class IsAmong(models.Func):
 
 
 class Words(models.Func):
-    """A text's words, as PostgreSQL's full-text search stores them. A change needs a new index."""
+    """A text's words, as PostgreSQL's full-text search stores them.
+
+    If this expression changes, the index on it must be rebuilt.
+    """
 
     template = "%(expressions)s"
 

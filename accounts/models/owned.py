@@ -1,6 +1,6 @@
 """Muted words and lists of people, which only their owner sees.
 
-As with relations, no row has a foreign key constraint.
+These tables do not have foreign key constraints: `accounts.models.relations` explains why.
 """
 
 from typing import ClassVar
@@ -22,7 +22,8 @@ class Owned(models.Model):
     user = models.ForeignKey(
         User, on_delete=models.DO_NOTHING, related_name="+", db_constraint=False, db_index=False
     )
-    # These identify the request that created the row. They are empty if it had no key
+    # The next two fields identify the request that created the row. They are empty if the request
+    # did not have an idempotency key.
     idempotency_key = models.TextField(blank=True, default="")
     request_digest = models.TextField(blank=True, default="")
 
@@ -43,7 +44,7 @@ class Filter(Owned):
     contexts = models.TextField()
     # hide or warn
     action = models.TextField()
-    # null means for ever
+    # when the filter expires; null if it never does
     until = models.DateTimeField(null=True, blank=True)
     # the `FilterGroup` whose contexts, action and expiry the filter shares
     group_id = models.BigIntegerField(null=True, blank=True)
@@ -63,7 +64,7 @@ class FilterGroup(Owned):
     """Muted words that apps show under one title. A group may be empty."""
 
     title = models.CharField(max_length=MAX_PHRASE_LENGTH)
-    # as in `Filter`
+    # the next three fields have the same meaning as in `Filter`
     contexts = models.TextField()
     action = models.TextField()
     until = models.DateTimeField(null=True, blank=True)
@@ -75,7 +76,7 @@ class FilterGroup(Owned):
 class FeaturedTag(Owned):
     """A hashtag that apps show on the user's profile."""
 
-    # folded, see `common.text.folding`
+    # with case and accents folded: see `common.text.folding`
     tag = models.TextField()
     # as typed
     name = models.TextField()
@@ -85,7 +86,7 @@ class FeaturedTag(Owned):
 
 
 class PeopleList(Owned):
-    """People whose tweets the user reads together."""
+    """A named list of users, whose tweets the owner reads as a separate timeline."""
 
     name = models.CharField(max_length=MAX_LIST_NAME_LENGTH)
 
@@ -94,7 +95,7 @@ class PeopleList(Owned):
 
 
 class ListMember(Directed):
-    """The target is on a list of the user. The target may be the user."""
+    """Records that `target` is on one of `user`'s lists. Users can be on their own lists."""
 
     list_id = models.BigIntegerField()
 

@@ -1,4 +1,4 @@
-"""The settings of a user that are not part of the profile. Most are for apps."""
+"""The settings of a user that are not part of the profile. Most are for third-party apps."""
 
 from django.db import models
 
@@ -19,7 +19,8 @@ class Preferences(models.Model):
     discoverable = models.BooleanField(default=True)
     # the ids of dismissed suggestions, separated by spaces, newest first
     dismissed_ids = models.TextField(blank=True, default="", db_default="")
-    # The entry of the feed that the user read last, how often that changed, and when.
+    # The read position in the feed: the last entry read, a version that each update increments, and
+    # the time of the last update.
     read_entry_id = models.BigIntegerField(null=True)
     read_version = models.BigIntegerField(default=0)
     read_at = models.DateTimeField(null=True)

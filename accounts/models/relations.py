@@ -1,7 +1,7 @@
 """The relations between users, and the hashtags that they follow.
 
-No row has a foreign key constraint: the row of a deleted account is removed at once, and its
-relations later in batches.
+These tables do not have foreign key constraints, because a deleted account's row is removed at
+once, while its relations are removed later in batches.
 """
 
 from typing import ClassVar
@@ -17,8 +17,8 @@ class Follow(models.Model):
     """One user follows another."""
 
     id = models.BigIntegerField(primary_key=True)
-    # The indexes below serve both sides. Neither side has a foreign key constraint: the row of a
-    # deleted account is removed at once, and its follows later in batches.
+    # The indexes in `Meta` cover both foreign keys. The module's docstring explains why the keys do
+    # not have constraints.
     follower = models.ForeignKey(
         User,
         on_delete=models.DO_NOTHING,
@@ -83,7 +83,7 @@ class Directed(models.Model):
 
 
 class FollowRequest(Directed):
-    """The user asks to follow the target, who is locked."""
+    """The user asks to follow the target, whose account is locked."""
 
     class Meta(Directed.Meta):
         indexes: ClassVar = [
@@ -99,7 +99,7 @@ class Block(Directed):
 class Mute(Directed):
     """The user does not see the target's tweets in timelines."""
 
-    # null means for ever
+    # when the mute expires; null if it never does
     until = models.DateTimeField(null=True, blank=True)
     # also hides the notifications that the target causes
     hides_notifications = models.BooleanField(default=True)
@@ -119,15 +119,15 @@ class Note(Directed):
 
 
 class TagFollow(models.Model):
-    """A user follows a hashtag: its public tweets come into the feed."""
+    """A user follows a hashtag: its public tweets appear in the user's feed."""
 
     id = models.BigIntegerField(primary_key=True)
     user = models.ForeignKey(
         User, on_delete=models.DO_NOTHING, related_name="+", db_constraint=False, db_index=False
     )
-    # folded, see `common.text.folding`
+    # with case and accents folded: see `common.text.folding`
     tag = models.TextField()
-    # as the user wrote it; where it is empty, the tag is shown
+    # as the user wrote it; if it is empty, `tag` is shown instead
     name = models.TextField(blank=True, default="", db_default="")
 
     class Meta:

@@ -1,4 +1,4 @@
-"""Tokens that are refused before they expire, and requests for new passwords."""
+"""Revoked tokens, and password reset requests."""
 
 from django.db import models
 from django.db.models.functions import Now
@@ -8,14 +8,15 @@ from django.utils import timezone
 class SpentRefresh(models.Model):
     """A used or revoked refresh token, or an ended family of refresh tokens.
 
-    If concurrent requests use one token, the request that inserts the row gets the new pair.
+    A family consists of all tokens that descend from one log-in. If concurrent requests use the
+    same token, the request that inserts the row gets the new pair of tokens.
     """
 
     # the token's `jti`, or the `family_key` of a family
     jti = models.CharField(primary_key=True, max_length=64)
-    # by the database's clock, which is also the one that measures the age
+    # set by the database's clock, because the row's age is also measured by that clock
     spent_at = models.DateTimeField(db_default=Now())
-    # the token, or the family's last token, has expired by then: the row can be deleted
+    # when the token, or the family's last token, expires; the row can be deleted after that
     expires_at = models.DateTimeField(db_index=True)
 
     def __str__(self) -> str:
@@ -35,7 +36,7 @@ class Revocation(models.Model):
     # the member of the Redis set, built by `user_member` or `family_member` in
     # `common.http.revocation`
     member = models.CharField(primary_key=True, max_length=64)
-    # the last of the tokens has expired by then: the row can be deleted
+    # when the last of the revoked tokens expires; the row can be deleted after that
     expires_at = models.DateTimeField(db_index=True)
 
     def __str__(self) -> str:
@@ -43,9 +44,9 @@ class Revocation(models.Model):
 
 
 class ResetRequest(models.Model):
-    """Somebody forgot the password of the account with this e-mail address, if there is one.
+    """A password reset request for an e-mail address, which may not belong to any account.
 
-    The row lasts until the link is mailed: see `services.recovery`.
+    The row is kept until the link is mailed: see `services.recovery`.
     """
 
     # in lower case
@@ -53,7 +54,7 @@ class ResetRequest(models.Model):
     asked_at = models.DateTimeField(default=timezone.now)
     # the earliest time at which a relay mails the link
     try_at = models.DateTimeField(default=timezone.now, db_index=True)
-    # the mail server got it once without confirming it
+    # true if an earlier attempt transmitted the mail, but the mail server did not confirm it
     was_unconfirmed = models.BooleanField(default=False, db_default=False)
 
     def __str__(self) -> str:

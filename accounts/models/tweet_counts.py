@@ -5,9 +5,9 @@ MAX_KEY_LENGTH = 64
 
 
 class TweetCount(models.Model):
-    """An applied increment of `num_tweets`. Its key makes repeated calls count once."""
+    """A change that was applied to `User.num_tweets`. Its key prevents applying it twice."""
 
-    # the caller's idempotency key; tweets' worker sends `tweet.created:<tweet id>` or
+    # the caller's idempotency key; the tweets service's worker sends `tweet.created:<tweet id>` or
     # `tweet.deleted:<tweet id>`
     key = models.CharField(primary_key=True, max_length=MAX_KEY_LENGTH)
     user_id = models.BigIntegerField()

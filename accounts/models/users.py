@@ -1,4 +1,4 @@
-"""Accounts."""
+"""The user model, with its queryset and manager."""
 
 import re
 from collections.abc import Collection
@@ -35,12 +35,12 @@ _SEPARATOR_PATTERN = f"[{re.escape(SEPARATORS)}]"
 
 
 class EmailState(models.TextChoices):
-    # Links for forgotten passwords go to confirmed and to assumed addresses.
+    # Password reset links are sent to addresses in the states CONFIRMED and ASSUMED.
     CONFIRMED = "confirmed"
     # The account predates e-mail confirmation, or a command created it.
     ASSUMED = "assumed"
     UNCONFIRMED = "unconfirmed"
-    # The address's owner took it off the account: see `accounts.usernames.placeholder_email`.
+    # The address's owner removed it from the account: see `accounts.usernames.placeholder_email`.
     RELEASED = "released"
 
 
@@ -50,7 +50,7 @@ class Bytewise(Func):
     template = '%(expressions)s COLLATE "C"'
 
     def as_sqlite(self, compiler: Any, connection: Any, **context: Any) -> Any:
-        """SQLite compares bytes by default."""
+        """Omits the collation, because SQLite compares bytes by default."""
         return super().as_sql(compiler, connection, template="%(expressions)s", **context)
 
 
@@ -83,8 +83,8 @@ class UserQuerySet(models.QuerySet["User"]):
     def lock(self, *ids: int) -> dict[int, "User"]:
         """Locks the users' rows until the transaction ends, and returns the existing users by id.
 
-        Every transaction that locks several users calls this: one order of locking (by id) excludes
-        deadlocks.
+        Every transaction that locks several users calls this method. Always locking in the order of
+        ids prevents deadlocks.
         """
         rows = self.select_for_update(no_key=True).filter(id__in=ids).order_by("id")
         return {user.id: user for user in rows}
@@ -93,7 +93,8 @@ class UserQuerySet(models.QuerySet["User"]):
         """Matches the start of the username, ignoring case.
 
         The range lets the unique index serve the query in any collation, since no ASCII name sorts
-        after a run of z. The pattern removes the other names in the range.
+        after a run of z. The `startswith` condition then removes the names in that range that lack
+        the prefix.
         """
         low = prefix.lower()
         return self.alias(lower_username=Lower("username")).filter(
@@ -110,7 +111,10 @@ class UserQuerySet(models.QuerySet["User"]):
         )
 
     def with_words(self, text: str, *, uses_index: bool = True) -> "UserQuerySet":
-        """Matches if each word begins a word of the username or display name, ignoring case."""
+        """Matches if each word of `text` is a prefix of a word in the user's names.
+
+        It searches the username and the display name, ignoring case.
+        """
         prefixes = [word for word in re.split(_SEPARATOR_PATTERN, text) if word]
         # A single letter matches too much of the index, and symbols are not in it.
         if not re.search(r"[^\W_][^ ._-]", text):
@@ -123,7 +127,7 @@ class UserQuerySet(models.QuerySet["User"]):
         return users
 
     def containing(self, text: str) -> "UserQuerySet":
-        """Matches anywhere in the username or display name. No index serves it."""
+        """Matches anywhere in the username or display name. This cannot use an index."""
         return self.alias(names=_NAMES).filter(names__iregex=re.escape(text))
 
 
@@ -137,7 +141,10 @@ class UserManager(BaseUserManager["User"].from_queryset(UserQuerySet)):  # type:
         return user
 
     def create_superuser(self, username: str, email: str, password: str, **_: Any) -> "User":
-        """Raises `ValidationError` for a username or address that registration refuses."""
+        """Creates a superuser.
+
+        Raises `ValidationError` for a username or e-mail address that registration would refuse.
+        """
         if self.is_taken(username):
             raise ValidationError(f"username: {username} is taken; choose another")
         if self.with_email(email).exists():
@@ -156,56 +163,56 @@ class UserManager(BaseUserManager["User"].from_queryset(UserQuerySet)):  # type:
 
 
 class User(AbstractBaseUser, PermissionsMixin):
-    """An account. A deletion deletes the row at once, the account's follows in the background."""
+    """An account. On deletion, the row is removed at once and its follows in the background."""
 
     id = models.BigIntegerField(primary_key=True)
-    # unique ignoring case; shown to the account itself only
+    # unique ignoring case; shown only to the account's owner
     email = models.EmailField(max_length=254)
     email_state = models.CharField(
         max_length=11, choices=EmailState, default="assumed", db_default="assumed"
     )
-    # replaces `email` when it is confirmed; not unique
+    # a pending address, which replaces `email` once it is confirmed; not unique
     new_email = models.EmailField(max_length=254, blank=True, default="", db_default="")
     # unique ignoring case; shown as typed
     username = models.CharField(max_length=MAX_LENGTH)
-    # free text; where it is empty, the username is shown
+    # free text; if it is empty, the username is shown
     display_name = models.CharField(max_length=50, blank=True)
     bio = models.CharField(max_length=160, blank=True)
     website = models.CharField(max_length=200, blank=True, default="", db_default="")
     location = models.CharField(max_length=30, blank=True, default="", db_default="")
     # up to four pairs of a name and a value, as a JSON array of arrays
     fields = models.TextField(blank=True, default="", db_default="")
-    # copies of the profile images, as JSON: see `grpc_services.clients.media`
+    # copies of the profile images' metadata, as JSON: see `grpc_services.clients.media`
     avatar = models.TextField(blank=True, default="", db_default="")
     header = models.TextField(blank=True, default="", db_default="")
-    # approves its followers
+    # true if new followers need the user's approval
     locked = models.BooleanField(default=False, db_default=False)
-    # was unlocked, and not all of its open requests are accepted yet
+    # true from when the account is unlocked until all pending follow requests are accepted
     unlocking = models.BooleanField(default=False, db_default=False)
-    # only the user itself sees its followers and follows; their numbers stay public
+    # hides the lists of followers and followed users from others; the counts remain public
     hides_follows = models.BooleanField(default=False, db_default=False)
-    # the user declares that a program writes its tweets
+    # the user declares that a program writes the account's tweets
     bot = models.BooleanField(default=False, db_default=False)
-    # the users who may start a chat with this one: see `grpc_services.constants.MessagesFrom`
+    # who may start a chat with this user: see `grpc_services.constants.MessagesFrom`
     messages_from = models.CharField(max_length=9, default="everyone", db_default="everyone")
-    # posted minus deleted tweets, updated by tweets' worker; briefly negative if a deletion is
-    # counted before its creation
+    # posted minus deleted tweets, updated by the tweets service's worker; briefly negative if a
+    # deletion is counted before its creation
     num_tweets = models.BigIntegerField(default=0)
     # the day of the newest tweet that `num_tweets` has counted, in UTC; deletions don't change it
     last_tweeted_on = models.DateField(null=True, blank=True)
-    # rows of Follow with this user as `following`; updated in the transaction that writes the row
+    # the number of `Follow` rows with this user as `following`; updated in the same transaction
     num_followers = models.BigIntegerField(default=0)
-    # rows of Follow with this user as `follower`
+    # the number of `Follow` rows with this user as `follower`
     num_following = models.BigIntegerField(default=0)
-    # incremented under the row's lock by each follow and unfollow by this user: it orders them,
-    # which clocks of several hosts cannot
+    # Incremented under the row's lock whenever this user follows or unfollows. It gives these
+    # changes a reliable order, which timestamps from different hosts cannot do.
     follows_version = models.BigIntegerField(default=0, db_default=0)
     created_at = models.DateTimeField(default=timezone.now)
     # when staff suspended the account; null while it is active
     suspended_at = models.DateTimeField(null=True, blank=True)
-    # has a `Restriction` that keeps it out of search, trends and public lists
+    # true if a `Restriction` keeps the account out of search, trends and public lists
     limited = models.BooleanField(default=False, db_default=False)
-    # incremented to end all sessions: tokens carry the epoch, and lower ones are invalid
+    # incremented to end all sessions: a token that carries a lower epoch is invalid
     session_epoch = models.IntegerField(default=0)
     # may sign in to the admin
     is_staff = models.BooleanField(default=False)
@@ -259,12 +266,15 @@ class User(AbstractBaseUser, PermissionsMixin):
         )
 
     def check_password(self, raw_password: str | None) -> bool:
-        """Every way of logging in calls this, so it also refuses the demo's public password."""
+        """Checks the password, and refuses the public demo password unless DEMO_LOGINS is on.
+
+        That rule is here because every way of logging in calls this method.
+        """
         is_correct = self._matches_password(raw_password)
         return is_correct and (settings.DEMO_LOGINS or not self.has_public_password)
 
     def _matches_password(self, raw_password: str | None) -> bool:
-        """Tries the composed form, then the password as typed, which older hashes may hold.
+        """Tries the password in Unicode composed form, then as typed, as older hashes require.
 
         Rehashes a correct password whose hash has an old form or cost. A wrong password that is not
         typed in composed form costs two hashes.
@@ -286,7 +296,7 @@ class User(AbstractBaseUser, PermissionsMixin):
             self.password = encoded
 
     def get_session_auth_hash(self) -> str:
-        """Includes the epoch, so that ending all sessions ends the admin's, too."""
+        """Adds the epoch to Django's hash, so that ending all sessions also ends admin sessions."""
         text = f"{self.session_epoch} {self.password}"
         return salted_hmac("accounts.User", text, algorithm="sha256").hexdigest()
 
@@ -306,7 +316,7 @@ class User(AbstractBaseUser, PermissionsMixin):
 
     @property
     def is_moderator(self) -> bool:
-        """Whether the queue of reports is open to this account. It queries only for staff."""
+        """Whether this account may view the queue of reports. Only staff cause a database query."""
         return self.is_staff and self.has_perm("moderation.view_case")
 
     @property

@@ -22,8 +22,8 @@ from operations.declaring import NoToken, SignedIn, operation
 def list_apps(caller: SignedIn) -> Json:
     """List the apps that may use my account.
 
-    The most recently allowed app comes first. An account has 100 tokens at most, so the list has no
-    pages.
+    The most recently allowed app comes first. An account has 100 tokens at most, so the list is not
+    paginated.
     """
     grants: dict[int, list[Grant]] = {}
     for grant in selectors.select_grants(caller.viewer_id).order_by("-id"):
@@ -94,7 +94,7 @@ def issue_app_token(caller: NoToken, parameters: dict[str, str], authorization: 
     counts_for=lambda body: digest_of(str(body.get("token"))),
 )
 def open_app_session(caller: NoToken, token: str) -> Json:
-    """Exchanges an app's token for an access token, which the gateway must keep to itself."""
+    """Exchanges an app's token for an access token, which the gateway must never reveal."""
     grant, access_token = services.open_app_session(token)
     return {"token": access_token, "scopes": grant.scope.split(), "app": _serialize_app(grant.app)}
 

@@ -1,4 +1,4 @@
-"""Suggested users, users by name, and hashtags to follow."""
+"""Operations that suggest users, search users by name, and follow hashtags."""
 
 from accounts import selectors, serializers, services
 from accounts.examples import user_with_relation
@@ -80,8 +80,8 @@ def search_people(
 def follow_tag(caller: SignedIn, tag: str) -> Json:
     """Follow a hashtag.
 
-    Its public tweets, old and new, come into your feed. Case and accents do not matter. You can
-    follow 100 hashtags.
+    Its public tweets, old and new, appear in your feed. Case and accents do not matter. You can
+    follow up to 100 hashtags.
     """
     folded_tag = require_hashtag(tag)
     services.follow_tag(user_id=caller.viewer_id, tag=folded_tag, name=tag)

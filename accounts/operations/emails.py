@@ -1,4 +1,4 @@
-"""The account's e-mail address."""
+"""Operations that read, change and confirm the account's e-mail address."""
 
 from accounts import selectors, serializers, services
 from accounts.examples import ACCOUNT, TOKENS
@@ -39,8 +39,8 @@ def get_email(caller: SignedIn) -> Json:
 def change_email(caller: SignedIn, email: str, password: str) -> Json:
     """Change my e-mail address.
 
-    The new address gets a link, and the old one stays until that is confirmed. A wrong `password`
-    is a 403.
+    A confirmation link is sent to the new address. The old address remains in use until the new one
+    is confirmed. A wrong `password` results in a 403.
     """
     user = services.change_email(
         user_id=caller.viewer_id, email=email, password=password, ip_address=caller.address
@@ -63,7 +63,7 @@ def cancel_email_change(caller: SignedIn) -> Json:
 def resend_confirmation(caller: SignedIn) -> None:
     """Get a link that confirms my e-mail address.
 
-    It goes to the new address if a change is pending.
+    The link is sent to the new address if a change is pending.
     """
     services.resend_confirmation(user_id=caller.viewer_id, ip_address=caller.address)
 
@@ -98,6 +98,7 @@ def confirm_email(caller: SignedIn, link: str) -> Json:
 def release_email(caller: NoToken, link: str) -> None:
     """Take my e-mail address off somebody else's account.
 
-    Works while that account has not confirmed it. `POST /users/forgot` mails the link.
+    This works only while that account has not confirmed the address. `POST /users/forgot` mails the
+    link.
     """
     services.release_email(link=link)

@@ -1,4 +1,4 @@
-"""Muted words."""
+"""Operations on muted words, which the API calls filters."""
 
 from typing import Any, Unpack
 
@@ -47,8 +47,9 @@ def create_filter(
 ) -> Json:
     """Mute a word or phrase.
 
-    The phrase is matched against the text, the warning, the alt texts and the poll of a tweet and
-    of the tweet that it quotes. Your own tweets are never filtered. You can mute 200.
+    The phrase is matched against the text, the content warning, the alt texts and the poll of a
+    tweet and of the tweet that it quotes. Your own tweets are never filtered. You can mute up to
+    200 words or phrases.
     """
     return _filter_response(
         services.create_filter(user_id=caller.viewer_id, key=idempotency_key, **fields)
@@ -80,7 +81,7 @@ def get_filter(caller: SignedIn, filter_id: str) -> Json:
 def update_filter(caller: SignedIn, filter_id: str, **fields: Unpack[FilterFields]) -> Json:
     """Change a muted word.
 
-    Fields that are left out stay as they are.
+    Fields that are left out keep their values.
     """
     id = require_id(filter_id, "filter")
     return _filter_response(
@@ -104,7 +105,7 @@ def list_filter_groups(caller: SignedIn) -> Json:
 
 @operation("POST", internal=True, scope="write", body=serializers.FilterGroupBody)
 def save_filter_group(caller: SignedIn, /, group_id: str | None = None, **fields: Any) -> Json:
-    """Updates a group, or creates one if there is no id. Omitted fields and phrases are kept."""
+    """Updates a group, or creates one without `group_id`. Omitted fields and phrases are kept."""
     id = None if group_id is None else require_id(group_id, "filter")
     return {
         "group": _serialize_group(

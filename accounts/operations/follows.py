@@ -30,9 +30,9 @@ _FOLLOW_EXAMPLE = example(serializers.FOLLOW)
 def follow(caller: SignedIn, following_id: str) -> Json:
     """Follow a user.
 
-    The request is idempotent. A locked account must accept the request first: then `message` is
-    `requested` and `follow` is null. An account may follow a limited number of users (7,500 unless
-    the operator changes it); beyond that, the response is a 422.
+    The request is idempotent. If the account is locked, it must approve you first: in that case
+    `message` is `requested` and `follow` is null. An account may follow a limited number of users
+    (7,500 unless the operator changes it); beyond that, the response is a 422.
     """
     target_id = require_id(following_id, "user")
     row = services.follow(follower_id=caller.viewer_id, following_id=target_id)
@@ -45,7 +45,7 @@ def follow(caller: SignedIn, following_id: str) -> Json:
 def unfollow(caller: SignedIn, following_id: str) -> None:
     """Unfollow a user.
 
-    Also withdraws a request.
+    This also withdraws a pending follow request.
     """
     target_id = require_id(following_id, "user")
     services.unfollow(follower_id=caller.viewer_id, following_id=target_id)
@@ -60,8 +60,8 @@ def unfollow(caller: SignedIn, following_id: str) -> None:
 def follow_user(caller: SignedIn, name: str) -> Json:
     """Follow a user, and get the user.
 
-    `name` is an id or a username. For a locked account, `relation.requested` is true until it
-    accepts.
+    `name` is an id or a username. For a locked account, `relation.requested` is true until the
+    account accepts your request.
     """
     return act_on_user(
         lambda user_id, target_id: services.follow(follower_id=user_id, following_id=target_id),
@@ -74,7 +74,8 @@ def follow_user(caller: SignedIn, name: str) -> Json:
 def unfollow_user(caller: SignedIn, name: str) -> Json:
     """Unfollow a user, and get the user.
 
-    `name` is an id or a username. Also withdraws a request. Unfollowing twice is the same as once.
+    `name` is an id or a username. This also withdraws a pending follow request. The request is
+    idempotent.
     """
 
     def write(user_id: int, target_id: int) -> None:
@@ -151,8 +152,8 @@ def list_followers_of(
 ) -> Json:
     """List a user's followers.
 
-    The newest follow comes first. The list is empty if the user hides it, and leaves out users who
-    hide theirs.
+    The newest follow comes first. The list is empty if the user hides their follows. Other users
+    who hide their follows are left out.
     """
     return _list_follows_of("follower_id", caller, name, cursor, limit)
 
@@ -163,8 +164,8 @@ def list_following_of(
 ) -> Json:
     """List the users that a user follows.
 
-    The newest follow comes first. The list is empty if the user hides it, and leaves out users who
-    hide theirs.
+    The newest follow comes first. The list is empty if the user hides their follows. Other users
+    who hide their follows are left out.
     """
     return _list_follows_of("following_id", caller, name, cursor, limit)
 

@@ -1,4 +1,4 @@
-"""Lists of people. The feed service serves their tweets."""
+"""Operations on lists of people. The timeline of a list comes from the feed service."""
 
 from collections.abc import Sequence
 
@@ -57,7 +57,7 @@ def list_lists(
 def create_list(caller: SignedIn, name: str, idempotency_key: str | None = None) -> Json:
     """Make a list of people.
 
-    Only you see it. You can have 50.
+    Only you can see the list. You can have up to 50 lists.
     """
     return _list_response(
         services.create_list(user_id=caller.viewer_id, name=name, key=idempotency_key)
@@ -130,8 +130,8 @@ def list_members(
 def add_member(caller: SignedIn, list_id: str, name: str) -> Json:
     """Add a user to a list.
 
-    `name` is an id or a username. You need not follow the user, who is not notified. A list holds
-    500 people. A block takes both users off each other's lists.
+    `name` is an id or a username. You need not follow the user, who is not notified. A list can
+    have up to 500 members. A block removes both users from each other's lists.
     """
     return act_on_user(services.add_member, caller, name, list_id=require_id(list_id, "list"))
 

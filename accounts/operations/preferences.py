@@ -1,4 +1,7 @@
-"""Settings for gateways: `discoverable`, and apps' defaults, position and featured hashtags."""
+"""Internal operations on a user's preferences, for `web` and `mastodon_api`.
+
+They cover `discoverable`, posting defaults, the read position in the feed, and featured hashtags.
+"""
 
 from accounts import selectors, serializers, services
 from common.errors import Invalid, NotFound
@@ -28,7 +31,7 @@ def get_account_with_preferences(caller: SignedIn) -> Json:
 
 
 def _serialize_preferences(user: User, preferences: Json) -> Json:
-    """Narrows the default visibility of a locked account to its followers."""
+    """Returns the preferences. A locked account's default visibility is at most `followers`."""
     return preferences | {
         "visibility": narrowest(preferences["visibility"], FOLLOWERS if user.locked else PUBLIC)
     }
@@ -42,7 +45,7 @@ def update_preferences(caller: SignedIn, /, **changes: str | bool | None) -> Non
 
 @operation("GET", internal=True, scope="read")
 def get_position(caller: SignedIn) -> Json:
-    """Returns the place in the feed up to which the user has read, if an app has saved one."""
+    """Returns the user's read position in the feed, if an app has saved one."""
     preferences = selectors.get_preferences(caller.viewer_id)
     if preferences.read_at is None:
         return {"position": None}

@@ -15,8 +15,8 @@ from operations.declaring import SignedIn
 def block(caller: SignedIn, name: str) -> Json:
     """Block a user.
 
-    `name` is an id or a username. Neither of you sees the other then, and you no longer follow each
-    other. The user is not notified.
+    `name` is an id or a username. After a block, neither of you can see the other, and any follows
+    between you are removed. The user is not notified.
     """
     return act_on_any_user(services.block, caller, name)
 
@@ -65,7 +65,7 @@ def unmute(caller: SignedIn, name: str) -> Json:
 def write_note(caller: SignedIn, name: str, note: str) -> Json:
     """Write a note about a user.
 
-    `name` is an id or a username. Only you can read it, in the user's `relation`.
+    `name` is an id or a username. Only you can read the note, in the user's `relation`.
     """
     return act_on_any_user(services.write_note, caller, name, note=note)
 
@@ -88,7 +88,7 @@ def remove_follower(caller: SignedIn, name: str) -> Json:
 def accept_request(caller: SignedIn, name: str) -> Json:
     """Accept a request to follow me.
 
-    `name` is an id or a username. The response is a 404 if the user does not ask to follow you.
+    `name` is an id or a username. The response is a 404 if the user has not asked to follow you.
     """
     return act_on_user(services.accept_request, caller, name)
 

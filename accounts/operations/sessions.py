@@ -1,4 +1,4 @@
-"""Registration, log-in, refresh and log-out; the password."""
+"""Operations for registration, log-in, token refresh, log-out and passwords."""
 
 from accounts import serializers, services, tokens
 from accounts.examples import ACCOUNT, TOKENS
@@ -12,7 +12,10 @@ _CREDENTIALS = {"email": "alice@example.com", "password": "pass123"}
 
 
 def _find_session(body: Json) -> str | None:
-    """Returns the session to rate-limit by, so that users behind one IP address share no limit."""
+    """Returns the refresh token's session, which is used as the rate-limit key.
+
+    Otherwise all users behind one IP address would share a single rate limit.
+    """
     refresh = body.get("refresh")
     return tokens.find_session(refresh) if isinstance(refresh, str) else None
 
@@ -41,9 +44,9 @@ def register(
 ) -> Json:
     """Register.
 
-    Where registration is by approval, the response is a 202 without tokens. Where it is closed, the
-    response is a 403. `GET /site` says which it is. An `invitation` admits you at once in both
-    cases.
+    If registration requires approval, the response is a 202 without tokens. If registration is
+    closed, the response is a 403. `GET /site` returns the registration mode. An `invitation` admits
+    you at once in both cases.
     """
     session = services.register(
         email=email,
@@ -70,7 +73,7 @@ def register(
 def log_in(caller: NoToken, email: str, password: str) -> Json:
     """Log in.
 
-    The field `email` takes the username, too.
+    The field `email` also accepts a username.
     """
     return _serialize_session(
         services.log_in(email=email, password=password, ip_address=caller.address)
@@ -109,8 +112,8 @@ def log_in_suspended(caller: NoToken, email: str, password: str) -> Json:
 def refresh_session(caller: NoToken, refresh: str) -> Json:
     """Get a new pair of tokens.
 
-    Spends the refresh token. The same request within 30 seconds gets the same successor, while that
-    is unspent. Any other use of a spent token ends its session.
+    A refresh token can be used once. Repeating the request within 30 seconds returns the same new
+    refresh token, provided that the new token is still unused. Any other reuse ends the session.
     """
     return serialize_tokens(services.refresh_session(refresh=refresh))
 
@@ -126,7 +129,7 @@ def refresh_session(caller: NoToken, refresh: str) -> Json:
 def log_out(caller: NoToken, refresh: str) -> None:
     """Log out.
 
-    Ends the session of the refresh token, with its access tokens.
+    Ends the session of the refresh token, and revokes the session's access tokens.
     """
     services.log_out(refresh=refresh)
 
@@ -154,7 +157,7 @@ def hello(caller: SignedIn) -> Json:
 def change_password(caller: SignedIn, password: str, new_password: str) -> None:
     """Change the password.
 
-    Ends all sessions, the current one included. A wrong `password` is a 403.
+    Ends all sessions, the current one included. A wrong `password` results in a 403.
     """
     services.change_password(
         user_id=caller.viewer_id,

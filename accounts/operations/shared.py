@@ -1,4 +1,4 @@
-"""Decorators and helpers that the operations on other users share."""
+"""Decorators and helpers shared by the operations that act on other users or list them."""
 
 from collections.abc import Callable
 from typing import Any, Unpack

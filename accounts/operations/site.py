@@ -1,4 +1,4 @@
-"""Facts about the site, for newcomers and for moderators."""
+"""Operations that return the site's rules and totals, and the size of the moderation queue."""
 
 from django.conf import settings
 
@@ -51,5 +51,5 @@ def count_waiting(caller: SignedIn) -> Json:
 
 @operation("GET", internal=True, scope="read", is_counted=False)
 def count_totals(caller: NoToken) -> Json:
-    """Returns the numbers of accounts and tweets, up to an hour old."""
+    """Returns the numbers of accounts and tweets, which are cached for an hour."""
     return selectors.count_totals()

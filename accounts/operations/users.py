@@ -1,4 +1,4 @@
-"""Profiles: the viewer's own account, and every user's."""
+"""Operations on the caller's own account and on other users' profiles."""
 
 from typing import Unpack
 
@@ -57,8 +57,8 @@ def update_profile(caller: SignedIn, **changes: Unpack[Profile]) -> Json:
 def delete_account(caller: SignedIn, password: str) -> None:
     """Delete my account.
 
-    Also deletes the account's tweets. The body holds the account's `password`; a wrong one is a
-    403.
+    Also deletes the account's tweets. The body must contain the account's `password`. A wrong
+    password results in a 403.
     """
     services.delete_account(user_id=caller.viewer_id, password=password, ip_address=caller.address)
 
@@ -95,9 +95,9 @@ def get_user(caller: OptionalAuth, name: str, with_suspended: str = "false") -> 
 def look_up_users(caller: OptionalAuth, ids: str = "", usernames: str = "") -> bytes:
     """Look up several users.
 
-    Returns each user once, in the short form of a tweet's author: first those of `ids`, then those
-    of `usernames`, in the order given. Leaves out unknown and suspended users, those whom you
-    block, and those who block you.
+    Returns each user once, in the short form of a tweet's author: first the users in `ids`, then
+    the users in `usernames`, in the order given. Leaves out unknown and suspended users, users whom
+    you block, and users who block you.
     """
     user_ids = list(dict.fromkeys([*read_ids(ids), *_find_ids(usernames)]))
     people = load_people(user_ids, viewer_id=caller.viewer_id, needs_all=True)
@@ -121,13 +121,19 @@ def look_up_profiles(caller: OptionalAuth, ids: list[str]) -> Json:
     returns=responses.UserList,
 )
 def get_public_profiles(caller: NoToken, ids: list[str]) -> Json:
-    """Returns the profiles of another response's authors, as an anonymous visitor sees them."""
+    """Returns profiles as an anonymous visitor sees them.
+
+    Gateways call this to get the full profiles of the authors in another operation's response.
+    """
     return {"users": list(map(serialize_user, selectors.get_users(list(map(int, ids))).values()))}
 
 
 @operation("GET", internal=True, scope="read")
 def count_follow_requests(caller: SignedIn) -> Json:
-    """Exists only for gateways of format 4, which call it during an upgrade."""
+    """Counts the caller's pending follow requests.
+
+    Only gateways from a release with data format 4 call this, during an upgrade.
+    """
     return {"num_requests": selectors.count_requests(caller.viewer_id)}
 
 

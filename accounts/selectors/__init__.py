@@ -1,4 +1,4 @@
-"""Reads of accounts. The number of queries does not grow with a batch or a page."""
+"""Read queries of the accounts service. Their number does not grow with the batch or page size."""
 
 from accounts.selectors.apps import get_grant, select_grants
 from accounts.selectors.counters import find_follow_drift, follow_drift, list_num_tweets

@@ -9,13 +9,14 @@ from common.errors import Unauthenticated
 
 
 def digest_of(secret: str) -> str:
-    """Hashes a secret. The secrets are random, so they need no slow hash."""
+    """Hashes a secret. The secrets are random, so a slow password hash is not needed."""
     return sha256(secret.encode()).hexdigest()
 
 
 def get_grant(token: str) -> Grant:
-    """Returns the token's grant with its app and user. Raises `Unauthenticated` unless the token is
-    valid.
+    """Returns the grant for an app's token, with its app and user.
+
+    Raises `Unauthenticated` if the token is not valid.
     """
     is_valid = Q(user=None) | Q(epoch=F("user__session_epoch"), user__suspended_at=None)
     grant = (

@@ -16,7 +16,7 @@ def get_contacts(viewer_id: int, user_ids: Collection[int]) -> dict[int, Contact
     rows = User.objects.filter(id__in=user_ids).values_list("id", "suspended_at", "messages_from")
     users = list(rows)
     relations = get_relations(viewer_id, user_ids)
-    # A deleted account's blocks are deleted later, and count for nothing until then.
+    # A deleted account's blocks are removed in the background, and are ignored until then.
     blocked_at = _get_block_times(viewer_id, [id for id, *_ in users if relations[id].is_blocked])
     allowed_senders = {id: senders for id, suspended_at, senders in users if suspended_at is None}
     return {
@@ -31,7 +31,7 @@ def get_contacts(viewer_id: int, user_ids: Collection[int]) -> dict[int, Contact
 
 
 def _get_block_times(viewer_id: int, user_ids: Collection[int]) -> dict[int, datetime]:
-    """Returns when each block began. For a mutual block, the earlier time counts."""
+    """Returns when each block began. For a mutual block, the earlier time is used."""
     blocks = Block.objects.filter(
         Q(user_id=viewer_id, target_id__in=user_ids) | Q(user_id__in=user_ids, target_id=viewer_id)
     )

@@ -1,4 +1,4 @@
-"""The stored counters, and how they differ from the rows."""
+"""Reads the users' stored counters, and finds drift: counters that disagree with the rows."""
 
 from collections.abc import Sequence
 
@@ -13,8 +13,9 @@ from common.http.pagination import Page, cut_page
 def find_follow_drift(*, after_id: int = 0, limit: int = 1000) -> Page[Drift]:
     """Compares the follow counters of a page of users with the rows, in three queries.
 
-    `limit` counts users; `next` is an `after_id`. A follow that commits between the queries looks
-    like drift: `services.repair_follow_counters` rechecks under a lock.
+    `limit` is the number of users to check. Pass the page's `next` as `after_id` to continue. A
+    follow that commits between the queries looks like drift, so `services.repair_follow_counters`
+    rechecks under a lock.
     """
     users = models.User.objects.filter(id__gt=after_id).order_by("id")
     page = cut_page(list(users[: limit + 1]), limit, key=lambda user: user.id)
@@ -31,7 +32,7 @@ def follow_drift(users: Sequence[models.User]) -> list[Drift]:
 
 
 def list_num_tweets(*, after_id: int, limit: int) -> list[tuple[int, int]]:
-    """Returns the ids of the next users, each with its stored `num_tweets`."""
+    """Returns the user ids above `after_id`, each with its stored `num_tweets`."""
     users = models.User.objects.filter(id__gt=after_id).order_by("id")
     return list(users.values_list("id", "num_tweets")[:limit])
 

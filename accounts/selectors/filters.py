@@ -29,10 +29,10 @@ def as_filter(row: models.Filter) -> Filter:
 
 
 def get_filter(filter_id: int, *, user_id: int) -> models.Filter:
-    """Raises `NotFound` unless the user owns the filter."""
+    """Returns one of the user's unexpired filters, or raises `NotFound`."""
     row = _unexpired_filters().filter(id=filter_id).first()
     permissions.use_filter.check(user_id=user_id, owner_id=row.user_id if row else None)
-    assert row is not None  # the rule refuses None
+    assert row is not None  # the permission check has raised otherwise
     return row
 
 

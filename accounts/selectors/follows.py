@@ -17,13 +17,13 @@ from common.http.pagination import Page, cut_page
 from common.ids import MAX_ID
 from grpc_services.clients.accounts import MAX_TAGS, Follow
 
-# The side of a follow on which a list's users are.
+# The column of `Follow` that contains the users to list: the followers or the followed users.
 Side = Literal["follower_id", "following_id"]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ListedFollow:
-    """A follow, and the user on the listed side of it."""
+    """An item in a list of followers or followed users: the follow, and the listed user."""
 
     follow: Follow
     person: Person
@@ -39,9 +39,9 @@ def as_follow(row: models.Follow) -> Follow:
 
 
 def find_follows_version(user_id: int) -> int | None:
-    """Returns the version of the user's follows, or None without an account.
+    """Returns the version of the user's follows, or None if the account does not exist.
 
-    Read it before the follows: then it is never newer than they are.
+    Read the version before the follows, so that it is never newer than the follows that were read.
     """
     rows = fetch(
         "accounts", "SELECT follows_version FROM accounts_user WHERE id = %(id)s", id=user_id
@@ -61,8 +61,8 @@ def get_follows(
 ) -> Page[Follow]:
     """Returns a page of the follows to or from the user, newest first.
 
-    Leaves out the users whom blocks hide from the viewer. With `only_public`, it also leaves out
-    users who hide their follows, apart from the viewer.
+    Leaves out users who block the viewer or are blocked by the viewer. With `only_public`, it also
+    leaves out users who hide their follows, apart from the viewer.
     """
     rows = _select(user_id, side, viewer_id, cursor, with_suspended=with_suspended)
     if only_public:
@@ -93,8 +93,8 @@ def list_follows(
     """Returns a page of the user's followers or followed users, in at most four queries.
 
     Skips users who are deleted or suspended after the first query. Only the user's own lists
-    include users who hide their follows, because a hidden list could be pieced together from the
-    others.
+    include users who hide their follows, because a hidden list could otherwise be reconstructed
+    from other users' lists.
     """
     page = get_follows(
         user_id,
@@ -133,12 +133,12 @@ def _select(
 def get_follower_ids(
     user_id: int, *, other_ids: Collection[int], after_id: int, limit: int
 ) -> tuple[Page[int], dict[int, list[int]]]:
-    """Returns a page of the user's follower ids, ascending. With the first page, it also returns
-    all follower ids of the users in `other_ids`.
+    """Returns a page of the user's follower ids, ascending, and the followers of `other_ids`.
 
-    Reads at most `limit + 1` follows by one query. Leaves out others with a lower id than the user,
-    and those whose followers do not all fit. Includes suspended followers, whose timelines stay up
-    to date.
+    The followers of `other_ids` are returned only with the first page. A single query reads at most
+    `limit + 1` follows, so a user in `other_ids` is omitted if their followers do not all fit, or
+    if their id is below `user_id`. Suspended followers are included, so that their timelines stay
+    up to date.
     """
     user_ids = [user_id] if after_id else [id for id in {user_id, *other_ids} if id >= user_id]
     followers_by_user = _read_follower_ids(user_ids, after_id=after_id, limit=limit + 1)
@@ -153,15 +153,15 @@ def get_follower_ids(
 def _read_follower_ids(
     user_ids: Collection[int], *, after_id: int, limit: int
 ) -> dict[int, list[int]]:
-    """Returns the followers by user, from the first follows in order of both ids.
+    """Returns follower ids by user, from the first `limit` follows in (user, follower) order.
 
-    The database joins the ids of a user's followers to one text, because a row for each id takes
-    psycopg2 and Python five times as long.
+    The database concatenates each user's follower ids into one string, because psycopg2 and Python
+    take five times as long to process a separate row for each id.
     """
     connection = connections[alias("accounts")]
     join = "string_agg" if connection.vendor == "postgresql" else "group_concat"
     condition, values = f"following_id IN ({', '.join(['%s'] * len(user_ids))})", [*user_ids]
-    if after_id:  # with `> 0`, PostgreSQL may choose to sort all follows
+    if after_id:  # a redundant `follower_id > 0` can make PostgreSQL sort all follows
         condition += " AND follower_id > %s"
         values.append(after_id)
     query = f"""
@@ -169,9 +169,9 @@ def _read_follower_ids(
             SELECT following_id, follower_id FROM accounts_follow WHERE {condition}
             ORDER BY following_id, follower_id LIMIT %s
         ) AS page GROUP BY following_id
-    """  # noqa: S608 our names
+    """  # noqa: S608 no user input
     rows = execute("accounts", query, [*values, limit])
-    # SQLite promises no order of the joined ids
+    # SQLite does not guarantee the order of the concatenated ids.
     return {user_id: sorted(orjson.loads(f"[{ids}]")) for user_id, ids in rows}
 
 
@@ -183,9 +183,11 @@ def get_tag_follower_ids(
     after_id: int,
     limit: int,
 ) -> Page[tuple[int, int]]:
-    """Returns the users above `after_id` who followed one of the hashtags before the id, ascending.
+    """Returns a page of the users who follow any of the hashtags, in ascending order of id.
 
-    `among` restricts the users. Each user comes with the id of their first such follow.
+    Only follows with an id below `before_id` are considered, and only users whose id is above
+    `after_id` and, if it is given, in `among`. Each item is a pair of the user's id and the id of
+    their earliest matching follow.
     """
     valid_tags = [tag for tag in tags if "\0" not in tag]
     rows = models.TagFollow.objects.filter(

@@ -1,4 +1,4 @@
-"""Reads of lists of people. Deleted members are left out, and by default suspended ones."""
+"""Reads of lists of people. They omit deleted members and, by default, suspended members."""
 
 from collections.abc import Collection
 
@@ -12,10 +12,10 @@ from common.ids import MAX_ID
 
 
 def get_list(list_id: int, *, user_id: int) -> PeopleList:
-    """Raises `NotFound` unless the user owns the list."""
+    """Returns one of the user's lists, or raises `NotFound`."""
     row = PeopleList.objects.filter(id=list_id).first()
     permissions.use_list.check(user_id=user_id, owner_id=row.user_id if row else None)
-    assert row is not None  # the rule refuses None
+    assert row is not None  # the permission check has raised otherwise
     return row
 
 

@@ -1,7 +1,8 @@
 """Finds users whose names differ from a text by one letter: wrong, missing, extra or swapped.
 
-All such spellings of the text are looked up in indexes, some 1,000 for seven letters. So the cost
-does not grow with the number of users, and no table must be kept in step with the names.
+All such spellings of the text are looked up in indexes, about 1,000 spellings for seven letters. So
+the cost does not grow with the number of users, and there is no extra table to keep in sync with
+the names.
 """
 
 import re
@@ -16,7 +17,7 @@ from accounts.models.name_words import SEPARATORS, FirstWord, IsAmong, LastWord
 from accounts.models.users import Bytewise, UserQuerySet
 from accounts.usernames import MAX_LENGTH
 
-# One edit turns a shorter text into too many names.
+# Shorter texts are not looked up, because too many names are only one edit away from them.
 _MIN_LENGTH = 3
 # The number of users that are read from each index.
 _MAX_CANDIDATES = 50
@@ -42,8 +43,8 @@ _SEPARATOR_PATTERN = re.compile(f"[{re.escape(SEPARATORS)})]")
 def find_misspelt(text: str, *, viewer_id: int) -> list[int]:
     """Returns the matching ids: followed users first, then by number of followers.
 
-    Compares the username, the display name, and its first and last word; for followed users, every
-    word.
+    Compares the username, the display name, and its first and last word. For followed users, it
+    compares every word of their names.
     """
     if not _MIN_LENGTH <= len(text) <= MAX_LENGTH + 1:
         return []
@@ -56,8 +57,10 @@ def find_misspelt(text: str, *, viewer_id: int) -> list[int]:
 
 
 def look_up(spellings: set[str]) -> Iterator[UserQuerySet]:
-    """Yields a query for each index. Its order keeps the database from reading the table
-    instead.
+    """Yields one query for each index of names.
+
+    Each query is ordered by the indexed expression, so that the database uses the index instead of
+    scanning the table.
     """
     texts = [
         *spellings,
@@ -81,7 +84,10 @@ def _find_followed(spellings: set[str], viewer_id: int) -> dict[int, int]:
 
 
 def _single_edits(text: str) -> Iterator[str]:
-    """Yields the texts that are one edit away. The shortest texts keep all their letters."""
+    """Yields the texts that are one edit away.
+
+    For a text of the minimum length, only insertions and swaps are tried.
+    """
     letters = " " + "".join(
         alphabet for alphabet in _ALPHABETS if not set(alphabet).isdisjoint(text)
     )
@@ -95,5 +101,8 @@ def _single_edits(text: str) -> Iterator[str]:
 
 
 def _capitalise(text: str) -> str:
-    """Returns the capitalised name as SQLite's `lower` leaves it: non-ASCII capitals remain."""
+    """Returns the result of SQLite's `lower` for the title-cased text.
+
+    SQLite lowercases only ASCII letters, so other capitals remain in its indexes.
+    """
     return text.title().encode().lower().decode()

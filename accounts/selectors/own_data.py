@@ -1,6 +1,7 @@
-"""Accounts' sections of an export.
+"""The sections of a user's data export that come from the accounts service.
 
-The user's own relations include suspended accounts, since these may return. The followers do not.
+The relations that the user created include suspended accounts, because those accounts may be
+restored. The list of followers omits suspended accounts.
 """
 
 from collections import defaultdict

@@ -42,7 +42,7 @@ class Person:
 
 
 def get_id(name: str, *, with_suspended: bool) -> int:
-    """Finds a user by id or username, and ignores blocks. Raises `NotFound`."""
+    """Returns the id of the user with this id or username, ignoring blocks. Raises `NotFound`."""
     return _get_named(name, with_suspended).user.id
 
 
@@ -77,9 +77,7 @@ def get_profile(
 def get_people(
     user_ids: Collection[int], *, viewer_id: int | None, with_suspended: bool = False
 ) -> dict[int, Person]:
-    """Returns the users that exist, by id, with the viewer's relation to each: three queries at
-    most.
-    """
+    """Returns the existing users by id, each with the viewer's relation. Runs up to 3 queries."""
     users = get_users(user_ids)
     missing = set(user_ids) - users.keys() if with_suspended else ()
     suspended = {row.id: _empty_profile(row.id, row.username) for row in get_accounts(missing)}
@@ -92,8 +90,9 @@ def get_people(
 
 
 def get_profiles(user_ids: Sequence[int], *, viewer_id: int | None) -> list[Person]:
-    """Returns profiles in the given order. A user who blocks the viewer is left out, unless the
-    block is mutual.
+    """Returns the profiles in the given order.
+
+    A user who blocks the viewer is left out, unless the block is mutual.
     """
     people = get_people(user_ids, viewer_id=viewer_id)
     notes = dict(
@@ -110,12 +109,13 @@ def get_profiles(user_ids: Sequence[int], *, viewer_id: int | None) -> list[Pers
 
 
 def count_requests(user_id: int) -> int:
-    """Counts the user's follow requests from active users, among the newest
-    `MAX_COUNTED_REQUESTS`.
+    """Counts the pending follow requests that the user has received from active users.
+
+    Only the newest `MAX_COUNTED_REQUESTS` requests are examined.
     """
     requests = newest_of(FollowRequest.objects.all(), "target_id", user_id)
     ids = list(requests.values_list("user_id", flat=True)[:MAX_COUNTED_REQUESTS])
-    # With a join, PostgreSQL would read the whole table of users.
+    # This is a second query because a join would make PostgreSQL scan the whole table of users.
     return len(ids) - len(find_hidden(ids).user_ids)
 
 
@@ -193,7 +193,7 @@ def list_side(
     *,
     with_suspended: bool,
 ) -> Page[Person]:
-    """Returns a page of the users on one side of the rows, in four queries at most."""
+    """Returns a page of the users in the column `side` of the rows, in at most four queries."""
     if not with_suspended:
         rows = rows.filter(**{f"{side}__suspended_at": None})
     if cursor is not None:

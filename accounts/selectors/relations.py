@@ -14,8 +14,9 @@ from common.database.transactions import execute_with_values
 from common.ids import first_id_at
 from grpc_services.clients.accounts import Pair, Relation
 
-# Maps each fact to its table, the viewer's column and the user's column. The mutes come first,
-# because the first SELECT of a union decides the types of its columns.
+# A fact is one property of a relation, such as "following". This maps each fact to its table, the
+# viewer's column and the other user's column. The mutes come first, because the first SELECT of a
+# union decides the types of its columns.
 _TABLES = {
     "muting": ("accounts_mute", "user_id", "target_id"),
     "muted_by": ("accounts_mute", "target_id", "user_id"),
@@ -34,12 +35,12 @@ def _mute_columns(table: str) -> str:
 
 # The SELECT that finds each fact for a list of pairs.
 _PAIR_SQL_BY_FACT = {
-    fact: f"SELECT '{fact}', viewer_id, person_id, {_mute_columns(table)} "  # noqa: S608 our names
+    fact: f"SELECT '{fact}', viewer_id, person_id, {_mute_columns(table)} "  # noqa: S608 no user input
     f"FROM pair JOIN {table} ON {viewer} = viewer_id AND {user} = person_id"
     for fact, (table, viewer, user) in _TABLES.items()
 } | {
-    # The subqueries look each user up by an index. PostgreSQL may execute a join with many users by
-    # reading the whole table.
+    # The subqueries look each user up by an index. With a join instead, PostgreSQL may scan the
+    # whole table if there are many users.
     "suspended": "SELECT 'suspended', viewer_id, person_id, NULL, NULL FROM pair WHERE (SELECT id "
     "FROM accounts_user WHERE id = person_id AND suspended_at IS NOT NULL) IS NOT NULL",
     "deleted": "SELECT 'deleted', viewer_id, person_id, NULL, NULL FROM pair "
@@ -52,19 +53,22 @@ LONG_FOLLOW_AGE = timedelta(days=3)
 
 
 def _lookup_sql(fact: str, column: str) -> str:
-    """Looks each person up in the index of the pairs, if the viewer has any row in the table."""
+    """Returns a subquery that reads `column` from the fact's row for the viewer and one person.
+
+    The index lookup is skipped if the viewer does not have any rows in that table.
+    """
     table, viewer, user = _TABLES[fact]
     return f"""(
         SELECT {column} FROM {table} WHERE {viewer} = %(viewer_id)s AND {user} = person.id
         AND (
             SELECT min({viewer}) FROM {table} WHERE {viewer} BETWEEN %(viewer_id)s AND %(viewer_id)s
         ) IS NOT NULL
-    )"""  # noqa: S608 our names
+    )"""  # noqa: S608 no user input
 
 
 _MUTES, _FLAGS = tuple(_TABLES)[:2], tuple(_TABLES)[2:]
 _VIEWER_RELATIONS_SQL = (
-    "WITH person (id) AS (SELECT unnest(%(ids)s)) SELECT id, {} FROM person".format(  # noqa: S608 our names
+    "WITH person (id) AS (SELECT unnest(%(ids)s)) SELECT id, {} FROM person".format(  # noqa: S608 no user input
         ", ".join(
             [
                 *(
@@ -86,12 +90,12 @@ def get_relations(viewer_id: int, user_ids: Collection[int]) -> dict[int, Relati
         return {}
     relations = {}
     rows = fetch("accounts", _VIEWER_RELATIONS_SQL, viewer_id=viewer_id, ids=list(user_ids))
-    for id, until, hides, their_until, they_hide, *flags in rows:
+    for id, until, hides_notifications, their_until, they_hide_notifications, *flags in rows:
         fields: dict[str, Any] = dict.fromkeys(compress((*_FLAGS, "filtering"), flags), True)
-        if hides is not None:
-            fields |= _fields("muting", until, hides)
-        if they_hide is not None:
-            fields |= _fields("muted_by", their_until, they_hide)
+        if hides_notifications is not None:
+            fields |= _fields("muting", until, hides_notifications)
+        if they_hide_notifications is not None:
+            fields |= _fields("muted_by", their_until, they_hide_notifications)
         relations[id] = _relation_of(**fields)
     return relations
 
@@ -106,12 +110,13 @@ def find_relations(pairs: Collection[Pair], *, facts: Collection[str] = ()) -> d
     if "long_followed_by" in facts:
         before_id = first_id_at(timezone.now() - LONG_FOLLOW_AGE)
         selects.append(f"{_PAIR_SQL_BY_FACT['followed_by']} AND accounts_follow.id < {before_id}")
-    if not selects:  # `facts` may have only unknown names
+    if not selects:  # `facts` contained only unknown names
         return {}
     with_clause = "WITH pair (viewer_id, person_id) AS ({rows}) "
     statement = with_clause + " UNION ALL ".join(selects)
     fields_by_pair: dict[Pair, dict[str, Any]] = {}
-    # The statement for `long_followed_by` contains the time.
+    # The statement for `long_followed_by` embeds the current time, so it cannot be prepared and
+    # reused.
     run = execute_with_values if "long_followed_by" in facts else execute_frequent
     for fact, viewer_id, user_id, *mute in run("accounts", statement, pairs):
         if fields := _fields(fact, *mute):
@@ -119,19 +124,21 @@ def find_relations(pairs: Collection[Pair], *, facts: Collection[str] = ()) -> d
     return {pair: _relation_of(**fields) for pair, fields in fields_by_pair.items()}
 
 
-# Memoized, because hundreds of pairs are alike.
+# Memoized, because hundreds of pairs have identical relations.
 _relation_of = lru_cache(256)(Relation)
 
 
-def _fields(fact: str, stored_until: datetime | str | None, hides: int | None) -> dict[str, Any]:
-    """Returns the fields of `Relation` that a row sets. A mute that has ended sets none."""
+def _fields(
+    fact: str, stored_until: datetime | str | None, hides_notifications: int | None
+) -> dict[str, Any]:
+    """Returns the fields of `Relation` that a row sets. An expired mute is ignored."""
     until = _as_time(stored_until)
     if until is not None and until <= timezone.now():
         return {}
     if fact == "muting":
-        return {"muting": True, "muted_until": until, "ignoring": bool(hides)}
+        return {"muting": True, "muted_until": until, "ignoring": bool(hides_notifications)}
     if fact == "muted_by":
-        return {"ignored_by": bool(hides)}
+        return {"ignored_by": bool(hides_notifications)}
     return {fact: True}
 
 

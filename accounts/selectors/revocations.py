@@ -10,7 +10,7 @@ from accounts import models
 
 
 def iter_revocations(batch_size: int = 1000) -> Iterator[dict[str, datetime]]:
-    """Yields batches of the expiries of the unexpired revocations, by member."""
+    """Yields the unexpired revocations in batches. Each maps `Revocation.member` to its expiry."""
     after = ""
     while expiries := _revocations(member__gt=after, limit=batch_size):
         yield expiries

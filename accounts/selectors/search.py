@@ -1,4 +1,4 @@
-"""Finds users by a part of their names, while a name is being typed."""
+"""Finds users by a part of their names, for autocompletion."""
 
 from accounts.models import Follow, User
 from accounts.selectors.misspelt import find_misspelt
@@ -14,12 +14,12 @@ _EXTRA_CANDIDATES = 10
 def find_people(
     text: str, *, viewer_id: int, limit: int, only_followed: bool = False
 ) -> list[Person]:
-    """Finds users with a name, or a word of it, that begins with the text in any case.
+    """Finds users with a name, or a word of it, that begins with the text, ignoring case.
 
     Followed users come first, then an exact username, then the users with the most followers. Next
-    come followed users who have the text inside a word. This takes nine queries. Names with one
-    letter wrong fill the page, in five more queries. Users who block the viewer or are blocked are
-    left out.
+    come followed users who have the text inside a word. This takes nine queries. If there are fewer
+    than `limit` results, five more queries add names that differ by one letter. Users who block the
+    viewer or are blocked are left out.
     """
     text = text.removeprefix("@")
     active = User.objects.active()
@@ -27,16 +27,17 @@ def find_people(
     by_display_name = active.with_display_name_prefix(text).order_by("lower_display_name")
     followed = Follow.objects.filter(follower_id=viewer_id).values("following_id")
     ranks: dict[int, tuple[bool, bool, int]] = {}
-    # PostgreSQL would look up every match of the words' index among the follows.
+    # The query for followed users avoids the word index. With it, PostgreSQL would find all
+    # matching users first and check each against the follows.
     by_words = (active.with_words(text), active.with_words(text, uses_index=False))
-    for users, candidates in (
+    for query_for_everyone, query_for_followed in (
         (by_username, by_username),
         (by_display_name, by_display_name),
         by_words,
     ):
         for is_followed, matches in (
-            (True, candidates.filter(id__in=followed).order_by()),
-            (False, users),
+            (True, query_for_followed.filter(id__in=followed).order_by()),
+            (False, query_for_everyone),
         ):
             if only_followed and not is_followed:
                 continue
@@ -56,7 +57,11 @@ def find_people(
 
 
 def _may_find(person: Person, text: str) -> bool:
-    """Applies blocks and limits. Strangers find a limited account only by its whole username."""
+    """Returns whether the viewer may see this user in the results.
+
+    A block in either direction hides the user. Strangers find an account that a moderator has
+    limited only by its exact username.
+    """
     user, relation = person.user, person.relation or NO_RELATION
     is_exact_match = user.username.lower() == text.lower()
     return not relation.is_blocked and (is_exact_match or is_listed(user.limited, relation))

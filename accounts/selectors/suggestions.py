@@ -19,19 +19,21 @@ from common.database.transactions import alias, execute
 from common.ids import first_id_at
 from grpc_services.clients.accounts import Relation, User
 
-# The cost is bounded: only the newest follows of the newest friends count.
+# To bound the cost, only the newest follows of the most recently followed friends are read.
 _MAX_FRIENDS = 100
 _MAX_FOLLOWS_PER_FRIEND = 50
 # More candidates are read than shown, in case the viewer mutes or blocks some.
 _EXTRA_CANDIDATES = 50
 # The candidates are cached, because finding them reads up to 5,000 follows.
 _CACHE_SECONDS = 600
-# The follows that decide who is popular. The number bounds the time on large sites.
+# Popularity is computed from the follows in this time window. The cap on their number bounds the
+# query time on large sites.
 _POPULARITY_WINDOW = timedelta(days=90)
 _MAX_RECENT_FOLLOWS = 200_000
 _MAX_POPULAR_USERS = 200
 
-# Returns one text of ids per friend. The subquery keeps the planner from reading all follows.
+# Returns, for each friend, a comma-separated string of the ids that the friend follows. The
+# subquery keeps the planner from reading all follows.
 _CANDIDATES_SQL = """
 SELECT following_id, (
     SELECT {join}(CAST(following_id AS text), ',') FROM (
@@ -64,7 +66,7 @@ class Suggestion:
 def suggest(viewer_id: int, *, limit: int) -> list[Suggestion]:
     """Returns the users whom the most friends follow, then the users with the most new followers.
 
-    Takes seven queries. Leaves out users whom the viewer blocks, mutes, follows, has asked to
+    Runs seven queries. Leaves out users whom the viewer blocks, mutes, follows, has asked to
     follow or has dismissed.
     """
     key = f"candidates:{viewer_id}:{limit}"
@@ -78,9 +80,8 @@ def suggest(viewer_id: int, *, limit: int) -> list[Suggestion]:
     ):
         return suggestions
     friend_ids = _find_candidates(viewer_id, excluded_ids, limit + _EXTRA_CANDIDATES)
-    if (
-        len(friend_ids) == limit + _EXTRA_CANDIDATES
-    ):  # a newcomer's few candidates change with each follow
+    # A shorter list is not cached, because a newcomer's few candidates change with each follow.
+    if len(friend_ids) == limit + _EXTRA_CANDIDATES:
         cache.set(key, friend_ids, _CACHE_SECONDS)
     candidates = list(friend_ids.items())
     if len(friend_ids) < limit:
@@ -92,10 +93,10 @@ def suggest(viewer_id: int, *, limit: int) -> list[Suggestion]:
 def _filter_candidates(
     viewer_id: int, candidates: Sequence[tuple[int, Sequence[int]]], limit: int
 ) -> list[Suggestion]:
-    """Applies the current relations to the candidates and their friends, which may be stale.
+    """Builds suggestions from possibly stale candidates, checking the current relations.
 
-    A follow does not count if either of its users hides follows. Such a user is suggested only for
-    being popular, so the same user may come twice among the candidates.
+    A follow is ignored if either of its two users hides their follows. Such a user is suggested
+    only for being popular, so the same user may appear twice among the candidates.
     """
     users = get_users({id for user_id, ids in candidates for id in (user_id, *ids)})
     relations = get_relations(viewer_id, users)
@@ -106,8 +107,10 @@ def _filter_candidates(
     for id, friend_ids in candidates:
         if id not in users or id in suggestions or id in undiscoverable_ids or users[id].limited:
             continue
-        is_secret = bool(friend_ids) and (id in hiding_ids or hiding_ids.issuperset(friend_ids))
-        if _is_new(relations[id]) and not is_secret:
+        reveals_hidden_follow = bool(friend_ids) and (
+            id in hiding_ids or hiding_ids.issuperset(friend_ids)
+        )
+        if _is_new(relations[id]) and not reveals_hidden_follow:
             suggestions[id] = Suggestion(
                 person=Person(user=users[id], relation=relations[id]),
                 friends=[users[friend] for friend in friend_ids if friend in followed],

@@ -1,4 +1,4 @@
-"""The size of the site."""
+"""Counts the site's users and tweets."""
 
 from typing import cast
 
@@ -10,7 +10,7 @@ from accounts.models import User
 from common.database.transactions import alias, execute
 
 _CACHE_SECONDS = 3600
-# The pages of PostgreSQL's table of users that a count reads. They hold about 10,000 users.
+# The number of disk pages of the user table that PostgreSQL samples. They hold about 10,000 users.
 _MAX_SAMPLED_PAGES = 500
 
 _NUM_PAGES_SQL = "SELECT pg_relation_size('accounts_user') / current_setting('block_size')::int"

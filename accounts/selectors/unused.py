@@ -1,4 +1,4 @@
-"""Finds out whether an account has anything that a stranger must not get."""
+"""Checks whether an account is unused, so that a stranger who took it over would learn nothing."""
 
 from accounts.models import Filter, Follow, Note, PeopleList, User
 from grpc_services.clients import notifications, own_data
@@ -14,10 +14,10 @@ _SECTIONS_OF_TWEETS = (
 
 
 def is_unused(user: User) -> bool:
-    """Returns whether the account has written and received nothing. Asks tweets and notifications.
+    """Returns whether the account has neither created nor received any content.
 
-    Bookmarks, lists and muted words count as written. A follower of a locked account counts as
-    having received that account's tweets.
+    Bookmarks, lists and muted words are treated as created content. Following a locked account is
+    treated as receiving its tweets. This calls the tweets and notifications services.
     """
     return not (
         user.has_privileges

@@ -16,9 +16,9 @@ from common.ids import find_named_id
 from grpc_services.clients import media
 from grpc_services.clients.accounts import HiddenUsers, User
 
-# The columns that everyone may see have the names of the fields of `User`.
+# The public columns of the user table have the same names as the fields of the `User` dataclass.
 _PUBLIC_COLUMNS = tuple(field.name for field in fields(User))
-_ACTIVE_SQL = f"SELECT {', '.join(_PUBLIC_COLUMNS)} FROM accounts_user WHERE suspended_at IS NULL"  # noqa: S608 our names
+_ACTIVE_SQL = f"SELECT {', '.join(_PUBLIC_COLUMNS)} FROM accounts_user WHERE suspended_at IS NULL"  # noqa: S608 no user input
 _BY_IDS_SQL = f"{_ACTIVE_SQL} AND id = ANY(%(ids)s)"
 _BY_NAME_SQL = f"{_ACTIVE_SQL} AND lower(username) = %(name)s"
 # These apply to a user who has no row of preferences.
@@ -31,10 +31,10 @@ _WITH_PREFERENCES_SQL = f"""
 SELECT {", ".join([*_PUBLIC_COLUMNS, *_DEFAULT_PREFERENCES])}
 FROM accounts_user LEFT JOIN accounts_preferences ON user_id = id
 WHERE suspended_at IS NULL AND id = %(id)s
-"""  # noqa: S608 our names
+"""  # noqa: S608 no user input
 
-# Every mention and every batch of new tweets runs one of these. The ORM takes longer to build them
-# than PostgreSQL to run them.
+# Every mention and every batch of new tweets runs one of these queries. They are raw SQL because
+# the ORM takes longer to build them than PostgreSQL to run them.
 _FORMER_USERNAMES_SQL = "SELECT hash FROM accounts_formerusername WHERE hash IN ({rows})"
 _HIDDEN_SQL = """
 WITH asked (user_id) AS ({{rows}}) SELECT user_id FROM asked
@@ -43,10 +43,11 @@ WHERE (SELECT id FROM accounts_user WHERE id = user_id AND {is_visible}) IS NULL
 
 
 def _user_from_row(row: Iterable[Any]) -> User:
-    """Maps the public columns of a row; every read goes through here."""
+    """Builds a `User` from the public columns of a row. All reads of public profiles use this."""
     columns = dict(zip(_PUBLIC_COLUMNS, row, strict=True))
     columns["display_name"] = columns["display_name"] or columns["username"]
-    columns["num_tweets"] = max(0, columns["num_tweets"])  # a deletion may be counted first
+    # negative if a tweet's deletion was counted before its creation
+    columns["num_tweets"] = max(0, columns["num_tweets"])
     columns["fields"] = load_fields(columns["fields"])
     columns["avatar"] = media.load_one(columns["avatar"])
     columns["header"] = media.load_one(columns["header"])
@@ -61,12 +62,12 @@ def get_account(user_id: int) -> models.User:
     """Returns the viewer's own row. Raises `Unauthenticated` if it is deleted or suspended."""
     row = find_row(models.User, user_id)
     permissions.use_account.check(row)
-    assert row is not None  # the rule refuses None
+    assert row is not None  # the permission check has raised otherwise
     return row
 
 
 def get_own_settings(user_id: int) -> tuple[User, dict[str, Any]]:
-    """Reads the viewer's profile and preferences by one query. Raises as `get_account` does."""
+    """Reads the viewer's profile and preferences in one query. Raises as `get_account` does."""
     rows = fetch("accounts", _WITH_PREFERENCES_SQL, id=user_id)
     if not rows:
         permissions.use_account.check(None)
@@ -107,7 +108,7 @@ def get_users(user_ids: Collection[int]) -> dict[int, User]:
 
 
 def get_users_named(usernames: Collection[str]) -> list[User]:
-    """Returns the users that exist, by username in any case, in one query."""
+    """Returns the existing users with these usernames, ignoring case, in one query."""
     return _read_named(_valid_names(usernames))[0]
 
 
@@ -166,8 +167,9 @@ def find_suspended(name: str) -> models.User | None:
 def find_hidden(user_ids: Collection[int], *, with_limited: bool = False) -> HiddenUsers:
     """Returns the ids of suspended or deleted users. `with_limited` adds limited users.
 
-    Reads the time before the users. A result that predates a change then has a time before the
-    change's commit, so a result from after the commit always has a higher time.
+    The result's timestamp is read before the users are. A result that misses a change therefore has
+    a timestamp before that change's commit, and any result requested after the commit has a later
+    timestamp.
     """
     as_of_us = now_us("accounts")
     is_visible = "suspended_at IS NULL AND NOT limited" if with_limited else "suspended_at IS NULL"

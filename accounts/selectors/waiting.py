@@ -16,7 +16,7 @@ class QueueCounts(NamedTuple):
 
 
 def count_waiting(moderator: User) -> QueueCounts:
-    """Counts only the work that this member of staff may open. Asks moderation."""
+    """Counts the pending work that this member of staff may view. Calls the moderation service."""
     cases = 0, 0
     if moderator.has_perm(VIEW_CASE_PERMISSION):
         cases = moderation.count_waiting(except_id=None if moderator.is_superuser else moderator.id)

@@ -21,7 +21,7 @@ _is_email = EmailValidator("is not an e-mail address")
 
 
 class EmailField(TextField):
-    """Accepts ASCII only: databases disagree on the lower case of other letters."""
+    """An e-mail address. It must be ASCII, since databases lowercase other letters differently."""
 
     def to_internal_value(self, data: Any) -> str:
         text = super().to_internal_value(data)
@@ -47,9 +47,10 @@ class UsernameField(TextField):
 
 
 class PasswordField(TextField):
-    """Does not trim: white space is part of a password.
+    """An existing password. White space is part of a password, so it is not trimmed.
 
-    Accepts every password that an account may have: earlier versions measured it as typed.
+    The length limit is looser than for new passwords, because earlier versions checked the length
+    before Unicode normalization, and their passwords must still work.
     """
 
     def __init__(self, *, max_length: int = MAX_UNNORMALIZED_LENGTH, **kwargs: Any) -> None:
@@ -61,7 +62,7 @@ class NewPasswordField(PasswordField):
         super().__init__(min_length=MIN_PASSWORD_LENGTH, max_length=MAX_PASSWORD_LENGTH)
 
     def run_validators(self, value: str) -> None:
-        """Measures the composed form, which is hashed."""
+        """Checks the length after Unicode normalization, because that form is hashed."""
         super().run_validators(normalize_password(value))
 
 

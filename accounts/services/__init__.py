@@ -1,4 +1,4 @@
-"""Every write of accounts, each with its events."""
+"""All writes of the accounts service. Each function also publishes the events for its change."""
 
 from accounts.services.admission import is_valid_invitation, withdraw_unauthorized_invitations
 from accounts.services.alerts import alert_of_cases, send_alerts

@@ -19,7 +19,7 @@ def check_invitation(code: str) -> None:
 
 
 def use_invitation(code: str) -> None:
-    """Counts one use, in the transaction that creates the account."""
+    """Records one use of the invitation. Call it in the transaction that creates the account."""
     if not _usable(code).update(num_uses=F("num_uses") + 1):
         raise _invalid_invitation_error()
 
@@ -30,7 +30,10 @@ def withdraw_invitations(user: User) -> None:
 
 
 def withdraw_unauthorized_invitations() -> None:
-    """Deletes the invitations of users who may not invite, so new privileges revive none."""
+    """Deletes the invitations of users who have lost the right to invite.
+
+    Otherwise the invitations would become valid again if their creator regained that right.
+    """
     Invitation.objects.filter(is_unauthorized()).delete()
 
 

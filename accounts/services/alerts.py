@@ -17,7 +17,7 @@ from messaging import periodic
 
 MIN_INTERVAL = timedelta(minutes=10)
 _BATCH_SIZE = 100
-# The noun of each field of `Waiting`, and its page in the admin.
+# For each field of `QueueCounts`, in order: the noun to use in the mail, and the admin page.
 _WORK_KINDS = (
     ("reported account", "moderation/case/"),
     ("appeal", "moderation/case/?state=answered"),
@@ -37,8 +37,9 @@ def alert_of_application() -> None:
 
 @periodic.when(lambda now: Alert.objects.filter(due_at__lte=now).order_by("due_at"))
 def send_alerts() -> None:
-    """Sends the due alerts. A mail that fails, or whose relay dies, is retried after
-    `MIN_INTERVAL`.
+    """Sends the alerts that are due.
+
+    If sending fails or the relay dies, the mail is retried after `MIN_INTERVAL`.
     """
     for alert in Alert.objects.filter(due_at__lte=timezone.now()).order_by("due_at")[:_BATCH_SIZE]:
         row, now = Alert.objects.filter(user_id=alert.user_id), timezone.now()
@@ -67,7 +68,10 @@ def _alert(user_ids: Collection[int]) -> None:
 
 
 def _send(user_id: int) -> Outcome | None:
-    """Returns None if there is nothing to send. The mail has only counts, no user's text."""
+    """Mails the moderator a summary of the pending work, or returns None if no mail is needed.
+
+    The mail contains only counts, and never text written by users.
+    """
     user = User.objects.active().filter(id=user_id, is_staff=True).first()
     if user is None or not user.has_trusted_email:
         return None

@@ -21,13 +21,14 @@ from common.errors import Invalid, Unauthenticated
 from common.http.revocation import family_member
 from common.ids import first_id_at
 
-# The limit on a user's tokens, and on an app's own. A new token replaces the least recently used.
+# The maximum number of tokens per user, and of client-credentials tokens per app. At the limit, a
+# new token replaces the least recently used token.
 MAX_GRANTS = 100
 CODE_LIFETIME = timedelta(minutes=10)
 UNUSED_APP_LIFETIME = timedelta(days=30)
 
 _USED_AT_PRECISION = timedelta(hours=1)
-# A scheme, and printable ASCII without a fragment.
+# Matches a scheme followed by printable ASCII, except `#`, which would start a URL fragment.
 _REDIRECT_URI_PATTERN = re.compile(r"(?P<scheme>[A-Za-z][A-Za-z0-9+.-]*):[!-\"$-~]*")
 _REFUSED_SCHEMES = ("javascript", "data", "vbscript", "file", "blob")
 
@@ -35,7 +36,7 @@ _REFUSED_SCHEMES = ("javascript", "data", "vbscript", "file", "blob")
 def register_app(
     *, name: str, website: str, redirect_uris: Sequence[str], scope: str
 ) -> tuple[App, str]:
-    """Returns the app and its secret, which is not stored."""
+    """Registers an app. Returns it with its client secret, of which only a digest is stored."""
     if not all(map(_is_redirect_uri, redirect_uris)):
         problem = "must be absolute URIs without a fragment, such as myapp://callback"
         raise Invalid.of_field("redirect_uris", problem)
@@ -62,7 +63,10 @@ def register_app(
 
 
 def create_grant(*, app: App, user: User | None, scope: str, code_digest: str = "") -> str:
-    """Returns the token. It has the epoch that `user` had when its credentials were checked."""
+    """Creates a grant, and returns its token.
+
+    The grant stores the session epoch that `user` had when the credentials were checked.
+    """
     token = secrets.token_urlsafe(32)
     epoch = user.session_epoch if user else 0
     other_grants = (
@@ -93,7 +97,11 @@ def create_grant(*, app: App, user: User | None, scope: str, code_digest: str = 
 
 
 def open_app_session(token: str) -> tuple[Grant, str | None]:
-    """Returns the grant and, if it is a user's, an access token that must stay in the gateway."""
+    """Looks up the grant for an app's token, and records its use.
+
+    Returns the grant and, if it belongs to a user, a new access token for that user. The gateway
+    must never reveal the access token.
+    """
     grant = get_grant(token)
     if grant.used_at < (now := timezone.now()) - _USED_AT_PRECISION:
         Grant.objects.filter(id=grant.id).update(used_at=now)

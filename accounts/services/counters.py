@@ -1,4 +1,4 @@
-"""Updates `num_tweets` and `last_tweeted_on`, and repairs all three counters."""
+"""Updates `num_tweets` and `last_tweeted_on`, and repairs the tweet and follow counters."""
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping
@@ -17,10 +17,11 @@ from common.database.transactions import alias, atomic, execute, prune
 from common.drift import Drift
 from grpc_services.clients.accounts import TweetIncrement
 
-# This is longer than any event takes to arrive.
+# Idempotency keys are kept for longer than any event can take to arrive.
 KEY_RETENTION = timedelta(days=90)
 
-# The days are a JSON object by user id, which costs less than a fourth array and its join.
+# The dates for `last_tweeted_on` are passed as a JSON object keyed by user id, which is cheaper
+# than joining a fourth array.
 _COUNT_SQL = """
 WITH known AS (
     SELECT id FROM accounts_user WHERE id = ANY(%s) ORDER BY id FOR NO KEY UPDATE
@@ -42,9 +43,9 @@ SELECT id FROM known
 
 
 def increment_tweets(increments: Iterable[TweetIncrement]) -> set[int]:
-    """Counts each increment once per key. Returns the users without an account.
+    """Applies each increment once per idempotency key. Returns the ids of unknown users.
 
-    An increment of a user without an account does not use its key.
+    The key of an unknown user's increment is not recorded.
     """
     by_key: dict[str, TweetIncrement] = {}
     for increment in increments:
@@ -57,10 +58,10 @@ def increment_tweets(increments: Iterable[TweetIncrement]) -> set[int]:
 
 
 def _count_on_postgresql(by_key: Mapping[str, TweetIncrement]) -> set[int]:
-    """Counts by one statement, which is its own transaction. Returns the users that exist.
+    """Applies the increments in one atomic statement. Returns the ids of existing users.
 
-    It locks the users in order of id, as `UserQuerySet.lock` does, then the keys in their order, so
-    statements with the same users or keys cannot deadlock.
+    It locks the users in order of id, as `UserQuerySet.lock` does, then the keys in sorted order,
+    so statements with the same users or keys cannot deadlock.
     """
     keys = list(by_key)
     user_ids = [increment.user_id for increment in by_key.values()]
@@ -71,7 +72,10 @@ def _count_on_postgresql(by_key: Mapping[str, TweetIncrement]) -> set[int]:
 
 
 def _count_on_sqlite(by_key: Mapping[str, TweetIncrement]) -> set[int]:
-    """Counts by several statements, which is safe because SQLite serializes transactions."""
+    """Applies the increments in several statements. Returns the ids of existing users.
+
+    This is safe because SQLite serializes transactions.
+    """
     with atomic("accounts"):
         user_ids = {increment.user_id for increment in by_key.values()}
         existing_ids = set(User.objects.filter(id__in=user_ids).values_list("id", flat=True))
@@ -108,7 +112,7 @@ def _find_days(increments: Iterable[TweetIncrement]) -> dict[int, date]:
 def _later_day(day: date | None) -> Combinable:
     """Returns an expression for the later of `day` and the stored day.
 
-    Events come in any order. Without `Coalesce`, SQLite would yield null for a first tweet.
+    Events can arrive out of order. Without `Coalesce`, SQLite would yield null for a first tweet.
     """
     stored = F("last_tweeted_on")
     return stored if day is None else Greatest(Coalesce(stored, day), day)
@@ -122,7 +126,7 @@ def prune_tweet_counts() -> int:
 def repair_follow_counters(*, user_ids: Collection[int]) -> list[Drift]:
     """Sets both follow counters of the users to the number of rows. Returns the drift found."""
     with atomic("accounts"):
-        users = User.objects.lock(*user_ids)  # excludes concurrent follows and unfollows
+        users = User.objects.lock(*user_ids)  # blocks concurrent follows and unfollows
         drift = selectors.follow_drift(list(users.values()))
         for mismatch in drift:
             User.objects.filter(id=mismatch.id).update(**{mismatch.counter: mismatch.counted})

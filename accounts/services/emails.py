@@ -1,7 +1,8 @@
 """An account's e-mail address: confirming, changing and releasing it.
 
-A mistyped address is a stranger's. So confirming takes the mailed link and a session of the
-account. The link alone can only take an unconfirmed address off the account.
+A mistyped address may belong to a stranger, so confirming it requires both the mailed link and
+being logged in to the account. The link alone can only remove an unconfirmed address from the
+account.
 """
 
 from django.db import IntegrityError
@@ -20,7 +21,10 @@ ALREADY_CONFIRMED_MESSAGE = "was used before, and your address is confirmed"
 
 
 def change_email(*, user_id: int, email: str, password: str, ip_address: str) -> User:
-    """Mails a link to the new address. The response does not say whether another account has it."""
+    """Starts a change of address by mailing a confirmation link to the new address.
+
+    The response does not reveal whether another account uses that address.
+    """
     _require_mail()
     verified_user = check_own_password(user_id=user_id, password=password, ip_address=ip_address)
     if email.lower() == verified_user.email.lower():
@@ -48,7 +52,10 @@ def cancel_email_change(*, user_id: int) -> User:
 
 
 def resend_confirmation(*, user_id: int, ip_address: str) -> None:
-    """Mails the new address if there is one. Does nothing if there is nothing to confirm."""
+    """Mails another confirmation link, to the pending new address if there is one.
+
+    Does nothing if there is no address to confirm.
+    """
     _require_mail()
     user = selectors.get_account(user_id)
     if not (user.new_email or _awaits_confirmation(user)):
@@ -61,16 +68,17 @@ def resend_confirmation(*, user_id: int, ip_address: str) -> None:
 def confirm_email(*, user_id: int, link: str) -> Session:
     """Confirms the address and starts a new session.
 
-    A change of address ends all other sessions, and with them all reset links.
+    A change of address ends all other sessions, which also invalidates all password reset links.
     """
     owner_id, fingerprint = mails.read_link(link)
     permissions.confirm_email.check(user_id=user_id, owner_id=owner_id)
     new_email = selectors.get_account(user_id).new_email
     if fingerprint == mails.fingerprint(new_email):
-        # This user has proved access to the mailbox, unlike an account that has it unconfirmed.
-        holder = User.objects.with_email(new_email).first()
-        if holder is not None:
-            _release(holder)
+        # This user has proved access to the mailbox, so release the address from any other account
+        # that has not confirmed it.
+        other_account = User.objects.with_email(new_email).first()
+        if other_account is not None:
+            _release(other_account)
 
     with atomic("accounts"):
         user = _lock(user_id)
@@ -108,7 +116,10 @@ def release_email(*, link: str) -> None:
 
 
 def _release(user: User) -> bool:
-    """Returns False if the address is trusted, or has changed since the row was read."""
+    """Replaces the user's unconfirmed address with a placeholder, and returns whether it did.
+
+    It does nothing if the address is trusted, or has changed since the row was read.
+    """
     row = User.objects.filter(id=user.id, email=user.email, email_state=EmailState.UNCONFIRMED)
     return bool(row.update(email=placeholder_email(user.username), email_state=EmailState.RELEASED))
 
@@ -132,7 +143,7 @@ def _awaits_confirmation(user: User) -> bool:
 def _lock(user_id: int) -> User:
     user: User | None = User.objects.lock(user_id).get(user_id)
     permissions.use_account.check(user)
-    assert user is not None  # the rule refuses None
+    assert user is not None  # the permission check has raised otherwise
     return user
 
 

@@ -1,4 +1,7 @@
-"""Groups of muted words. Each phrase copies its group's settings, so reads need no group."""
+"""Writes groups of muted words.
+
+Each phrase stores a copy of its group's settings, so filtering does not need to read the groups.
+"""
 
 from collections.abc import Sequence
 from typing import TypedDict, Unpack
@@ -34,7 +37,7 @@ def save_filter_group(
     group_id: int | None,
     title: str | None = None,
     phrases: Sequence[PhraseChange] = (),
-    **effect: Unpack[FilterFields],
+    **group_settings: Unpack[FilterFields],
 ) -> selectors.Group:
     """Creates or changes a group with its phrases, atomically."""
 
@@ -50,7 +53,7 @@ def save_filter_group(
             row.title = title or row.title
             if not row.title:
                 raise Invalid.of_field("title", "is required")
-            set_group_fields(row, effect)
+            set_group_fields(row, group_settings)
             new_filters = _change_phrases(row, filters, phrases)
             _check_phrases(
                 new_filters, [word for group in groups.values() for word in group.filters]

@@ -1,4 +1,4 @@
-"""Muted words. `hydration.filters` applies them."""
+"""Creates, changes and deletes muted words. `hydration.filters` applies them."""
 
 from collections.abc import Collection, Container, Sequence
 from datetime import timedelta
@@ -18,7 +18,7 @@ from hydration.invalidate import Change, drop_after_commit
 from messaging import outbox, periodic
 from messaging.events import FiltersChanged
 
-# The number of filters that one transaction ends.
+# The number of expired filters that one transaction deletes.
 _BATCH_SIZE = 500
 
 
@@ -27,13 +27,16 @@ class FilterFields(TypedDict, total=False):
     whole_word: bool
     contexts: Sequence[str]
     action: str
-    duration: int  # seconds from now; 0 is for ever
+    duration: int  # seconds from now; 0 means that the filter never expires
 
 
 def create_filter(
     *, user_id: int, key: str | None = None, **fields: Unpack[FilterFields]
 ) -> Filter:
-    """Creates a filter. By default it hides whole words, everywhere and for ever."""
+    """Creates a filter.
+
+    By default it matches whole words, hides matching tweets in all contexts, and never expires.
+    """
 
     def admit(row: Filter) -> None:
         num_filters = Filter.objects.filter(user_id=user_id).count()
@@ -69,7 +72,8 @@ def delete_filter(*, user_id: int, filter_id: int) -> None:
 def end_filters() -> int:
     """Deletes a batch of expired filters. Returns their number.
 
-    Readers ignore them as soon as they expire. The event reveals the notifications that they hid.
+    Reads already ignore expired filters. The published event makes the notifications service show
+    the notifications that the filters had hidden.
     """
     expired_filters = Filter.objects.filter(until__lt=timezone.now())
     with atomic("accounts"):
@@ -117,8 +121,9 @@ def _check_phrase(row: Filter) -> None:
 
 
 def check_phrase(phrase: str, muted_phrases: Container[str]) -> None:
-    """Refuses an empty or duplicate phrase. `muted_phrases` has the user's other phrases,
-    normalised.
+    """Refuses an empty or duplicate phrase.
+
+    `muted_phrases` contains the user's other phrases, in normalised form.
     """
     if not (normalised := normalise(phrase)):
         raise Invalid.of_field("phrase", "must contain a letter, a digit or a sign")

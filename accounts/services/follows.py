@@ -29,7 +29,7 @@ from messaging.events import (
 def follow(*, follower_id: int, following_id: int) -> Follow | None:
     """Follows the user, or sends a request to a locked account and returns None. Idempotent.
 
-    Raises `Invalid` beyond `settings.MAX_FOLLOWING`.
+    Raises `Invalid` if the follow would exceed `settings.MAX_FOLLOWING`.
     """
     permissions.follow_another.check(follower_id=follower_id, following_id=following_id)
     return with_new_id(
@@ -47,7 +47,7 @@ def _follow(id: int, follower_id: int, following_id: int) -> Follow | None:
                 return None
             return accept(id, [follower_id], following_id)[0]  # unlocked since the request
 
-        # Requests count, so that accepting one never exceeds the limit.
+        # Pending requests count towards the limit, so that accepting one can never exceed it.
         num_requests = FollowRequest.objects.filter(user_id=follower_id).count()
         permissions.follow_one_more.check(
             num_following=pair.user.num_following + num_requests, limit=settings.MAX_FOLLOWING
@@ -63,10 +63,11 @@ def _follow(id: int, follower_id: int, following_id: int) -> Follow | None:
 
 
 def accept(id: int, follower_ids: Sequence[int], following_id: int) -> list[Follow]:
-    """Replaces open requests by follows, of which the first gets the id.
+    """Replaces pending follow requests with follows. `id` becomes the id of the first follow.
 
-    The caller's transaction holds the locks of all these users. The acceptance is published first,
-    so that nobody is notified of a follower whom they accepted.
+    The caller's transaction must hold the locks of all these users. `FollowAccepted` is published
+    before `UserFollowed`, so that users are not notified of a follower whom they have just
+    accepted.
     """
     FollowRequest.objects.filter(target_id=following_id, user_id__in=follower_ids).delete()
     now = timezone.now()

@@ -1,4 +1,4 @@
-"""Imports relations and preferences, by the same rules as a person's own requests."""
+"""Imports relations and preferences, with the same checks as the corresponding API requests."""
 
 from collections.abc import Mapping, Sequence
 
@@ -23,7 +23,7 @@ PREFERENCE_KINDS = ("lists", "muted_words", "hashtags")
 
 
 def import_relations(relations: Sequence[ImportedRelation], *, user_id: int) -> list[str]:
-    """Returns for each relation why it was refused, or an empty string if it was imported."""
+    """Imports the relations. Returns an error message for each, which is empty on success."""
     users = selectors.get_accounts_named([relation.username for relation in relations])
     ids = {user.username.lower(): user.id for user in users}
     lists = dict(PeopleList.objects.filter(user_id=user_id).values_list("name", "id"))
@@ -50,7 +50,8 @@ def _import_relation(
             add_member(user_id=user_id, list_id=list_id, target_id=target_id)
         elif relation.kind == "notes":
             _add_note(relation.note, user_id, target_id)
-        # A CSV file has no times, so muting again would make a timed mute endless.
+        # An existing mute is kept. CSV files lack durations, so replacing a temporary mute would
+        # make it permanent.
         elif not selectors.get_relations(user_id, [target_id])[target_id].muting:
             mute(
                 user_id=user_id,
@@ -74,7 +75,7 @@ def _add_note(note: str, user_id: int, target_id: int) -> None:
 
 
 def import_preference(preference: ImportedPreference, *, user_id: int) -> str:
-    """Returns why the preference was refused, or an empty string if it was imported."""
+    """Imports a list, muted word or hashtag. Returns an error message, empty on success."""
     fields = preference._asdict()
     kind, text = fields.pop("kind"), fields.pop("text")
     try:

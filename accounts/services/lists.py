@@ -1,4 +1,7 @@
-"""Lists of people. They publish no events: members are not notified, and nothing is fanned out."""
+"""Writes lists of people.
+
+These writes do not publish events, because members are not notified and lists have no fan-out.
+"""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -61,7 +64,10 @@ def remove_member(*, user_id: int, list_id: int, target_id: int) -> None:
 
 @contextmanager
 def _locked_member(user_id: int, target_id: int) -> Iterator[None]:
-    """Locks both users. Users may list themselves, and everybody whom they may follow."""
+    """Locks both users, and checks that the user may add the target to a list.
+
+    Users may add themselves, and anybody whom they are allowed to follow.
+    """
     if user_id == target_id:
         with locked_owner(user_id):
             yield

@@ -1,5 +1,7 @@
-"""The queue of mails. A mail commits with the change that causes it, and no request waits for the
-mail server.
+"""The queue of outgoing mails.
+
+A mail is queued in the same transaction as the change that causes it, so requests never wait for
+the mail server.
 """
 
 from collections.abc import Callable
@@ -20,7 +22,8 @@ from messaging import periodic
 # A mail that could not be sent for this long is dropped.
 MAIL_RETENTION = timedelta(days=3)
 _MIN_RETRY_DELAY, _MAX_RETRY_DELAY = timedelta(minutes=1), timedelta(minutes=30)
-# This is longer than any delivery. The mail of a relay that was killed waits for this long.
+# The lease lasts longer than any delivery. If a relay is killed while it sends a mail, the mail is
+# retried when the lease expires.
 _LEASE_DURATION = timedelta(
     seconds=settings.EMAIL_CONFIRMATION_SECONDS + 20 * settings.EMAIL_TIMEOUT
 )
@@ -42,14 +45,14 @@ def check_mail_rate(*, email: str, username: str, ip_address: str) -> None:
 
 
 def queue_mail(kind: str, *, email: str, username: str, user_id: int | None = None) -> None:
-    """Does nothing on a site that sends no e-mail."""
+    """Queues a mail, unless the site is not configured to send e-mail."""
     if mails.can_send():
         QueuedMail.objects.create(kind=kind, email=email, username=username, user_id=user_id)
 
 
 @periodic.when(lambda now: QueuedMail.objects.filter(try_at__lte=now).order_by("try_at"))
 def send_mails() -> None:
-    """Sends a batch of the queue. The relay calls it, and two relays share the work."""
+    """Sends a batch of the queue. The relay calls it, and concurrent relays share the work."""
     send_due(QueuedMail, _send)
 
 

@@ -1,4 +1,4 @@
-"""The steps that writers of muted words and of lists share."""
+"""Locking and idempotent creation, shared by the code that writes muted words and lists."""
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -18,14 +18,14 @@ Row = TypeVar("Row", bound=Owned)
 
 @contextmanager
 def locked_owner(user_id: int) -> Iterator[None]:
-    """Opens a transaction in which nobody else changes the user's rows, so limits are exact."""
+    """Opens a transaction and locks the user, so concurrent writes cannot exceed a quota."""
     with atomic("accounts"):
         permissions.use_account.check(User.objects.lock(user_id).get(user_id))
         yield
 
 
 def create_once(row: Row, *, key: str | None, request: object, admit: Callable[[Row], None]) -> Row:
-    """Inserts the row, or returns the one that a request with the same key created.
+    """Inserts the row, or returns the row already created with the same idempotency key.
 
     `admit` runs in the transaction before a row is inserted, and may refuse it.
     """

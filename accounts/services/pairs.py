@@ -1,4 +1,7 @@
-"""Locks two users. Every write to their relation does so, which keeps it and the counters exact."""
+"""Locks a pair of users.
+
+Every write to a relation takes these locks, which keeps relations and follow counters consistent.
+"""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -21,18 +24,19 @@ class LockedPair(NamedTuple):
 def locked_pair(
     user_id: int, target_id: int, *, is_protective: bool = False, revokes_access: bool = False
 ) -> Iterator[LockedPair]:
-    """Opens a transaction in which nobody else changes the relation of the two.
+    """Opens a transaction in which nobody else changes the relation of the two users.
 
     Raises an error unless the user may act on the target. With `is_protective`, the target may be
-    suspended or may block the user. The commit drops the cached relation. With `revokes_access`, it
-    raises an outage error if that fails, so the client repeats the request.
+    suspended or may block the user. After the commit, the cached relation is invalidated. With
+    `revokes_access`, a failed invalidation raises an outage error, so that the client repeats the
+    request.
     """
     permissions.act_on_another.check(user_id=user_id, target_id=target_id)
     with atomic("accounts"):
         users = User.objects.lock(user_id, target_id)
         user, target = users.get(user_id), users.get(target_id)
         permissions.act_on.check(user=user, target=target, is_protective=is_protective)
-        assert user is not None  # the rule refuses None
+        assert user is not None  # the permission check has raised otherwise
         assert target is not None
         relation = selectors.get_relations(user_id, [target_id])[target_id]
         permissions.see_user.check(blocked_by=relation.blocked_by and not is_protective)

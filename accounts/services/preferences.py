@@ -20,7 +20,7 @@ def update_preferences(*, user_id: int, **changes: str | bool) -> None:
 
 
 def dismiss_suggestion(*, user_id: int, target_id: int) -> None:
-    """Stops suggesting the target. Only the newest `MAX_DISMISSED` dismissals count. Idempotent."""
+    """Stops suggesting the target. Keeps only the newest `MAX_DISMISSED` targets. Idempotent."""
     with locked_owner(user_id):
         preferences = selectors.get_preferences(user_id)
         ids = list(dict.fromkeys([target_id, *preferences.dismissed]))[:MAX_DISMISSED]

@@ -1,4 +1,4 @@
-"""A profile's copies of its avatar and header: see `grpc_services.clients.media`."""
+"""Maintains a user's copies of avatar and header metadata: see `grpc_services.clients.media`."""
 
 from collections.abc import Collection
 
@@ -7,14 +7,14 @@ from common.database.transactions import atomic
 from grpc_services.clients import media
 from hydration.invalidate import Change, drop
 
-# Each name is both a column and the purpose of its upload.
+# Each name is both a column of `User` and the `purpose` of the corresponding upload.
 PROFILE_IMAGES: tuple[media.Purpose, ...] = ("avatar", "header")
 
 
 def claim_profile_image(media_id: str, *, user_id: int, purpose: media.Purpose) -> str:
     """Claims the upload and returns the column's value, which is empty for an empty id.
 
-    Raises `Invalid` if media refuses the claim.
+    Raises `Invalid` if the media service refuses the claim.
     """
     if not media_id:
         return ""
@@ -22,7 +22,7 @@ def claim_profile_image(media_id: str, *, user_id: int, purpose: media.Purpose) 
 
 
 def refresh_profile_images(user_ids: Collection[int]) -> None:
-    """Updates the copies from media, also for suspended users. Idempotent."""
+    """Reloads the metadata from the media service, also for suspended users. Idempotent."""
     rows = User.objects.filter(id__in=user_ids).values_list(*PROFILE_IMAGES)
     current = media.get_attachments(
         [copy.id for row in rows for column in row for copy in media.load(column)]

@@ -1,7 +1,8 @@
 """Resets forgotten passwords by a mailed link.
 
-A request only stores the address, whether or not it has an account, so both take the same time. The
-relay mails the links: a restart loses none, and no request waits for the mail server.
+A request only stores the e-mail address, so its response time does not reveal whether the address
+has an account. The relay mails the links later. Pending mails therefore survive a restart, and
+requests never wait for the mail server.
 """
 
 from datetime import timedelta
@@ -19,7 +20,7 @@ from common.errors import NotFound, TooMany, Unauthenticated, Unavailable
 from common.http.throttling import count_owner
 from messaging import periodic
 
-# Links expire after this, and so do requests that could not be mailed.
+# Links expire after this time, and so do requests that could not be mailed.
 RESET_LINK_LIFETIME = timedelta(hours=1)
 _SALT = "accounts.recovery"
 
@@ -40,9 +41,9 @@ def forgot_password(*, email: str) -> None:
 
 @periodic.when(lambda now: ResetRequest.objects.filter(try_at__lte=now).order_by("try_at"))
 def mail_links() -> None:
-    """Mails a link to each account that somebody asked for. The relay calls it.
+    """Mails the links for the pending password reset requests. The relay calls it.
 
-    Two relays share the work. A mail that fails is tried again until the request expires.
+    Concurrent relays share the work. A mail that fails is tried again until the request expires.
     """
     ResetRequest.objects.filter(asked_at__lt=timezone.now() - RESET_LINK_LIFETIME).delete()
     send_due(ResetRequest, _mail)
@@ -51,13 +52,14 @@ def mail_links() -> None:
 def reset_password(*, link: str, new_password: str) -> Session:
     """Sets the password, ends all sessions and starts a new one.
 
-    `link` is the token at the end of the mailed URL. Ending all sessions also invalidates it, so
-    only one of several concurrent requests succeeds.
+    `link` is the token at the end of the mailed URL. Ending all sessions also invalidates the link,
+    so only one of several concurrent requests succeeds.
     """
     try:
         user_id, epoch = signing.loads(link, salt=_SALT, max_age=RESET_LINK_LIFETIME)
         user = selectors.get_account(user_id)
-        if not _may_reset(user):  # since the mail, the account was used or lost its address
+        # The account may have been used, or its address released, since the mail was sent.
+        if not _may_reset(user):
             raise mails.outdated_link_error()
         user = set_password(user_id=user_id, new_password=new_password, of_epoch=epoch)
     except (signing.BadSignature, NotFound, Unauthenticated):
@@ -83,8 +85,8 @@ def _may_reset(user: User) -> bool:
 def _mail(request: ResetRequest) -> Outcome:
     """Sends the mail that fits the account's state, if any.
 
-    The owner of an unconfirmed address always gets a link to take it off the account, even if the
-    account is suspended: spammers register with other people's addresses.
+    The owner of an unconfirmed address always gets a link to remove it from the account, even if
+    the account is suspended: spammers register with other people's addresses.
     """
     user = User.objects.with_email(request.email).first()
     if user is None or (user.has_trusted_email and not user.is_active):

@@ -21,7 +21,7 @@ from common.ids import created_at
 from messaging import outbox
 from messaging.events import UserRegistered
 
-# An application without a decision is deleted after this.
+# An application without a decision is deleted after this time.
 APPLICATION_LIFETIME = timedelta(days=60)
 # The constraint that makes each field unique, ignoring case.
 _UNIQUE_CONSTRAINTS = {
@@ -41,7 +41,8 @@ def register(
 ) -> Session | None:
     """Creates an account and returns its session, or None if it must wait for approval.
 
-    Raises `Conflict` with the taken fields. If requests race, only one succeeds.
+    Raises `Conflict` with the fields whose values are already taken. If requests race, only one
+    succeeds.
     """
     if settings.REGISTRATION == "open":
         invitation = ""
@@ -59,7 +60,7 @@ def register(
     try:
         check_mail_rate(email=email, username=username, ip_address=ip_address)
         mail = "registered"
-    except TooMany:  # the account can ask for its link later
+    except TooMany:  # register anyway; the user can request the confirmation mail later
         mail = None
     user = _create_user(
         email, username, passwords.encode(password), mail=mail, invitation=invitation
@@ -68,7 +69,10 @@ def register(
 
 
 def approve_application(application: Application) -> User:
-    """Raises `Conflict`, and keeps the application, if an account has its address by now."""
+    """Creates the applicant's account, and deletes the application.
+
+    Raises `Conflict` and keeps the application if another account has taken its e-mail address.
+    """
     return _create_user(
         application.email,
         application.username,
@@ -115,7 +119,7 @@ def _create_application(
 
 
 def _delete_application(application: Application) -> None:
-    """Raises `NotFound` if a concurrent decision has already deleted the row."""
+    """Deletes the application. Raises `NotFound` if a concurrent decision already did."""
     deleted, _ = Application.objects.filter(id=application.id).delete()
     if not deleted:
         raise NotFound("the application was decided already")
@@ -130,9 +134,7 @@ def _create_user(
     application: Application | None = None,
     invitation: str = "",
 ) -> User:
-    """Creates the account, queues its mail and consumes its invitation or application, in one
-    transaction.
-    """
+    """Atomically creates the user, queues the mail, and uses up the invitation or application."""
 
     def write(id: int) -> User:
         user = User(
@@ -149,7 +151,8 @@ def _create_user(
             if invitation:
                 use_invitation(invitation)
             user.save(force_insert=True)
-            if FormerUsername.is_former(username):  # deleted since `_refuse_taken`
+            # An account with this name may have been deleted since `_refuse_taken` ran.
+            if FormerUsername.is_former(username):
                 raise _conflict(["username"])
             if mail:
                 queue_mail(mail, email=email, username=username, user_id=id)

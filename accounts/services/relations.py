@@ -12,7 +12,7 @@ from common.privacy import require_privacy_enabled
 from messaging import outbox, periodic
 from messaging.events import UserBlocked, UserMuted, UserUnblocked, UserUnmuted
 
-# The number of mutes that one transaction ends.
+# The number of expired mutes that one transaction deletes.
 _BATCH_SIZE = 500
 
 
@@ -92,8 +92,8 @@ def unmute(*, user_id: int, target_id: int) -> None:
 def end_mutes() -> int:
     """Deletes a batch of expired mutes. Returns their number.
 
-    `Relation` leaves them out as soon as they expire. The event is for services that have stored
-    items as hidden by a mute.
+    Reads of relations already ignore expired mutes. The `UserUnmuted` event lets other services
+    show the items that they had marked as hidden because of the mute.
     """
     now = timezone.now()
     expired_mutes = Mute.objects.filter(until__lt=now)
@@ -110,7 +110,7 @@ def end_mutes() -> int:
 
 
 def write_note(*, user_id: int, target_id: int, note: str) -> None:
-    """Replaces the user's private note about the target. An empty one removes it."""
+    """Replaces the user's private note about the target. An empty `note` deletes it."""
 
     def write(id: int) -> None:
         with locked_pair(user_id, target_id, is_protective=True):

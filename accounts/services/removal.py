@@ -29,8 +29,8 @@ from messaging.events import Event, FollowersRemoved, FollowsRemoved
 # One transaction removes this many follows, and so locks this many users.
 BATCH_SIZE = 200
 
-# The tables that affect no counter. Each has its model, the column with the deleted account, and an
-# indexed column by which to order the rows.
+# The tables whose rows do not affect any counter. Each entry has the model, the column that refers
+# to the deleted account, and an indexed column by which to order the rows.
 UNCOUNTED_TABLES: list[tuple[type[Model], str, str]] = [
     (Restriction, "user_id", "id"),
     *((model, "user_id", "id") for model in (FollowRequest, Block, Mute, Note, TagFollow)),
@@ -38,7 +38,7 @@ UNCOUNTED_TABLES: list[tuple[type[Model], str, str]] = [
     *((model, "user_id", "id") for model in (Filter, PeopleList, ListMember, Grant)),
     *((model, "user_id", "id") for model in (FilterGroup, FeaturedTag)),
     (Preferences, "user_id", "user_id"),
-    (AppCode, "user_id", "expires_at"),  # the table has only the codes of the last minutes
+    (AppCode, "user_id", "expires_at"),  # this table is small, as codes expire within minutes
     (ListMember, "target_id", "user_id"),
 ]
 
@@ -47,7 +47,7 @@ def remove_relations(*, user_id: int) -> bool:
     """Removes a batch of a deleted account's relations to others, in either direction.
 
     Returns whether it found any; does nothing for an account that exists. A batch of follows locks
-    the users on the other side and leaves their counters exact.
+    the users on the other side and updates their counters.
     """
     if User.objects.filter(id=user_id).exists():
         return False

@@ -1,4 +1,4 @@
-"""Requests to follow locked accounts: asking, accepting, refusing."""
+"""Accepts and refuses requests to follow locked accounts."""
 
 from functools import partial
 
@@ -12,7 +12,8 @@ from messaging import periodic
 
 # One transaction accepts this many requests, and so locks this many users.
 BATCH_SIZE = 200
-# This limits one call of `accept_open_requests`, because other events queue behind the new follows.
+# The number of batches per call of `accept_open_requests`. It is small because all other events
+# have to wait behind the events of the new follows.
 _MAX_BATCHES = 2
 
 
@@ -52,7 +53,7 @@ def _accept_batch(user_id: int, id: int) -> None:
         users = User.objects.lock(user_id, *requester_ids)
         user = users.pop(user_id, None)
         if user is None or not user.unlocking:
-            return  # deleted, or locked again
+            return  # the account was deleted, or its owner has locked it again
         # Some requests may have been withdrawn before this transaction got the locks.
         rows = requests.filter(user_id__in=users).values_list("user_id", flat=True)
         if follower_ids := list(rows):

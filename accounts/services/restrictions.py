@@ -1,4 +1,7 @@
-"""Suspensions and limits. Each lasts until all of the account's restrictions of its kind end."""
+"""Suspends and limits accounts.
+
+An account remains suspended, or limited, until all its restrictions of that kind are lifted.
+"""
 
 from django.db.models import QuerySet
 from django.utils import timezone
@@ -18,8 +21,8 @@ from messaging.events import StaffActed, UserLimited, UserRestored, UserSuspende
 def suspend(*, user_id: int, by_superuser: bool = True, moderator: str = "") -> None:
     """Hides the account everywhere and ends its sessions. Idempotent.
 
-    Raises `Forbidden` for a staff account unless `by_superuser`. Moderation logs it if a
-    `moderator` is named.
+    Raises `Forbidden` for a staff account unless `by_superuser`. If `moderator` is given, the
+    moderation service logs the action.
     """
     with atomic("accounts"):
         user = _lock(user_id, by_superuser=by_superuser)
@@ -30,7 +33,10 @@ def suspend(*, user_id: int, by_superuser: bool = True, moderator: str = "") -> 
 
 
 def restore(*, user_id: int, by_superuser: bool = True, moderator: str = "") -> None:
-    """Lifts all suspensions, with the checks and the log of `suspend`. Sessions stay ended."""
+    """Lifts all suspensions of the account. The sessions that they ended are not restored.
+
+    Permission checks and logging are the same as in `suspend`.
+    """
     with atomic("accounts"):
         user = _lock(user_id, by_superuser=by_superuser)
         if user.is_active:
@@ -43,13 +49,14 @@ def restore(*, user_id: int, by_superuser: bool = True, moderator: str = "") -> 
 
 
 def restrict(*, action_id: int, user_id: int, kind: str, is_lifted: bool) -> None:
-    """Imposes or lifts one of moderation's actions: see `grpc_services.clients.enforcement`."""
+    """Imposes or lifts a moderator's restriction: see `grpc_services.clients.enforcement`."""
     with atomic("accounts"):
         user = User.objects.lock(user_id).get(user_id)
         if user is None:
             return
         if not user.is_active and not _active_restrictions(user_id, SUSPEND).exists():
-            # Earlier versions suspend without a row. Undoing another action must not end that.
+            # Earlier versions suspended accounts without a `Restriction` row. Create the row, so
+            # that undoing a different action does not lift that suspension.
             Restriction.objects.create(id=new_id(), user_id=user_id, kind=SUSPEND)
         Restriction.objects.get_or_create(id=action_id, defaults={"user_id": user_id, "kind": kind})
         if is_lifted:

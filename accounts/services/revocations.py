@@ -1,6 +1,9 @@
-"""Revokes access tokens: in the database, with the change that ends the sessions, then in Redis.
+"""Revokes access tokens.
 
-Redis may be down at that moment, or lose revocations later: it restarts without its data, or a
+A revocation is stored in the same database transaction as the change that ends the sessions, and is
+copied to Redis after the commit.
+
+Redis may be down at that moment, or lose revocations later if it restarts without its data or a
 replica that lacks the last writes takes over. So the relay calls `restore_revocations` every few
 seconds.
 """
@@ -25,9 +28,10 @@ log = logging.getLogger(__name__)
 
 
 def revoke(member: str) -> None:
-    """Revokes access tokens when the open transaction of accounts commits.
+    """Revokes access tokens when the current transaction on the accounts database commits.
 
-    `member` is `user_member` or `family_member` of `common.http.revocation`.
+    `member` identifies the tokens. Build it with `user_member` or `family_member` from
+    `common.http.revocation`.
     """
     expires_at = revocation.expiry()
     Revocation.objects.bulk_create(
@@ -47,7 +51,7 @@ def revoke(member: str) -> None:
 
 
 def end_all_sessions(user: User, *changed_fields: str) -> None:
-    """Ends all sessions of a user whose row is locked. Saves the named fields with the epoch."""
+    """Ends all sessions of a user whose row is locked. Also saves `changed_fields`."""
     user.session_epoch += 1
     user.save(update_fields=[*changed_fields, "session_epoch"])
     revoke(revocation.user_member(user.id, before_epoch=user.session_epoch))
@@ -60,10 +64,11 @@ def end_sessions_of_users(users: Iterable[User]) -> None:
 
 
 def end_sessions_of_everybody() -> None:
-    """Ends every session, because a restore forgets which sessions ended after the backup.
+    """Ends the sessions of all users, after a backup has been restored.
 
-    Tokens may carry later epochs than the restored rows, also from an earlier restore. So the new
-    epoch is the number of seconds since 2020, which none of them has reached.
+    The restored data does not record which sessions ended after the backup. Existing tokens may
+    also carry higher epochs than the restored rows, for example from an earlier restore. So the new
+    epoch is the number of seconds since 2020, which is higher than the epoch of any token.
     """
     seconds = int((timezone.now() - EPOCH).total_seconds())
     with atomic("accounts"):

@@ -24,7 +24,8 @@ from common.permissions import Rule
 
 log = logging.getLogger(__name__)
 
-# A refresh token may be sent again within this time, because two tabs race or a response is lost.
+# A refresh token may be sent again within this time, because browser tabs can race and responses
+# can be lost.
 REUSE_WINDOW = timedelta(seconds=30)
 
 
@@ -40,16 +41,17 @@ def log_in(*, email: str, password: str, ip_address: str) -> Session:
 
 
 def log_in_suspended(*, email: str, password: str, ip_address: str) -> str:
-    """Returns a token of `common.suspension`."""
+    """Authenticates a suspended user, and returns a token for appeals: see `common.suspension`."""
     user = _authenticate(email, password, ip_address, permissions.log_in_suspended)
     return suspension.issue_token(user.id)
 
 
 def _authenticate(email: str, password: str, ip_address: str, rule: Rule[[User]]) -> User:
-    """Fails in the same way, in equal time, for an unknown account and for a wrong password.
+    """Checks the credentials and the permission `rule`, and returns the user.
 
-    `email` may be a username. The two names of an account are rate-limited separately, or the
-    limits would reveal that they belong together.
+    An unknown account and a wrong password cause the same error and take the same time. `email` may
+    be a username. An account's e-mail address and username are rate-limited separately, because a
+    shared limit would reveal that they belong together.
     """
     if "@" in email[1:]:
         label, account_key = "e-mail address", email
@@ -62,7 +64,7 @@ def _authenticate(email: str, password: str, ip_address: str, rule: Rule[[User]]
         user: User | None = users.first()
         applications = Application.objects.alias(lower_username=Lower("username"))
         application = applications.filter(condition).last()
-        # An unusable password costs as many hashes, and fails.
+        # Checking an unusable password always fails, but takes as long as checking a real password.
         dummy = User(password=application.password if application else UNUSABLE_PASSWORD_PREFIX)
         if not (user or dummy).check_password(password):
             raise Unauthenticated(f"there is no account with this {label} and password")
@@ -70,17 +72,16 @@ def _authenticate(email: str, password: str, ip_address: str, rule: Rule[[User]]
             raise Unauthenticated("this account is still waiting for approval")
         rule.check(user)
     if account_key != email:
-        attempts.remember_ip_address(
-            account=user.email, ip_address=ip_address
-        )  # for `check_own_password`
+        # `check_own_password` rate-limits by e-mail address, so record the log-in under it too.
+        attempts.remember_ip_address(account=user.email, ip_address=ip_address)
     return user
 
 
 def refresh_session(*, refresh: str) -> TokenPair:
-    """Spends the refresh token and returns a pair with its successor.
+    """Marks the refresh token as spent, and returns a new access token and refresh token.
 
-    The same token within `REUSE_WINDOW` gets the same successor, unless that is spent itself. Any
-    other reuse means that the token was copied: its session ends.
+    Reusing a token within `REUSE_WINDOW` returns the same successor, unless the successor is
+    already spent. Any other reuse means that the token was copied, so its session is ended.
     """
     claims = tokens.read_refresh(refresh)
     try:
@@ -117,15 +118,15 @@ def _is_repeatable(claims: RefreshClaims) -> bool:
 
 
 def log_out(*, refresh: str) -> None:
-    """Ends the token's session, also if the token is spent and was replaced by a newer one."""
+    """Ends the token's session, even if the token is spent and was replaced by a newer one."""
     _end_session(tokens.read_refresh(refresh))
 
 
 def _end_session(claims: RefreshClaims) -> None:
-    """Ends the token's session, and leaves the user's other sessions."""
+    """Ends the token's session. The user's other sessions are not affected."""
     family = SpentRefresh.family_key(claims.family)
     spent_rows = [
-        # for older code without families
+        # Older releases do not know token families, and check only the `jti`.
         SpentRefresh(jti=claims.jti, expires_at=claims.expires_at),
         SpentRefresh(jti=family, expires_at=tokens.latest_refresh_expiry()),
     ]
@@ -135,7 +136,7 @@ def _end_session(claims: RefreshClaims) -> None:
 
 
 def change_password(*, user_id: int, password: str, new_password: str, ip_address: str) -> None:
-    """Ends all sessions of the user, the current one included."""
+    """Changes the password, and ends all of the user's sessions, including the current session."""
     user = check_own_password(user_id=user_id, password=password, ip_address=ip_address)
     set_password(user_id=user_id, new_password=new_password, of_epoch=user.session_epoch)
 
@@ -162,13 +163,14 @@ def set_password(*, user_id: int, new_password: str, of_epoch: int | None = None
         if of_epoch is not None and user.session_epoch != of_epoch:
             raise Unauthenticated("the session has ended; log in again")
         user.password = password_hash
-        user.new_email = ""  # a thief of the old password may have asked for it
+        # A pending change of address may come from somebody who stole the old password.
+        user.new_email = ""
         end_all_sessions(user, "password", "new_email")
     return user
 
 
 def check_own_password(*, user_id: int, password: str, ip_address: str) -> User:
-    """Confirms an action that cannot be undone. Raises `Forbidden` for a wrong password."""
+    """Checks the password before an irreversible action. Raises `Forbidden` if it is wrong."""
     user = selectors.get_account(user_id)
     with attempts.limit_attempts(account=user.email, ip_address=ip_address, is_signed_in=True):
         permissions.confirm.check(password_is_right=user.check_password(password))

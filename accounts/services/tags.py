@@ -1,4 +1,4 @@
-"""Hashtags that users follow: their public tweets come into the feed."""
+"""Follows and unfollows hashtags. Public tweets with a followed hashtag appear in the feed."""
 
 from django.utils import timezone
 
@@ -11,8 +11,10 @@ from messaging.events import TagFollowed
 
 
 def follow_tag(*, user_id: int, tag: str, name: str = "") -> None:
-    """Follows a hashtag, whose folded name is `tag`. Raises `Invalid` beyond `MAX_TAGS`.
-    Idempotent.
+    """Follows a hashtag. Idempotent.
+
+    `tag` is the name with case and accents folded. Raises `Invalid` if the user already follows
+    `MAX_TAGS` hashtags.
     """
 
     def write(id: int) -> None:

@@ -1,4 +1,4 @@
-"""Profiles and deletion."""
+"""Updates profiles and deletes accounts."""
 
 from collections.abc import Mapping
 from typing import Any, Unpack, cast
@@ -25,7 +25,8 @@ def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Pr
     """Updates the profile, and publishes an event if something changes.
 
     Forms send the whole profile, and unchanged texts are not validated, because they may predate
-    the current rules. Unlocking accepts the open requests: see `accounts.services.requests`.
+    the current rules. Unlocking an account accepts its pending follow requests: see
+    `accounts.services.requests`.
     """
     columns: dict[str, Any] = {**changes}
     if "fields" in changes:
@@ -36,7 +37,7 @@ def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Pr
     with atomic("accounts"):
         user: User | None = User.objects.lock(user_id).get(user_id)
         permissions.edit_profile.check(user, by_staff=by_staff)
-        assert user is not None  # the rule refuses None
+        assert user is not None  # the permission check has raised otherwise
         changed_names = {name for name in columns if getattr(user, name) != columns[name]}
         inputs: Mapping[str, Any] = changes
         new_values = {
@@ -48,7 +49,9 @@ def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Pr
         if "locked" in changed_names:
             if changes["locked"]:
                 require_privacy_enabled()
-                withhold_user(user_id)  # it decides who may see the next tweet
+                # The cached `locked` flag decides who may see the user's next tweet, so it must not
+                # be stale.
+                withhold_user(user_id)
             columns["unlocking"] = not changes["locked"]
         if changed_names:
             User.objects.filter(id=user_id).update(**columns)
@@ -71,9 +74,9 @@ def delete_account(*, user_id: int, password: str, ip_address: str) -> None:
 def delete_user(*, user_id: int) -> None:
     """Deletes the row, which ends the account and frees its e-mail address at once.
 
-    Tweets' worker handles the event and deletes the rest in batches: the account's content, and
-    through `remove_relations` its follows. Until then, lists of follows skip the account, and the
-    counters of its followers and followed users still count its follows.
+    The tweets service's worker handles the event and deletes the rest in batches: the account's
+    content, and through `remove_relations` its follows. Until then, lists of follows skip the
+    account, and the counters of its followers and followed users still count its follows.
     """
     with atomic("accounts"):
         user = User.objects.only("id", "username").lock(user_id).get(user_id)
