@@ -12,14 +12,15 @@ from grpc_services.clients.tweets import MENTIONED, Tweet
 from tweets import permissions
 from tweets.selectors.chats import find_writers
 
-# One wording for all reasons, so that the sender does not learn of a block or a suspension.
+# The error is the same whatever the reason, so that the sender does not learn of a block or a
+# suspension.
 _UNREACHABLE_MESSAGE = "cannot get this message"
 
 
 def check_recipient_list(
     recipient_ids: Sequence[int], *, author_id: int, visibility: str | None
 ) -> None:
-    """Runs the checks that need no other service."""
+    """Validates `recipient_ids` as far as is possible without calling another service."""
     if visibility and visibility != MENTIONED:
         raise Invalid.of_field("visibility", f"must be {MENTIONED} beside recipient_ids")
     for index, id in enumerate(recipient_ids):
@@ -30,7 +31,7 @@ def check_recipient_list(
 
 
 def check_addressed(message: Tweet, recipient_ids: Sequence[int]) -> None:
-    """Checks a message with explicit recipients. The error names all who are unreachable."""
+    """Checks a direct message with explicit recipients. The error lists all unreachable users."""
     if (message.parent_user_id or message.user_id) not in (message.user_id, *recipient_ids):
         raise Invalid.of_field("recipient_ids", "must include the author of the answered tweet")
     if unreachable_ids := _find_unreachable_recipients(message):
@@ -42,7 +43,7 @@ def check_addressed(message: Tweet, recipient_ids: Sequence[int]) -> None:
 
 
 def check_mentioned(message: Tweet, *, known_ids: Collection[int] = ()) -> None:
-    """Checks a message whose recipients follow from its text.
+    """Checks a direct message whose recipients are the users that its text mentions.
 
     `known_ids` are the users who could read it before an edit.
     """
@@ -68,7 +69,10 @@ def check_hosts(content: str) -> None:
 
 
 def find_unreachable(contacts: Mapping[int, Contact], chat_id: int) -> set[int]:
-    """Returns the chat's members who can't get a message from the viewer of the contacts."""
+    """Returns the chat's members who cannot receive a direct message from the sender.
+
+    `contacts` must have been loaded with the sender as the viewer.
+    """
     needs_writers = any(contact.refuses_new_chats for contact in contacts.values())
     writers = find_writers(chat_id) if needs_writers else set()
     return {
@@ -80,7 +84,8 @@ def find_unreachable(contacts: Mapping[int, Contact], chat_id: int) -> set[int]:
 
 def _find_unreachable_recipients(message: Tweet, known_ids: Collection[int] = ()) -> set[int]:
     current_contacts = get_contacts(message.recipient_ids, viewer_id=message.user_id)
-    # An edit keeps a reader who is suspended, but starts no chat with a user who refuses new chats.
+    # An edit may keep an existing recipient who has since been suspended. It still must not start a
+    # chat with a user who refuses new chats.
     contacts = {
         id: replace(contact, is_gone=False) if id in known_ids else contact
         for id, contact in current_contacts.items()

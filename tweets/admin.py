@@ -1,6 +1,7 @@
-"""The admin's pages of tweets and likes. Deletion uses the services that the API uses.
+"""Admin pages for tweets and likes. Deletion uses the same service functions as the API.
 
-They leave out direct messages and their likes. Moderation shows those that were reported.
+These pages omit direct messages and their likes. Reported direct messages appear on the moderation
+pages instead.
 """
 
 from collections.abc import Sequence
@@ -48,7 +49,7 @@ class KindFilter(admin.SimpleListFilter):
 
 
 class PostedFilter(admin.SimpleListFilter):
-    """Filters by id, whose high bits are the time."""
+    """Filters by posting time, using the timestamp in the high bits of the id."""
 
     title = "posted"
     parameter_name = "posted"
@@ -66,7 +67,7 @@ class PostedFilter(admin.SimpleListFilter):
 
 
 class TweetList(ChangeList):
-    """A page of tweets with their authors' names, read from accounts by one call."""
+    """A page of tweets with their authors' names, read in one call to the accounts service."""
 
     def get_results(self, request: HttpRequest) -> None:
         super().get_results(request)
@@ -216,9 +217,9 @@ class TweetAdmin(ContentAdmin):
 
 
 def _by_id(queryset: QuerySet[Tweet], id: int) -> QuerySet[Tweet]:
-    """Matches the id as an author's, or else as a tweet's or a parent's.
+    """Selects the tweets of the author with this id, or else that tweet and its replies.
 
-    One condition for all three would make PostgreSQL read the whole table.
+    A single condition on author, id and parent would make PostgreSQL scan the whole table.
     """
     if newest_of(Tweet.objects.all(), "user_id", id).first():
         return newest_of(queryset, "user_id", id)
@@ -240,7 +241,8 @@ class LikeAdmin(LargeTableAdmin):
     search_help_text = "the id of the tweet or of the user who likes it"
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Like]:
-        # PostgreSQL would turn NOT EXISTS into a join that reads all older tweets.
+        # This is a scalar subquery because PostgreSQL would turn NOT EXISTS into a join that reads
+        # all older tweets.
         liked_tweet = Tweet.objects.filter(id=OuterRef("tweet_id")).values("visibility")
         likes = Like.objects.alias(visibility=Coalesce(Subquery(liked_tweet), Value("")))
         return likes.exclude(visibility=MENTIONED).order_by("-id")

@@ -14,8 +14,8 @@ def default_visibility(
 ) -> Visibility:
     """Returns `followers` for a locked account, else `public`, but never wider than the parent.
 
-    `author` saves reading the user's profile again. Raises `Unavailable` if the profile is unknown,
-    because accounts is down.
+    Pass `author` if the user's profile is already loaded. Raises `Unavailable` if the profile is
+    not cached and the accounts service is down.
     """
     users = (author or load_people([user_id], viewer_id=user_id)).users
     if user_id not in users:

@@ -1,7 +1,8 @@
 """Chats as one member sees them.
 
-Suspended and deleted members are left out with their tweets, but blocked members stay. Tweets of
-muted members neither list a chat nor mark it unread, but the chat itself shows them.
+Suspended and deleted members are omitted together with their messages, but blocked members are
+still shown. A message from a muted member does not make the chat appear in the list or become
+unread, but it is shown inside the chat.
 """
 
 import time
@@ -23,7 +24,7 @@ from tweets.addressing import find_unreachable
 from tweets.models import ChatMember
 from tweets.selectors import chats
 
-# Unread chats are counted among this many.
+# Counting unread chats stops at this number.
 MAX_UNREAD = 100
 _MAX_BATCH_SIZE = 200  # chats in one query
 
@@ -48,7 +49,11 @@ def list_chats(viewer_id: int, *, bounds: Bounds, limit: int) -> Page[Json]:
 
 
 def get_chat(chat_id: int, *, viewer_id: int) -> Json:
-    """Raises `NotFound` if the viewer is not a member, or nothing is left of the chat."""
+    """Returns the JSON of one of the viewer's chats.
+
+    Raises `NotFound` if the viewer is not a member, or if the chat has neither another visible
+    member nor a visible message.
+    """
     membership = chats.get_membership(chat_id, viewer_id)
     [chat] = _load_chats([membership], viewer_id)
     if not (chat.users or chat.last_id):
@@ -71,7 +76,7 @@ def find_chat(user_ids: Collection[int], *, viewer_id: int) -> Json:
 
 
 def count_unread(viewer_id: int) -> int:
-    """Counts the viewer's unread chats. It takes only one query if there are none."""
+    """Counts the viewer's unread chats. It runs only one query if there are none."""
     rows = chats.list_memberships(viewer_id, limit=MAX_UNREAD, only_unread=True)
     return sum(chat.is_listed and chat.is_unread for chat in _load_chats(rows, viewer_id))
 

@@ -1,5 +1,6 @@
-"""How events change `num_tweets` and `last_tweeted_on` in accounts. Direct messages do not
-count.
+"""Converts events to updates of `num_tweets` and `last_tweeted_on` in the accounts service.
+
+Direct messages are not counted.
 """
 
 from collections.abc import Iterable
@@ -12,10 +13,10 @@ CountedEvent = TweetCreated | TweetDeleted | TweetImported
 
 
 def increments_of(events: Iterable[CountedEvent]) -> list[TweetIncrement]:
-    """Builds an increment for each event. Its idempotency key comes from the event, so a repeated
-    event counts once, in any order and batch.
+    """Builds an increment for each event that changes a user's number of tweets.
 
-    An event that changes nothing gets no increment, because `IncrementTweets` treats 0 as 1.
+    The idempotency key is derived from the event, so a redelivered event is applied only once.
+    Events with a delta of 0 must be skipped, because `IncrementTweets` treats 0 as 1.
     """
     return [
         TweetIncrement(

@@ -1,6 +1,6 @@
 """The mentions, hashtags and links of a tweet's content.
 
-Hashtags and links follow from the content. Mentions depend on the accounts that exist when the
+Hashtags and links are derived from the content. Mentions depend on the accounts that exist when the
 tweet is written, so the row stores them, as JSON.
 """
 
@@ -31,13 +31,13 @@ from tweets.models import Tweet
 
 MAX_MENTIONS = 50
 
-# Most tweets have no hash sign, and neither the dot nor the slashes of a link.
-_ENTITY_HINT_PATTERN = re.compile(r"[#＃]|\.\w|://")  # noqa: RUF001 a sign of East Asian keyboards
+# Cheap tests that skip parsing: most tweets contain nothing that looks like a hashtag or a link.
+_ENTITY_HINT_PATTERN = re.compile(r"[#＃]|\.\w|://")  # noqa: RUF001 the full-width # is intended
 _LINK_HINT_PATTERN = re.compile(r"\.\w|://")
 
-# An account's id and username. None is an account that can't be mentioned.
+# An account's id and username. None means that the account cannot be mentioned.
 _MentionTarget: TypeAlias = tuple[int, str] | None
-# A word, and the usernames in lower case that it may mean, longest first.
+# An `@` word, and the usernames in lower case that it may mean, longest first.
 _Candidate: TypeAlias = tuple[AtWord, list[str]]
 
 
@@ -70,12 +70,13 @@ def resolve_mentions(
 ) -> tuple[Mention, ...]:
     """Returns the mentions of accounts that exist and neither block the author nor are blocked.
 
-    In a tweet for everyone, `@dr.no` names `dr` if no account has ever been `dr.no`. In other
-    tweets a mention grants access, so only the whole word counts. A handle of another host
-    mentions nobody.
+    In a public or unlisted tweet, `@dr.no` mentions `dr` if no account has ever been named `dr.no`.
+    In other tweets a mention grants access, so only the whole word is matched. A handle on another
+    site mentions nobody.
 
-    A name among the `earlier` mentions still means the same account, even one that is renamed,
-    blocked or deleted: nobody who took over its name may see the tweet.
+    `earlier` contains the mentions from before an edit. Those names keep referring to the same
+    accounts, even if these were renamed, blocked or deleted. Otherwise a user who took over such a
+    name would gain access to the tweet.
     """
     candidates = _find_candidates(content, is_restricted=visibility not in (PUBLIC, UNLISTED))
     if not candidates:
@@ -93,11 +94,11 @@ def resolve_mentions(
 
 
 def resolve_old_mentions(tweets: Collection[Tweet]) -> dict[int, tuple[Mention, ...]]:
-    """Returns the mentions of tweets that were written without them, by tweet, in a few calls for
-    all.
+    """Resolves the mentions of tweets that were stored without them. Returns them by tweet id.
 
-    It works like `resolve_mentions`, but a name means an account that is older than the tweet:
-    nobody who took over a name was mentioned. Tweets without mentions are left out.
+    It works like `resolve_mentions`, but batches its calls. It matches only accounts that are older
+    than the tweet, because the author cannot have meant a user who took the name later. Tweets
+    without mentions are left out.
     """
     candidates = {
         tweet.id: _find_candidates(tweet.content, is_restricted=False) for tweet in tweets
@@ -123,7 +124,7 @@ def resolve_old_mentions(tweets: Collection[Tweet]) -> dict[int, tuple[Mention, 
 
 
 def _find_candidates(content: str, *, is_restricted: bool) -> list[_Candidate]:
-    """Returns the words that may mention a user. Those after the first `MAX_MENTIONS` stay text."""
+    """Returns the first `MAX_MENTIONS` words that may mention a user. Later words are ignored."""
     candidates = []
     for word in find_at_words(content, is_restricted=is_restricted):
         if word.host is None and not is_restricted:

@@ -58,7 +58,10 @@ class TweetData(Protocol):
 
 
 def tweet_created(tweet: TweetData, mentions: Iterable[Mention]) -> TweetCreated:
-    """Builds the event from a record, or from a row, whose media, poll and preview are JSON."""
+    """Builds the event from a tweet dataclass or a database row.
+
+    In a row, the media, the poll and the link preview are JSON strings.
+    """
     attachments = media.load(tweet.media) if isinstance(tweet.media, str) else tweet.media
     return TweetCreated(
         id=tweet.id,

@@ -1,4 +1,4 @@
-"""The handlers of tweets' events. They count tweets in accounts and clean up after deletions.
+"""The tweets service's event handlers, which update tweet counts and clean up after deletions.
 
 A deleted account can still write until its access token expires. The handler of each tweet, like
 and repost therefore checks that the account exists, and deletes the row if it does not. The handler
@@ -33,8 +33,9 @@ from messaging.worker import Handler, Worker
 from tweets import services
 from tweets.counting import CountedEvent, increments_of
 
-# One message deletes this many batches of a deleted account's or tweet's rows. The next message
-# queues behind their events, so no other event ever waits for more batches than this.
+# Handling one queue message deletes at most this many batches of a deleted account's or tweet's
+# rows. A follow-up message at the end of the queue continues the work, so other events never wait
+# for more batches than this.
 MAX_BATCHES = 2
 
 
@@ -95,7 +96,10 @@ def check_voted(events: Sequence[PollVoted]) -> None:
 
 
 def store_previews(events: Sequence[LinkPreviewed]) -> None:
-    """Stores previews one by one, because any of a tweet's previews may match its current link."""
+    """Stores the link previews one event at a time.
+
+    A batch may contain several previews for one tweet, and any of them may match its current link.
+    """
     for event in events:
         services.store_previews({event.tweet_id: link_previews.load(event.preview)})
 
@@ -105,7 +109,7 @@ def drop_changed(events: Sequence[PollEnded] | Sequence[PreviewChanged]) -> None
 
 
 def drop_liked(events: Sequence[TweetLiked | TweetUnliked | PollVoted]) -> None:
-    """Repeats the writer's cache invalidation, in case the writer died before it."""
+    """Repeats the writer's cache invalidation, in case the writer crashed after its commit."""
     for event in events:
         drop(Change(entries=[event.tweet_id], viewer=event.user_id))
 
@@ -123,16 +127,19 @@ def drop_marks(events: Sequence[MarksChanged]) -> None:
 
 
 def refresh_media(events: Sequence[MediaChanged]) -> None:
-    """Refreshes the media of tweets, and also profile images, because accounts has no worker."""
+    """Refreshes the copies of media metadata in tweets and profiles.
+
+    Profiles are handled here because the accounts service does not have a worker.
+    """
     services.refresh_media({id for event in events if event.purpose == "tweet" for id in event.ids})
     accounts.refresh_profile_images({event.user_id for event in events if event.purpose != "tweet"})
 
 
 def _remove_user_rows(user_ids: Sequence[int]) -> None:
-    """Deletes `MAX_BATCHES` batches of the deleted accounts' rows, and publishes messages for the
-    rest.
+    """Deletes up to `MAX_BATCHES` batches of the deleted accounts' rows, and queues the rest.
 
-    Other messages do not wait for a large account, and a crash repeats little work.
+    This way a large account does not hold up other events, and little work is repeated after a
+    crash.
     """
     batches = MAX_BATCHES
     remaining_ids = list(user_ids)
@@ -165,7 +172,7 @@ def _group_by_deleted_user(
 
 
 def _count(events: Sequence[CountedEvent]) -> set[int]:
-    """Counts the events in accounts. Returns the authors whose account is deleted."""
+    """Updates the tweet counts in the accounts service. Returns the ids of deleted authors."""
     increments = increments_of(events)
     uncounted_ids = {event.user_id for event in events} - {
         increment.user_id for increment in increments

@@ -20,7 +20,7 @@ from tweets.selectors import origins
 from tweets.serializers import BookmarkBody
 from tweets.services import importing, marks
 
-_MAX_TIME_MS = 2**43  # far in the future, and still a date on every system
+_MAX_TIME_MS = 2**43  # far in the future, but still a valid date on every system
 _ATTRIBUTES = Mapper(Attributes, pb.OldTweetStruct)
 
 

@@ -10,9 +10,10 @@ MAX_LENGTH = 280
 
 
 def check_content(content: str, *, may_be_empty: bool = False, is_addressed: bool = False) -> str:
-    """Returns the content without white space around it. Raises `Invalid`.
+    """Validates the content, and returns it without surrounding white space. Raises `Invalid`.
 
-    A message with stored recipients may be longer, and each of its characters counts as one.
+    `is_addressed` means a direct message with explicit recipients. It may be longer than a tweet,
+    and its length is a plain character count.
     """
     content = content.strip()
     if may_be_empty and not content:

@@ -16,8 +16,8 @@ def get_links(tweet_ids: Collection[int]) -> dict[int, Links]:
 def find_links(tweet: Tweet) -> tuple[str, ...]:
     """Returns the candidates for the tweet's preview. The first link that has a preview wins.
 
-    Private tweets get no preview, because a request would reveal their link, and might use up a
-    single-use link.
+    Restricted tweets do not get a preview, because fetching the link would reveal it, and might use
+    up a single-use link.
     """
     if tweet.visibility not in (PUBLIC, UNLISTED) or tweet.imported or tweet.is_preview_removed:
         return ()

@@ -11,14 +11,14 @@ from common.permissions import Decision, Rule
 from grpc_services.clients.contacts import Contact
 from grpc_services.clients.tweets import FOLLOWERS, PUBLIC, UNLISTED, Visibility
 
-# Actions that the admin offers to staff, by model. Staff need Django's permission for it, too.
+# Actions that the admin offers to staff, by model. Each also requires the Django permission.
 STAFF_MAY: Mapping[str, Container[str]] = {
     "tweet": {"view", "delete"},  # staff never edit a user's words
     "like": {"view"},
     "hiddentrend": {"view", "add", "delete"},
     "hiddentrendingtweet": {"view", "add", "delete"},
 }
-# Django's permission for hidden trends. Existing groups of moderators have it.
+# Hiding trends reuses this Django permission, because existing moderator groups already have it.
 HIDE_TRENDS_PERMISSION = "tweets.delete_tweet"
 
 
@@ -29,14 +29,17 @@ def delete_tweet(*, user_id: int, author_id: int) -> Decision:
 
 @Rule
 def add_first_media(*, is_marked_by_moderator: bool) -> Decision:
-    """Refuses media under a moderator's mark, which would then hide the media and not the text."""
+    """Refuses to add media to a text-only tweet that a moderator has marked as sensitive.
+
+    Otherwise the mark would hide the new media instead of the text.
+    """
     problem = "a moderator marked this text as sensitive, so you cannot add media to it"
     return not is_marked_by_moderator or Forbidden(problem)
 
 
 @Rule
 def unmark_sensitive(*, by_moderator: bool) -> Decision:
-    """Lets authors remove their own mark, but not a moderator's."""
+    """Lets authors clear the `sensitive` flag, unless a moderator has set it."""
     problem = "was set by a moderator; you can appeal against that in the settings"
     return not by_moderator or Forbidden.of_field("sensitive", problem)
 
@@ -48,14 +51,20 @@ def edit_tweet(*, user_id: int, author_id: int) -> Decision:
 
 @Rule
 def edit_message(*, is_under_block: bool) -> Decision:
-    """Refuses edits under a block, because a recipient may need the message as evidence."""
+    """Refuses to edit a direct message if there is a block between its author and a recipient.
+
+    The recipient may need the message as evidence.
+    """
     problem = "this message can no longer be changed, but you can delete it"
     return not is_under_block or Forbidden(problem)
 
 
 @Rule
 def send_message(*, recipient: Contact, has_written: bool) -> Decision:
-    """`has_written` says whether the recipient has written in this chat."""
+    """Decides whether a direct message may be sent to the recipient.
+
+    `has_written` says whether the recipient has already written in this chat.
+    """
     if recipient.is_gone or recipient.blocked_at:
         return False
     return has_written or not recipient.refuses_new_chats

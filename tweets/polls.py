@@ -1,4 +1,4 @@
-"""The rules of a poll: how it starts, takes a vote, and changes. Nothing here does I/O."""
+"""The rules of a poll: how it starts, accepts a vote, and changes. Nothing here does I/O."""
 
 from collections.abc import Collection
 from dataclasses import replace
@@ -68,7 +68,7 @@ def check_vote(poll: Poll, choices: Collection[int]) -> None:
 
 
 def count_vote(poll: Poll, choices: Collection[int], delta: int) -> Poll:
-    """Adds or subtracts one voter, but not below zero, since a number may have drifted."""
+    """Adds or removes one user's vote. Counts are clamped at zero, since they may have drifted."""
     votes = (max(n + delta, 0) if option in choices else n for option, n in enumerate(poll.votes))
     return replace(poll, votes=tuple(votes), num_voters=max(poll.num_voters + delta, 0))
 

@@ -1,4 +1,4 @@
-"""The JSON of tweets' responses."""
+"""Builds the JSON responses of the tweets service."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -26,7 +26,7 @@ from tweets.serializers import VERSION
 def serialize_tweet_response(
     message: str, tweet: Tweet | None, *, viewer_id: int, people: People | None = None
 ) -> bytes:
-    """Returns a message with the tweet, which is never shown as a repost.
+    """Returns a response with a status `message` and the tweet, never shown as a repost.
 
     `people` has the users that the caller has already loaded.
     """
@@ -63,7 +63,10 @@ def serialize_own_page(page: TweetPage, **extra_fields: bytes) -> bytes:
 def serialize_thread(
     tweet: ThreadPosition, replies: Page[bytes], *, viewer_id: int | None
 ) -> bytes:
-    """Raises `NotFound` if the viewer may not see the tweet. Ancestors that are hidden are null."""
+    """Returns the JSON of a tweet with its ancestors and a page of its replies.
+
+    Hidden ancestors are null. Raises `NotFound` if the viewer may not see the tweet itself.
+    """
     ancestors = selectors.find_ancestors(tweet)
     tweets = selectors.reveal_blocked_messages(
         read_entries([tweet.entry_id, *ancestors.ids], viewer_id), viewer_id

@@ -1,4 +1,4 @@
-"""The recipients of rows, by the rule of `grpc_services.recipients`."""
+"""Applies the recipient rules of `grpc_services.recipients` to database rows and queries."""
 
 from django.db.models import Q
 
@@ -27,7 +27,7 @@ def chat_of(tweet: Tweet) -> int | None:
 def names_user(user_id: int) -> Q:
     """Matches tweets or versions that store the user as a recipient or a mention.
 
-    The only other recipient is the parent's author, whom stored recipients always include.
+    This can miss one recipient: the parent's author, if the tweet does not store its recipients.
     """
     return _names(**json_markers(user_id))
 
@@ -40,8 +40,9 @@ def involves_user(user_id: int | None) -> Q:
 
 
 def addresses_viewer() -> Q:
-    """Matches tweets addressed to the viewer. Its parameters are `viewer_id` and those of
-    `json_markers`.
+    """Matches tweets that are addressed to the viewer.
+
+    The SQL parameters are `viewer_id` and the keys that `json_markers` returns.
     """
     return Q(parent_user_id=Param("viewer_id")) | _names(Param("recipient"), Param("mention"))
 

@@ -21,7 +21,8 @@ from tweets.selectors.threads import ThreadPosition
 
 Sort = Literal["oldest", "newest", "top"]
 
-# Deeper replies fill a page up to this many tweets. Even a full page gets a minimum of them.
+# Nested replies are added until the page has this many tweets. Even if the direct replies fill the
+# page, there is room for `_MIN_NESTED_REPLIES` nested replies.
 _TARGET_PAGE_SIZE = 24
 _MIN_NESTED_REPLIES = 10
 _MAX_MORE_COUNT = 1000
@@ -37,7 +38,10 @@ def read_conversation(
     cursor: str | None,
     limit: int,
 ) -> Json:
-    """Raises `NotFound` if the viewer may not see the tweet."""
+    """Returns a tweet with its ancestors and a page of its replies, nested `depth` levels deep.
+
+    Raises `NotFound` if the viewer may not see the tweet.
+    """
     ancestors = reply_trees.find_ancestors_with_gaps(tweet)
     top_tweets = _serialize_with_ancestors(
         tweet, read_entries([tweet.entry_id, *ancestors.ids], viewer_id), viewer_id
@@ -98,7 +102,10 @@ def read_context(tweet: ThreadPosition, *, viewer_id: int | None) -> Json:
 def _serialize_with_ancestors(
     tweet: ThreadPosition, entries: list[HydratedTweet], viewer_id: int | None
 ) -> dict[int, Json]:
-    """Keeps the tweet and its visible ancestors. Raises `NotFound` unless the tweet is visible."""
+    """Returns the JSON of the tweet and its visible ancestors, by id.
+
+    Raises `NotFound` if the viewer may not see the tweet.
+    """
     top_tweets = _keep_visible(
         reveal_blocked_messages(entries, viewer_id), viewer_id, may_hide=False
     )
@@ -137,8 +144,8 @@ def _keep_visible(
 ) -> dict[int, Json]:
     """Returns the tweets that the viewer may see, by id, in the given order.
 
-    Muted words hide only other users' replies. They fold the remaining tweets, without which a
-    thread can't be read.
+    With `may_hide`, muted words can hide a tweet. Otherwise they only fold it behind a warning,
+    which is used for the tweets without which the thread would be unreadable.
     """
     entries = apply_filters(entries, "threads", viewer_id=viewer_id, may_hide=may_hide)
     return {tweet.tweet_id: orjson.loads(tweet.json) for tweet in entries if tweet.is_visible}
@@ -165,8 +172,8 @@ class _Tree:
     def add_thread_posts(self, post_ids: Sequence[int]) -> list[int]:
         """Adds the further posts of the author's thread.
 
-        Returns the last post in reading order, if any, because only its replies do not interrupt
-        the thread.
+        Returns the last post in reading order, if any, because showing the replies to any earlier
+        post would interrupt the thread.
         """
         for post in _read_visible(post_ids, self._viewer_id).values():
             if self._parent_id_of(post) in self._children:
@@ -188,7 +195,10 @@ class _Tree:
         return [self.add(reply) for reply in list(visible_replies.values())[:capacity]]
 
     def count_more(self) -> None:
-        """Sets each reply's `more`. `num_replies` lacks the replies below gaps."""
+        """Sets each reply's `more` to the number of its replies that are not in the tree.
+
+        `num_replies` is corrected for hidden replies, and for the replies below deleted replies.
+        """
         corrections: defaultdict[int, int] = defaultdict(int)
         gap_ids = set(self._gaps.add_to(self._replies_by_id)).difference(self._replies_by_id)
         for row in reply_trees.list_replies(gap_ids, per_parent=reply_trees.MAX_CONTINUED_POSTS):

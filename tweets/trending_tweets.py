@@ -1,8 +1,9 @@
 """The public tweets of the last two days that most people have liked or reposted.
 
-A person counts once for a tweet, and its author not at all. Replies, imported tweets, sensitive
-ones and those with a content warning do not trend. Neither do the tweets that moderators have taken
-out, or those of authors who are not discoverable (`accounts.find_discoverable`).
+Each user is counted once per tweet, and the tweet's author is not counted. Replies, imported
+tweets, sensitive tweets and tweets with a content warning do not trend. Neither do tweets that
+moderators have excluded, or tweets by authors who are not discoverable
+(`accounts.find_discoverable`).
 """
 
 import logging
@@ -26,15 +27,15 @@ from tweets.selectors.listings import ListedEntry
 
 log = logging.getLogger(__name__)
 
-MAX_TRENDING = MAX_LIMIT  # one page can have them all
+MAX_TRENDING = MAX_LIMIT  # so that all of them fit on one page
 MAX_AGE = timedelta(days=2)
-# Only the newest likes count, and the reposts among as many entries. This bounds the time on large
-# sites, to about half a second.
+# The query reads this many of the newest likes, and looks for reposts among this many of the newest
+# entries. This bounds its time to about half a second on large sites.
 _MAX_ROWS = 50_000
 # Only this many of the most popular tweets are checked for whether they may trend.
 _MAX_CANDIDATES = 5000
-# Accounts is asked whether this many of the users who reacted to each leading tweet are limited or
-# suspended.
+# For each leading tweet, this many of the users who reacted are checked with the accounts service.
+# The reactions of limited or suspended users are ignored.
 _MAX_CHECKED_USERS = 50
 _CACHE_KEY = "trending-tweets"
 
@@ -79,7 +80,10 @@ def invalidate() -> None:
 
 
 def calculate() -> list[int]:
-    """Returns the trending ids, or none while accounts is down: any author may have opted out."""
+    """Returns the ids of the trending tweets.
+
+    The result is empty while the accounts service is down, because any author may have opted out.
+    """
     candidates = _rank(_find_candidates())
     author_ids = list(dict.fromkeys(tweet.author_id for tweet in candidates))[:MAX_IDS]
     try:

@@ -1,8 +1,8 @@
 """The hashtags that most people use now.
 
-A hashtag's score is the number of its authors, each weighted by the age of the newest use: half
-after six hours. So one or two authors cannot make a trend, however often they post. Imported tweets
-don't count, and neither do the hashtags that moderators hide.
+A hashtag's score is the number of its authors, each weighted by the age of their newest use. The
+weight halves every six hours. One or two authors cannot make a trend, however often they post.
+Imported tweets don't count, and neither do the hashtags that moderators hide.
 """
 
 import logging
@@ -28,14 +28,15 @@ MAX_TRENDS = 20
 MIN_AUTHORS = 3
 HALF_LIFE = timedelta(hours=6)
 MAX_AGE = timedelta(days=7)
-# Bounds the time on large sites, to about a second.
+# Reading only this many uses bounds the query time to about a second on large sites.
 _MAX_USES = 200_000
 # Each round finds hidden authors, which the next round leaves out.
 _MAX_ROUNDS = 5
-# Earlier versions write "named-trends", and their result includes hidden hashtags.
+# The key differs from "named-trends", where earlier versions cache a result that includes hidden
+# hashtags.
 _CACHE_KEY = "shown-trends"
 
-# Each trend with its newest authors, the highest score first.
+# Selects each trend with its newest authors, the highest score first.
 _TRENDS_SQL = """
 WITH
 newest AS (
@@ -116,7 +117,7 @@ def _find(hidden_ids: Collection[int]) -> list[tuple[str, int, int]]:
 
 
 def _find_hidden(user_ids: Collection[int]) -> set[int]:
-    """Returns the limited, suspended or deleted users, or nobody while accounts is down."""
+    """Returns the limited, suspended or deleted users. Empty if the accounts service is down."""
     try:
         return set(accounts.find_hidden(user_ids, with_limited=True).user_ids)
     except Unavailable as error:

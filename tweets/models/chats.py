@@ -11,7 +11,7 @@ from django.db.models import F, Q
 
 
 class ChatTweet(models.Model):
-    """A tweet belongs to a chat. An edit that changes its recipients moves it to another one."""
+    """Assigns a direct message to its chat. An edit that changes the recipients moves it."""
 
     # the tweet's id and author
     id = models.BigIntegerField(primary_key=True)
@@ -30,19 +30,20 @@ class ChatTweet(models.Model):
 
 
 class ChatMember(models.Model):
-    """A user takes part in a chat that has tweets."""
+    """A user's membership of a chat. The row exists only while the chat has messages."""
 
     id = models.BigAutoField(primary_key=True)
     chat_id = models.BigIntegerField()
-    # the user's id in accounts
+    # the user's id in the accounts service
     user_id = models.BigIntegerField()
     # the chat's newest tweet
     newest_id = models.BigIntegerField(default=0)
-    # the member's own newest tweet, or 0; with it, readers skip members whom they block or mute
+    # This member's newest message, or 0. It allows finding the chat's newest message while ignoring
+    # the members who are hidden from a viewer.
     written_id = models.BigIntegerField(default=0)
     # the member has read or replied to the tweets up to this id
     read_up_to = models.BigIntegerField(default=0)
-    # the member's list leaves the chat out until it has a tweet with a greater id
+    # the chat is hidden from the member's list until it gets a message with a greater id
     hidden_up_to = models.BigIntegerField(default=0, db_default=0)
 
     class Meta:
@@ -68,11 +69,11 @@ class ChatMember(models.Model):
 
 
 class ChatMute(models.Model):
-    """A user muted a chat. The row outlives the chat's tweets, because new ones may follow."""
+    """A user muted a chat. The row outlives the chat's tweets, because the chat may resume."""
 
     id = models.BigAutoField(primary_key=True)
     chat_id = models.BigIntegerField()
-    # the user's id in accounts
+    # the user's id in the accounts service
     user_id = models.BigIntegerField()
 
     class Meta:

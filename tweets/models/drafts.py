@@ -1,4 +1,4 @@
-"""Drafts: tweets and threads that their authors saved for later. A scheduled one has a time."""
+"""Drafts: tweets and threads that are saved for later, or scheduled for a given time."""
 
 from typing import ClassVar
 
@@ -9,10 +9,10 @@ from grpc_services.constants import Visibility, narrowest
 
 
 class Draft(models.Model):
-    """A saved tweet or thread. The transaction that posts it deletes it, so it is posted once."""
+    """A saved tweet or thread. Posting deletes it in the same transaction, so it posts once."""
 
     id = models.BigIntegerField(primary_key=True)
-    # the user's id in accounts
+    # the user's id in the accounts service
     user_id = models.BigIntegerField()
     # one `PartBody` for each tweet, as the API validated it
     parts = models.JSONField()
@@ -20,16 +20,17 @@ class Draft(models.Model):
     reply_to = models.BigIntegerField(null=True)
     # applies to all posts; empty for the default, see `tweets.audience`
     visibility = models.CharField(max_length=16, default="")
-    # set if the author chose no visibility: see `tweets.services.draft_audience`
+    # The widest visibility that the draft may be posted with, if the author did not choose a
+    # visibility: see `tweets.services.draft_audience`
     widest = models.CharField(max_length=9, default="", db_default="")
     # the recipients of a direct message, in the order given
     recipient_ids = models.JSONField(null=True)
     scheduled_at = models.DateTimeField(null=True)
-    # the account's id, or None, that each @name meant when it was scheduled
+    # maps each @name to the user id, or None, that it referred to when the draft was scheduled
     meanings = models.JSONField(null=True)
     # the next attempt to post it: `scheduled_at`, or later after an outage
     due_at = models.DateTimeField(null=True)
-    # why it was not posted at its time, until its author changes it
+    # why posting at the scheduled time failed; cleared when the author changes the draft
     failure = models.TextField(default="")
     # an optimistic lock: a write that is based on an earlier value changes nothing
     updated_at = models.DateTimeField()
@@ -55,7 +56,7 @@ class Draft(models.Model):
 
     @property
     def widest_visibility(self) -> Visibility | None:
-        """The widest visibility that posting may give it, unless the author chose one."""
+        """The widest visibility that the draft may be posted with. None if the author chose it."""
         return narrowest(self.widest, self.visibility) if self.widest else None
 
     def if_unchanged(self) -> "models.QuerySet[Draft]":
@@ -66,8 +67,9 @@ class Draft(models.Model):
 class AddressedDraft(models.Model):
     """Marks a draft that has `recipient_ids`.
 
-    Processes of format 3 would post it to the names in its text. They don't delete this row, so its
-    foreign key makes their transaction fail.
+    During an upgrade, processes of data format 3 would ignore `recipient_ids` and send the draft to
+    the users that its text mentions. They do not know to delete this row, so its foreign key makes
+    their transaction fail.
     """
 
     draft = models.OneToOneField(
@@ -79,9 +81,12 @@ class AddressedDraft(models.Model):
 
 
 class DraftMedia(models.Model):
-    """An upload of a draft, which media must not prune. The primary key refuses a second draft."""
+    """Records that a draft uses an upload, so that the media service does not prune it.
 
-    # the upload's id in media
+    The primary key prevents a second draft from using the same upload.
+    """
+
+    # the upload's id in the media service
     media_id = models.BigIntegerField(primary_key=True)
     draft_id = models.BigIntegerField(db_index=True)
 

@@ -4,15 +4,15 @@ from django.db import models
 
 
 class SensitiveMark(models.Model):
-    """A moderator's action makes a tweet sensitive."""
+    """Records that a moderator marked a tweet as sensitive."""
 
     id = models.BigAutoField(primary_key=True)
     tweet_id = models.BigIntegerField()
-    # the action's id in moderation
+    # the action's id in the moderation service
     action_id = models.BigIntegerField()
-    # the author's own choice, which holds again after the last mark is lifted
+    # the author's own choice, which is restored after the last mark is lifted
     was_sensitive = models.BooleanField()
-    # the row stays, so that a late call cannot impose it again
+    # a lifted mark keeps its row, so that a delayed call cannot impose it again
     is_lifted = models.BooleanField(default=False)
 
     class Meta:
@@ -25,10 +25,10 @@ class SensitiveMark(models.Model):
 
 
 class HiddenTrend(models.Model):
-    """Moderators keep a hashtag out of the trends."""
+    """A hashtag that moderators have excluded from the trends."""
 
     id = models.BigAutoField(primary_key=True)
-    # folded, see `common.text.folding`
+    # with case and accents folded: see `common.text.folding`
     tag = models.TextField("hashtag", unique=True)
 
     class Meta:
@@ -40,7 +40,7 @@ class HiddenTrend(models.Model):
 
 
 class HiddenTrendingTweet(models.Model):
-    """Moderators keep a tweet out of the trends."""
+    """A tweet that moderators have excluded from the trends."""
 
     # the tweet's id
     id = models.BigIntegerField(primary_key=True)

@@ -1,4 +1,4 @@
-"""Votes, and the ends of polls. The poll itself is a column of its tweet."""
+"""Votes, and the expiry times of open polls. The poll itself is a column of its tweet."""
 
 from typing import ClassVar
 
@@ -6,21 +6,22 @@ from django.db import models
 
 
 class Vote(models.Model):
-    """A user's vote in a poll. Its writer holds the tweet's lock."""
+    """A user's vote in a poll. Code that writes a vote must hold the tweet's row lock."""
 
     id = models.BigAutoField(primary_key=True)
-    # no constraint in the database: the worker deletes a popular poll's votes after the tweet
+    # no foreign key constraint, because the worker deletes a popular poll's votes after the tweet
     tweet_id = models.BigIntegerField()
-    # the user's id in accounts
+    # the user's id in the accounts service
     user_id = models.BigIntegerField(db_index=True)
     # the positions of the chosen options, a digit each, ascending
     choices = models.CharField(max_length=10)
-    # The vote counts while this is the poll's round. So a reset changes one row, not a million.
+    # The vote is valid only while this equals the poll's round. Resetting a poll therefore only
+    # increments its round, and does not have to touch the votes.
     round = models.IntegerField(default=0)
 
     class Meta:
         constraints: ClassVar = [
-            # also lists a poll's voters
+            # its index is also used to list a poll's voters
             models.UniqueConstraint(fields=["tweet_id", "user_id"], name="tweets_vote_once"),
         ]
 

@@ -10,7 +10,7 @@ from grpc_services.recipients import load as load_recipients
 
 _POSTED = Q(imported=False)
 
-# The conditions of the indexes for profiles: see `tweets.selectors.profiles`.
+# The condition of each profile tab and its partial index: see `tweets.selectors.profiles`.
 TABS = {
     "tweets": Q(parent_id__isnull=True, parent_url__isnull=True),
     "replies": Q(parent_id__isnull=False) | Q(parent_url__isnull=False),
@@ -24,7 +24,7 @@ _TAB_INDEXES = {
 FOLLOWERS_ONLY_WITH_RECIPIENTS = Q(visibility=FOLLOWERS) & (
     ~Q(mentions="") | Q(parent_id__isnull=False)
 )
-# A note is a message for its author alone.
+# Direct messages without stored recipients, which may be addressed only to their author.
 MAY_BE_A_NOTE = Q(visibility=MENTIONED) & (Q(recipients__isnull=True) | Q(recipients="[]"))
 
 
@@ -49,7 +49,7 @@ class Tweet(models.Model):
     """An entry of a timeline: a tweet, or a user's repost of one."""
 
     id = models.BigIntegerField(primary_key=True)
-    # the author's or reposter's id in accounts; no foreign key crosses services
+    # the author's or reposter's id in the accounts service; no foreign key crosses services
     user_id = models.BigIntegerField()
     # empty in a repost, and in some tweets with attachments
     content = models.TextField(blank=True)
@@ -57,10 +57,10 @@ class Tweet(models.Model):
     visibility = models.CharField(max_length=9, default=PUBLIC, db_default=PUBLIC)
     # the accounts that the content mentions, as JSON: see `tweets.entities`
     mentions = models.TextField(blank=True, default="", db_default="")
-    # the stored recipients of a message, as JSON: see `grpc_services.recipients`
+    # the explicit recipients of a direct message, as JSON: see `grpc_services.recipients`
     recipients = models.TextField(null=True, blank=True)  # noqa: DJ001 null is not an empty list
-    # The recipients are those of the thread's previous post, until an edit names somebody. Null
-    # means no.
+    # True if the recipients were copied from the thread's previous post. An edit that mentions
+    # somebody replaces them. Null is treated as false.
     inherits_recipients = models.BooleanField(null=True, blank=True)
     # copies of its attachments, as JSON: see `grpc_services.clients.media`
     media = models.TextField(blank=True, default="", db_default="")
@@ -68,7 +68,7 @@ class Tweet(models.Model):
     poll = models.TextField(blank=True, default="", db_default="")
     # a copy of its link's preview, as JSON: see `grpc_services.link_previews`
     link_preview = models.TextField(blank=True, default="", db_default="")
-    # its author declined or removed the preview, or a moderator removed it, so it gets none
+    # true if the author or a moderator declined or removed the preview; it is never fetched again
     is_preview_removed = models.BooleanField(default=False, db_default=False)
     # hides the content until the reader asks for it
     content_warning = models.CharField(max_length=100, blank=True, default="", db_default="")
@@ -81,17 +81,17 @@ class Tweet(models.Model):
     parent_id = models.BigIntegerField(null=True, blank=True)
     # the parent's author
     parent_user_id = models.BigIntegerField(null=True, blank=True)
-    # Set in an imported reply whose parent is not on this site. Each is empty if it is unknown.
-    parent_url = models.TextField(null=True, blank=True)  # noqa: DJ001 null means no such reply
+    # Both are set in an imported reply whose parent is not on this site. Empty means unknown.
+    parent_url = models.TextField(null=True, blank=True)  # noqa: DJ001 null in all other tweets
     parent_name = models.TextField(null=True, blank=True)  # noqa: DJ001 as above
     # the first tweet of a reply's thread
     root_id = models.BigIntegerField(null=True, blank=True)
-    # the tweet that this one quotes; a quote outlives it, too
+    # the tweet that this one quotes; no foreign key, since a quote outlives the quoted tweet
     quote_of = models.BigIntegerField(null=True, blank=True)
     # the quoted tweet's author
     quote_user_id = models.BigIntegerField(null=True, blank=True)
-    # the tweet that a repost shows; empty in a tweet. The database has no constraint, since the
-    # worker deletes a popular tweet's reposts after the tweet
+    # The tweet that a repost shows, or null if this is not a repost. There is no foreign key
+    # constraint, because the worker deletes a popular tweet's reposts after the tweet.
     repost_of = models.ForeignKey(
         "self",
         null=True,
@@ -101,16 +101,16 @@ class Tweet(models.Model):
         db_index=False,
         related_name="reposts",
     )
-    # the numbers of likes, replies, reposts and quotes, each updated in the row's transaction
+    # each counter is updated in the transaction that writes the like, reply, repost or quote
     num_likes = models.BigIntegerField(default=0)
     num_replies = models.BigIntegerField(default=0)
     num_reposts = models.BigIntegerField(default=0)
     num_quotes = models.BigIntegerField(default=0, db_default=0)
-    # the greatest id of any reply, deleted or not; the next reply's is greater
+    # the greatest id of any reply, deleted or not; the next reply gets a greater id
     last_reply_id = models.BigIntegerField(null=True, blank=True)
-    # it comes from an archive: see `tweets.services.importing`
+    # true if the tweet comes from an archive: see `tweets.services.importing`
     imported = models.BooleanField(default=False, db_default=False)
-    # the time in the id, to the millisecond; an imported tweet may be older than all ids
+    # the timestamp in the id, except for imported tweets that predate the range of ids
     created_at = models.DateTimeField()
 
     objects = TweetQuerySet.as_manager()
@@ -130,7 +130,8 @@ class Tweet(models.Model):
                 condition=Q(repost_of=None) | Q(content="", parent_id=None),
                 name="tweets_tweet_repost_is_bare",
             ),
-            # Processes of format 3 take mentions for readers, so their edits must not add any.
+            # Processes of data format 3 treat mentioned users as recipients, so their edits must
+            # not add mentions to a direct message that has explicit recipients.
             models.CheckConstraint(
                 condition=Q(recipients__isnull=True) | Q(mentions=""),
                 name="tweets_tweet_addressed_has_no_mentions",
@@ -138,7 +139,7 @@ class Tweet(models.Model):
         ]
         indexes: ClassVar = [
             models.Index(fields=["user_id", "-id"], name="tweets_tweet_by_author"),
-            # With these two indexes, timelines and `/public` don't read past large imports.
+            # With these two indexes, timelines and `/public` do not have to scan imported tweets.
             models.Index(
                 fields=["user_id", "-id"], condition=_POSTED, name="tweets_tweet_posted_by"
             ),
@@ -213,7 +214,7 @@ class Like(models.Model):
     """A user likes a tweet."""
 
     id = models.BigAutoField(primary_key=True)
-    # no constraint in the database: the worker deletes a popular tweet's likes after the tweet
+    # no foreign key constraint, because the worker deletes a popular tweet's likes after the tweet
     tweet = models.ForeignKey(
         Tweet,
         on_delete=models.DO_NOTHING,
@@ -221,7 +222,7 @@ class Like(models.Model):
         db_index=False,
         related_name="likes",
     )
-    # the user's id in accounts
+    # the user's id in the accounts service
     user_id = models.BigIntegerField()
     created_at = models.DateTimeField(default=timezone.now)
 
@@ -268,10 +269,10 @@ class TweetTag(models.Model):
     """A public tweet has a hashtag."""
 
     id = models.BigAutoField(primary_key=True)
-    # folded, see `common.text.folding`
+    # with case and accents folded: see `common.text.folding`
     tag = models.TextField()
     tweet_id = models.BigIntegerField()
-    # a copy of the tweet's flag
+    # a copy of `Tweet.imported`
     imported = models.BooleanField(default=False, db_default=False)
 
     class Meta:
@@ -289,9 +290,9 @@ class TweetTag(models.Model):
 
 
 class TweetMedia(models.Model):
-    """A tweet has an upload in some version. The primary key refuses a second tweet with it."""
+    """Links an upload to the only tweet that may use it, in any of that tweet's versions."""
 
-    # the upload's id in media
+    # the upload's id in the media service
     media_id = models.BigIntegerField(primary_key=True)
     tweet_id = models.BigIntegerField(db_index=True)
 
@@ -300,13 +301,13 @@ class TweetMedia(models.Model):
 
 
 class Marked(models.Model):
-    """Base of a user's own mark on a tweet. The id has the time of the mark.
+    """Base of a user's own mark on a tweet. The id encodes when the mark was set.
 
-    The worker deletes the marks of a deleted tweet, so the database has no constraint.
+    There is no foreign key constraint, because the worker deletes marks after their tweet.
     """
 
     id = models.BigIntegerField(primary_key=True)
-    # the user's id in accounts
+    # the user's id in the accounts service
     user_id = models.BigIntegerField()
     tweet_id = models.BigIntegerField()
 
@@ -344,13 +345,13 @@ class Bookmark(Marked):
 
 
 class Pin(Marked):
-    """The author shows the tweet on top of the profile."""
+    """A tweet that its author has pinned to the top of their profile."""
 
 
 class ThreadMute(Marked):
-    """The user gets no notifications from a thread, which its first tweet identifies.
+    """Turns off a user's notifications from a thread. `tweet_id` is the thread's first tweet.
 
-    It outlives that tweet, as the thread does, and is deleted with the user's account.
+    The row outlives that tweet, as the thread does, and is deleted with the user's account.
     """
 
 
@@ -358,7 +359,7 @@ class IdempotencyKey(models.Model):
     """The key that a tweet or reply was posted with, written in the tweet's transaction."""
 
     id = models.BigAutoField(primary_key=True)
-    # the sender's id in accounts
+    # the sender's id in the accounts service
     user_id = models.BigIntegerField()
     # chosen by the client
     key = models.CharField(max_length=255)
@@ -388,10 +389,10 @@ class Completion(models.Model):
     # the version of the data that tweets store; a new version restarts the backfill
     version = models.IntegerField(primary_key=True)
     started_at = models.DateTimeField()
-    # the ids of the complete tweets begin here and end before `next_id`
+    # the tweets from this id up to, but not including, `next_id` have been backfilled
     first_id = models.BigIntegerField()
     next_id = models.BigIntegerField()
-    # the end of the working process's lease, after which another may take over
+    # the end of the working process's lease, after which another process may take over
     claimed_until = models.DateTimeField()
 
     def __str__(self) -> str:

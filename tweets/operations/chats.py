@@ -54,7 +54,7 @@ def list_conversations(
 ) -> Json:
     """My conversations.
 
-    A conversation has the direct messages with the same author and recipients. The conversation
+    A conversation consists of the direct messages among the same users. The conversation
     with the newest message comes first. Hidden conversations are left out.
     """
     page = chats.list_chats(
@@ -86,7 +86,8 @@ def count_unread_conversations(caller: SignedIn) -> Json:
 def find_conversation(caller: SignedIn, ids: str) -> Json:
     """Find my conversation with some users.
 
-    It need not have a message yet. Ask before you write, to learn who can't get a message.
+    The conversation does not need to have a message yet. Call this before writing, to learn which
+    users cannot receive a message from you.
     """
     other_ids = set(read_ids(ids)) - {caller.viewer_id}
     if not 1 <= len(other_ids) <= MAX_RECIPIENTS:
@@ -107,7 +108,7 @@ def get_conversation(
 ) -> bytes:
     """A conversation with its tweets.
 
-    The newest comes first. This request does not mark the conversation as read.
+    The newest message comes first. This request does not mark the conversation as read.
     """
     chat_id, viewer_id = require_id(conversation_id, "conversation"), caller.viewer_id
     chat = chats.get_chat(chat_id, viewer_id=viewer_id)
@@ -163,8 +164,8 @@ def mark_conversation_read(
 ) -> Json:
     """Mark a conversation as read.
 
-    Writing in it does so, too. The other members are not notified. The response has the number of
-    unread conversations.
+    Sending a message also marks its conversation as read. The other members are not notified. The
+    response has the number of unread conversations.
     """
     services.mark_chat_read(
         chat_id=require_id(conversation_id, "conversation"),

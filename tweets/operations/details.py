@@ -43,7 +43,8 @@ def get_history(
 ) -> Json:
     """The versions of a tweet.
 
-    The newest comes first. A reader whom an edit added does not get the versions from before it.
+    The newest version comes first. A recipient who was added by an edit cannot read the versions
+    from before that edit.
     """
     viewer_id = caller.viewer_id
     tweet = selectors.get_readable_tweet(require_id(tweet_id, "tweet"), viewer_id=viewer_id)

@@ -1,4 +1,4 @@
-"""The operations on whole threads, drafts and scheduled tweets, which are drafts with a time."""
+"""Operations on whole threads, drafts and scheduled tweets. A scheduled tweet is a draft, too."""
 
 from collections.abc import Sequence
 from contextlib import suppress
@@ -81,7 +81,8 @@ def post_thread(
     """Post a thread: all parts, or none.
 
     Each post replies to the previous post, and counts against the rate limit for tweets. With the
-    visibility `mentioned`, a later post that names nobody gets the recipients of the previous post.
+    visibility `mentioned`, a later post that does not mention anybody gets the recipients of the
+    previous post.
     """
     check_may_post(caller.viewer_id)
     ids = threads.post_thread(
@@ -132,9 +133,9 @@ def schedule(
 ) -> Json:
     """Schedule a tweet or a thread.
 
-    It is a draft with a time: `/users/me/drafts/{draft_id}` changes and deletes it. A poll begins
-    when it is posted. If it is refused then, it stays a draft with a `failure`, and you get the
-    notification `draft_failed`.
+    The result is a draft with `scheduled_at`. Change or delete it at `/users/me/drafts/{draft_id}`.
+    A poll starts when its tweet is posted. If posting is refused at the scheduled time, the draft
+    is kept with a `failure`, and you get the notification `draft_failed`.
     """
     return _save(caller, idempotency_key, arguments)
 

@@ -1,4 +1,4 @@
-"""The tweets of this site to which other tweets link. Pages show them like quoted tweets."""
+"""Looks up the tweets of this site that other tweets link to. Web pages embed them like quotes."""
 
 import orjson
 
@@ -24,10 +24,11 @@ from tweets import serializers
     returns=responses.LinkedTweetList,
 )
 def look_up_linked(caller: OptionalAuth, ids: str, linked_by: str) -> Json:
-    """Returns the tweet of each link, or null if the link must stay only a link.
+    """Returns the tweet of each link, or null if that tweet must not be embedded.
 
     The result is null if the viewer may not see the tweet, or mutes its author or one of its words,
-    and for a direct message. A block between the two authors prevents it as it prevents a quote.
+    and for a direct message. It is also null if there is a block between the two authors, as for a
+    quote.
     """
     viewer_id, tweet_ids, linker_ids = caller.viewer_id, ids.split(","), linked_by.split(",")
     if len(tweet_ids) != len(linker_ids):

@@ -109,7 +109,7 @@ def list_of_user(
         if viewer_id is None or people.is_gone(author_id) or not _is_blocking(viewer_id, author_id):
             raise no_such("user")
         return serialize_page(Page([], None), pinned=join_json([]))
-    author = orjson.loads(people.json_of(author_id))  # None while accounts is down
+    author = orjson.loads(people.json_of(author_id))  # None if the accounts service is down
     excluded_kinds = set(filter(None, without.split(",")))
     find = partial(
         profiles.of_author,
@@ -121,7 +121,7 @@ def list_of_user(
         with_replies="replies" not in excluded_kinds,
     )
     if not only:
-        excluded_kinds.discard("replies")  # `find` does that
+        excluded_kinds.discard("replies")  # `find` already leaves out the replies
     condition = conditions.of_tags(all_of=_fold_tags(all_of))
     for kind in excluded_kinds:
         condition &= conditions.WITHOUT[kind]
@@ -169,7 +169,10 @@ def count_tag_uses(caller: OptionalAuth, user_id: str, tags: str) -> Json:
 
 
 def _is_blocking(viewer_id: int, user_id: int) -> bool:
-    """Asks accounts, because the cached relation does not say who blocks whom."""
+    """Returns whether the viewer blocks the user.
+
+    This calls the accounts service, because the cached relation does not say who blocks whom.
+    """
     return accounts.get_relations(viewer_id=viewer_id, user_ids=[user_id])[user_id].blocking
 
 
@@ -255,7 +258,7 @@ def search_tags(caller: SignedIn, q: str, limit: int = DEFAULT_LIMIT) -> Json:
 def name_tags(caller: SignedIn, q: str) -> Json:
     """Spell hashtags as most people write them.
 
-    The names are in the order of `q`. A hashtag that nobody uses stays as it is given.
+    The names are in the order of `q`. A hashtag that nobody uses is returned unchanged.
     """
     tags = q.split()[: accounts.MAX_TAGS]
     names = find_spellings(set(map(fold, tags)), viewer_id=caller.viewer_id)

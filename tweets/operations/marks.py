@@ -27,7 +27,7 @@ def _sets_mark(
 def _removes_mark(
     route: str, example: Json, **options: Unpack[Options]
 ) -> Declare[responses.UndoResponse]:
-    """Declares an operation that removes a mark, even from a tweet that is hidden by now."""
+    """Declares an operation that removes a mark, even from a tweet that has become hidden."""
     options |= {
         "scope": "write",
         "response": serializers.TakenBackAnswer,
@@ -66,8 +66,8 @@ def unlike(caller: SignedIn, tweet_id: str) -> bytes:
 def repost(caller: SignedIn, tweet_id: str) -> bytes:
     """Repost a tweet.
 
-    Reposting a tweet twice is the same as reposting it once. A tweet that is not for everyone is
-    refused (403), but you may repost yours to your followers.
+    Reposting a tweet twice is the same as reposting it once. Only public and unlisted tweets can be
+    reposted (otherwise 403), but you may repost your own followers-only tweets.
     """
     check_may_post(caller.viewer_id)
     tweet = services.repost(tweet_id=require_id(tweet_id, "tweet"), user_id=caller.viewer_id)
@@ -95,7 +95,7 @@ def undo_repost(caller: SignedIn, tweet_id: str) -> bytes:
 def bookmark(caller: SignedIn, tweet_id: str, folder: str | None = None) -> bytes:
     """Bookmark a tweet.
 
-    Only you can see the bookmark. Bookmarking again moves it to the folder.
+    Only you can see the bookmark. Bookmarking again moves it to the given `folder`.
     """
     return _act(services.bookmark, "tweet bookmarked", caller, tweet_id, folder=folder)
 
@@ -114,7 +114,7 @@ def remove_bookmark(caller: SignedIn, tweet_id: str) -> bytes:
 def pin(caller: SignedIn, tweet_id: str) -> bytes:
     """Pin one's tweet.
 
-    Shows it on top of your profile. Five tweets can be pinned.
+    The tweet is shown at the top of your profile. Up to five tweets can be pinned.
     """
     return _act(services.pin, "tweet pinned", caller, tweet_id)
 
@@ -151,7 +151,7 @@ def unmute_thread(caller: SignedIn, tweet_id: str) -> bytes:
 def remove_link_preview(caller: SignedIn, tweet_id: str) -> bytes:
     """Remove the link preview of one's tweet.
 
-    The link stays. The tweet gets no preview again, also after an edit.
+    The link remains in the text. The tweet never gets another preview, even after an edit.
     """
     return _act(services.remove_own_preview, "link preview removed", caller, tweet_id)
 

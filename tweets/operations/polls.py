@@ -31,8 +31,8 @@ _EXAMPLE = {
 def vote(caller: SignedIn, tweet_id: str, choices: list[int], round: int | None = None) -> bytes:
     """Vote in a poll.
 
-    Sending the same vote twice counts it once. Another vote, or one after the end, is refused
-    (409). The author cannot vote (403). Nobody can see who voted.
+    Sending the same vote twice counts it once. A different vote, or a vote after the poll has
+    ended, is refused (409). The author cannot vote (403). Nobody can see who voted.
     """
     viewer_id = caller.viewer_id
     tweet = services.vote(

@@ -1,4 +1,4 @@
-"""Reads of tweets. The number of queries does not grow with a batch or a page."""
+"""Read queries of the tweets service. Their number does not grow with the batch or page size."""
 
 from tweets.selectors.drift import (
     Counter,

@@ -50,13 +50,12 @@ def find_muted(chat_ids: Collection[int], user_id: int) -> set[int]:
 
 
 def find_members(membership: ChatMember) -> set[int]:
-    """Returns the chat's members, including deleted accounts, which have no row."""
+    """Returns the chat's members, including deleted accounts, whose `ChatMember` row is gone."""
     newest = Tweet.objects.filter(id=membership.newest_id).first()
     if newest and chat_of(newest) == membership.chat_id:
         return {newest.user_id, *recipients_of(newest)}
-    return set(
-        find_newest_by_member([membership.chat_id])[membership.chat_id]
-    )  # it changed just now
+    # The newest message was just deleted or moved to another chat, so use the member rows.
+    return set(find_newest_by_member([membership.chat_id])[membership.chat_id])
 
 
 def find_writers(chat_id: int) -> set[int]:

@@ -18,7 +18,7 @@ WITH_MEDIA = TABS["media"]
 
 
 def of_tags(*, all_of: Collection[str] = (), none_of: Collection[str] = ()) -> Q:
-    """Builds a condition on folded hashtags. Only public tweets count as having any."""
+    """Builds a condition on folded hashtags. Only the hashtags of public tweets are indexed."""
     if not (all_of or none_of):
         return Q()
     tweet_tags = TweetTag.objects.filter(tweet_id=OuterRef("id"))

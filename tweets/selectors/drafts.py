@@ -20,7 +20,7 @@ def get_own(draft_id: int, *, user_id: int) -> Draft:
 
 
 def list_unscheduled(user_id: int, *, cursor: int | None, limit: int) -> Page[Draft]:
-    """Returns the user's drafts without a time, most recently changed first."""
+    """Returns the user's unscheduled drafts, most recently changed first."""
     rows = Draft.objects.filter(user_id=user_id, scheduled_at=None)
     return _page(rows.filter(position__lt=cursor or MAX_ID).order_by("-position"), limit)
 

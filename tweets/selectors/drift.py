@@ -1,4 +1,4 @@
-"""Counters, hashtags and threads of tweets, compared with the rows that they follow from."""
+"""Finds drift: stored counters, hashtags and thread roots that disagree with their source rows."""
 
 from collections.abc import Collection, Sequence
 from typing import Any, Literal
@@ -16,7 +16,8 @@ from tweets.selectors.origins import find_untagged
 
 Counter = Literal["num_likes", "num_replies", "num_reposts", "num_quotes"]
 
-# An earlier version stored no root, and for the replies to such a reply the parent as the root.
+# An earlier version did not store `root_id`, and replies to its replies got their parent as the
+# root. So this query follows the chain upwards until it reaches the real root.
 _REPLIES_ABOVE_SQL = """
 WITH RECURSIVE above (id, parent_id, root_id) AS (
     SELECT id, parent_id, root_id FROM tweets_tweet WHERE id IN ({ids}) AND parent_id IS NOT NULL
@@ -30,18 +31,17 @@ SELECT id, parent_id, root_id FROM above
 
 
 def count_tweets(user_ids: Collection[int]) -> dict[int, int]:
-    """Returns the number of tweets by user, without direct messages. Users without any are left
-    out.
-    """
+    """Counts each user's tweets, except direct messages. Users without tweets are left out."""
     tweets = Tweet.objects.tweets().filter(user_id__in=user_ids)
     return _count_by("user_id", tweets.exclude(visibility=MENTIONED))
 
 
 def find_counter_drift(*, after_id: int = 0, limit: int = 1000) -> Page[Drift]:
-    """Compares the counters of a page of tweets with the rows, in four queries.
+    """Compares the counters of a page of tweets with the rows, in five queries.
 
-    `limit` is a number of tweets, and `next` is an `after_id`. A like that commits between the
-    queries looks like drift; `services.repair_counters` rechecks under a lock.
+    `limit` is the number of tweets to check. Pass the page's `next` as `after_id` to continue. A
+    like that commits between the queries looks like drift; `services.repair_counters` rechecks
+    under a lock.
     """
     tweets = Tweet.objects.tweets().filter(id__gt=after_id).order_by("id")
     page = cut_page(list(tweets[: limit + 1]), limit, key=lambda tweet: tweet.id)
@@ -78,8 +78,8 @@ def hashtag_drift(tweets: Sequence[Tweet]) -> list[int]:
 def thread_drift(tweets: Collection[Tweet]) -> dict[int, int]:
     """Returns the correct `root_id` by reply, where it differs from the stored one, in one query.
 
-    Includes the replies above the given ones, since finding them takes as long as finding the first
-    tweet. A deleted tweet ends the chain.
+    The result also covers ancestors of the given tweets, because the query reads them anyway on its
+    way to the root. A deleted tweet ends the chain.
     """
     if not tweets:
         return {}
@@ -100,9 +100,7 @@ def thread_drift(tweets: Collection[Tweet]) -> dict[int, int]:
 
 
 def find_parent_authors(tweets: Sequence[Tweet]) -> dict[int, int]:
-    """Returns the correct `parent_user_id` by reply, where it is not stored and the parent
-    exists.
-    """
+    """Maps each reply that lacks `parent_user_id` to its parent's author, if the parent exists."""
     parents = {
         tweet.id: tweet.parent_id
         for tweet in tweets

@@ -1,8 +1,8 @@
 """Lists of entries, newest first unless a docstring says otherwise.
 
-Each function takes the key below which (or above which) the list goes on, and a limit. Callers
-apply the rule of who may see the tweets (`tweets.pages`); conditions here only leave out entries
-that the rule would drop in bulk.
+Each function accepts a pagination `key`, after which the list continues, and a `limit`. Callers
+must check who may see the tweets (`tweets.pages`). The conditions here are only an optimization:
+they skip entries that this check would drop in large numbers.
 """
 
 from collections.abc import Collection
@@ -28,7 +28,7 @@ MAX_RANKED_REPLIES = 10_000
 KEY = Param("key")
 
 _PINNED_SQL = "SELECT tweet_id FROM tweets_pin WHERE user_id = %(author_id)s ORDER BY id DESC"
-# The subquery hides the limit from the planner, which would sort all replies to find the first.
+# The subquery hides the limit from the planner, which would otherwise sort all replies.
 _RANKED_SQL = """
 SELECT id FROM (
     SELECT id, num_likes + num_replies + num_reposts + num_quotes AS reactions FROM tweets_tweet
@@ -60,7 +60,8 @@ def public(
     """Lists all public tweets, without replies, reposts and imported tweets.
 
     `with_threads` adds the replies of authors to their own tweets. With `only_media`, a tweet
-    without media keeps its place, so that the query stays bounded, but names no entry.
+    without media is returned with the entry id 0. Filtering such tweets out in SQL would make the
+    scan unbounded.
     """
     rows = fetch("tweets", _select_public(with_threads), key=key or MAX_ID, limit=limit)
     return [ListedEntry(id, id if has_media or not only_media else 0) for id, has_media in rows]
@@ -131,7 +132,7 @@ def select_replies(tweet_id: int) -> QuerySet[Tweet]:
 def top_replies_to(tweet_ids: Collection[int], key: int | None, limit: int) -> list[ListedEntry]:
     """Lists replies by their sum of likes, replies, reposts and quotes. The key is a position.
 
-    The replies after the first `MAX_RANKED_REPLIES` follow in the order of their time. Ranks change
+    The replies after the first `MAX_RANKED_REPLIES` follow in chronological order. Ranks change
     while a client reads, so a later page may repeat or miss a reply.
     """
     offset = key or 0
@@ -194,7 +195,7 @@ def list_reply_ids(parent_ids: Collection[int], *, limit: int) -> list[int]:
 
 
 def get_author_id(name: str) -> int:
-    """Returns the id for an id or a username. The caller checks that an id has an account."""
+    """Resolves an id or username to a user id. The caller must check that the account exists."""
     if (author_id := find_named_id(name)) is not None:
         return author_id
     if (author := accounts.find_user(username=name)) is None:

@@ -1,4 +1,4 @@
-"""Finds the tweets that the keys of an archive name."""
+"""Finds the tweets on this site that correspond to the keys in an archive."""
 
 from collections.abc import Collection
 
@@ -9,11 +9,9 @@ from tweets.models import Origin, Tweet
 
 
 def find_known(keys: Collection[str], *, user_id: int) -> dict[str, int]:
-    """Returns the ids, by key, of the tweets that the user has imported, or has exported from
-    here.
-    """
+    """Maps archive keys to the ids of tweets that the user has already imported or posted here."""
     origins = Origin.objects.filter(user_id=user_id)
-    # An export names a tweet by its id here, even an imported one.
+    # This site's own exports use a tweet's id as its key, even if the tweet was imported.
     ids = list(filter(None, map(parse_id, keys)))
     tweet_rows = Tweet.objects.tweets().filter(id__in=ids).values_list("id", "user_id")
     origin_rows = Origin.objects.filter(id__in=ids).values_list("id", "user_id")
@@ -48,12 +46,12 @@ def find_repairable(tweets: Collection[Tweet]) -> dict[int, str]:
 
 
 def find_first_keys(tweet_ids: Collection[int], *, user_id: int) -> dict[int, str]:
-    """Returns the key, by id, that each of the user's imported tweets had in its first archive."""
+    """Maps the ids of the user's imported tweets to their keys in the original archive."""
     origins = Origin.objects.filter(id__in=tweet_ids).values_list("id", "user_id", "key", "alias")
     return {id: alias or key for id, author_id, key, alias in origins if author_id == user_id}
 
 
 def find_untagged(imported_ids: Collection[int]) -> set[int]:
-    """Returns the ids of the tweets that stay off the pages of their hashtags."""
+    """Returns the ids of the imported tweets that are excluded from hashtag timelines."""
     origins = Origin.objects.filter(id__in=imported_ids, was_recent=True)
     return set(origins.values_list("id", flat=True))

@@ -1,4 +1,4 @@
-"""A user's received messages and muted chats, with their users, for an export."""
+"""A user's received direct messages and muted chats, with their users, for an export."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
@@ -15,8 +15,9 @@ from tweets.selectors.readable import get_readable
 
 
 def select_received(user_id: int) -> QuerySet[Any]:
-    """Selects others' messages in the user's chats. `serialize_received` omits unreadable
-    messages.
+    """Selects the direct messages that other users have sent to the user's chats.
+
+    `serialize_received` later omits the messages that the user may not read.
     """
     chat_ids = ChatMember.objects.filter(user_id=user_id).values("chat_id")
     rows = ChatTweet.objects.filter(chat_id__in=chat_ids).exclude(user_id=user_id)
@@ -24,7 +25,11 @@ def select_received(user_id: int) -> QuerySet[Any]:
 
 
 def serialize_received(rows: Sequence[Any]) -> Iterator[Row]:
-    """Omits `visibility`, so that no version's import mistakes these rows for own tweets."""
+    """Yields an export row for each received direct message that the user may read.
+
+    The rows omit `visibility`, so that the importer of any release cannot mistake them for the
+    user's own tweets.
+    """
     if not rows:
         return
     reader_id = rows[0].reader_id

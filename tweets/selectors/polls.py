@@ -1,4 +1,4 @@
-"""Reads of votes. Only those of a poll's current round count."""
+"""Reads of votes. Only the votes of a poll's current round are valid."""
 
 from collections import Counter
 from collections.abc import Collection, Mapping
@@ -55,7 +55,7 @@ def _find_poll(tweet_id: int) -> Poll | None:
 def recount(polls_by_tweet: Mapping[int, Poll]) -> dict[int, Poll]:
     """Returns the polls by tweet, with their numbers recounted from the rows of votes.
 
-    A poll that is over keeps higher numbers, because it still counts deleted accounts' votes.
+    The counts of a finished poll are never lowered, because they include deleted accounts' votes.
     """
     voters: Counter[int] = Counter()
     votes: Counter[tuple[int, int]] = Counter()  # by tweet and option

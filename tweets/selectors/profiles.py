@@ -1,7 +1,8 @@
-"""An author's entries, newest first. As in `listings`, callers apply the rule of who may see them.
+"""Lists an author's entries, newest first. As in `listings`, callers must check visibility.
 
 Each tab of a profile has an index by author and visibility. A page merges the visibilities that the
-viewer may read, so it steps over no tweet of another tab, no message and no hidden tweet.
+viewer may read, so the query never has to scan and discard tweets of other tabs, direct messages or
+hidden tweets.
 
 No index finds the tweets that the viewer may read only as a recipient, or the replies within an
 author's own threads. A page searches for these "exceptions" among a bounded number of the author's
@@ -31,13 +32,15 @@ PUBLIC_DEPTH = 10_000  # how many of an author's newest entries are searched for
 TAG_USES_DEPTH = 10_000  # how many of an author's newest entries are searched for hashtags
 EXCEPTIONS_DEPTH = 10_000  # how many tweets a page searches for exceptions
 
-# The tabs of a profile. Tweets include reposts. No tab has messages.
+# The tabs of a profile. The "tweets" tab includes reposts. No tab shows direct messages to other
+# users.
 ProfileTab = Literal["tweets", "replies", "media"]
 _Viewer = Literal["anonymous", "stranger", "follower", "author"]
 
 _AUTHOR = Param("author_id")
 
-# The exceptions are searched for only as far down as the page reaches without them.
+# If the indexed query fills the page, only tweets newer than its oldest result are searched for
+# exceptions.
 _WITH_EXCEPTIONS_SQL = """
 WITH usual (id) AS ({usual})
 SELECT id FROM usual UNION ALL SELECT * FROM ({exceptions}) exceptions
@@ -66,10 +69,12 @@ def of_author(
     only: ProfileTab | None = None,
     with_replies: bool = True,
 ) -> list[ListedEntry]:
-    """Lists tweets, replies and reposts. `follows` says whether the viewer follows the author.
+    """Lists the author's tweets, replies and reposts for the given viewer.
 
-    Reposts of a locked account are for its followers. Without `with_replies`, the author's own
-    threads stay; that option has no effect on a tab.
+    `follows` says whether the viewer follows the author. `only` selects one tab, like the query
+    parameter of that name. Reposts of a locked account are listed only for its followers.
+    `with_replies=False` omits replies, except those in the author's own threads. It is ignored if a
+    tab is given.
     """
     viewer: _Viewer = "follower" if follows else "stranger"
     if viewer_id in (None, author_id):
@@ -83,7 +88,7 @@ def of_author(
 
 @cache
 def _select(
-    viewer: _Viewer, is_locked: bool, only: ProfileTab | None, with_replies: bool, depth: int
+    viewer: _Viewer, is_locked: bool, profile_tab: ProfileTab | None, with_replies: bool, depth: int
 ) -> str:
     is_own, has_follower_access = viewer == "author", viewer in ("author", "follower")
     entries = Tweet.objects.filter(id__lt=KEY)
@@ -93,10 +98,10 @@ def _select(
         PUBLIC,
         UNLISTED,
         *[FOLLOWERS] * has_follower_access,
-        *[MENTIONED] * (is_own and not only),
+        *[MENTIONED] * (is_own and not profile_tab),
     ]
-    tabs = [TABS[only or "tweets"]]
-    if with_replies and not only:
+    tabs = [TABS[profile_tab or "tweets"]]
+    if with_replies and not profile_tab:
         tabs.append(TABS["replies"])
     author_entries = entries.filter(user_id=_AUTHOR)
     indexed_sql = _merge(
@@ -105,8 +110,8 @@ def _select(
         for visibility in visibilities
     )
 
-    exceptions = list(_exceptions(entries, viewer, only))
-    if not (only or with_replies):
+    exceptions = list(_exceptions(entries, viewer, profile_tab))
+    if not (profile_tab or with_replies):
         replies = author_entries.filter(TABS["replies"])
         exceptions = [
             *((rows, condition & WITHOUT["replies"]) for rows, condition in exceptions),
@@ -117,7 +122,7 @@ def _select(
         ]
     if not exceptions:
         return indexed_sql
-    is_in_page = Q(id__gt=RawSQL(_END_OF_PAGE_SQL, [Param("limit")]))  # noqa: S611 a constant
+    is_in_page = Q(id__gt=RawSQL(_END_OF_PAGE_SQL, [Param("limit")]))  # noqa: S611 no user input
     exceptions_sql = _merge(
         _cap(rows.filter(is_in_page), depth).filter(condition) for rows, condition in exceptions
     )
@@ -131,25 +136,27 @@ def _merge(querysets: Iterable[QuerySet[Tweet]]) -> str:
 
 
 def _cap(rows: QuerySet[Tweet], depth: int) -> QuerySet[Tweet]:
+    """Restricts the queryset to its newest `depth` rows, in a form that can still be filtered."""
     cutoff_id = Subquery(rows.values("id")[depth : depth + 1])
     return rows.filter(id__gt=Coalesce(cutoff_id, 0))
 
 
 def _exceptions(
-    entries: QuerySet[Tweet], viewer: _Viewer, only: ProfileTab | None
+    entries: QuerySet[Tweet], viewer: _Viewer, profile_tab: ProfileTab | None
 ) -> Iterator[tuple[QuerySet[Tweet], Q]]:
     """Yields the entries that the viewer may read for another reason than their visibility.
 
-    Each kind is the rows of an index, and a condition on them.
+    It yields pairs: a queryset of candidates that an index can find, and the condition that selects
+    the readable candidates.
     """
-    in_tab = TABS[only] if only else Q()
+    in_tab = TABS[profile_tab] if profile_tab else Q()
     if viewer == "stranger":
         addressing = newest_of(entries.filter(FOLLOWERS_ONLY_WITH_RECIPIENTS), "user_id", _AUTHOR)
         yield addressing, in_tab & addresses_viewer()
-    if viewer == "author" and only:
+    if viewer == "author" and profile_tab:
         in_no_chat = Q(~Exists(ChatTweet.objects.filter(id=OuterRef("id"))))
         yield newest_of(entries.filter(MAY_BE_A_NOTE), "user_id", _AUTHOR), in_tab & in_no_chat
-    if viewer in ("stranger", "follower") and not only:
+    if viewer in ("stranger", "follower") and not profile_tab:
         author_entries = entries.filter(user_id=_AUTHOR)
         for tab in (TABS["tweets"], TABS["replies"]):
             yield newest_of(author_entries.filter(tab), "visibility", MENTIONED), addresses_viewer()
@@ -164,7 +171,7 @@ def public_of_author(author_id: int, key: int | None, limit: int) -> list[Listed
 def count_tag_uses(author_id: int, tags: Collection[str]) -> dict[str, tuple[int, int]]:
     """Returns the number of the author's public tweets with each hashtag, and the newest one's id.
 
-    Only the author's newest `TAG_USES_DEPTH` entries count.
+    Only the author's newest `TAG_USES_DEPTH` entries are searched.
     """
     newest = newest_of(Tweet.objects.all(), "user_id", author_id).values("id")[:TAG_USES_DEPTH]
     # This avoids reading a popular hashtag's uses from before these entries.

@@ -1,7 +1,7 @@
-"""Reads that also give a viewer the messages from before a block.
+"""Reads that also return the direct messages that a viewer received before a block.
 
-Chats, a message by its id, reports and exports use them. Everything else asks whether the viewer
-may see a tweet, because that also permits replies, likes and votes.
+They are used for chats, lookups of a direct message by id, reports and exports. All other code uses
+the stricter visibility check, because a visible tweet can also be replied to, liked and voted on.
 """
 
 from collections.abc import Collection, Sequence
@@ -21,7 +21,8 @@ from tweets.selectors.versions import get_versions_at
 def get_readable(entry_ids: Collection[int], *, viewer_id: int | None) -> list[Tweet]:
     """Returns the readable tweets in the order of the ids.
 
-    Under a block, a direct message is returned as it was before the block.
+    If there is a block between the viewer and the author, a direct message is returned as it was
+    before the block.
     """
     tweets = get_tweets(entry_ids, viewer_id=viewer_id)
     user_ids = {id for tweet in tweets for id in (tweet.user_id, tweet.reposted_by_id) if id}
@@ -47,7 +48,10 @@ def get_readable_tweet(entry_id: int, *, viewer_id: int | None) -> Tweet:
 def reveal_blocked_messages(
     tweets: Sequence[HydratedTweet], viewer_id: int | None
 ) -> list[HydratedTweet]:
-    """Makes visible the messages that the viewer may still read. Costs nothing for other tweets."""
+    """Marks as visible the direct messages that the viewer may still read despite a block.
+
+    It does not run any queries unless there are hidden direct messages.
+    """
     ids = [tweet.entry_id for tweet in tweets if not tweet.is_visible and is_message(tweet)]
     if not ids or viewer_id is None:
         return list(tweets)
@@ -61,7 +65,7 @@ def reveal_blocked_messages(
 def _as_before_blocks(messages: Sequence[Tweet], viewer_id: int) -> list[Tweet]:
     """Reverts the edits that were made after a block.
 
-    Processes of format 3 allow such edits, and an edit may race with a block.
+    Processes of data format 3 allow such edits, and an edit may race with a block.
     """
     contacts = get_contacts(
         {tweet.user_id for tweet in messages if tweet.edited_at}, viewer_id=viewer_id
@@ -73,7 +77,7 @@ def _as_before_blocks(messages: Sequence[Tweet], viewer_id: int) -> list[Tweet]:
             and (blocked_at := contacts[tweet.user_id].blocked_at)
             and blocked_at < tweet.edited_at
         ):
-            # An earlier version may mention others, but it stays in the current chat.
+            # An earlier version may mention other users, but must still appear in the current chat.
             times[replace(tweet, addressed_ids=tweet.recipient_ids)] = blocked_at
         else:
             unchanged.append(tweet)

@@ -23,9 +23,9 @@ class MarkedTweet(NamedTuple):
 
 
 def get_tweets(entry_ids: Collection[int], *, viewer_id: int | None = None) -> list[TweetRecord]:
-    """Returns the existing entries in the order of their ids. A repost's id gives its original.
+    """Returns the existing entries in the given order. A repost's id yields the reposted tweet.
 
-    Takes one query, another for the originals of reposts that are not among the ids, and one for
+    Runs one query, another for the originals of reposts that are not among the ids, and one for
     the viewer's votes if there are polls.
     """
     rows = _find_rows(entry_ids, viewer_id)
@@ -58,7 +58,7 @@ def find_tweet(entry_id: int, *, viewer_id: int | None = None) -> TweetRecord | 
 
 
 def get_visible_tweet(entry_id: int, *, viewer_id: int | None = None) -> TweetRecord:
-    """Raises `NotFound` if the viewer may not see the tweet."""
+    """Returns the tweet, or raises `NotFound` if it is missing or the viewer may not see it."""
     tweet = get_tweet(entry_id, viewer_id=viewer_id)
     check_visible(tweet, viewer_id=viewer_id)
     return tweet
@@ -67,7 +67,8 @@ def get_visible_tweet(entry_id: int, *, viewer_id: int | None = None) -> TweetRe
 def find_marked(entry_id: int, *, viewer_id: int) -> MarkedTweet:
     """Returns the tweet from which the viewer removes a mark.
 
-    It raises nothing, so that the response is the same for a hidden and for a missing tweet.
+    It does not raise `NotFound`, so that the response is the same for a hidden and for a missing
+    tweet.
     """
     tweet = find_tweet(entry_id, viewer_id=viewer_id)
     if tweet is None:
@@ -119,14 +120,15 @@ def _add_choices(rows: dict[int, _Row], viewer_id: int) -> None:
 
 
 def _is_marked_sql(table: str, tweet_id: str = "mark.tweet_id = tweet.id") -> str:
-    """Builds a subquery without `EXISTS`, for which PostgreSQL might read all the viewer's
-    marks.
+    """Builds an SQL test for whether the viewer has a mark on the tweet in `table`.
+
+    It avoids `EXISTS`, with which PostgreSQL might read all of the viewer's marks.
     """
-    subquery = f"SELECT 1 FROM {table} mark WHERE {tweet_id} AND mark.user_id = %(viewer_id)s"  # noqa: S608 our names
+    subquery = f"SELECT 1 FROM {table} mark WHERE {tweet_id} AND mark.user_id = %(viewer_id)s"  # noqa: S608 no user input
     return f"({subquery} LIMIT 1) IS NOT NULL"
 
 
-# The viewer's marks of a shown tweet. Each takes the viewer as a parameter.
+# One SQL expression for each of the viewer's marks on a tweet. Each needs `viewer_id`.
 _MARK_COLUMNS = {
     "liked": _is_marked_sql("tweets_like"),
     "reposted": _is_marked_sql("tweets_tweet", "mark.repost_of_id = tweet.id"),
@@ -141,7 +143,7 @@ WITH pair (tweet_id, viewer_id) AS ({{rows}})
 SELECT id, viewer_id, poll,
     {", ".join(_MARK_COLUMNS.values()).replace("%(viewer_id)s", "viewer_id")}
 FROM pair JOIN tweets_tweet tweet ON id = tweet_id
-"""  # noqa: S608 our names
+"""  # noqa: S608 no user input
 # The computed fields, all booleans.
 _COMPUTED_COLUMNS = {
     "parent_deleted": """parent_id IS NOT NULL

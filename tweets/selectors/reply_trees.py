@@ -1,4 +1,7 @@
-"""The ids of the reply tree around a tweet. Each function takes two queries at most."""
+"""Reads the ids of the reply tree around a tweet. Each function runs at most two queries.
+
+A gap is a deleted reply that still has replies. A continuation is a reply to one's own tweet.
+"""
 
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
@@ -16,11 +19,11 @@ from tweets.models import Gap, Tweet
 from tweets.selectors.listings import select_page
 from tweets.selectors.threads import MAX_ANCESTORS, Ancestors, ThreadPosition
 
-# Each post of a thread nests a response by two levels, and some parsers of JSON stop at 128.
+# Each post of a thread adds two levels of nesting to the JSON, and some parsers allow only 128.
 MAX_CONTINUED_POSTS = 50
-# Each gap is one more parent whose replies a page reads.
+# Gaps are capped because a page has to read the replies to each gap.
 _MAX_GAPS = 200
-# An author may also continue other tweets of the same thread.
+# This exceeds `MAX_CONTINUED_POSTS`, because some continuations may be in other branches.
 _MAX_CONTINUATIONS = 500
 
 _ANCESTORS_SQL = """
@@ -68,12 +71,12 @@ class Reply(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Gaps:
-    """Deleted replies of a thread. Their replies belong to the nearest tweet above them."""
+    """Deleted replies of a thread. Their replies are shown under the nearest existing ancestor."""
 
     parents: Mapping[int, int]
 
     def skip(self, tweet_id: int) -> int:
-        """Returns the tweet itself, or for a gap the nearest tweet above."""
+        """Returns the id unchanged or, for a gap, the nearest ancestor that is not a gap."""
         while tweet_id in self.parents:
             tweet_id = self.parents[tweet_id]
         return tweet_id
@@ -96,7 +99,7 @@ def find_ancestors_with_gaps(tweet: ThreadPosition) -> Ancestors:
     if tweet.parent_id is None:
         return Ancestors([], has_more=False)
     ids = [id for (id,) in fetch("tweets", _ANCESTORS_SQL, id=tweet.id, depth=MAX_ANCESTORS)]
-    if tweet.root_id and tweet.root_id not in ids:  # earlier versions stored no gaps
+    if tweet.root_id and tweet.root_id not in ids:  # earlier versions did not store gaps
         ids.insert(0, tweet.root_id)
     return Ancestors(ids[-MAX_ANCESTORS:], len(ids) > MAX_ANCESTORS)
 
@@ -113,8 +116,9 @@ def find_thread_posts(tweet: ThreadPosition, gaps: Gaps) -> list[int]:
 
 
 def _iter_continuations(tweet: ThreadPosition) -> Iterator[tuple[int, ...]]:
-    """Yields the author's self-replies. A second query runs only beyond `MAX_CONTINUED_POSTS`
-    rows.
+    """Yields the id and parent id of each of the author's later self-replies in the thread.
+
+    A second query runs only if the caller needs more than `MAX_CONTINUED_POSTS` rows.
     """
     thread = {"root_id": tweet.root_id or tweet.id, "user_id": tweet.user_id}
     read = partial(fetch, "tweets", _select_continuations(), **thread)
@@ -139,8 +143,9 @@ def list_replies(
     key: int | None = None,
     newest_first: bool = False,
 ) -> list[Reply]:
-    """Returns up to `per_parent` replies to each tweet, after the id `key`. Reads no further
-    rows.
+    """Returns up to `per_parent` replies to each tweet, starting after the id `key`.
+
+    The database reads only the rows that it returns.
     """
     if not parent_ids:
         return []
@@ -151,6 +156,9 @@ def list_replies(
 
 
 def list_descendants(tweet_id: int, gaps: Gaps, *, limit: int) -> list[Reply]:
-    """Returns the nearest replies on all levels, oldest first. A gap may be in another branch."""
+    """Returns up to `limit` descendants, chosen breadth first and sorted oldest first.
+
+    The result may include replies from other branches, because `gaps` covers the whole thread.
+    """
     rows = fetch("tweets", _DESCENDANTS_SQL, ids=[tweet_id, *gaps.parents], limit=limit)
     return sorted(map(Reply._make, rows))

@@ -26,8 +26,7 @@ ORDER BY tweet_id
 
 
 def find_spellings(tags: Collection[str], *, viewer_id: int | None) -> dict[str, str]:
-    """Returns the most common spelling in the newest uses of up to 100 folded hashtags, in one
-    query.
+    """Returns the most common recent spelling of each of up to 100 hashtags, in one query.
 
     Each author whom the viewer may see counts once, and the earlier author wins a tie. A hashtag
     without such an author is left out.

@@ -7,8 +7,8 @@ from django.db import connections
 from common.database.transactions import alias
 from hydration.read import load_people
 
-# Looks up one hashtag after the other in the index, however many tweets have it. A collation may
-# sort other hashtags between those with the same prefix, so the statement reads more than it finds.
+# A loose index scan: it jumps from one hashtag to the next, however many tweets each has. A
+# collation may sort other hashtags between those with the prefix, so the caller filters the result.
 # Each hashtag comes with its newest author who is not hidden.
 _FIND_SQL = """
 WITH RECURSIVE found(tag, number) AS (
@@ -26,7 +26,7 @@ SELECT tag, (
 FROM found WHERE tag IS NOT NULL
 """
 _MAX_TAGS_READ = 100
-# One of this many newest uses of a hashtag must have a visible author.
+# A hashtag is suggested only if a visible author is among this many of its newest uses.
 _MAX_USES = 100
 # Each round finds hidden authors, which the next round leaves out.
 _MAX_ROUNDS = 5

@@ -24,8 +24,8 @@ _REFERRING_COLUMNS = ("repost_of", "quote_of", "parent_id")
 
 Kind = Literal["likes", "reposts"]
 
-# The first subquery looks each reaction up by the index. PostgreSQL may execute a join with many
-# reactions by reading the whole table.
+# The first subquery looks each reaction up by the index. With a join instead, PostgreSQL may scan
+# the whole table if there are many reactions.
 _MISSING_SQL = """
 WITH asked (tweet_id, user_id) AS ({{rows}})
 SELECT tweet_id, user_id
@@ -42,7 +42,7 @@ _UNDONE_SQL: dict[ReactionKind, str] = {
     "repost": _MISSING_SQL.format(table="tweets_tweet", tweet="repost_of_id"),
 }
 
-# The order keeps PostgreSQL on the index of the gaps, even if most of them are in one thread.
+# The ORDER BY makes PostgreSQL use the index of `Gap`, even if most gaps are in one thread.
 _POSITION_SQL = """
 SELECT id, user_id, parent_id, root_id, (
     SELECT root_id FROM tweets_gap
@@ -94,7 +94,7 @@ class Ancestors(NamedTuple):
 
 
 def get_thread_position(entry_id: int) -> ThreadPosition:
-    """Raises `NotFound` for a deleted tweet. The caller checks that the viewer may see it."""
+    """Returns the tweet's position, or raises `NotFound`. The caller must check visibility."""
     for row in fetch("tweets", _POSITION_SQL, id=entry_id):
         return ThreadPosition(entry_id, *row)
     raise no_such("tweet")
@@ -111,7 +111,7 @@ def find_ancestors(tweet: ThreadPosition) -> Ancestors:
 def find_thread_mutes(pairs: Collection[ThreadMute]) -> list[ThreadMute]:
     """Returns the pairs whose user muted the tweet's thread or chat.
 
-    Takes one query, and two more if there are messages.
+    Runs one query, and two more if there are direct messages.
     """
     rows = execute_frequent(
         "tweets", _THREAD_MUTES_SQL, [(pair.tweet_id, pair.user_id) for pair in pairs]
@@ -146,8 +146,8 @@ def find_undone(kind: ReactionKind, reactions: Collection[tuple[int, int]]) -> s
 def list_involved_ids(tweet_id: int, *, before_id: int | None, limit: int) -> Page[int]:
     """Returns the users who reposted, quoted or replied to the tweet, most recent first.
 
-    A page is cut by entries, so a user may be there twice. Each kind is read in the order of its
-    index: a popular tweet's million entries are never sorted.
+    Pagination is by entry, so a user may appear twice. Each kind is read in the order of its
+    index, so a popular tweet's million entries are never sorted.
     """
     rows: set[tuple[int, int]] = set()
     for entries in (

@@ -1,4 +1,4 @@
-"""The newest entries of many authors and hashtags, from which feed builds its timelines."""
+"""Reads the newest entries of many authors and hashtags, for the feed service's timelines."""
 
 from collections.abc import Collection, Iterable
 from typing import Any
@@ -17,11 +17,11 @@ from tweets.selectors.unions import select_newest
 
 _COLUMNS = ("id", "user_id", "repost_of_id")
 
-# With a list of authors, PostgreSQL reads either everybody's newest tweets until it has enough, or
-# all that the authors have ever written. This statement reads a few entries of each author. They
-# show how far down the result can reach, and only the authors with more above that are read
-# further. The subqueries hide the limits from the planner, which would sort all of an author's
-# entries.
+# With a plain `user_id IN (…)`, PostgreSQL reads either everybody's newest tweets until it has
+# enough, or all that the authors have ever written. This statement first reads a few entries of
+# each author. The `limit`-th newest of these is a lower bound for the result's ids. A second pass
+# reads only the authors who may have more entries above that bound. The subqueries hide the limits
+# from the planner, which would otherwise sort all of an author's entries.
 _OF_AUTHORS_SQL = """
 WITH
 first AS (
@@ -48,7 +48,7 @@ def list_entries(
 ) -> list[Entry]:
     """Lists the authors' tweets and reposts and the hashtags' public tweets, except imports.
 
-    Messages are left out, unless the viewer wrote or received them.
+    Direct messages are left out, unless the viewer wrote or received them.
     """
     entries = Tweet.objects.filter(imported=False).order_by("-id")
     visible_entries = entries.filter(~Q(visibility=MENTIONED) | involves_user(viewer_id))
@@ -90,8 +90,9 @@ def _of_authors(
 
 
 def _tagged(tags: Iterable[FollowedTag], before_id: int | None, limit: int) -> list[int]:
-    """Takes one query, which reads `limit` rows of each hashtag at most, however many tweets it
-    has.
+    """Returns the ids of the newest tweets with these hashtags.
+
+    It runs one query, which reads at most `limit` rows per hashtag.
     """
     querysets = (select_tagged(tag, before_id).filter(imported=False) for tag in tags)
     return [id for (id,) in execute("tweets", *select_newest(querysets, "tweet_id", limit))]

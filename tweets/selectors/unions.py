@@ -9,10 +9,10 @@ from django.db.models import QuerySet
 def select_newest(
     querysets: Iterable[QuerySet[Any]], key: str, limit: int
 ) -> tuple[str, list[Any]]:
-    """Returns SQL and values that select the greatest keys of the querysets, which must each be in
-    descending order.
+    """Returns the SQL and parameters that select the greatest `key` values of all querysets.
 
-    The ORM can't write it, because SQLite allows a limit within a union only in a subquery.
+    Each queryset must be in descending order. The ORM cannot build this statement, because SQLite
+    allows a limit within a union only in a subquery.
     """
     queries = [rows.values(key)[:limit].query.get_compiler(rows.db).as_sql() for rows in querysets]
     union = " UNION ".join(f"SELECT * FROM ({sql}) part" for sql, _ in queries)  # noqa: S608

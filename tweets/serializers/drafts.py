@@ -74,7 +74,10 @@ class ThreadBody(StrictSerializer):
     recipient_ids = recipients_field()
 
     def to_internal_value(self, data: Any) -> Any:
-        """Names the errors of a post as `tweets.services.threads.errors_of_post` does."""
+        """Validates the body, and flattens the errors of posts to keys like `parts[1].content`.
+
+        `tweets.services.threads.errors_of_post` produces the same keys.
+        """
         try:
             return super().to_internal_value(data)
         except serializers.ValidationError as error:

@@ -1,8 +1,8 @@
 """The writes of tweets, with the events that they publish.
 
 All writers lock rows in one order, so they cannot deadlock: tweets before their likes and reposts,
-and several tweets with `Tweet.objects.lock`. A writer of a tweet's likes or reposts holds the
-tweet's lock, so its counters are exact.
+and several tweets with `Tweet.objects.lock`. Code that writes likes or reposts holds the tweet's
+lock, which keeps the tweet's counters exact.
 """
 
 from tweets.services.attachments import refresh_media

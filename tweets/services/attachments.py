@@ -18,7 +18,7 @@ from tweets.services.media_edits import find_new_descriptions
 # The number of uploads in one transaction.
 BATCH_SIZE = 200
 
-# `bulk_update` takes twice as long.
+# This is raw SQL because `bulk_update` takes twice as long.
 _UPDATE_SQL = """
 WITH copies (id, media) AS ({rows})
 UPDATE tweets_tweet SET media = (SELECT media FROM copies WHERE copies.id = tweets_tweet.id)
@@ -27,7 +27,10 @@ WHERE id IN (SELECT id FROM copies)
 
 
 def refresh_media(media_ids: Collection[int]) -> None:
-    """Updates the copies. Only a changed description counts as an edit. Idempotent."""
+    """Updates the tweets' copies of these uploads' metadata. Idempotent.
+
+    Only a change of the alt text is recorded as an edit of the tweet.
+    """
     for ids in batched(media_ids, BATCH_SIZE):
         if tweet_ids := selectors.find_ids_by_media(ids):
             _refresh(tweet_ids, ids)

@@ -1,8 +1,8 @@
 """Backfills the hashtags, mentions, threads and chats that earlier versions did not store.
 
 The relay calls `complete_old_tweets`, which goes through all tweets once, and `manage.py audit
---repair` calls `backfill_tweets` for those that differ. Only search gets an event: nobody is
-notified of an old tweet.
+--repair` calls `backfill_tweets` for the tweets in which it finds errors. The resulting event only
+updates the search index, so nobody is notified about an old tweet.
 """
 
 import time
@@ -28,23 +28,25 @@ from tweets.models import Completion, Recount, ThreadMute, Tweet
 from tweets.services.chats import file_in_chats
 from tweets.services.hashtags import replace_tags
 
-# Increase it when tweets store one more thing that old rows lack, or that old workers undo. All
-# tweets are then read again. Workers of format 3 take messages with stored recipients out of chats.
+# Increase this number to backfill all tweets again. That is needed when tweets get new derived data
+# that old rows lack, or that old workers remove. For example, workers of data format 3 remove
+# direct messages with stored recipients from their chats.
 VERSION = 3
 
 PAGE_SIZE = 500
 # The number of tweets that one transaction locks.
 BATCH_SIZE = 100
-# One call works for this long, so that the database gets pauses.
+# Each call stops after this time, so that the database is not under constant load.
 STEP_SECONDS = 1.0
-# This is longer than a page takes. If a process is killed, another takes over after this time.
+# The lease lasts longer than backfilling one page takes. If a process is killed, another takes over
+# after this time.
 LEASE_DURATION = timedelta(minutes=1)
 # During an upgrade, processes of the earlier version still write incomplete tweets.
 UPGRADE_WINDOW = timedelta(days=1)
 # A tweet's row commits at most this long after the time in its id.
 COMMIT_DELAY = timedelta(seconds=30)
 
-# `bulk_update` takes several times as long.
+# This is raw SQL because `bulk_update` takes several times as long.
 _UPDATE_SQL = """
 WITH facts (id, root_id, parent_user_id, mentions) AS ({rows})
 UPDATE tweets_tweet SET (root_id, parent_user_id, mentions) = (
@@ -70,7 +72,9 @@ def _pending_during_upgrade(now: Now) -> QuerySet[Tweet]:
     lambda now: Completion.objects.filter(version=VERSION, first_id__gt=0), _pending_during_upgrade
 )
 def complete_old_tweets() -> None:
-    """Backfills some pages of tweets, unless another process does. A crash repeats one page.
+    """Backfills a few pages of tweets, unless another process holds the lease.
+
+    After a crash, at most one page is repeated.
 
     The function's name is public: it labels this loop in the relay's metrics and alerts.
     """
@@ -98,7 +102,7 @@ def _start(now: datetime) -> Completion:
     values = {"started_at": now, "claimed_until": now, "first_id": first_id, "next_id": first_id}
     with atomic("tweets"):
         progress, is_new = Completion.objects.get_or_create(version=VERSION, defaults=values)
-        # Earlier versions may have counted messages in `num_tweets`: see `recounting`.
+        # Earlier versions may have counted direct messages in `num_tweets`: see `recounting`.
         if is_new and Tweet.objects.exists():
             Recount.objects.create(due_at=now)
     return progress
@@ -113,7 +117,10 @@ class _Page:
 
 
 def _next_page(progress: Completion) -> _Page | None:
-    """Returns a page of new tweets, or else of old tweets, newest first, or None for now."""
+    """Returns the next page to backfill, or None if there is currently nothing to do.
+
+    Tweets that were posted during the upgrade come first. The older tweets follow, newest first.
+    """
     tweets = Tweet.objects.tweets()
     until = min(timezone.now() - COMMIT_DELAY, progress.started_at + UPGRADE_WINDOW)
     new_tweets = tweets.filter(id__gte=progress.next_id, id__lt=first_id_at(until)).order_by("id")

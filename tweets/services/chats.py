@@ -1,8 +1,8 @@
 """Assigns direct messages to their chats, and keeps each member's state: read, hidden and muted.
 
-Edits, deletions and threads assign them in their transaction. Posting is one statement, so it
-assigns afterwards, and the worker does it again. Writers lock tweets first, then chats in the order
-of their ids.
+Editing, deleting and posting a thread update the chats in the same transaction. A single message is
+posted with one SQL statement, so it is assigned afterwards, and the worker repeats the assignment
+in case that step failed. Writers lock tweets first, then chats in the order of their ids.
 """
 
 from collections.abc import Collection
@@ -20,9 +20,9 @@ from tweets.selectors.chats import find_misfiled, get_membership
 
 
 def file_in_chats(tweet_ids: Collection[int], *, is_scheduled: bool = False) -> None:
-    """Makes the chats agree with these tweets, which may be deleted. Idempotent.
+    """Assigns these direct messages to their chats, and removes deleted messages. Idempotent.
 
-    The author of a message counts as having read the earlier messages, unless it `is_scheduled`.
+    Sending a message marks the earlier messages as read for its author, unless `is_scheduled`.
     """
     if not tweet_ids:
         return

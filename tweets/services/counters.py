@@ -34,9 +34,9 @@ def write_and_count(
 ) -> int:
     """Writes the rows and the event and increments the tweet's counter, in one statement.
 
-    Returns the counter's new value. Concurrent likes of one tweet wait for its row's lock for one
-    statement only. `viewer` is the user who likes or reposts the tweet. Raises `NotFound` if the
-    tweet is deleted.
+    Returns the counter's new value. The tweet's row is locked only for that statement, so
+    concurrent likes barely wait. `viewer` is the user who likes or reposts the tweet. Raises
+    `NotFound` if the tweet is deleted.
     """
     increment = Increment(model=Tweet, id=tweet_id, counter=counter)
     count = _write(rows, event=event, increment=increment, viewer=viewer)
@@ -46,17 +46,17 @@ def write_and_count(
 
 
 def count_quote(tweet_id: int) -> None:
-    """Adds one to the quotes of a tweet, which the caller has locked."""
+    """Increments `num_quotes` of a tweet, which the caller has locked."""
     drop_after_commit("tweets", Change(entries=[tweet_id]))
     Tweet.objects.filter(id=tweet_id).update(num_quotes=F("num_quotes") + 1)
 
 
 def write_reply(*rows: Row, event: TweetCreated, parent_id: int) -> bool:
-    """Writes a reply as `write_and_count` does. Writes nothing and returns False if the parent is
-    deleted or has a reply with a greater id.
+    """Writes a reply as `write_and_count` does, and returns whether it was written.
 
-    Replies therefore commit in the order of their ids, and a client that pages through them, oldest
-    first, misses none that commits late.
+    It is not written if the parent is deleted or already has a reply with a greater id. Replies
+    therefore commit in the order of their ids, so a client that pages through them, oldest first,
+    cannot miss a reply that commits late.
     """
     increment = Increment(
         model=Tweet, id=parent_id, counter="num_replies", raised=("last_reply_id", event.id)

@@ -1,8 +1,9 @@
 """Deletion of tweets, and of the rows of deleted accounts.
 
-Each request and each message deletes a bounded number of rows. A request deletes a tweet and up to
-`BATCH_SIZE` of its likes and reposts each, and nearly every tweet has fewer. The worker deletes the
-rest in batches. They are invisible until then, since a repost without its original is never shown.
+Each request and each queue message deletes a bounded number of rows. A request deletes a tweet and
+up to `BATCH_SIZE` of its likes and reposts each, and nearly every tweet has fewer. The worker
+deletes the rest in batches. They are invisible until then, since a repost without its original is
+never shown.
 """
 
 from collections import Counter
@@ -58,8 +59,10 @@ MARK_MODELS = (Bookmark, Pin, ThreadMute)
 
 
 def delete_tweet(*, tweet_id: int, user_id: int, deletes_media: bool = False) -> None:
-    """Deletes a tweet. Its replies stay. A repost's id raises `NotFound`, so that it cannot delete
-    the original. With `deletes_media`, its uploads cannot be posted again.
+    """Deletes one of the user's tweets, and keeps its replies.
+
+    A repost's id raises `NotFound`, so that it cannot be used to delete the original. With
+    `deletes_media`, the tweet's uploads cannot be posted again.
     """
     tweet = Tweet.objects.tweets().filter(id=tweet_id).first()
     if tweet is not None and tweet.user_id != user_id:
@@ -80,22 +83,26 @@ def delete_dependent_rows(
 ) -> None:
     """Deletes the likes and reposts of deleted tweets, and drops their cached replies.
 
-    A cached reply still says that its parent exists. `authors` maps tweets to their authors; tweets
-    that exist are skipped. After `batches` batches, publishes messages for the rest.
+    Otherwise a cached reply would still say that its parent exists. `authors` maps tweets to their
+    authors; tweets that exist are skipped. After `batches` batches, it publishes events that
+    continue the work.
     """
     existing_ids = set(Tweet.objects.filter(id__in=list(authors)).values_list("id", flat=True))
     authors_of_deleted = {id: author for id, author in authors.items() if id not in existing_ids}
-    # older processes leave them
+    # Processes of earlier versions do not delete these rows together with the tweet.
     TweetMedia.objects.filter(tweet_id__in=list(authors_of_deleted)).delete()
     SensitiveMark.objects.filter(tweet_id__in=list(authors_of_deleted)).delete()
     HiddenTrendingTweet.objects.filter(id__in=list(authors_of_deleted)).delete()
     replies_before = _drop_replies(list(authors_of_deleted), batches, replies_before)
     if _clear(authors_of_deleted, batches) or replies_before:
-        _publish_remains(authors_of_deleted, replies_before or 1)  # an event's ids begin at 1
+        _publish_remains(authors_of_deleted, replies_before or 1)  # an id in an event must not be 0
 
 
 def _drop_replies(parent_ids: Collection[int], batches: int, before_id: int) -> int:
-    """Drops the newest replies from the cache. Returns the id below which others follow, or 0."""
+    """Invalidates the cached replies to these tweets, newest first, in up to `batches` batches.
+
+    Returns the `before_id` with which to continue, or 0 if all replies are done.
+    """
     for _ in range(batches):
         replies = Tweet.objects.filter(parent_id__in=parent_ids, id__lt=before_id)
         ids = list(replies.order_by("-id").values_list("id", flat=True)[:BATCH_SIZE])
@@ -166,13 +173,13 @@ def remove_likes(user_id: int, tweet_ids: Collection[int]) -> None:
 
 
 def publish_next_removals(user_ids: Collection[int]) -> None:
-    """Publishes a message for each deleted account that has rows left."""
+    """Publishes an event for each deleted account that has rows left."""
     now = timezone.now()
     publish_alone(*(RemovalSliced(user_id=id, at=now) for id in user_ids), service="tweets")
 
 
 def _publish_remains(authors: Mapping[int, int], replies_before: int) -> None:
-    """Publishes a message for each deleted tweet that has likes, reposts or cached replies left."""
+    """Publishes an event for each deleted tweet that has likes, reposts or cached replies left."""
     now = timezone.now()
     events = [
         RemainsSliced(tweet_id=id, user_id=author, replies_before=replies_before, at=now)
@@ -199,7 +206,8 @@ def _remove(tweet_ids: Collection[int], by_moderator: bool, deletes_media: bool 
             prevent_import({tweet.id: tweet.user_id for tweet in tweets})
         file_in_chats([tweet.id for tweet in tweets if tweet.visibility == MENTIONED])
         drop_after_commit("tweets", Change(entries=removed_ids))
-        # `parent_deleted` changes in the replies. The worker drops those beyond the first batch.
+        # `parent_deleted` changes in the replies. This invalidates the first batch of them, and the
+        # worker invalidates the rest.
         drop_after_commit(
             "tweets", Change(entries=selectors.list_reply_ids(removed_ids, limit=BATCH_SIZE))
         )
@@ -231,13 +239,19 @@ def _leave_gaps(tweets: Collection[Tweet]) -> None:
 
 
 def prevent_import(authors: Mapping[int, int]) -> None:
-    """Keeps an earlier export from restoring these tweets. Imported tweets have a row already."""
+    """Creates `Origin` rows, so that importing an earlier export cannot restore these tweets.
+
+    Imported tweets already have such a row.
+    """
     rows = [Origin(id=id, user_id=author, key=str(id), number=0) for id, author in authors.items()]
     Origin.objects.bulk_create(rows, ignore_conflicts=True)
 
 
 def allow_import(tweet_ids: Collection[int], *, user_id: int) -> None:
-    """Undoes `prevent_import`. An existing tweet keeps its row, or an import would copy it."""
+    """Undoes `prevent_import` for deleted tweets.
+
+    An existing tweet keeps its `Origin` row, because an import would otherwise duplicate it.
+    """
     existing_ids = Tweet.objects.filter(id__in=tweet_ids).values("id")
     Origin.objects.filter(id__in=tweet_ids, user_id=user_id).exclude(id__in=existing_ids).delete()
 
@@ -286,7 +300,8 @@ def _clear_batch(authors: Mapping[int, int]) -> bool:
 
 
 def _marks_of(tweet_ids: Collection[int]) -> list[QuerySet[Any]]:
-    """Selects the marks of deleted tweets, without mutes: a thread may go on without its first
-    tweet.
+    """Selects the bookmarks, pins and votes of deleted tweets.
+
+    Thread mutes are not included, because a thread can continue without its first tweet.
     """
     return [model.objects.filter(tweet_id__in=tweet_ids) for model in (Bookmark, Pin, Vote)]

@@ -1,8 +1,8 @@
-"""The audience of a draft, which never widens by itself.
+"""Decides a draft's visibility, which never becomes wider unless the author asks for it.
 
 A visibility that the author chose is used as it is. Otherwise each save narrows the draft's
 `widest` to the default of that moment, and posting narrows it once more. A private `widest` is also
-stored as `visibility`, because processes of format 3 read only that column.
+stored as `visibility`, because processes of data format 3 read only that column.
 """
 
 from common.errors import Invalid, NotFound, Unavailable
@@ -14,7 +14,10 @@ from tweets.models import Draft
 
 
 def set_audience(draft: Draft, *, visibility: str | None, reply_to: int | None) -> None:
-    """Sets the draft's parent and visibility. An empty string means the default; None keeps it."""
+    """Sets the draft's parent and visibility.
+
+    An empty `visibility` selects the default, and None keeps the current choice.
+    """
     earlier_parent, draft.reply_to = draft.reply_to, reply_to
     if explicit_visibility := visibility or (
         visibility is None and not draft.widest and draft.visibility
@@ -34,7 +37,7 @@ def set_audience(draft: Draft, *, visibility: str | None, reply_to: int | None) 
         return
     try:
         user_default = default_visibility(draft.user_id)
-    except Unavailable:  # people can write while accounts is down
+    except Unavailable:  # saving a draft must work while the accounts service is down
         user_default = widest or FOLLOWERS
     draft.widest = narrowest(user_default, widest or "", parent_visibility or "")
     draft.visibility = draft.widest if draft.widest in (FOLLOWERS, MENTIONED) else ""

@@ -1,4 +1,4 @@
-"""Saves, changes, posts and deletes drafts. `scheduling` posts those whose time has come."""
+"""Saves, changes, posts and deletes drafts. `scheduling` posts the scheduled drafts when due."""
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
@@ -28,8 +28,8 @@ from tweets.services.threads import ThreadAudience
 # These limits are per user. Scheduled tweets count as drafts.
 MAX_DRAFTS = 300
 MAX_SCHEDULE_AHEAD = timedelta(days=730)
-# The limit on tweets scheduled within a minute of a new one. More would flood feeds and delay other
-# people's.
+# How many tweets a user may schedule within a minute of each other. More would flood feeds and
+# delay other users' scheduled tweets.
 MAX_SCHEDULED_PER_MINUTE = 60
 _MINUTE = timedelta(minutes=1)
 
@@ -48,8 +48,10 @@ class DraftFields(TypedDict, total=False):
 def save_draft(
     *, user_id: int, idempotency_key: str | None = None, **fields: Unpack[DraftFields]
 ) -> Draft:
-    """Saves a draft. A repeated key returns its current state, or raises `NotFound` if it is
-    gone.
+    """Saves a new draft.
+
+    If the idempotency key was used before, it returns that draft in its current state, or raises
+    `NotFound` if the draft has been posted or deleted.
     """
     draft = Draft(user_id=user_id)
 
@@ -82,10 +84,11 @@ def change_draft(*, draft_id: int, user_id: int, **changes: Unpack[DraftFields])
     draft = get_own(draft_id, user_id=user_id)
     num_counted = len(draft.parts) if draft.scheduled_at else 0
     if not draft.scheduled_at:
-        draft.meanings = None  # scheduling it again accepts the current owners of the names
+        draft.meanings = None  # the @names are resolved afresh when the draft is scheduled again
     _check_time(changes.get("scheduled_at"))
     _apply(draft, changes)
-    if draft.scheduled_at or "parts" in changes:  # cancelling a time needs no other service
+    # Unscheduling skips the checks, so that it does not depend on other services.
+    if draft.scheduled_at or "parts" in changes:
         _check_posts(draft)
     if draft.scheduled_at:
         threads.check_post_rate(user_id, draft.parts[num_counted:])
@@ -187,9 +190,10 @@ def _check_time(moment: datetime | None) -> None:
 
 
 def _check_posts(draft: Draft) -> None:
-    """Requires a scheduled draft to be valid now. Other drafts may be unfinished.
+    """Validates a scheduled draft as if it were being posted. Other drafts may be unfinished.
 
-    It claims the new uploads of both kinds, so that media prunes none before the draft is written.
+    In both cases it claims the new uploads, so that the media service does not prune them before
+    the draft is stored.
     """
     if draft.scheduled_at:
         draft.meanings = _find_name_owners(prepare(draft))
@@ -199,14 +203,15 @@ def _check_posts(draft: Draft) -> None:
     )
     for index, post in enumerate(draft.parts):
         ids = list(map(int, post.get("media_ids", ())))
-        # a lost upload must not keep another post from being saved
+        # Uploads that the draft already has are not claimed again. Otherwise an upload that was
+        # removed in the meantime would prevent saving changes to the other posts.
         if not claimed_ids.issuperset(ids):
             with threads.errors_of_post(index):
                 media.claim(ids, owner_id=draft.user_id, purpose="tweet")
 
 
 def _find_name_owners(tweets: Sequence[Tweet]) -> dict[str, int | None]:
-    # In a message with stored recipients, @names are plain text.
+    # In a direct message with stored recipients, @names are plain text.
     tweets = [tweet for tweet in tweets if tweet.addressed_ids is None]
     ids = {
         mention.username.lower(): mention.user_id

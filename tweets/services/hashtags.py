@@ -1,4 +1,4 @@
-"""The rows of hashtags."""
+"""Maintains the `TweetTag` rows, which index tweets by hashtag."""
 
 from collections.abc import Collection, Mapping
 
@@ -7,7 +7,7 @@ from tweets.selectors.origins import find_untagged
 
 
 def replace_tags(tags: Mapping[int, Collection[str]]) -> set[str]:
-    """Stores the hashtags of tweets, by id, in place of their former ones.
+    """Replaces the stored hashtags of tweets. `tags` maps each tweet's id to its new hashtags.
 
     The caller has locked the tweets. Returns the hashtags that were added or removed.
     """

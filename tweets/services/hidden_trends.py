@@ -1,4 +1,4 @@
-"""Moderators take hashtags and tweets out of the trends, and put them back. Moderation logs it."""
+"""Hides and unhides trending hashtags and tweets. The moderation service logs each action."""
 
 from collections.abc import Collection
 

@@ -17,7 +17,7 @@ RecordIds: TypeAlias = Callable[[Sequence[int]], None]
 def create_once(
     create: Callable[[RecordIds], list[int]], *, user_id: int, key: str | None, request: object
 ) -> list[int]:
-    """Calls `create` and returns its ids, or returns those of an earlier request with the key.
+    """Calls `create` and returns its ids, or the ids from an earlier request with the same key.
 
     `create` receives a callback, to which it must pass the ids in the transaction that writes their
     rows.

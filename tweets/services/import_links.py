@@ -6,7 +6,8 @@ from common.text.storable import storable
 from grpc_services.clients.imports import ImportedTweet
 from tweets.models import Tweet
 
-# An archive's values are not validated yet. Pages link to this URL.
+# The parent's URL comes unchecked from the archive and is rendered as a link, so it is validated
+# here.
 _URL_PATTERN = re.compile(r"https?://[\w.-]+(:\d+)?(/[!#-;=?-~]*)?")
 _MAX_URL_LENGTH = 500
 _NAME_PATTERN = re.compile(r"[\w.-]{1,64}(@[\w.:-]{1,100})?")
@@ -35,6 +36,9 @@ def link_quote(row: Tweet, quoted: Tweet) -> None:
 
 
 def content_of(tweet: ImportedTweet, *, is_quote: bool) -> str:
-    """Returns the text to store. A quote loses its link, unless that is its whole text."""
+    """Returns the text to store.
+
+    For a quote, the trailing link to the quoted tweet is removed, unless it is the whole text.
+    """
     content = storable(tweet.content)
     return (is_quote and content.removesuffix(tweet.quote_url).rstrip()) or content

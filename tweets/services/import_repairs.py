@@ -1,8 +1,9 @@
 """Restores the data that an earlier import of a tweet lost. A repair never removes anything.
 
-The earlier file may have been the more complete one, such as X's ZIP file before its `tweets.js`.
+Nothing is removed because the earlier archive may have been more complete. For example, a user may
+import X's whole ZIP file first, and only its `tweets.js` later.
 
-Anybody can write an archive. So a repair counts as an edit if others have reacted to the tweet.
+Archives can be forged, so a repair is recorded as an edit if others have reacted to the tweet.
 """
 
 import re
@@ -26,7 +27,7 @@ COLUMNS = (
     *("parent_id", "parent_user_id", "root_id", "parent_url", "parent_name"),
 )
 _LINKS_PATTERN = re.compile(r"\s*https?://\S+(\s+https?://\S+)?")
-_MAX_MOVED_REPLIES = 500  # per thread that gets another root
+_MAX_MOVED_REPLIES = 500  # the most replies that are moved when a thread gets a new root
 
 
 def repair(
@@ -50,7 +51,7 @@ def repair(
     current_media = {item.id: item for item in media.load(row.media)}
     if current_media.keys() <= set(tweet.media_ids) <= {*current_media, *claimed_media}:
         _add_media(row, [current_media.get(id) or claimed_media[id] for id in tweet.media_ids])
-        if row.media != before.media:  # an archive's flag counts only with its media
+        if row.media != before.media:  # the archive's flag is applied only if it adds media
             row.sensitive |= tweet.sensitive
         content = content_of(tweet, is_quote=bool(row.quote_of))
         _complete_text(row, content, may_lose_link=gains_quote or bool(tweet.media_ids))
@@ -106,10 +107,10 @@ def _complete_text(row: Tweet, content: str, *, may_lose_link: bool) -> None:
 
 
 def _lock_own_thread(root: Tweet) -> list[Tweet] | None:
-    """Returns the replies below the tweet.
+    """Locks and returns the author's replies below the tweet, so that they can get a new root.
 
-    Returns None if others have replied, a user has muted the thread, or it has a gap. Those rows
-    store the root's id.
+    Returns None if the thread cannot be moved because other rows store the root's id: another user
+    has replied, a user has muted the thread, or the thread has a gap.
     """
     self_replies = Tweet.objects.filter(
         root_id=root.id, user_id=root.user_id, parent_user_id=F("user_id")

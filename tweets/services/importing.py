@@ -1,8 +1,8 @@
-"""Writes the tweets of a person's archive, each once. A later import repairs them.
+"""Imports the tweets of a user's archive. Importing a tweet again only fills in missing data.
 
-An imported tweet concerns nobody else: it mentions nobody, has no recipients, and replies to or
-quotes only its author's tweets. A reply to somebody else only links to its parent. An imported
-tweet may be longer than a posted tweet.
+An imported tweet does not affect other users: it has neither mentions nor recipients, and replies
+to or quotes only its author's tweets. A reply to somebody else only links to its parent. An
+imported tweet may be longer than a posted tweet.
 """
 
 import random
@@ -37,13 +37,15 @@ from tweets.services.import_links import content_of, link_parent, link_quote, ma
 
 MAX_IMPORTED_TWEETS = 500_000  # per user
 EARLIEST_DATE = datetime(2006, 1, 1, tzinfo=UTC)  # Twitter's first year
-# Tweets that are dated less than this before their import stay off the pages of hashtags.
-# Otherwise an import could fill those pages, at no rate limit.
+# Tweets that are newer than this when they are imported are excluded from hashtag timelines.
+# Otherwise an import could flood those timelines, bypassing the rate limit.
 RECENT_WINDOW = timedelta(days=7)
 
-# At this rate, all years before the epoch of ids fit into the ids of its first day.
+# Ids cannot encode dates before `EPOCH`, so such tweets get this many ids per millisecond since
+# `EARLIEST_DATE`. That fits all of those years into the id range of the first day after `EPOCH`.
 _IDS_PER_OLD_MS = 800
-# The ranges of an id's random part. A batch that meets a taken id tries the next range.
+# The ranges of an id's random part. After an id collision, the batch is retried with the next
+# range.
 _SPREADS = (2**9, 2**13, 2**17, 2**20, 2**22)
 _ID_CONSTRAINTS = ("tweets_tweet_pkey", "tweets_tweet.id", "tweets_origin_pkey", "tweets_origin.id")
 _LANGUAGE_PATTERN = re.compile("[a-z]{2,3}")
@@ -70,7 +72,7 @@ def import_tweets(tweets: Sequence[ImportedTweet], *, user_id: int) -> ImportRes
 
 
 def _claim(tweet: ImportedTweet, user_id: int) -> _ClaimedMedia:
-    """Claims the uploads that no tweet has. Returns nothing if any of them has been removed."""
+    """Claims the tweet's uploads that are not in use. The result is empty if any was removed."""
     used_ids = TweetMedia.objects.filter(media_id__in=tweet.media_ids).values_list("pk", flat=True)
     if ids := [id for id in tweet.media_ids if id not in used_ids]:
         with suppress(Invalid):
@@ -168,7 +170,7 @@ def _repair(
     batch_rows: Iterable[Tweet],
     **links: Tweet | None,
 ) -> list[Tweet]:
-    """Saves the row, and keeps the roots of the batch's other rows current."""
+    """Repairs and saves the row, and updates `root_id` in the batch's other rows to match."""
     changed_rows = import_repairs.repair(row, tweet, claimed_media, **links)
     if changed_rows:
         row.save(update_fields=import_repairs.COLUMNS)
@@ -208,9 +210,7 @@ def _find_refusal(
 
 
 def _draw_id(moment: datetime, predecessors: Iterable[Tweet | None], spread: int) -> int:
-    """Returns an id that sorts by the date. Tweets of the same moment keep the order of their
-    import.
-    """
+    """Returns a random id that sorts by date. Tweets with equal dates keep their import order."""
     if moment >= EPOCH:
         first = first_id_at(moment)
     else:

@@ -19,7 +19,7 @@ from tweets.services.counters import decrement_counter, write_and_count
 def like(*, tweet_id: int, user_id: int) -> TweetRecord:
     """Likes the tweet and returns its new state, without another query.
 
-    A repost's id means its original.
+    Given a repost's id, it likes the original tweet.
     """
     tweet = selectors.get_visible_tweet(tweet_id, viewer_id=user_id)
     if tweet.liked:

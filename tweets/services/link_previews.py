@@ -50,7 +50,7 @@ def update_preview_after_edit(tweet: Tweet, *, content: str, media: str) -> None
 
 
 def store_previews(previews: Mapping[int, LinkPreview | None]) -> None:
-    """Stores the previews, which are keyed by tweet. Ignores those that an edit has outdated."""
+    """Stores the previews, keyed by tweet id. Ignores previews of links that an edit removed."""
     with atomic("tweets"):
         for tweet in Tweet.objects.lock(previews).values():
             preview = previews[tweet.id]
@@ -59,7 +59,7 @@ def store_previews(previews: Mapping[int, LinkPreview | None]) -> None:
 
 
 def _should_store(preview: LinkPreview, tweet: Tweet) -> bool:
-    """Returns whether the tweet has the preview's link, and no preview of an earlier link."""
+    """Returns whether the tweet contains the link, and no preceding link has a stored preview."""
     urls, current_preview = find_links(tweet), link_previews.load(tweet.link_preview)
     return preview.url in urls and not (
         current_preview and current_preview.url in urls[: urls.index(preview.url)]

@@ -2,8 +2,8 @@
 
 Users can also remove their marks from tweets that they may no longer see.
 
-Nobody else sees bookmarks and mutes, so their event does not name the tweet. It only makes the
-worker drop the user's cached marks again.
+Nobody else sees bookmarks and mutes, so their event does not identify the tweet. It only makes the
+worker repeat the invalidation of the user's cached marks.
 """
 
 from collections.abc import Mapping, Sequence
@@ -46,7 +46,7 @@ def remove_bookmark(*, tweet_id: int, user_id: int) -> TweetRecord | None:
 
 
 def pin(*, tweet_id: int, user_id: int) -> TweetRecord:
-    """Shows the user's own tweet on top of the profile, with `MAX_PINNED` at most."""
+    """Pins one of the user's own tweets to their profile. At most `MAX_PINNED` can be pinned."""
     tweet = selectors.get_visible_tweet(tweet_id, viewer_id=user_id)
     permissions.pin_tweet.check(user_id=user_id, author_id=tweet.user_id)
     _mark(Pin, tweet.id, user_id)
@@ -54,7 +54,7 @@ def pin(*, tweet_id: int, user_id: int) -> TweetRecord:
 
 
 def pin_imported(tweet_ids: Sequence[int], *, user_id: int) -> None:
-    """Pins as many of the user's new tweets as there is room for, in their transaction."""
+    """Pins as many of the user's new tweets as there is room for, in the import's transaction."""
     if tweet_ids:
         lock("tweets", f"pins of {user_id}")
         free_slots = max(MAX_PINNED - Pin.objects.filter(user_id=user_id).count(), 0)

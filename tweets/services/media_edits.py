@@ -1,7 +1,7 @@
 """Edits that add, remove or reorder a tweet's media.
 
 A removed upload keeps its row in `TweetMedia`, because the earlier versions show it. No other tweet
-can have it until this one is deleted.
+can use the upload until this tweet is deleted.
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -19,19 +19,23 @@ CurrentMedia = Mapping[int, Attachment | None]
 
 
 def read_attachments(tweet: TweetRecord, media_ids: Sequence[int] | None) -> CurrentMedia:
-    """Claims the new list, and fetches the descriptions that were changed just before the edit."""
+    """Returns current metadata for the edited tweet's media. Claims the uploads of a new list.
+
+    The metadata is fetched even if the list is unchanged, because an alt text may have been changed
+    just before the edit.
+    """
     ids = [attachment.id for attachment in tweet.media]
     if media_ids and list(media_ids) != ids:
         attachments = media.claim(media_ids, owner_id=tweet.user_id, purpose="tweet")
         return {attachment.id: attachment for attachment in attachments}
     try:
         return media.get_attachments(ids) if ids else {}
-    except Unavailable:  # the event `media.changed` brings it later
+    except Unavailable:  # the event `media.changed` applies any change later
         return {}
 
 
 def find_new_descriptions(tweet: Tweet, current: CurrentMedia) -> dict[str, object]:
-    """Returns the new value of the column `media`, if a description has changed."""
+    """Returns the new value of the column `media`, if an alt text has changed."""
     copies = media.load(tweet.media)
     new_copies = media.refresh_copies(copies, current)
     old_alts = {copy.id: copy.alt for copy in copies}
@@ -55,16 +59,14 @@ def change_media(
 
 
 def find_changed_ids(tweet: Tweet, values: Mapping[str, object]) -> tuple[int, ...]:
-    """Returns the uploads that these new values of its columns add to the tweet, or remove from
-    it.
-    """
+    """Returns the ids of the uploads that the new column `values` add to the tweet or remove."""
     columns = (tweet.media, str(values.get("media", tweet.media)))
     before, after = ({copy.id for copy in media.load(column)} for column in columns)
     return tuple(sorted(before ^ after))
 
 
 def keep_for_history(tweet: Tweet, ids: Collection[int]) -> None:
-    """Makes media keep the uploads. Call it after the commit.
+    """Tells the media service to keep the uploads for the edit history. Call after the commit.
 
     The event `tweet.edited` has the same effect, but old workers ignore it.
     """

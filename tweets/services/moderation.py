@@ -18,7 +18,10 @@ from tweets.services.link_previews import decline_previews
 
 
 def mark_sensitive(tweet_ids: Collection[int], *, action_id: int, is_lifted: bool) -> None:
-    """Imposes or lifts an action: see `grpc_services.clients.enforcement`. It is not an edit."""
+    """Sets or lifts a moderator's `sensitive` mark on the tweets, without creating a version.
+
+    See `grpc_services.clients.enforcement`.
+    """
     with atomic("tweets"):
         tweets = Tweet.objects.lock(tweet_ids)
         active_marks = SensitiveMark.objects.filter(tweet_id__in=tweets, is_lifted=False)
@@ -37,7 +40,8 @@ def mark_sensitive(tweet_ids: Collection[int], *, action_id: int, is_lifted: boo
         Tweet.objects.bulk_update(tweets.values(), ["sensitive"])
         if tweets:
             publish(TweetsAmended(ids=tuple(tweets), at=timezone.now()), service="tweets")
-    # Moderation repeats the call if this fails, so no event has to repeat the drop.
+    # If this invalidation fails, the moderation service retries the whole call. So the worker does
+    # not have to repeat it.
     drop(Change(entries=tweet_ids))
 
 
@@ -49,7 +53,7 @@ def remove_for_moderator(tweet_ids: Collection[int], *, user_id: int | None) -> 
 
 
 def remove_as_staff(tweet_ids: Collection[int], *, moderator: str) -> None:
-    """Deletes tweets for the admin's list. Moderation logs it and notifies the authors."""
+    """Deletes tweets from the admin. The moderation service logs it and notifies the authors."""
     for ids in batched(tweet_ids, BATCH_SIZE):
         with atomic("tweets"):
             tweets = Tweet.objects.tweets().filter(id__in=ids).order_by("-id")
@@ -68,8 +72,9 @@ def remove_as_staff(tweet_ids: Collection[int], *, moderator: str) -> None:
 
 
 def remove_previews_as_staff(tweet_ids: Collection[int], *, moderator: str) -> None:
-    """Removes previews for the admin. Moderation logs it, notifies the authors and bans the
-    links.
+    """Removes link previews at the request of a staff member in the admin.
+
+    The moderation service logs the action, notifies the authors and bans the links.
     """
     for ids in batched(tweet_ids, BATCH_SIZE):
         with atomic("tweets"):

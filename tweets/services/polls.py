@@ -1,6 +1,7 @@
-"""Votes, and the ends of polls.
+"""Records votes, and ends expired polls.
 
-Each writer holds the tweet's lock. So the numbers are exact, and no vote follows the end.
+Every write holds the tweet's lock, so the counts are exact and a vote cannot be recorded after the
+poll has ended.
 """
 
 from collections.abc import Collection, Mapping
@@ -37,7 +38,8 @@ def vote(
 ) -> TweetRecord:
     """Votes and returns the tweet's new state. Repeating a vote succeeds; changing it fails.
 
-    `round` is the round whose options the voter has read. A repost's id means its original.
+    `round` is the round whose options the voter has read. A repost's id refers to the original
+    tweet.
     """
     tweet = selectors.get_visible_tweet(tweet_id, viewer_id=user_id)
     if tweet.poll is None:
@@ -91,7 +93,7 @@ def end_polls() -> None:
 
 
 def repair_polls(tweet_ids: Collection[int]) -> None:
-    """Sets the polls' numbers to those of their votes, and schedules the ends of open ones."""
+    """Recounts the polls from their votes, and schedules the end of each open poll."""
     with atomic("tweets"):
         polls_by_tweet = recount(_polls_of(Tweet.objects.lock(tweet_ids)))
         _save(polls_by_tweet)

@@ -1,10 +1,11 @@
 """Recounts `num_tweets` of all users after an upgrade from a version that counted direct messages.
 
 The backfill schedules it, and the relay calls `recount_tweets`. The first pass starts at once. The
-second one follows a day later, when no old worker is left that counts messages.
+second pass follows a day later, when all old workers, which count direct messages, have stopped.
 
-A counter lags behind the rows while events wait for the worker. So the recount first counts the
-outbox's events itself, with the worker's idempotency keys, and only then compares.
+A counter lags behind the rows while events wait for the worker. So the recount first applies the
+outbox's events to the counters, with the worker's idempotency keys so that none is applied twice.
+It then compares each counter with the user's tweets.
 """
 
 import time
@@ -55,7 +56,7 @@ def recount_tweets() -> None:
 
 def _step(progress: Recount, leased_rows: QuerySet[Recount]) -> None:
     outbox = OutboxEvent.objects.using(alias("tweets")).filter(id__gt=progress.event_id)
-    # A younger event may still commit with a lower id than one that is visible.
+    # Very recent events are skipped, because an event with a lower id may not have committed yet.
     committed_events = outbox.filter(id__lt=first_id_at(timezone.now() - COMMIT_DELAY))
     if events := list(committed_events.order_by("id")[:EVENTS_PER_STEP]):
         accounts.increment_tweets(increments_of(_decode(events)))
@@ -76,11 +77,13 @@ def _step(progress: Recount, leased_rows: QuerySet[Recount]) -> None:
 
 
 def _recount_page(after_id: int, recent_events: QuerySet[OutboxEvent]) -> int | None:
-    """Returns the id up to which the users are recounted, or None if no user follows `after_id`.
+    """Recounts a page of users, and returns the id up to which all users are done.
 
-    `recent_events` selects the events that accounts may not have counted. An event commits with its
-    row. So a user without a new event between the two reads of `recent_events` has no event in
-    flight.
+    Returns None if no user has an id above `after_id`.
+
+    `recent_events` selects the events that the accounts service may not have applied yet. An event
+    commits in the same transaction as the change to its tweet. So if a user does not get a new
+    event between the two reads of `recent_events`, that user's counter can safely be compared.
     """
     user_ids = tweet_counts.list_stored(after_id=after_id, limit=USERS_PER_STEP).keys()
     earlier_events = [event for event in _decode(recent_events.all()) if event.user_id in user_ids]

@@ -1,7 +1,7 @@
 """Posts scheduled drafts at their time.
 
-One transaction deletes a draft and writes its tweets. No relay holds a lease, so a killed one
-leaves nothing to wait for, and of several relays only one deletes the row.
+One transaction deletes a draft and writes its tweets. This makes leases unnecessary: a killed relay
+does not leave anything locked, and if several relays race, only one can delete the row.
 """
 
 import logging
@@ -28,9 +28,9 @@ from tweets.models import Draft
 from tweets.services import drafts, threads
 
 BATCH_SIZE = 100
-# One call ends after this many batches, so that a relay can stop.
+# One call ends after this many batches, so that the relay can shut down promptly.
 MAX_BATCHES = 20
-# A draft that needs a service that is down waits this long, behind the drafts that don't.
+# If a draft needs a service that is down, it is retried after this delay, so other drafts go first.
 RETRY_AFTER = timedelta(seconds=1)
 
 log = logging.getLogger(__name__)
@@ -59,7 +59,7 @@ def post_due_drafts() -> None:
 
 
 def _post_batch(due_drafts: Sequence[Draft]) -> None:
-    """Posts the drafts. It asks accounts directly about suspensions, because the cache may lag."""
+    """Posts the drafts. Suspensions are read from the accounts service, as the cache may lag."""
     user_ids = {draft.user_id for draft in due_drafts}
     hidden_ids = accounts.find_hidden(user_ids).user_ids
     deleted_ids = accounts.find_deleted(hidden_ids)
@@ -78,7 +78,10 @@ def _post_batch(due_drafts: Sequence[Draft]) -> None:
 
 
 def _is_batchable(draft: Draft) -> bool:
-    """Returns whether the draft is one tweet that locks no other tweet or chat, without uploads."""
+    """Returns whether the draft is a single tweet without a parent, quote, chat or uploads.
+
+    Posting such a draft does not lock any other tweet or chat.
+    """
     is_single = len(draft.parts) == 1 and draft.visibility != MENTIONED
     return is_single and not (draft.reply_to or draft.media_ids or "quote_of" in draft.parts[0])
 
@@ -109,7 +112,7 @@ def _post(draft: Draft, authors: People) -> None:
         with atomic("tweets"):
             drafts.replace_by_tweets(draft, unsaved_tweets, is_scheduled=True)
     except Conflict:
-        return  # its author or another relay was first
+        return  # its author or another relay has already posted, changed or deleted the draft
     except (Invalid, Forbidden, NotFound) as refusal:
         reasons = (f"{name}: {problems[0]}" for name, problems in refusal.fields.items())
         _fail(draft, next(reasons, refusal.message))

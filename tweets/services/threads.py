@@ -67,7 +67,7 @@ def check_post_rate(user_id: int, posts: Sequence[Json]) -> None:
 def prepare(
     user_id: int, posts: Sequence[Json], audience: ThreadAudience, author: People | None = None
 ) -> list[TweetRecord]:
-    """Checks the posts and asks the other services, so that `write` need not."""
+    """Validates the posts and builds unsaved tweets, so that `write` does not need any RPCs."""
     if recipient_ids := audience.recipient_ids:
         addressing.check_recipient_list(
             recipient_ids, author_id=user_id, visibility=audience.visibility
@@ -95,7 +95,7 @@ def write(unsaved_tweets: Sequence[TweetRecord], *, is_scheduled: bool = False) 
     if referenced_ids := {
         id for tweet in unsaved_tweets for id in (tweet.parent_id, tweet.quote_of) if id
     }:
-        Tweet.objects.lock(referenced_ids)  # all at once, to keep the order of locks
+        Tweet.objects.lock(referenced_ids)  # in one call, because a fixed order avoids deadlocks
     saved_tweets: list[TweetRecord] = []
     for index, tweet in enumerate(unsaved_tweets):
         with errors_of_post(index):
@@ -111,7 +111,7 @@ def write(unsaved_tweets: Sequence[TweetRecord], *, is_scheduled: bool = False) 
 
 @contextmanager
 def errors_of_post(index: int) -> Iterator[None]:
-    """Makes errors in this block name the post's field, such as `parts[1].content`."""
+    """Prefixes the field names of errors raised in this block, as in `parts[1].content`."""
     try:
         yield
     except NotFound as error:

@@ -20,7 +20,7 @@ from tweets.polls import PollRequest, start_poll
 class Options(AttributeArguments, total=False):
     """The options of a new tweet besides its content."""
 
-    quote_of: int | None  # a repost's id means its original
+    quote_of: int | None  # a repost's id refers to the original tweet
     visibility: Visibility | None  # None for the default, see `tweets.audience`
     recipient_ids: Sequence[int]  # makes it a direct message
     media_ids: list[int]
@@ -69,7 +69,10 @@ def with_id(tweet: Tweet, id: int) -> Tweet:
 def complete(
     tweet: Tweet, options: Options, author: People | None, *, widest: Visibility = PUBLIC
 ) -> Tweet:
-    """Adds the data from other tweets, accounts and media. `widest` narrows the visibility."""
+    """Fills in the fields that depend on other tweets, and on the accounts and media services.
+
+    The tweet's visibility is never wider than `widest`.
+    """
     user_id, parent = tweet.user_id, None
     if tweet.parent_id is not None:
         parent = selectors.get_visible_tweet(tweet.parent_id, viewer_id=user_id)
@@ -99,5 +102,5 @@ def complete(
     if media_ids := options.get("media_ids"):
         tweet = replace(tweet, media=media.claim(media_ids, owner_id=user_id, purpose="tweet"))
     if visibility == tweet.visibility and entities == tweet.entities:
-        return tweet  # most tweets need no copy
+        return tweet  # most tweets are unchanged, so skip the copy
     return replace(tweet, visibility=visibility, entities=entities)
