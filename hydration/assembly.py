@@ -36,13 +36,17 @@ class HydratedTweet(NamedTuple):
     left_out_until: float  # applies to timelines: see `People.left_out_until`
     json: bytes
     follows_author: bool
-    is_listed: bool  # see `People.is_listed`; if not, timelines leave it out, too
+    is_listed: bool  # see `People.is_listed`; if false, timelines leave the tweet out
     may_be_filtered: bool  # see `hydration.filters`
 
 
 @dataclass(slots=True)
 class PageData:
-    """The data loaded for a page. A value of None does not exist; an unknown value has no key."""
+    """The data that has been loaded for a page.
+
+    In the dictionaries, None means that the item does not exist. A missing key means that it has
+    not been loaded.
+    """
 
     people: People
     entries: dict[int, Entry | None] = field(default_factory=dict)
@@ -89,9 +93,7 @@ class PageData:
             self.people.viewer_id = int(viewer_id)
 
     def has_tweet(self, entry_id: int) -> bool:
-        """Returns whether the entry and the tweet that it shows are known, or known not to
-        exist.
-        """
+        """Returns whether the entry and its tweet are loaded, or are known not to exist."""
         if entry_id not in self.entries:
             return False
         entry = self.entries[entry_id]
@@ -109,7 +111,7 @@ class PageData:
         return [entry for entry in (tweet, self._find_quoted(tweet)) if entry and entry.poll]
 
     def depends_on_viewer(self, tweet: Entry) -> bool:
-        """Returns whether the tweet or its quoted tweet has a poll, or is not for everyone."""
+        """Returns whether the tweet or its quoted tweet has a poll, or is restricted."""
         return any(
             entry and (entry.poll or entry.audience) for entry in (tweet, self._find_quoted(tweet))
         )
@@ -144,7 +146,7 @@ class PageData:
         return find_mentioned(tweet.json + quoted.json if quoted else tweet.json)
 
     def assemble(self, entry_id: int, entry: Entry, tweet: Entry) -> HydratedTweet:
-        """Builds the tweet's JSON. Users who are unknown, because accounts is down, are null."""
+        """Builds the tweet's JSON. Users that could not be loaded during an outage are null."""
         people = self.people
         mark = MARK_JSON[self.marks[tweet.tweet_id]]
         json = b'%b,"author":%b%b' % (self._with_poll(tweet), people.json_of(tweet.user_id), mark)
@@ -177,7 +179,10 @@ class PageData:
         return b'%b,"poll":%b' % (json, orjson.dumps(poll))
 
     def _find_ballot(self, tweet: Entry) -> Ballot | None:
-        """Ignores a ballot of another round, because a reset does not invalidate cached ballots."""
+        """Returns the viewer's ballot if it belongs to the poll's current round.
+
+        The round must be checked because resetting a poll does not invalidate cached ballots.
+        """
         ballot = self.ballots.get(tweet.tweet_id)
         return ballot if ballot and tweet.poll and ballot.round == tweet.poll.round else None
 
@@ -185,21 +190,23 @@ class PageData:
         return None if tweet.quote_of is None else self.entries.get(tweet.quote_of)
 
     def _serialize_quoted(self, tweet: Entry) -> bytes:
-        """Serializes only one level: if the quoted tweet is a quote, it has only `quote_of`."""
+        """Returns the quoted tweet's JSON, without embedding any tweet that it quotes in turn."""
         quoted = self._find_quoted(tweet)
         if quoted is None or not self.people.may_see(quoted.audience, author_id=quoted.user_id):
             return b"null"
         author = self.people.json_of(quoted.user_id)
-        mark = MARK_JSON[self.marks.get(quoted.tweet_id, ANONYMOUS)]  # unknown while tweets is down
+        # The mark may be missing while the tweets service is down.
+        mark = MARK_JSON[self.marks.get(quoted.tweet_id, ANONYMOUS)]
         return b'%b,"author":%b%b}' % (self._with_poll(quoted), author, mark)
 
 
 @lru_cache(MEMO_SIZE)
 def assemble_cached(entry_id: int, row: Row) -> HydratedTweet | None:
-    """Returns the tweet, or None if a value is not cached or the entry does not exist.
+    """Assembles a tweet from cached values alone. Returns None if they are not sufficient.
 
-    Memoized: popular tweets repeat many times a second, and most viewers have the same relations to
-    their authors. The row of a tweet that is not for everyone names the viewer.
+    The result is memoized, because popular tweets repeat many times a second, and most viewers have
+    the same relations to their authors. The row of a restricted tweet contains the viewer's id, so
+    its result is never shared between viewers.
     """
     cached = CachedEntry._make(row)
     page = PageData(People())
@@ -211,9 +218,9 @@ def assemble_cached(entry_id: int, row: Row) -> HydratedTweet | None:
         known_ids &= page.people.relations.keys()
     for _, entry, tweet in page.pairs([entry_id]):
         if page.people.is_limited(entry.user_id):
-            return None  # the viewer may be the author, which the row does not say
+            return None  # the result depends on the viewer's id, which is not in the row
         if entry is not tweet and not page.people.may_list_reposts(entry.user_id):
-            return None  # the viewer may be the author or the reposter
+            return None  # the result depends on whether the viewer is the author or the reposter
         if page.lacking_marks(tweet) or tweet.message_recipient_ids:
             return None
         if page.has_quoted(tweet) and known_ids.issuperset(page.user_ids_of(entry, tweet)):

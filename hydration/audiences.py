@@ -1,7 +1,7 @@
 """Reads tweets for many viewers at once. The number of calls does not grow with the viewers.
 
-Raises `Unavailable` if tweets or accounts is down, because no client would reload an incomplete
-event.
+Raises `Unavailable` if the tweets or accounts service is down. A partial result is not acceptable,
+because clients do not reload an event that they have received.
 """
 
 from collections.abc import Collection, Mapping

@@ -38,7 +38,7 @@ _KINDS = ("tweet", "user", "marks", "relations", "filters")
 
 
 def iter_cached() -> Iterator[list[str]]:
-    """Yields the names of all cached keys, in batches of some hundred. A name may occur twice."""
+    """Yields the names of all cached keys, in batches. A name may occur twice."""
     for kind in _KINDS:
         names = redis_client().scan_iter(match=f"{kind}.{VERSION}:*", count=_SCAN_BATCH_SIZE)
         for batch in batched(names, _SCAN_BATCH_SIZE):
@@ -46,10 +46,10 @@ def iter_cached() -> Iterator[list[str]]:
 
 
 def find_stale(names: Sequence[str]) -> list[tuple[str, int]]:
-    """Returns the stale keys among `names`, each with the field of a hash (`marks`, `relations`),
-    else 0.
+    """Returns a pair of a key and a field for each stale value under the keys in `names`.
 
-    Leases and junk are not stale.
+    The field is 0 unless the key is a hash (`marks`, `relations`). Leases and corrupt values are
+    not reported, because readers already ignore them.
     """
     owners: dict[str, list[int]] = {kind: [] for kind in _KINDS}
     for name in names:
@@ -65,7 +65,7 @@ def find_stale(names: Sequence[str]) -> list[tuple[str, int]]:
 
 
 def drop_stale(stale: Iterable[tuple[str, int]]) -> None:
-    """Drops the keys and marks that `find_stale` returned."""
+    """Drops the keys and hash fields that `find_stale` returned."""
     commands: list[Command] = [
         ("HDEL", name, field) if field else ("UNLINK", name) for name, field in stale
     ]
@@ -117,7 +117,7 @@ def _find_stale_marks(viewer_id: int) -> list[int]:
     for tweet in tweets.get_tweets([id for id in cached if cached[id][0]], viewer_id=viewer_id):
         mark, ballot = cached[tweet.entry_id]
         actual = find_ballot(tweet, viewer_id)
-        # readers ignore other rounds
+        # A ballot from an earlier round is harmless, because readers ignore it.
         is_current = ballot and actual and ballot.round == actual.round
         if mark != mark_of(tweet) or (is_current and ballot != actual):
             stale.append(tweet.entry_id)
@@ -135,7 +135,7 @@ def _find_stale_relations(viewer_id: int) -> list[int]:
 
 
 def _without_ended_mute(relation: Relation) -> Relation:
-    """Clears an expired mute, which accounts leaves out and readers ignore."""
+    """Clears an expired mute, which the accounts service leaves out and readers ignore."""
     if relation.muted_until is None or relation.muted_until > timezone.now():
         return relation
     return replace(relation, muting=False, muted_until=None)

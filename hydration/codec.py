@@ -2,25 +2,25 @@
 
 - `tweet.2:{entry_id}`: `T<author's id>|<quoted tweet's id>|<audience>|<checksum>\\n<JSON>` for a
   tweet, without the JSON's closing brace; `R<tweet's id>|<reposter's id>` for a repost; `-` for an
-  entry that does not exist. The audience is empty if the tweet is for everyone. Else it is `f` if
-  it includes the followers, or `r`, and the ids of the recipients, each after a comma. A poll
-  follows on a third line. Its totals are secret, so the checksum then begins with `p`, which
-  processes that know no polls take for junk. A line break ends the value. Processes of formats 3
-  and 4 write none, and their values count as not cached, because their recipients, mentions and
-  link previews may differ;
+  entry that does not exist. The audience is empty if the tweet is unrestricted. Otherwise it is
+  `f` (includes the followers) or `r` (recipients only), followed by `,<id>` for each recipient.
+  A poll follows on a third line. Its totals are secret, so the checksum then begins with `p`, which
+  makes older processes without poll support reject the value. The value ends with a line break.
+  Processes of data formats 3 and 4 omit that line break, and their values are treated as cache
+  misses, because their recipients, mentions and link previews may differ;
 - `user.2:{user_id}`: `U<user's id>|<checksum>\\n<JSON of an author>`, or `-` for a user who is
   suspended or has no account;
 - `marks.2:{feed:{viewer_id}}`: a hash from tweet ids to a digit for each of `MARKS`. For a poll,
   `/<round>/` follows, and `a` for its author or a digit for each chosen option;
-- `relations.2:{feed:{viewer_id}}`: a hash from user ids to the viewer's relation: `f` follows the
-  user, `b` one blocks the other, `m` mutes the user, with the end in seconds since 1970 if there
-  is one, `w` has muted words; `-` is none of these.
+- `relations.2:{feed:{viewer_id}}`: a hash from user ids to flags for the viewer's relation: `f` if
+  the viewer follows the user; `b` if either blocks the other; `m` if the viewer mutes the user,
+  followed by any expiry as a Unix time; `w` if the viewer has muted words; `-` for none of these.
 
-A key may also hold a lease (`L…`, see `hydration.leases`) or junk, which the checksum finds. Both
-count as not cached.
+A key may also hold a lease (`L…`, see `hydration.leases`) or junk: a corrupt value, which the
+checksum detects. Both are treated as cache misses.
 
-The number in the names is the version of these formats. Processes of an older version read other
-keys, so they never show tweets that only this version hides.
+The number in the key names is the version of these formats. Processes of an older version read
+other keys, so they never show tweets that only this version hides.
 """
 
 import re
@@ -46,7 +46,7 @@ VERSION = 2
 _GONE = b"-"
 _BOOL = (b"false", b"true")
 ANONYMOUS = b"anonymous"  # in place of the mark of a viewer who is not signed in
-# The end of a tweet's JSON, by mark.
+# Maps each encoded mark to the JSON fields that it adds to a tweet.
 MARK_JSON = {ANONYMOUS: b""} | {
     b"%d" * len(MARKS) % digits: b"".join(
         b',"%b":%b' % (mark.name.encode(), _BOOL[digit])
@@ -69,14 +69,14 @@ class CachedEntry(NamedTuple):
     author: bytes | None
     quoted: bytes | None  # `tweet:` of the quoted tweet; None without a quote
     quoted_author: bytes | None
-    mark: bytes | None  # the viewer's mark of the tweet; after `|`, that of a quoted tweet
+    mark: bytes | None  # the viewer's mark of the tweet, then `|` and the quoted tweet's mark
     # The viewer's relations to the author, the reposter and the quoted author, as far as they
-    # exist; `|` separates them. If a tweet is not for everyone, the result depends on the viewer:
+    # exist; `|` separates them. If a tweet is restricted, the result depends on the viewer:
     # then `/` and the viewer's id follow.
     relations: bytes | None
 
 
-# `cached` in scripts/cached.lua returns the fields of each entry's `CachedEntry`, flat.
+# `cached` in scripts/cached.lua returns the fields of each entry's `CachedEntry`, in one flat list.
 CachedValues: TypeAlias = Sequence[bytes | None]
 # The fields of one `CachedEntry`. A plain tuple, because making 20 named tuples takes as long as
 # parsing the page.
@@ -88,7 +88,7 @@ class Entry(NamedTuple):
     tweet_id: int  # for a repost, the original
     json: bytes  # empty for a repost
     quote_of: int | None = None
-    audience: Audience | None = None  # None if it is for everyone
+    audience: Audience | None = None  # None unless the tweet is restricted
     poll: Poll | None = None
 
     @property
@@ -111,7 +111,7 @@ def user_key(user_id: int) -> str:
 
 
 def marks_key(viewer_id: int) -> str:
-    """Returns a key that a Redis Cluster puts on the node of the viewer's timeline."""
+    """Returns the key of a viewer's marks. Its hash tag puts it on their timeline's Redis node."""
     return f"marks.{VERSION}:{{feed:{viewer_id}}}"
 
 
@@ -120,7 +120,7 @@ def relations_key(viewer_id: int) -> str:
 
 
 def original_of(tweet: Tweet) -> Entry:
-    """Returns the tweet's own entry, also if `tweet` was read by the id of a repost."""
+    """Returns the tweet's own entry, even if `tweet` was read by the id of a repost."""
     facts = serialize_facts(tweet)
     if tweet.visibility == MENTIONED:
         facts |= serialize_recipients(tweet)
@@ -203,7 +203,11 @@ def decode_relation(code: bytes) -> Relation | None:
 
 
 def decode_entry(entries: dict[int, Entry | None], entry_id: int, value: bytes | None) -> None:
-    """Adds the entry to `entries`: None if it does not exist, nothing if it is not cached."""
+    """Decodes a cached value into `entries`.
+
+    It stores None if the entry is known not to exist, and leaves `entries` unchanged on a cache
+    miss.
+    """
     if value == _GONE:
         entries[entry_id] = None
     elif value and (entry := _parse_entry(entry_id, value)):

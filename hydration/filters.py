@@ -1,7 +1,7 @@
 """Applies a viewer's muted words to tweets. Every list calls this before it paginates.
 
 The viewer's relation to a tweet's author says whether the viewer has filters. Pages read that
-relation anyway, so other viewers pay no round trip.
+relation anyway, so viewers without filters do not cause an extra round trip.
 """
 
 import logging
@@ -36,14 +36,17 @@ class Filters:
         return any(word.hides for word in self._find(tweet, [context]))
 
     def fold(self, tweet: HydratedTweet, *contexts: Context) -> HydratedTweet:
-        """Names the tweet's muted words, if it has any, in its field `filtered`."""
+        """Returns the tweet with a `filtered` field that lists the matching muted words, if any."""
         phrases = [word.phrase for word in self._find(tweet, contexts)]
         if not phrases:
             return tweet
         return tweet._replace(json=b'%b,"filtered":%b}' % (tweet.json[:-1], orjson.dumps(phrases)))
 
     def mutes_hashtag(self, name: str, context: Context) -> bool:
-        """Returns whether any filter matches, even a warning, since a hashtag can't be folded."""
+        """Returns whether any filter matches the hashtag.
+
+        This includes filters that only warn, because a hashtag cannot be shown behind a warning.
+        """
         return any(self._find_in(normalise(f"#{name}"), [context]))
 
     def _find(self, tweet: HydratedTweet, contexts: Collection[Context]) -> Iterator[MutedWord]:
@@ -67,7 +70,8 @@ def apply_filters(
 ) -> list[HydratedTweet]:
     """Leaves out the tweets that a filter hides, and folds those that a filter warns of.
 
-    Without `may_hide` both are folded. While accounts is down, only cached filters apply.
+    Without `may_hide` all matching tweets are only folded. While the accounts service is down, only
+    cached filters apply.
     """
     if viewer_id is None or not any(tweet.may_be_filtered for tweet in tweets):
         return tweets
@@ -81,7 +85,7 @@ def apply_filters(
 
 
 def drop_muted_hashtags(names: Collection[str], *, viewer_id: int | None) -> list[str]:
-    """Returns the names that the viewer does not mute in public places."""
+    """Returns the hashtags that the viewer has not muted in the `public` context."""
     if viewer_id is None or not names:
         return list(names)
     filters = Filters(viewer_id, _load_words(viewer_id))
@@ -89,9 +93,9 @@ def drop_muted_hashtags(names: Collection[str], *, viewer_id: int | None) -> lis
 
 
 def find_filters(tweets: Mapping[tuple[int, int], HydratedTweet]) -> dict[int, Filters]:
-    """Returns the filters by viewer for a result of `hydration.audiences`, if they may apply.
+    """Loads the filters of the viewers in a `hydration.audiences` result who have any.
 
-    Raises `Unavailable` if accounts is down.
+    Raises `Unavailable` if the accounts service is down.
     """
     viewer_ids = {viewer_id for (_, viewer_id), tweet in tweets.items() if tweet.may_be_filtered}
     return {id: Filters(id, words_of(filters)) for id, filters in get_filters(viewer_ids).items()}

@@ -1,8 +1,8 @@
 """Fetches the cached values behind entries, from which pages are assembled.
 
-One script does that where all keys are on one server. In a Redis Cluster the values are on
-different nodes, so a level of them is fetched at a time: the entries; the originals of reposts, the
-quoted tweets, the users and the marks; the authors of those tweets.
+If all keys are on one server, a single Lua script fetches them. In a Redis Cluster they are on
+different nodes, so they are fetched in rounds: first the entries; then the reposted and quoted
+tweets, the users and the marks; and finally the authors of those tweets.
 """
 
 import re
@@ -25,7 +25,8 @@ from hydration.codec import (
 )
 from hydration.mentions import find_mentioned
 
-# Defines `cached`, for other packages' scripts, whose results go to `hydration.read.complete`.
+# Lua source that defines the function `cached`. Other packages include it in their scripts, and
+# pass its result to `hydration.read.complete`.
 LUA_LIBRARY = (
     f"local VERSION, ANONYMOUS = '.{VERSION}:', '{ANONYMOUS.decode()}'\n"
     f"{read_script('hydration/cached')}"
@@ -40,8 +41,8 @@ _REPOST_PATTERN = re.compile(rb"R(\d+)\|(\d+)")
 def fetch(entry_ids: Sequence[int], *, viewer_id: int | None) -> CachedValues:
     """Returns the fields of each entry's `hydration.codec.CachedEntry`, as one flat list.
 
-    In a cluster, values on nodes that are down count as not cached. Raises an outage error if no
-    node responds.
+    In a cluster, values on nodes that are down are treated as cache misses. Raises an outage error
+    if no node responds.
     """
     if settings.REDIS_IS_CLUSTER:
         return _ClusterFetcher(viewer_id).fetch(entry_ids) if entry_ids else []
@@ -86,7 +87,7 @@ class _ClusterFetcher:
         return [field for entry_id in entry_ids for field in self._row(entry_id)]
 
     def _fetch_next(self, entry_ids: Sequence[int]) -> bool:
-        """Fetches the next level. Returns whether there was one."""
+        """Fetches the values that the fetched values refer to. Returns whether there were any."""
         tweet_ids: set[int] = set()
         user_ids: set[int] = set()
         mentioned_ids: set[int] = set()
@@ -128,7 +129,7 @@ class _ClusterFetcher:
         return (int(match[1]), int(match[2])) if match else (entry_id, None)
 
     def _tweet(self, tweet_id: int | None) -> tuple[int | None, int | None, bool]:
-        """Returns the author, the quoted tweet, and whether the tweet is not for everyone."""
+        """Returns the author, the quoted tweet, and whether the tweet is restricted."""
         value = self._values.get(tweet_key(tweet_id)) if tweet_id else None
         match = _TWEET_PATTERN.match(value or b"")
         if match is None:

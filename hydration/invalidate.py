@@ -15,7 +15,7 @@ from common.redis.lanes import Command
 from hydration.codec import marks_key, relations_key, tweet_key, user_key
 from hydration.filter_codec import filters_key
 
-# This is longer than a transaction lasts.
+# How long `withhold_user` blocks caching. It is longer than any transaction.
 _WITHHELD_SECONDS = 60
 
 log = logging.getLogger(__name__)
@@ -35,7 +35,7 @@ class Change:
 
 
 def drop(change: Change) -> None:
-    """Drops the values now. It raises during an outage, so that a handler's message is retried."""
+    """Deletes the stale values immediately. An outage raises, so that the event is retried."""
     commands: list[Command] = [("UNLINK", tweet_key(id)) for id in change.entries]
     commands += [("UNLINK", user_key(id)) for id in change.users]
     # During an upgrade, processes of the previous version read these names.
@@ -45,7 +45,7 @@ def drop(change: Change) -> None:
         commands.append(("HDEL", marks_key(change.viewer), *change.entries))
     if change.marks_of is not None:
         commands.append(("UNLINK", marks_key(change.marks_of)))
-    for user_id in change.filters_of:  # each relation says whether the viewer has any
+    for user_id in change.filters_of:  # each cached relation has a "has filters" flag, too
         commands += [("UNLINK", filters_key(user_id)), ("UNLINK", relations_key(user_id))]
     for first, second in change.relations:
         commands += [("HDEL", relations_key(first), second), ("HDEL", relations_key(second), first)]
@@ -53,12 +53,14 @@ def drop(change: Change) -> None:
 
 
 def withhold_user(user_id: int) -> None:
-    """Keeps the user's profile out of the cache, until its change is committed and dropped.
+    """Prevents the user's profile from being cached until the next `drop` of that user.
 
-    Use it for a change that the next tweet must obey, even if that drop fails. Call it in the
-    change's transaction: it raises during an outage, so that nothing changes while Redis is down.
+    Use it for a change that must apply to the user's next tweet even if the invalidation after the
+    commit fails. Call it inside the change's transaction. It raises while Redis is down, which
+    rolls the change back.
     """
-    # a lease that no reader holds: see `hydration.leases`
+    # This stores a lease that no reader holds, so no reader can fill the key: see
+    # `hydration.leases`
     run("SET", user_key(user_id), "L", "EX", _WITHHELD_SECONDS)
 
 
@@ -66,8 +68,8 @@ def drop_after_commit(service: str, change: Change, *, is_required: bool = False
     """Drops the values when the transaction commits. During an outage, the worker does it later.
 
     With `is_required`, the commit raises the outage error, although the change is stored. That is
-    for a change that revokes a reader's access: its author must not rely on it while the cache
-    still grants access.
+    for a change that revokes a reader's access: the user must not be told that it succeeded while
+    the cache still grants access.
     """
 
     def drop_now() -> None:

@@ -1,4 +1,4 @@
-"""Leases: a value that was read before a change is never cached after it.
+"""Cache leases, which ensure that a value read before a change is never cached after it.
 
 1. A reader that misses a key stores a lease (`L…`) under it *before* it reads the database, unless
    another reader's lease is there, so only the first of several concurrent readers caches.
@@ -32,7 +32,7 @@ log = logging.getLogger(__name__)
 
 
 class HashFields(NamedTuple):
-    """The key of a Redis hash, and the ids that name some of its fields."""
+    """The key of a Redis hash, and some of its field names, which are ids."""
 
     name: str
     ids: Collection[int]

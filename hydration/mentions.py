@@ -1,7 +1,7 @@
-"""The mention of a suspended or deleted account is shown as text.
+"""Turns mentions of suspended or deleted accounts into plain text.
 
-No index finds the tweets that mention an account, so nothing could invalidate them. The cache keeps
-every mention instead, and each read looks the accounts up.
+There is no index of the tweets that mention an account, so their cached values cannot be
+invalidated. The cache keeps every mention instead, and each read looks the accounts up.
 """
 
 import re

@@ -12,9 +12,9 @@ from hydration.visibility import NO_RELATION
 
 
 def serialize_people(user_ids: Sequence[int], *, viewer_id: int | None) -> list[Json]:
-    """Returns the users' JSON in order, except if suspended, deleted or hidden by a block.
+    """Returns the users' JSON in order. Omits users who are gone or are hidden by a block.
 
-    Calls accounts, and raises `Unavailable` if it is down.
+    Calls the accounts service, and raises `Unavailable` if it is down.
     """
     users = accounts.get_users(user_ids)
     if viewer_id is None:

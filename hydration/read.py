@@ -1,8 +1,8 @@
 """Reads tweets and people as one viewer sees them: from the cache in Redis, else from the services.
 
 A cached page is assembled from fragments, without a query, a gRPC call or a serializer. Writers and
-leases keep the cache fresh (`hydration.invalidate`, `hydration.leases`). If it is lost, holds junk,
-refuses writes or is down, the services are called.
+leases keep the cache fresh (`hydration.invalidate`, `hydration.leases`). If the cache is lost, is
+corrupt, refuses writes or is down, the services are called.
 """
 
 import logging
@@ -44,7 +44,7 @@ log = logging.getLogger(__name__)
 
 
 class GetTweets(Protocol):
-    """`grpc_services.clients.tweets.get_tweets`, or tweets' own selector."""
+    """The signature of `get_tweets`, in the tweets service's gRPC client and in its selectors."""
 
     def __call__(self, entry_ids: Collection[int], *, viewer_id: int | None) -> list[Tweet]: ...
 
@@ -54,8 +54,8 @@ def load(
 ) -> list[HydratedTweet]:
     """Returns the entries that exist, in the order given.
 
-    Raises `Unavailable` if tweets is down and an entry isn't cached. While accounts is down,
-    authors who aren't cached are null.
+    Raises `Unavailable` if the tweets service is down and an entry isn't cached. While the accounts
+    service is down, authors who aren't cached are null.
     """
     if not entry_ids:
         return []
@@ -89,7 +89,7 @@ def complete(
 def read_shared_data(entry_ids: Sequence[int]) -> PageData:
     """Returns the data that all viewers of the entries share: the tweets and their users.
 
-    Raises `Unavailable` if tweets or accounts is down and a value isn't cached.
+    Raises `Unavailable` if the tweets or accounts service is down and a value isn't cached.
     """
     reader = _Reader(None, needs_people=True)
     try:
@@ -137,7 +137,8 @@ def load_people(
 ) -> People:
     """Loads the users, and the viewer's relations to them.
 
-    While accounts is down, it leaves out users who aren't cached, or raises with `needs_all`.
+    While the accounts service is down, it leaves out users who aren't cached, or raises with
+    `needs_all`.
     """
     reader = _Reader(viewer_id, needs_people=needs_all)
     reader.read_people(user_ids)
@@ -193,9 +194,9 @@ class _Reader:
             return
         FRAGMENTS_MISSED.labels("tweet").inc(len(missing_ids))
         entries = self.page.entries
-        # Originals are requested by their own ids, because the id of a deleted repost leads to no
-        # original. So a requested id that the response lacks does not exist, and only requested ids
-        # are cached.
+        # Originals are requested by their own ids, because the id of a deleted repost would not
+        # return its original. An id that was requested but is missing from the response is
+        # therefore known not to exist. Only requested ids are cached.
         originals = [entry.tweet_id for id in missing_ids if (entry := entries.get(id))]
         requested_ids = list(dict.fromkeys([*missing_ids, *originals]))
         hashes = (
@@ -217,7 +218,10 @@ class _Reader:
         )
 
     def _read_marks(self, tweet_ids: Collection[int]) -> None:
-        """Caches only the viewer's marks. While tweets is down, polls look as before a vote."""
+        """Reads and caches the viewer's marks on the tweets.
+
+        While the tweets service is down, polls appear as if the viewer had not voted.
+        """
         marks_hash = HashFields(marks_key(self._viewer_id or 0), tweet_ids)
         lease = take_lease((), [marks_hash]) if self._is_cacheable else None
         with suppress(Unavailable):
@@ -232,7 +236,10 @@ class _Reader:
         return with_ballot(mark, ballot) if ballot else mark
 
     def read_people(self, user_ids: Collection[int], mentioned_ids: Collection[int] = ()) -> None:
-        """Tries the cache first: an author may be cached even if the tweet was not."""
+        """Loads the users and the viewer's relations to them.
+
+        It tries the cache first, because an author may be cached even if the tweet was not.
+        """
         users, relations = self.page.people.users, self.page.people.relations
         unknown_ids = [id for id in dict.fromkeys([*user_ids, *mentioned_ids]) if id not in users]
         relation_ids = [id for id in user_ids if self._lacks_relation(id)]
@@ -285,7 +292,7 @@ class _Reader:
         except Unavailable:
             if self._needs_people:
                 raise
-            return  # see `hydration.visibility`
+            return  # `hydration.visibility` explains the rules for unknown relations
         self.page.people.relations.update(relations)
         fill(
             lease,

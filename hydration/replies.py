@@ -17,7 +17,7 @@ class Reply(NamedTuple):
 
 @lru_cache(MEMO_SIZE)
 def find_reply(tweet: HydratedTweet) -> Reply | None:
-    """Returns the facts of a reply, or None for another tweet. It is memoized: it parses JSON."""
+    """Returns a reply's parent details, or None for other tweets. Memoized, as it parses JSON."""
     facts = orjson.loads(tweet.json)
     if facts["parent_id"] is None:
         return None
@@ -44,7 +44,8 @@ def is_unrelated_reply(
 ) -> bool:
     """Returns whether the tweet replies to a hidden tweet, or to a user the viewer doesn't follow.
 
-    Reposts, posts of an author's own thread and replies to the viewer never count.
+    Reposts, posts of an author's own thread and replies to the viewer are never treated as
+    unrelated.
     """
     reply = find_reply(tweet)
     if reply is None or tweet.entry_id != tweet.tweet_id:

@@ -1,7 +1,7 @@
 """The shapes of users and tweets in responses: one list of fields for each.
 
-A list gives a shape's JSON, the serializer that describes it to the OpenAPI schema, and an example.
-A field shows the attribute of the same name of the client's dataclass. Everything here is pure.
+Each list defines a shape's JSON, its serializer for the OpenAPI schema, and an example. A field's
+value is the attribute of the same name in the gRPC client's dataclass. Nothing here does I/O.
 """
 
 from collections.abc import Callable, Iterable
@@ -45,7 +45,7 @@ class Field:
 
 
 class ShapeSerializer(serializers.Serializer[Any]):
-    # A docstring would become the description of every shape in the OpenAPI schema.
+    # Do not add a docstring: it would become every shape's description in the OpenAPI schema.
     shape: ClassVar[tuple[Field, ...]] = ()
 
     def get_fields(self) -> dict[str, Any]:
@@ -167,7 +167,7 @@ class UserSerializer(ShapeSerializer):
 
 
 def serialize_author(user: User) -> Json:
-    """Puts `limited` last, where `hydration.visibility` looks for it."""
+    """Returns an author's JSON. `limited` must be last, where `hydration.visibility` reads it."""
     return serialize_shape(AUTHOR, user) | ({"limited": True} if user.limited else {})
 
 

@@ -1,8 +1,8 @@
 """Decides who may see a tweet, and which tweets a viewer's timelines leave out.
 
-All code that shows tweets asks `People`. The rules are pure: callers read the facts. While
-accounts is down, people may be unknown: then tweets for everyone are shown, and others only to
-their author and recipients.
+All code that shows tweets uses `People`. The rules do not perform I/O, so callers load the users
+and relations first. While the accounts service is down, these may be unknown. Unrestricted tweets
+are then still shown, and restricted tweets are shown only to their author and recipients.
 """
 
 import math
@@ -21,21 +21,21 @@ NO_RELATION = Relation()
 
 
 class Audience(NamedTuple):
-    """The readers of a tweet that is not for everyone, besides its author."""
+    """The readers of a restricted tweet, besides its author."""
 
     includes_followers: bool
     recipient_ids: Collection[int]
 
 
 def audience_of(tweet: Tweet) -> Audience | None:
-    """Returns the tweet's audience, or None if the tweet is for everyone."""
+    """Returns the tweet's audience, or None if the tweet is not restricted."""
     if tweet.visibility in (PUBLIC, UNLISTED):
         return None
     return Audience(tweet.visibility == FOLLOWERS, tweet.recipient_ids)
 
 
 def may_report_under_block(audience: Audience | None, reporter_id: int) -> bool:
-    """Allows reporting a tweet despite a block if it is for everyone, or addresses the reporter.
+    """Allows reporting a tweet despite a block if it is unrestricted, or addresses the reporter.
 
     Direct messages follow `People.may_still_read` instead.
     """
@@ -47,16 +47,18 @@ def may_report_under_block(audience: Audience | None, reporter_id: int) -> bool:
 def is_listed(is_limited: bool, relation: Relation) -> bool:
     """Returns whether search, public lists and hashtags may show an account to a viewer.
 
-    An account that moderators limit reaches its followers only. Its profile, threads, and others'
-    reposts show it as before. Trends and the search index have no viewer, and leave it out for all.
+    A limited account appears there only for its followers. It remains visible on its profile, in
+    threads and in other users' reposts. Trends and the search index do not depend on a viewer, so
+    they omit it for everybody.
     """
     return not is_limited or relation.following
 
 
 def may_show_linked(*, of_viewer: Relation, of_linker: Relation) -> bool:
-    """Returns whether a link to a tweet that the viewer may see shows that tweet, as a quote would.
+    """Returns whether a linked tweet, which the viewer may see, is embedded like a quote.
 
-    The relations are to its author. A block between the two authors also prevents a quote.
+    The arguments are the relations of the viewer and of the link's author to the linked tweet's
+    author. A block between the two authors prevents embedding, just as it prevents quoting.
     """
     return not of_viewer.muting and not of_linker.is_blocked
 
@@ -72,9 +74,7 @@ class People:
     def may_see(
         self, audience: Audience | None, *, author_id: int, reposter_id: int | None = None
     ) -> bool:
-        """Returns whether the viewer may see an author's tweet, by itself or as somebody's
-        repost.
-        """
+        """Returns whether the viewer may see a tweet, either directly or as somebody's repost."""
         if not self._may_see_user(author_id):
             return False
         if reposter_id is not None and not self._may_see_repost(reposter_id, author_id):
@@ -86,7 +86,7 @@ class People:
         return audience.includes_followers and self._relation(author_id).following
 
     def may_still_read(self, audience: Audience | None, *, author_id: int) -> bool:
-        """Returns whether the viewer keeps a message, even under a block.
+        """Returns whether the viewer may read a received direct message despite any block.
 
         This only lets the viewer read and report it: in its chat, by its id, and in an export.
         """
@@ -95,10 +95,10 @@ class People:
         return self.viewer_id in audience.recipient_ids
 
     def left_out_until(self, user_ids: Iterable[int]) -> float:
-        """Returns until when timelines leave out a tweet because of its author, reposter or quoted
-        author.
+        """Returns the Unix time until which timelines hide a tweet that involves these users.
 
-        The result is in seconds since 1970. 0 means never, and infinity means for ever.
+        The users are its author, reposter and quoted author. 0 means that the tweet is not hidden,
+        and infinity that it is hidden indefinitely.
         """
         return max(map(self._hidden_until, user_ids))
 
@@ -111,20 +111,24 @@ class People:
         return self.json_of(user_id).endswith(_LIMITED_SUFFIX)
 
     def may_list_reposts(self, user_id: int) -> bool:
-        """Shows the reposts of a locked or unknown account only to itself and its followers."""
+        """Returns whether the viewer may see the user's reposts.
+
+        The reposts of a locked or unknown account are visible only to it and its followers.
+        """
         if user_id == self.viewer_id or self.follows(user_id):
             return True
         user = orjson.loads(self.json_of(user_id))
         return user is not None and not user["locked"]
 
     def may_name_reposter(self, user_id: int, *, author_id: int) -> bool:
-        """Lets the tweet's author see every reposter, because notifications name them."""
+        """Returns whether the viewer may learn that this user reposted the author's tweet.
+
+        The author always may, because notifications reveal the reposters anyway.
+        """
         return self.viewer_id == author_id or self.may_list_reposts(user_id)
 
     def filters_words_of(self, author_id: int) -> bool:
-        """Returns whether the viewer has muted words. They never apply to the viewer's own
-        tweets.
-        """
+        """Returns whether the viewer has muted words and is not the author of the tweet."""
         return author_id != self.viewer_id and self._relation(author_id).filtering
 
     def follows(self, user_id: int) -> bool:

@@ -1,4 +1,4 @@
--- Stores the fields of a hash whose lease is still there.
+-- Stores each field of a hash on which the caller still holds the lease.
 -- KEYS: the hash. ARGV: the lease, the maximum number of fields, then pairs of a field and its value.
 for i = 3, #ARGV, 2 do
   if redis.pcall('HGET', KEYS[1], ARGV[i]) == ARGV[1] then
