@@ -10,7 +10,7 @@ from typing import Any, TypedDict
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Attributes:
-    """The base of each record of a tweet. An attribute is a text or a flag, and has a default."""
+    """The base of the tweet dataclasses. Each attribute is a string or a flag, with a default."""
 
     content_warning: str = ""
     sensitive: bool = False
@@ -30,5 +30,5 @@ ATTRIBUTES: dict[str, Any] = {field.name: field.default for field in fields(Attr
 
 
 def attributes_of(source: object) -> dict[str, Any]:
-    """Reads the attributes of a record, or of a row of a tweet or a version."""
+    """Reads the attributes from a tweet dataclass, or from a `Tweet` or `TweetVersion` row."""
     return {name: getattr(source, name) for name in ATTRIBUTES}

@@ -1,6 +1,6 @@
-"""gRPC channels, which lead over the network or to a servicer in this process.
+"""gRPC channels, which connect either over the network or to a servicer in this process.
 
-A channel is below the generated stub, so the same client and servicer work with both kinds. Both
+The generated stub wraps the channel, so the same client and servicer work with both kinds. Both
 serialize messages, so code that works in one process works between two.
 """
 
@@ -77,12 +77,14 @@ def _list_keepalive_options() -> list[tuple[str, int]]:
         ("grpc.keepalive_time_ms", milliseconds),
         ("grpc.keepalive_timeout_ms", milliseconds),
         ("grpc.http2.ping_timeout_ms", milliseconds),  # a minute by default
-        ("grpc.http2.max_pings_without_data", 0),  # by default a long call would get two pings
+        ("grpc.http2.max_pings_without_data", 0),  # by default, pings stop after two
     ]
 
 
 class InProcessChannel:
-    """Acts as the server of the generated `add_…_to_server` and the channel of the generated
+    """Connects a stub directly to the servicers in this process.
+
+    It acts as the server for the generated `add_…_to_server`, and as the channel for the generated
     stub.
     """
 
@@ -162,7 +164,7 @@ def _tracing_metadata() -> list[tuple[str, str]]:
 
 
 class _InstrumentedChannel:
-    """A channel of either kind that measures its calls and passes on the trace."""
+    """A channel of either kind that measures its calls and propagates the trace context."""
 
     def __init__(self, channel: Any) -> None:
         self._channel = channel

@@ -1,4 +1,4 @@
-"""With `REQUIRE_CONFIRMED_EMAIL`, an account posts only after it has confirmed its e-mail."""
+"""Enforces `REQUIRE_CONFIRMED_EMAIL`: users must confirm their e-mail address before posting."""
 
 from django.conf import settings
 from django.core.cache import caches
@@ -14,6 +14,8 @@ def check_may_post(user_id: int) -> None:
     key = f"confirmed:{user_id}"
     if not settings.REQUIRE_CONFIRMED_EMAIL or caches["process"].get(key):
         return
-    standing = enforcement.get_standings([user_id]).get(user_id)
-    permissions.post.check(is_confirmed=standing is not None and not standing.is_unconfirmed)
+    account_status = enforcement.get_standings([user_id]).get(user_id)
+    permissions.post.check(
+        is_confirmed=account_status is not None and not account_status.is_unconfirmed
+    )
     caches["process"].set(key, True, _CACHE_SECONDS)

@@ -1,13 +1,13 @@
 """The enumerations and limits of the services' contracts, which models and gateways also use.
 
-This module imports no client: a client's import declares metrics, and models are imported before
-`manage.py serve` decides where its processes store their metrics.
+This module must not import a gRPC client. Importing a client declares metrics, and models are
+imported before `manage.py serve` decides where its processes store their metrics.
 """
 
 from collections.abc import Mapping
 from typing import Any, Literal, get_args
 
-# Every username matches it. Accounts has the exact rule.
+# Every username matches this pattern. The accounts service has the exact rule.
 USERNAME_PATTERN = r"[A-Za-z0-9_.-]{1,30}"
 MAX_LISTS = 50  # per user
 MAX_FEATURED_TAGS = 10
@@ -23,7 +23,7 @@ MessagesFrom = Literal["everyone", "following"]
 
 # The audiences of a tweet, widest first. `hydration.visibility` has the exact rule.
 # - public: everyone.
-# - unlisted: everyone, but no list of strangers' tweets shows it.
+# - unlisted: everyone, but it is left out of search, trends, and the public and hashtag timelines.
 # - followers: the author's followers and the mentioned users.
 # - mentioned: only the mentioned users (a direct message).
 Visibility = Literal["public", "unlisted", "followers", "mentioned"]
@@ -39,9 +39,10 @@ def narrowest(*visibilities: str) -> Visibility:
     return next((level for level in reversed(VISIBILITIES) if level in visibilities), PUBLIC)
 
 
-# Somebody mentions, replies to or quotes the recipient; likes or reposts a tweet of the recipient;
-# follows, asks to follow, or accepts a follow request; edits a tweet that the recipient reposted,
-# quoted or replied to. A poll that the recipient wrote or voted in has ended.
+# The reasons for a notification. Somebody mentions, replies to or quotes the recipient; likes or
+# reposts a tweet of the recipient; follows, asks to follow, or accepts a follow request; edits a
+# tweet that the recipient reposted, quoted or replied to. A poll that the recipient wrote or voted
+# in has ended.
 NotificationKind = Literal[
     "mention",
     "reply",
@@ -55,11 +56,11 @@ NotificationKind = Literal[
     "moderation",  # moderators acted on the recipient, who is also the actor
     "poll",
     "draft_failed",  # a scheduled tweet was not posted; the actor is the recipient
-    "report",  # moderators closed a report of the recipient; the API calls it `moderation`
+    "report",  # moderators closed the recipient's report; the API calls it `moderation`
 ]
 
-# A device can choose these for its pushes. `message` stands for the mention, reply or quote of a
-# direct message.
+# The kinds of push that a device can subscribe to. `message` stands for the mention, reply or quote
+# of a direct message.
 PUSH_KINDS: tuple[str, ...] = (*get_args(NotificationKind), "message")
 # The users whose actions cause a push: everybody, the users whom the recipient follows, the
 # recipient's followers, or nobody.

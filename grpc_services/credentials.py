@@ -1,7 +1,7 @@
 """How services authenticate each other over the network: certificates, a signed token, or both.
 
-- Certificates (mutual TLS): both ends present one that our own authority signed. The connection is
-  encrypted.
+- Certificates (mutual TLS): both ends present a certificate that our own authority signed. The
+  connection is encrypted.
 - Keys: each call carries a token that is valid for a minute and for one service. Nothing is
   encrypted.
 - Neither: a server listens on loopback only, and production refuses other targets.

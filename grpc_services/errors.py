@@ -1,8 +1,8 @@
 """Translates `common.errors` to gRPC status codes and back.
 
-The status and its details have an error's meaning and message. Its code, fields and `retry_after`
-are JSON in the trailing metadata `error-bin`, which also distinguishes it from errors of gRPC
-itself.
+The status code encodes an error's class, and the status details contain its message. Its code,
+fields and `retry_after` are JSON in the trailing metadata `error-bin`, which also distinguishes it
+from errors of gRPC itself.
 """
 
 import logging
@@ -77,7 +77,7 @@ def raise_translated(error: grpc.RpcError, service: str) -> NoReturn:
         log.error("%s refuses this process's token: compare GRPC_TOKEN_KEYS of both", service)
         raise errors.Unavailable(f"{service} refuses this process's token") from error
     if status is grpc.StatusCode.UNIMPLEMENTED:
-        # during an upgrade; a retry may reach a server of the new version
+        # This happens during an upgrade. A retry may reach a server of the new version.
         log.error("%s lacks an RPC, because it runs an older version", service)
         raise errors.Unavailable(f"{service} runs an older version") from error
     if error_class := _ERRORS.get(status):

@@ -1,9 +1,10 @@
-"""The preview of a tweet's link. Media makes it, and the tweet keeps a copy.
+"""The preview of a tweet's link. The media service builds it, and the tweet keeps a copy.
 
-1. Tweets publishes `tweet.link_changed` after a post or an edit.
-2. Media asks for the links (`clients.links`), fetches their pages until one has a preview, and
-   publishes `link.previewed`.
-3. Tweets stores the copy if the tweet still has that link, and publishes `tweet.preview_changed`.
+1. The tweets service publishes `tweet.link_changed` after a post or an edit.
+2. The media service asks for the links (`clients.links`), fetches their pages until one has a
+   preview, and publishes `link.previewed`.
+3. The tweets service stores the copy if the tweet still has that link, and publishes
+   `tweet.preview_changed`.
 """
 
 from dataclasses import dataclass, fields, replace
@@ -32,16 +33,17 @@ class LinkPreview:
     width: int = 0
     height: int = 0
     blurhash: str = ""
-    last_url: str = ""  # where redirects reached the page's host, if that is not the posted one
+    # If the link redirects to another host, the URL at which the redirects reached the final host.
+    last_url: str = ""
 
     @property
     def image_id(self) -> int | None:
-        """Media's id, with which the name of the file begins."""
+        """The image's id in the media service, taken from the start of its file name."""
         return parse_id((self.image_url or "").rpartition("/")[2].partition("-")[0])
 
     @property
     def link_keys(self) -> set[str]:
-        """The keys of the posted link and of the URL that the card opens. A ban has both."""
+        """The keys of the posted link and of the URL that the card opens. A ban covers both."""
         return {key_of(url) for url in (self.url, self.last_url) if url}
 
     def describe(self) -> str:
@@ -55,8 +57,9 @@ _FIELDS = frozenset(field.name for field in fields(LinkPreview))
 def as_card(preview: LinkPreview) -> LinkPreview:
     """Returns a copy with the URL that readers open, and the host of that same URL.
 
-    A site can redirect the fetcher to a trusted page, and readers elsewhere. So a card skips the
-    hosts before the page's. A stored copy that does not know them names the posted host.
+    A malicious site could redirect our fetcher to a trusted page, but send readers elsewhere. So
+    the card links directly to the final host. A stored copy without `last_url` shows the host of
+    the posted link instead.
     """
     url = preview.last_url or preview.url
     labels = (urlsplit(url).hostname or "").split(".")
@@ -85,9 +88,7 @@ def key_of(url: str) -> str:
 
 
 def list_links(text: str) -> tuple[str, ...]:
-    """Returns the first links to other sites, with a scheme, in the order in which they are
-    tried.
-    """
+    """Returns the text's first `MAX_LINKS` distinct links to other sites, each with a scheme."""
     urls = dict.fromkeys(_with_scheme(text[start:end]) for start, end in find_urls(text))
     return tuple(url for url in urls if len(url) <= _MAX_URL_LENGTH and _is_external(url))[
         :MAX_LINKS
@@ -107,6 +108,6 @@ def _is_external(url: str) -> bool:
 
 
 def _host_and_port(url: str) -> tuple[str, int | None]:
-    """Treats ports 80 and 443 as the same port, because one redirects to the other."""
+    """Returns the host and port. Ports 80 and 443 become None, as one redirects to the other."""
     parts = urlsplit(url)
     return (parts.hostname or "").removesuffix("."), None if parts.port in (80, 443) else parts.port

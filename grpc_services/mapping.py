@@ -90,7 +90,7 @@ def _unset_value(hint: Any, field: Any) -> Any:
 
 
 def _converter(hint: Any, field: Any) -> Converter | None:
-    """Returns None if the value is sent as it is."""
+    """Returns the converter for a field's type, or None if the value is sent unchanged."""
     kind = next(iter(get_args(hint)), hint)  # the X of `X | None` or `tuple[X, ...]`
     if kind is datetime:
         item = Converter(to_ms, from_ms)

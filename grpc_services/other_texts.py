@@ -1,4 +1,4 @@
-"""The texts of a tweet besides its content. Tweets publishes them, and search indexes them."""
+"""Lists a tweet's texts other than its content, for events and for the search index."""
 
 from collections.abc import Iterable
 

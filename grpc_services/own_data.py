@@ -13,7 +13,7 @@ from grpc_services.clients.own_data import Row
 from grpc_services.generated.own_data_pb2 import OwnDataReq, OwnDataRes
 from grpc_services.requests import read_cursor, read_option
 
-# The count only scales a progress bar, and must not miss the call's deadline.
+# Counting stops here so that the call meets its deadline. The count is only for a progress bar.
 _MAX_COUNT = 100_000
 
 

@@ -6,8 +6,6 @@ from common.permissions import Decision, Rule
 
 @Rule
 def post(*, is_confirmed: bool) -> Decision:
-    """Decides whether a user may post, repost or import on a site with
-    `REQUIRE_CONFIRMED_EMAIL`.
-    """
+    """Decides whether a user may post, repost or import if `REQUIRE_CONFIRMED_EMAIL` is on."""
     problem = "confirm your e-mail address before you post; the settings send a new link"
     return is_confirmed or Forbidden(problem)

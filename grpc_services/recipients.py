@@ -1,7 +1,7 @@
 """The recipients of a tweet: the users whom it addresses. They may read it at any visibility.
 
 A direct message stores them, so its text never changes who reads it. For other tweets, and for
-messages that were posted without `recipient_ids`, they follow from the stored mentions and the
+messages that were posted without `recipient_ids`, they are derived from the stored mentions and the
 parent's author.
 """
 

@@ -17,9 +17,9 @@ from grpc_services.clients import enforcement
 
 
 class ContentAdmin(LargeTableAdmin):
-    """Deletes nothing if a selected row belongs to an account that the user may not moderate.
+    """An admin that refuses to delete content of accounts that the user may not moderate.
 
-    It asks accounts before Django's views begin their transaction.
+    The check calls the accounts service, so it runs before Django's views begin their transaction.
     """
 
     def delete_view(

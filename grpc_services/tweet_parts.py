@@ -1,4 +1,4 @@
-"""Names the parts of a tweet that `has:` finds. Events and the search index use the same names."""
+"""Computes a tweet's values for the search operator `has:`, for events and the search index."""
 
 from collections.abc import Iterable
 

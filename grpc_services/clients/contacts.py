@@ -16,7 +16,8 @@ class Contact:
 
     is_gone: bool  # suspended or deleted
     blocked_at: datetime | None  # when a block in either direction began
-    refuses_new_chats: bool  # accepts chats only from followed users, which the viewer is not
+    # The user accepts new chats only from people they follow, and does not follow the viewer.
+    refuses_new_chats: bool
     following: bool  # the viewer follows the user
 
 

@@ -1,4 +1,4 @@
-"""The client of tweets' drafts. Other services learn ids only, never a draft's text."""
+"""Calls to the tweets service about drafts. They reveal only ids, never a draft's text."""
 
 from collections.abc import Collection
 
@@ -8,7 +8,7 @@ from grpc_services.generated import tweet_service_pb2 as pb
 
 
 def find_failed(draft_ids: Collection[int]) -> set[int]:
-    """Returns the drafts that were not posted at their time, and have not been changed since."""
+    """Returns the scheduled drafts that failed to post, and have not been changed since."""
     responses = call_batches(
         stub().FindFailedDrafts, lambda ids: pb.AmongIds(ids=map(str, ids)), draft_ids, SERVICE
     )

@@ -1,7 +1,7 @@
-"""The calls by which moderators' actions take effect in accounts, tweets and media.
+"""The calls that enforce moderators' actions in the accounts, tweets and media services.
 
-Each service keeps a row for an action, and a lifted row stays lifted. So calls may come twice and
-in any order, and lifting one action leaves the others.
+Each service stores one row per action, and a lifted action is never imposed again. Calls may
+therefore be repeated or arrive out of order, and lifting one action does not affect the others.
 """
 
 from collections.abc import Collection
@@ -16,7 +16,7 @@ from grpc_services.mapping import Mapper
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Standing:
-    """An account as moderators see it."""
+    """An account's moderation status: whether it is staff, suspended, limited or unconfirmed."""
 
     username: str
     is_staff: bool
@@ -29,7 +29,7 @@ STANDING = Mapper(Standing, user_service_pb2.StandingStruct)
 
 
 def get_standings(user_ids: Collection[int]) -> dict[int, Standing]:
-    """Returns the standings by user id, without deleted accounts."""
+    """Returns the moderation status of each account by user id, without deleted accounts."""
     responses = call_batches(
         accounts.stub().GetStandings,
         lambda ids: user_service_pb2.GetStandingsReq(user_ids=map(str, ids)),
@@ -78,9 +78,10 @@ def remove_tweets(tweet_ids: Collection[int], *, user_id: int | None = None) -> 
 
 
 def allow_import(tweet_ids: Collection[int], *, user_id: int) -> None:
-    """Lets the author import removed tweets again. Takes `MAX_IDS` tweets at most.
+    """Lets the author import removed tweets again. Accepts up to `MAX_IDS` tweets.
 
-    Tweets keeps no row for the lift, so a `remove_tweets` that comes later prevents imports again.
+    The tweets service does not record this call, so a `remove_tweets` that arrives later prevents
+    imports again.
     """
     request = tweet_service_pb2.RemoveTweetsReq(
         tweet_ids=map(str, tweet_ids), user_id=str(user_id), is_lifted=True
@@ -111,7 +112,7 @@ def ban_links(keys: Collection[str], *, action_id: int, is_lifted: bool) -> None
 
 
 def alert_moderators(user_ids: Collection[int]) -> None:
-    """Makes accounts e-mail the moderators about pending reports or appeals on these users."""
+    """Has the accounts service e-mail moderators about reports or appeals for these users."""
     for ids in batched(user_ids, MAX_IDS):
         request = user_service_pb2.AlertModeratorsReq(user_ids=map(str, ids))
         call(accounts.stub().AlertModerators, request, accounts.SERVICE)

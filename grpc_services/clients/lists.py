@@ -1,4 +1,4 @@
-"""The client of accounts for lists of people."""
+"""Reads lists of people from the accounts service."""
 
 from collections.abc import Sequence
 

@@ -1,20 +1,20 @@
-"""The client of media, for the holders of uploads: tweets and accounts.
+"""The gRPC client of the media service, for the holders of uploads: tweets and profiles.
 
-A holder stores a copy of each `Attachment`, so reading never asks media. The holder's rows alone
-decide whether an upload is in use, so a crash at any step needs no repair.
+A holder stores a copy of each `Attachment`, so reads never call the media service. The holder's
+rows alone decide whether an upload is in use, so a crash at any step leaves nothing to repair.
 
 1. The holder calls `claim`, outside its transaction. A claim is not exclusive and can be repeated.
-2. The holder writes the copies. Tweets also writes a row (media id, tweet id) with a unique media
-   id, and deletes it with the tweet. That constraint refuses an upload that is in use.
-3. Media asks the holders about claimed uploads, and again after `tweet.deleted` and
-   `user.updated`: `tweets.get_tweets_by_media(media_ids)` returns the tweets with their
-   `Tweet.media`, and `accounts.get_users` returns `User.avatar` and `User.header`. A holder
-   releases an upload by dropping its copy; there is no call for it.
+2. The holder writes the copies. The tweets service also writes a row (media id, tweet id) with a
+   unique media id, and deletes it with the tweet. That constraint refuses an upload that is in use.
+3. The media service asks the holders whether they use the claimed uploads, and asks again after
+   `tweet.deleted` and `user.updated`: `tweets.get_tweets_by_media(media_ids)` returns the tweets
+   with their `Tweet.media`, and `accounts.get_users` returns `User.avatar` and `User.header`. A
+   holder releases an upload by dropping its copy; there is no call for it.
 4. After `media.changed` the holder calls `get_attachments`, locks its row, stores
    `refresh_copies`, and invalidates its cache.
 5. The earlier versions of a tweet hold the uploads that edits have removed. They store only ids,
-   and media asks about them with `versions.get_earlier_media`. Tweets calls `keep_for_history`
-   after such an edit, so that processes of format 4 leave them alone.
+   which the media service reads with `versions.get_earlier_media`. The tweets service calls
+   `keep_for_history` after such an edit, so that processes of data format 4 keep those uploads.
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -71,19 +71,20 @@ _FIELDS = frozenset(field.name for field in fields(Attachment))
 
 
 def claim(ids: Sequence[int], *, owner_id: int, purpose: Purpose) -> tuple[Attachment, ...]:
-    """Returns the owner's uploads in the order of the ids. Media keeps them while the caller
-    writes.
+    """Claims the owner's uploads, and returns them in the order of the ids.
+
+    The claim keeps the media service from pruning them before the caller has stored its copies.
 
     Raises `Invalid` for the field `media_ids`, `avatar_id` or `header_id` if there are too many
-    uploads, or if an upload is unknown, another user's, named twice, not ready or made for another
-    purpose.
+    uploads, or if an upload is unknown, belongs to another user, is listed twice, is not ready or
+    was made for another purpose.
     """
     request = pb.ClaimReq(ids=map(str, ids), owner_id=str(owner_id), purpose=purpose)
     return load(call(stub().Claim, request, SERVICE).attachments)
 
 
 def keep_for_history(ids: Collection[int], *, tweet_id: int, visibility: str) -> None:
-    """Makes media keep the uploads that an edit has added or removed, for the edit history."""
+    """Has the media service keep the uploads that an edit added or removed, for the history."""
     request = pb.KeepForHistoryReq(ids=map(str, ids), tweet_id=str(tweet_id), visibility=visibility)
     call(stub().KeepForHistory, request, SERVICE)
 

@@ -1,4 +1,4 @@
-"""The client of moderation."""
+"""The gRPC client of the moderation service."""
 
 from collections.abc import Collection
 from functools import cache
@@ -12,7 +12,7 @@ SERVICE = "moderation"
 
 
 def find_reported_media(media_ids: Collection[int]) -> set[int]:
-    """Returns the uploads that appear in a report. Their files must stay for moderators."""
+    """Returns the uploads that appear in a report. Their files must be kept for moderators."""
     responses = call_batches(
         stub().FindReportedMedia,
         lambda ids: pb.FindReportedMediaReq(media_ids=map(str, ids)),

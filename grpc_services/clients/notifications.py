@@ -1,4 +1,4 @@
-"""The client of notifications. Lists of ids may have any length."""
+"""The gRPC client of the notifications service. Lists of ids may have any length."""
 
 from collections.abc import Collection
 from functools import cache

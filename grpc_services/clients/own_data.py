@@ -1,4 +1,4 @@
-"""The calls of an export: a user's own rows in each service."""
+"""Reads a user's own rows from each service, for a data export."""
 
 from collections.abc import Iterable
 from typing import Any, TypeAlias

@@ -1,4 +1,4 @@
-"""A tweet's poll, as tweets stores and sends it."""
+"""A tweet's poll, as the tweets service stores and sends it."""
 
 from dataclasses import dataclass, fields
 from datetime import datetime

@@ -1,4 +1,4 @@
-"""Asks accounts whether sessions are still active, without needing their tokens."""
+"""Asks the accounts service whether sessions are still active, without needing their tokens."""
 
 from collections.abc import Collection, Iterable
 from typing import NamedTuple
@@ -10,7 +10,7 @@ from grpc_services.generated import user_service_pb2 as pb
 
 
 class Session(NamedTuple):
-    """A log-in or an app's grant, as its access tokens name it."""
+    """A log-in or an app's grant, identified by the claims of its access tokens."""
 
     user_id: int
     epoch: int
@@ -20,7 +20,7 @@ class Session(NamedTuple):
 def find_ended(sessions: Collection[Session]) -> set[Session]:
     """Returns the sessions that have ended.
 
-    Accounts remembers a log-out only for the lifetime of a refresh token.
+    The accounts service remembers a log-out only for the lifetime of a refresh token.
     """
     responses = call_batches(
         accounts.stub().FindEndedSessions, to_proto, sessions, accounts.SERVICE

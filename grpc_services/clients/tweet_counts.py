@@ -1,4 +1,4 @@
-"""The calls by which tweets recounts `num_tweets` in accounts."""
+"""The calls by which the tweets service corrects `num_tweets` in the accounts service."""
 
 from collections.abc import Collection
 
@@ -9,14 +9,14 @@ from grpc_services.generated import user_service_pb2 as pb
 
 
 def list_stored(*, after_id: int, limit: int) -> dict[int, int]:
-    """Returns the counters of the next users in order of id, suspended users included."""
+    """Returns `num_tweets` of the users above `after_id`, in order, suspended users included."""
     request = pb.ListTweetCountsReq(after_id=str(after_id or ""), limit=limit)
     response = call(accounts.stub().ListTweetCounts, request, accounts.SERVICE)
     return {int(count.user_id): count.stored for count in response.counts}
 
 
 def correct(drift: Collection[Drift]) -> set[int]:
-    """Sets each counter that still has its stored value. Returns the other users."""
+    """Corrects each counter that still equals `stored`. Returns the users that it skipped."""
     responses = call_batches(
         accounts.stub().CorrectTweetCounts,
         lambda batch: pb.TweetCounts(counts=batch),

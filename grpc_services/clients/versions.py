@@ -26,7 +26,7 @@ def get_earlier_versions(
 ) -> dict[int, list[EarlierVersion]]:
     """Returns each tweet's first and last ten versions that the viewer may read, newest first.
 
-    Without a viewer, every version counts.
+    Without a viewer, all versions are considered.
     """
     responses = call_batches(
         tweets.stub().GetEarlierVersions,
@@ -46,7 +46,7 @@ def get_earlier_versions(
 def get_earlier_media(tweet_ids: Collection[int], *, viewer_id: int | None) -> dict[int, int]:
     """Maps the uploads of the earlier versions that the viewer may read to their tweets.
 
-    Without a viewer, every version counts. The tweets may still show some of the uploads.
+    Without a viewer, all versions are considered. The tweets may still show some of the uploads.
     """
     responses = call_batches(
         tweets.stub().GetEarlierMedia,

@@ -14,7 +14,7 @@ from messaging.worker_command import stop_on_signals
 
 
 class Command(BaseCommand):
-    requires_system_checks = ()  # they import code that only the web needs
+    requires_system_checks = ()  # the checks import code that only web processes need
     help = (
         "Serves the gRPC calls of one or more services until SIGTERM or Ctrl-C, then finishes the "
         "calls in progress. Health checking and reflection are on."
