@@ -22,7 +22,7 @@ class NotificationAdmin(LargeTableAdmin):
     search_help_text = "the id of the recipient or of the actor"
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Notification]:
-        """Leaves out notifications to reporters, which would reveal them to reported staff."""
+        """Omits notifications about closed reports, so reported staff cannot identify reporters."""
         return Notification.objects.exclude(kind="report").order_by("-id")
 
     def get_search_results(

@@ -22,10 +22,11 @@ from notifications.expected import Key
 from notifications.models import State
 from notifications.selectors import find_groups, find_rows
 
-# A repeated message announces its notifications again. Live processes skip the duplicate if
-# they got the first record within `common.live.log.RETENTION_SECONDS`.
+# Only notifications younger than this are announced. A redelivered event announces its
+# notifications again. Live processes skip the duplicate if they got the first record within
+# `common.live.log.RETENTION_SECONDS`.
 _MAX_AGE_SECONDS = 300
-# A recipient who gets more than this at once reloads the list instead.
+# A recipient who gets more notifications than this at once is told to reload the list instead.
 _MAX_PER_RECIPIENT = 50
 
 

@@ -1,4 +1,4 @@
-"""Compares notifications with the state of tweets and accounts, and counters with the rows."""
+"""Checks notifications against the tweets and accounts services, and counters against the rows."""
 
 from collections.abc import Collection, Iterator
 from typing import Any
@@ -39,7 +39,8 @@ _UNREAD = _SHOWN_ROWS.filter(
 _NUM_SHOWN = Coalesce(Subquery(_ROWS_OF_GROUP.annotate(counted=Count("id")).values("counted")), 0)
 _NEWEST_ID = Subquery(_ROWS_OF_GROUP.annotate(counted=Max("id")).values("counted"))
 _NUM_UNREAD = Coalesce(Subquery(_UNREAD.annotate(counted=Count("id")).values("counted")), 0)
-# The columns with users that an older version may leave behind when it deletes an account's inbox.
+# The user id columns of rows that an older version may leave behind when it deletes an account's
+# inbox.
 _USER_COLUMNS: tuple[tuple[QuerySet[Any], str], ...] = (
     (Subscription.objects.all(), "user_id"),
     (Policy.objects.all(), "user_id"),
@@ -65,7 +66,7 @@ def iter_recent() -> Iterator[list[Key]]:
 def find_wrong(keys: Collection[Key]) -> dict[Key, str]:
     """Returns the problems of the notifications with these keys; `BATCH_SIZE` keys at most.
 
-    A dropped notification is never wrong while its reason exists.
+    A dropped notification is not reported as long as the action that caused it still exists.
     """
     expected, chat_ids = find_expected(keys)
     stored = selectors.find_rows(keys, selectors.find_groups(keys))
@@ -113,7 +114,7 @@ def iter_without_inbox() -> Iterator[list[int]]:
 def find_miscounted(user_ids: Collection[int]) -> dict[int, list[str]]:
     """Returns the counters that differ from the rows, by recipient.
 
-    Each statement sees the counters as of the same moment as the rows, so it needs no lock.
+    Each statement sees the counters as of the same moment as the rows, so locking is unnecessary.
     """
     problems: dict[int, list[str]] = {}
     inboxes = Inbox.objects.filter(user_id__in=user_ids).annotate(counted=_NUM_UNREAD)

@@ -1,4 +1,4 @@
-"""Computes which notifications should exist, from the current state of tweets and accounts."""
+"""Computes which notifications should exist, from the tweets and accounts services' state."""
 
 from collections.abc import Collection, Iterator, Mapping
 from itertools import chain
@@ -15,7 +15,7 @@ from hydration.visibility import People, audience_of
 from messaging.events import TweetCreated
 from notifications.models import ADDRESSED_KINDS, NO_CHAT, POST_KINDS, State
 
-# `find_expected` takes at most this many keys, which is the limit of the RPCs.
+# `find_expected` accepts at most this many keys, which is the limit of the RPCs.
 BATCH_SIZE = 1000
 
 REACTION_KINDS: tuple[ReactionKind, ...] = ("like", "repost")
@@ -24,8 +24,8 @@ TWEET_KINDS: tuple[Kind, ...] = (*REACTION_KINDS, *POST_KINDS)
 _SELF_KINDS: tuple[Kind, ...] = ("poll", "draft_failed", "moderation", "report")
 NO_SUBJECT = 0
 
-# Facts that may hide an actor from the recipient. Reactions of a deleted account need no look-up:
-# tweets removes them, each with its event.
+# Facts that may hide an actor from the recipient. "deleted" is not needed for reactions, because
+# the tweets service removes a deleted account's reactions and publishes an event for each.
 _HIDING_FACTS = ("muting", "blocking", "blocked_by", "suspended")
 
 
@@ -85,7 +85,7 @@ def find_expected(keys: Collection[Key]) -> Expected:
 
 
 def find_chat_ids(keys: Collection[Key]) -> dict[Key, int]:
-    """Returns the same chat ids as `find_expected`, without a call to accounts."""
+    """Returns the same chat ids as `find_expected`, without calling the accounts service."""
     return _chat_ids_of(keys, _find_tweets(keys))
 
 
@@ -113,25 +113,25 @@ def _find_states(keys: Collection[Key], tweets_by_id: Mapping[int, Tweet]) -> di
             _find_posts(keys, tweets_by_id),
             _find_polls(keys, tweets_by_id),
             _find_failed_drafts(keys),
-            # Moderation's log is append-only, so its notifications never lose their reason.
+            # The moderation log is append-only, so these notifications are always valid.
             (key for key in keys if key.kind in ("moderation", "report")),
             _find_follows(keys, relations),
         )
-    elif not relations:  # most often nothing hides anybody
+    elif not relations:  # the common case: there are no mutes, blocks or suspensions
         return {key: State.SHOWN for key in valid_keys if key.user_id != key.actor_id}
     states = {}
     for key in valid_keys:
         relation = relations.get(key.user_pair)
         should_notify = key.user_id != key.actor_id or key.kind in _SELF_KINDS
         if should_notify and not (relation and relation.deleted):
-            # A reaction to a tweet depends on no audience: its recipient wrote the tweet.
+            # Reactions do not need a visibility check, because their recipient wrote the tweet.
             tweet = tweets_by_id.get(key.subject_id) if key.kind in POST_KINDS else None
             states[key] = _state_of(key, relation, tweet)
     return states | dict.fromkeys(_find_filtered(states, relations), State.HIDDEN)
 
 
 def _find_filtered(keys: Collection[Key], relations: Mapping[Pair, Relation]) -> Iterator[Key]:
-    """Yields the keys whose tweet a muted word of the recipient hides."""
+    """Yields the keys whose tweet is hidden by one of the recipient's muted words."""
     filtering_pairs = {pair for pair, relation in relations.items() if relation.filtering}
     candidates = [
         key for key in keys if key.kind in POST_KINDS and key.user_pair in filtering_pairs

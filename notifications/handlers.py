@@ -1,8 +1,8 @@
 """The handlers of events that cause a notification, or remove its cause.
 
 A handler derives from the events which notifications they may concern, and `services.refresh`
-brings these in line with the current state of tweets and accounts. So it does not matter whether an
-event comes late, twice or out of order.
+brings these in line with the current state in the tweets and accounts services. So it does not
+matter whether an event comes late, twice or out of order.
 """
 
 import time
@@ -47,7 +47,7 @@ from messaging.worker import Handler, Worker
 from notifications import selectors, services
 from notifications.expected import NO_SUBJECT, Key, keys_of
 
-# The number of messages in a batch. A recipient's inbox is locked once for each batch.
+# The number of events in a batch. A recipient's inbox is locked once for each batch.
 BATCH_SIZE = 1000
 
 
@@ -61,8 +61,9 @@ def notify_of_posts(events: Sequence[TweetCreated]) -> None:
 def notify_of_edits(events: Sequence[TweetEdited]) -> None:
     """Notifies newly mentioned users, and deletes the notifications of removed mentions.
 
-    The notifications of earlier versions may have been pruned, and must not reappear.
-    The new version may have gained or lost a muted word.
+    Mentions from the tweet's earlier versions are refreshed only if their notification still
+    exists, so that pruned notifications do not reappear. They need a refresh because the edit may
+    have added or removed a muted word.
     """
     mention_keys = [
         Key(user_id, "mention", event.id, event.user_id)
@@ -131,7 +132,10 @@ def refresh_likes(events: Sequence[TweetLiked] | Sequence[TweetUnliked]) -> None
 
 
 def refresh_reposts(events: Sequence[TweetReposted] | Sequence[TweetUnreposted]) -> None:
-    """Refreshes the reposts' notifications, and deletes those of edits after an undone repost."""
+    """Refreshes the notifications of reposts.
+
+    Undoing a repost also deletes the reposter's notification that the tweet was edited.
+    """
     services.refresh(
         Key(event.author_id, "repost", event.tweet_id, event.user_id) for event in events
     )
@@ -158,7 +162,7 @@ def refresh_follows(
 
 
 def notify_of_acceptances(events: Sequence[FollowAccepted]) -> None:
-    """Notifies the requester. The user who accepts gets no notification of the new follower."""
+    """Notifies the requester. The user who accepts is not notified of the new follower."""
     acceptances = [
         Key(event.follower_id, "follow_accepted", event.following_id, event.following_id)
         for event in events
@@ -169,7 +173,10 @@ def notify_of_acceptances(events: Sequence[FollowAccepted]) -> None:
 
 
 def notify_of_decisions(events: Sequence[ModerationDecided]) -> None:
-    """Uses the recipient as the actor, because moderators stay anonymous."""
+    """Notifies users of moderators' decisions about them.
+
+    The recipient is also stored as the actor, because moderators stay anonymous.
+    """
     services.refresh(Key(event.user_id, "moderation", event.id, event.user_id) for event in events)
 
 
@@ -218,7 +225,7 @@ def forget_users(events: Sequence[UserDeleted]) -> None:
 
 
 def handle_next_slice(events: Sequence[NotificationsSliced]) -> None:
-    """Handles the next slice of a change."""
+    """Continues a change that affects too many notifications for one queue message."""
     for event in events:
         if event.tweet_id is not None:
             services.refresh_about([event.tweet_id])

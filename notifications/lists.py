@@ -1,4 +1,4 @@
-"""Reads of a recipient's lists. The cost of a page does not grow with its groups."""
+"""Lists a recipient's notifications. A page's cost does not depend on the size of its groups."""
 
 from collections.abc import Collection, Sequence
 from functools import lru_cache
@@ -20,8 +20,9 @@ from notifications.models import (
 )
 from notifications.selectors import find_groups
 
-# The newest rows of one kind. A list merges those of its kinds, so it reads no row of another kind.
-# The subquery keeps PostgreSQL off `notifications_of_posts`, which mixes kinds.
+# Selects the newest rows of one kind. A list merges one such query per selected kind, so it never
+# reads rows of other kinds. The subquery keeps PostgreSQL from choosing the index
+# `notifications_of_posts`, which mixes kinds.
 _OF_KIND_SQL = """SELECT * FROM (
     SELECT * FROM {table}
     WHERE user_id = %(user_id)s AND kind = (SELECT '{kind}') AND {id} < %(key)s{condition}
@@ -34,7 +35,8 @@ _OUTSIDE_CHATS_SQL = (
 _IN_CHATS_SQL = " AND chat_id > 0"
 # The rest of the condition of the index `notifications_quotes_in_chats`.
 _QUOTES_IN_CHATS_SQL = f" AND kind = 'quote'{_IN_CHATS_SQL}"
-# A group of these kinds has one notification, so that index finds the groups, too.
+# A group of mentions, replies or quotes has only one notification, so the indexes above can also be
+# used to find the groups.
 _GROUPS_OF_SQL = (
     "SELECT own.* FROM ({}) single JOIN notifications_group own ON own.id = single.group_id"
 )
@@ -56,7 +58,7 @@ FROM ({listed} ORDER BY newest_id DESC LIMIT %(limit)s) listed
 ORDER BY newest_id DESC
 """
 _IS_SHOWN, _IS_HELD = Q(state=State.SHOWN), Q(held_state=State.SHOWN)
-# An item names this many of its newest actors.
+# An item includes this many of its newest actors.
 MAX_NAMED_ACTORS = 3
 # The last columns of an `Item`.
 _ITEM_COLUMNS = ("marked_read", "app_id", "held_state")
@@ -84,12 +86,12 @@ class Item(NamedTuple):
 
 
 class Selection(NamedTuple):
-    """The notifications that a list has."""
+    """The criteria that select the notifications of a list."""
 
-    kinds: tuple[Kind, ...] = KINDS  # apart from those of direct messages
+    kinds: tuple[Kind, ...] = KINDS  # applies to everything except direct messages
     message_kinds: tuple[Kind, ...] = ADDRESSED_KINDS
     grouped: bool = False
-    actor_id: int | None = None  # a list of one actor has no groups
+    actor_id: int | None = None  # selects one actor's notifications, without grouping
     is_held: bool = False  # lists the held notifications instead, without groups
 
 

@@ -15,7 +15,7 @@ from common.database.single_rows import execute_frequent
 from grpc_services.constants import NotificationKind as Kind
 
 KINDS: tuple[Kind, ...] = get_args(Kind)
-# The kinds of a tweet that addresses the recipient. Those of a direct message have a chat.
+# The kinds of a tweet that addresses the recipient. For a direct message, they also store its chat.
 ADDRESSED_KINDS: tuple[Kind, ...] = ("mention", "reply", "quote")
 # The kinds whose tweet the actor wrote.
 POST_KINDS: tuple[Kind, ...] = (*ADDRESSED_KINDS, "edited", "poll")
@@ -31,14 +31,14 @@ class InboxQuerySet(models.QuerySet["Inbox"]):
     def lock(self, user_ids: Collection[int]) -> "dict[int, Inbox]":
         """Returns the existing inboxes, locked until the transaction ends.
 
-        All callers lock in the same order, so they cannot deadlock. Every notification needs this
-        statement, and the ORM takes longer to build it than the database to run it.
+        All callers lock in the same order, so they cannot deadlock. It is raw SQL because it runs
+        for every notification, and the ORM takes longer to build it than the database to run it.
         """
         using = self.db
         columns = [field.attname for field in Inbox._meta.concrete_fields]
         lock = "FOR NO KEY UPDATE" if connections[using].vendor == "postgresql" else ""
         statement = (
-            f"SELECT {', '.join(columns)} FROM notifications_inbox "  # noqa: S608 our names
+            f"SELECT {', '.join(columns)} FROM notifications_inbox "  # noqa: S608 no user input
             f"WHERE user_id IN ({{rows}}) ORDER BY user_id {lock}"
         )
         rows = execute_frequent("notifications", statement, [(id,) for id in user_ids])
@@ -49,9 +49,9 @@ class InboxQuerySet(models.QuerySet["Inbox"]):
 class Inbox(models.Model):
     """A recipient's read position and unread count."""
 
-    # the user's id in accounts; no foreign key crosses services
+    # the user's id in the accounts service; no foreign key crosses services
     user_id = models.BigIntegerField(primary_key=True)
-    # the greatest id of any notification so far; the next one's is greater
+    # the greatest id of any notification so far; the next notification gets a greater id
     newest_id = models.BigIntegerField(default=0)
     # the recipient has read the notifications up to this id
     read_up_to = models.BigIntegerField(default=0)
@@ -76,8 +76,8 @@ class Group(models.Model):
     # the recipient
     user_id = models.BigIntegerField()
     kind = models.CharField(max_length=15)  # one of KINDS
-    # The tweet. For a request to follow and its acceptance, the other user. Follows have 0: they
-    # are one group.
+    # The tweet's id, or the other user's id for a follow request and its acceptance. It is 0 for
+    # follows, which all form one group.
     subject_id = models.BigIntegerField()
     # the number of shown notifications
     num_shown = models.BigIntegerField(default=0)
@@ -86,7 +86,7 @@ class Group(models.Model):
 
     class Meta:
         constraints: ClassVar = [
-            # also finds the groups about a tweet
+            # its index is also used to find the groups about a tweet
             models.UniqueConstraint(
                 fields=["subject_id", "user_id", "kind"], name="notifications_group_once"
             ),
@@ -107,34 +107,35 @@ class State(models.IntegerChoices):
     # It may be shown again.
     HIDDEN = 1
     # The recipient deleted it, muted the thread, accepted the actor's follow request, or has a
-    # policy against it. The row remains, so that a repeated event does not notify again. Only a row
-    # with a `held_state` can leave this state.
+    # policy that holds or drops it. The row remains, so that a repeated event does not notify
+    # again. Only a row with a `held_state` can leave this state.
     DROPPED = 2
 
 
 class Notification(models.Model):
-    """An actor did something to the recipient, once."""
+    """One actor's action that concerns the recipient, such as a like or a mention."""
 
     id = models.BigIntegerField(primary_key=True)
     # The lock of the inbox keeps rows and groups consistent, without a constraint in the database.
     group = models.ForeignKey(
         Group, on_delete=models.DO_NOTHING, db_constraint=False, db_index=False, related_name="+"
     )
-    # the acting user's id in accounts
+    # the acting user's id in the accounts service
     actor_id = models.BigIntegerField()
     # copied from the group, for the indexes
     user_id = models.BigIntegerField()
     kind = models.CharField(max_length=15)  # one of KINDS
     state = models.SmallIntegerField(choices=State.choices, default=State.SHOWN)
-    # marked as read by its own id; those up to `Inbox.read_up_to` are read without this mark
+    # marked as read individually; notifications up to `Inbox.read_up_to` are read regardless
     marked_read = models.BooleanField(default=False, db_default=False)
     # For the kinds `ADDRESSED_KINDS`, the chat of a direct message, or `NO_CHAT`. Older versions
     # write null, which `services.file_in_chats` replaces. Other kinds keep null.
     chat_id = models.BigIntegerField(null=True)
     # The id in Mastodon's API. Older versions write null: see `services.app_ids`.
     app_id = models.BigIntegerField(null=True)
-    # While the recipient's policy holds it, the state that it gets when it is accepted: shown or
-    # hidden. Until then `state` is dropped, which no version counts, lists or changes.
+    # Set while the recipient's policy holds the notification: the state, shown or hidden, that it
+    # gets if it is accepted. Until then `state` is DROPPED, so that older versions, too, neither
+    # count, list nor change it.
     held_state = models.SmallIntegerField(choices=State.choices, null=True)
 
     class Meta:
@@ -159,14 +160,14 @@ class Notification(models.Model):
                 condition=Q(state=State.SHOWN, marked_read=False, chat_id__gt=NO_CHAT),
                 name="notifications_unread_messages",
             ),
-            # so that a list without messages reads none of them
+            # lets a list that excludes direct messages avoid scanning them
             models.Index(
                 fields=["user_id", "kind", "-id"],
                 condition=Q(state=State.SHOWN, kind__in=ADDRESSED_KINDS)
                 & (Q(chat_id=NO_CHAT) | Q(chat_id__isnull=True)),
                 name="notifications_outside_chats",
             ),
-            # Apps list these among the mentions.
+            # for Mastodon apps, which list direct messages with a quote among the mentions
             models.Index(
                 fields=["user_id", "-id"],
                 condition=Q(state=State.SHOWN, kind="quote", chat_id__gt=NO_CHAT),
@@ -177,14 +178,15 @@ class Notification(models.Model):
                 condition=Q(kind__in=ADDRESSED_KINDS, chat_id__isnull=True),
                 name="notifications_unfiled",
             ),
-            # includes hidden rows, for a change of muted words
+            # includes hidden rows, which must be rechecked when muted words change
             models.Index(
                 fields=["user_id", "-id"],
                 condition=Q(kind__in=POST_KINDS),
                 name="notifications_of_posts",
             ),
-            # Only lists name the state. Without it, PostgreSQL would also choose this index for
-            # one actor's rows, and read all of a flooded recipient's held rows for each actor.
+            # Only the list queries filter on `state`. Without that condition, PostgreSQL would also
+            # choose this index for one actor's rows, and read all of a flooded recipient's held
+            # rows for each actor.
             models.Index(
                 fields=["user_id", "kind", "-id"],
                 condition=Q(held_state=State.SHOWN, state=State.DROPPED),
@@ -223,14 +225,17 @@ class Policy(models.Model):
 
 
 class Request(models.Model):
-    """An actor has notifications that the recipient's policy holds, and that are not hidden."""
+    """A notification request, which exists while an actor has held notifications.
+
+    Held notifications that are also hidden do not cause a request.
+    """
 
     # the id of the first of these notifications
     id = models.BigIntegerField(primary_key=True)
     user_id = models.BigIntegerField()
     actor_id = models.BigIntegerField()
-    # `accept` or `dismiss`, until that has happened to all of its notifications. `all` dismisses
-    # it together with the recipient's older requests.
+    # The recipient's decision, `accept` or `dismiss`, while it is being applied to the
+    # notifications. `all` dismisses this request and all older requests. Empty if undecided.
     answer = models.CharField(max_length=7, blank=True, db_default="")
 
     class Meta:
@@ -271,7 +276,10 @@ class AcceptedSender(models.Model):
 
 
 class ReadChat(models.Model):
-    """A recipient has read a chat. The notification of a message may be written after that."""
+    """A recipient's read position in a chat.
+
+    It is stored because a direct message may be read before its notification is written.
+    """
 
     id = models.BigAutoField(primary_key=True)
     user_id = models.BigIntegerField()
@@ -291,7 +299,7 @@ class ReadChat(models.Model):
 
 
 class PushKey(models.Model):
-    """The site's one VAPID key. Apps keep its public half, so it never changes."""
+    """The site's one VAPID key. Apps store the public key, so it must never change."""
 
     id = models.SmallIntegerField(primary_key=True)
     # a key on the curve P-256, as PEM
@@ -307,13 +315,13 @@ class Subscription(models.Model):
     It ends with its session.
     """
 
-    # Some apps read it as a number of 32 bits.
+    # This is a small id because some apps parse it as a 32-bit integer.
     id = models.AutoField(primary_key=True)
-    # with `epoch` and `family`, the session or the app's grant in accounts
+    # the next three fields identify the session or the app's grant in the accounts service
     user_id = models.BigIntegerField()
     epoch = models.IntegerField()
     family = models.CharField(max_length=64)
-    # The push service's URL for the device. An app may use one for several accounts.
+    # The push service's URL for the device. An app may use the same URL for several accounts.
     endpoint = models.TextField()
     # the device's public key and its secret (RFC 8291), in URL-safe Base64
     p256dh = models.TextField()
@@ -325,14 +333,15 @@ class Subscription(models.Model):
     policy = models.CharField(max_length=10)  # a `PushPolicy`
     # an app's token, encrypted; empty for a browser
     app_token = models.TextField(blank=True)
-    # the beginning of absolute URLs, for a site without `SITE_URL`
+    # the base for absolute URLs if `SITE_URL` is not set
     site = models.TextField()
-    # the time of the last push of each group that had one in the last minute, in seconds
+    # for throttling: maps each group that was pushed in the last minute to the Unix time of its
+    # push
     pushed_groups = models.JSONField(default=dict)
-    # the status with which the push service refused the last message; 0 if it did not
+    # the HTTP status with which the push service refused the last push; 0 if it was accepted
     refusal = models.SmallIntegerField(default=0)
     renewed_at = models.DateTimeField()
-    # the next time at which accounts is asked about the session
+    # when to ask the accounts service again whether the session is still active
     check_at = models.DateTimeField(db_index=True)
 
     class Meta:
@@ -351,7 +360,10 @@ class Subscription(models.Model):
 
 
 class Push(models.Model):
-    """A notification that waits to be sent to a device. Either of them may be gone by then."""
+    """A notification that waits to be sent to a device.
+
+    The notification or the subscription may be deleted before it is sent.
+    """
 
     id = models.BigAutoField(primary_key=True)
     subscription_id = models.IntegerField()

@@ -1,4 +1,4 @@
-"""This service's sections of an export."""
+"""The sections of a user's data export that come from the notifications service."""
 
 from collections.abc import Iterator, Sequence
 
@@ -9,7 +9,7 @@ from notifications.models import AcceptedSender, Policy, Subscription
 
 
 def _serialize_device(subscription: Subscription) -> Row:
-    """Omits the endpoint and the keys, which are the device's secrets."""
+    """Returns a device's export row, without its endpoint and keys, which are secret."""
     return {
         "device": "app" if subscription.app_token else "browser",
         "push_service": subscription.host,

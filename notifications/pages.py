@@ -22,7 +22,8 @@ from notifications.services import app_ids
 from operations.joined_lists import JoinedList
 
 _MAX_BATCH_SIZE = 300  # items in one query
-# Web processes of format 3 fail on a kind that they do not know.
+# The kind `report` is sent as `moderation`, because web processes of data format 3 fail on unknown
+# kinds.
 _REPORT_FIELDS = {"kind": "moderation", "about": "report"}
 
 
@@ -31,7 +32,7 @@ def read_page(
 ) -> Page[bytes]:
     """Returns the JSON of the next items. A page is short only at the end of the list.
 
-    Items that became invisible just now are left out, although their event is not handled yet.
+    Items that have just become invisible are left out, even if the worker has not hidden them yet.
     With `is_brief`, actors have only the fields of an author, which are cached.
     """
     positions = selectors.get_read_positions(user_id)
@@ -100,16 +101,19 @@ def _with_app_ids(received: Sequence[tuple[int, Item]]) -> list[tuple[int, Item]
 
 
 def _serialize_items(
-    items: Sequence[Item], user_id: int, read_up_to: int, is_brief: bool
+    items: Sequence[Item], user_id: int, read_up_to: int, with_brief_actors: bool
 ) -> dict[int, bytes]:
     """Returns the JSON by id, without items whose tweet or actors the user may not see."""
     tweet_ids = list(dict.fromkeys(item.tweet_id for item in items if item.tweet_id))
     entries = load(tweet_ids, viewer_id=user_id)
-    # Only the worker hides notifications for their words, so the list has all that count as unread.
+    # Muted words only fold tweets here. Hiding is left to the worker, which also updates the unread
+    # count, so the list always agrees with that count.
     entries = apply_filters(entries, "notifications", viewer_id=user_id, may_hide=False)
     tweets = {tweet.entry_id: tweet for tweet in entries}
     actor_ids = list(dict.fromkeys(id for item in items for id in item.actor_ids))
-    users = (serialize_authors if is_brief else serialize_people)(actor_ids, viewer_id=user_id)
+    users = (serialize_authors if with_brief_actors else serialize_people)(
+        actor_ids, viewer_id=user_id
+    )
     people = {int(user["id"]): user for user in users}
     json_by_id = {}
     for item in items:
@@ -142,5 +146,5 @@ def _serialize_item(
 
 @lru_cache(4096)
 def _format_created_at(id: int) -> str:
-    """Formats the id's time. It is memoized, because it takes as long as the rest of an item."""
+    """Formats the id's time. Memoized, since this takes half the time of serializing an item."""
     return format_time(created_at(id))

@@ -19,14 +19,16 @@ from notifications.models import ADDRESSED_KINDS, Policy, Rule, Verdict
 
 NEW_ACCOUNT_AGE = timedelta(days=30)
 
-# The other kinds follow from something that the recipient or a moderator did.
+# A policy applies only to these kinds. The others result from something that the recipient or a
+# moderator did.
 _POLICY_KINDS = (*ADDRESSED_KINDS, *REACTION_KINDS, "follow", "follow_request")
 
 _ACCEPTED_SQL = """
 WITH asked (user_id, actor_id) AS ({rows})
 SELECT user_id, actor_id FROM asked JOIN notifications_acceptedsender USING (user_id, actor_id)
 """
-# The recipient has sent the actor a direct message, of which the actor has a notification.
+# Selects the pairs in which the recipient has sent the actor a direct message, judging by the
+# actor's notifications.
 _WRITTEN_TO_SQL = """
 WITH asked (user_id, actor_id) AS ({rows})
 SELECT user_id, actor_id FROM asked WHERE (

@@ -1,4 +1,4 @@
-"""Reads of requests: the users whose notifications a recipient's policy holds."""
+"""Reads notification requests. Each represents a user whose notifications a policy holds."""
 
 from collections.abc import Sequence
 from typing import NamedTuple
@@ -25,7 +25,7 @@ _NEWEST_HELD_SQL = f"""(
     SELECT id, group_id FROM notifications_notification
     WHERE user_id = listed.user_id AND actor_id = listed.actor_id AND held_state = 0
     ORDER BY id DESC LIMIT {MAX_COUNT}
-) held"""  # noqa: S608 a number
+) held"""  # noqa: S608 no user input
 _WAITING_SQL = """(
     SELECT * FROM notifications_request
     WHERE user_id = %(user_id)s AND id < %(key)s AND answer = '' AND id > (
@@ -33,7 +33,7 @@ _WAITING_SQL = """(
         WHERE user_id = %(user_id)s AND answer > '' AND answer = 'all'
     ) ORDER BY id DESC LIMIT %(limit)s
 ) listed"""
-_COUNT_SQL = f"SELECT (SELECT count(*) FROM {_NEWEST_HELD_SQL}) FROM {_WAITING_SQL}"  # noqa: S608 our own text
+_COUNT_SQL = f"SELECT (SELECT count(*) FROM {_NEWEST_HELD_SQL}) FROM {_WAITING_SQL}"  # noqa: S608 no user input
 _LIST_SQL = f"""
 SELECT id, actor_id,
     (SELECT count(*) FROM {_NEWEST_HELD_SQL}),
@@ -43,13 +43,13 @@ SELECT id, actor_id,
         WHERE id = held.group_id AND kind IN ('mention', 'reply', 'quote')
     )) FROM {_NEWEST_HELD_SQL})
 FROM {_WAITING_SQL} ORDER BY id DESC
-"""  # noqa: S608 our own text
+"""  # noqa: S608 no user input
 
 
 class RequestRow(NamedTuple):
     id: int
     actor_id: int
-    num_held: int  # 0 if an older version has deleted them
+    num_held: int  # 0 if an older version has deleted the held notifications
     newest_id: int  # its newest notification
     tweet_id: int | None  # the actor's newest tweet that addresses the recipient
 

@@ -30,8 +30,8 @@ SELECT user_id,
     (SELECT 1 FROM notifications_subscription WHERE user_id = asked.user_id LIMIT 1)
 FROM asked
 """
-# The range keeps a prepared statement on the unique index. With three equalities, its plan may
-# read all of the recipient's groups of that kind. An open range would read deleted groups.
+# Comparing `user_id` with BETWEEN makes the prepared statement use the unique index. With `=`, its
+# plan may read all of the recipient's groups of that kind. An open range would read deleted groups.
 _FIND_GROUPS_SQL = """
 WITH asked (user_id, kind, subject_id) AS ({rows})
 SELECT *, (
@@ -58,7 +58,8 @@ JOIN notifications_group own ON own.id = stored.group_id
 WHERE stored.kind IN ('quote', 'edited', 'poll', 'follow_accepted')
 """
 
-# A counter of messages would be wrong after an older version has marked or deleted some.
+# Unread direct messages are counted on each read. A stored counter would become wrong whenever an
+# older version marked or deleted their notifications.
 _UNREAD_SQL = """
 SELECT user_id, num_unread, CASE WHEN num_unread = 0 THEN 0 ELSE (
     SELECT count(*) FROM notifications_notification
@@ -235,7 +236,8 @@ def get_read_positions(user_id: int) -> ReadPositions:
 
 def find_recipients_of_posts(user_ids: Collection[int]) -> list[int]:
     """Returns the users with a notification, shown or not, of a tweet that addresses them."""
-    posts = Notification.objects.filter(user_id=OuterRef("pk"), kind__in=POST_KINDS)  # has an index
+    # this condition matches a partial index
+    posts = Notification.objects.filter(user_id=OuterRef("pk"), kind__in=POST_KINDS)
     inboxes = Inbox.objects.filter(
         Exists(posts.filter(kind__in=ADDRESSED_KINDS)), user_id__in=user_ids
     )

@@ -1,4 +1,9 @@
-"""The operations for Mastodon's API. Their bounds and ids are app ids: see `services.app_ids`."""
+"""Internal operations on notifications, for the Mastodon API.
+
+They use notification ids and paging cursors in the shorter form that Mastodon clients need. The
+code calls this form an "app id", which is unrelated to the id of an OAuth app: see
+`services.app_ids`.
+"""
 
 from collections.abc import Sequence
 from functools import partial
@@ -83,7 +88,7 @@ def list_group(
 def count_unread_of_kinds(
     caller: SignedIn, kinds: str, limit: int, grouped: str = "false", actor_id: str | None = None
 ) -> Json:
-    """Counts among the newest `limit` notifications of these kinds."""
+    """Counts the unread notifications among the newest `limit` of these kinds."""
     read_up_to = selectors.get_read_positions(caller.viewer_id).read_up_to
     items = lists.list_items(caller.viewer_id, _select(kinds, grouped, actor_id), None, limit)
     return {"unread": sum(item.id > read_up_to and not item.marked_read for item in items)}
@@ -129,7 +134,7 @@ def _serialize_app_page(
     )
     seen_app_ids: dict[int, int | None] = {}
 
-    def remember(key: int | None, limit: int) -> Sequence[lists.Item]:
+    def find_and_record_app_ids(key: int | None, limit: int) -> Sequence[lists.Item]:
         items = find(key, limit)
         seen_app_ids.update((item.id, item.app_id) for item in items)
         return items
@@ -137,5 +142,7 @@ def _serialize_app_page(
     def to_app_id(id: int | None) -> int | None:
         return id and (seen_app_ids.get(id) or app_ids.last_app_id_up_to(user_id, id))
 
-    page = read_page(user_id, remember, bounds=id_bounds, limit=limit, is_brief=is_brief)
+    page = read_page(
+        user_id, find_and_record_app_ids, bounds=id_bounds, limit=limit, is_brief=is_brief
+    )
     return serialize_page(Page(page.items, to_app_id(page.next), to_app_id(page.previous)))

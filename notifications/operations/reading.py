@@ -89,8 +89,8 @@ def count_unread(caller: SignedIn, messages: Literal["true", "false"] = "true") 
 def mark_read(caller: SignedIn, up_to: str) -> Json:
     """Mark my notifications as read.
 
-    Marks all notifications up to an id. They stay read: a lower id than before changes nothing. The
-    response has the remaining unread count.
+    Marks all notifications up to an id. The read position never moves back, so a lower id than
+    before has no effect. The response has the remaining unread count.
     """
     last_id = require_id(up_to, "notification")
     return {"unread": services.mark_read(user_id=caller.viewer_id, up_to=last_id)}

@@ -52,7 +52,7 @@ def get_policy(caller: SignedIn) -> Json:
 def change_policy(caller: SignedIn, /, **verdicts: Verdict | None) -> Json:
     """Change my policy for notifications.
 
-    Rules that the body does not name stay as they are. The policy applies to later notifications.
+    Rules that the body omits keep their values. The policy applies only to future notifications.
     """
     return _serialize_policy(services.change_policy(user_id=caller.viewer_id, verdicts=verdicts))
 
@@ -109,7 +109,7 @@ def get_request(caller: SignedIn, request_id: str) -> Json:
 def accept_requests(caller: SignedIn, ids: Sequence[str]) -> Json:
     """Accept notification requests.
 
-    Their notifications join my list, and my policy does not apply to their users again.
+    The held notifications are added to your list, and their senders become exempt from your policy.
     """
     return {"answered": services.accept_requests(user_id=caller.viewer_id, ids=[*map(int, ids)])}
 
@@ -126,7 +126,8 @@ def accept_requests(caller: SignedIn, ids: Sequence[str]) -> Json:
 def dismiss_requests(caller: SignedIn, ids: Sequence[str]) -> Json:
     """Dismiss notification requests.
 
-    Their notifications are deleted. A later one from the same user causes a new request.
+    The held notifications are deleted. A later notification from the same user causes a new
+    request.
     """
     return {"answered": services.dismiss_requests(user_id=caller.viewer_id, ids=[*map(int, ids)])}
 

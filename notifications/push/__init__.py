@@ -1,1 +1,1 @@
-"""Web Push, apart from its writes, which are in `notifications.services`."""
+"""Web Push: keys, payloads and encryption. The database writes are in `notifications.services`."""

@@ -1,5 +1,6 @@
-"""Encrypts apps' tokens for storage. Each push has the token, by which iPhone apps find the
-account.
+"""Encrypts apps' access tokens for storage.
+
+The token must be recoverable because each push includes it: iPhone apps use it to find the account.
 """
 
 from base64 import urlsafe_b64encode
@@ -15,7 +16,7 @@ def encrypt(token: str) -> str:
 
 
 def decrypt(text: str) -> str | None:
-    """Returns none if `SECRET_KEY` has changed."""
+    """Decrypts a stored token. Returns None if `SECRET_KEY` has changed since it was stored."""
     try:
         return _cipher(settings.SECRET_KEY).decrypt(text).decode()
     except InvalidToken:

@@ -24,7 +24,7 @@ class PushEncryptor:
     def __init__(self, site_key: ec.EllipticCurvePrivateKey) -> None:
         self._site_key = site_key
         self._public_key = to_text(to_point(site_key.public_key()))
-        # Apple asks for a new token once an hour at most.
+        # Signed tokens are cached, because Apple asks senders to renew them at most once an hour.
         self._sign = lru_cache(1024)(self._sign_uncached)
 
     def encrypt(
@@ -49,8 +49,8 @@ class PushEncryptor:
             "Content-Encoding": encoding,
             "TTL": str(int(TTL.total_seconds())),
             "Urgency": "normal",
-            # A message replaces the one with its tag that still waits. The topic differs by
-            # device, so a push service cannot tell which devices have one owner.
+            # A push replaces any undelivered push with the same topic. The topic differs by
+            # device, so a push service cannot tell which devices have the same owner.
             "Topic": to_text(sha256(f"{subscription.auth} {tag}".encode()).digest()[:24]),
         }
         if subscription.is_standard:

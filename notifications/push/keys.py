@@ -21,5 +21,5 @@ def to_point(key: ec.EllipticCurvePublicKey) -> bytes:
 
 
 def from_point(point: bytes) -> ec.EllipticCurvePublicKey:
-    """Raises `ValueError` unless it is on the curve."""
+    """Decodes a public key. Raises `ValueError` if the point is not on the curve."""
     return ec.EllipticCurvePublicKey.from_encoded_point(ec.SECP256R1(), point)

@@ -26,7 +26,7 @@ _TITLES = {
     "report": "Moderators have handled your report",
 }
 _GROUP_MESSAGE_TITLE = "{name} wrote to your group"
-# These kinds have no sender, so none of their notifications replaces another.
+# These kinds do not have a sender, so each gets a unique tag and never replaces an earlier push.
 _KINDS_WITHOUT_SENDER = ("poll", "draft_failed", "moderation", "report")
 _ATTACHMENTS = {"image": "An image", "video": "A video", "gif": "A GIF"}
 _PAGES = {
@@ -101,7 +101,10 @@ def _find_title(notification: Json) -> str:
 
 
 def _preview(tweet: Json) -> str:
-    """Returns only the text that pages show unfolded, because a lock screen cannot fold text."""
+    """Returns a tweet's text for a push, omitting anything that is behind a warning.
+
+    A lock screen cannot hide text until the reader asks for it.
+    """
     if tweet.get("filtered"):
         return ""
     if tweet["content_warning"]:

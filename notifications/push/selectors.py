@@ -11,8 +11,8 @@ from grpc_services.clients import sessions
 from grpc_services.clients.sessions import Session
 from notifications.models import Subscription
 
-# Pages renew their subscription. One that is not renewed ends a day before its session expires,
-# which is also when accounts would forget a log-out.
+# The web pages renew a browser's subscription. Without renewal, it ends a day before its session
+# expires, because from then on the accounts service could not tell whether the user had logged out.
 BROWSER_LIFETIME: timedelta = settings.SIMPLE_JWT["REFRESH_TOKEN_LIFETIME"] - timedelta(days=1)
 
 

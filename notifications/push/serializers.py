@@ -35,7 +35,7 @@ class SubscriptionBody(ChoicesBody):
     app_token = TextField(required=False, max_length=100)
 
     def validate_endpoint(self, text: str) -> str:
-        """Runs the checks that need no DNS lookup. `common.outgoing` has the real guard."""
+        """Checks the URL without a DNS lookup. `common.outgoing` does the full SSRF check later."""
         try:
             url = urlsplit(text if _HTTPS_URL_PATTERN.fullmatch(text) else "")
             host, port = url.hostname, url.port or _HTTPS_PORT
@@ -44,7 +44,7 @@ class SubscriptionBody(ChoicesBody):
         if not host:
             raise ValidationError("must be an HTTPS URL without a user name or a fragment")
         is_reachable = port == _HTTPS_PORT or bool(settings.OUTGOING_ALLOW)
-        with suppress(ValueError):  # the host is a name
+        with suppress(ValueError):  # raised if the host is not an IP address
             is_reachable = may_connect(host, port)
         if not is_reachable:
             raise ValidationError("must be at a public address, on port 443")

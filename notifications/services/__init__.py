@@ -1,4 +1,4 @@
-"""Every write of notifications."""
+"""All database writes of the notifications service."""
 
 from notifications.services.chats import file_in_chats, mark_chat_read
 from notifications.services.pruning import prune_notifications, prune_read_chats

@@ -1,11 +1,14 @@
-"""The ids of notifications for Mastodon's apps, which read them as JavaScript numbers.
+"""Shorter notification ids for Mastodon apps, which parse ids as JavaScript numbers.
 
-An *app id* is the milliseconds of the notification's id times 4,096, plus its place among the
-recipient's notifications of that millisecond. It stays below 2**53 until 2089. Both ids have the
-same order, and the rows of one millisecond translate between them, so app ids need no index.
+Such an id is called an *app id*. It is unrelated to the id of an OAuth app. Its value is the
+millisecond timestamp in the notification's id times 4,096, plus the notification's position among
+the recipient's notifications of that millisecond. It stays below 2**53 until 2089. Both kinds of id
+sort in the same order. Converting between them only requires reading the rows of one millisecond,
+so app ids do not need an index.
 
-Older versions write no app id. Such a row gets one when it is first read. It never precedes a row
-of its millisecond that has one, because each write of this version begins a new millisecond.
+Older versions do not write app ids, so their rows get an app id when they are first read. Within a
+millisecond, such a row never precedes a row that already has an app id, because each write by this
+version starts in a new millisecond.
 """
 
 from collections.abc import Collection, Iterable
@@ -32,7 +35,7 @@ FROM change WHERE notifications_notification.id = change.id
 
 
 def next_app_id(id: int, *, previous: int) -> int:
-    """Returns the app id that follows `previous`, the recipient's last.
+    """Returns the app id for the notification `id`, above the recipient's `previous` app id.
 
     A write has at most 1,000 rows, so they fit into one millisecond.
     """
@@ -64,7 +67,7 @@ def assign_missing(notifications: Iterable[tuple[int, int]]) -> dict[int, int]:
     return app_ids
 
 
-# The next three functions take an app id, or a notification's own id, which apps may have kept.
+# The next three functions accept an app id, or a full notification id that an app may have stored.
 
 
 def find_id(user_id: int, app_id: int) -> int | None:
@@ -95,8 +98,9 @@ def last_app_id_up_to(user_id: int, id: int) -> int:
 
 
 def _find_bound(user_id: int, app_id: int, *, lowest: int) -> int:
-    """Returns the first id in the millisecond of `app_id` whose app id is at least `lowest`, or
-    else the end of that millisecond.
+    """Returns the first id in the millisecond of `app_id` whose app id is at least `lowest`.
+
+    If there is no such notification, it returns the first id of the next millisecond.
     """
     millisecond = app_id >> _PLACE_BITS
     rows = _read_millisecond(user_id, millisecond)

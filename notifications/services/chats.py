@@ -1,4 +1,4 @@
-"""The notifications of direct messages, which are read in their chats."""
+"""Marks the notifications of direct messages as read when their chat is read."""
 
 from django.db.models.functions import Greatest
 
@@ -10,12 +10,15 @@ from notifications.expected import BATCH_SIZE, find_chat_ids
 from notifications.models import ReadChat
 from notifications.services.writing import Changes, create_inboxes
 
-# This limits one call of `file_in_chats`.
+# The maximum number of batches per call of `file_in_chats`.
 _MAX_BATCHES = 10
 
 
 def mark_chat_read(*, user_id: int, chat_id: int, up_to: int) -> None:
-    """Marks the notifications of messages up to `up_to` as read, even if they are written later."""
+    """Marks the notifications of the chat's messages up to `up_to` as read.
+
+    The position is stored, so it also applies to notifications that are written later.
+    """
     create_inboxes([user_id])
     with atomic("notifications"):
         if not Changes([user_id]).inboxes:  # the account is deleted
@@ -35,9 +38,10 @@ def mark_chat_read(*, user_id: int, chat_id: int, up_to: int) -> None:
 
 @periodic.when(lambda now: selectors.unfiled())
 def file_in_chats(user_id: int | None = None) -> None:
-    """Stores the chats of some notifications that older versions wrote, for this user or any.
+    """Backfills `chat_id` in notifications from older versions, for one user or for all.
 
-    The relay calls it for the rest. Until then, such a notification counts as that of a tweet.
+    One call handles a limited number, and the relay calls it again for the rest. Until then, a
+    direct message's notification is treated like the notification of an ordinary tweet.
     """
     for _ in range(_MAX_BATCHES):
         keys = selectors.find_unfiled(user_id=user_id, limit=BATCH_SIZE)
@@ -48,7 +52,7 @@ def file_in_chats(user_id: int | None = None) -> None:
         with atomic("notifications"):
             changes = Changes({key.user_id for key in keys})
             rows = selectors.find_rows(keys, selectors.find_groups(keys))
-            # A worker may have filed some meanwhile, with a newer response from tweets.
+            # Skip the rows that a worker has updated in the meantime, because its data is newer.
             changes.set_chat_ids(
                 {key: row for key, row in rows.items() if row.chat_id is None}, chat_ids
             )

@@ -1,6 +1,6 @@
-"""Adds one plain notification by one statement, where `writing.Changes` takes nine round trips.
+"""Adds a single notification in one statement, where `writing.Changes` needs nine round trips.
 
-On a small site, most batches have one message.
+On a small site, the worker usually handles one event at a time, so this is the common case.
 """
 
 from django.db import IntegrityError, connections
@@ -13,8 +13,9 @@ from notifications.models import State
 from notifications.services.app_ids import next_app_id
 
 # Each CTE reads the one before it, so the inbox is locked first. The subqueries may miss a
-# notification that was committed during the wait for that lock; its constraint then rolls
-# everything back. `selectors._FIND_GROUPS_SQL` explains the range.
+# notification that was committed during the wait for that lock; the unique constraint then rolls
+# everything back. `selectors._FIND_GROUPS_SQL` explains why `user_id` is compared with BETWEEN
+# instead of `=`.
 _ADD_SQL = """
 WITH inbox AS (
     UPDATE notifications_inbox
@@ -28,7 +29,7 @@ WITH inbox AS (
         ))
     ) IS NULL
     RETURNING user_id
-), own AS (
+), upserted_group AS (
     INSERT INTO notifications_group (user_id, kind, subject_id, num_shown, newest_id)
     SELECT user_id, %(kind)s, %(subject_id)s, 1, %(id)s FROM inbox
     ON CONFLICT (subject_id, user_id, kind)
@@ -37,16 +38,18 @@ WITH inbox AS (
 )
 INSERT INTO notifications_notification
     (id, app_id, group_id, actor_id, state, chat_id, user_id, kind)
-SELECT %(id)s, %(app_id)s, id, %(actor_id)s, 0, NULLIF(%(chat_id)s, -1), user_id, kind FROM own
+SELECT %(id)s, %(app_id)s, id, %(actor_id)s, 0, NULLIF(%(chat_id)s, -1), user_id, kind
+FROM upserted_group
 RETURNING id
 """
 
 
 def add_if_plain(key: Key, expected: Expected) -> bool:
-    """Returns False and changes nothing unless the notification is new, shown and in no chat.
+    """Inserts the notification if it needs no special handling, and returns whether it did.
 
-    Its recipient must have an inbox, no policy, no device, and no notification of this millisecond
-    or a later one. The database must be PostgreSQL.
+    The notification must be new, shown, and not about a direct message. Its recipient must have an
+    `Inbox` row, and must not have a notification policy, a push subscription, or another
+    notification from this millisecond or later. The database must be PostgreSQL.
     """
     if expected.states.get(key) != State.SHOWN or expected.chat_ids.get(key):
         return False

@@ -31,7 +31,7 @@ def prune_notifications() -> int:
 
 
 def prune_read_chats() -> int:
-    """Deletes a batch of marks whose messages are older than `RETENTION`. Returns their number."""
+    """Deletes a batch of chat read positions older than `RETENTION`. Returns their number."""
     return prune(
         ReadChat.objects.filter(up_to__lt=first_id_at(timezone.now() - RETENTION)), by="up_to"
     )

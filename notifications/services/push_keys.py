@@ -1,4 +1,4 @@
-"""The key by which push services know this site (RFC 8292)."""
+"""The VAPID key that identifies this site to push services (RFC 8292)."""
 
 from base64 import urlsafe_b64encode
 

@@ -18,9 +18,10 @@ from notifications.expected import Key
 from notifications.models import Push, Subscription
 
 LEASE_DURATION = timedelta(seconds=30)
-# The waits after failed attempts. The push is dropped if the attempt after the last one fails.
+# The delay before each retry. The push is dropped if the last retry fails, too.
 RETRY_DELAYS = tuple(timedelta(minutes=minutes) for minutes in (0.25, 1, 5, 30, 120))
-# These limits apply per worker, so that devices and services that hang leave room for others.
+# The maximum number of concurrent requests per device, user and push service in one worker. This
+# keeps unresponsive devices and services from using up all slots.
 MAX_RUNNING = {"subscription_id": 4, "user_id": 16, "host": 200}
 
 # These kinds push at most once a minute per group, and for at most `_MAX_GROUPS` groups a minute.
@@ -44,7 +45,7 @@ _DELETE_SQL = "DELETE FROM notifications_push WHERE id IN ({rows})"
 
 
 class Devices(NamedTuple):
-    """The facts from before a transaction that decide which of its notifications are pushed."""
+    """The data that decides which notifications are pushed. It is read before the transaction."""
 
     user_ids: Set[int] = frozenset()  # the recipients who have a subscription
     relations: Mapping[Pair, Relation] = {}  # only for recipients whose policy needs them

@@ -60,7 +60,7 @@ class Sender:
         return not self._requests
 
     def run(self) -> None:
-        """Returns when no push is due and no response has come."""
+        """Sends due pushes until none is due and no response has arrived, or time runs out."""
         until = time.monotonic() + _RUN_SECONDS
         while time.monotonic() < until:
             pushes = self._lease()
@@ -79,7 +79,11 @@ class Sender:
         )
 
     def _start(self, pushes: Sequence[Push]) -> list[Future[outgoing.Response]]:
-        """Finishes each step for all pushes, so the client's thread seldom competes for the GIL."""
+        """Prepares and encrypts the pushes, and starts their requests.
+
+        Each step is done for the whole batch before the next step begins, so that the HTTP client's
+        thread seldom competes for the GIL.
+        """
         messages = list(_prepare(pushes)) if pushes and settings.PUSH else []
         posts = [
             outgoing.Post(
@@ -150,7 +154,7 @@ def _find_muted(pushes: Sequence[Push], notifications: Mapping[int, Json]) -> se
 
 
 def _find_from_hidden(pushes: Sequence[Push], notifications: Mapping[int, Json]) -> set[int]:
-    """Returns the ids of pushes from an account that moderators hide to its non-followers."""
+    """Returns the ids of pushes from limited or hidden senders whom the user does not follow."""
     pairs = {
         push.id: (push.user_id, sender_id)
         for push in pushes
@@ -170,7 +174,10 @@ def _find_from_hidden(pushes: Sequence[Push], notifications: Mapping[int, Json])
 
 
 def _write_payload(notification: Json, subscription: Subscription) -> bytes | None:
-    """Returns None if the app's token is lost. An app without a subscription subscribes again."""
+    """Returns the payload for the device, or None if the app's token cannot be decrypted.
+
+    The caller then deletes the subscription, which makes the app subscribe again.
+    """
     if not subscription.app_token:
         return payloads.for_browser(notification, subscription)
     token = app_tokens.decrypt(subscription.app_token)
@@ -178,7 +185,7 @@ def _write_payload(notification: Json, subscription: Subscription) -> bytes | No
 
 
 def _store_result(request: _Request, future: Future[outgoing.Response]) -> str:
-    """Stores the effects of the response. Returns the result, as the metric names it."""
+    """Stores the effects of the response. Returns the result's label for the `PUSHES` metric."""
     push, subscription = request
     try:
         status, headers = future.result()

@@ -20,7 +20,11 @@ def send_pushes() -> None:
 
 @cache
 def _sender() -> "Sender":
-    """Imports lazily, because aiohttp would slow the start of a site that has no subscriptions."""
+    """Returns the process's sender.
+
+    The imports are lazy, because loading aiohttp would slow the start of sites without
+    subscriptions.
+    """
     from common.outgoing import Client
     from notifications.services.push_sender import Sender
 

@@ -88,7 +88,7 @@ def drop_older(*, user_id: int, group_id: int, before_id: int) -> None:
 
 
 def _drop_newest(user_id: int, notifications: QuerySet[Notification]) -> int:
-    """Drops a batch of one group's notifications, and publishes a message for the rest.
+    """Drops a batch of one group's notifications, and publishes an event for the rest.
 
     Returns the number of dropped rows.
     """

@@ -1,7 +1,8 @@
 """Changes a recipient's policy, and accepts or dismisses the requests that it causes.
 
-A decision is stored in its request first. One batch of the notifications follows at once, and the
-relay handles the rest, so a decision on thousands takes no longer than a decision on a few.
+A decision is first stored in the `Request` row. It is applied to one batch of notifications
+immediately, and the relay handles the rest. So the response time does not depend on how many
+notifications are held.
 """
 
 from collections.abc import Collection, Mapping
@@ -20,12 +21,12 @@ from notifications.services.writing import Changes, create_inboxes
 
 # The number of requests, and of notifications, that one transaction finishes.
 BATCH_SIZE = 500
-# This limits one call of `finish_requests`.
+# The maximum number of batches per call of `finish_requests`.
 _MAX_BATCHES = 20
 
 
 def change_policy(*, user_id: int, verdicts: Mapping[str, object]) -> Policy:
-    """Keeps the rules that `verdicts` does not name."""
+    """Updates the user's policy. Rules that are not in `verdicts` keep their values."""
     create_inboxes([user_id])
     with atomic("notifications"):
         if not Inbox.objects.lock([user_id]):

@@ -1,7 +1,7 @@
 """Changes that concern many notifications.
 
-A message handles a slice of a thousand, and the next message continues. So other events do not wait
-for a large account, and a crash repeats little work.
+Each queue message handles a slice of 1,000 notifications, and publishes a message for the next
+slice. So other events do not wait for a large account, and a crash repeats little work.
 """
 
 from collections.abc import Collection, Sequence
@@ -29,7 +29,7 @@ from notifications.models import (
 from notifications.selectors import read_rows
 from notifications.services.writing import Changes, refresh
 
-# The number of notifications that one message changes.
+# The number of notifications that one queue message changes.
 SLICE_SIZE = BATCH_SIZE
 
 
@@ -83,7 +83,7 @@ def delete_received(user_id: int) -> None:
         changes.delete(batch)
         changes.save()
         if len(batch) < SLICE_SIZE:
-            Group.objects.filter(id__in=group_ids).delete()  # any that had no notification
+            Group.objects.filter(id__in=group_ids).delete()  # groups that were already empty
             if len(group_ids) < SLICE_SIZE:
                 AcceptedSender.objects.filter(actor_id=user_id).delete()
                 for model in (AcceptedSender, Request, Policy, ReadChat, Inbox):
@@ -117,7 +117,10 @@ def notify_of_edit(tweet_id: int, *, before_id: int, mentioned_ids: Collection[i
 def notify_of_poll(
     tweet_id: int, *, author_id: int, after_id: int = 0, is_reset: bool = False
 ) -> None:
-    """Notifies the voters above `after_id` of a poll's reset, or them and the author of its end."""
+    """Notifies the voters above `after_id` that a poll has ended or was reset.
+
+    If it has ended, the first slice also notifies its author.
+    """
     kind: Kind = "edited" if is_reset else "poll"
     page = tweets.get_voter_ids(tweet_id, after_id=after_id, were_reset=is_reset)
     user_ids = page.items if after_id or is_reset else [author_id, *page.items]

@@ -1,4 +1,4 @@
-"""Devices subscribe to a recipient's notifications. Each session has one subscription at most."""
+"""Writes push subscriptions. Each session has at most one subscription."""
 
 from collections.abc import Collection
 from datetime import timedelta
@@ -35,8 +35,8 @@ def subscribe(
 ) -> Subscription:
     """Replaces the session's subscription.
 
-    A browser has one user at a time, so its subscription also replaces that of an earlier session.
-    An app may have several accounts behind one endpoint.
+    A browser has one user at a time, so its subscription also replaces any earlier session's
+    subscription with the same endpoint. An app may have several accounts behind one endpoint.
     """
     if not settings.PUSH:
         raise NotFound("this site sends no push notifications")
@@ -85,7 +85,10 @@ def unsubscribe(session: Session) -> None:
 
 @periodic.when(lambda now: Subscription.objects.filter(check_at__lte=now).order_by("check_at"))
 def check_subscriptions() -> None:
-    """Deletes the subscriptions of ended sessions. The sender does so only when it has a push."""
+    """Deletes the subscriptions of ended sessions.
+
+    The sender also does this, but only for subscriptions that get a push.
+    """
     now = timezone.now()
     due_rows = Subscription.objects.filter(check_at__lte=now)
     if batch := list(due_rows.order_by("check_at")[:_BATCH_SIZE]):

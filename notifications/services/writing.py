@@ -27,7 +27,7 @@ from notifications.services.app_ids import end_of_millisecond, next_app_id
 from notifications.services.fast_path import add_if_plain
 from notifications.services.push_queue import find_devices, queue_pushes
 
-# -1 stands for null, because PostgreSQL finds no type for a column of nulls.
+# -1 stands for null, because PostgreSQL cannot infer the type of a column of nulls.
 _INSERT_SQL = """
 WITH new (id, app_id, group_id, actor_id, state, held_state, chat_id) AS ({rows})
 INSERT INTO notifications_notification
@@ -69,22 +69,22 @@ WITH pair (user_id, actor_id) AS ({{rows}})
 INSERT INTO notifications_request (id, user_id, actor_id)
 SELECT * FROM (SELECT {_OLDEST_HELD_SQL} id, user_id, actor_id FROM pair) found
 WHERE id IS NOT NULL ON CONFLICT DO NOTHING
-"""  # noqa: S608 our own text
+"""  # noqa: S608 no user input
 _DELETE_REQUESTS_SQL = f"""
 WITH pair (user_id, actor_id) AS ({{rows}})
 DELETE FROM notifications_request WHERE answer = '' AND id IN (
     SELECT id FROM pair JOIN notifications_request USING (user_id, actor_id)
     WHERE {_OLDEST_HELD_SQL} IS NULL
 )
-"""  # noqa: S608 our own text
+"""  # noqa: S608 no user input
 
 
 def refresh(keys: Iterable[Key], *, dropped: Collection[Key] = (), is_repair: bool = False) -> None:
     """Creates, changes and deletes these notifications to match the other services' state.
 
-    It reads that state again after each write. So a change that the first read missed is in the
-    next read, or its own event is handled after the write and finds the rows. The keys in `dropped`
-    are stored but never shown. A repair pushes nothing to devices.
+    It reads that state again after each write. A concurrent change is therefore never lost: either
+    the next read sees it, or its own event is handled after the write and corrects the rows. The
+    keys in `dropped` are stored but never shown. With `is_repair`, nothing is pushed to devices.
     """
     by_recipient = sorted(dict.fromkeys(keys), key=lambda key: key.user_id)
     for batch in batched(by_recipient, BATCH_SIZE):
@@ -107,9 +107,9 @@ def _write(
     chat_ids: Mapping[Key, int],
     is_repair: bool,
 ) -> set[Key]:
-    """Sets each notification's state, and deletes those without one. Dropped rows stay dropped.
+    """Sets each notification's state, and deletes the notifications missing from `states`.
 
-    Returns the new notifications that a policy holds or drops.
+    Dropped rows stay dropped. Returns the new notifications that a policy holds or drops.
     """
     recipients = find_recipients(states)
     if recipients.without_inbox:
@@ -148,9 +148,10 @@ def update_requests(pairs: Collection[Pair]) -> None:
 
 
 def create_inboxes(user_ids: Collection[int]) -> None:
-    """Creates the missing inboxes of existing accounts. Without one, a user gets nothing.
+    """Creates the missing inboxes of existing accounts. Notifications require an inbox.
 
-    It runs in its own transaction, so that a writer holds no new row while it waits for locks.
+    It runs in its own transaction, so that a writer does not hold an uncommitted inbox row while it
+    waits for locks.
     """
     existing = Inbox.objects.filter(user_id__in=user_ids).values_list("user_id", flat=True)
     missing = set(user_ids).difference(existing)
@@ -164,7 +165,7 @@ class Changes:
     def __init__(self, user_ids: Collection[int]) -> None:
         self.inboxes = Inbox.objects.lock(user_ids)
         self.new_ids: dict[Key, int] = {}  # the inserted notifications that are shown
-        self._shown_deltas: Counter[int] = Counter()  # how many more are shown, by group
+        self._shown_deltas: Counter[int] = Counter()  # the change of `num_shown`, by group
         # recipients and actors whose held notifications changed
         self._held_pairs: set[Pair] = set()
 
@@ -175,7 +176,7 @@ class Changes:
         chat_ids: Mapping[Key, int],
         verdicts: Mapping[Key, Verdict],
     ) -> dict[Key, Row]:
-        """Creates the notifications that do not exist, and returns the others.
+        """Creates the notifications that do not exist, and returns those that already do.
 
         Each recipient's notifications get ascending ids.
         """
@@ -233,7 +234,7 @@ class Changes:
             self._count(row, (state == State.SHOWN) - (row.state == State.SHOWN))
 
     def release(self, held_rows: Collection[Row]) -> None:
-        """Gives held notifications their state. They keep their ids, and so their places."""
+        """Moves held notifications to their `held_state`. They keep their ids and their order."""
         rows = Notification.objects.filter(id__in=[row.id for row in held_rows])
         rows.update(state=F("held_state"), held_state=None)
         for row in held_rows:
@@ -253,7 +254,7 @@ class Changes:
         groups.exclude(Exists(remaining_rows)).delete()
 
     def set_chat_ids(self, rows: Mapping[Key, Row], chat_ids: Mapping[Key, int]) -> None:
-        """Stores the rows' chats. An edit of its mentions moves a message to another chat."""
+        """Stores the rows' chats. Editing a direct message's mentions can change its chat."""
         updates = [
             (row.id, chat_ids[key]) for key, row in rows.items() if row.chat_id != chat_ids.get(key)
         ]
@@ -287,7 +288,7 @@ class Changes:
     def _draw_ids(self, keys: Collection[Key]) -> dict[Key, tuple[int, int]]:
         """Returns an id and an app id per key. Each recipient starts in an unused millisecond."""
         ids = {}
-        app_ids: dict[int, int] = {}  # the last of each recipient
+        app_ids: dict[int, int] = {}  # each recipient's latest app id
         for key, id in zip(keys, new_ids(len(keys)), strict=True):
             inbox, previous = self.inboxes[key.user_id], app_ids.get(key.user_id, 0)
             last_used_id = inbox.newest_id if previous else end_of_millisecond(inbox.newest_id)
