@@ -1,6 +1,7 @@
 """The triggers that make the log append-only.
 
-SQLite drops a table's triggers when a migration rebuilds it: such a migration calls `protect`.
+SQLite drops a table's triggers when a migration rebuilds it, so such a migration must call
+`protect` again.
 """
 
 from django.db.backends.base.base import BaseDatabaseWrapper

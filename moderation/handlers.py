@@ -1,4 +1,4 @@
-"""The queue `moderation` logs staff's actions, alerts moderators, and forgets deleted accounts."""
+"""Event handlers that log staff actions, alert moderators, and clean up after deleted accounts."""
 
 from collections.abc import Sequence
 

@@ -37,7 +37,7 @@ class Kind(models.TextChoices):
 
 TWEET_KINDS = (Kind.SENSITIVE, Kind.REMOVE, Kind.REMOVE_PREVIEW)
 IRREVERSIBLE_KINDS = (Kind.REMOVE, Kind.REMOVE_MEDIA)
-ACCOUNT_KINDS = (Kind.LIMIT, Kind.SUSPEND)  # these may have an end
+ACCOUNT_KINDS = (Kind.LIMIT, Kind.SUSPEND)  # these can be temporary
 # The actions whose appeal waits for a moderator.
 OPEN_APPEAL = Q(answered_at__isnull=False, upheld_at=None, undone_at=None)
 
@@ -45,7 +45,7 @@ OPEN_APPEAL = Q(answered_at__isnull=False, upheld_at=None, undone_at=None)
 class Case(models.Model):
     """A user who was reported or moderated: one row of the queue."""
 
-    # the user's id in accounts; no foreign key crosses services
+    # the user's id in the accounts service; no foreign key crosses services
     id = models.BigIntegerField(primary_key=True)
     username = models.CharField(max_length=30, db_index=True)
     # the account is deleted; the case is deleted with its last report
@@ -86,7 +86,7 @@ class Action(Dated):
     """A moderator's decision. The affected user can read it, unless it is a dismissal."""
 
     case = models.ForeignKey(Case, models.CASCADE, related_name="actions")
-    # a username, shown to staff only
+    # the moderator's username, shown to staff only
     moderator = models.CharField(max_length=30)
     kind = models.CharField(max_length=16, choices=Kind)
     reason = models.CharField(max_length=16, choices=Reason, default=Reason.OTHER)
@@ -98,10 +98,10 @@ class Action(Dated):
     # for a removal of previews: the links that it bans, see `grpc_services.link_previews.key_of`
     link_keys = models.JSONField(null=True)
     undone_at = models.DateTimeField(null=True)
-    # when a suspension or a limit ends by itself, and whether accounts has lifted it
+    # when a suspension or a limit expires, and whether the accounts service has lifted it since
     ends_at = models.DateTimeField(null=True)
     has_ended = models.BooleanField(default=False, db_default=False)
-    # set until accounts or tweets has this state: see `services.enforcing`
+    # set until the other services have applied the action or its reversal: see `services.enforcing`
     due_at = models.DateTimeField(null=True, db_index=True)
 
     # the affected user's appeal; there is at most one
@@ -109,7 +109,7 @@ class Action(Dated):
     answered_at = models.DateTimeField(null=True)
     # when a moderator read the appeal and kept the action
     upheld_at = models.DateTimeField(null=True)
-    # the sentence with which a moderator granted or refused the appeal
+    # the moderator's explanation for granting or refusing the appeal
     response = models.TextField(default="", db_default="")
 
     class Meta:
@@ -140,7 +140,7 @@ class Action(Dated):
 
 class Report(Dated):
     case = models.ForeignKey(Case, models.CASCADE, related_name="reports")
-    # the reporter's id in accounts; null after the deletion of that account
+    # the reporter's id in the accounts service; null after the deletion of that account
     reporter_id = models.BigIntegerField(null=True)
     reason = models.CharField(max_length=16, choices=Reason)
     text = models.TextField(default="")
@@ -175,11 +175,11 @@ class Snapshot(models.Model):
     # null for the profile
     tweet_id = models.BigIntegerField(null=True)
     text = models.TextField()
-    # The tweet is a direct message, so naming it to its author reveals the reporter.
+    # True for a direct message. Telling its author that it was reported would reveal the reporter.
     is_message = models.BooleanField(default=False, db_default=False)
     # the id, kind and alt text of each attachment
     pictures = models.JSONField(default=list)
-    # These two are null for the profile, and in copies of format 3.
+    # The next two fields are null for a profile, and in snapshots from data format 3.
     posted_at = models.DateTimeField(null=True)
     # the tweets that it replies to and quotes: see `services.copying`
     context = models.JSONField(null=True)
@@ -191,7 +191,7 @@ class Snapshot(models.Model):
 
 
 class ReportedMedia(models.Model):
-    """A report shows an upload, so media keeps its files."""
+    """Records that a report includes an upload, so that the media service keeps its files."""
 
     report = models.ForeignKey(Report, models.CASCADE, related_name="+")
     media_id = models.BigIntegerField(db_index=True)
@@ -212,13 +212,14 @@ class Note(Dated):
 
 
 class LogEntry(Dated):
-    """A step of a moderator. Triggers refuse every change (`moderation.append_only`).
+    """A record of something that a moderator did. `moderation.append_only` makes it immutable.
 
-    It outlives accounts and reports, so it has no name or text of reported or reporting users.
+    It outlives accounts and reports, so it must not contain the names or texts of reported or
+    reporting users.
     """
 
     moderator = models.CharField(max_length=30, db_index=True)
-    # the affected user's id in accounts; 0 for a step on the trends
+    # the affected user's id in the accounts service; 0 for a change to the trends
     user_id = models.BigIntegerField(db_index=True)
     # a `Kind`, or undo, uphold, grant, restore, note, open_messages, hide_trend, show_trend
     step = models.CharField(max_length=16)

@@ -1,4 +1,4 @@
-"""Reports, and moderators' actions as people see them: see `operations.declaring`."""
+"""Operations for sending reports, and for reading and appealing moderators' actions."""
 
 from collections.abc import Sequence
 
@@ -49,8 +49,9 @@ def report(
 ) -> Json:
     """Report a user to the moderators.
 
-    They get a copy of the profile and the tweets. The user never learns who reported. After a block
-    in either direction, you can still report the user's public tweets, and those that address you.
+    The moderators get a copy of the profile and the tweets. The user never learns who reported
+    them. After a block in either direction, you can still report the user's public tweets, and
+    those that address you.
     """
     row = reporting.report(
         reporter_id=caller.viewer_id,

@@ -7,12 +7,12 @@ from common.errors import Forbidden, Invalid
 from common.permissions import Decision, Rule, may_moderate
 from moderation.models import Kind
 
-# Actions that the admin offers to staff, by model. Staff need Django's permission for it, too.
+# Actions that the admin offers to staff, by model. Each also requires the Django permission.
 STAFF_MAY: Mapping[str, Container[str]] = {
     "case": {"view", "change"},
     "logentry": {"view"},
 }
-# The admin's other pages ask for the same permissions.
+# These actions require the same Django permissions as their equivalents elsewhere in the admin.
 _REQUIRED_PERMISSIONS: Mapping[str, str] = {
     Kind.SUSPEND: "accounts.change_user",
     Kind.REMOVE: "tweets.delete_tweet",
@@ -37,7 +37,10 @@ def report(*, reporter_id: int, user_id: int) -> Decision:
 
 @Rule
 def read_case(moderator: Moderator, *, user_id: int) -> Decision:
-    """Lets only a superuser read their own case, because a small site has nobody else."""
+    """Keeps moderators from reading their own case.
+
+    Superusers are exempt, because a small site may have nobody else to handle it.
+    """
     return moderator.id != user_id or moderator.is_superuser
 
 

@@ -16,7 +16,7 @@ _PERMISSIONS = {
 
 
 def create_group(using: str) -> None:
-    """Runs after migrations. An existing group of this name keeps its permissions."""
+    """Creates the moderators' group after migrations. An existing group is left unchanged."""
     if using != alias("accounts"):
         return
     with atomic("accounts"):

@@ -22,7 +22,7 @@ _MAX_COUNT = 1000
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Evidence:
-    """Equal snapshots of several reports, or a tweet that nobody has reported."""
+    """A snapshot with the number of reports that contain it, or a copy of an unreported tweet."""
 
     tweet_id: int | None
     text: str
@@ -43,8 +43,9 @@ SNAPSHOT_FIELDS = ("tweet_id", "text", "is_message", "pictures", "posted_at", "c
 
 
 def actions_visible_to(user_id: int) -> QuerySet[Action]:
-    """Selects the actions that the user may read. A dismissal would reveal that somebody
-    reported.
+    """Selects the actions that the user may read.
+
+    Dismissals are excluded, because they would reveal that the user was reported.
     """
     return Action.objects.filter(case=user_id).exclude(kind=Kind.DISMISS)
 
@@ -86,7 +87,7 @@ def find_reported_media(media_ids: Collection[int]) -> set[int]:
 
 
 def _serialize_report(report: Report) -> Row:
-    """Omits its outcome and its copies of texts, which are for moderators."""
+    """Returns a report's export row, without the outcome and snapshots, which are for staff."""
     tweet_ids = [snapshot.tweet_id for snapshot in report.snapshots.all()]
     return serialize_shape(REPORT, report) | {
         "user_id": str(report.case_id),

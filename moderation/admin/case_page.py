@@ -27,10 +27,10 @@ def respond(request: HttpRequest, object_id: str, context: dict[str, Any]) -> Ht
     The query parameter `tweet` preselects a tweet.
     """
     user_id, loaded_at_id = parse_id(object_id) or 0, new_id()
-    standing = enforcement.get_standings([user_id]).get(user_id)
+    account_status = enforcement.get_standings([user_id]).get(user_id)
     case = Case.objects.filter(id=user_id).first()
-    if case is None and standing:
-        case = Case(id=user_id, username=standing.username)
+    if case is None and account_status:
+        case = Case(id=user_id, username=account_status.username)
     if case is None or not permissions.read_case.allows(moderator_of(request), user_id=user_id):
         raise Http404
 
@@ -47,7 +47,12 @@ def respond(request: HttpRequest, object_id: str, context: dict[str, Any]) -> Ht
         messages.error(request, f"{capfirst(error.message)}.")
     data["seen"] = str(loaded_at_id)  # a refused form is shown again with current data
 
-    context |= {"standing": standing, "form": form, "note_form": note_form, "chosen": selected_ids}
+    context |= {
+        "standing": account_status,
+        "form": form,
+        "note_form": note_form,
+        "chosen": selected_ids,
+    }
     context["typed_response"] = data.get("response", "")
     return render(
         request, "moderation/case.html", context | _build_context(request, case, selected_ids)
@@ -55,7 +60,7 @@ def respond(request: HttpRequest, object_id: str, context: dict[str, Any]) -> Ht
 
 
 def _suggest_reason(case: Case) -> str:
-    """Returns the most common reason of the open reports, or the last action's, or nothing."""
+    """Returns the open reports' most common reason, or else the last action's reason, if any."""
     actions = case.actions.exclude(kind=Kind.DISMISS).order_by("-id")
     return case.main_reason or actions.values_list("reason", flat=True).first() or ""
 
@@ -75,7 +80,7 @@ def _submit(
     note_form: NoteForm,
     selected_ids: list[int],
 ) -> bool:
-    """Returns whether the request had a valid form."""
+    """Processes the form or button that was submitted. Returns whether any was valid."""
     moderator = moderator_of(request)
     if form.is_valid():
         for action in form.apply(moderator, case.id, selected_ids):
@@ -114,7 +119,7 @@ def _build_context(request: HttpRequest, case: Case, selected_ids: list[int]) ->
         **read_evidence(
             case.id,
             named_ids=selected_ids,
-            with_messages=knows_reporters,  # only its readers can report a message
+            with_messages=knows_reporters,  # a reported direct message reveals its reporter
             with_recent=request.user.has_perm("tweets.view_tweet"),
         ),
         "actions": list(case.actions.order_by(appeals_first, "-id")[:_MAX_ROWS]),

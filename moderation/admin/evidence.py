@@ -22,7 +22,11 @@ _MAX_ENTRIES = 100  # more than the recent tweets, since some entries are repost
 def read_evidence(
     user_id: int, *, named_ids: Collection[int], with_messages: bool, with_recent: bool
 ) -> dict[str, Any]:
-    """Returns the template's context. `named_ids` come first among the unreported tweets."""
+    """Returns the template context for a case's evidence.
+
+    `named_ids` are tweets that the moderator has selected. They come first among the unreported
+    tweets.
+    """
     evidence = selectors.list_evidence(user_id, limit=_MAX_REPORTED + 1)
     reported = [item for item in evidence[:_MAX_REPORTED] if with_messages or not item.is_message]
     reported_ids = {item.tweet_id for item in reported if item.tweet_id}
@@ -59,7 +63,10 @@ def _copy_unreported(
 
 
 def _find_state(evidence: Evidence, current_tweets: dict[int, Tweet] | None) -> str:
-    """Returns `exists`, `edited` or `deleted`, or nothing for a profile or while tweets is down."""
+    """Returns the reported tweet's current state: `exists`, `edited` or `deleted`.
+
+    The result is empty for a profile, and while the tweets service is down.
+    """
     if evidence.tweet_id is None or current_tweets is None:
         return ""
     tweet = current_tweets.get(evidence.tweet_id)

@@ -1,4 +1,4 @@
-"""The forms of the queue."""
+"""The forms of the moderation queue in the admin."""
 
 from collections.abc import Collection
 from datetime import timedelta
@@ -13,7 +13,7 @@ from moderation.models import MAX_TEXT_LENGTH, Action, Kind, Reason
 from moderation.permissions import Moderator
 from moderation.services import deciding
 
-# A choice of several kinds has spaces between them.
+# A key can combine several kinds of action, separated by spaces.
 CHOICES = {
     Kind.DISMISS: "Dismiss the reports. The person is not told.",
     Kind.WARN: "Warn.",

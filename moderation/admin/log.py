@@ -1,4 +1,4 @@
-"""The admin's list of the log."""
+"""The admin page that lists the moderation log."""
 
 from django.contrib import admin
 from django.db.models import OuterRef, Q, QuerySet, Subquery

@@ -18,11 +18,15 @@ from moderation.services.direct_messages import open_messages
 def respond(request: HttpRequest, object_id: str, context: dict[str, Any]) -> HttpResponse:
     """Shows messages only after a POST, so no link, bookmark or history entry reopens them."""
     user_id = parse_id(object_id) or 0
-    standing = enforcement.get_standings([user_id]).get(user_id)
-    if standing is None:
+    account_status = enforcement.get_standings([user_id]).get(user_id)
+    if account_status is None:
         raise Http404
     form = OpenMessagesForm(request.POST if request.method == "POST" else None)
-    context |= {"title": f"Messages of @{standing.username}", "user_id": user_id, "form": form}
+    context |= {
+        "title": f"Messages of @{account_status.username}",
+        "user_id": user_id,
+        "form": form,
+    }
     if form.is_valid():
         since, after_id = form.cleaned_data["since"], form.cleaned_data["after_id"]
         if since and not after_id:
@@ -30,7 +34,7 @@ def respond(request: HttpRequest, object_id: str, context: dict[str, Any]) -> Ht
         page = open_messages(
             moderator_of(request),
             user_id=user_id,
-            username=standing.username,
+            username=account_status.username,
             reason=form.cleaned_data["reason"],
             after_id=after_id,
         )

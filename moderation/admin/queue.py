@@ -1,4 +1,4 @@
-"""The queue: one row for each reported user, the longest waiting first."""
+"""The moderation queue: one row for each reported user, the longest waiting first."""
 
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any
@@ -51,7 +51,7 @@ class StateFilter(admin.SimpleListFilter):
 
 
 class Queue(ChangeList):
-    """Adds to each case of a page the text of a reported tweet or profile, and of an appeal.
+    """A page of cases, each with the text of a reported tweet or profile and of an appeal.
 
     It leaves out direct messages, which only the case's own page shows.
     """
@@ -64,7 +64,8 @@ class Queue(ChangeList):
         cases = list(self.result_list)
         reported_cases = Case.objects.filter(id__in=[case.id for case in cases if case.num_reports])
         texts = dict(reported_cases.values_list("id", Subquery(copies.values("text")[:1])))
-        # As a subquery with a limit, PostgreSQL would scan all actions for each case.
+        # This is a separate query because a subquery with a limit would make PostgreSQL scan all
+        # actions for each case.
         appeal_case_ids = [case.id for case in cases if case.num_answers]
         appeals = Action.objects.filter(OPEN_APPEAL, case__in=appeal_case_ids)
         appeal_texts = dict(appeals.order_by("answered_at").values_list("case_id", "answer"))
@@ -134,8 +135,10 @@ class QueueAdmin(LargeTableAdmin):
     def change_view(
         self, request: HttpRequest, object_id: str, *args: Any, **kwargs: Any
     ) -> HttpResponse:
-        """Replaces Django's view, which runs in a transaction and so could call no other
-        service.
+        """Serves a case's page.
+
+        It replaces Django's view, which runs in a transaction and therefore cannot call other
+        services.
         """
         may_change = self.has_change_permission(request)
         if not (may_change if request.method == "POST" else self.has_view_permission(request)):

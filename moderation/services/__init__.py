@@ -1,1 +1,1 @@
-"""Every write of moderation."""
+"""All database writes of the moderation service."""

@@ -1,4 +1,4 @@
-"""The steps that all writers share. Each runs in the writer's transaction."""
+"""Helpers that lock and update a case, and write the log. They run in the caller's transaction."""
 
 from django.db.models import Count, Min
 from django.utils import timezone

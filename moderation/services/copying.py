@@ -13,7 +13,7 @@ from grpc_services.clients.versions import EarlierVersion, get_earlier_media, ge
 from hydration.visibility import audience_of, may_report_under_block
 from moderation.models import Snapshot
 
-# The kind of a copied image that is not an upload of the author.
+# The `kind` of a link preview's image in a snapshot. It marks the image as not the author's upload.
 PREVIEW_IMAGE = "image of the link preview"
 # This replaces the alt text of a removed attachment. The copied versions have the real text.
 _REMOVED_ALT = "removed by an edit"
@@ -27,7 +27,10 @@ def copy_profile(user: accounts.User) -> Snapshot:
 
 
 def copy_reported(ids: Collection[int], *, author_id: int, reporter_id: int) -> list[Snapshot]:
-    """Copies the tweets. A missing, a hidden and another author's tweet raise the same error."""
+    """Returns snapshots of the reported tweets.
+
+    It raises the same error whether a tweet is missing, hidden or by another author.
+    """
     readable = tweets.get_readable(ids, viewer_id=reporter_id)
     blocked = _find_blocked(set(ids) - {tweet.entry_id for tweet in readable}, reporter_id)
     reported = [*readable, *blocked]
@@ -47,7 +50,11 @@ def copy_reported(ids: Collection[int], *, author_id: int, reporter_id: int) -> 
 
 
 def _find_kinds(media_ids: Sequence[int]) -> dict[int, str]:
-    """Returns each upload's kind, or `image` while media is down, which shows a video's poster."""
+    """Returns each upload's kind.
+
+    While the media service is down, it returns `image` for all, so a video is shown as its poster
+    image.
+    """
     try:
         return {
             id: upload.kind for id, upload in media.get_attachments(media_ids).items() if upload
@@ -62,8 +69,10 @@ def copy_tweets(
     versions: Mapping[int, Sequence[EarlierVersion]] | None = None,
     reporter_id: int | None = None,
 ) -> list[Snapshot]:
-    """Builds snapshots. Without a reporter, the context has every tweet that moderators may
-    read.
+    """Builds snapshots of the tweets, with their parents and quoted tweets as context.
+
+    The context is limited to what the reporter may read. Without a reporter, it includes every
+    tweet that moderators may read.
     """
     contexts = _copy_contexts(originals, reporter_id)
     return [
@@ -87,7 +96,7 @@ def describe(tweet: Tweet) -> str:
 
 
 def with_attachments(text: str, attachments: Iterable[Mapping[str, Any]]) -> str:
-    """Adds a line with the kind and the description of each attachment."""
+    """Adds a line with the kind and the alt text of each attachment."""
     return _join([text, *(f"({item['kind']}) {item['alt']}".strip() for item in attachments)])
 
 
@@ -120,7 +129,10 @@ def list_edited(records: Iterable[Tweet]) -> list[int]:
 def _copy_contexts(
     originals: Sequence[Tweet], reporter_id: int | None
 ) -> dict[int, list[dict[str, Any]]]:
-    """Leaves out direct messages, because moderators read only those that the reporter chose."""
+    """Returns copies of each tweet's parent and quoted tweet, by tweet id.
+
+    Direct messages are left out, because moderators may read only those that the reporter selected.
+    """
     ids = {id for tweet in originals for id in (tweet.parent_id, tweet.quote_of) if id}
     if reporter_id is None:
         records = tweets.get_tweets(ids)

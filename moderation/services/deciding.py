@@ -40,12 +40,12 @@ def act(
     seen: int = MAX_ID,
     duration: timedelta | None = None,
 ) -> list[Action]:
-    """Takes one action of each kind, or none at all. The first closes the open reports.
+    """Atomically takes one action of each kind. The first action closes the open reports.
 
-    An action's `due_at` is set if its effect is delayed.
-    `seen` is an id generated when the moderator read the case. Later reports stay open, and a
-    later action raises `Conflict`. `tweet_ids` are by default those of the reports that it closes.
-    A suspension or a limit ends after `duration`, and other actions ignore it.
+    An action's `due_at` is set if its effect is delayed. `seen` is an id generated when the
+    moderator read the case. Later reports stay open, and a later action raises `Conflict`.
+    `tweet_ids` defaults to the tweets in the reports that are being closed. A suspension or a limit
+    ends after `duration`, and other actions ignore it.
     """
     username = _authorize(moderator, *kinds, user_id=user_id)
     subjects = {
@@ -104,7 +104,7 @@ def undo(moderator: Moderator, *, user_id: int, action_id: int) -> Action:
 def grant(moderator: Moderator, *, user_id: int, action_id: int, response: str = "") -> Action:
     """Grants an appeal, which lifts the action. Its reports stay closed.
 
-    Removed tweets and uploads do not return, but their author may post or import them again.
+    Removed tweets and uploads are not restored, but their author may post or import them again.
     """
     action = _get_action(moderator, user_id, action_id)
     now = timezone.now()
@@ -114,7 +114,7 @@ def grant(moderator: Moderator, *, user_id: int, action_id: int, response: str =
 
 
 def uphold(moderator: Moderator, *, user_id: int, action_id: int, response: str = "") -> None:
-    """Refuses an appeal, so the action stays."""
+    """Refuses an appeal, so the action remains in effect."""
     action = _get_action(moderator, user_id, action_id)
     _close_appeal(moderator, "uphold", action, response, upheld_at=timezone.now())
 
@@ -173,13 +173,13 @@ def _notify_reporters(action: Action) -> None:
 
 def _authorize(moderator: Moderator, *kinds: str, user_id: int) -> str:
     """Checks that the moderator may take these actions. Returns the account's username."""
-    standing = enforcement.get_standings([user_id]).get(user_id)
-    of_staff = standing is not None and standing.is_staff
+    account_status = enforcement.get_standings([user_id]).get(user_id)
+    of_staff = account_status is not None and account_status.is_staff
     for kind in kinds:
         permissions.decide.check(moderator, kind, user_id=user_id, of_staff=of_staff)
-    if standing is None and kinds != (Kind.DISMISS,):
+    if account_status is None and kinds != (Kind.DISMISS,):
         raise Conflict("this account is deleted; dismiss its reports")
-    return standing.username if standing else ""
+    return account_status.username if account_status else ""
 
 
 def _get_action(moderator: Moderator, user_id: int, action_id: int) -> Action:

@@ -19,7 +19,7 @@ def open_messages(
     if page.items:
         summary += f", from {page.items[0]['id']} to {page.items[-1]['id']}"
     with atomic("moderation"):
-        open_case(user_id, username)  # the log takes the username from it
+        open_case(user_id, username)  # the log's admin page reads the username from the case
         detail = f"{reason}; {summary}"
         log("open_messages", detail, moderator=moderator.username, user_id=user_id, notifies=False)
     return page

@@ -1,7 +1,7 @@
-"""Makes actions take effect in accounts, tweets and media, and lifts them when they expire.
+"""Enforces actions in the accounts, tweets and media services, and lifts expired actions.
 
-An action commits with `due_at` set. The request calls the other service and then clears it. After a
-crash or an outage, the relay repeats the call.
+An action commits with `due_at` set. The request calls the other service and then clears `due_at`.
+After a crash or an outage, the relay repeats the call.
 """
 
 import logging
@@ -55,7 +55,7 @@ def _apply(action: Action, *, is_lifted: bool) -> None:
 
 
 def _find_cleared_tweets(action: Action) -> set[int]:
-    """Leaves out the tweets that another removal still covers."""
+    """Returns the action's tweets, except those that another active removal also covers."""
     active_removals = Action.objects.filter(case=action.case_id, kind=Kind.REMOVE, undone_at=None)
     return set(action.tweet_ids).difference(*active_removals.values_list("tweet_ids", flat=True))
 
@@ -71,10 +71,10 @@ def enforce_due_actions() -> None:
     due_actions = Action.objects.exclude(due_at=None)
     _measure("effects", due_actions.aggregate(oldest=Min("due_at"))["oldest"])
     _measure("queue", Case.objects.aggregate(oldest=Min("waiting_since"))["oldest"])
-    # In random order, so that actions that keep failing do not starve the others.
+    # The order is random, so that actions that keep failing do not starve the others.
     for action in due_actions.order_by("?")[:_BATCH_SIZE]:
         enforce(action)
-    # Expiry does not use `due_at`, because a relay of format 3 would clear it without lifting
+    # Expiry does not use `due_at`, because a relay of data format 3 would clear it without lifting
     # anything.
     for action in _expired_actions(timezone.now())[:_BATCH_SIZE]:
         _apply(action, is_lifted=True)

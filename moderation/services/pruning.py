@@ -1,4 +1,4 @@
-"""Deletes old reports, and the rows of deleted accounts. The log stays."""
+"""Deletes old reports, and the rows of deleted accounts. Log entries are never deleted."""
 
 from datetime import timedelta
 
@@ -8,7 +8,7 @@ from common.database.transactions import atomic
 from moderation.models import Case, Report
 from moderation.services.cases import lock_case, summarize
 
-# A closed report stays this long, with its copies of texts and its media.
+# A closed report is kept this long, with its copies of texts and its media.
 REPORT_RETENTION = timedelta(days=30)
 _BATCH_SIZE = 200
 
@@ -19,14 +19,14 @@ def prune_reports() -> int:
     batch = dict(expired_reports.order_by("closed_at").values_list("id", "case_id")[:_BATCH_SIZE])
     for user_id in set(batch.values()):
         with atomic("moderation"):
-            lock_case(user_id)  # an undo may open them again
+            lock_case(user_id)  # a concurrent undo could reopen the reports
             expired_reports.filter(case=user_id, id__in=batch).delete()
             _delete_if_finished(user_id)
     return len(batch)
 
 
 def forget_user(user_id: int) -> None:
-    """Anonymizes a deleted user's reports. Reports about the user stay for their usual time."""
+    """Anonymizes a deleted user's reports. Reports about the user are kept until they expire."""
     Report.objects.filter(reporter_id=user_id).update(reporter_id=None, idempotency_key="")
     with atomic("moderation"):
         lock_case(user_id)

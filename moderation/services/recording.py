@@ -12,29 +12,29 @@ from moderation.services.enforcing import enforce
 
 def record(events: Sequence[StaffActed]) -> None:
     """Logs the actions. Each entry has its event's id, so a repeated event changes nothing."""
-    standings = enforcement.get_standings({event.user_id for event in events})
+    account_statuses = enforcement.get_standings({event.user_id for event in events})
     for event in events:
         with atomic("moderation"):
             lock_case(event.user_id)
             if LogEntry.objects.filter(id=event.id).exists():
                 continue
-            standing = standings.get(event.user_id)
-            if standing:
-                _write_actions(open_case(event.user_id, standing.username), event)
+            account_status = account_statuses.get(event.user_id)
+            if account_status:
+                _write_actions(open_case(event.user_id, account_status.username), event)
             log(
                 event.kind,
                 ", ".join(map(str, event.subject_ids)),
                 id=event.id,
                 moderator=event.moderator,
                 user_id=event.user_id,
-                notifies=standing is not None,
+                notifies=account_status is not None,
             )
     for action in Action.objects.filter(id__in=[event.id for event in events]).exclude(due_at=None):
         enforce(action)
 
 
 def record_trends(events: Sequence[TrendModerated]) -> None:
-    """Works like `record`, for entries that concern no account."""
+    """Logs changes to the trends, as `record` does. These entries do not concern an account."""
     for event in events:
         with atomic("moderation"):
             lock_case(0)
@@ -57,12 +57,14 @@ def _write_actions(case: Case, event: StaffActed) -> None:
             values |= {"tweet_ids": event.subject_ids, "media_ids": event.media_ids, "texts": texts}
         elif event.kind == Kind.REMOVE_PREVIEW:
             values |= {"tweet_ids": event.subject_ids, "link_keys": event.link_keys, "texts": texts}
-            values["due_at"] = event.at  # its links are not banned yet
+            values["due_at"] = event.at  # `enforce` still has to ban the links
         elif event.kind == Kind.REMOVE_MEDIA:
             values["media_ids"] = event.subject_ids
         case.actions.update_or_create(id=event.id, defaults=values)
         return
-    for id in event.subject_ids:  # the event of the suspension may come later
+    # These are the ids of the suspensions to undo. A restore may arrive before its suspension's
+    # event, so create the missing actions.
+    for id in event.subject_ids:
         case.actions.get_or_create(id=id, defaults={"kind": Kind.SUSPEND})
     case.actions.filter(id__in=event.subject_ids, undone_at=None).update(undone_at=event.at)
     summarize(case)

@@ -1,4 +1,4 @@
-"""Reports. Each has copies of the profile and the tweets: see `copying`."""
+"""Files reports. Each report stores copies of the profile and the tweets: see `copying`."""
 
 import hashlib
 from collections.abc import Collection, Sequence
@@ -30,7 +30,10 @@ def report(
     text: str = "",
     idempotency_key: str | None = None,
 ) -> Report:
-    """Files a report. A repeated key returns the earlier report, even if its tweets are gone."""
+    """Files a report.
+
+    A repeated idempotency key returns the earlier report, even if its tweets have been deleted.
+    """
     permissions.report.check(reporter_id=reporter_id, user_id=user_id)
     tweet_ids = sorted(set(tweet_ids))
     new_report = Report(case_id=user_id, reporter_id=reporter_id, reason=reason, text=text)
@@ -65,7 +68,7 @@ def report(
 
 
 def get_user_id(username: str) -> int:
-    """Ignores blocks: a block must not protect a harasser from reports."""
+    """Returns the id for a username. It ignores blocks, so a harasser cannot evade reports."""
     user = accounts.find_user(username=username)
     if user is None:
         raise NotFound("there is no such user", fields={"username": ["belongs to no account"]})

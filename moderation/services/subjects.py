@@ -25,7 +25,7 @@ MAX_TEXTS = 100
 
 
 class Subjects(NamedTuple):
-    """The fields of an `Action`."""
+    """The fields of an `Action` that say which content it affects."""
 
     tweet_ids: list[int]
     media_ids: list[int] | None = None
@@ -38,8 +38,8 @@ def find_subjects(
 ) -> Subjects:
     """Returns the tweets, uploads and links that an action concerns.
 
-    `selected_ids` may name any tweets of the user, but direct messages only if they were reported.
-    Without it, the action concerns the tweets of the open reports up to `seen`.
+    `selected_ids` may contain any tweets of the user, but direct messages only if they were
+    reported. Without it, the action concerns the tweets of the open reports up to `seen`.
     """
     snapshots = Snapshot.objects.filter(report__case=user_id, report__id__lte=seen)
     if kind not in TWEET_KINDS:
@@ -64,13 +64,16 @@ def find_subjects(
 
 
 def _copy_removed(user_id: int, tweet_ids: list[int]) -> Subjects:
-    """Prefers the reports' copies, because a tweet may have been edited or deleted since."""
+    """Collects the texts and uploads of tweets that are about to be removed.
+
+    It prefers the reports' snapshots, because a tweet may have been edited or deleted since.
+    """
     copies = Snapshot.objects.filter(report__case=user_id, tweet_id__in=tweet_ids)
     texts, media_ids = {}, set()
     for id, text, attachments in copies.values_list("tweet_id", "text", "pictures").distinct():
         texts[id] = with_attachments(text, attachments)
         media_ids |= {item["id"] for item in attachments if item["kind"] != PREVIEW_IMAGE}
-    with suppress(Unavailable):  # the event `tweet.deleted` names their uploads, too
+    with suppress(Unavailable):  # the event `tweet.deleted` lists their uploads, too
         current_tweets = tweets.get_tweets(tweet_ids)
         for tweet in current_tweets:
             texts.setdefault(tweet.id, describe(tweet))
@@ -82,7 +85,11 @@ def _copy_removed(user_id: int, tweet_ids: list[int]) -> Subjects:
 
 
 def _copy_previews(user_id: int, tweet_ids: list[int]) -> Subjects:
-    """Prefers the reports' copies, so an author cannot swap the link that is banned."""
+    """Collects the link previews that are about to be removed, and the links to ban.
+
+    It prefers the reports' snapshots, so that an author cannot change which link is banned by
+    editing the tweet.
+    """
     copies = Snapshot.objects.filter(report__case=user_id, tweet_id__in=tweet_ids)
     rows = copies.exclude(link_preview="").values_list("tweet_id", "link_preview").distinct()
     pairs = [(id, preview) for id, copy in rows if id and (preview := link_previews.load(copy))]
