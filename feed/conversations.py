@@ -1,8 +1,8 @@
 """Reads a feed as conversations: each reply with the tweets that it replies to.
 
-Tweets of a page that reply to each other are one conversation, at the place of its newest entry. So
-a page shows some tweets before their own entries come. The cursor names them, and later pages skip
-them.
+The tweets of a page that reply to each other form one conversation, which is placed at its newest
+entry. A page can therefore show an older tweet before the feed reaches that tweet's own entry. The
+cursor contains the ids of such tweets, so that later pages skip them.
 """
 
 from collections.abc import Callable, Collection, Sequence
@@ -18,17 +18,19 @@ from hydration.messages import is_message
 from hydration.read import load
 from hydration.replies import continues_thread, find_reply, is_in_timelines, is_unrelated_reply
 
-# A cursor names at most this many tweets: 2 kB, half of the request line that gunicorn takes.
+# A cursor contains at most this many tweet ids. That is 2 kB, half of gunicorn's limit for the
+# request line.
 MAX_CURSOR_IDS = 100
-# A page ends early with this many tweets, so that an endless conversation makes no endless page.
+# A page ends early at this many tweets, so that a huge conversation cannot make it unbounded.
 _MAX_TWEETS = 300
-# A page spends at most this many reads on earlier posts. Each goes one post up in all threads.
+# A page spends at most this many reads on earlier posts. Each read loads one more level of parents
+# for all threads.
 _MAX_ANCESTOR_READS = 25
 
 
 class Cursor(NamedTuple):
     before_id: int
-    shown_ids: Sequence[int]  # older tweets that earlier pages had
+    shown_ids: Sequence[int]  # older tweets that earlier pages have already shown
 
     @classmethod
     def parse(cls, text: str) -> "Cursor":
@@ -66,7 +68,8 @@ def fill_conversations(
 ) -> ConversationsPage:
     """Fills a page with conversations. `read` works as in `fill_page`.
 
-    Replies to the members of a list do not count as side talk.
+    Replies to users whom the viewer does not follow are normally left out. For a list's feed,
+    replies to its `member_ids` are kept.
     """
     page = _Page(viewer_id, cursor.shown_ids, limit, member_ids)
     before_id: int | None = cursor.before_id
@@ -102,12 +105,12 @@ class _Page:
         self._member_ids = set(member_ids)
         self._shown_ids = set(shown_ids)
         self._limit = limit
-        self._loaded_tweets: dict[
-            int, HydratedTweet | None
-        ] = {}  # by entry; None is hidden or deleted
+        # By entry id. None means that the tweet is hidden or deleted.
+        self._loaded_tweets: dict[int, HydratedTweet | None] = {}
         self._ancestor_reads = 0
         self.tweets: dict[int, HydratedTweet] = {}  # by id
-        # The first tweet of each conversation, and the id of its parent, which may yet join it.
+        # Maps the first tweet of each conversation to the id of its parent, which may be added
+        # later.
         self._roots: dict[int, int | None] = {}
 
     @property
@@ -130,8 +133,10 @@ class _Page:
         return None
 
     def cursor_at(self, before_id: int) -> Cursor:
-        """Returns the next cursor. It omits newer tweets, whose replies and reposts are newer
-        still.
+        """Returns the cursor for the next page.
+
+        It only needs to list the shown tweets below `before_id`. A newer tweet cannot reappear,
+        because its replies and reposts are even newer.
         """
         older_ids = [id for id in (*self._shown_ids, *self.tweets) if id < before_id]
         return Cursor(before_id, sorted(older_ids, reverse=True)[:MAX_CURSOR_IDS])

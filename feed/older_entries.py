@@ -1,6 +1,6 @@
 """Entries below a timeline's floor, read from the database in blocks and cached.
 
-A page of any size asks the database about all authors that the reader follows, which can be
+Even a small page requires a query over all authors that the reader follows, which can be
 thousands. So a block of up to 1,000 entries is cached for the next pages
 (`keys.older`), with a lease (`hydration.leases`). `change_entries` in scripts/lists.lua drops it.
 """
@@ -33,7 +33,10 @@ def entries_below(viewer_id: int, before_id: int, limit: int) -> list[int]:
 
 
 def make_probe(viewer_id: int) -> Callable[[int, int], list[int]]:
-    """Returns an `entries_below` for a search that jumps about. It reads no whole blocks."""
+    """Returns a variant of `entries_below` for lookups at scattered positions.
+
+    On a cache miss, it queries only `limit` entries and does not cache them.
+    """
     sources = cache(partial(expected.sources_of, viewer_id))
 
     def probe(before_id: int, limit: int) -> list[int]:

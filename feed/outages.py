@@ -1,4 +1,4 @@
-"""A node of a Redis Cluster that is down holds up no change on the other nodes."""
+"""Lets writes to the healthy nodes of a Redis Cluster continue while one node is down."""
 
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
@@ -10,7 +10,7 @@ from common.errors import NodeDown
 def independent_steps() -> Iterator[Callable[[], AbstractContextManager[None]]]:
     """Yields `step`. `NodeDown` ends only the block of `with step():` in which it occurs.
 
-    It is raised again after all steps, so that the message is retried.
+    It is raised again after all steps, so that the queue message is retried.
     """
     errors: list[NodeDown] = []
 

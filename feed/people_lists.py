@@ -13,7 +13,7 @@ from hydration.read import load_people
 
 
 def read_list(list_id: int, *, viewer_id: int, bounds: Bounds, limit: int) -> FeedPage:
-    """Raises `NotFound` unless the list is the viewer's."""
+    """Returns a page of a list's feed. Raises `NotFound` unless the viewer owns the list."""
     member_ids = lists.get_member_ids(list_id=list_id, user_id=viewer_id)
     return fill_page(partial(_read_chunk, viewer_id, member_ids, bounds), bounds, limit=limit)
 
@@ -21,7 +21,7 @@ def read_list(list_id: int, *, viewer_id: int, bounds: Bounds, limit: int) -> Fe
 def read_list_conversations(
     list_id: int, *, viewer_id: int, cursor: Cursor, limit: int
 ) -> ConversationsPage:
-    """Raises `NotFound` unless the list is the viewer's."""
+    """Works like `read_list`, but groups replies with the tweets that they reply to."""
     member_ids = lists.get_member_ids(list_id=list_id, user_id=viewer_id)
     read = partial(_read_chunk, viewer_id, member_ids, Bounds())
     return fill_conversations(read, viewer_id, cursor=cursor, limit=limit, member_ids=member_ids)
@@ -38,7 +38,8 @@ def _read_chunk(
     entries = bounds.apply(find)(key, limit + 1)
     skeleton = Skeleton([entry.id for entry in entries[:limit]], has_more=len(entries) > limit)
 
-    # Unlike a timeline, a list has people whom the viewer does not follow.
+    # Unlike the home feed, a list can include locked accounts that the viewer does not follow.
+    # Their reposts must be hidden.
     reposts = [entry for entry in entries if entry.id != entry.tweet_id]
     people = load_people({entry.user_id for entry in reposts}, viewer_id=viewer_id)
     hidden_ids = {entry.id for entry in reposts if not people.may_list_reposts(entry.user_id)}

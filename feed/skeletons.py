@@ -18,7 +18,7 @@ class _Row(NamedTuple):
 
 def make_reader(viewer_id: int, bounds: Bounds) -> Callable[[int, int], Skeleton]:
     """Returns a function that reads a number of entries after an id, within the bounds."""
-    if not (bounds.lowest or bounds.is_upwards):  # the ids and their tweets take one round trip
+    if not (bounds.lowest or bounds.is_upwards):  # fast path: one round trip for ids and tweets
         return partial(read_below, viewer_id)
 
     probe = older_entries.make_probe(viewer_id)

@@ -1,4 +1,4 @@
-"""Reads a page of the home feed. `read_page` is the entry, and takes four steps:
+"""Reads a page of the home feed. `read_page` is the entry point, and has four steps:
 
 1. skeleton: read the ids of the entries (`feed.pages` and `feed.skeletons`).
 2. `hydrate`: replace the ids by tweets.
@@ -22,13 +22,13 @@ from hydration.assembly import HydratedTweet
 from hydration.filters import apply_filters
 from hydration.read import complete, load
 
-# `fill_page` stops at these limits. A page that is still short then has a cursor, too.
+# `fill_page` stops at these limits. It then returns a short page, with a cursor for continuing.
 MAX_ROUNDS = 10
 MAX_ENTRIES_PER_ROUND = 300
 
 
 class Chunk(NamedTuple):
-    """The result of the first two steps."""
+    """A range of entry ids, together with their hydrated tweets."""
 
     skeleton: Skeleton
     tweets: list[HydratedTweet]
@@ -100,7 +100,7 @@ def present(visible_tweets: Sequence[HydratedTweet]) -> list[bytes]:
 def fill_page(read: Callable[[int, int], Chunk], bounds: Bounds, *, limit: int) -> FeedPage:
     """Repeats the steps until the page is full.
 
-    `read` takes an id, and the number of entries to read after it within the bounds.
+    `read` accepts an id, and the number of entries to read after it within the bounds.
 
     Unlike `common.http.filling.fill_page`, it reads ids together with their tweets.
     """

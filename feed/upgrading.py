@@ -1,7 +1,7 @@
-"""Completes the timelines that formats 1 and 2 left in Redis.
+"""Repairs the incomplete timelines that data formats 1 and 2 left in Redis.
 
 Those versions did not push the entries of the authors in the hash `pulled`: readers merged them
-from lists of their own. So the timelines of their followers lack entries.
+in from separate per-author lists. So the timelines of their followers lack entries.
 """
 
 import time
@@ -15,15 +15,15 @@ from feed.fanout import slices
 
 _PULLED_KEY = "pulled"
 _FIRST_DROP_KEY = "dropped:{pulled}"  # holds the first drop's time, in the hash's slot
-# Old workers may run beside new workers for this long, and still push nothing of these authors.
+# Old workers may run beside new workers for this long, and they still skip these authors.
 OVERLAP_SECONDS = 3600
 
 
 def drop_incomplete_timelines() -> None:
-    """Drops the timelines at the first call, and again with the old keys after `OVERLAP_SECONDS`.
+    """Drops the incomplete timelines, so that they are rebuilt when they are next read.
 
-    Their next readers build them. It is idempotent: workers may run it at once, or die in the
-    middle.
+    It does so on the first call, and once more after `OVERLAP_SECONDS`, when it also deletes the
+    old keys. It is idempotent, so workers may run it concurrently or crash in the middle.
     """
     fields = run("HKEYS", _PULLED_KEY)
     if not fields:

@@ -1,4 +1,4 @@
-"""Recipients of a tweet besides the author's followers, or in place of them.
+"""Delivers tweets to the followers of hashtags, and direct messages to their recipients.
 
 Followers of a hashtag get its public tweets. A direct message goes to its author and to the
 mentioned users who follow the author.
@@ -76,9 +76,9 @@ def deliver_to_mentioned(user_ids: Mapping[int, Collection[int]]) -> None:
 def apply_edits(changed_tags: Mapping[int, Collection[str]]) -> None:
     """Moves edited tweets from the followers of former hashtags to those of new hashtags.
 
-    Takes the hashtags that were added or removed, by tweet. A tweet that is edited meanwhile is
-    processed again, for all its hashtags, since another worker may have handled the newer edit
-    first.
+    `changed_tags` maps each tweet to the hashtags that were added or removed. A tweet that is
+    edited meanwhile is processed again, for all its hashtags, since another worker may have handled
+    the newer edit first.
     """
     pending_tags = {id: set(tags) for id, tags in changed_tags.items()}
     applied_edits: dict[int, datetime | None] = {}

@@ -1,8 +1,9 @@
 """Removes deleted entries from timelines.
 
-Pages have hidden them since the deletion, so this only frees their positions. It can wait: all but
-the first followers of an author are handled on the queue `feed_bulk`, where no new tweet waits
-behind them. There the entries of one author share a pass over the followers.
+Reads already hide deleted entries, so removing them only frees their positions and is not urgent.
+All but an author's first followers are therefore handled on the queue `feed_bulk`, where they do
+not delay new tweets. There, all deleted entries of one author are removed in a single pass over the
+followers.
 """
 
 from collections import defaultdict
@@ -22,7 +23,7 @@ from grpc_services.clients.tweets import MAX_ENTRIES, MENTIONED
 from messaging.events import EntryRemovalSliced, TweetDeleted, TweetUnreposted
 from messaging.outbox import publish_alone
 
-# The number of an author's followers that are handled immediately, and in each later message.
+# The number of an author's followers that are handled immediately, and in each later slice.
 FIRST_FOLLOWERS = 200
 SLICE_FOLLOWERS = 2000
 # A call of the script with this many entries blocks Redis for less than a millisecond.
@@ -53,7 +54,7 @@ def remove_entries(events: Sequence[TweetDeleted] | Sequence[TweetUnreposted]) -
                 _slice(by_author[author_id], author_id=author_id, after_id=page.next)
             )
     writes.remove(deliveries)
-    publish_alone(*next_slices, service="feed")  # after the work, so that retries don't repeat it
+    publish_alone(*next_slices, service="feed")  # this comes last, so a retry cannot duplicate it
 
 
 def _is_message(event: TweetDeleted | TweetUnreposted) -> TypeGuard[TweetDeleted]:

@@ -1,6 +1,6 @@
 -- Applies a follow relation to the follower's timeline, unless a newer version of it was applied.
 -- KEYS: the timeline, the relation applied last, the cached entries below the timeline's floor.
--- ARGV: '1' if following else '0', the relation's version (0 if unknown), the seconds that it is
+-- ARGV: '1' if following else '0', the relation's version (0 if unknown), the seconds for which it is
 --       remembered, the maximum length, then the author's entries, newest first.
 -- Returns 1 if the relation was applied, else 0.
 local following, version = ARGV[1] == '1', tonumber(ARGV[2])

@@ -3,7 +3,7 @@
 -- Returns the list's last element: the marker of the build in progress, unless the list is complete.
 local kind = redis.call('TYPE', KEYS[1]).ok
 if kind ~= 'list' then
-  -- DEL only if needed, because a full Redis refuses nothing to a script that has already written
+  -- Avoid a needless DEL: once a script has written, Redis stops enforcing its memory limit on it.
   if kind ~= 'none' then redis.call('DEL', KEYS[1]) end
   redis.call('RPUSH', KEYS[1], ARGV[1])
   redis.call('EXPIRE', KEYS[1], ARGV[2])

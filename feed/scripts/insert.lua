@@ -1,6 +1,6 @@
 -- Inserts a late entry in order into a list that exists and lacks it.
 -- KEYS: the list, the follow relation of the list's owner to the author (unless a hashtag brings the entry).
--- ARGV: the entry, the maximum length. Returns 1 if the list took it, else 0.
+-- ARGV: the entry, the maximum length. Returns 1 if the entry was inserted, else 0.
 if is_unfollowed(KEYS[2]) then return 0 end
 local length = insert(KEYS[1], ARGV[1])
 if not length then return 0 end

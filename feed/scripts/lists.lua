@@ -25,10 +25,10 @@ end
 local function insert(key, entry)
   local head = redis.pcall('LINDEX', key, 0)
   if type(head) ~= 'string' or head == entry then return nil end
-  if is_building(head) or is_newer(entry, head) then -- usual: a late backlog comes in order
+  if is_building(head) or is_newer(entry, head) then -- common: a backlog arrives in order
     return redis.call('LPUSHX', key, entry)
   end
-  if redis.call('LPOS', key, entry) then return nil end -- usual for a repeated message
+  if redis.call('LPOS', key, entry) then return nil end -- common for a redelivered event
   local list = redis.call('LRANGE', key, 0, -1)
   local marker = is_building(list[#list]) and list[#list]
   for _, id in ipairs(list) do

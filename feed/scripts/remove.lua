@@ -1,6 +1,6 @@
 -- Removes entries from a list that exists.
 -- KEYS: the list. ARGV: the maximum length, then the entries. Returns 1 if the list changed, else 0.
--- A list is dropped only when a tenth of it is removed, so one build serves many deletions.
+-- A list is dropped only after a tenth of it has been removed, so that rebuilds are rare.
 local max_length = tonumber(ARGV[1])
 if #ARGV <= 5 then -- a few searches take less time than a copy of the list
   local last = redis.pcall('LINDEX', KEYS[1], -1)

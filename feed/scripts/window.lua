@@ -26,9 +26,10 @@ local function find_position(key, length, before)
   return low
 end
 
--- Sorts a list in Redis and removes duplicates: fan-out pushes an entry that a build has read, too.
--- Returns false if the list holds an element that is not an id, and changes nothing; or if duplicates made
--- up more than a tenth of it: then it is dropped, because pages by offset must not end early.
+-- Sorts a list in Redis and removes duplicates, which occur if fan-out and a build add the same entry.
+-- Returns false, without changing the list, if it holds an element that is not an id.
+-- If more than a tenth of it were duplicates, it drops the list and returns false, because pages that are
+-- read by offset must not end early.
 local function sort_list(key, sentinel, max_length)
   local list = redis.call('LRANGE', key, 0, sentinel and -2 or -1)
   if not are_ids(list) then return false end
@@ -46,8 +47,8 @@ local function sort_list(key, sentinel, max_length)
   return true
 end
 
--- Returns the entries around the page, in order, and whether the window reaches the first entry of all.
--- The window exceeds the page by SLACK entries on both sides, because entries may be out of order by that.
+-- Returns the entries around the page, in order, and whether the window reaches the feed's oldest entry.
+-- The window exceeds the page by SLACK entries on both sides, because entries may be that far out of order.
 -- Returns nil if the list is missing, being built or of another type, or holds elements that are not ids.
 local function read_window(key, before, offset, limit, max_length)
   local last = redis.pcall('LINDEX', key, -1)
