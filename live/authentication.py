@@ -1,7 +1,8 @@
-"""Signs in clients of live updates: by access token, or by ticket for a page in a browser.
+"""Authenticates clients of live updates: by access token, or by ticket for a page in a browser.
 
-A browser can't set headers of a WebSocket, but names its protocols: `live`, and `token.` or
-`ticket.` with the secret. No secret is ever a part of the URL, which servers log.
+A browser can't set headers of a WebSocket, so it sends the secret as a subprotocol: `live` together
+with `token.<secret>` or `ticket.<secret>`. Secrets are never put in the URL, because servers log
+URLs.
 """
 
 from typing import cast

@@ -56,7 +56,7 @@ def parse_watched(ids: Iterable[str]) -> set[int]:
 
 
 def read_last_id(text: str | None) -> EventId | None:
-    """Parses an event id. A malformed id counts as too old, which leads to a `reset`."""
+    """Parses an event id. A malformed id is treated as too old, which leads to a `reset`."""
     return None if text is None else parse_event_id(text) or EventId("", START)
 
 

@@ -34,7 +34,7 @@ class LiveConsumer(AsyncWebsocketConsumer):
 
     async def receive(self, text_data: str | None = None, bytes_data: bytes | None = None) -> None:
         if self.subscriber.has_ended:
-            return  # many messages may have been waiting
+            return  # ignore the messages that were still queued
         content = (text_data or "").encode() or bytes_data or b""
         if len(content) > settings.MAX_BODY_BYTES:
             self.subscriber.end(1009, f"messages have {settings.MAX_BODY_BYTES} bytes at most")
@@ -42,7 +42,8 @@ class LiveConsumer(AsyncWebsocketConsumer):
         await self.handle(content)
 
     async def handle(self, content: bytes) -> None:
-        self._stop_timer()  # a busy server needs time to read where to begin
+        # On a busy server, the timer could otherwise fire before `resume` has been parsed.
+        self._stop_timer()
         try:
             command = await self.hub.run(apply_command, self.subscriber, content)
         except Exception as error:
@@ -58,7 +59,7 @@ class LiveConsumer(AsyncWebsocketConsumer):
             return
         self.hub.subscribe(self.subscriber, command.topics, command.watched)
         if command.resume is not None:
-            self.hub.reset(self.subscriber)  # later events were sent: it is too late
+            self.hub.reset(self.subscriber)  # too late to resume: newer events were already sent
 
     def _start(self, after: EventId | None) -> None:
         if self.send_task is None:
@@ -91,4 +92,4 @@ class LiveConsumer(AsyncWebsocketConsumer):
             end = TOO_SLOW
         finally:
             self.hub.leave(self.subscriber)
-        await self.close(code=end.code, reason=end.reason)  # waits for a client that reads nothing
+        await self.close(code=end.code, reason=end.reason)  # may block if the client is not reading

@@ -1,7 +1,8 @@
-"""The connections of clients that speak a dialect: see `common.live.dialects`.
+"""Serves clients that use a dialect: another streaming protocol, such as Mastodon's.
 
-A dialect has no way to resume. So lost events end the connection, and the client loads anew. A
-changed timeline does not, because each event is read as its viewer may see it at that moment.
+See `common.live.dialects`. A dialect cannot resume, so if events are lost, the connection is closed
+and the client has to reload. A change to a timeline does not close it, because visibility is
+checked separately for each event.
 """
 
 import time
@@ -24,7 +25,7 @@ _REFRESH_SECONDS = 60  # how often a client's topics are read again
 
 
 class DialectStream(StreamingHttpResponse):
-    """Server-sent events. A WebSocket's consumer takes the subscriber instead of the content."""
+    """A stream of server-sent events. A WebSocket consumer uses only its `subscriber`."""
 
     def __init__(self, subscriber: Subscriber) -> None:
         super().__init__(_stream(subscriber), content_type="text/event-stream")
@@ -66,7 +67,7 @@ async def _stream(subscriber: Subscriber) -> AsyncIterator[bytes]:
         await current_hub.join(subscriber, None)
         while True:
             event = await _next_event(current_hub, subscriber)
-            # A comment keeps the connection open, and shows the client that it is alive.
+            # An SSE comment line keeps the connection open, and shows the client that it is alive.
             if text := ":\n" if event.name in ("subscribed", "ping") else "".join(event.frames):
                 yield text.encode()
     except ConnectionEnded:
@@ -84,7 +85,7 @@ async def _next_event(current_hub: Hub, subscriber: Subscriber) -> Event:
         topics = previous_topics = subscriber.topics
         with suppress(ServiceError, *OUTAGES):
             topics = await current_hub.run(_register, subscriber)
-        if subscriber.topics is previous_topics:  # no message has changed them meanwhile
+        if subscriber.topics is previous_topics:  # the client has not changed them meanwhile
             current_hub.subscribe(subscriber, topics, ())
     event = await subscriber.next()
     if event.name == RESET:

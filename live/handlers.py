@@ -1,7 +1,7 @@
 """Writes events to the log of live updates, for the clients whom they concern.
 
-Fan-out writes the new entries of timelines (`feed.announcing`), because it knows whose they are.
-The handlers here do the rest, and nothing while nobody is connected.
+Fan-out writes the new entries of timelines (`feed.announcing`), because it knows which timelines
+got them. The handlers here write all other records. They do nothing while nobody is connected.
 """
 
 from collections import defaultdict
@@ -57,7 +57,7 @@ from messaging.worker import Handler, Worker
 
 _FindRecords = Callable[[Any], Iterator[Record]]
 
-# A user who gets more follow requests at once loads the list again.
+# A user who gets more follow requests than this at once is told to reload the list instead.
 _MAX_FOLLOW_REQUESTS = 10
 
 
@@ -216,7 +216,7 @@ class _Readers:
     def find_allowed(self, tweet: tweets.Tweet | TweetDeleted) -> list[int] | None:
         """Returns the connected users who could see the tweet, or None if everyone could.
 
-        Others must not learn from its deletion that it existed.
+        Other users must not get the deletion event, which would reveal that the tweet existed.
         """
         if tweet.visibility in (tweets.PUBLIC, tweets.UNLISTED):
             return None
@@ -227,7 +227,7 @@ class _Readers:
 
 
 def _only_connected(find_records: _FindRecords) -> _FindRecords:
-    """Leaves out users who are not connected."""
+    """Wraps a generator of records, and removes users who are not connected from each record."""
 
     @wraps(find_records)
     def find(events: Sequence[Any]) -> Iterator[Record]:
@@ -248,7 +248,9 @@ def _only_connected(find_records: _FindRecords) -> _FindRecords:
 def announce_follow_requests(
     events: Sequence[FollowRequested] | Sequence[FollowAccepted] | Sequence[FollowRefused],
 ) -> Iterator[Record]:
-    """Announces requests, or a reset if there are many: unlocking an account may accept
+    """Announces new, accepted and refused follow requests.
+
+    If a user has many, it sends one reset instead, because unlocking an account may accept
     thousands.
     """
     followers: defaultdict[int, list[int]] = defaultdict(list)
@@ -267,7 +269,10 @@ def announce_follow_requests(
 @_appends_records
 @_only_connected
 def hide_people(events: Sequence[UserBlocked] | Sequence[UserMuted]) -> Iterator[Record]:
-    """Hides blocked and muted users. A blocked user only gets a reset, which names nobody."""
+    """Tells clients to hide the users whom their viewer has just blocked or muted.
+
+    The blocked user gets only a reset, which does not reveal who blocked them.
+    """
     for event in events:
         if isinstance(event, UserMuted):
             yield _hidden_record(event.muted_id, event.user_id, event=MUTED)

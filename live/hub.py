@@ -1,11 +1,11 @@
 """Delivers the log's records to the clients of this process.
 
-A thread follows the log; the event loop owns everything else. Each record passes through three
-steps: match it with subscribers, load its content as each viewer may see it, put the events into
-the subscribers' queues.
+A thread tails the log, which is a Redis stream; the event loop owns everything else. Each record
+passes through three steps: match it with subscribers, load its content as each viewer may see it,
+put the events into the subscribers' queues.
 
-No event is lost or repeated when a client joins: it gets the records that were matched before from
-the window, and those that are matched later as they come.
+No event is lost or repeated when a client joins: earlier records are replayed from the in-memory
+`Window`, and later records are delivered as they arrive.
 """
 
 import asyncio
@@ -47,8 +47,8 @@ T = TypeVar("T")
 
 PING_SECONDS = 15
 _THREADS = 4
-# A client that resumes gets the edits from this long before its last event again, because it may
-# lack edits that were held back.
+# When a client resumes, the edits from this long before its last event are replayed too, because it
+# may have missed edits that `_hold_edits` delayed.
 _EDIT_REPLAY_MS = 3000
 
 log = logging.getLogger(__name__)
@@ -66,7 +66,7 @@ class Hub:
         self._by_topic: defaultdict[str, set[Subscriber]] = defaultdict(set)
         self._by_user: defaultdict[int, set[Subscriber]] = defaultdict(set)
         self._pool = ThreadPoolExecutor(_THREADS, thread_name_prefix="live")
-        self._is_ready = asyncio.Event()  # the window has all records that are kept
+        self._is_ready = asyncio.Event()  # set once the window has caught up with the log
         self._stop = threading.Event()
         self._tasks: list[asyncio.Task[None]] = []
 
@@ -88,7 +88,8 @@ class Hub:
     async def join(self, subscriber: Subscriber, after: EventId | None) -> None:
         """Starts the subscriber's events after the event `after`, or from now on.
 
-        The first event says so; it is `reset` if the client must load its pages again.
+        The client gets any missed events and then `subscribed`. If the missed events cannot be
+        replayed, it gets `reset` instead and must reload its pages.
         """
         await self._is_ready.wait()
         position = EventId(self._epoch, self._window.position)
@@ -114,7 +115,7 @@ class Hub:
     ) -> None:
         """Replaces the subscriptions. The events of new topics follow the confirmation."""
         is_new = topics != subscriber.topics
-        has_joined = subscriber in self._subscribers  # and has not left
+        has_joined = subscriber in self._subscribers  # false again after it has left
         self._remove(subscriber)
         subscriber.follow(topics, watched_ids)
         if has_joined:
@@ -189,7 +190,7 @@ class Hub:
             self._is_ready.set()
 
     def _begin_epoch(self, epoch: str) -> None:
-        """Begins an epoch. Records may be lost, so all clients load their pages again."""
+        """Starts a new epoch of the log. Records may have been lost, so all clients must reload."""
         self._epoch = epoch
         self._window.clear()
         self._delivered_id = EventId(epoch, self._window.position)
@@ -212,7 +213,7 @@ class Hub:
         return matches
 
     def _hold_edits(self, matches: Sequence[MatchedRecord]) -> list[MatchedRecord]:
-        """Leaves out edits of tweets whose previous edit was sent in this second."""
+        """Throttles edits to one event per tweet per second. Returns the matches that are due."""
         due_matches = []
         for match in matches:
             if match.record.event == EDITED and match.record.subject_id in self._edited_ids:
@@ -256,7 +257,7 @@ class Hub:
     # Periodic steps
 
     async def _repeat(self, step: Callable[[], Awaitable[None]], seconds: int) -> None:
-        """Repeats a step in its own task, so that a step that fails or hangs delays no other."""
+        """Repeats a step. Each has its own task, so that a hanging step cannot delay the others."""
         while True:
             try:
                 await step()
@@ -299,7 +300,7 @@ class Hub:
                 subscriber.put_now(Event("ping", id=self._delivered_id))
 
     async def _end_connections(self) -> None:
-        """Ends the connections of ended sessions, and all when the server stops."""
+        """Closes the connections of ended sessions, and all connections when the server stops."""
         if lifecycle.is_stopping():
             for subscriber in self._subscribers:
                 subscriber.end(1012, "the server restarts; connect again")

@@ -1,4 +1,4 @@
-"""Positions in the log, and the ids of events, which name them."""
+"""Positions in the live-update log, and the event ids that encode them."""
 
 import re
 from typing import NamedTuple, Self
@@ -7,7 +7,7 @@ _ID_PATTERN = re.compile(r"([0-9a-f]{8})-([0-9]{1,15})-([0-9]{1,15})")
 
 
 class Position(NamedTuple):
-    """The id of a record: Redis' time when it was appended, and a number."""
+    """The id of a record: Redis' time when it was appended, and a sequence number."""
 
     ms: int
     number: int
@@ -32,6 +32,6 @@ class EventId(NamedTuple):
 
 
 def parse_event_id(text: str) -> EventId | None:
-    """Returns None if the text is not an event id."""
+    """Parses an event id. Returns None if the text is malformed."""
     match = _ID_PATTERN.fullmatch(text)
     return match and EventId(match[1], Position(int(match[2]), int(match[3])))

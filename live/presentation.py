@@ -83,7 +83,7 @@ def merge_edits(matches: Sequence[MatchedRecord]) -> list[MatchedRecord]:
 def present(matches: Sequence[MatchedRecord]) -> list[tuple[Subscriber, Event]]:
     """Returns the events in the records' order, for the subscribers who may see them.
 
-    Takes a fixed number of calls to the services for all tweets.
+    The number of calls to other services does not depend on the number of tweets.
     """
     tweets = _load_tweets(matches)
     filters = find_filters(tweets)
@@ -115,7 +115,9 @@ def present(matches: Sequence[MatchedRecord]) -> list[tuple[Subscriber, Event]]:
                 user = requesters.get((subscriber.viewer_id, record.subject_id))
                 data = _dump(user=user) if user else None
             elif record.event == RESET and record.subject_id == NOTHING_LOST and subscriber.client:
-                data = None  # a dialect cannot ask for a reload, and its later events are right
+                # Dialects do not have a reload event. Nothing was lost, so the client can simply
+                # continue.
+                data = None
             else:
                 data = _serialize_record(record)
             if data is not None:
@@ -126,7 +128,7 @@ def present(matches: Sequence[MatchedRecord]) -> list[tuple[Subscriber, Event]]:
 
 
 def _translate(events: list[tuple[Subscriber, Event]]) -> list[tuple[Subscriber, Event]]:
-    """Gives the events of dialects' clients their frames, in one batch for each dialect."""
+    """Adds the translated frames to the events of dialect clients, in one batch per dialect."""
     batches: dict[Callable[..., list[Sequence[str]]], dict[int, Delivery]] = {}
     for index, (subscriber, event) in enumerate(events):
         if client := subscriber.client:
@@ -176,7 +178,10 @@ def _load_tweets(matches: Sequence[MatchedRecord]) -> Tweets:
 
 
 def _find_side_talk(matches: Sequence[MatchedRecord], tweets: Tweets) -> set[tuple[int, int]]:
-    """Returns the new timeline entries that the view `conversations` omits, with their viewers."""
+    """Returns the (entry, viewer) pairs of new entries that `view=conversations` leaves out.
+
+    These are direct messages and unrelated replies. Their events get the flag `side_talk`.
+    """
     new_keys = {
         (record.subject_id, subscriber.viewer_id)
         for _, record, subscribers in matches
@@ -246,7 +251,10 @@ def _load_follow_requesters(matches: Sequence[MatchedRecord]) -> dict[Pair, Json
 def _filter(
     tweet: HydratedTweet, topics: Topics, filters: Filters, *, is_new: bool
 ) -> tuple[HydratedTweet, Topics]:
-    """Applies muted words. An edit is only folded, because the client may show the tweet."""
+    """Applies the viewer's muted words, and returns the tweet and its remaining topics.
+
+    An edited tweet is folded instead of hidden, because the client may already be showing it.
+    """
     contexts = {topic: _CONTEXTS.get(topic.partition(":")[0]) for topic in topics}
     remaining_contexts = {
         topic: context

@@ -1,4 +1,4 @@
-"""Follows the log of live updates, from a thread."""
+"""Tails the live-update log, a Redis stream, from a thread."""
 
 import logging
 import threading
@@ -31,12 +31,12 @@ log = logging.getLogger(__name__)
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Batch:
-    """The next records, if any."""
+    """The result of one read from the log. It may not contain any records."""
 
     epoch: str
     records: Sequence[tuple[Position, Record]]
     floor: Position  # the log has all records from here on
-    has_gap: bool  # records before these were dropped from the log, and not read
+    has_gap: bool  # some earlier records were trimmed from the log before they were read
     is_last: bool  # the log had no further records
 
 
@@ -67,7 +67,7 @@ def follow(stop: threading.Event) -> Iterator[Batch]:
 
 
 def _open(connection: NodeConnection) -> None:
-    """Begins a new epoch if Redis has restarted. The embedded Redis has no id of its run."""
+    """Begins a new epoch if Redis has restarted. The embedded Redis does not report a `run_id`."""
     info: Any = connection.run(pack("INFO", "server"))
     lines = info.splitlines() if isinstance(info, bytes) else []
     run_id = next(

@@ -1,4 +1,4 @@
-"""One client of live updates, by whichever transport. It belongs to the event loop."""
+"""One client of live updates, over WebSocket or SSE. Only the event loop may modify it."""
 
 import asyncio
 import secrets
@@ -18,18 +18,19 @@ from live.positions import START, EventId
 
 # At most this many events wait for a client. A slower client is disconnected, and can resume.
 MAX_WAITING = 500
-# A resuming client gets at most this many events, or else a reset, so new events find room.
+# At most this many missed events are replayed, which leaves room in the queue for new events. A
+# client that has missed more gets a reset.
 MAX_MISSED = MAX_WAITING // 2
 
 
 @dataclass(frozen=True)
 class Event:
-    """An event as some clients get it."""
+    """An event that is ready to be sent. Clients that get identical events share one instance."""
 
     name: str
     data: bytes = b"{}"  # JSON
     topics: tuple[str, ...] = ()  # the client's subscriptions that match it
-    id: EventId | None = None  # None, in an event for one client, repeats the previous id
+    id: EventId | None = None  # if None, the client's previous event id is repeated
     frames: Sequence[str] = ()  # for a client of a dialect, in place of `text`
 
     @cached_property
@@ -65,7 +66,7 @@ class Subscriber:
         self.viewer_id = session.viewer.id
         self.topics: Collection[str] = ()  # its subscriptions
         self.watched: Collection[int] = ()  # the tweets that it shows
-        self.uncounted: set[int] = set()  # watched tweets whose counts it lacks
+        self.uncounted: set[int] = set()  # watched tweets whose current counts have not been sent
         self.interests: Collection[str] = ()  # the topics of records that concern it
         self.follow(topics, watched_ids)
         self.last_id = EventId("", START)  # the id of the last event that was sent
@@ -76,7 +77,7 @@ class Subscriber:
         self.put_at = time.monotonic()
 
     def follow(self, topics: Collection[str], watched_ids: Collection[int]) -> None:
-        """Replaces the topics and watched tweets. Remove the subscriber from the hub meanwhile."""
+        """Replaces the topics and watched tweets. Remove the subscriber from the hub first."""
         new_ids = set(watched_ids).difference(self.watched)
         self.uncounted = new_ids | self.uncounted.intersection(watched_ids)
         self.topics, self.watched = frozenset(topics), frozenset(watched_ids)
@@ -121,7 +122,7 @@ class Subscriber:
         self._end_if_full(len(self._queue))
 
     def release(self, *first_events: Event) -> None:
-        """Queues these events, then those that were held."""
+        """Stops buffering. Queues `first_events`, followed by the buffered events."""
         held_events, self._held_events = self._held_events or [], None
         for event in first_events:
             self.put_now(event)

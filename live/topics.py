@@ -1,4 +1,4 @@
-"""The names of subscriptions, which the log's records have as topics."""
+"""Parses and validates the topics to which clients subscribe."""
 
 from collections.abc import Collection, Iterable
 
@@ -15,7 +15,7 @@ _TWEET_PREFIX = "tweet:"
 
 
 def parse_topics(names: Iterable[str]) -> set[str]:
-    """Raises `Invalid` for an unknown subscription."""
+    """Returns the normalized topic names. Raises `Invalid` for an unknown topic."""
     return {_parse(name) for name in names}
 
 

@@ -30,7 +30,7 @@ logger = logging.getLogger(__name__)
 
 
 class EventStream(StreamingHttpResponse):
-    """Server-sent events. The WebSocket's consumer takes the subscriber instead of the content."""
+    """A stream of server-sent events. A WebSocket consumer uses only its `subscriber`."""
 
     def __init__(self, subscriber: Subscriber, after: EventId | None = None) -> None:
         super().__init__(_stream(subscriber, after), content_type="text/event-stream")
@@ -51,7 +51,7 @@ class ConnectionView(APIView):
 
 
 class LiveView(ConnectionView):
-    """The handshake of a WebSocket. `live.consumers` goes on with it."""
+    """The handshake of a WebSocket. `live.consumers` handles the connection afterwards."""
 
     @extend_schema(exclude=True)
     def get(self, request: Request) -> EventStream:
@@ -68,7 +68,7 @@ class EventsView(ConnectionView):
             "`GET /live` sends the same events over a WebSocket. docs/api/live.md describes them."
         ),
         tags=["live"],
-        auth=[{"token": []}],  # type: ignore[list-item]  # the stubs lack the form of OpenAPI
+        auth=[{"token": []}],  # type: ignore[list-item]  # the stubs reject this OpenAPI form
         parameters=[EventsQuery, OpenApiParameter("Last-Event-ID", location="header")],
         responses={
             200: OpenApiResponse(description="Events, until the client disconnects."),
@@ -95,7 +95,7 @@ def check_streaming(request: HttpRequest) -> None:
 
 
 def admit(subscriber: Subscriber) -> None:
-    """Raises `TooMany` if the user has too many connections."""
+    """Registers the connection. Raises `TooMany` if the user already has too many."""
     if not presence.connect(subscriber.id, user_id=subscriber.viewer_id, topics=subscriber.topics):
         raise TooMany(
             f"you have {presence.MAX_CONNECTIONS} live connections: close one first",
@@ -104,9 +104,10 @@ def admit(subscriber: Subscriber) -> None:
 
 
 def _check_origin(request: Request) -> None:
-    """Refuses pages of other sites. Clients that are not browsers send no Origin.
+    """Refuses pages of other sites. Clients that are not browsers do not send `Origin`.
 
-    A proxy may replace the Host header or drop its port, so the origin of SITE_URL counts, too.
+    A proxy may replace the Host header or drop its port, so the origin of SITE_URL is accepted,
+    too.
     """
     origin, host = request.META.get("HTTP_ORIGIN"), request.get_host()
     if origin is None or origin.partition("://")[2] == host:

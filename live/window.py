@@ -9,13 +9,14 @@ from live.positions import START, Position
 
 LoggedRecord = tuple[Position, Record]
 
-# A client that was away for longer loads its pages again. Subscriptions and records are kept for
-# longer than this, because positions are known and subscriptions extended every 30 s only.
+# A client that was disconnected for longer than this must reload. Subscriptions and records are
+# kept somewhat longer, because positions are updated and subscriptions are renewed only every 30 s.
 MAX_REPLAY_SECONDS = 300
 # Expired records are dropped together, this long after the first has expired.
 _SLACK_MS = 30_000
 
-# These events happen once to their subject. Their messages may be delivered twice.
+# These events occur only once per subject, so a second record comes from a redelivered queue
+# message.
 _ONE_TIME_EVENTS = (TWEET, DELETED, NOTIFICATION)
 
 
@@ -32,9 +33,10 @@ class Window:
     def add(
         self, records: Sequence[LoggedRecord], *, floor: Position = START
     ) -> list[LoggedRecord]:
-        """Adds the records, and returns them without the recipients that duplicates have reached.
+        """Adds the records. Returns them without the recipients that already got a duplicate.
 
-        `floor` is the log's floor. This process may have begun to read above it.
+        `floor` is the position from which the log is complete. This process may have begun to read
+        above it.
         """
         self._floor = max(self._floor, floor)
         new_records = [
@@ -46,7 +48,7 @@ class Window:
         return new_records
 
     def clear(self) -> None:
-        """Forgets the records, because others between them are lost."""
+        """Discards all records. Call it when records were lost, since a replay would have gaps."""
         self._floor = self.position
         self._records.clear()
         self._one_time_records.clear()
@@ -91,7 +93,7 @@ def _without(record: Record, earlier_record: Record) -> Record:
         earlier_record.user_ids[-1] < record.user_ids[0]
         or record.user_ids[-1] < earlier_record.user_ids[0]
     ):
-        return record  # usual: another slice of many followers
+        return record  # the common case: a different slice of a large fan-out
     return replace(
         record, user_ids=[id for id in record.user_ids if not earlier_record.concerns(id)]
     )
