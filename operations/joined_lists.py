@@ -10,9 +10,7 @@ class JoinedList(bytes):
     """The JSON of an object with a list. It keeps the parts that it is joined from."""
 
     items: Sequence[bytes]
-    other_fields: (
-        bytes  # the JSON of an object with the other fields, of which there is at least one
-    )
+    other_fields: bytes  # a JSON object with the remaining fields; it must not be empty
 
     def __new__(cls, key: str, items: Sequence[bytes], other_fields: bytes) -> Self:
         json = b'{"%b":[%b],%b' % (key.encode(), b",".join(items), other_fields[1:])
@@ -22,7 +20,7 @@ class JoinedList(bytes):
 
 
 def split(body: bytes, key: str) -> dict[str, Any]:
-    """Parses a response with a list under `key`, but leaves each item as JSON."""
+    """Parses a response with a list under `key`, but leaves its items as JSON bytes."""
     if isinstance(body, JoinedList):
         return {**orjson.loads(body.other_fields), key: body.items}
     parsed = orjson.loads(body)  # from another process

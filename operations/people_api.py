@@ -1,4 +1,4 @@
-"""Implements the released `people_api.proto` with operations. It gets no new methods."""
+"""Implements the released `people_api.proto` with operations. Do not add methods to it."""
 
 from collections.abc import Callable, Mapping
 from functools import cache

@@ -1,7 +1,8 @@
-"""Calls of operations in another process: one path for each, JSON both ways.
+"""Calls operations in another process over gRPC, with JSON requests and responses.
 
-The paths are `/tweets.Reads/get_thread` and `/tweets.Writes/like`, so gRPC's own configuration
-repeats reads when a server goes away, and metrics and traces name the operation.
+Each operation has its own path, such as `/tweets.Reads/get_thread` or `/tweets.Writes/like`. This
+lets gRPC's retry policy retry only the reads when a server goes away, and puts the operation's name
+in metrics and traces.
 """
 
 from functools import partial

@@ -1,4 +1,4 @@
-"""The types of whole responses. An operation names its type in the option `returns`."""
+"""The types of whole responses. An operation declares its type in the option `returns`."""
 
 from typing import Any, NotRequired, TypedDict
 
@@ -72,7 +72,7 @@ class RepostResponse(TweetResponse):
 
 
 class UndoResponse(TypedDict):
-    """The tweet is None if the viewer may no longer see it."""
+    """The response to removing a mark. `tweet` is None if the viewer may not see it."""
 
     message: str
     tweet: Tweet | None
