@@ -1,4 +1,4 @@
-"""Rewrites the operators of Mastodon that stand for several of ours, or for none."""
+"""Rewrites Mastodon's search operators, such as `during:`, in terms of our own operators."""
 
 import re
 from datetime import timedelta
@@ -8,7 +8,7 @@ from common.text.mentions import USERNAME
 from search.operators import DAY_PATTERN, read_day
 from search.query import QUOTE_TRANSLATION, QUOTED_PATTERN
 
-# A whole term, also inside brackets. Text in quotes matches first, and stays as it is.
+# Matches a whole term, also inside brackets. Quoted text is matched first, so it is not rewritten.
 _ALIAS_PATTERN = re.compile(
     rf"{QUOTED_PATTERN.pattern}|(?<![^\s(])(?P<minus>-?)(?:"
     rf'during:"?(?P<day>{DAY_PATTERN})'
@@ -18,7 +18,8 @@ _ALIAS_PATTERN = re.compile(
     re.IGNORECASE,
 )
 _LIBRARY_QUERY = "(from:me OR @me OR in:bookmarks)"
-# The parser drops these brackets together with an `OR` that would otherwise become a word.
+# Replaces an operator that has no effect. The parser drops empty brackets together with an adjacent
+# `OR`, which would otherwise be searched for as a word.
 _NO_CONDITION = "()"
 
 
@@ -39,6 +40,6 @@ def _find_expansion(match: re.Match[str]) -> str | None:
         try:
             day = read_day(match["day"])
             return f"(since:{day} until:{day + timedelta(days=1)})"
-        except (ValueError, OverflowError):  # no calendar has this day
+        except (ValueError, OverflowError):  # not a valid date
             return None
     return None

@@ -17,9 +17,9 @@ from common.text import folding
 from common.text.normalizing import to_normal_form
 from search import segmentation, spellings
 
-# Increase it when a tweet gets other tokens. `search.outdated` then writes all documents again.
+# Increase this whenever tokenization changes. `search.outdated` then writes all documents again.
 VERSION = 3
-# No query has this token, so no phrase is found across it.
+# Separates a tweet's texts. Queries never contain this token, so a phrase cannot span two texts.
 _TEXT_SEPARATOR = " | "
 
 _stemmer_lock = threading.Lock()  # the stemmer keeps the current word in its state
@@ -47,14 +47,14 @@ def tokens(text: str) -> list[str]:
 
 
 def indexed_tokens(content: str, other_texts: Sequence[str]) -> str:
-    """Returns the tokens of a tweet's texts and of their second spellings, separated by spaces."""
+    """Returns the space-separated tokens of a tweet's texts and their alternative spellings."""
     texts = [content, *map(normalise, other_texts)]
     texts += [spelling for text in texts for spelling in spellings.find_in_text(text)]
     return _TEXT_SEPARATOR.join(" ".join(tokens(text)) for text in texts)
 
 
 def find_words(text: str) -> list[Word]:
-    """Returns the words and runs that have tokens."""
+    """Returns the words, and runs of unspaced script such as Chinese, that yield tokens."""
     words = (
         Word(_tokenize_piece(piece), piece.start, piece.end) for piece in segmentation.split(text)
     )
@@ -105,7 +105,7 @@ def _stem(word: str) -> str:
 
 @cache
 def _load_stemmer() -> Any:
-    """This stemmer handles exceptions: "news" and "new" have different stems, for example."""
+    """Loads the English Snowball stemmer, which handles exceptions such as "news" and "new"."""
     import snowballstemmer  # type: ignore[import-untyped]  # slow: it imports 30 languages
 
     return snowballstemmer.stemmer("english")

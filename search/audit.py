@@ -57,7 +57,7 @@ def rewrite(ids: Sequence[int]) -> None:
 
 
 def _find_surplus(ids: Collection[int], *, is_restricted: bool) -> dict[int, str]:
-    """Returns the ids without a tweet that belongs in this index. A repost belongs in none."""
+    """Returns the ids without a tweet that belongs in this index. Reposts are never indexed."""
     visibilities = routing.RESTRICTED_VISIBILITIES if is_restricted else (PUBLIC,)
     existing = {
         tweet.id

@@ -1,4 +1,4 @@
-"""Checks that search's commands share."""
+"""Checks that the search management commands share."""
 
 from django.conf import settings
 from django.core.management.base import CommandError

@@ -7,8 +7,8 @@ from django.core import signing
 from common.errors import Malformed
 from search.index import Position
 
-# With the longest query, a longer cursor would exceed MAX_QUERY_BYTES. A hundred ids take half of
-# it.
+# With the longest query, a longer cursor would exceed MAX_QUERY_BYTES. A cursor with a hundred ids
+# needs about half of this length.
 MAX_LENGTH = 3_900
 # The prefix of a cursor of partial matches. A signed value never contains it.
 _PARTIAL_PREFIX = "~"

@@ -26,19 +26,19 @@ from search.index import (
 
 connections.configure(**settings.ELASTICSEARCH_DSL)
 
-# Analyses foreign documents, which other programs write. Our own are found by the tokens in
-# `words`.
+# Analyses foreign documents, which other programs write. Our own documents are found by the tokens
+# in `words`.
 folded = analyzer(
     "folded", tokenizer="standard", filter=["lowercase", "asciifolding", "porter_stem"]
 )
 
-# The delay until a tweet can be found. Compared with the default of a second, 200 ms cost a fifth
-# of the writes per second and 100 ms a half. An explicit interval also keeps Elasticsearch from
-# suspending the refresh of an index that is not searched for a while.
+# The delay until a tweet can be found. Compared with the default of a second, 200 ms lowers the
+# write throughput by a fifth, and 100 ms halves it. An explicit interval also keeps Elasticsearch
+# from suspending the refresh of an index that is not searched for a while.
 REFRESH_INTERVAL = "200ms"
 
-# Elasticsearch does not index longer keywords. No id is longer than this, and no hashtag: 280
-# letters, each of which folds to three at most.
+# Elasticsearch does not index longer keywords. These limits fit every id and every hashtag: a
+# hashtag has up to 280 letters, each of which folds to three at most.
 _MAX_KEYWORD_LENGTH = 256
 _MAX_HASHTAG_LENGTH = 1024
 
@@ -70,7 +70,7 @@ class TweetDocument(DslDocument):  # type: ignore[misc]  # the package has no ty
 
     class Index:
         name = settings.ELASTICSEARCH_INDEX
-        settings = {  # noqa: RUF012 as the package wants it
+        settings = {  # noqa: RUF012 the library expects a plain dict
             "number_of_shards": settings.ELASTICSEARCH_SHARDS,
             "auto_expand_replicas": "0-1",
             "refresh_interval": REFRESH_INTERVAL,
@@ -102,13 +102,15 @@ class TweetDocument(DslDocument):  # type: ignore[misc]  # the package has no ty
         return source
 
 
-# Made at import: `to_dict` adds keys to the fields as it reads them, which is not thread-safe.
+# This is built at import time, because `to_dict` adds keys to the fields as it reads them, which is
+# not thread-safe.
 _DEFINITION: dict[str, Any] = TweetDocument._index.to_dict()
 
 
 def template() -> dict[str, Any]:
-    """Returns the index template. It applies to every index of these names, even if another program
-    creates it.
+    """Returns the index template.
+
+    It applies to every index whose name matches, even if another program creates the index.
     """
     index = TweetDocument._index
     return {

@@ -1,7 +1,7 @@
 """Parses the structure of a query: its terms, `OR` and brackets.
 
 `OR` joins its two neighbours, so `from:bob tea OR coffee` finds only Bob's tweets. An `OR` without
-a neighbour is a word. A bracket without a partner, such as that of a smiley, is ignored.
+a neighbour is a word. An unmatched bracket, such as in a smiley, is ignored.
 """
 
 import re
@@ -45,7 +45,7 @@ def parse_expression(text: str) -> tuple[Node, ...]:
         if _OPENING_PATTERN.fullmatch(token):
             openings.append(token)
             levels.append([])
-        elif token != ")":  # noqa: S105 no password
+        elif token != ")":  # noqa: S105 not a password
             levels[-1].append((read_term(token),))
             num_terms += token != "OR"  # noqa: S105
         elif openings:
@@ -99,7 +99,7 @@ def _join(items: Sequence[_Item]) -> _Item:
 
 
 def _drop_empty(items: Sequence[_Item]) -> Sequence[_Item]:
-    """Drops empty brackets, and each `OR` that has no neighbour without them."""
+    """Drops empty brackets, and each `OR` that is then left without a neighbour."""
     if all(items):
         return items
     kept_items: list[_Item] = []

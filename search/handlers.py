@@ -35,9 +35,9 @@ from search import routing, traits
 from search.index import Document, Tombstone, index
 from search.rebuild import read_documents
 
-# The number of messages, and therefore of documents, in one bulk request.
+# The number of events, and therefore of documents, in one bulk request.
 BATCH_SIZE = 500
-# One message hides or shows this many tweets. An `AuthorSliced` event continues the work.
+# One queue message hides or shows this many tweets. An `AuthorSliced` event continues the work.
 SLICE_SIZE = 5_000
 # The first slice is smaller, because new tweets wait behind it.
 FIRST_SLICE_SIZE = 500
@@ -83,16 +83,16 @@ def write_previewed(events: Sequence[PreviewChanged]) -> None:
 def _write_current(tweet_ids: Collection[int]) -> None:
     """Writes the tweets as they are now, so a late event changes nothing.
 
-    Writes them twice: `update_visibility` may write an author's tweets at the same time, with a
-    later version, as it read them in the index. It either read the first write, or loses to the
-    second.
+    It writes twice because of a race: `update_visibility` may concurrently read the old text from
+    the index and write it back with a later version. Either it reads the result of our first write,
+    or our second write overwrites its stale copy.
     """
     for _ in range(2):
         routing.write(read_documents(tweet_ids))
 
 
 def add_imported(events: Sequence[TweetImported]) -> None:
-    """Indexes imported tweets in one request per event, because an event has hundreds."""
+    """Indexes imported tweets in one request per event, because an event has hundreds of them."""
     for event in events:
         documents = read_documents(event.ids)
         routing.write(documents)
@@ -111,10 +111,10 @@ def write_tombstones(events: Sequence[TweetDeleted]) -> None:
 def update_visibility(
     events: Sequence[UserSuspended | UserRestored | UserLimited | UserDeleted],
 ) -> None:
-    """Shows or hides the authors' tweets, by the authors' present state in accounts.
+    """Shows or hides the authors' tweets, according to the current state of their accounts.
 
-    The version is the time of accounts' response by the clock of its database. The newest response
-    therefore wins, whatever the workers' clocks say.
+    The version is the time of the accounts service's response, by the clock of its database. The
+    newest response therefore wins, whatever the workers' clocks say.
     """
     _update_slices(dict.fromkeys(event.id for event in events))
 
@@ -145,9 +145,9 @@ def _update_slices(after_ids: Mapping[int, int | None]) -> None:
 def _hide_if_author_hidden(documents: Sequence[Document]) -> None:
     """Hides new public tweets of authors who are suspended already.
 
-    Asks accounts after the tweets are in the index. Either this response includes the suspension,
-    or `update_visibility` finds the tweets. If accounts is down, the check waits in the queue of
-    `SLICES`, so that this queue goes on indexing.
+    It calls the accounts service after the tweets are in the index. Either this response includes
+    the suspension, or `update_visibility` finds the tweets. If that service is down, the check
+    waits in the queue of `SLICES`, so that this queue goes on indexing.
     """
     documents = [document for document in documents if not document.is_restricted]
     user_ids = tuple({document.user_id for document in documents})
@@ -167,7 +167,7 @@ def _hide_if_author_hidden(documents: Sequence[Document]) -> None:
 
 
 def check_deferred(events: Sequence[AuthorCheckDeferred]) -> None:
-    """Finishes `_hide_if_author_hidden`. The worker retries it until accounts is back."""
+    """Finishes `_hide_if_author_hidden`. It is retried until the accounts service is back."""
     for event in events:
         if accounts.find_hidden(event.user_ids, with_limited=True).user_ids:
             _write_current(event.ids)
@@ -182,7 +182,7 @@ HANDLERS: dict[str, Handler] = {
     "user.suspended": update_visibility,
     "user.restored": update_visibility,
     "user.limited": update_visibility,
-    "user.deleted": update_visibility,  # tweets also publishes a tweet.deleted for each tweet
+    "user.deleted": update_visibility,  # each tweet also gets its own `tweet.deleted` later
 }
 
 WORKER = Worker(
@@ -191,8 +191,8 @@ WORKER = Worker(
     batch=BATCH_SIZE,
     periodic=("search.outdated.rewrite_outdated",),
 )
-# Previews have their own queue, because their handler waits for tweets and accounts, and new tweets
-# must not.
+# Previews have their own queue, because their handler waits for the tweets and accounts services,
+# which must not delay the indexing of new tweets.
 PREVIEWS = Worker(
     queue="search_previews", handlers={"tweet.preview_changed": write_previewed}, batch=BATCH_SIZE
 )

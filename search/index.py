@@ -1,4 +1,4 @@
-"""The interface of a search index. `settings.SEARCH_INDEX` names the backend in use."""
+"""The interface of a search index. `settings.SEARCH_INDEX` selects the backend in use."""
 
 import time
 from collections.abc import Collection, Iterable, Iterator
@@ -17,11 +17,13 @@ from search.query import Query
 # Only this many hits of a query are counted and can be paged through.
 RESULT_WINDOW = 10_000
 
-# Versions (docs/decisions/search-versions.md): the index keeps the entry with the highest.
-# Hiding or showing a tweet has a time in microseconds as its version, which lies in between.
+# Versions (docs/decisions/search-versions.md): the index keeps the entry with the highest version.
+# Hiding or showing a tweet has a time in microseconds as its version, which lies between these two
+# constants.
 CREATED_VERSION = 1
 DELETED_VERSION = 2**62
-# A rebuild keeps younger tombstones. No `tweet.created` event takes this long to arrive.
+# A rebuild keeps the tombstones that are younger than this. No `tweet.created` event takes this
+# long to arrive.
 TOMBSTONE_RETENTION = timedelta(days=1)
 
 # The differences between an index and the tweets.
@@ -37,7 +39,8 @@ SURPLUS = "has no tweet"
 MIN_FRESHNESS = 0.5
 FRESHNESS_SCALE = timedelta(days=7)
 FRESHNESS_DECAY = 0.5
-# Relevance rises by this share if the words stand together as in the query: "new york".
+# Relevance rises by this share if the words are adjacent and in the query's order, as in "new
+# york".
 ADJACENCY_BOOST = 0.5
 
 _MS_PER_HOUR = 3_600_000
@@ -55,7 +58,7 @@ class Document:
     # See `grpc_services.other_texts`. None if an earlier version indexed the tweet.
     other_texts: tuple[str, ...] | None = ()
     version: int = CREATED_VERSION
-    hidden: bool = False  # its author is suspended or deleted
+    hidden: bool = False  # its author is suspended, limited or deleted
     is_restricted: bool = False  # it belongs in `Index.restricted`
 
 
@@ -87,10 +90,10 @@ class Position:
     `seen` and skips `offset` hits, so that it repeats nothing although scores may have changed.
     All later pages continue in that snapshot.
 
-    The order by time needs no snapshot: `after` has the time and the id of the last hit.
+    Sorting by time does not need a snapshot: `after` has the time and the id of the last hit.
     """
 
-    hour: int  # since 1970; freshness is measured at its end
+    hour: int  # hours since 1970; freshness is measured at the end of this hour
     offset: int = 0
     seen: tuple[str, ...] = ()  # keys of the hits on the first page
     snapshot: str = ""  # the backend's name for it
@@ -105,7 +108,9 @@ class HitPage:
 
 
 class Index(Protocol):
-    """Every method raises `common.errors.Unavailable` while the index can't be reached.
+    """The operations that each search backend implements.
+
+    Every method raises `common.errors.Unavailable` while the index can't be reached.
 
     An index that doesn't exist is empty. The first write creates it.
     """
@@ -141,7 +146,7 @@ class Index(Protocol):
     def differences(self, expected: Iterable[Document]) -> dict[int, str]:
         """Compares the documents with the index: `MISSING`, `STALE` and so on, by id.
 
-        Documents that are equal are left out. Writes count before searches find them.
+        Documents that are equal are left out. It sees all writes, even before a refresh.
         """
 
     def find_indexed(self, ids: Collection[int]) -> set[int]:
@@ -163,14 +168,19 @@ class Index(Protocol):
         """Returns the site id (see `search.pairing`). A rebuild keeps it."""
 
     def write_site_id(self, site_id: str) -> None:
-        """Stores the site id. Creates no Elasticsearch index, since another program may do so."""
+        """Stores the site id, if the index exists.
+
+        It does not create the public Elasticsearch index, because another program may create that.
+        """
 
     def clear(self) -> None:
         """Deletes everything, the site id and `restricted` included."""
 
 
 class Rebuild(Protocol):
-    """`load` and `finish` raise `Superseded` after another rebuild has started.
+    """A new index that is being built.
+
+    `load` and `finish` raise `Superseded` after another rebuild has started.
 
     All methods raise `common.errors.Unavailable` while the index can't be reached.
     """
@@ -182,7 +192,8 @@ class Rebuild(Protocol):
         """Replaces the old index by the new one, atomically.
 
         Copies the recent tombstones first, because their `tweet.created` may still be in progress.
-        A tombstone is left out if its tweet was loaded: the database was restored from a backup.
+        A tombstone is left out if its tweet was loaded, which means that the database was restored
+        from a backup.
         """
 
     def abandon(self) -> None:
@@ -203,9 +214,7 @@ def current_hour() -> int:
 
 
 def end_of_hour_ms(hour: int) -> int:
-    """Returns the time at which ages are measured. The hour's start would give new tweets negative
-    ages.
-    """
+    """Returns the end of the hour, in ms. Ages are measured from it, so none is negative."""
     return (hour + 1) * _MS_PER_HOUR
 
 

@@ -46,10 +46,11 @@ def search(
 ) -> bytes:
     """Tweets that contain all the words, best first.
 
-    Ordered by relevance and freshness; by time with `sort=newest`, or without words. Pages by
-    `cursor` repeat no tweet while new ones arrive; by relevance, a cursor expires two minutes after
-    its page. While tweets is down, counters are null; while accounts is down, authors are null.
-    A query beyond the limits on terms and brackets gets a 422.
+    Results are ordered by relevance and freshness. They are ordered by time with `sort=newest`, or
+    if the query has only operators. Paging by `cursor` does not repeat tweets when new tweets
+    arrive. When ordering by relevance, a cursor expires after two minutes. Counters are null while
+    the tweets service is down, and authors are null while the accounts service is down. A query
+    beyond the limits on terms and brackets gets a 422.
     """
     if offset + limit > RESULT_WINDOW:
         message = f"offset + limit must be {RESULT_WINDOW} at most; use cursor instead"

@@ -1,4 +1,4 @@
-"""Finds the operators in a query, such as `from:alice` and `-rain`. All other text stays words."""
+"""Finds the operators in a query, such as `from:alice` and `-rain`. The rest is plain words."""
 
 import re
 from collections.abc import Iterator
@@ -11,7 +11,8 @@ from common.text.tweet_urls import parse_tweet_url
 from search.query import QUOTE_TRANSLATION, QUOTED_PATTERN
 
 DAY_PATTERN = r"[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}"
-# Each group has the name of its operator. The other names are those of X and Mastodon.
+# Each regex group is named after its operator. Synonyms such as `before:` and `filter:` come from X
+# and Mastodon.
 _OPERATOR_PATTERN = re.compile(
     rf"from:@?(?P<from>{USERNAME})"
     rf"|to:@?(?P<to>{USERNAME})"
@@ -26,11 +27,11 @@ _OPERATOR_PATTERN = re.compile(
     re.IGNORECASE | re.ASCII,
 )
 _QUOTED_VALUE_PATTERN = re.compile(r'(\w+:)"([^"]*)"')
-# A name, a colon and a value. URLs, times and smileys look different.
+# Matches any `name:value`, but not URLs, times or smileys.
 _OPERATOR_LIKE_PATTERN = re.compile(r'[A-Za-z_]{2,}:["@#]?\w')
 # Spaces separate terms, except in quotes.
 _TERM_PATTERN = re.compile(rf"(?:{QUOTED_PATTERN.pattern}|\S)+")
-# `--help` and `->` exclude nothing.
+# Matches a minus that negates a term. The minus in `--help` or `->` does not.
 _MINUS_PATTERN = re.compile(rf'-(?=[\w"#@\uff03\uff20\U0001f1e6-\U0001f1ff]|{PICTOGRAPH})')
 
 
@@ -76,11 +77,11 @@ def _read_operator(text: str) -> tuple[str, str]:
             return "since", str(read_day(match[operator]) + timedelta(days=1))
         if operator in ("since", "until"):
             return operator, str(read_day(match[operator]))
-    except (ValueError, OverflowError):  # no calendar has this day
+    except (ValueError, OverflowError):  # not a valid date
         return "", ""
     value = match[operator].lower()
     return operator, "link" if (operator, value) == ("has", "embed") else value
 
 
 def read_day(text: str) -> date:
-    return datetime.strptime(text, "%Y-%m-%d").date()  # noqa: DTZ007 only the day counts
+    return datetime.strptime(text, "%Y-%m-%d").date()  # noqa: DTZ007 only the date is used

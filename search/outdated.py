@@ -28,12 +28,15 @@ from search.rebuild import documents_of
 
 log = logging.getLogger(__name__)
 
-# Both keys name the version, so that workers of an earlier version don't share them.
+# The lock key and the upgrade key contain the version, so that workers of an earlier version don't
+# share them.
 _LOCK_KEY = f"search:outdated:{analysis.VERSION}"
-# One process checks at this interval. Workers of an earlier version may still write beside it.
+# One process checks at this interval. Workers of an earlier version may still be writing outdated
+# documents.
 _CHECK_INTERVAL_SECONDS = 600
 
-# During an upgrade, this key holds its end, and the time up to which tweets are compared.
+# During an upgrade, this key holds the end of the upgrade window, and the time up to which tweets
+# have been compared.
 _UPGRADE_KEY = f"search:upgrade:{analysis.VERSION}"
 _UPGRADE_WINDOW = timedelta(days=1)
 _UPGRADE_KEY_RETENTION = 7 * _UPGRADE_WINDOW  # so that the last comparison survives an outage
@@ -44,13 +47,19 @@ _OVERLAP = timedelta(minutes=5)
 
 
 def rewrite_outdated() -> None:
-    """Runs periodically in the search worker. If the process is killed, another continues later."""
+    """Brings outdated documents up to date. The search worker calls this periodically.
+
+    If the process is killed, another process continues later.
+    """
     if not cache.add(_LOCK_KEY, 1, _CHECK_INTERVAL_SECONDS):
         return
     try:
-        pairing.require()  # documents without a tweet get tombstones
+        # The index must belong to this site, because documents without a tweet get tombstones.
+        pairing.require()
         _backfill_restricted()
-        if index().read_site_id() is None:  # no index yet: it gets the id right after its creation
+        # The index does not exist yet. Release the lock, so that the index gets its site id soon
+        # after it is created.
+        if index().read_site_id() is None:
             cache.delete(_LOCK_KEY)
             return
         _rewrite_documents()

@@ -1,7 +1,7 @@
-"""The site id in the search index. It equals the id of tweets' database (`messaging.pairing`).
+"""Checks that the search index has the tweets database's site id: see `messaging.pairing`.
 
-An index without an id is adopted, unless its documents are evidently another site's. Documents
-that other programs wrote don't count. A missing index stays missing.
+An index without a site id is given this site's id, unless its documents evidently belong to another
+site. Documents that other programs wrote are ignored. A missing index is not created.
 """
 
 from itertools import islice
@@ -16,8 +16,9 @@ from search.index import index
 
 
 def check() -> bool:
-    """Returns whether the index has its id yet. Raises `Mismatch`, and writes nothing to the
-    index.
+    """Returns whether the index already has this site's id, without writing to it.
+
+    Raises `Mismatch` if the index belongs to another site.
     """
     index_site_id, site = index().read_site_id(), Site(*tweets.get_site_id())
     if index_site_id == site.id:
@@ -32,7 +33,10 @@ def check() -> bool:
 
 
 def require() -> None:
-    """Raises `Mismatch` unless documents may be deleted. Pairs an index that has no id."""
+    """Ensures that the index belongs to this site, so that deleting documents is safe.
+
+    It stores the site id if the index lacks one, and raises `Mismatch` for another site's index.
+    """
     if not check():
         adopt()
 

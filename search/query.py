@@ -1,10 +1,10 @@
 """Queries for both backends, and the parser of their words.
 
-A tweet must contain every word, "words in quotes" next to each other, and #a_tag as
-a hashtag. AND is a word, and stars and open quotes are ignored. `search.resolving` adds the
-operators, `OR` and brackets.
+A tweet must contain every word of the query. "Words in quotes" must be adjacent, and #a_tag must be
+a hashtag. AND is an ordinary word, and asterisks and unmatched quotes are ignored.
+`search.resolving` adds the operators, `OR` and brackets.
 
-The functions that split tweets split queries, too. A tweet is therefore found by its own text.
+Queries and tweets are tokenized by the same functions. A tweet is therefore found by its own text.
 """
 
 import re
@@ -16,7 +16,7 @@ from itertools import groupby
 from common.text.tags import Hashtag, find_hashtags
 from search import analysis, spellings, word_forms
 
-# A quote inside a word marks a Hebrew abbreviation.
+# A quotation mark inside a word is not a delimiter, because it marks a Hebrew abbreviation.
 QUOTED_PATTERN = re.compile(r'(?<!\w)"([^"]*)"(?!\w)')
 QUOTE_TRANSLATION = str.maketrans(dict.fromkeys("“”„‟«»\uff02", '"'))
 _SPACES_PATTERN = re.compile(r"\s+")
@@ -31,25 +31,27 @@ class Phrase:
     tokens: tuple[str, ...]
     text: str  # as typed, without a URL's scheme
     forms: tuple[str, ...] = ()  # tokens that may replace a single word outside quotes
-    respelled: tuple[str, ...] = ()  # the tokens of its second spelling: see `search.spellings`
+    # the tokens of its alternative spelling: see `search.spellings`
+    respelled: tuple[str, ...] = ()
     is_quoted: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Filter:
-    """A tweet passes if it has any of these values; if the filter is negated, none of them."""
+    """Matches tweets that have any of these values or, if it is negated, none of them."""
 
     author_ids: tuple[int, ...] = ()
     tweet_ids: tuple[int, ...] = ()
     traits: tuple[str, ...] = ()
     hashtags: tuple[str, ...] = ()
-    foreign_text: str = ""  # foreign documents have no traits, and pass by these words
+    # other programs' documents lack traits, so they are matched by this text
+    foreign_text: str = ""
     is_negated: bool = False
 
 
 @dataclass(frozen=True, slots=True)
 class Condition:
-    """A tweet passes if it matches any of these queries; if negated, none. It adds no relevance."""
+    """Matches if any of the queries does or, if negated, none. It does not affect the score."""
 
     alternatives: tuple["Query", ...]
     is_negated: bool = False
@@ -68,7 +70,8 @@ class Query:
     since_ms: int | None = None  # included
     until_ms: int | None = None  # excluded
     newest: bool = False  # ordered by time alone; required for a query without words
-    # Unlisted and followers-only tweets can match only if they pass it, and none can without it.
+    # Unlisted and followers-only tweets can match only if they pass this filter. If it is None,
+    # they never match.
     restricted: Filter | None = None
 
     @property
@@ -96,7 +99,7 @@ class Query:
 
 
 def parse(text: str) -> Query:
-    """Accepts any text. A text without words gives an empty query."""
+    """Parses the words, phrases and hashtags of any text. Without them, the query is empty."""
     text = analysis.normalise(text)
     quoted_spans = [
         match.span(1) for match in QUOTED_PATTERN.finditer(text.translate(QUOTE_TRANSLATION))

@@ -1,4 +1,4 @@
-"""Rebuilds the index from tweets and accounts, beside the one in use."""
+"""Builds a new index from the tweets and accounts services, while the old one stays in use."""
 
 import logging
 import time
@@ -14,7 +14,7 @@ from grpc_services.other_texts import list_other_texts
 from search import routing, traits
 from search.index import CREATED_VERSION, Document, Rebuild
 
-# Tweets, and therefore authors, in one call.
+# The number of tweets per page. It is small enough to look up all their authors in one call.
 PAGE_SIZE = MAX_IDS
 # A page is retried for this long, which outlasts the failover of any server.
 RETRY_SECONDS = 120.0
@@ -27,11 +27,12 @@ _Rebuilds = dict[bool, Rebuild]
 
 
 def rebuild(report: ProgressCallback = lambda page: None) -> int:
-    """Returns the number of loaded tweets. `report` receives each page.
+    """Rebuilds both indexes, and returns the number of tweets. `report` receives each page.
 
-    The worker writes to both indexes before the first page is read. A change after its page was
-    read therefore reaches the new index as an event, whose version is above the page's.
-    Raises `search.index.Superseded` if another rebuild has started.
+    The worker starts writing to the new indexes before the first page is read. A change after its
+    page was read therefore reaches the new index as an event, whose version is higher than the
+    version of the loaded documents. Raises `search.index.Superseded` if another rebuild has
+    started.
     """
     rebuilds: _Rebuilds = {}
     try:
@@ -94,8 +95,8 @@ def documents_of(page: Sequence[Tweet], *, version: int | None = None) -> list[D
 def read_documents(tweet_ids: Collection[int]) -> list[Document]:
     """Returns the tweets' current documents, with versions that replace older documents.
 
-    The version is the time of accounts' response, and the tweets are read after it. So an edit that
-    this misses is newer, and its own event gets a higher version.
+    The version is the time of the accounts service's response, and the tweets are read after it. So
+    an edit that this misses is newer, and its own event gets a higher version.
     """
     authors = {tweet.user_id for tweet in tweets.get_tweets(tweet_ids)}
     hidden = accounts.find_hidden(authors, with_limited=True)

@@ -1,4 +1,7 @@
-"""Turns a viewer's text into a query. Only operators with names, and `in:`, ask other services."""
+"""Turns a viewer's search text into a query.
+
+Only operators with usernames, and `in:`, require calls to other services.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
@@ -20,7 +23,7 @@ from search.traits import trait
 
 _USER_OPERATORS = ("from", "to", "mentions")
 _DATE_OPERATORS = ("since", "until")
-# A tweet has one value of these, so `from:alice from:bob` means either.
+# A tweet has only one value for each of these, so `from:alice from:bob` means alice or bob.
 _SINGLE_VALUE_OPERATORS = ("from", "to", "lang")
 
 
@@ -51,9 +54,10 @@ def find_unknown_operators(text: str) -> list[str]:
 
 
 def _find_user_ids(terms: Iterable[Term], viewer_id: int) -> dict[str, int]:
-    """Returns the ids of the users that the terms name, by username.
+    """Returns the ids of the users that the terms refer to, by username.
 
-    Omits users whom the viewer may not see, because the total would count their tweets.
+    Omits users whom the viewer may not see, because the result's total would otherwise count their
+    tweets.
     """
     viewer_alias = {"me": viewer_id}
     user_terms = [
@@ -76,7 +80,7 @@ def _find_user_ids(terms: Iterable[Term], viewer_id: int) -> dict[str, int]:
 
 
 class _Resolver:
-    """Asks for the viewer's bookmarks and follows once, however many brackets name them."""
+    """Resolves parsed terms for one viewer. It loads the bookmarks and follows at most once."""
 
     def __init__(self, viewer_id: int, user_ids: dict[str, int], zone: tzinfo) -> None:
         self._viewer_id, self._user_ids, self._zone = viewer_id, user_ids, zone

@@ -1,7 +1,7 @@
 """Decides which unlisted and followers-only tweets a viewer's query may match.
 
-The decision comes before the search, because a total would reveal the words of a tweet that the
-results leave out.
+The decision comes before the search, because the total number of hits would otherwise reveal which
+words a hidden tweet contains.
 """
 
 from collections.abc import Sequence
@@ -16,7 +16,10 @@ MAX_BOOKMARKS = 1000
 
 
 def find_readable_ids(bookmarked_ids: Sequence[int], *, viewer_id: int) -> tuple[int, ...]:
-    """Returns the restricted bookmarks that the viewer may read, or none while tweets is down."""
+    """Returns the ids of the bookmarked, non-public tweets that the viewer may read.
+
+    The result is empty while the tweets service is down.
+    """
     if not bookmarked_ids:
         return ()
     query = Query((), (), filters=(Filter(tweet_ids=tuple(bookmarked_ids)),), newest=True)

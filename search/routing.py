@@ -1,4 +1,4 @@
-"""Chooses the index of a tweet. Direct messages are in none.
+"""Chooses the index of a tweet. Direct messages are never indexed.
 
 Public tweets are in `index()`. Unlisted and followers-only tweets are in `index().restricted`, so
 they change neither the totals nor the scores of other searches, and earlier versions never read

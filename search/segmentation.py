@@ -17,7 +17,7 @@ from typing import NamedTuple
 
 from common.text.emoji import PICTOGRAPHS
 
-# A longer word is cut, because Lucene cuts it, too.
+# A longer word is split, because Lucene splits it, too.
 MAX_LENGTH = 255
 
 _CHARACTERS_BY_CLASS = {
@@ -87,7 +87,7 @@ _WORD_PATTERN = re.compile(
     ).replace("x", _EXTEND)
 )
 
-# The same for ASCII text, without classes, for speed.
+# A faster equivalent of `_WORD_PATTERN` for ASCII text, which matches the characters directly.
 _ASCII_PART = "(?:[0-9]+(?:(?:_+|[.,;'])[0-9]+)*|[A-Za-z]+(?:(?:_+|')[A-Za-z]+)*)+"
 _ASCII_WORD_PATTERN = re.compile(f"(?<!_)_*{_ASCII_PART}(?:_+{_ASCII_PART})*_*")
 
@@ -100,9 +100,7 @@ class Piece(NamedTuple):
 
 
 def split_short_ascii(text: str) -> list[str]:
-    """Returns the texts of `split(text)` in half the time, for at most `MAX_LENGTH` ASCII
-    characters.
-    """
+    """Returns the same words as `split` in half the time, for ASCII text up to `MAX_LENGTH`."""
     return _ASCII_WORD_PATTERN.findall(text)
 
 

@@ -1,7 +1,8 @@
-"""Builds a page of results in four steps: skeleton, hydrate, rules, present. The last two do no
-I/O.
+"""Builds a page of search results in four steps.
 
-If all tweets are cached, the first two take one request to the index and one to Redis.
+`skeleton` finds the hits, `hydrate` loads their tweets, `rules` drops the hidden tweets, and
+`present` returns the JSON. If all tweets are cached, the first two steps need one request to the
+index and one to Redis. The last two do not perform I/O.
 """
 
 from collections.abc import Sequence
@@ -28,7 +29,7 @@ from search.resolving import resolve
 _INDEXED_FIELDS = ("id", "user_id", "content", "created_at")
 # The fields of a tweet that the index lacks.
 NULL_FIELDS: Json = {field.name: None for field in FACTS if field.name not in _INDEXED_FIELDS}
-# A page is filled up in this many rounds at most, each of this many hits.
+# Hidden hits are replaced by fetching further rounds of hits, within these limits.
 _MAX_ROUNDS = 5
 _MAX_HITS_PER_ROUND = 100
 
@@ -109,7 +110,8 @@ def _fill_page(
             rules(hydrate(hit_page.hits, viewer_id)),
             limit - len(results),
         )
-        # only the index knows the position after the page's last hit
+        # There are more results than fit. Repeat the search with a smaller limit, because only the
+        # index can compute the position after the page's last hit.
         if len(visible_results) > missing_count:
             hit_page = skeleton(
                 query, position, hit_page.hits.index(visible_results[missing_count].hit)
@@ -133,7 +135,7 @@ def skeleton(query: Query, position: Position, limit: int) -> HitPage:
 
 
 def hydrate(hits: Sequence[Hit], viewer_id: int) -> list[Result]:
-    """Loads the tweets, or takes the public tweets from the index if tweets is down."""
+    """Loads the hits' tweets. If the tweets service is down, public tweets come from the index."""
     ids = [find_tweet_id(hit) for hit in hits]
     tweet_ids = [id for id in ids if id is not None]
     try:
@@ -213,9 +215,7 @@ def _read_id(value: Any) -> int | None:
 
 
 def _serializable_or_none(value: Any) -> Any:
-    """Returns the value, or None for valid JSON that orjson refuses: large integers, lone
-    surrogates.
-    """
+    """Returns the value, or None if orjson refuses it, such as a huge int or lone surrogate."""
     try:
         orjson.dumps(value)
     except TypeError:

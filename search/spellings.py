@@ -1,7 +1,8 @@
-"""Second spellings of words: "e-mail" is also "email", and "cant" is also "can't".
+"""Alternative spellings of words: "e-mail" is also "email", and "cant" is also "can't".
 
-A query also asks for the second spelling of each word. It can't know where a joined word might have
-a hyphen: "therapist" would find "the rapist". So the index has the joined forms of a tweet's words.
+A query also searches for the alternative spelling of each word. It cannot guess where a joined word
+might have a hyphen, or "therapist" would find "the rapist". Instead, the index stores the joined
+forms of a tweet's hyphenated words.
 """
 
 import re
@@ -15,19 +16,20 @@ from common.text.folding import fold
 _LETTERS = "[0-9a-z\u0370-\u04ff]+"
 _HYPHEN_PATTERN = re.compile("[-\u2010\u2011]")
 _WORD_PATTERN = re.compile(f"{_LETTERS}(?:[-\u2010\u2011']{_LETTERS})*")
-# The score 2-1 is not the number 21.
+# Digits are not joined, because the score 2-1 is not the number 21.
 _NUMBER_PAIR_PATTERN = re.compile("[0-9][^0-9a-z\u0370-\u04ff][0-9]")
-# Longer chains are sentences, or the paths of URLs.
+# Longer hyphenated chains are not joined, because they are sentences or URL paths.
 _MAX_PARTS = 4
 _MAX_LENGTH = 60
 # "o'clock" and "ma'am" are joined. Contractions, possessives and French articles are not.
 _INNER_APOSTROPHE_PATTERN = re.compile(
     r"(?<!\b[cdjlmnst])(?<!qu)'(?!(?:s|t|m|d|re|ve|ll)\b)",
 )
-# "iPhone4" is also an iPhone. The numbers in usernames and URLs are not model numbers.
+# "iPhone4" is also indexed as "iphone". The numbers in usernames and URLs are not model numbers.
 _MODEL_NAME_PATTERN = re.compile(r"(?<![\w@/])([a-z]{4,40})[0-9]{1,2}[a-z]?\b")
-_LETTER_AND_DIGIT_PATTERN = re.compile("[a-z][0-9]")  # rare, and quicker to look for
-# Its stem is that of "your". So a query for "you're" can't ask for it, and the index respells it.
+_LETTER_AND_DIGIT_PATTERN = re.compile("[a-z][0-9]")  # a fast pre-check for the pattern above
+# "youre" has the same stem as "your", so a query for "you're" must not search for it. Instead,
+# tweets with "youre" are also indexed under "you're".
 _YOURE = "youre"
 _CONTRACTION_SPELLINGS = CONTRACTIONS | {
     full: bare for bare, full in CONTRACTIONS.items() if bare != _YOURE
@@ -35,7 +37,7 @@ _CONTRACTION_SPELLINGS = CONTRACTIONS | {
 
 
 def find_in_text(text: str) -> list[str]:
-    """Returns the second spellings that the index needs for a text. Most texts have none."""
+    """Returns the alternative spellings to index for a text. Most texts do not have any."""
     text = fold(text)
     spellings = _MODEL_NAME_PATTERN.findall(text) if _LETTER_AND_DIGIT_PATTERN.search(text) else []
     if "-" in text or "'" in text or _YOURE in text or not text.isascii():
@@ -48,7 +50,7 @@ def find_in_text(text: str) -> list[str]:
 
 
 def find_for_word(word: str) -> str:
-    """Returns the second spelling of the whole word, or an empty text."""
+    """Returns the alternative spelling of the whole word, or an empty text."""
     word = fold(word)
     if word in _CONTRACTION_SPELLINGS:
         return _CONTRACTION_SPELLINGS[word]

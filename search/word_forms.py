@@ -1,8 +1,9 @@
 # ruff: noqa: RUF001
-"""Other forms of a query's word, in languages that the English stemmer doesn't serve.
+"""Other forms of a query's word, in languages that the English stemmer doesn't handle.
 
-A query has no known language. So the rules for Latin letters take only endings and lengths that
-hardly turn one English word into another. A form that no language has finds nothing.
+The language of a query is unknown. So the rules for Latin letters are limited to endings and word
+lengths that rarely turn one English word into another. Generating a form that does not exist is
+harmless, because it matches nothing.
 """
 
 import re

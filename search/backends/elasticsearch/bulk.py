@@ -1,4 +1,4 @@
-"""Bulk writes by external version."""
+"""Bulk writes to Elasticsearch, using external versioning."""
 
 import logging
 from collections.abc import Iterable, Sequence

@@ -12,9 +12,9 @@ from elasticsearch.helpers import ScanError
 from common.breakers import Breaker
 from common.errors import Unavailable
 
-# A concrete index until the first rebuild, then an alias.
+# This is the name of a concrete index until the first rebuild, then an alias.
 INDEX_NAME: str = settings.ELASTICSEARCH_INDEX
-# The same for `Index.restricted`. The template of `INDEX_NAME` applies to it.
+# The name of `Index.restricted`. The template of `INDEX_NAME` applies to it.
 RESTRICTED_INDEX_NAME = f"{INDEX_NAME}-restricted"
 # The suffix of the new index's alias during a rebuild.
 BUILDING_SUFFIX = "-building"
@@ -39,8 +39,8 @@ def read_meta(client: Elasticsearch, name: str) -> dict[str, Any]:
 def require_complete(response: Any) -> Any:
     """Returns the response, or raises `Unavailable` if shards failed or documents can't be read.
 
-    Elasticsearch responds with 200 in these cases. Searches ask it not to, by
-    `allow_partial_search_results`.
+    Elasticsearch responds with 200 in these cases. Searches do not need this check, because they
+    set `allow_partial_search_results=False`.
     """
     errors = [
         document["error"]["type"] for document in response.get("docs", ()) if "error" in document

@@ -1,4 +1,4 @@
-"""One page of hits."""
+"""Fetches one page of hits from Elasticsearch."""
 
 from dataclasses import replace
 from http.client import TOO_MANY_REQUESTS
@@ -12,7 +12,7 @@ from search.backends.elasticsearch.query import render
 from search.index import RESULT_WINDOW, Hit, HitPage, Position, cursor_expired_error
 from search.query import Query
 
-# Other programs' documents may have any other fields, of any size.
+# Only these fields are fetched, because other programs' documents may have more, of any size.
 SOURCE_FIELDS = ["id", "user_id", "content", "created_at"]
 
 _SORT_BY_TIME: list[dict[str, Any]] = [
@@ -60,7 +60,7 @@ def _open_snapshot(client: Elasticsearch, query: Query, names: list[str]) -> str
 
 
 def _preference(query: Query) -> str:
-    """Sends a query to the same replica each time, because replicas score differently."""
+    """Returns a value that routes a query to the same replica each time, for stable scores."""
     return f"{crc32(repr(query).encode()):08x}"
 
 
@@ -76,7 +76,8 @@ def _read_page(response: dict[str, Any], query: Query, position: Position, limit
         )
         for row in rows[:limit]
     ]
-    # The window's last page can't ask for one hit more than its limit.
+    # Normally one extra hit shows whether there is a next page. At the end of `RESULT_WINDOW`, that
+    # extra hit cannot be requested.
     fills_window = position.offset + limit == RESULT_WINDOW == total and len(rows) == limit
     if len(rows) <= limit and not fills_window:
         return HitPage(hits=hits, total=total)

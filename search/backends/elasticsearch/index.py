@@ -181,7 +181,7 @@ class ElasticsearchIndex:
         self._is_prepared = True
 
     def _write(self, entries: Sequence[Entry]) -> None:
-        """Tries again if a rebuild ends between the look-up of the targets and the write."""
+        """Writes a batch, and retries if a rebuild ends after the targets were looked up."""
         for _ in range(_MAX_WRITE_ATTEMPTS):
             if bulk.write(self.background_client, self.targets(), entries):
                 return

@@ -93,7 +93,10 @@ def _time_range_clauses(query: Query) -> list[dict[str, Any]]:
 
 
 def _has_phrase(phrase: Phrase) -> dict[str, Any]:
-    """Searches `content` if `words` is missing: in foreign documents, and in an older index."""
+    """Matches the phrase in the field `words`, or in `content` if a document lacks `words`.
+
+    That is the case for foreign documents, which other programs wrote, and in an older index.
+    """
     in_words = {"match_phrase": {"words": " ".join(phrase.tokens)}}
     in_content = {
         "bool": {

@@ -36,7 +36,8 @@ class ElasticsearchRebuild:
                 index=self._name,
                 aliases={self._building: {}},
                 mappings={"_meta": read_meta(client, in_use)},
-                # A process with another value may have written the template meanwhile.
+                # Set explicitly, because a process with another setting may have overwritten the
+                # template.
                 settings={"number_of_shards": settings.ELASTICSEARCH_SHARDS},
             )
 
@@ -69,7 +70,8 @@ class ElasticsearchRebuild:
     def _delete_unfinished(self, name: str) -> None:
         """Deletes the new index of a rebuild, unless it is in use.
 
-        A swap whose response was lost may still happen. Without the alias it fails.
+        The alias is removed first. A swap whose response was lost may still be pending, and
+        removing the alias makes that swap fail.
         """
         try:
             self._client.indices.update_aliases(actions=[self._remove_alias_action(name)])

@@ -18,7 +18,7 @@ def refresh(client: Elasticsearch, *names: str) -> None:
 
 
 def fetch(client: Elasticsearch, name: str, ids: Collection[int]) -> dict[int, dict[str, Any]]:
-    """Returns the sources of the documents that exist, by id. Needs no refresh."""
+    """Returns the `_source` of each existing document, by id. This does not need a refresh."""
     if not ids:
         return {}
     with translate_errors():
@@ -38,7 +38,7 @@ def scan(client: Elasticsearch, name: str, condition: dict[str, Any]) -> Iterato
             allow_partial_search_results=False,
         )
         rest = iter(hits)
-        return chain(list(islice(rest, 1)), rest)  # the first hit sends the request
+        return chain(list(islice(rest, 1)), rest)  # reading one hit sends the request
 
     with translate_errors():
         refresh(client, name)

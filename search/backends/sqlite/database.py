@@ -1,4 +1,4 @@
-"""The SQLite file."""
+"""Connections and transactions for the search index's SQLite file."""
 
 import logging
 import sqlite3

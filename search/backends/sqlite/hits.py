@@ -20,7 +20,7 @@ from search.index import (
 )
 from search.query import Query
 
-# Score, time of creation in ms, id.
+# Each hit is a tuple of its score, its creation time in ms, and its id.
 RankedHits = Sequence[tuple[float, int, int]]
 
 _BM25_SQL = "-bm25(words, 1.0, 0.0)"
@@ -66,7 +66,11 @@ def _score(connection: sqlite3.Connection, query: Query, position: Position) -> 
 
 
 def find_newest(sources: Sequence[Source], position: Position, limit: int) -> HitPage:
-    """Sorts the hits with the highest ids by time. Only some imported tweets change places."""
+    """Returns a page of hits, newest first.
+
+    It reads the hits with the highest ids and sorts them by time. The two orders differ only for
+    some imported tweets.
+    """
     end = position.offset + limit + 1
     if position.after:
         older = Sql("(entries.created_ms, entries.id) < (?, ?)", position.after)

@@ -35,7 +35,7 @@ deleted_ms IS NULL AND NOT EXISTS (
     SELECT 1 FROM texts JOIN traits USING (id, version)
     WHERE id = entries.id AND version = entries.version AND analysis >= {analysis.VERSION}
 )
-"""  # noqa: S608 a constant
+"""  # noqa: S608 no user input
 
 
 def restricted_path(path: str) -> str:
@@ -61,11 +61,13 @@ class SqliteIndex:
             pass  # connecting creates the tables
 
     def write(self, entries: Iterable[Entry]) -> None:
-        for rows in batched(map(make_row, entries), BATCH_SIZE):  # analyses before the transaction
+        # tokenizes outside the transaction
+        for rows in batched(map(make_row, entries), BATCH_SIZE):
             with self._database.write() as connection:
                 put(connection, CURRENT_TABLES, rows)
                 if exists(connection, NEW_TABLES):
-                    execute(connection, NEW_TABLES.create)  # an older release creates fewer tables
+                    # If an older release started the rebuild, some of the tables are missing.
+                    execute(connection, NEW_TABLES.create)
                     put(connection, NEW_TABLES, rows)
 
     def search(self, query: Query, *, position: Position, limit: int) -> HitPage:
@@ -129,7 +131,8 @@ class SqliteIndex:
     def iter_outdated_ids(self) -> Iterator[int]:
         """Yields the ids of documents that lack traits, or the tokens of the current analysis.
 
-        A pass that finds none is the last, because only one process at a time serves the file.
+        Once a pass finds nothing, later calls skip the scan. Only one process uses the file at a
+        time, so an older release cannot add outdated documents in the meantime.
         """
         if not self._may_be_outdated:
             return

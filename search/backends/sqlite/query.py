@@ -54,7 +54,11 @@ def _matches(query: Query, outer_words: str) -> Sql:
 
 
 def _has_words(words: str, outer_words: str) -> Sql:
-    """SQLite lists all matches before it checks a row, so `outer_words` keep that list short."""
+    """Returns the condition that an entry matches `words`.
+
+    SQLite materializes all matches before it checks a row, so `outer_words` are added to keep that
+    list short.
+    """
     return Sql(f"+{_MATCHES_SQL}", [f"({outer_words}) AND ({words})" if outer_words else words])
 
 
@@ -78,7 +82,10 @@ def _conditions(query: Query, outer_words: str = "") -> Iterator[Sql]:
 
 
 def _alternatives(tweet_filter: Filter, words: str) -> Iterator[Sql]:
-    """Each plus keeps SQLite from using an index for the condition: `streams` chooses the index."""
+    """Yields one SQL condition for each kind of value in the filter.
+
+    The unary `+` keeps SQLite from using an index, because the module `streams` chooses the index.
+    """
     if tweet_filter.author_ids:
         yield render_in("+entries.user_id", tweet_filter.author_ids)
     if tweet_filter.tweet_ids:

@@ -13,7 +13,7 @@ from search.backends.sqlite.database import Database
 from search.backends.sqlite.tables import BATCH_SIZE, NEW_TABLES, execute, is_indexed, make_row, put
 from search.index import TOMBSTONE_RETENTION, Document, Superseded, Tombstone
 
-# This table's row names the rebuild that owns the new tables.
+# This table's row identifies the rebuild that owns the new tables.
 _CREATE_REBUILDS_SQL = "CREATE TABLE IF NOT EXISTS rebuilds (token TEXT NOT NULL)"
 _END_REBUILDS_SQL = "DELETE FROM rebuilds"
 

@@ -1,4 +1,4 @@
-"""Ranked hits kept for the next page. They stay in this process and end with it."""
+"""Keeps ranked hits in this process's memory, for a query's later pages."""
 
 import secrets
 import threading
@@ -26,7 +26,7 @@ class Snapshots:
         self._lock = threading.Lock()
 
     def add(self, ranked: RankedHits) -> str:
-        """Returns the snapshot's name."""
+        """Stores the hits as a new snapshot, and returns its name."""
         name = secrets.token_urlsafe(8)
         with self._lock:
             self._put(name, ranked)
@@ -35,7 +35,7 @@ class Snapshots:
         return name
 
     def get(self, name: str) -> RankedHits:
-        """Raises `Malformed` if the snapshot has expired."""
+        """Returns a snapshot's hits. Raises `Malformed` if the snapshot has expired."""
         with self._lock:
             snapshot = self._snapshots.pop(name, None)
             if snapshot is None or snapshot.expires_at < time.monotonic():

@@ -20,12 +20,12 @@ from search.backends.sqlite.query import (
 from search.index import RESULT_WINDOW
 from search.query import Filter, Query
 
-# The time in an id differs from its tweet's by less than this. Tweets from before the epoch of the
-# ids get ids from the epoch's first day.
+# The time in an id differs from its tweet's creation time by less than this. Tweets from before the
+# epoch of the ids get ids from the epoch's first day.
 _DAY_MS = 86_400_000
 
-# If a filter leaves fewer tweets, their words are copied to an empty table and searched there.
-# The words are then ranked by their frequency among these tweets, and no others are read.
+# If a filter matches fewer tweets than this, their words are copied to an empty table and searched
+# there. The words are then ranked by their frequency among these tweets, and no others are read.
 MAX_COPIED_TWEETS = 1000
 _COPY_SQL = """
 REPLACE INTO scratch.words (rowid, content, hashtags, created_ms)
@@ -51,7 +51,7 @@ def select_hits(connection: sqlite3.Connection, query: Query, *conditions: Sql) 
     size, narrowest = min(_measure_filters(connection, query), default=(RESULT_WINDOW, None))
     candidates = narrowest.select_ids() if narrowest and size < RESULT_WINDOW else None
     if words := render_words(query):
-        # Each plus keeps SQLite from running the MATCH once for each id.
+        # Each unary `+` keeps SQLite from running the MATCH once for each id.
         id, source, where = "words.rowid", "main.words", []
         if candidates and size < MAX_COPIED_TWEETS:
             connection.execute(_COPY_SQL.format(ids=candidates.sql), candidates.values)
@@ -80,7 +80,9 @@ def _match(query: Query, words: str, table: str) -> Iterator[Sql]:
         yield Sql("words MATCH ?", [words])
     elif query.newest:
         yield Sql("words MATCH ?", [f"({words}) NOT ({unwanted})"])
-    else:  # the ranking reads all tweets of each word in its MATCH, also of an unwanted one
+    # Ranking reads all tweets of every word in its MATCH, so the excluded words go into a separate
+    # subquery.
+    else:
         subquery = f"SELECT rowid FROM {table} WHERE words MATCH ?"  # noqa: S608
         yield Sql(
             f"words MATCH ? AND +words.rowid NOT IN ({subquery})",
@@ -89,8 +91,9 @@ def _match(query: Query, words: str, table: str) -> Iterator[Sql]:
 
 
 def _measure_filters(connection: sqlite3.Connection, query: Query) -> Iterator[tuple[int, _Range]]:
-    """Yields the filters that one index serves, each with its number of tweets, up to
-    `RESULT_WINDOW`.
+    """Yields the number of tweets and the index range of each filter that one index can serve.
+
+    Counting stops at `RESULT_WINDOW`.
     """
     for index_range in filter(None, map(_find_range, query.filters)):
         sql, values = index_range.select_ids()

@@ -24,7 +24,8 @@ from search.index import (
 # Entries in one transaction.
 BATCH_SIZE = 500
 
-# The file's `user_version`. The words of an older file are of no use, so opening it replaces them.
+# Stored as the file's `user_version`. The tokens in a file with another version are incompatible,
+# so they are rebuilt when the file is opened.
 _ANALYSIS_VERSION = 1
 
 # Only spaces separate tokens. Quotes are doubled, for SQL and for the tokenizer.
@@ -48,7 +49,8 @@ class Tables:
 
     `entries` has a row for each entry, `words` a row for each tweet that is not hidden. `traits`
     repeats the entry's version, which reveals whether an earlier release has rewritten the entry
-    since. So does `texts`, which has the other texts of each tweet as JSON, and `analysis.VERSION`.
+    since. `texts` repeats the version too, and stores `analysis.VERSION` and each tweet's other
+    texts as JSON.
     """
 
     def __init__(self, prefix: str) -> None:
@@ -103,7 +105,7 @@ class Tables:
         ]
         self.exists = f"SELECT 1 FROM sqlite_master WHERE name = '{entries}'"  # noqa: S608
         self.is_indexed = f"SELECT 1 FROM {entries} WHERE id = ? AND deleted_ms IS NULL"  # noqa: S608
-        self.version = f"SELECT version FROM {entries} WHERE id = ?"  # noqa: S608 a constant
+        self.version = f"SELECT version FROM {entries} WHERE id = ?"  # noqa: S608 no user input
         self.write_entry = f"REPLACE INTO {entries} VALUES (?, ?, ?, ?, ?, ?, ?)"  # noqa: S608
         self.delete_traits = f"DELETE FROM {traits} WHERE id = ?"  # noqa: S608
         self.insert_trait = f"INSERT INTO {traits} VALUES (?, ?, ?)"  # noqa: S608
@@ -229,7 +231,7 @@ def _words(content: str, other_texts: OtherTexts) -> Words:
 
 
 def reanalyse(connection: sqlite3.Connection) -> None:
-    """Writes all words again if the file has those of another version of the analysis."""
+    """Tokenizes all tweets again if the file was written with another `_ANALYSIS_VERSION`."""
     if _read_analysis_version(connection) == _ANALYSIS_VERSION:
         return
     connection.execute("BEGIN IMMEDIATE")
