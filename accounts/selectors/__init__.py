@@ -43,7 +43,7 @@ from accounts.selectors.people import (
     list_muted,
     list_requesters,
 )
-from accounts.selectors.preferences import find_discoverable, get_preferences, list_featured_tags
+from accounts.selectors.preferences import find_trend_eligible, get_preferences, list_featured_tags
 from accounts.selectors.relations import find_relations, get_relations
 from accounts.selectors.revocations import find_revocations, iter_revocations
 from accounts.selectors.search import find_people

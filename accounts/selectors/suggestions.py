@@ -110,7 +110,7 @@ def _filter_candidates(
         reveals_hidden_follow = bool(friend_ids) and (
             id in hiding_ids or hiding_ids.issuperset(friend_ids)
         )
-        if _is_new(relations[id]) and not reveals_hidden_follow:
+        if _may_suggest(relations[id]) and not reveals_hidden_follow:
             suggestions[id] = Suggestion(
                 person=Person(user=users[id], relation=relations[id]),
                 friends=[users[friend] for friend in friend_ids if friend in followed],
@@ -118,7 +118,7 @@ def _filter_candidates(
     return list(suggestions.values())[:limit]
 
 
-def _is_new(relation: Relation) -> bool:
+def _may_suggest(relation: Relation) -> bool:
     return not (relation.following or relation.is_blocked or relation.muting or relation.requested)
 
 
