@@ -25,8 +25,8 @@ _BUSY_FIELDS = (1, 2, 3, 6, 7, 8)
 class Usage:
     """The cumulative CPU seconds at one moment."""
 
-    here: float
-    others: float
+    this_process: float
+    descendants_and_servers: float
     machine: float  # all processes
 
 
@@ -44,8 +44,10 @@ class Meter:
         fields = (_PROC / "stat").read_text().split(maxsplit=max(_BUSY_FIELDS) + 1)
         own_seconds = time.process_time()
         return Usage(
-            here=own_seconds,
-            others=sum(child_seconds[pid] + _seconds(pid) for pid in pids - {os.getpid()})
+            this_process=own_seconds,
+            descendants_and_servers=sum(
+                child_seconds[pid] + _seconds(pid) for pid in pids - {os.getpid()}
+            )
             + child_seconds[os.getpid()],
             machine=sum(int(fields[number]) for number in _BUSY_FIELDS) / _TICKS_PER_SECOND,
         )

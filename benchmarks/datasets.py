@@ -81,7 +81,7 @@ class MillionFollowers:
     author_id: int
     before_id: int
     size: int
-    small: Mapping[int, Sequence[int]]  # the ids are in ascending order
+    followers_by_small_author: Mapping[int, Sequence[int]]  # the ids are in ascending order
 
     @classmethod
     def make(cls, size: int = 1_000_000) -> "MillionFollowers":
@@ -93,7 +93,9 @@ class MillionFollowers:
             small_author, *followers = write_users(f"small-{number}", _SMALL_FOLLOWERS + 1)
             _write_follows([(user, small_author) for user in followers])
             small[small_author.id] = [user.id for user in followers]
-        return cls(author_id=author.id, before_id=before_id, size=size, small=small)
+        return cls(
+            author_id=author.id, before_id=before_id, size=size, followers_by_small_author=small
+        )
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -39,7 +39,7 @@ class _Socket(asyncio.Protocol):
         self._received, self._text = b"", text
         self._text_arrived.clear()
 
-    async def find(self) -> None:
+    async def wait_for_text(self) -> None:
         await self._text_arrived.wait()
 
 
@@ -69,7 +69,7 @@ class Sockets:
                 socket.look_for(self._greeting)
                 assert socket.transport
                 socket.transport.write(_HANDSHAKE.format(token=token).encode())
-                await socket.find()
+                await socket.wait_for_text()
                 self._sockets.append(socket)
 
         await asyncio.gather(*map(connect, tokens))
@@ -83,7 +83,7 @@ class Sockets:
             started_at = time.perf_counter()
             sending = self._loop.run_in_executor(None, send, text)
             for socket in self._sockets:
-                await socket.find()
+                await socket.wait_for_text()
             ended_at = time.perf_counter()
             await sending
             return (ended_at - started_at) * 1000

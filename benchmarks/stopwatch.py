@@ -13,9 +13,9 @@ class Stopwatch:
     waiting. Without a meter, samples have no CPU cost.
     """
 
-    def __init__(self, meter: Meter | None, *, here: bool = False) -> None:
+    def __init__(self, meter: Meter | None, *, include_self: bool = False) -> None:
         self._meter = meter
-        self._include_self = here
+        self._include_self = include_self
         self._before = meter.read() if meter else None
         self._cpu = time.process_time()
         self._started_at = time.perf_counter()
@@ -28,9 +28,12 @@ class Stopwatch:
         if self._meter is None or self._before is None:
             return Sample(rate)
         after = self._meter.read()
-        used_seconds = after.others - self._before.others
+        used_seconds = after.descendants_and_servers - self._before.descendants_and_servers
         unrelated_seconds = (
-            after.machine - self._before.machine - used_seconds - (after.here - self._before.here)
+            after.machine
+            - self._before.machine
+            - used_seconds
+            - (after.this_process - self._before.this_process)
         )
         return Sample(
             rate,

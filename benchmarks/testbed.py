@@ -107,13 +107,17 @@ class Testbed:
     def empty_redis(self) -> None:
         claims.empty_redis(self.redis)
 
-    def start_stopwatch(self, *servers: str, here: bool = False) -> Stopwatch:
+    def start_stopwatch(self, *servers: str, include_self: bool = False) -> Stopwatch:
         """Starts a stopwatch that measures the CPU time of our processes and of `servers`.
 
-        `here` adds this process. If the servers run in containers, CPU time is not measured.
+        `include_self` adds this process. If the servers run in containers, CPU time is not
+        measured.
         """
         pids = self._server_pids if servers else {}
-        return Stopwatch(None if pids is None else Meter(pids[name] for name in servers), here=here)
+        return Stopwatch(
+            None if pids is None else Meter(pids[name] for name in servers),
+            include_self=include_self,
+        )
 
     @cached_property
     def _server_pids(self) -> dict[str, int] | None:

@@ -76,7 +76,7 @@ def notifications(site: Community, member: Member) -> Exchange:
     return Exchange(
         _get(f"/api/v1/notifications?limit={PAGE_SIZE}", member.app),
         lambda body: sorted(_read_ids(item["status"] for item in json.loads(body))),
-        member.notified_of,
+        member.notified_tweet_ids,
     )
 
 
@@ -86,7 +86,7 @@ def account(site: Community, member: Member) -> Exchange:
 
 
 def like(site: Community, member: Member) -> Exchange:
-    id, follower = _choose_like(site)
+    id, follower = _choose_tweet_to_like(site)
     raw_request = request(
         "POST", f"/api/v1/statuses/{id}/favourite", headers=follower.app, body=b"{}"
     )
@@ -131,7 +131,7 @@ def api_notifications(site: Community, member: Member) -> Exchange:
     return Exchange(
         _get(f"/users/me/notifications?limit={PAGE_SIZE}", member.api),
         lambda body: sorted(_read_ids(item["tweet"] for item in json.loads(body)["notifications"])),
-        member.notified_of,
+        member.notified_tweet_ids,
     )
 
 
@@ -141,7 +141,7 @@ def api_account(site: Community, member: Member) -> Exchange:
 
 
 def api_like(site: Community, member: Member) -> Exchange:
-    id, follower = _choose_like(site)
+    id, follower = _choose_tweet_to_like(site)
     raw_request = request(
         "POST", f"/tweet/{id}/like", headers=follower.api | {"Content-Length": "0"}
     )
@@ -172,7 +172,7 @@ def page_thread(site: Community, member: Member) -> Exchange:
 
 
 def page_notifications(site: Community, member: Member) -> Exchange:
-    return _open_page("/notifications", member, member.notified_of)
+    return _open_page("/notifications", member, member.notified_tweet_ids)
 
 
 def _get(path: str, headers: dict[str, str]) -> bytes:
@@ -201,13 +201,13 @@ def _read_ids(tweets: Iterable[Any]) -> list[int]:
 
 def _choose_author(site: Community, reader: Member) -> Member:
     """Chooses an author whom the reader follows in half of the cases."""
-    return site.after(reader, 2 if reader.number % 2 else -2)
+    return site.member_after(reader, 2 if reader.number % 2 else -2)
 
 
-def _choose_like(site: Community) -> tuple[int, Member]:
+def _choose_tweet_to_like(site: Community) -> tuple[int, Member]:
     """Returns a tweet without likes, and a follower of its author."""
-    tweet = site.unliked.pop()
-    return tweet.id, site.after(site.members[tweet.author], -1)
+    tweet = site.tweets_without_likes.pop()
+    return tweet.id, site.member_after(site.members[tweet.author], -1)
 
 
 def _newest(tweets: Sequence[PostedTweet]) -> list[int]:

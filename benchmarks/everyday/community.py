@@ -33,7 +33,7 @@ class Member:
     browser: dict[str, str]
     thread_id: int = 0  # the member's tweet with `REPLIES_PER_THREAD` replies
     # The ids of the tweets in the member's notifications: their liked tweets, and replies to them.
-    notified_of: list[int] = field(default_factory=list)
+    notified_tweet_ids: list[int] = field(default_factory=list)
 
     def follows(self, number: int) -> bool:
         return 0 < (number - self.number) % MEMBER_COUNT <= FOLLOWS_PER_MEMBER
@@ -63,16 +63,17 @@ class Community:
         for position, tweet in enumerate(self.tweets[-MEMBER_COUNT * REPLIES_PER_THREAD :]):
             author = self.members[tweet.author]
             self._post(
-                f"/tweet/{tweet.id}/like", self.after(author, 1 + position // MEMBER_COUNT).api
+                f"/tweet/{tweet.id}/like",
+                self.member_after(author, 1 + position // MEMBER_COUNT).api,
             )
-            author.notified_of.append(tweet.id)
-        self.unliked = [
+            author.notified_tweet_ids.append(tweet.id)
+        self.tweets_without_likes = [
             tweet
             for tweet in self.tweets[: -MEMBER_COUNT * REPLIES_PER_THREAD]
             if not tweet.parent_id
         ]
 
-    def after(self, member: Member, steps: int = 1) -> Member:
+    def member_after(self, member: Member, steps: int = 1) -> Member:
         return self.members[(member.number + steps) % MEMBER_COUNT]
 
     def renew_tokens(self) -> None:
@@ -110,7 +111,9 @@ class Community:
     def _write_thread(self, author: Member) -> None:
         author.thread_id = self._write(author)
         for steps in range(1, REPLIES_PER_THREAD + 1):
-            author.notified_of.append(self._write(self.after(author, steps), author.thread_id))
+            author.notified_tweet_ids.append(
+                self._write(self.member_after(author, steps), author.thread_id)
+            )
 
     def _write(self, author: Member, parent_id: int | None = None) -> int:
         text = write_text(len(self.tweets))

@@ -56,7 +56,7 @@ def _compute_growth(small: Cost, large: Cost, min_buffers: int) -> Growth:
     return Growth(ratio, small.name, small.figure, large.figure, small.is_cpu)
 
 
-def measure(people: int, scale: int) -> list[Cost]:
+def measure(user_count: int, scale: int) -> list[Cost]:
     database = urlsplit(settings.DATABASE_URL)
     with TemporaryDirectory(prefix="growth-") as folder:
         file = Path(folder, "costs.json")
@@ -67,7 +67,7 @@ def measure(people: int, scale: int) -> list[Cost]:
             "DATA_DIR": folder,
         }
         result = subprocess.run(
-            [sys.executable, "-m", "benchmarks.growth", str(people), str(scale), file],
+            [sys.executable, "-m", "benchmarks.growth", str(user_count), str(scale), file],
             cwd=settings.BASE_DIR,
             env={**os.environ, **variables},  # noqa: TID251 the child inherits the environment
             capture_output=True,

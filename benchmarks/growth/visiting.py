@@ -109,7 +109,7 @@ class Cost(NamedTuple):
     cap: int = 0
 
 
-class _Names(dict[str, Any]):
+class _Placeholders(dict[str, Any]):
     """The values of the `$name` placeholders. Uncaptured values are looked up on each use."""
 
     def __missing__(self, name: str) -> Any:
@@ -132,13 +132,13 @@ def main(smallest: int, scale: int, file: Path) -> None:
         # With parallel workers, the plans would depend on the server's cores.
         execute("tweets", "SET max_parallel_workers_per_gather = 0", [])
         connection.close_at = None
-        file.write_text(json.dumps(list(_measure_all(_Names()))))
+        file.write_text(json.dumps(list(_measure_all(_Placeholders()))))
         connection.close()
     if _error_responses:
         sys.exit("\n".join(f"{case}: {response}" for case, response in _error_responses.items()))
 
 
-def _measure_all(names: _Names) -> Iterator[Cost]:
+def _measure_all(names: _Placeholders) -> Iterator[Cost]:
     writes = list(cases.list_writes())
     first = next(number for number, case in enumerate(writes) if case.method == "READS")
     yield from _measure_writes(writes[:first], names)
@@ -165,7 +165,7 @@ def _check_that_no_request_is_due() -> None:
         sys.exit("a case before READS causes a push or a link preview: move it below that line")
 
 
-def _measure_read(case: Case, names: _Names) -> Iterator[Cost]:
+def _measure_read(case: Case, names: _Placeholders) -> Iterator[Cost]:
     send = _prepare(case, names)
     claims.empty_redis(_redis())
     yield Cost(f"{case} (cold)", _count_buffers(send), case.is_linear, cap=case.cap)
@@ -175,14 +175,14 @@ def _measure_read(case: Case, names: _Names) -> Iterator[Cost]:
         yield Cost(f"{case} (CPU)", ms, case.is_linear, is_cpu=True)
 
 
-def _measure_writes(writes: list[Case], names: _Names) -> Iterator[Cost]:
+def _measure_writes(writes: list[Case], names: _Placeholders) -> Iterator[Cost]:
     for case in writes:
         yield Cost(str(case), _count_buffers(_prepare(case, names)))
         yield Cost(f"{case} (handlers)", _count_buffers(_handle_all), case.is_linear)
         execute("tweets", _VACUUM_SQL, [])
 
 
-def _prepare(case: Case, names: _Names) -> Callable[[], None]:
+def _prepare(case: Case, names: _Placeholders) -> Callable[[], None]:
     """Returns a function that sends the request. Look-ups happen here, and are not measured."""
     person, path, body = (
         Template(text).substitute(names) for text in (case.person, case.path, case.body)
@@ -191,7 +191,9 @@ def _prepare(case: Case, names: _Names) -> Callable[[], None]:
         user_id = User.objects.get(username=path).id
         return partial(getattr(restrictions, case.method.lower()), user_id=user_id)
     uses_app_token = path.startswith(("/api/", "/oauth/userinfo"))
-    sign_in = _browser if case.client == "page" else _app if uses_app_token else _api
+    sign_in = (
+        _browser_client if case.client == "page" else _app_client if uses_app_token else _api_client
+    )
     client = sign_in(person)
     if body.startswith("@"):
         request = partial(client.post, path, {"file": _upload(body[1:])})
@@ -215,7 +217,7 @@ def _upload(name: str) -> SimpleUploadedFile:
     return SimpleUploadedFile(name, next(Path(settings.MEDIA_ROOT).glob("files/1-*")).read_bytes())
 
 
-def _api(person: str) -> Client:
+def _api_client(person: str) -> Client:
     if person == "anybody":
         return Client()
     token = tokens.issue(User.objects.get(username=person)).token
@@ -223,7 +225,7 @@ def _api(person: str) -> Client:
 
 
 @cache
-def _app(person: str) -> Client:
+def _app_client(person: str) -> Client:
     """Returns a client with an app's token for the user. `anybody` gets the app's own token."""
     scope = "read write push"
     app, _ = apps.register_app(name="Bench", website="", redirect_uris=["app://"], scope=scope)
@@ -233,7 +235,7 @@ def _app(person: str) -> Client:
 
 
 @cache
-def _browser(person: str) -> Client:
+def _browser_client(person: str) -> Client:
     client = Client(headers={"Accept": "text/html"})
     if person == "boss":
         client.force_login(User.objects.get(username=person))

@@ -39,17 +39,17 @@ def prepare(testbed: Testbed) -> Comparison:
     nodes = {node.address: node.pid for node in servers.nodes}
 
     def on_cluster() -> Sample:
-        with _use(servers):
+        with _using_cluster(servers):
             return _measure(author.author_id, names, nodes)
 
-    with _use(servers):
+    with _using_cluster(servers):
         run_all([("RESTORE", name, 0, dump) for name, dump in zip(names, dumps, strict=True)])
     return Comparison(
         ours=on_cluster, baseline=partial(_measure, author.author_id, names, single_server)
     )
 
 
-def _use(servers: RedisClusterServers) -> Any:
+def _using_cluster(servers: RedisClusterServers) -> Any:
     """Returns a settings override that points the default cache at this cluster."""
     default = settings.CACHES["default"]
     urls = [f"redis://{node.address}" for node in servers.nodes]

@@ -24,7 +24,7 @@ def prepare(testbed: Testbed) -> Comparison:
     def measure(consume: Callable[[], set[int] | set[str]]) -> Sample:
         ids = set(new_ids(MESSAGES_PER_ROUND))
         amqp.publish("", QUEUE, [message(created(id, id)) for id in ids])
-        watch = testbed.start_stopwatch(RABBITMQ, here=True)
+        watch = testbed.start_stopwatch(RABBITMQ, include_self=True)
         seen_ids = consume()
         sample = watch.stop(MESSAGES_PER_ROUND)
         if {int(id) for id in seen_ids} != ids or broker().depth(QUEUE):

@@ -63,7 +63,7 @@ def prepare_mixed(testbed: Testbed) -> Comparison:
 def _push(testbed: Testbed, entries: Sequence[int]) -> Sample:
     author = testbed.popular_author
     deliveries = [Delivery(author.author_id, [entry], author.follower_ids) for entry in entries]
-    watch = testbed.start_stopwatch(REDIS, here=True)
+    watch = testbed.start_stopwatch(REDIS, include_self=True)
     delivery_count = writes.push(deliveries)
     sample = watch.stop(delivery_count)
     if delivery_count != len(entries) * len(author.follower_ids):

@@ -56,10 +56,10 @@ def prepare_hiding(testbed: Testbed) -> Comparison:
     testbed.defer(Block.objects.all().delete)
     testbed.defer(Mute.objects.all().delete)
     Block.objects.bulk_create(
-        Block(**row) for row in _rows(blocking_readers, strangers[:HIDDEN_USER_COUNT])
+        Block(**row) for row in _relation_fields(blocking_readers, strangers[:HIDDEN_USER_COUNT])
     )
     Mute.objects.bulk_create(
-        Mute(**row) for row in _rows(blocking_readers, strangers[HIDDEN_USER_COUNT:])
+        Mute(**row) for row in _relation_fields(blocking_readers, strangers[HIDDEN_USER_COUNT:])
     )
     base_url, _ = testbed.web(threads=4)
     return Comparison(
@@ -141,7 +141,7 @@ def _attachment_json(id: int) -> str:
     return media.dump_one(attachment)
 
 
-def _rows(users: Sequence[User], target_ids: Sequence[int]) -> Iterator[dict[str, int]]:
+def _relation_fields(users: Sequence[User], target_ids: Sequence[int]) -> Iterator[dict[str, int]]:
     for user in users:
         for id, target_id in zip(new_ids(len(target_ids)), target_ids, strict=True):
             yield {"id": id, "user_id": user.id, "target_id": target_id}

@@ -38,7 +38,7 @@ def prepare(testbed: Testbed) -> Comparison:
     def rate(work: Callable[[], None]) -> Sample:
         index().clear()
         WORKER.process(deliveries[:1])  # creates the index
-        watch = testbed.start_stopwatch(ELASTICSEARCH, POSTGRES, REDIS, here=True)
+        watch = testbed.start_stopwatch(ELASTICSEARCH, POSTGRES, REDIS, include_self=True)
         work()
         sample = watch.stop(len(deliveries))
         if (indexed_count := count_indexed()) != len(deliveries):

@@ -40,7 +40,7 @@ def prepare_images(testbed: Testbed) -> Comparison:
         return watch.stop(_PHOTOS_PER_ROUND)
 
     def baseline() -> Sample:
-        watch = testbed.start_stopwatch(here=True)
+        watch = testbed.start_stopwatch(include_self=True)
         for _ in range(_PHOTOS_PER_ROUND):
             image = ImageOps.exif_transpose(Image.open(io.BytesIO(photo)))
             image.save(folder / "file.jpg", quality=QUALITY)

@@ -38,7 +38,7 @@ def prepare(testbed: Testbed) -> Comparison:
     def rate(work: Callable[[], None]) -> Sample:
         for model in (Notification, Group, Inbox):
             model.objects.all().delete()
-        watch = Stopwatch(meter, here=True)
+        watch = Stopwatch(meter, include_self=True)
         work()
         sample = watch.stop(len(user_ids))
         if Notification.objects.count() != len(user_ids):

@@ -70,7 +70,7 @@ def prepare(testbed: Testbed) -> Comparison:
     def rate(work: Callable[[], None]) -> Sample:
         """Measures one round, without the push server's CPU time, which would dilute the ratio."""
         before, server_seconds = server.count(), _read_cpu(server)
-        watch = testbed.start_stopwatch(POSTGRES, REDIS, here=True)
+        watch = testbed.start_stopwatch(POSTGRES, REDIS, include_self=True)
         work()
         sample = watch.stop(DEVICE_COUNT)
         server_micros = (_read_cpu(server) - server_seconds) / DEVICE_COUNT * 1e6

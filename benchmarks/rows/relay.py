@@ -44,7 +44,7 @@ def prepare(testbed: Testbed) -> Comparison:
         ids = [str(id) for id in new_ids(EVENTS_PER_ROUND)]
         body = _body().encode()
         messages = [(amqp.properties(id, ROUTING_KEY), body) for id in ids]
-        watch = testbed.start_stopwatch(RABBITMQ, here=True)
+        watch = testbed.start_stopwatch(RABBITMQ, include_self=True)
         amqp.publish(EXCHANGE, ROUTING_KEY, messages)
         sample = watch.stop(EVENTS_PER_ROUND)
         _check_queue(set(ids))

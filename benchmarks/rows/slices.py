@@ -25,7 +25,7 @@ class Fanout:
         self._million = million = testbed.million_followers
         self.last_id = million.before_id + million.size  # fan-out delivers to this follower last
         timelines.create_short(self._redis, million.before_id, million.size)
-        for followers in million.small.values():
+        for followers in million.followers_by_small_author.values():
             timelines.fill(self._redis, followers)
         testbed.relay()
         testbed.worker("feed")
@@ -46,7 +46,9 @@ class Fanout:
 
         The delay ends when the last of the author's ten followers has the tweet in their timeline.
         """
-        for author_id, followers in itertools.cycle(self._million.small.items()):
+        for author_id, followers in itertools.cycle(
+            self._million.followers_by_small_author.items()
+        ):
             started_at = time.perf_counter()
             timelines.wait_for(self._redis, followers[-1], _post(author_id))
             yield (time.perf_counter() - started_at) * 1000

@@ -31,7 +31,7 @@ def work() -> None:
 
 def test_a_running_server_and_its_children_are_counted():
     script = f"import subprocess; subprocess.run([{sys.executable!r}, '-c', {BUSY!r}]);"
-    before = Meter([]).read().others
+    before = Meter([]).read().descendants_and_servers
     with subprocess.Popen(
         [sys.executable, "-c", script + "print(1, flush=True); input()"],
         stdin=subprocess.PIPE,
@@ -39,7 +39,7 @@ def test_a_running_server_and_its_children_are_counted():
     ) as server:
         assert server.stdout
         server.stdout.readline()
-        assert Meter([server.pid]).read().others - before >= ENOUGH
+        assert Meter([server.pid]).read().descendants_and_servers - before >= ENOUGH
         server.communicate(b"\n")
 
 
@@ -57,7 +57,7 @@ def test_trees_are_read_by_name_with_children_that_ended():
 
 def test_a_watch_counts_this_process_only_if_it_does_a_part():
     meter = Meter([])
-    waiting, working = Stopwatch(meter), Stopwatch(meter, here=True)
+    waiting, working = Stopwatch(meter), Stopwatch(meter, include_self=True)
 
     work()
 
