@@ -27,7 +27,7 @@ from common.text.lines import with_lf
 MAX_ROWS = 10_000
 # An action changes at most this many rows in one request.
 MAX_SELECTED = 500
-_GRANT_SECONDS = 15 * 60
+_FILE_TOKEN_SECONDS = 15 * 60
 _PLAIN_TEXT = "text/plain; charset=utf-8"
 
 
@@ -146,15 +146,17 @@ def format_admin_time(moment: datetime) -> str:
     return date_format(localtime(moment), "DATETIME_FORMAT")
 
 
-def grant_file(request: HttpRequest, media_id: int) -> str:
+def sign_file_token(request: HttpRequest, media_id: int) -> str:
     """Returns a temporary token with which this staff member can load a direct message's file."""
     return _signer(request).sign(str(media_id))
 
 
-def is_granted(request: HttpRequest, media_id: int) -> bool:
+def has_valid_file_token(request: HttpRequest, media_id: int) -> bool:
     """Returns whether the query's `grant` token is valid for this file and staff member."""
     try:
-        granted_id = _signer(request).unsign(request.GET.get("grant", ""), max_age=_GRANT_SECONDS)
+        granted_id = _signer(request).unsign(
+            request.GET.get("grant", ""), max_age=_FILE_TOKEN_SECONDS
+        )
     except signing.BadSignature:
         return False
     return granted_id == str(media_id)

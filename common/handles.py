@@ -29,7 +29,7 @@ def is_foreign(word: AtWord) -> bool:
     return word.host is not None and not is_own_host(word.host)
 
 
-def find_whole_names(text: str, *, with_attached: bool = False) -> list[str]:
+def find_mentioned_names(text: str, *, with_attached: bool = False) -> list[str]:
     """Returns the names that a restricted tweet mentions, in order and without the leading `@`.
 
     A mention that may refer to a user of this site is returned as the username in lower case. Any

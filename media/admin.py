@@ -10,7 +10,7 @@ from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.urls import URLPattern, path, reverse
 from django.utils.html import format_html
 
-from common.admin import format_admin_time, is_granted
+from common.admin import format_admin_time, has_valid_file_token
 from common.database.index_order import by_index
 from common.errors import NotFound, Unavailable
 from common.ids import created_at, parse_id
@@ -104,7 +104,7 @@ class MediaAdmin(ContentAdmin):
         media = Media.objects.filter(id=parse_id(object_id) or 0).first()
         if media is None or media.state != State.READY:
             raise Http404
-        if _may_be_private(media) and not is_granted(request, media.id):
+        if _may_be_private(media) and not has_valid_file_token(request, media.id):
             raise Http404
         return self._send(request, media)
 

@@ -13,7 +13,7 @@ from typing import NamedTuple
 from django.http import QueryDict
 
 from common.errors import Invalid
-from common.handles import drop_own_host, find_whole_names
+from common.handles import drop_own_host, find_mentioned_names
 from grpc_services.constants import MAX_RECIPIENTS
 from operations.json_types import Tweet, UserSummary
 from web.lookups import get_users_named
@@ -62,7 +62,7 @@ def from_texts(
 
     If a later post has mentions, it narrows the recipients to the users that it mentions.
     """
-    first_post_names, *later_posts_names = map(find_whole_names, texts)
+    first_post_names, *later_posts_names = map(find_mentioned_names, texts)
     users = [
         parent and parent["author"],
         *get_users_named(first_post_names[:MAX_RECIPIENTS]).values(),
@@ -75,7 +75,7 @@ def from_texts(
 
 def differ_between_posts(texts: Sequence[str], people: Sequence[Recipient]) -> bool:
     """Returns whether a post of the thread mentions somebody who is not among `people`."""
-    mentioned_names = {name for text in texts for name in find_whole_names(text)}
+    mentioned_names = {name for text in texts for name in find_mentioned_names(text)}
     return len(texts) > 1 and not mentioned_names <= {
         recipient.username.lower() for recipient in people
     }

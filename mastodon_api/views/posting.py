@@ -7,7 +7,7 @@ from typing import Any, cast
 
 from accounts import operations as accounts
 from common.errors import Forbidden, Invalid, no_such
-from common.handles import drop_own_host, find_whole_names
+from common.handles import drop_own_host, find_mentioned_names
 from common.text.mentions import find_at_words
 from grpc_services.constants import (
     FOLLOWERS,
@@ -308,7 +308,7 @@ def _find_parent_author(tweet: Tweet, text: str) -> Json | None:
 
 
 def _find_names(text: str) -> set[str]:
-    return set(find_whole_names(text))
+    return set(find_mentioned_names(text))
 
 
 def _text_for_redraft(tweet: Tweet) -> str:

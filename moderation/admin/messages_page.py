@@ -6,7 +6,7 @@ from typing import Any
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 
-from common.admin import grant_file
+from common.admin import sign_file_token
 from common.ids import MAX_ID, first_id_at, parse_id
 from common.times import parse_time
 from grpc_services.clients import enforcement
@@ -46,7 +46,7 @@ def _to_context(request: HttpRequest, message: Row) -> Row:
     return message | {
         "created_at": parse_time(message["created_at"]),
         "media": [
-            attachment | {"grant": grant_file(request, int(attachment["id"]))}
+            attachment | {"grant": sign_file_token(request, int(attachment["id"]))}
             for attachment in message["media"]
         ],
     }

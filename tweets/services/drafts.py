@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from common.database.transactions import atomic, lock, with_new_id
 from common.errors import Conflict, Invalid
-from common.handles import find_whole_names
+from common.handles import find_mentioned_names
 from common.ids import created_at, first_id_at, new_id
 from grpc_services.clients import media
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC, Tweet
@@ -218,7 +218,7 @@ def _find_name_owners(tweets: Sequence[Tweet]) -> dict[str, int | None]:
         for tweet in tweets
         for mention in tweet.entities.mentions
     }
-    return {name: ids.get(name) for tweet in tweets for name in find_whole_names(tweet.content)}
+    return {name: ids.get(name) for tweet in tweets for name in find_mentioned_names(tweet.content)}
 
 
 def _lock_drafts_of(user_id: int) -> None:

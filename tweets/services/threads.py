@@ -9,7 +9,7 @@ from django.db import IntegrityError
 
 from common.database.transactions import atomic, violated, with_new_id
 from common.errors import Forbidden, Invalid, NotFound
-from common.handles import find_whole_names
+from common.handles import find_mentioned_names
 from common.http.throttling import count_items
 from common.ids import new_id, require_id
 from grpc_services.clients.tweets import MENTIONED, PUBLIC, Visibility
@@ -144,7 +144,7 @@ def _with_recipients(message: TweetRecord, *, previous: TweetRecord | None) -> T
     if (
         previous
         and previous.recipient_ids
-        and not find_whole_names(message.content, with_attached=True)
+        and not find_mentioned_names(message.content, with_attached=True)
     ):
         return replace(message, addressed_ids=previous.recipient_ids)
     addressing.check_mentioned(message)

@@ -5,7 +5,7 @@ from hypothesis import strategies as st
 from pytest_django import Settings
 
 from accounts.usernames import is_username
-from common.handles import drop_own_host, find_whole_names
+from common.handles import drop_own_host, find_mentioned_names
 from common.text.mentions import find_mentions
 from tests.support.linear import assert_linear
 from tests.support.public_data import read_conformance
@@ -70,7 +70,7 @@ def test_a_word_of_a_restricted_text_counts_whole(
 ) -> None:
     settings.SITE_URL = "https://our.example:8443"
 
-    assert find_whole_names(text) == names
+    assert find_mentioned_names(text) == names
 
 
 @pytest.mark.parametrize(
@@ -94,7 +94,7 @@ def test_only_the_sites_own_host_is_dropped(
 @given(st.from_regex("[A-Za-z0-9_.-]{1,30}", fullmatch=True).filter(is_username))
 def test_each_username_can_be_mentioned(username: str) -> None:
     assert mentions(f"hello @{username}!") == [username]
-    assert find_whole_names(f"hello @{username}!") == [username.lower()]
+    assert find_mentioned_names(f"hello @{username}!") == [username.lower()]
 
 
 @given(st.text(max_size=300))
@@ -106,4 +106,4 @@ def test_any_text_is_taken(text: str) -> None:
 @pytest.mark.parametrize("unit", ["@", "@a", "@a ", "@a.", "RT@", "a@", "x.com/@a ", "@" * 3 + "é"])
 def test_time_is_linear_in_the_length(unit: str) -> None:
     assert_linear(find_mentions, lambda length: (unit * length)[:length])
-    assert_linear(find_whole_names, lambda length: (unit * length)[:length])
+    assert_linear(find_mentioned_names, lambda length: (unit * length)[:length])
