@@ -82,5 +82,5 @@ def _supervise(namespace: Namespace, name: str, programs: Sequence[Program]) -> 
     folder.mkdir(mode=0o700, exist_ok=True)
     environments = {program.name: BASE_ENVIRONMENT | program.environment for program in programs}
     Supervisor(folder).start_daemon(
-        programs, environments, through=namespace.enter(*_PRIVATE_SHM_WRAPPER)
+        programs, environments, wrapper=namespace.enter(*_PRIVATE_SHM_WRAPPER)
     )

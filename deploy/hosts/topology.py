@@ -125,7 +125,9 @@ def _elasticsearch(host: Host) -> Program:
     folder = Path(_make_folder(host, "elasticsearch"))
     (folder / "config").mkdir(exist_ok=True)
     settings = read_pairs(host.folder / "etc/elasticsearch.yml", ": ")
-    command = launching.make_elasticsearch_command(folder, settings, megabytes=384, is_brief=True)
+    command = launching.make_elasticsearch_command(
+        folder, settings, megabytes=384, is_short_lived=True
+    )
     return Program("elasticsearch", command)
 
 

@@ -97,14 +97,14 @@ def _read_from_ps(pid: int) -> tuple[str, str]:
 def spawn(
     command: list[str],
     *,
-    record: Path,
+    pid_file: Path,
     log: Path,
     folder: Path,
     environment: dict[str, str],
     user: int | None = None,
     group: int | None = None,
 ) -> Process:
-    """Starts `command` and writes its pid to `record`."""
+    """Starts `command` and writes its pid to `pid_file`."""
     with delayed_interrupts(), log.open("wb") as output:
         try:
             child = subprocess.Popen(
@@ -121,19 +121,19 @@ def spawn(
             )
         except OSError as error:
             raise DeployError(f"cannot run {command[0]}: {error}") from error
-        return write_record(child.pid, record)
+        return write_pid_file(child.pid, pid_file)
 
 
-def write_record(pid: int, pid_file: Path) -> Process:
+def write_pid_file(pid: int, pid_file: Path) -> Process:
     process = Process(pid=pid, identity=identify(pid) or "ended")
     pid_file.write_text(json.dumps({"pid": process.pid, "identity": process.identity}))
     return process
 
 
-def find_recorded(record: Path) -> Process | None:
-    """Returns the process in `record`, if it is running."""
+def find_by_pid_file(pid_file: Path) -> Process | None:
+    """Returns the process in `pid_file`, if it is running."""
     try:
-        fields = json.loads(record.read_text())
+        fields = json.loads(pid_file.read_text())
         process = Process(pid=int(fields["pid"]), identity=str(fields["identity"]))
     except (FileNotFoundError, ValueError, KeyError, TypeError):
         return None

@@ -244,7 +244,7 @@ class RedisClusterServers:
         )
         self.wait_healthy()
 
-    def remove_node(self, node: Node, *, ends: bool = True) -> None:
+    def remove_node(self, node: Node, *, should_kill: bool = True) -> None:
         """Removes the node from the cluster, after moving its slots to the smallest master.
 
         `redis-cli --cluster rebalance` cannot be used: a master becomes a replica when its last
@@ -257,7 +257,7 @@ class RedisClusterServers:
             candidate for candidate in self.nodes if candidate.is_running and candidate is not node
         )
         self._manage("del-node", other.address, node.id)
-        if ends:
+        if should_kill:
             node.kill()
         self.nodes.remove(node)
         self.wait_healthy()

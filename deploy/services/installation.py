@@ -60,7 +60,7 @@ _MEGABYTES = {
 class Step:
     name: str
     megabytes: int
-    place: str
+    destination: str
     run: Callable[[], None]
 
 
@@ -138,7 +138,7 @@ def _plan(names: Sequence[str], apt: packages.Apt) -> list[Step]:
 def _confirm(steps: Sequence[Step]) -> bool:
     print("These programs are missing and will be downloaded:")
     for step in steps:
-        print(f"  {step.name:<20} {step.megabytes:>5} MB  into {step.place}")
+        print(f"  {step.name:<20} {step.megabytes:>5} MB  into {step.destination}")
     print(
         f"They take at most about {sum(step.megabytes for step in steps)} MB. "
         "The system's packages stay as they are, and nothing will start by itself.",

@@ -39,9 +39,9 @@ def make_rabbitmq_environment(folder: Path, erlang_options: str = "") -> dict[st
 
 
 def make_elasticsearch_command(
-    folder: Path, settings: Mapping[str, object], *, megabytes: int, is_brief: bool
+    folder: Path, settings: Mapping[str, object], *, megabytes: int, is_short_lived: bool
 ) -> list[str]:
-    """Returns the command line. `is_brief` tunes Java for a fast start, as in tests."""
+    """Returns the command line. `is_short_lived` tunes Java for a fast start, as in tests."""
     home = programs.get("elasticsearch")
     settings = {
         **settings,
@@ -57,7 +57,7 @@ def make_elasticsearch_command(
         f"-Xmx{megabytes}m",
         "-XX:+UseSerialGC",  # uses 20% less CPU during start-up
         # In a run of only a few minutes, Java's optimising compiler takes more CPU than it saves.
-        *(["-XX:TieredStopAtLevel=1"] if is_brief else []),
+        *(["-XX:TieredStopAtLevel=1"] if is_short_lived else []),
         "-Des.distribution.type=tar",
         f"-Dlog4j.configurationFile={home}/log4j2.properties",
         f"-Djava.io.tmpdir={folder}",

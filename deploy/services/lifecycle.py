@@ -11,7 +11,7 @@ from functools import partial
 from pathlib import Path
 
 from deploy.local import ports
-from deploy.local.daemons import Process, find_recorded, spawn
+from deploy.local.daemons import Process, find_by_pid_file, spawn
 from deploy.local.errors import DeployError, ServersUnavailable
 from deploy.local.interrupts import delayed_interrupts
 from deploy.services import installation, programs
@@ -77,7 +77,9 @@ def running(extra_programs: Sequence[str] = EXTRA_PROGRAMS) -> Iterator[None]:
     with _cleanup_stack() as cleanup:
         with _locked():
             required = extra_programs if programs.is_ci() else ()
-            _start(services, cleanup, required=required, optional=extra_programs, is_brief=True)
+            _start(
+                services, cleanup, required=required, optional=extra_programs, is_short_lived=True
+            )
         yield
 
 
@@ -87,7 +89,7 @@ def is_started_here(port: int) -> bool:
         if service.port == port:
             if DOCKER_MARKER.exists():
                 return service.container in CONTAINERS.list_running()
-            return any(_find(server) for server in _list_servers([service]))
+            return any(_find_process(server) for server in _list_servers([service]))
     return False
 
 
@@ -124,10 +126,10 @@ def _start(
     *,
     required: Sequence[str] = (),
     optional: Sequence[str] = (),
-    is_brief: bool = False,
+    is_short_lived: bool = False,
 ) -> None:
     """Installs missing programs and starts the stopped servers. `cleanup` stops them again."""
-    in_docker = not any(map(_find, _list_servers(SERVICES))) and is_docker_available()
+    in_docker = not any(map(_find_process, _list_servers(SERVICES))) and is_docker_available()
     if in_docker:
         running_containers = CONTAINERS.list_running()
         stopped_services = [
@@ -144,7 +146,7 @@ def _start(
             name for name in server_requirements if not installation.is_obtainable(name)
         ]:
             raise _explain_unavailable(f"no Docker, no apt, and no {', '.join(missing_names)}")
-        _refuse_taken_ports([s for s in _list_servers(services) if _find(s) is None])
+        _refuse_taken_ports([s for s in _list_servers(services) if _find_process(s) is None])
 
     problems = installation.install(names, images)
     if missing_names := [name for name in server_requirements if name in problems]:
@@ -154,7 +156,7 @@ def _start(
     if in_docker:
         _start_containers(services, stopped_services, cleanup)
     else:
-        _start_processes(_list_servers(services, is_brief=is_brief), cleanup)
+        _start_processes(_list_servers(services, is_short_lived=is_short_lived), cleanup)
 
 
 def _plan_pull(service: Service) -> installation.Step:
@@ -196,7 +198,7 @@ def _stop_containers(*containers: str) -> None:
 
 def _start_processes(servers: list[Server], cleanup: ExitStack) -> None:
     DOCKER_MARKER.unlink(missing_ok=True)
-    stopped_servers = [server for server in servers if _find(server) is None]
+    stopped_servers = [server for server in servers if _find_process(server) is None]
     if not stopped_servers and all(server.is_ready() for server in servers):
         if servers:
             print_line("already running: " + _list_ports(servers))
@@ -207,8 +209,8 @@ def _start_processes(servers: list[Server], cleanup: ExitStack) -> None:
         server.prepare()
         spawn(
             server.command(),
-            record=_record(server),
-            log=_log(server),
+            pid_file=_pid_file(server),
+            log=_log_file(server),
             folder=server.folder,
             environment=BASE_ENVIRONMENT | server.environment,
             user=server.user,
@@ -230,8 +232,8 @@ def _wait_until_ready(servers: list[Server], *, since: float) -> None:
     while waiting:
         for server in list(waiting):
             seconds = time.monotonic() - since
-            if _find(server) is None:
-                raise DeployError(f"{server.name} ended while starting: see {_log(server)}")
+            if _find_process(server) is None:
+                raise DeployError(f"{server.name} ended while starting: see {_log_file(server)}")
             if server.is_ready():
                 waiting.remove(server)
                 if not server.is_helper:
@@ -240,7 +242,7 @@ def _wait_until_ready(servers: list[Server], *, since: float) -> None:
                     )
             elif seconds > START_SECONDS:
                 raise DeployError(
-                    f"{server.name} is not ready after {START_SECONDS} s: see {_log(server)}"
+                    f"{server.name} is not ready after {START_SECONDS} s: see {_log_file(server)}"
                 )
         time.sleep(0.1)
 
@@ -251,7 +253,7 @@ def stop() -> None:
         _stop_containers()
         return
     servers = _list_servers(SERVICES)
-    if not any(_find(server) for server in servers):
+    if not any(_find_process(server) for server in servers):
         print_line("no server is running")
         return
     started_at = time.monotonic()
@@ -264,7 +266,7 @@ def _stop(servers: list[Server]) -> None:
     for helpers in (False, True):
         stopping: list[tuple[Server, Process]] = []
         for server in servers:
-            process = _find(server)
+            process = _find_process(server)
             if process is not None and server.is_helper is helpers:
                 process.send(server.stop_signal)
                 stopping.append((server, process))
@@ -273,7 +275,7 @@ def _stop(servers: list[Server]) -> None:
             if not process.wait_for_end(server.stop_signal, deadline=deadline):
                 print_line(f"{server.name} did not stop within {STOP_SECONDS} s: killed")
                 process.kill()
-            _record(server).unlink(missing_ok=True)
+            _pid_file(server).unlink(missing_ok=True)
 
 
 @_locked()
@@ -284,35 +286,35 @@ def status() -> None:
     servers = [server for server in _list_servers(SERVICES) if not server.is_helper]
     unready_names = []
     for server in servers:
-        process = _find(server)
+        process = _find_process(server)
         state = "stopped" if process is None else "ready" if server.is_ready() else "not ready"
         if state != "ready":
             unready_names.append(server.name)
-        detail = f"pid {process.pid}, log {_log(server)}" if process else ""
+        detail = f"pid {process.pid}, log {_log_file(server)}" if process else ""
         print_line(f"{server.name:<14} {_list_ports([server]):<16} {state:<10} {detail}".rstrip())
     if unready_names:
         raise DeployError(f"not ready: {', '.join(unready_names)}")
 
 
-def _list_servers(services: Sequence[Service], *, is_brief: bool = False) -> list[Server]:
+def _list_servers(services: Sequence[Service], *, is_short_lived: bool = False) -> list[Server]:
     """Returns the processes that provide these services without Docker."""
     names = {service.name for service in services}
     if "rabbitmq" in names:
         names.add("epmd")
-    servers = list_servers(DATA, clone=CLONE, is_brief=is_brief)
+    servers = list_servers(DATA, clone=CLONE, is_short_lived=is_short_lived)
     return [server for server in servers if server.name in names]
 
 
-def _record(server: Server) -> Path:
+def _pid_file(server: Server) -> Path:
     return PID_FILES_DIR / f"{server.name}.json"
 
 
-def _log(server: Server) -> Path:
+def _log_file(server: Server) -> Path:
     return LOGS / f"{server.name}.log"
 
 
-def _find(server: Server) -> Process | None:
-    return find_recorded(_record(server))
+def _find_process(server: Server) -> Process | None:
+    return find_by_pid_file(_pid_file(server))
 
 
 def _list_ports(servers: list[Server]) -> str:

@@ -70,16 +70,16 @@ class Server:
 
 
 def list_servers(
-    data: Path, *, clone: Path, server_ports: Ports = TEST_PORTS, is_brief: bool = False
+    data: Path, *, clone: Path, server_ports: Ports = TEST_PORTS, is_short_lived: bool = False
 ) -> list[Server]:
     """Returns the servers in start order: the slowest first, but epmd before RabbitMQ.
 
-    `is_brief` tunes them for a fast start, which suits tests but not benchmarks.
+    `is_short_lived` tunes them for a fast start, which suits tests but not benchmarks.
     """
     return [
         _epmd(data, server_ports),
         _rabbitmq(data, server_ports),
-        _elasticsearch(data, server_ports, is_brief=is_brief),
+        _elasticsearch(data, server_ports, is_short_lived=is_short_lived),
         _redis(data, server_ports),
         _postgres(data, server_ports, clone=clone),
     ]
@@ -155,7 +155,7 @@ def _rabbitmq(data: Path, server_ports: Ports) -> Server:
     )
 
 
-def _elasticsearch(data: Path, server_ports: Ports, *, is_brief: bool) -> Server:
+def _elasticsearch(data: Path, server_ports: Ports, *, is_short_lived: bool) -> Server:
     folder = data / "elasticsearch"
 
     def prepare() -> None:
@@ -175,7 +175,7 @@ def _elasticsearch(data: Path, server_ports: Ports, *, is_brief: bool) -> Server
         ports=(server_ports.elasticsearch, server_ports.elasticsearch_transport),
         prepare=prepare,
         command=lambda: make_elasticsearch_command(
-            folder, settings, megabytes=512, is_brief=is_brief
+            folder, settings, megabytes=512, is_short_lived=is_short_lived
         ),
         is_ready=lambda: _responds_ok(
             server_ports.elasticsearch, "/_cluster/health?wait_for_status=yellow&timeout=1s"

@@ -16,7 +16,7 @@ from typing import Any
 
 from deploy.local import ports
 from deploy.local.conditions import wait_until
-from deploy.local.daemons import Process, find_recorded, write_record
+from deploy.local.daemons import Process, find_by_pid_file, write_pid_file
 from deploy.local.errors import DeployError
 from deploy.local.interrupts import Interrupted, delayed_interrupts
 from deploy.local.processes import ROOT
@@ -47,7 +47,7 @@ class Stack:
         self.name = name
         self.redis_db = redis_db
         self.folder = ROOT / ".services" / name
-        self.record = self.folder / "stack.json"
+        self.pid_file = self.folder / "stack.json"
         self.supervisor = Supervisor(self.folder)
         self._state = self.folder / "state.json"
 
@@ -67,9 +67,9 @@ class Stack:
         if self._find():
             raise DeployError("it is running already: stop it with `make stack-stop`")
         self.folder.mkdir(parents=True, exist_ok=True)
-        write_record(os.getpid(), self.record)
+        write_pid_file(os.getpid(), self.pid_file)
         with ExitStack() as stack:
-            stack.callback(self.record.unlink)
+            stack.callback(self.pid_file.unlink)
             _refuse_taken_ports(stack_ports)
             required_programs = [
                 "haproxy",
@@ -241,7 +241,7 @@ class Stack:
 
     def _find(self) -> Process | None:
         """Returns the process that started the stack or, if that was killed, its supervisord."""
-        return find_recorded(self.record) or self.supervisor.find()
+        return find_by_pid_file(self.pid_file) or self.supervisor.find()
 
     def _require_running(self) -> None:
         if self._find() is None:

@@ -22,7 +22,7 @@ from xmlrpc.client import Fault
 from supervisor import childutils
 from supervisor.xmlrpc import Faults
 
-from deploy.local.daemons import Process, find_recorded, write_record
+from deploy.local.daemons import Process, find_by_pid_file, write_pid_file
 from deploy.local.errors import DeployError
 from deploy.local.processes import ROOT
 from deploy.stack.topology import PGBOUNCER, Program
@@ -51,7 +51,7 @@ class Supervisor:
     ) -> subprocess.Popen[bytes]:
         """Starts supervisord as a child in its own session, so that Ctrl-C does not reach it."""
         supervisord = self._launch(programs, environments, options=["--nodaemon"])
-        write_record(supervisord.pid, self._pid_file)
+        write_pid_file(supervisord.pid, self._pid_file)
         return supervisord
 
     def start_daemon(
@@ -59,17 +59,17 @@ class Supervisor:
         programs: Sequence[Program],
         environments: dict[str, dict[str, str]],
         *,
-        through: Sequence[str],
+        wrapper: Sequence[str],
     ) -> None:
-        """Starts supervisord in the background. `through` is a prefix for its command line."""
-        self.wait(self._launch(programs, environments, through=through))
+        """Starts supervisord in the background. `wrapper` is a prefix for its command line."""
+        self.wait(self._launch(programs, environments, wrapper=wrapper))
 
     def _launch(
         self,
         programs: Sequence[Program],
         environments: dict[str, dict[str, str]],
         *,
-        through: Sequence[str] = (),
+        wrapper: Sequence[str] = (),
         options: Sequence[str] = (),
     ) -> subprocess.Popen[bytes]:
         # supervisord first binds a temporary path, which is the socket's path plus its pid.
@@ -78,7 +78,7 @@ class Supervisor:
         self.logs.mkdir(exist_ok=True)
         self._write_programs(programs, environments)
         self._write_configuration([program.name for program in programs])
-        command = [*through, sys.executable, "-m", "supervisor.supervisord", *options]
+        command = [*wrapper, sys.executable, "-m", "supervisor.supervisord", *options]
         run = [sys.executable, "-m", "deploy.stack.run_program", str(self._folder)]
         # Paths are passed in environment variables, because a literal path in supervisord's
         # configuration cannot contain a space, %, ; or #.
@@ -93,7 +93,7 @@ class Supervisor:
 
     def find(self) -> Process | None:
         """Returns supervisord if it is running. It survives when its parent is killed."""
-        return find_recorded(self._pid_file)
+        return find_by_pid_file(self._pid_file)
 
     def wait(self, supervisord: subprocess.Popen[bytes]) -> None:
         """Waits until a signal ends supervisord. Raises if it failed."""

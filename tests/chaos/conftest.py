@@ -57,7 +57,7 @@ def deployment(request: pytest.FixtureRequest, outside: Outside) -> Iterator[Dep
         folder.chmod(0o755)  # PostgreSQL's user needs access to its subfolder
         (folder / "log").mkdir()
         server_ports = Ports(*(ports.find_free() for _ in range(8)))
-        servers = list_servers(folder, clone=folder, server_ports=server_ports, is_brief=True)
+        servers = list_servers(folder, clone=folder, server_ports=server_ports, is_short_lived=True)
         cluster = None
         if request.config.getoption("chaos_redis") == "cluster":
             servers = [server for server in servers if server.name != "redis"]

@@ -20,8 +20,8 @@ def test_a_recorded_process_is_found_until_it_ends(
     record = tmp_path / "record.json"
 
     with subprocess.Popen(["cat"], stdin=subprocess.PIPE) as child:
-        process = daemons.write_record(child.pid, record)
-        assert daemons.find_recorded(record) == process
+        process = daemons.write_pid_file(child.pid, record)
+        assert daemons.find_by_pid_file(record) == process
         assert not daemons.Process(child.pid, "an earlier process").is_alive()
         assert not daemons.is_zombie(os.getpid())
 
@@ -29,4 +29,4 @@ def test_a_recorded_process_is_found_until_it_ends(
 
         assert process.wait_for_end(signal.SIGTERM, deadline=time.monotonic() + 30)
         assert daemons.is_zombie(child.pid)
-    assert daemons.find_recorded(record) is None
+    assert daemons.find_by_pid_file(record) is None

@@ -115,7 +115,7 @@ def test_a_stack_whose_starting_process_was_killed_is_stopped(
     supervisor: Supervisor, supervisord: "subprocess.Popen[bytes]", ends: Path
 ) -> None:
     stack = Stack("test_stopping", redis_db=0)
-    stack.record, stack.supervisor = ends.with_name("stack.json"), supervisor
+    stack.pid_file, stack.supervisor = ends.with_name("stack.json"), supervisor
 
     stack.stop()
 
