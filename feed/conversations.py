@@ -125,7 +125,7 @@ class _Page:
         ]
         self._loaded_tweets.update({tweet.entry_id: tweet for tweet in entries})
         self._read_parents(entries)
-        entries = [tweet for tweet in entries if not self._is_side_talk(tweet)]
+        entries = [tweet for tweet in entries if not self._is_unrelated_reply(tweet)]
         self._read_threads(entries)
         for entry in entries:
             if not self._add(self._with_context(entry)):
@@ -141,7 +141,7 @@ class _Page:
         older_ids = [id for id in (*self._shown_ids, *self.tweets) if id < before_id]
         return Cursor(before_id, sorted(older_ids, reverse=True)[:MAX_CURSOR_IDS])
 
-    def _is_side_talk(self, tweet: HydratedTweet) -> bool:
+    def _is_unrelated_reply(self, tweet: HydratedTweet) -> bool:
         reply, parent = find_reply(tweet), self._find_parent(tweet)
         if reply and parent and reply.parent_user_id in self._member_ids:
             return False
