@@ -3,7 +3,7 @@
 Each user is counted once per tweet, and the tweet's author is not counted. Replies, imported
 tweets, sensitive tweets and tweets with a content warning do not trend. Neither do tweets that
 moderators have excluded, or tweets by authors who are not discoverable
-(`accounts.find_discoverable`).
+(`accounts.find_trend_eligible`).
 """
 
 import logging
@@ -87,7 +87,7 @@ def calculate() -> list[int]:
     candidates = _rank(_find_candidates())
     author_ids = list(dict.fromkeys(tweet.author_id for tweet in candidates))[:MAX_IDS]
     try:
-        discoverable_ids = accounts.find_discoverable(author_ids)
+        discoverable_ids = accounts.find_trend_eligible(author_ids)
         leaders = [tweet for tweet in candidates if tweet.author_id in discoverable_ids][
             : 2 * MAX_TRENDING
         ]
