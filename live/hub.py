@@ -74,7 +74,7 @@ class Hub:
         loop = asyncio.get_running_loop()
         threading.Thread(target=self._follow, args=(loop,), name="live log", daemon=True).start()
         every_second = (self._ping, self._end_connections, self._send_counts, self._send_edits)
-        steps = dict.fromkeys(every_second, 1) | {self._extend: TICK_SECONDS}
+        steps = dict.fromkeys(every_second, 1) | {self._extend_presence: TICK_SECONDS}
         self._tasks = [asyncio.create_task(self._repeat(*step)) for step in steps.items()]
 
     def stop(self) -> None:
@@ -307,8 +307,8 @@ class Hub:
         for subscriber in await self.run(_find_ended, list(self._subscribers)):
             subscriber.end(4401, "the session has ended; log in again")
 
-    async def _extend(self) -> None:
-        await self.run(_extend, list(self._subscribers))
+    async def _extend_presence(self) -> None:
+        await self.run(_extend_presence, list(self._subscribers))
 
 
 def _event_for_all_topics(name: str, subscriber: Subscriber, id: EventId | None = None) -> Event:
@@ -338,7 +338,7 @@ def _find_ended(subscribers: Sequence[Subscriber]) -> list[Subscriber]:
     return [subscriber for subscriber in subscribers if subscriber.session.has_ended]
 
 
-def _extend(subscribers: Sequence[Subscriber]) -> None:
+def _extend_presence(subscribers: Sequence[Subscriber]) -> None:
     with reset_clients_on_outage():
         presence.extend(
             [
