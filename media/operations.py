@@ -74,7 +74,7 @@ def get_media(caller: SignedIn, media_id: str) -> Json:
     Its `state` tells whether it can be posted.
     """
     return _serialize_upload(
-        selectors.get_own(require_id(media_id, "upload"), user_id=caller.viewer_id)
+        selectors.get_own_upload(require_id(media_id, "upload"), user_id=caller.viewer_id)
     )
 
 
@@ -96,14 +96,14 @@ def update_media(
     """
     id = require_id(media_id, "upload")
     return _serialize_upload(
-        changes.describe(media_id=id, user_id=caller.viewer_id, alt=alt, focus=focus)
+        changes.update_alt_and_focus(media_id=id, user_id=caller.viewer_id, alt=alt, focus=focus)
     )
 
 
 @operation("GET", internal=True, scope="read", query=serializers.MediaIdQuery, is_counted=False)
 def get_use(caller: SignedIn, media_id: str) -> Json:
     """The purpose of one's upload if a tweet or the profile shows it, else null."""
-    upload = selectors.get_own(require_id(media_id, "upload"), user_id=caller.viewer_id)
+    upload = selectors.get_own_upload(require_id(media_id, "upload"), user_id=caller.viewer_id)
     use = selectors.find_uses([upload]).get(upload.id, selectors.Use())
     return {"purpose": upload.purpose if use.holder_id or use.former_holder_id else None}
 

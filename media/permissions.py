@@ -25,7 +25,7 @@ def use_upload(*, user_id: int, owner_id: int, state: str) -> Decision:
 
 
 @Rule
-def describe_in_message(*, is_under_block: bool) -> Decision:
+def edit_alt_text_in_direct_message(*, is_under_block: bool) -> Decision:
     """Refuses to edit the alt text in a direct message if sender and recipient have a block.
 
     Like the message's text, it is frozen because the recipient may need it as evidence.

@@ -27,7 +27,7 @@ class Use(NamedTuple):
     former_holder_id: int | None = None  # only earlier versions of this tweet show it
 
 
-def get_own(media_id: int, *, user_id: int) -> Media:
+def get_own_upload(media_id: int, *, user_id: int) -> Media:
     media = Media.objects.filter(id=media_id).first()
     if media is None:
         raise no_such("upload")
@@ -113,11 +113,11 @@ def _serialize_for_export(media: Media) -> Row:
     return {"key": media.file_key, **serialize_attachment(attachment_of(media))}
 
 
-def _select_own(user_id: int) -> QuerySet[Media]:
+def _select_user_uploads(user_id: int) -> QuerySet[Media]:
     return by_index(Media.objects.filter(state=State.READY), "user_id", user_id, ("user_id", "id"))
 
 
-OWN_DATA = {"media": Source(_select_own, per_row(_serialize_for_export))}
+OWN_DATA = {"media": Source(_select_user_uploads, per_row(_serialize_for_export))}
 
 
 def find_uses(rows: Collection[Media]) -> dict[int, Use]:

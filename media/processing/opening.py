@@ -22,7 +22,7 @@ _TOO_MANY_PIXELS_MESSAGE = (
 # Pillow does not read this box of an AVIF. The first such box belongs to the main image.
 _NCLX = re.compile(rb"colrnclx\0(.)\0(.)", re.DOTALL)
 _AVIF_HEADER_BYTES = 65_536
-_FURTHER_BYTES = bytes(range(1, 255))
+_PADDING_BYTES = bytes(range(1, 255))
 _MAX_COMPARED_PIXELS = 13_000_000
 # Browsers treat these transfer curves (BT.709 and its relatives) as the sRGB curve, except in a
 # PNG.
@@ -127,7 +127,7 @@ def _check_last_scan(complete_content: bytes, size: tuple[int, int]) -> None:
     An image above `_MAX_COMPARED_PIXELS` is refused without this test, which would take too much
     memory.
     """
-    padded_content = complete_content[:-2] + _FURTHER_BYTES + complete_content[-2:]
+    padded_content = complete_content[:-2] + _PADDING_BYTES + complete_content[-2:]
     if math.prod(size) > _MAX_COMPARED_PIXELS or (
         hash(_open(complete_content, "jpeg").tobytes())
         != hash(_open(padded_content, "jpeg").tobytes())

@@ -20,22 +20,22 @@ from messaging.outbox import publish
 BATCH_SIZE = 200
 
 
-def describe(
+def update_alt_and_focus(
     *, media_id: int, user_id: int, alt: str | None, focus: Mapping[str, float] | None
 ) -> Media:
     """Sets the alt text and the focus if they are given, even after the upload was posted."""
-    upload = selectors.get_own(media_id, user_id=user_id)
+    upload = selectors.get_own_upload(media_id, user_id=user_id)
     if upload.purpose == "tweet" and (upload.holder_id or upload.claimed_at):
         for tweet in tweets.get_tweets_by_media([media_id]):
             if tweet.chat_id:
                 is_under_block = has_block(user_id, tweet.recipient_ids)
-                permissions.describe_in_message.check(is_under_block=is_under_block)
+                permissions.edit_alt_text_in_direct_message.check(is_under_block=is_under_block)
     values: dict[str, Any] = {} if alt is None else {"alt": alt}
     if focus is not None:
         values |= {"focus_x": focus["x"], "focus_y": focus["y"]}
     if values:
         change(Media.objects.filter(id=media_id), **values)
-    return selectors.get_own(media_id, user_id=user_id)
+    return selectors.get_own_upload(media_id, user_id=user_id)
 
 
 def rename(rows: QuerySet[Media], **values: Any) -> None:

@@ -61,10 +61,10 @@ class Fetcher:
         while time.monotonic() < deadline:
             leased_previews = self._lease()
             for preview in leased_previews:
-                self._advance(_Fetch(preview, self._fetch(preview)))
+                self._run_next_step(_Fetch(preview, self._fetch(preview)))
             done_futures = wait(self._fetches, timeout=0 if leased_previews else _WAIT_SECONDS).done
             for future in done_futures:
-                self._advance(self._fetches.pop(future))
+                self._run_next_step(self._fetches.pop(future))
                 if time.monotonic() >= deadline:
                     return
             if not leased_previews and not done_futures:
@@ -90,7 +90,7 @@ class Fetcher:
             preview.attempts += 1
         return leased_previews
 
-    def _advance(self, fetch: _Fetch) -> None:
+    def _run_next_step(self, fetch: _Fetch) -> None:
         try:
             future = next(fetch.steps, None)
         except (processing.Busy, Unavailable) as error:
@@ -102,13 +102,13 @@ class Fetcher:
     def _fetch(self, preview: LinkPreview) -> Steps[None]:
         if settings.LINK_PREVIEWS and preview.attempts <= MAX_ATTEMPTS:
             with files.work_folder() as folder:
-                yield from self._describe(preview, folder)
+                yield from self._fill_preview(preview, folder)
         finish(preview)
         LINK_FETCHES.labels("made" if preview.title else "failed").inc()
 
-    def _describe(self, preview: LinkPreview, folder: Path) -> Steps[None]:
+    def _fill_preview(self, preview: LinkPreview, folder: Path) -> Steps[None]:
         try:
-            yield from LinkReader(self._client, preview, folder).describe()
+            yield from LinkReader(self._client, preview, folder).fill_preview()
         except (processing.Busy, Unavailable) as error:
             if preview.attempts < MAX_ATTEMPTS:
                 raise

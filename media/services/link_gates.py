@@ -29,13 +29,13 @@ def is_gate(urls: Sequence[str], page: Page) -> bool:
     `urls` are the posted link and its redirects.
     """
     *earlier_urls, last_url = urls
-    if _names_gate(urls[0]):
+    if _is_gate_url(urls[0]):
         return False
     if _host_and_path(urls[0]) == _host_and_path(last_url):
         return page.has_password_field and _GATE_TITLE.match(page.title) is not None
     return (
-        _names_gate(last_url)
-        or _has_fallen_to_front_page(urls[0], last_url)
+        _is_gate_url(last_url)
+        or _redirected_to_front_page(urls[0], last_url)
         or any(_leads_back(last_url, url) for url in earlier_urls)
         or _GATE_TITLE.match(page.title) is not None
         or (page.has_password_field and not page.description)
@@ -48,12 +48,12 @@ def _host_and_path(url: str) -> tuple[str, str]:
     return (parts.hostname or "").removeprefix("www."), unquote(parts.path).rstrip("/")
 
 
-def _names_gate(url: str) -> bool:
+def _is_gate_url(url: str) -> bool:
     host, path = _host_and_path(url)
     return bool(_GATE_HOST.match(host) or _GATE_PATH.match(path))
 
 
-def _has_fallen_to_front_page(posted_url: str, last_url: str) -> bool:
+def _redirected_to_front_page(posted_url: str, last_url: str) -> bool:
     """Returns whether a deep link ended on the front page, as removed articles sometimes do."""
     host, path = _host_and_path(posted_url)
     return (

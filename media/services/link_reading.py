@@ -55,12 +55,12 @@ class LinkReader:
         self._urls: list[str] = []  # the link and its redirects
         self._deadline = time.monotonic() + MAX_SECONDS
 
-    def describe(self) -> Steps[None]:
+    def fill_preview(self) -> Steps[None]:
         """Fetches the link and fills in the preview. If only the images fail, it keeps the texts.
 
         Raises `Busy` or `Unavailable` for an outage of this site.
         """
-        with self._tolerating("page"):
+        with self._suppress_remote_errors("page"):
             download, page = yield from self._follow()
             if page is None:
                 self._set_image(download)
@@ -73,7 +73,7 @@ class LinkReader:
             elif is_gate(self._urls, page):
                 raise outgoing.Failed("another page stands in for it, such as a log-in")
             else:
-                yield from self._describe_page(page)
+                yield from self._fill_from_page(page)
 
     def _follow(self) -> Steps[tuple[outgoing.Download, processing.Page | None]]:
         """Downloads the link, following HTTP redirects and meta refreshes.
@@ -101,7 +101,7 @@ class LinkReader:
                 return download, page
             url = target
 
-    def _describe_page(self, page: processing.Page) -> Steps[None]:
+    def _fill_from_page(self, page: processing.Page) -> Steps[None]:
         oembed = None if page.title else (yield from self._read_oembed(page))
         title = oembed.title if oembed else page.title
         if not title:
@@ -117,14 +117,14 @@ class LinkReader:
     def _read_oembed(self, page: processing.Page) -> Steps[processing.Page]:
         """Returns the page's oEmbed data, which is empty if it is missing or fails."""
         if page.oembed:
-            with self._tolerating("oEmbed"):
+            with self._suppress_remote_errors("oEmbed"):
                 yield from self._download(self._resolve(page, page.oembed), _OEMBED_SIZE_LIMITS)
                 return processing.read_oembed(self._file, self._folder, page=page)
         return processing.Page()
 
     def _try_images(self, page: processing.Page, images: list[str]) -> Steps[None]:
         for image in images:
-            with self._tolerating("picture"):
+            with self._suppress_remote_errors("picture"):
                 download = yield from self._download(self._resolve(page, image), _IMAGE_SIZE_LIMITS)
                 self._set_image(download)
                 return
@@ -162,7 +162,7 @@ class LinkReader:
         return future.result()
 
     @contextmanager
-    def _tolerating(self, subject: str) -> Iterator[None]:
+    def _suppress_remote_errors(self, subject: str) -> Iterator[None]:
         """Suppresses a failure that is the linked site's fault, and logs it without the URL."""
         try:
             yield

@@ -134,7 +134,7 @@ def _create(
         ):
             return concurrent_upload
         raise
-    return selectors.get_own(new_media.id, user_id=new_media.user_id)
+    return selectors.get_own_upload(new_media.id, user_id=new_media.user_id)
 
 
 def _insert(new_media: Media, id: int) -> None:
