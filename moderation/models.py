@@ -51,7 +51,8 @@ class Case(models.Model):
     # the account is deleted; the case is deleted with its last report
     is_deleted = models.BooleanField(default=False)
 
-    # These summarize the open reports and appeals: see `services.cases.summarize`.
+    # These summarize the open reports and appeals: see
+    # `services.cases.recount_open_reports_and_appeals`.
     waiting_since = models.DateTimeField(null=True, db_index=True)
     num_reports = models.IntegerField("reports", default=0)
     num_answers = models.IntegerField("answers", default=0)

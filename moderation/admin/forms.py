@@ -82,7 +82,9 @@ class DecisionForm(forms.Form):
     ) -> list[Action]:
         values = self.cleaned_data.copy()
         kinds = values.pop("kind").split()
-        return deciding.act(moderator, *kinds, user_id=user_id, tweet_ids=tweet_ids, **values)
+        return deciding.take_actions(
+            moderator, *kinds, user_id=user_id, tweet_ids=tweet_ids, **values
+        )
 
 
 class AppealForm(forms.Form):

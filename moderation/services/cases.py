@@ -21,7 +21,7 @@ def open_case(user_id: int, username: str) -> Case:
     return Case.objects.get_or_create(id=user_id, defaults={"username": username})[0]
 
 
-def summarize(case: Case) -> None:
+def recount_open_reports_and_appeals(case: Case) -> None:
     """Recounts the open reports and appeals. A case without any leaves the queue."""
     reports = list(
         case.reports.filter(closed_at=None)

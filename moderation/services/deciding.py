@@ -25,12 +25,18 @@ from moderation.models import (
     Reason,
 )
 from moderation.permissions import Moderator
-from moderation.services.cases import lock_case, log, open_case, request_moderators, summarize
+from moderation.services.cases import (
+    lock_case,
+    log,
+    open_case,
+    recount_open_reports_and_appeals,
+    request_moderators,
+)
 from moderation.services.enforcing import enforce
 from moderation.services.subjects import find_subjects
 
 
-def act(
+def take_actions(
     moderator: Moderator,
     *kinds: str,
     user_id: int,
@@ -78,7 +84,7 @@ def act(
             _log(moderator, kind, action, _describe(action, num_closed))
             _notify_reporters(action)
             actions.append(action)
-        summarize(case)
+        recount_open_reports_and_appeals(case)
     for action in actions:
         enforce(action)
     return actions
@@ -94,7 +100,7 @@ def undo(moderator: Moderator, *, user_id: int, action_id: int) -> Action:
         now = timezone.now()
         if Action.objects.filter(id=action_id, undone_at=None).update(undone_at=now, due_at=now):
             action.reports.update(closed_at=None, closed_by=None)
-            summarize(action.case)
+            recount_open_reports_and_appeals(action.case)
             _log(moderator, "undo", action, action.kind)
     action.undone_at = action.due_at = now
     enforce(action)
@@ -126,7 +132,7 @@ def _close_appeal(
     with atomic("moderation"):
         lock_case(action.case_id)
         if Action.objects.filter(OPEN_APPEAL, id=action.id).update(response=response, **values):
-            summarize(action.case)
+            recount_open_reports_and_appeals(action.case)
             _log(moderator, step, action, "; ".join(filter(None, [action.kind, response])))
         action.refresh_from_db()
     if action.answered_at is None:
@@ -157,7 +163,7 @@ def appeal(*, user_id: int, action_id: int, text: str) -> Action:
             raise Conflict("this decision was undone, so it needs no appeal")
         action.answer, action.answered_at = text, timezone.now()
         action.save(update_fields=["answer", "answered_at"])
-        summarize(action.case)
+        recount_open_reports_and_appeals(action.case)
         request_moderators(user_id)
     return action
 

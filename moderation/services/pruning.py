@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from common.database.transactions import atomic
 from moderation.models import Case, Report
-from moderation.services.cases import lock_case, summarize
+from moderation.services.cases import lock_case, recount_open_reports_and_appeals
 
 # A closed report is kept this long, with its copies of texts and its media.
 REPORT_RETENTION = timedelta(days=30)
@@ -33,7 +33,7 @@ def forget_user(user_id: int) -> None:
         if Case.objects.filter(id=user_id).update(is_deleted=True):
             case = Case.objects.get(id=user_id)
             case.actions.all().delete()
-            summarize(case)
+            recount_open_reports_and_appeals(case)
             _delete_if_finished(user_id)
 
 

@@ -6,7 +6,7 @@ from common.database.transactions import atomic
 from grpc_services.clients import enforcement
 from messaging.events import StaffActed, TrendModerated
 from moderation.models import Action, Case, Kind, LogEntry
-from moderation.services.cases import lock_case, log, open_case, summarize
+from moderation.services.cases import lock_case, log, open_case, recount_open_reports_and_appeals
 from moderation.services.enforcing import enforce
 
 
@@ -67,4 +67,4 @@ def _write_actions(case: Case, event: StaffActed) -> None:
     for id in event.subject_ids:
         case.actions.get_or_create(id=id, defaults={"kind": Kind.SUSPEND})
     case.actions.filter(id__in=event.subject_ids, undone_at=None).update(undone_at=event.at)
-    summarize(case)
+    recount_open_reports_and_appeals(case)

@@ -14,7 +14,11 @@ from common.ids import created_at, first_id_at
 from grpc_services.clients import accounts
 from moderation import permissions
 from moderation.models import Report, ReportedMedia, Snapshot
-from moderation.services.cases import open_case, request_moderators, summarize
+from moderation.services.cases import (
+    open_case,
+    recount_open_reports_and_appeals,
+    request_moderators,
+)
 from moderation.services.copying import copy_profile, copy_reported
 
 MAX_REPORTS_PER_DAY = 50  # per user
@@ -87,7 +91,7 @@ def store(new_report: Report, snapshots: Sequence[Snapshot], *, username: str) -
         for snapshot in snapshots
         for attachment in snapshot.pictures
     )
-    summarize(case)
+    recount_open_reports_and_appeals(case)
 
 
 def _find_by_key(new_report: Report) -> Report | None:

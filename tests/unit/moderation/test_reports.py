@@ -180,5 +180,5 @@ def test_racing_reports_are_counted_and_one_of_racing_moderators_decides(
     assert Case.objects.get().num_reports == 5
 
     root = Moderator(id=1, username="root", is_superuser=True)
-    act = partial(deciding.act, root, "suspend", user_id=alice.id, seen=new_id())
+    act = partial(deciding.take_actions, root, "suspend", user_id=alice.id, seen=new_id())
     assert kinds(run_concurrently([act] * 3)) == ["Conflict", "Conflict", "list"]
