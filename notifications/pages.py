@@ -28,12 +28,17 @@ _REPORT_FIELDS = {"kind": "moderation", "about": "report"}
 
 
 def read_page(
-    user_id: int, find: FindRows[Item], *, bounds: Bounds, limit: int, is_brief: bool = False
+    user_id: int,
+    find: FindRows[Item],
+    *,
+    bounds: Bounds,
+    limit: int,
+    with_brief_actors: bool = False,
 ) -> Page[bytes]:
     """Returns the JSON of the next items. A page is short only at the end of the list.
 
     Items that have just become invisible are left out, even if the worker has not hidden them yet.
-    With `is_brief`, actors have only the fields of an author, which are cached.
+    With `with_brief_actors`, actors have only the fields of an author, which are cached.
     """
     positions = selectors.get_read_positions(user_id)
 
@@ -43,7 +48,9 @@ def read_page(
             numbered_items = [
                 item for _, item in _with_app_ids([(user_id, item) for item in items])
             ]
-        json_by_id = _serialize_items(numbered_items, user_id, positions.read_up_to, is_brief)
+        json_by_id = _serialize_items(
+            numbered_items, user_id, positions.read_up_to, with_brief_actors
+        )
         yield from [json_by_id.get(item.id) for item in items]
 
     find_uncleared = Bounds(lowest=positions.cleared_up_to).apply(find)
@@ -56,11 +63,13 @@ def serialize_page(page: Page[bytes]) -> bytes:
     return JoinedList("notifications", page.items, orjson.dumps(serialize_cursors(page)))
 
 
-def serialize_for_recipients(ids: Collection[int], *, is_brief: bool = False) -> dict[int, bytes]:
+def serialize_for_recipients(
+    ids: Collection[int], *, with_brief_actors: bool = False
+) -> dict[int, bytes]:
     """Returns the JSON of these notifications, without those that their recipients may not see.
 
-    The number of calls does not grow with the recipients. With `is_brief`, an actor who wrote the
-    tweet has only the fields of an author, which saves reading the profile.
+    The number of calls does not grow with the recipients. With `with_brief_actors`, an actor who
+    wrote the tweet has only the fields of an author, which saves reading the profile.
     """
     received = _with_app_ids(lists.find_received(ids))
     readers: dict[int, set[int]] = {}  # by tweet
@@ -69,7 +78,7 @@ def serialize_for_recipients(ids: Collection[int], *, is_brief: bool = False) ->
             readers.setdefault(item.tweet_id, set()).add(user_id)
     tweets = load_for_viewers(readers)
     filters = find_filters(tweets)
-    brief_kinds = ADDRESSED_KINDS if is_brief else ()
+    brief_kinds = ADDRESSED_KINDS if with_brief_actors else ()
     others = [(user_id, item) for user_id, item in received if item.kind not in brief_kinds]
     people = serialize_people_for_viewers(
         {(user_id, id) for user_id, item in others for id in item.actor_ids}

@@ -44,7 +44,7 @@ def list_for_app(
     read = lists.list_with_held if with_held == "true" else lists.list_items
     find = partial(read, caller.viewer_id, _select(kinds, grouped, actor_id))
     return _serialize_app_page(
-        caller.viewer_id, find, Bounds.read(cursor=cursor, **lower), limit, is_brief=True
+        caller.viewer_id, find, Bounds.read(cursor=cursor, **lower), limit, with_brief_actors=True
     )
 
 
@@ -125,7 +125,12 @@ def _select(kinds: str, grouped: str, actor_id: str | None = None) -> lists.Sele
 
 
 def _serialize_app_page(
-    user_id: int, find: FindRows[lists.Item], bounds: Bounds, limit: int, *, is_brief: bool = False
+    user_id: int,
+    find: FindRows[lists.Item],
+    bounds: Bounds,
+    limit: int,
+    *,
+    with_brief_actors: bool = False,
 ) -> bytes:
     id_bounds = Bounds(
         bounds.cursor and app_ids.first_id_from(user_id, bounds.cursor),
@@ -143,6 +148,10 @@ def _serialize_app_page(
         return id and (seen_app_ids.get(id) or app_ids.last_app_id_up_to(user_id, id))
 
     page = read_page(
-        user_id, find_and_record_app_ids, bounds=id_bounds, limit=limit, is_brief=is_brief
+        user_id,
+        find_and_record_app_ids,
+        bounds=id_bounds,
+        limit=limit,
+        with_brief_actors=with_brief_actors,
     )
     return serialize_page(Page(page.items, to_app_id(page.next), to_app_id(page.previous)))

@@ -117,7 +117,9 @@ def _prepare(pushes: Sequence[Push]) -> Iterator[tuple[_Request, bytes, str]]:
     """
     subscriptions = find_subscriptions({push.subscription_id for push in pushes})
     ended_ids = find_ended_ids(subscriptions.values())
-    json_by_id = serialize_for_recipients({push.notification_id for push in pushes}, is_brief=True)
+    json_by_id = serialize_for_recipients(
+        {push.notification_id for push in pushes}, with_brief_actors=True
+    )
     notifications = {id: orjson.loads(json) for id, json in json_by_id.items()}
     muted_ids = _find_muted(pushes, notifications) | _find_from_hidden(pushes, notifications)
     cutoff = timezone.now() - TTL
