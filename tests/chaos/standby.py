@@ -38,7 +38,7 @@ class Standby:
         )
         return str(rows[0][0]) if rows else None
 
-    def wait_for(self, acknowledged_by: str) -> None:
+    def set_synchronous_standby(self, acknowledged_by: str) -> None:
         """Makes commits wait for the named standby. An empty name makes them asynchronous."""
         self.primary.execute(f"ALTER SYSTEM SET synchronous_standby_names = '{acknowledged_by}'")
         self.primary.execute("SELECT pg_reload_conf()")

@@ -43,7 +43,7 @@ def fail_back(deployment: Deployment, standby: Standby, primary: Component) -> N
     if not primary.is_running:
         primary.start()
     wait_until(lambda: all(map(is_ready, deployment.webs)), TIMEOUT_SECONDS)
-    standby.wait_for("")
+    standby.set_synchronous_standby("")
 
 
 class Author:
@@ -90,7 +90,7 @@ def test_a_dead_standby_has_no_effect(standby: Standby, author: Author) -> None:
 def test_a_standby_takes_over(
     deployment: Deployment, standby: Standby, primary: Component, author: Author
 ) -> None:
-    standby.wait_for(NAME)
+    standby.set_synchronous_standby(NAME)
     stop = threading.Event()
     newcomers = Newcomers(deployment, stop, seed=3)
     newcomers.start()

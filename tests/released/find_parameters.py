@@ -24,7 +24,7 @@ _READERS: dict[str, Json] = {
     "flag": {"type": "boolean"},
 }
 # In the released commit e7013a62, these methods are called `part`, `parts` and `refuse`.
-_PARTS = {"nested": "", "nested_list": "[]", "part": "", "parts": "[]"}
+_NESTING_SUFFIXES = {"nested": "", "nested_list": "[]", "part": "", "parts": "[]"}
 _OTHER_METHODS = ("error", "refuse", "has_list")
 _FILES = object()  # stands for `request.FILES`
 
@@ -32,7 +32,7 @@ _FILES = object()  # stands for `request.FILES`
 Values = list[Any]
 
 
-class _Part(NamedTuple):
+class _SymbolicParams(NamedTuple):
     """Represents a `Params` object in the analysis. The outermost object has an empty prefix."""
 
     prefix: str = ""
@@ -45,8 +45,8 @@ def find_parameters(*functions: Callable[..., object]) -> Json:
     """Returns the schema of an object, with properties such as `limit` and `poll[options]`."""
     reads: dict[str, list[tuple[str, Json]]] = {}
     for function in functions:
-        _follow(function, [], {}, reads, callers=())
-    properties = {name: _choose(schema for _, schema in uses) for name, uses in reads.items()}
+        _analyze_call(function, [], {}, reads, callers=())
+    properties = {name: _strictest(schema for _, schema in uses) for name, uses in reads.items()}
     required = [
         name for name, uses in reads.items() if all(reader == "required" for reader, _ in uses)
     ]
@@ -54,7 +54,7 @@ def find_parameters(*functions: Callable[..., object]) -> Json:
     return {keyword: value for keyword, value in description.items() if value}
 
 
-def _choose(schemas: Iterable[Json]) -> Json:
+def _strictest(schemas: Iterable[Json]) -> Json:
     """Returns the strictest schema, because a value must pass every reader that reads it."""
     return max(schemas, key=len)
 
@@ -66,7 +66,7 @@ def _parse(function: Callable[..., object]) -> ast.FunctionDef:
     return definition
 
 
-def _follow(
+def _analyze_call(
     function: Any, arguments: list[Values], keywords: dict[str, Values], reads: Json, callers: tuple
 ) -> None:
     if isinstance(function, partial):
@@ -78,7 +78,7 @@ def _follow(
     variables = {name: [] for name in names} | dict(zip(names, arguments, strict=False)) | keywords
     for name, annotation in function.__annotations__.items():
         if annotation is Params and not variables.get(name):
-            variables[name] = [_Part()]
+            variables[name] = [_SymbolicParams()]
     walk = _Walk(function, variables, reads, (*callers, function))
     for statement in _parse(function).body:
         walk.visit(statement)
@@ -112,7 +112,7 @@ class _Walk(ast.NodeVisitor):
     def visit_Attribute(self, node: ast.Attribute) -> Values:
         owners = self.visit(node.value)
         if node.attr in ("params", "FILES"):
-            return [_Part() if node.attr == "params" else _FILES]
+            return [_SymbolicParams() if node.attr == "params" else _FILES]
         modules = [owner for owner in owners if inspect.ismodule(owner)]
         return [getattr(module, node.attr) for module in modules if hasattr(module, node.attr)]
 
@@ -164,29 +164,29 @@ class _Walk(ast.NodeVisitor):
         if isinstance(node.func, ast.Attribute):
             method = node.func.attr
             for owner in self.visit(node.func.value):
-                if isinstance(owner, _Part):
+                if isinstance(owner, _SymbolicParams):
                     return self._read(self.visit(node.func.value), method, arguments)
                 if isinstance(owner, dict) and method in ("keys", "values", "items"):
                     return [tuple(getattr(owner, method)())]
 
         for callee in self.visit(node.func):
             if callee is Params or getattr(callee, "__annotations__", {}).get("return") is Params:
-                return [_Part()]
+                return [_SymbolicParams()]
             if getattr(callee, "__module__", "").partition(".")[0] == self._package:
-                _follow(callee, arguments, keywords, self._reads, self._callers)
+                _analyze_call(callee, arguments, keywords, self._reads, self._callers)
         return []
 
-    def _read(self, parts: list[_Part], method: str, arguments: list[Values]) -> Values:
+    def _read(self, parts: list[_SymbolicParams], method: str, arguments: list[Values]) -> Values:
         if method in _OTHER_METHODS:
             return []
         function_name = f"{self._function.__module__}.{self._function.__name__}"
-        assert method in _READERS | _PARTS, f"add Params.{method} to {__name__}"
+        assert method in _READERS | _NESTING_SUFFIXES, f"add Params.{method} to {__name__}"
         assert arguments[0], (
             f"{function_name} computes a parameter's name: use a constant, or a loop"
         )
         names = [part.name(name) for part in parts for name in arguments[0]]
-        if method in _PARTS:
-            return [_Part(name + _PARTS[method]) for name in names]
+        if method in _NESTING_SUFFIXES:
+            return [_SymbolicParams(name + _NESTING_SUFFIXES[method]) for name in names]
         schema = _READERS[method]
         if method == "option" and arguments[1]:
             schema = {"enum": sorted(arguments[1][0])}
@@ -197,7 +197,7 @@ class _Walk(ast.NodeVisitor):
     def _iterate(self, loop: ast.For | ast.comprehension) -> None:
         items: Values = []
         for value in self.visit(loop.iter):
-            if isinstance(value, _Part):  # stands for each object of the list
+            if isinstance(value, _SymbolicParams):  # stands for each object of the list
                 items.append(value)
             elif isinstance(value, tuple | list | dict | set | frozenset):
                 items += value

@@ -37,7 +37,7 @@ def pending(*workers: Worker) -> list[Message]:
     ]
 
 
-def cut(messages: Sequence[Message], rng: random.Random) -> list[Batch]:
+def split_into_batches(messages: Sequence[Message], rng: random.Random) -> list[Batch]:
     """Splits the messages into batches of any size, each for one worker."""
     batches: list[Batch] = []
     remaining_messages = list(messages)
@@ -90,7 +90,7 @@ class Backlog:
         self._messages += pending(*self._workers)
         rng.shuffle(self._messages)
         handled = self._messages[: rng.randint(0, len(self._messages))]
-        handle(cut(handled + handled[::2], rng))
+        handle(split_into_batches(handled + handled[::2], rng))
         self._messages = self._messages[len(handled) :] + handled[::3]
 
     def handle_all(self, rng: random.Random) -> None:
@@ -98,7 +98,7 @@ class Backlog:
         while remaining := self._take_twice():
             rng.shuffle(remaining)
             with TestCase.captureOnCommitCallbacks(execute=True):  # callbacks invalidate the cache
-                handle(cut(remaining, rng))
+                handle(split_into_batches(remaining, rng))
 
     def handle_all_at_once(self, rngs: Sequence[random.Random]) -> None:
         """Two workers handle all messages, each in an order of its own."""
@@ -106,7 +106,7 @@ class Backlog:
             orders = []
             for rng in rngs:
                 rng.shuffle(remaining)
-                orders.append(cut(remaining, rng))
+                orders.append(split_into_batches(remaining, rng))
             handle_at_once(orders)
 
     def _take_twice(self) -> list[Message]:

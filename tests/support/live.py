@@ -77,7 +77,7 @@ class Connection:
     def read_again(self) -> None:
         self._loop.call_soon_threadsafe(self._reads.set)
 
-    def give(self, message: Message) -> None:
+    def send_to_app(self, message: Message) -> None:
         self._loop.call_soon_threadsafe(self._inbox.put_nowait, message)
 
     def receive(self, seconds: float = TIMEOUT_SECONDS) -> Message:
@@ -139,7 +139,7 @@ class Client:
                 **({} if self._is_websocket else {"method": "GET"}),
             },
         )
-        self._connection.give({"type": "websocket.connect"})
+        self._connection.send_to_app({"type": "websocket.connect"})
         self.opening = self._connection.receive()
         self.status = self.opening.get("status", 101)
         if self.status == 101 and not says_nothing:
@@ -150,7 +150,7 @@ class Client:
         self.say_text(json.dumps({name: value for name, value in command.items() if value}))
 
     def say_text(self, text: str) -> None:
-        self._connection.give({"type": "websocket.receive", "text": text})
+        self._connection.send_to_app({"type": "websocket.receive", "text": text})
 
     def next_if_any(self) -> dict[str, Any] | None:
         """Returns the next event, or None if none arrives soon."""
@@ -189,7 +189,7 @@ class Client:
     def drop(self) -> None:
         """Simulates a lost connection."""
         kind = "websocket" if self._is_websocket else "http"
-        self._connection.give({"type": f"{kind}.disconnect", "code": 1006})
+        self._connection.send_to_app({"type": f"{kind}.disconnect", "code": 1006})
 
 
 class Closed(Exception):

@@ -71,7 +71,7 @@ class OneServer:
             command = f'{command.removeprefix("sudo -u postgres ")} -c "{password}" {url}'
         command = self._relocate(command.removeprefix("sudo -u microblog "))
         if command.startswith("make "):
-            self._lend_environment()
+            self._link_virtualenv()
         variables = self.variables if " init" in command else {}
         return self._run_at_terminal(command, self._environment | variables, status)
 
@@ -85,7 +85,7 @@ class OneServer:
         command = command.replace("postgres:///", postgres)
         return command.replace("/var/backups/microblog", str(self.backups))
 
-    def _lend_environment(self) -> None:
+    def _link_virtualenv(self) -> None:
         """Links the tests' virtual environment into the site, so that make downloads nothing."""
         environment = self.home / ".venv"
         if not environment.exists():

@@ -83,10 +83,10 @@ def _refuse_existing_files() -> None:
 def pytest_xdist_setupnodes(specs: Sequence[Any]) -> None:
     for number, spec in enumerate(specs):
         if number:
-            spec.env.update(name_data(number))
+            spec.env.update(worker_variables(number))
 
 
-def name_data(worker: int) -> dict[str, str]:
+def worker_variables(worker: int) -> dict[str, str]:
     """Returns the variables that point a worker and its child processes at its own stores."""
     variables = {
         name: url
@@ -122,7 +122,7 @@ def _name_for_worker(variable: str, value: str, worker: int) -> str:
 
 
 def list_stores(worker: int) -> list[claims.Store]:
-    variables, is_temporary = name_data(worker), worker > 0
+    variables, is_temporary = worker_variables(worker), worker > 0
     databases = {url: name for name, url in variables.items() if name in _DATABASE_VARIABLES}
     stores: list[claims.Store] = [
         claims.Database(url, name, is_temporary) for url, name in databases.items()

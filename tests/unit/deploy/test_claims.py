@@ -17,7 +17,7 @@ from deploy.local import claims
 from deploy.local.conditions import wait_until
 from deploy.local.errors import DeployError
 from tests.support.commands import run
-from tests.support.own_data import MAX_WORKERS, name_data
+from tests.support.own_data import MAX_WORKERS, worker_variables
 
 pytestmark = pytest.mark.real
 
@@ -214,7 +214,7 @@ def test_other_data_on_our_own_server_is_refused() -> None:
 
 
 def test_no_two_further_workers_share_a_store() -> None:
-    names = [name_data(worker) for worker in range(1, MAX_WORKERS)]
+    names = [worker_variables(worker) for worker in range(1, MAX_WORKERS)]
 
     for variable in ("DATABASE_URL", "REDIS_URL", "RABBITMQ_URL", "ELASTICSEARCH_INDEX"):
         assert len({own[variable] for own in names}) == len(names), variable

@@ -57,7 +57,7 @@ def connect(process: LiveProcess, kind: str, url: str, **headers: str) -> Connec
         **({"method": "GET"} if kind == "http" else {}),
     }
     connection = Connection(process, scope)
-    connection.give({"type": "websocket.connect"})
+    connection.send_to_app({"type": "websocket.connect"})
     return connection
 
 
@@ -69,7 +69,7 @@ class Socket:
         assert self.connection.receive()["type"] == "websocket.accept"
 
     def say(self, **command: Any) -> None:
-        self.connection.give({"type": "websocket.receive", "text": json.dumps(command)})
+        self.connection.send_to_app({"type": "websocket.receive", "text": json.dumps(command)})
 
     def subscribe(self, stream: str, type: str = "subscribe", **command: Any) -> "Socket":
         """Nothing confirms a command. The error for a second one shows that it was handled."""
