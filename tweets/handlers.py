@@ -59,7 +59,7 @@ def count_deleted(events: Sequence[TweetDeleted]) -> None:
     services.delete_dependent_rows({event.id: event.user_id for event in events}, MAX_BATCHES)
 
 
-def clear_more(events: Sequence[RemainsSliced]) -> None:
+def continue_tweet_cleanup(events: Sequence[RemainsSliced]) -> None:
     authors = {event.tweet_id: event.user_id for event in events}
     services.delete_dependent_rows(
         authors, MAX_BATCHES, max(event.replies_before for event in events)
@@ -70,7 +70,7 @@ def remove_users(events: Sequence[UserDeleted]) -> None:
     _remove_user_rows([event.id for event in events])
 
 
-def remove_more(events: Sequence[RemovalSliced]) -> None:
+def continue_user_removal(events: Sequence[RemovalSliced]) -> None:
     _remove_user_rows([event.user_id for event in events])
 
 
@@ -195,8 +195,8 @@ HANDLERS: dict[str, Handler] = {
     "user.deleted": remove_users,
     "media.changed": refresh_media,
     "tweets.marks_changed": drop_marks,
-    "tweets.removal_sliced": remove_more,
-    "tweets.remains_sliced": clear_more,
+    "tweets.removal_sliced": continue_user_removal,
+    "tweets.remains_sliced": continue_tweet_cleanup,
 }
 
 WORKER = Worker(queue="tweet_counters", handlers=HANDLERS)

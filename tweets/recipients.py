@@ -29,7 +29,7 @@ def names_user(user_id: int) -> Q:
 
     This can miss one recipient: the parent's author, if the tweet does not store its recipients.
     """
-    return _names(**json_markers(user_id))
+    return _contains_markers(**json_markers(user_id))
 
 
 def involves_user(user_id: int | None) -> Q:
@@ -44,7 +44,9 @@ def addresses_viewer() -> Q:
 
     The SQL parameters are `viewer_id` and the keys that `json_markers` returns.
     """
-    return Q(parent_user_id=Param("viewer_id")) | _names(Param("recipient"), Param("mention"))
+    return Q(parent_user_id=Param("viewer_id")) | _contains_markers(
+        Param("recipient"), Param("mention")
+    )
 
 
 def json_markers(user_id: int) -> dict[str, str]:
@@ -52,5 +54,5 @@ def json_markers(user_id: int) -> dict[str, str]:
     return {"recipient": f'"{user_id}"', "mention": f'"user_id":"{user_id}"'}
 
 
-def _names(recipient: str | Param, mention: str | Param) -> Q:
+def _contains_markers(recipient: str | Param, mention: str | Param) -> Q:
     return Q(recipients__contains=recipient) | Q(mentions__contains=mention)

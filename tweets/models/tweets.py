@@ -25,7 +25,7 @@ FOLLOWERS_ONLY_WITH_RECIPIENTS = Q(visibility=FOLLOWERS) & (
     ~Q(mentions="") | Q(parent_id__isnull=False)
 )
 # Direct messages without stored recipients, which may be addressed only to their author.
-MAY_BE_A_NOTE = Q(visibility=MENTIONED) & (Q(recipients__isnull=True) | Q(recipients="[]"))
+MAY_BE_SELF_MESSAGE = Q(visibility=MENTIONED) & (Q(recipients__isnull=True) | Q(recipients="[]"))
 
 
 class TweetQuerySet(models.QuerySet["Tweet"]):
@@ -181,7 +181,7 @@ class Tweet(models.Model):
                 name="tweets_tweet_addressing",
             ),
             models.Index(
-                fields=["user_id", "-id"], condition=MAY_BE_A_NOTE, name="tweets_tweet_notes"
+                fields=["user_id", "-id"], condition=MAY_BE_SELF_MESSAGE, name="tweets_tweet_notes"
             ),
         ]
 

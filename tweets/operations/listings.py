@@ -208,7 +208,7 @@ def _serialize_timeline(
     find: Find,
     caller: OptionalAuth,
     limit: int,
-    only: str,
+    only_media: str,
     condition: Q,
     **bounds: Unpack[BoundsQuery],
 ) -> bytes:
@@ -219,7 +219,7 @@ def _serialize_timeline(
             viewer_id=caller.viewer_id,
             is_timeline=True,
             context="public",
-            condition=condition & conditions.WITH_MEDIA if only else condition,
+            condition=condition & conditions.WITH_MEDIA if only_media else condition,
             limit=limit,
             **bounds,
         )

@@ -42,7 +42,7 @@ def like(caller: SignedIn, tweet_id: str) -> bytes:
 
     Liking a tweet twice is the same as liking it once.
     """
-    return _act(services.like, "tweet liked", caller, tweet_id)
+    return _write_and_respond(services.like, "tweet liked", caller, tweet_id)
 
 
 @_removes_mark("DELETE /tweet/{tweet_id}/like", examples.tweet_response("like taken back"))
@@ -51,7 +51,7 @@ def unlike(caller: SignedIn, tweet_id: str) -> bytes:
 
     Unliking a tweet that you have not liked also succeeds.
     """
-    return _act(services.unlike, "like taken back", caller, tweet_id)
+    return _write_and_respond(services.unlike, "like taken back", caller, tweet_id)
 
 
 @operation(
@@ -82,7 +82,7 @@ def undo_repost(caller: SignedIn, tweet_id: str) -> bytes:
 
     Undoing a repost that does not exist also succeeds.
     """
-    return _act(services.undo_repost, "repost taken back", caller, tweet_id)
+    return _write_and_respond(services.undo_repost, "repost taken back", caller, tweet_id)
 
 
 @_sets_mark(
@@ -97,13 +97,15 @@ def bookmark(caller: SignedIn, tweet_id: str, folder: str | None = None) -> byte
 
     Only you can see the bookmark. Bookmarking again moves it to the given `folder`.
     """
-    return _act(services.bookmark, "tweet bookmarked", caller, tweet_id, folder=folder)
+    return _write_and_respond(
+        services.bookmark, "tweet bookmarked", caller, tweet_id, folder=folder
+    )
 
 
 @_removes_mark("DELETE /tweet/{tweet_id}/bookmark", examples.tweet_response("bookmark removed"))
 def remove_bookmark(caller: SignedIn, tweet_id: str) -> bytes:
     """Remove a bookmark."""
-    return _act(services.remove_bookmark, "bookmark removed", caller, tweet_id)
+    return _write_and_respond(services.remove_bookmark, "bookmark removed", caller, tweet_id)
 
 
 @_sets_mark(
@@ -116,13 +118,13 @@ def pin(caller: SignedIn, tweet_id: str) -> bytes:
 
     The tweet is shown at the top of your profile. Up to five tweets can be pinned.
     """
-    return _act(services.pin, "tweet pinned", caller, tweet_id)
+    return _write_and_respond(services.pin, "tweet pinned", caller, tweet_id)
 
 
 @_removes_mark("DELETE /tweet/{tweet_id}/pin", examples.tweet_response("tweet unpinned"))
 def unpin(caller: SignedIn, tweet_id: str) -> bytes:
     """Unpin one's tweet."""
-    return _act(services.unpin, "tweet unpinned", caller, tweet_id)
+    return _write_and_respond(services.unpin, "tweet unpinned", caller, tweet_id)
 
 
 @_sets_mark("POST /tweet/{tweet_id}/mute", examples.tweet_response("thread muted", muted=True))
@@ -131,13 +133,13 @@ def mute_thread(caller: SignedIn, tweet_id: str) -> bytes:
 
     You get no more notifications from the tweet's whole thread.
     """
-    return _act(services.mute_thread, "thread muted", caller, tweet_id)
+    return _write_and_respond(services.mute_thread, "thread muted", caller, tweet_id)
 
 
 @_removes_mark("DELETE /tweet/{tweet_id}/mute", examples.tweet_response("thread unmuted"))
 def unmute_thread(caller: SignedIn, tweet_id: str) -> bytes:
     """Unmute a thread."""
-    return _act(services.unmute_thread, "thread unmuted", caller, tweet_id)
+    return _write_and_respond(services.unmute_thread, "thread unmuted", caller, tweet_id)
 
 
 @operation(
@@ -153,10 +155,10 @@ def remove_link_preview(caller: SignedIn, tweet_id: str) -> bytes:
 
     The link remains in the text. The tweet never gets another preview, even after an edit.
     """
-    return _act(services.remove_own_preview, "link preview removed", caller, tweet_id)
+    return _write_and_respond(services.remove_own_preview, "link preview removed", caller, tweet_id)
 
 
-def _act(
+def _write_and_respond(
     write: Callable[..., Tweet | None],
     message: str,
     caller: SignedIn,

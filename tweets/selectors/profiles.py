@@ -23,7 +23,7 @@ from common.database.transactions import execute
 from common.ids import MAX_ID
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC, UNLISTED
 from tweets.models import ChatTweet, Tweet, TweetTag
-from tweets.models.tweets import FOLLOWERS_ONLY_WITH_RECIPIENTS, MAY_BE_A_NOTE, TABS
+from tweets.models.tweets import FOLLOWERS_ONLY_WITH_RECIPIENTS, MAY_BE_SELF_MESSAGE, TABS
 from tweets.recipients import addresses_viewer, json_markers
 from tweets.selectors.conditions import IN_OWN_THREAD, WITHOUT
 from tweets.selectors.listings import KEY, ListedEntry, fetch_below, select_page
@@ -155,7 +155,10 @@ def _exceptions(
         yield addressing, in_tab & addresses_viewer()
     if viewer == "author" and profile_tab:
         in_no_chat = Q(~Exists(ChatTweet.objects.filter(id=OuterRef("id"))))
-        yield newest_of(entries.filter(MAY_BE_A_NOTE), "user_id", _AUTHOR), in_tab & in_no_chat
+        yield (
+            newest_of(entries.filter(MAY_BE_SELF_MESSAGE), "user_id", _AUTHOR),
+            in_tab & in_no_chat,
+        )
     if viewer in ("stranger", "follower") and not profile_tab:
         author_entries = entries.filter(user_id=_AUTHOR)
         for tab in (TABS["tweets"], TABS["replies"]):

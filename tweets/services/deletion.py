@@ -94,8 +94,10 @@ def delete_dependent_rows(
     SensitiveMark.objects.filter(tweet_id__in=list(authors_of_deleted)).delete()
     HiddenTrendingTweet.objects.filter(id__in=list(authors_of_deleted)).delete()
     replies_before = _drop_replies(list(authors_of_deleted), batches, replies_before)
-    if _clear(authors_of_deleted, batches) or replies_before:
-        _publish_remains(authors_of_deleted, replies_before or 1)  # an id in an event must not be 0
+    if _delete_reactions(authors_of_deleted, batches) or replies_before:
+        _publish_remaining_work(
+            authors_of_deleted, replies_before or 1
+        )  # an id in an event must not be 0
 
 
 def _drop_replies(parent_ids: Collection[int], batches: int, before_id: int) -> int:
@@ -113,11 +115,11 @@ def _drop_replies(parent_ids: Collection[int], batches: int, before_id: int) -> 
     return before_id
 
 
-def _clear(authors: Mapping[int, int], batches: int) -> bool:
+def _delete_reactions(authors: Mapping[int, int], batches: int) -> bool:
     """Deletes likes, reposts and marks of the tweets. Returns whether some may be left."""
     for _ in range(batches):
         with atomic("tweets"):
-            if not _clear_batch(authors):
+            if not _delete_reaction_batch(authors):
                 return False
     return True
 
@@ -178,7 +180,7 @@ def publish_next_removals(user_ids: Collection[int]) -> None:
     publish_alone(*(RemovalSliced(user_id=id, at=now) for id in user_ids), service="tweets")
 
 
-def _publish_remains(authors: Mapping[int, int], replies_before: int) -> None:
+def _publish_remaining_work(authors: Mapping[int, int], replies_before: int) -> None:
     """Publishes an event for each deleted tweet that has likes, reposts or cached replies left."""
     now = timezone.now()
     events = [
@@ -218,7 +220,7 @@ def _remove(tweet_ids: Collection[int], by_moderator: bool, deletes_media: bool 
         TweetVersion.objects.filter(tweet_id__in=removed_ids).delete()
         _decrement_counters([tweet.parent_id for tweet in tweets], "num_replies")
         _decrement_counters([tweet.quote_of for tweet in tweets], "num_quotes")
-        _clear_batch({tweet.id: tweet.user_id for tweet in tweets})
+        _delete_reaction_batch({tweet.id: tweet.user_id for tweet in tweets})
         now = timezone.now()
         events = (_event(tweet, now, by_moderator, media_ids[tweet.id]) for tweet in tweets)
         if deletes_media:
@@ -281,7 +283,7 @@ def _decrement_counters(tweet_ids: Iterable[int | None], counter: selectors.Coun
         decrement_counter([id for id in decrements if decrements[id] == number], counter, number)
 
 
-def _clear_batch(authors: Mapping[int, int]) -> bool:
+def _delete_reaction_batch(authors: Mapping[int, int]) -> bool:
     """Deletes a batch, skipping locked rows. Returns whether there may be more."""
     likes = Like.objects.filter(tweet_id__in=list(authors)).select_for_update(skip_locked=True)
     like_ids = list(likes.values_list("id", flat=True)[:BATCH_SIZE])
