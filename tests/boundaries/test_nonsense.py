@@ -126,9 +126,9 @@ def test_a_superuser_needs_a_free_username_and_email(username: str, email: str, 
 
 
 def test_find_free_port_returns_a_free_port_and_chooses_one_for_0() -> None:
-    from twitter_project.management.commands.serve import find_free_port
+    from twitter_project.management.commands.serve import require_free_port
 
     port = ports.find_free()
 
-    assert find_free_port("127.0.0.1", port) == port
-    assert find_free_port("127.0.0.1", 0) > 0
+    assert require_free_port("127.0.0.1", port) == port
+    assert require_free_port("127.0.0.1", 0) > 0

@@ -7,7 +7,7 @@ from django.contrib.staticfiles.management.commands.runserver import Command as 
 from django.core.management.base import CommandError
 
 from common.command_options import MAX_PORT, has_port
-from twitter_project.management.commands.serve import find_free_port, prepare
+from twitter_project.management.commands.serve import prepare, require_free_port
 from twitter_project.server import asgi_server
 from twitter_project.server.asgi_handler import Handler
 
@@ -19,7 +19,7 @@ class Server:
 
     def __init__(self, address: tuple[str, int], *_: Any, ipv6: bool = False) -> None:
         # This is only a check: if the port is in use, it raises an error that suggests another.
-        find_free_port(*address[:2])
+        require_free_port(*address[:2])
         family = socket.AF_INET6 if ipv6 else socket.AF_INET
         self.socket = socket.create_server(address[:2], family=family)
         self.server_port = self.socket.getsockname()[1]

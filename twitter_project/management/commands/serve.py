@@ -90,7 +90,7 @@ class Command(BaseCommand):
         host, port = _resolve(options["host"]), options["port"]
         if options["workers"] > 1 and (settings.BACKGROUND_THREADS or not settings.REDIS_URL):
             raise CommandError("embedded parts live in one process: set their URLs, or --workers 1")
-        port = find_free_port(host, port)  # before migrating and seeding
+        port = require_free_port(host, port)  # before migrating and seeding
         url = prepare(host, port, migrate=options["migrate"], seed=options["seed"])
         greeting = format_greeting(url, with_demo=_should_seed(options["seed"]))
         connections.close_all()  # before the fork
@@ -255,7 +255,7 @@ def _resolve(host: str) -> str:
     return next((address for address in addresses if ":" not in address), addresses[0])
 
 
-def find_free_port(host: str, port: int) -> int:
+def require_free_port(host: str, port: int) -> int:
     """Raises if the port is in use. Returns the port, or the kernel's choice for port 0."""
     with _open_socket(host) as probe:
         probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
