@@ -68,7 +68,7 @@ def run(
     *,
     seconds: float,
     repair: bool,
-    advance: Callable[[int], object],
+    report_progress: Callable[[int], object],
     allow_mass_deletion: bool = False,
 ) -> Iterator[Result]:
     """Runs one check. `report_progress` receives the number of units after each page.
@@ -78,7 +78,7 @@ def run(
     `MassDeletion` is raised after the last result.
     """
     guard = DeletionGuard(check)
-    for suspects in _find_suspects(check, advance):
+    for suspects in _find_suspects(check, report_progress):
         damage, uncertain = _classify(check, suspects, seconds)
         remaining = damage
         if repair:

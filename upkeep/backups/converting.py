@@ -21,7 +21,7 @@ from common.errors import one_line
 from upkeep.backups import sqlite
 from upkeep.backups.databases import Commit
 from upkeep.backups.postgresql import OBJECTS_SQL, STAGING_SCHEMA, Postgresql
-from upkeep.backups.reporting import Advance
+from upkeep.backups.reporting import ProgressCallback
 
 _ROWS_PER_STATEMENT = 500
 _DROP_STAGING_SQL = f"DROP SCHEMA IF EXISTS {STAGING_SCHEMA} CASCADE"
@@ -36,7 +36,7 @@ def load(
     alias: str,
     file: Path,
     migrations: Sequence[str],
-    report_progress: Advance,
+    report_progress: ProgressCallback,
     *,
     with_outbox: bool,
 ) -> Iterator[Commit]:
@@ -90,7 +90,7 @@ def _in_staging_schema(alias: str) -> Iterator[None]:
 
 
 def _copy_tables(
-    source: sqlite3.Connection, alias: str, report_progress: Advance, *, with_outbox: bool
+    source: sqlite3.Connection, alias: str, report_progress: ProgressCallback, *, with_outbox: bool
 ) -> None:
     """Copies all tables in one transaction, because foreign keys are checked at its end."""
     connection = connections[alias]
@@ -114,7 +114,7 @@ _OUTBOX_TABLES = ("messaging_outboxevent", "messaging_refusedmessage", "messagin
 
 
 def _copy_rows(
-    source: sqlite3.Connection, cursor: Any, table: str, report_progress: Advance
+    source: sqlite3.Connection, cursor: Any, table: str, report_progress: ProgressCallback
 ) -> None:
     cursor.execute(f'SELECT 1 FROM "{table}" LIMIT 1')  # noqa: S608 no user input
     if cursor.fetchone():  # the migrations have inserted rows

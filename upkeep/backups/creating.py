@@ -69,7 +69,7 @@ def check_site(folder: Path, *, allow_proxy: bool) -> None:
         with database.snapshot() as snapshot:
             if not list_migrations(snapshot):
                 raise CommandError(
-                    f"{database.place} is missing or empty: {_WRONG_SETTINGS_REMEDY}"
+                    f"{database.display_name} is missing or empty: {_WRONG_SETTINGS_REMEDY}"
                 )
     _check_pairing(databases)
     if folder.resolve().is_relative_to(Path(settings.MEDIA_ROOT).resolve()):
@@ -101,7 +101,7 @@ def _check_pairing(databases: Mapping[str, Database]) -> None:
     database = databases[settings.SERVICE_DATABASES["media"]]
     if not is_own:
         raise CommandError(
-            f"{storage.describe()} belongs to another site than {database.place}: "
+            f"{storage.describe()} belongs to another site than {database.display_name}: "
             f"{_WRONG_SETTINGS_REMEDY}, and only if they are right, run `{PROGRAM} adopt storage`"
         )
     with database.snapshot() as snapshot:
@@ -139,7 +139,7 @@ def read_history(folder: Path) -> History:
     if not site_backups or is_left_over or (newest_manifest.accounts and not count):
         raise ForeignFolder(
             f"{folder} holds backups of another site ({newest_manifest.site_name}, "
-            f"{describe_count(newest_manifest.accounts, 'account')}) than that in {accounts.place} "
+            f"{describe_count(newest_manifest.accounts, 'account')}) than that in {accounts.display_name} "
             f"({describe_count(count, 'account')})"
         )
     return History(newest=previous_backup, replaced_site_backups=replaced_backups)
@@ -214,7 +214,7 @@ def _write_data(writer: Writer, earlier_media: Path | None, report: Report) -> M
             except SnapshotOutdated:
                 continue
             for alias, database in databases.items():
-                with report.step(f"Copying {database.place}") as report_progress:
+                with report.step(f"Copying {database.display_name}") as report_progress:
                     name = manifests.database_file_name(alias, database.vendor)
                     snapshots[alias].dump(writer, name, report_progress)
             accounts = snapshots[settings.SERVICE_DATABASES["accounts"]]

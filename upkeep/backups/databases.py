@@ -13,7 +13,7 @@ from django.conf import settings
 from django.db import connections
 
 from upkeep.backups.manifest import Identity
-from upkeep.backups.reporting import Advance
+from upkeep.backups.reporting import ProgressCallback
 from upkeep.backups.writing import Writer
 
 Row = tuple[Any, ...]
@@ -34,7 +34,7 @@ class Snapshot(Protocol):
     def query(self, statement: str, values: Sequence[Any] = ()) -> list[Row]:
         """Runs a statement with `%s` placeholders and returns its rows."""
 
-    def dump(self, writer: Writer, name: str, report_progress: Advance) -> None: ...
+    def dump(self, writer: Writer, name: str, report_progress: ProgressCallback) -> None: ...
 
 
 # Replaces the old data by the loaded data. Its argument, `find_old_folder(folder)`, returns where
@@ -45,7 +45,7 @@ Commit = Callable[[Callable[[Path], Path]], None]
 class Database(Protocol):
     alias: str
     vendor: str
-    place: str  # as shown to the operator; it never includes the password
+    display_name: str  # as shown to the operator; it never includes the password
 
     def snapshot(self) -> AbstractContextManager[Snapshot]:
         """Opens a snapshot, without tables if the database does not exist. Raises `Unreadable`."""
@@ -56,7 +56,7 @@ class Database(Protocol):
     def check_restore(self, vendor: str, *, allow_proxy: bool) -> None:
         """Raises `CommandError` if the database is in use, or can't load a `vendor` backup."""
 
-    def load(self, file: Path, report_progress: Advance) -> AbstractContextManager[Commit]:
+    def load(self, file: Path, report_progress: ProgressCallback) -> AbstractContextManager[Commit]:
         """Stages a backup. The old data is replaced only when the yielded function is called."""
 
 

@@ -22,7 +22,7 @@ from media.models import State
 from messaging.pairing.storage import KEY as SITE_ID
 from upkeep.backups.databases import Database, Snapshot
 from upkeep.backups.manifest import MEDIA, Damaged, hash_file, is_safe, iter_entries
-from upkeep.backups.reporting import Advance, Report
+from upkeep.backups.reporting import ProgressCallback, Report
 from upkeep.backups.writing import Writer
 
 _PAGE_SIZE = 1000
@@ -71,7 +71,7 @@ class MediaCopy:
         self._writer, self._earlier_folder, self._report = writer, earlier_folder, report
         self._warning_count = 0
 
-    def copy_all(self, report_progress: Advance) -> None:
+    def copy_all(self, report_progress: ProgressCallback) -> None:
         """Copies all files except `uploads/`, where a photo may still hold its GPS position."""
         for folder in (FILES, ARCHIVES):
             for key in iter_keys(self._root, folder):

@@ -15,7 +15,7 @@ from upkeep.backups import copying
 from upkeep.backups.databases import Commit
 from upkeep.backups.manifest import MEDIA, Damaged, Entry, hash_file, iter_entries
 from upkeep.backups.media_files import iter_keys
-from upkeep.backups.reporting import Advance
+from upkeep.backups.reporting import ProgressCallback
 
 # A restore replaces these subfolders, and does not touch anything else in the media folder.
 _FOLDERS = (files.FOLDER, ARCHIVES, UPLOADS)
@@ -29,7 +29,7 @@ def has_files() -> bool:
 
 
 @contextmanager
-def load(backup: Path, report_progress: Advance, *, lacks_files: bool) -> Iterator[Commit]:
+def load(backup: Path, report_progress: ProgressCallback, *, lacks_files: bool) -> Iterator[Commit]:
     """Works like `Database.load`. With a bucket, it uploads missing files and deletes nothing."""
     if settings.S3_BUCKET:
         _upload(backup, report_progress)
@@ -85,7 +85,7 @@ def _copy(file: Path, target: Path, digest: str) -> None:
             raise Damaged(file, "does not match its checksum")
 
 
-def _upload(backup: Path, report_progress: Advance) -> None:
+def _upload(backup: Path, report_progress: ProgressCallback) -> None:
     for key, entry in _iter_files(backup):
         file = backup / entry.name
         with storage_access():

@@ -14,7 +14,7 @@ from psycopg2.extensions import make_dsn
 from upkeep.backups import postgresql_programs as programs
 from upkeep.backups.copying import BLOCK_BYTES
 from upkeep.backups.databases import Commit, Row
-from upkeep.backups.reporting import Advance
+from upkeep.backups.reporting import ProgressCallback
 from upkeep.backups.writing import Writer
 
 # Holds the tables of an SQLite backup until they are complete.
@@ -62,7 +62,7 @@ class PostgresqlSnapshot:
             cursor.execute(statement, values or None)
             return list(cursor.fetchall()) if cursor.description else []
 
-    def dump(self, writer: Writer, name: str, report_progress: Advance) -> None:
+    def dump(self, writer: Writer, name: str, report_progress: ProgressCallback) -> None:
         [(snapshot,)] = self.query("SELECT pg_export_snapshot()")
         options = f"--snapshot={snapshot}", f"--exclude-schema={STAGING_SCHEMA}"
         with self.start("pg_dump", "--format=custom", *options) as dump:
@@ -113,7 +113,7 @@ class Postgresql:
         self.alias = alias
         database_settings = connections[alias].settings_dict
         server = ":".join(filter(None, (database_settings["HOST"], str(database_settings["PORT"]))))
-        self.place = f"the PostgreSQL database {database_settings['NAME']}" + (
+        self.display_name = f"the PostgreSQL database {database_settings['NAME']}" + (
             server and f" on {server}"
         )
 
@@ -137,7 +137,7 @@ class Postgresql:
             while count := snapshot.query(_OTHER_SESSIONS_SQL)[0][0]:
                 if time.monotonic() > deadline:
                     raise CommandError(
-                        f"other connections ({count}) use {self.place}: "
+                        f"other connections ({count}) use {self.display_name}: "
                         "stop all processes of the site first, and PgBouncer if it has one"
                     )
                 time.sleep(0.1)
@@ -158,7 +158,7 @@ class Postgresql:
             )
 
     @contextmanager
-    def load(self, file: Path, report_progress: Advance) -> Iterator[Commit]:
+    def load(self, file: Path, report_progress: ProgressCallback) -> Iterator[Commit]:
         """Drops the old tables and creates the new tables in one transaction.
 
         COMMIT is sent only when the yielded function is called, so an earlier crash or failure
@@ -204,10 +204,10 @@ def _send_dump(file: Path, schema: str, output: IO[bytes]) -> None:
 
 
 class _CountingReader(RawIOBase):
-    def __init__(self, stream: IO[bytes], report_progress: Advance) -> None:
-        self._stream, self._advance = stream, report_progress
+    def __init__(self, stream: IO[bytes], report_progress: ProgressCallback) -> None:
+        self._stream, self._report_progress = stream, report_progress
 
     def read(self, size: int = -1) -> bytes:
         block = self._stream.read(size)
-        self._advance(len(block))
+        self._report_progress(len(block))
         return block

@@ -13,7 +13,7 @@ from django.db import Error as DatabaseError
 
 from common.errors import OUTAGES, Unavailable, one_line
 
-Advance = Callable[[int], object]
+ProgressCallback = Callable[[int], object]
 
 
 @dataclass(frozen=True)
@@ -31,7 +31,7 @@ class Report:
         self.stderr.write(text)
 
     @contextmanager
-    def step(self, text: str, total: int | None = None) -> Iterator[Advance]:
+    def step(self, text: str, total: int | None = None) -> Iterator[ProgressCallback]:
         """Prints the step, and shows a progress bar on a terminal.
 
         The yielded function advances the bar by a number of bytes.

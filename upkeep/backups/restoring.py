@@ -27,7 +27,7 @@ from upkeep.backups import creating, media_loading, recovering, replaced_sites, 
 from upkeep.backups.copying import replace_text
 from upkeep.backups.databases import Commit, Database, Unreadable, list_databases, read_identity
 from upkeep.backups.manifest import KEYS, Manifest, database_file_name
-from upkeep.backups.reporting import Advance, Report, describe_count, explain_errors
+from upkeep.backups.reporting import ProgressCallback, Report, describe_count, explain_errors
 from upkeep.backups.sqlite import Sqlite
 from upkeep.program import PROGRAM
 
@@ -84,12 +84,12 @@ def _find_marker(databases: Mapping[str, Database]) -> _Marker | None:
         marker = _Marker(**json.loads(data_lock.find_marker().read_text()))
     except (FileNotFoundError, ValueError, TypeError):
         return None
-    return marker if marker.places == _list_places(databases) else None
+    return marker if marker.places == _list_locations(databases) else None
 
 
-def _list_places(databases: Mapping[str, Database]) -> list[str]:
+def _list_locations(databases: Mapping[str, Database]) -> list[str]:
     return [
-        *(database.place for database in databases.values()),
+        *(database.display_name for database in databases.values()),
         str(settings.MEDIA_ROOT.resolve()),
     ]
 
@@ -112,7 +112,7 @@ def _prepare(
         )
     undo_backup = _save_old_data(request, report) if existing.has_rows else ""
     return _Marker(
-        places=_list_places(databases),
+        places=_list_locations(databases),
         old_name=f"replaced-{datetime.now(UTC):%Y-%m-%dT%H%M%SZ}",
         saved=undo_backup,
         keeps_old=bool(existing.data) and not undo_backup,
@@ -167,13 +167,13 @@ def _load(
             )
             commits.append(stack.enter_context(loading))
     for database in databases.values():
-        with report.step(f"Loading {database.place}") as report_progress:
+        with report.step(f"Loading {database.display_name}") as report_progress:
             commits.append(stack.enter_context(_load_database(request, database, report_progress)))
     return commits[::-1]  # databases first, as PostgreSQL's commit is the likeliest to fail
 
 
 def _load_database(
-    request: Request, database: Database, report_progress: Advance
+    request: Request, database: Database, report_progress: ProgressCallback
 ) -> AbstractContextManager[Commit]:
     backup_databases = request.manifest.databases
     alias = targets.find_source(database.alias, request.manifest)
@@ -252,7 +252,7 @@ def _retire_sqlite(marker: _Marker, manifest: Manifest, report: Report) -> None:
     """
     file = Path(settings.DATA_DIR, "db.sqlite3")
     old_database = Sqlite("default", file)
-    if old_database.place in marker.places or not file.exists():
+    if old_database.display_name in marker.places or not file.exists():
         return
     try:
         with old_database.snapshot() as snapshot:

@@ -10,7 +10,7 @@ from django.core.management.base import CommandError
 
 from upkeep.backups import copying
 from upkeep.backups.databases import Commit, Row, Unreadable
-from upkeep.backups.reporting import Advance
+from upkeep.backups.reporting import ProgressCallback
 from upkeep.backups.writing import Writer
 
 _PAGES_PER_STEP = 2048
@@ -29,7 +29,7 @@ class SqliteSnapshot:
     schema = ""
 
     def __init__(self, connection: sqlite3.Connection, display_name: str) -> None:
-        self._connection, self._place = connection, display_name
+        self._connection, self._display_name = connection, display_name
         connection.execute("BEGIN DEFERRED")  # with a write-ahead log, this does not block writers
         rows = self.query("SELECT name FROM sqlite_master WHERE type = 'table'")
         self.tables = {name for (name,) in rows}
@@ -37,7 +37,7 @@ class SqliteSnapshot:
     def query(self, statement: str, values: Sequence[Any] = ()) -> list[Row]:
         return self._connection.execute(statement.replace("%s", "?"), values).fetchall()
 
-    def dump(self, writer: Writer, name: str, report_progress: Advance) -> None:
+    def dump(self, writer: Writer, name: str, report_progress: ProgressCallback) -> None:
         """Copies by SQLite's backup API, in the open transaction, so writers do not restart it."""
         file = writer.folder / name
         file.parent.mkdir(exist_ok=True)
@@ -52,7 +52,7 @@ class SqliteSnapshot:
             copy.execute("PRAGMA journal_mode = DELETE")  # one file, readable on a read-only disk
             [(result,)] = copy.execute("PRAGMA quick_check(1)")
         if result != "ok":
-            raise Unreadable(f"{self._place} is damaged ({' '.join(result.split())})")
+            raise Unreadable(f"{self._display_name} is damaged ({' '.join(result.split())})")
         writer.add(name)
 
 
@@ -61,7 +61,7 @@ class Sqlite:
 
     def __init__(self, alias: str, file: Path) -> None:
         self.alias, self._file = alias, file.resolve()
-        self.place = f"the SQLite database {self._file}"
+        self.display_name = f"the SQLite database {self._file}"
 
     @contextmanager
     def snapshot(self) -> Iterator[SqliteSnapshot]:
@@ -69,11 +69,11 @@ class Sqlite:
         connection = connect(self._file, "mode=rw") if exists else sqlite3.connect(":memory:")
         with closing(connection):
             try:
-                yield SqliteSnapshot(connection, self.place)
+                yield SqliteSnapshot(connection, self.display_name)
             except sqlite3.DatabaseError as error:
                 if not _is_damage(error):
                     raise
-                raise Unreadable(f"{self.place} is damaged ({error})") from None
+                raise Unreadable(f"{self.display_name} is damaged ({error})") from None
 
     def check_backup(self, *, allow_proxy: bool) -> None:
         pass
@@ -81,11 +81,11 @@ class Sqlite:
     def check_restore(self, vendor: str, *, allow_proxy: bool) -> None:
         if vendor != self.vendor:
             raise CommandError(
-                f"a backup of PostgreSQL can't be restored into {self.place}: "
+                f"a backup of PostgreSQL can't be restored into {self.display_name}: "
                 "set DATABASE_URL to a PostgreSQL database"
             )
         if self.is_open():
-            raise CommandError(f"another process uses {self.place}: stop the site first")
+            raise CommandError(f"another process uses {self.display_name}: stop the site first")
 
     def is_open(self) -> bool:
         """Returns whether the database is in use. In WAL mode, it detects idle connections too."""
@@ -101,7 +101,7 @@ class Sqlite:
         return False
 
     @contextmanager
-    def load(self, file: Path, report_progress: Advance) -> Iterator[Commit]:
+    def load(self, file: Path, report_progress: ProgressCallback) -> Iterator[Commit]:
         staging_file = self._file.with_name(f"{self._file.name}.restoring")
 
         def commit(find_old_folder: Callable[[Path], Path]) -> None:

@@ -63,11 +63,13 @@ def check(databases: Mapping[str, Database], manifest: Manifest, *, allow_proxy:
                 if snapshot.schema != backup_database.schema:
                     raise CommandError(
                         f"the backup's tables are in the schema {backup_database.schema}, but "
-                        f"{database.place} uses {snapshot.schema}: change its search_path"
+                        f"{database.display_name} uses {snapshot.schema}: change its search_path"
                     )
     embedded_database = Sqlite("default", settings.DATA_DIR / "db.sqlite3")
     if embedded_database.is_open():  # the site that moves to PostgreSQL is still running
-        raise CommandError(f"another process uses {embedded_database.place}: stop the site first")
+        raise CommandError(
+            f"another process uses {embedded_database.display_name}: stop the site first"
+        )
     try:
         emptying.check_servers()
     except (Unavailable, *OUTAGES) as error:
@@ -132,18 +134,18 @@ def _examine(
     ]
     if app_tables and not _OUR_TABLES & snapshot.tables:
         existing.refusal = (
-            f"{database.place} belongs to another application, which has the table "
+            f"{database.display_name} belongs to another application, which has the table "
             f"{min(app_tables)}: name an empty database"
         )
     elif accounts := count_accounts(snapshot):
         existing.has_rows = True
-        existing.data.append(f"{database.place} has {describe_count(accounts, 'account')}")
+        existing.data.append(f"{database.display_name} has {describe_count(accounts, 'account')}")
     elif any(
         snapshot.query(f"SELECT 1 FROM {table} LIMIT 1")  # noqa: S608 no user input
         for table in snapshot.tables.intersection(_CONTENT_TABLES)
     ):
         existing.has_rows = True
-        existing.data.append(f"{database.place} is not empty")
+        existing.data.append(f"{database.display_name} is not empty")
     if database.alias == settings.SERVICE_DATABASES["accounts"]:
         existing.identity = read_identity(snapshot)
         existing.is_same_site = existing.identity.is_same(manifest.identity)

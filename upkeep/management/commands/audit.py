@@ -98,7 +98,7 @@ class Command(BaseCommand):
             check,
             seconds=options["wait"],
             repair=options["repair"],
-            advance=report_progress,
+            report_progress=report_progress,
             allow_mass_deletion=options["allow_mass_deletion"],
         ):
             for finding in sorted([*result.damage, *result.uncertain]):
