@@ -42,7 +42,7 @@ def read_post(request: Request, attachments: list[Json]) -> Json:
     """
     form = request.POST
     uploading.attach_files(request, attachments)
-    uploading.save_descriptions(attachments)
+    uploading.save_alt_texts(attachments)
     poll = read_poll(form)
     check_poll(poll)
     options = {

@@ -71,12 +71,12 @@ def draft_list_url(draft: Json) -> str:
 
 
 def explain(error: ServiceError, *, is_thread: bool) -> str:
-    return _explain(_first_problem(error), is_thread=is_thread)
+    return _explain(_first_error_message(error), is_thread=is_thread)
 
 
 def find_post_index(error: ServiceError) -> int:
     """Returns the index of the post that the error refers to, or 0."""
-    field = _FIELD_PATTERN.match(_first_problem(error))
+    field = _FIELD_PATTERN.match(_first_error_message(error))
     return int(field["index"] or 0) if field else 0
 
 
@@ -91,7 +91,7 @@ def explaining_errors(*, is_thread: bool) -> Iterator[None]:
         raise type(error)(explain(error, is_thread=is_thread)) from error
 
 
-def _first_problem(error: ServiceError) -> str:
+def _first_error_message(error: ServiceError) -> str:
     return next(
         (f"{name}: {problems[0]}" for name, problems in error.fields.items()), error.message
     )

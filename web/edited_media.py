@@ -50,14 +50,14 @@ def read_changes(request: Request, tweet: Tweet, rows: list[Json]) -> Json:
         [row["id"] for row in rows],
         [attachment["id"] for attachment in tweet["media"]],
     )
-    uploading.save_descriptions([row for row in rows if row["id"] not in current_ids])
+    uploading.save_alt_texts([row for row in rows if row["id"] not in current_ids])
     changes: Json = {"media_ids": ids} if ids != current_ids else {}
     if rows and ("sensitive" in request.POST) != tweet["sensitive"]:
         changes["sensitive"] = not tweet["sensitive"]
     return changes
 
 
-def save_descriptions(tweet: Tweet, rows: list[Json]) -> None:
+def save_alt_texts(tweet: Tweet, rows: list[Json]) -> None:
     """Saves the changed alt texts of the tweet's attachments.
 
     An otherwise empty edit then copies them into the tweet, without waiting for the worker.

@@ -88,17 +88,17 @@ def read_ticked(form: QueryDict) -> list[Recipient]:
 def read_to_line(form: QueryDict, viewer_id: int | None) -> list[Recipient]:
     """Returns the ticked and typed recipients. Raises `Invalid` if a name or the count is bad."""
     people = _without_viewer(
-        [*read_ticked(form), *get_named(form.get(NAMES_FIELD, ""), viewer_id)], viewer_id
+        [*read_ticked(form), *resolve_usernames(form.get(NAMES_FIELD, ""), viewer_id)], viewer_id
     )
-    _check_number(len(people))
+    _check_recipient_count(len(people))
     return people
 
 
-def get_named(text: str, viewer_id: int | None) -> list[Recipient]:
+def resolve_usernames(text: str, viewer_id: int | None) -> list[Recipient]:
     """Resolves a list of usernames. Raises the same `Invalid` for hidden and unknown users."""
     names = [word.lstrip(_AT_SIGNS).rstrip(".:;!?") for word in text.replace(",", " ").split()]
     names = list(dict.fromkeys(filter(None, names)))
-    _check_number(len(names))
+    _check_recipient_count(len(names))
     names = [drop_own_host(f"@{name}")[1:] for name in names]
     users = get_users_named(names)
     if unknown := [f"@{name}" for name in names if name.lower() not in users]:
@@ -120,13 +120,13 @@ def split_leading_names(content: str, viewer_id: int | None) -> tuple[list[Recip
     """
     leading = _LEADING_NAMES_PATTERN.match(content)
     assert leading  # the pattern also matches the empty string
-    if not (people := get_named(leading[0], viewer_id)):
+    if not (people := resolve_usernames(leading[0], viewer_id)):
         raise Invalid.of_field(CHECKBOX_FIELD, "add a name to the To line")
     return people, content[leading.end() :]
 
 
 @contextmanager
-def naming_refused(people: Sequence[Recipient]) -> Iterator[None]:
+def explaining_rejected_recipients(people: Sequence[Recipient]) -> Iterator[None]:
     """Re-raises an API error about `recipient_ids[i]` with that recipient's username."""
     try:
         yield
@@ -157,7 +157,7 @@ def _without_viewer(people: Iterable[Recipient], viewer_id: int | None) -> list[
     )
 
 
-def _check_number(number: int) -> None:
+def _check_recipient_count(number: int) -> None:
     if number > MAX_RECIPIENTS:
         raise Invalid.of_field(
             CHECKBOX_FIELD, f"a message can have at most {MAX_RECIPIENTS} recipients"

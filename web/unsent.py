@@ -42,7 +42,7 @@ def form_page(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
         request.form_path = request.path
         request.unsent = QueryDict() if is_partial(request) else _read(request)
         response = signed_in_view(request, **kwargs)
-        if _must_wait(request, response):
+        if _must_save_form(request, response):
             if request.method == "POST":
                 return _save_form(request, request.POST, response)
         elif request.unsent:
@@ -76,7 +76,7 @@ def refuse_upload(request: Request, error: ServiceError) -> HttpResponse:
     return _set_cookie(response, value)
 
 
-def _must_wait(request: Request, response: HttpResponse) -> bool:
+def _must_save_form(request: Request, response: HttpResponse) -> bool:
     """Returns whether the form must be saved until the user logs in or an outage ends.
 
     A form that a script has sent during an outage is not saved, because the open page still has it.

@@ -65,7 +65,7 @@ def attach_files(request: Request, attachments: list[Json]) -> None:
         raise errors[0]
 
 
-def save_descriptions(attachments: list[Json]) -> None:
+def save_alt_texts(attachments: list[Json]) -> None:
     """Saves the alt texts. Raises `Invalid` for an expired, failed or unprocessed upload."""
     for number, attachment in enumerate(attachments, 1):
         try:

@@ -44,14 +44,14 @@ def remember(response: HttpResponse, name: str) -> None:
     response.set_cookie(_COOKIE, name, max_age=COOKIE_LIFETIME, httponly=True, samesite="Lax")
 
 
-def read_time(local_time: str, name: str) -> datetime:
+def read_time(local_time: str, zone_name: str) -> datetime:
     """Parses a local time in the given zone.
 
     If the time occurs twice because clocks are set back, the first occurrence is used.
     """
-    if name not in list_names():
+    if zone_name not in list_names():
         raise Invalid("choose a time zone from the list")
-    zone = ZoneInfo(name)
+    zone = ZoneInfo(zone_name)
     try:
         moment = datetime.fromisoformat(local_time).replace(tzinfo=zone)
         round_trip = moment.astimezone(UTC).astimezone(zone)

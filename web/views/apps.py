@@ -75,7 +75,7 @@ def authorize(request: Request) -> HttpResponse:
 
     name, uri = app_request["app"]["name"], app_request["redirect_uri"]
     if request.method != "POST":
-        destination = None if uri in _OUT_OF_BAND_URIS else _name_destination(uri)
+        destination = None if uri in _OUT_OF_BAND_URIS else _format_redirect_uri(uri)
         return _render_consent_page(
             request,
             app=app_request["app"],
@@ -126,7 +126,7 @@ def describe_scopes(scopes: Sequence[str]) -> list[str]:
     return sentences
 
 
-def _name_destination(uri: str) -> str:
+def _format_redirect_uri(uri: str) -> str:
     """Formats a redirect URI for display: a custom-scheme URI in full, a web URL as its host.
 
     Any `user@` prefix is removed, because it could disguise the real host.

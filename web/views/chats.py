@@ -28,14 +28,14 @@ _CHANGES: Mapping[str, Json] = {
 @signed_in
 def chats(request: Request) -> HttpResponse:
     """Lists the chats. If the list is shown beside a chat, the parameter `open` is its id."""
-    context = read_list(request.GET.get("open", ""), cursor=request.GET.get("cursor"))
+    context = chat_list_context(request.GET.get("open", ""), cursor=request.GET.get("cursor"))
     response = render_page(
         request, "chats_part.html" if is_partial(request) else "chats.html", **context
     )
     return remember_unread_chats(request, response, context["unread_messages"])
 
 
-def read_list(open_id: str, *, cursor: str | None = None) -> Json:
+def chat_list_context(open_id: str, *, cursor: str | None = None) -> Json:
     """Returns the context of chats_part.html, and of the unread badge."""
     page = tweets.list_conversations(cursor=cursor)
     return {
@@ -72,7 +72,7 @@ def change(request: Request, chat_id: int, action: str) -> HttpResponse:
 
 
 @signed_in
-def choose(request: Request) -> HttpResponse:
+def choose_members(request: Request) -> HttpResponse:
     """Shows the member picker of a new chat, with followed users or search results.
 
     The query parameter `with` lists the usernames that have been chosen so far.
@@ -98,12 +98,12 @@ def choose(request: Request) -> HttpResponse:
         people=people,
         query=query,
         chosen=chosen_names,
-        tweet_id=find_shared_id(request),
+        tweet_id=find_shared_tweet_id(request),
         is_full=len(chosen_names) == MAX_RECIPIENTS,
     )
 
 
-def find_shared_id(request: Request) -> int | None:
+def find_shared_tweet_id(request: Request) -> int | None:
     """Returns the id of the tweet that the visitor shares with "Send in a message"."""
     return parse_id(request.GET.get("tweet", ""))
 

@@ -84,11 +84,11 @@ def preview_link(request: Request) -> HttpResponse:
 
 
 @signed_in
-def name_recipients(request: Request) -> HttpResponse:
+def resolve_recipients(request: Request) -> HttpResponse:
     """Renders the To line for `names`, or for the names at the start of `content`."""
     form, rest = request.POST, ""
     if "names" in form:
-        to = recipients.get_named(form["names"], request.viewer_id)
+        to = recipients.resolve_usernames(form["names"], request.viewer_id)
     else:
         to, rest = recipients.split_leading_names(form.get("content", ""), request.viewer_id)
     html = render_to_string(
@@ -98,7 +98,7 @@ def name_recipients(request: Request) -> HttpResponse:
 
 
 @signed_in
-def complete(request: Request) -> HttpResponse:
+def autocomplete(request: Request) -> HttpResponse:
     """Suggests people for `@al`, hashtags for `#sn`, and emoji for `:thumbs`."""
     text = request.GET.get("text", "")
     sign, name = text[:1], text[1:]
@@ -126,8 +126,8 @@ def _post(request: Request) -> HttpResponse:
     try:
         fields = read_post(request, attachments)
         destination = read_destination(request)
-        with recipients.naming_refused(destination.to):
-            response = (drafting.begin if form.get("do") else _post_now)(
+        with recipients.explaining_rejected_recipients(destination.to):
+            response = (drafting.start_draft if form.get("do") else _post_now)(
                 request, fields, destination
             )
     except Unauthenticated:

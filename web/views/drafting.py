@@ -81,7 +81,7 @@ def edit(request: Request, draft_id: str) -> HttpResponse:
         return _render_draft(request, draft, form, context, status=422)
 
 
-def begin(request: Request, post: Json, destination: Destination) -> HttpResponse:
+def start_draft(request: Request, post: Json, destination: Destination) -> HttpResponse:
     """Saves the form of a new tweet as a draft, and redirects according to the clicked button."""
     return _redirect_after_save(
         _create(request.POST, post, destination), request.POST.get("do", ""), next_index=1
@@ -122,7 +122,10 @@ def _save(request: Request, draft: Json, post: Json, destination: Destination) -
     if not new_posts:
         raise Invalid(_EMPTY_MESSAGE)
 
-    with explaining_errors(is_thread=len(new_posts) > 1), recipients.naming_refused(destination.to):
+    with (
+        explaining_errors(is_thread=len(new_posts) > 1),
+        recipients.explaining_rejected_recipients(destination.to),
+    ):
         tweets.change_draft(
             draft["id"],
             parts=new_posts,

@@ -25,7 +25,7 @@ from web.drafts import (
     present_all,
 )
 from web.pages import handle_form, render_list, signed_in
-from web.recipients import Recipient, explain_refusal, naming_refused
+from web.recipients import Recipient, explain_refusal, explaining_rejected_recipients
 from web.templating import chat_or_tweet_url
 from web.visitors import Request
 
@@ -53,7 +53,10 @@ def schedule(request: Request, draft_id: str) -> HttpResponse:
         if lacks_recipients(draft):
             return _ask_for_recipients(request, draft)
         moment = zones.read_time(form.get("time", ""), form.get("zone", ""))
-        with explaining_errors(is_thread=len(draft["parts"]) > 1), naming_refused(draft["to"]):
+        with (
+            explaining_errors(is_thread=len(draft["parts"]) > 1),
+            explaining_rejected_recipients(draft["to"]),
+        ):
             tweets.change_draft(draft_id, scheduled_at=format_time(moment))
         messages.success(request, "It is scheduled.")
         response = redirect("/drafts/scheduled")

@@ -31,7 +31,7 @@ _NUM_PEOPLE_IN_TAB = 50
 def explore(request: Request) -> HttpResponse:
     """Shows the Explore page or search results. A POST removes one or all recent searches."""
     if request.method == "POST":
-        return _forget(request)
+        return _remove_recent_searches(request)
     query = " ".join(request.GET.get("q", "").split())
     if not query:
         return _render_overview(request)
@@ -111,7 +111,7 @@ def _find_people(query: str, limit: int) -> list[User]:
     return list(accounts.search_people(query, limit=limit)["users"])
 
 
-def _forget(request: Request) -> HttpResponse:
+def _remove_recent_searches(request: Request) -> HttpResponse:
     response = redirect("/explore")
     if text := request.POST.get("forget"):
         recent_searches.remove(request, response, text)

@@ -28,7 +28,7 @@ def overview(request: Request) -> HttpResponse:
 
 
 @signed_in
-def read(request: Request, list_id: int) -> HttpResponse:
+def list_feed(request: Request, list_id: int) -> HttpResponse:
     page = feed.read_list_feed(str(list_id), view="conversations", cursor=request.GET.get("cursor"))
     context = {} if is_partial(request) else accounts.get_list(str(list_id))
     cards = render_conversations(page, viewer_id=request.viewer_id)

@@ -22,7 +22,7 @@ from web.linked_tweets import add_linked
 from web.lookups import get_users_named
 from web.pages import errors_by_field, is_partial, render_page, signed_in
 from web.unsent import form_page
-from web.views.chats import find_shared_id, read_list
+from web.views.chats import chat_list_context, find_shared_tweet_id
 from web.visitors import Request, remember_unread_chats
 
 _PAGE_SIZE = 30
@@ -30,22 +30,22 @@ _PAGE_SIZE = 30
 
 @takes_files
 @form_page
-def begin(request: Request, names: str) -> HttpResponse:
+def chat_by_usernames(request: Request, names: str) -> HttpResponse:
     """Opens the chat with these people, which is empty if it does not exist yet."""
     if _is_sending(request):
-        return _open_with(request, request.POST["to"].split(","))
+        return _open_chat_with(request, request.POST["to"].split(","))
     user_ids = _get_user_ids(names.split(",")) - {str(request.viewer_id)}
     if not user_ids:
         return redirect("/messages/new")
-    return _open_with(request, user_ids)
+    return _open_chat_with(request, user_ids)
 
 
 @takes_files
 @form_page
 def chat(request: Request, chat_id: int) -> HttpResponse:
     if _is_sending(request):
-        return _open_with(request, request.POST["to"].split(","))
-    return _open(request, _read_page(request, str(chat_id)))
+        return _open_chat_with(request, request.POST["to"].split(","))
+    return _open_chat(request, _read_page(request, str(chat_id)))
 
 
 @signed_in
@@ -80,23 +80,23 @@ def _is_sending(request: Request) -> bool:
     return "to" in request.POST and "carry" not in request.POST
 
 
-def _open_with(request: Request, user_ids: Collection[str]) -> HttpResponse:
+def _open_chat_with(request: Request, user_ids: Collection[str]) -> HttpResponse:
     chat = tweets.find_conversation(",".join(user_ids))["conversation"]
     try:
         response = _read_page(request, chat["id"])
     except NotFound:
         return _render_or_send(request, chat)
     if request.method != "POST" and not request.unsent and not is_partial(request):
-        tweet_id = find_shared_id(request)
+        tweet_id = find_shared_tweet_id(request)
         return redirect(f"/messages/{chat['id']}" + (f"?tweet={tweet_id}" if tweet_id else ""))
-    return _open(request, response)
+    return _open_chat(request, response)
 
 
 def _read_page(request: Request, chat_id: str) -> MessagePage:
     return tweets.get_conversation(chat_id, cursor=request.GET.get("cursor"), limit=_PAGE_SIZE)
 
 
-def _open(request: Request, response: MessagePage) -> HttpResponse:
+def _open_chat(request: Request, response: MessagePage) -> HttpResponse:
     """Marks the chat as read if this is its first page, and then calls `_render_or_send`.
 
     A muted chat is always marked, because its `unread` flag is False even if it has new messages.
@@ -150,13 +150,13 @@ def _render_or_send(
     }
     if is_partial(request):
         return render_page(request, "chat_part.html", **context)
-    context |= read_list(chat["id"]) | uploading.attachments_context(form, attachments)
+    context |= chat_list_context(chat["id"]) | uploading.attachments_context(form, attachments)
     response = render_page(
         request,
         "chat.html",
         status=422 if error else 200,
         error=error,
-        content=form.get("content", _link_to_shared(request)),
+        content=form.get("content", _shared_tweet_url(request)),
         sensitive="sensitive" in form,
         max_length=MAX_MESSAGE_LENGTH,
         key=form.get("key") or f"{random.getrandbits(64):016x}",  # the idempotency key
@@ -165,9 +165,9 @@ def _render_or_send(
     return remember_unread_chats(request, response, context["unread_messages"])
 
 
-def _link_to_shared(request: Request) -> str:
+def _shared_tweet_url(request: Request) -> str:
     """Returns the shared tweet's URL for the form. Sending the URL does not grant access."""
-    tweet_id = find_shared_id(request)
+    tweet_id = find_shared_tweet_id(request)
     return request.build_absolute_uri(f"/t/{tweet_id}") if tweet_id else ""
 
 
@@ -179,7 +179,7 @@ def _send(request: Request, recipient_ids: list[str], attachments: list[Json]) -
     form = request.POST
     attachments += uploading.list_attachments(form)
     uploading.attach_files(request, attachments)
-    uploading.save_descriptions(attachments)
+    uploading.save_alt_texts(attachments)
     content = form.get("content", "").replace("\r\n", "\n").strip()
     if not content and not attachments:
         raise Invalid("write a message, or add a picture")

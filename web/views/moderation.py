@@ -25,7 +25,7 @@ from moderation import operations as moderation
 from operations.json_types import Tweet, UserSummary
 from tweets import operations as tweets
 from web.pages import (
-    count_waiting,
+    count_moderation_queue,
     find_return_url,
     handle_form,
     is_partial,
@@ -63,7 +63,7 @@ _ACTION_TEXTS = {
 
 
 @signed_in
-def choose(request: Request) -> HttpResponse:
+def choose_reported_user(request: Request) -> HttpResponse:
     """Asks which user to report. After a block, the profile and its report link are hidden."""
     value = request.GET.get("username", "")
     name = value.strip().removeprefix("@")
@@ -105,7 +105,7 @@ def report(request: Request, name: str) -> HttpResponse:
         "report.html",
         save,
         reasons=moderation.REASONS.items(),
-        offered=_offer_tweets(request, user, reported_id),
+        offered=_list_reportable_tweets(request, user, reported_id),
         first=reported_id,
         chosen=chosen_ids,
         reason=form.get("reason"),
@@ -124,7 +124,9 @@ def _read_link(text: str) -> list[str]:
     raise Invalid.of_field("link", "this is not the link of a tweet")
 
 
-def _offer_tweets(request: Request, user: Mapping[str, Any], reported_id: str) -> list[Tweet]:
+def _list_reportable_tweets(
+    request: Request, user: Mapping[str, Any], reported_id: str
+) -> list[Tweet]:
     """Returns the user's tweets that the visitor can attach to the report.
 
     If either has blocked the other, these are the direct messages in their chat. If the visitor is
@@ -197,9 +199,9 @@ def queue(request: Request) -> HttpResponse:
 
 
 @signed_in
-def count(request: Request) -> HttpResponse:
+def queue_count(request: Request) -> HttpResponse:
     """Renders the number of open cases for the navigation."""
-    return render_page(request, "waiting.html", waiting=count_waiting())
+    return render_page(request, "waiting.html", waiting=count_moderation_queue())
 
 
 @signed_in
@@ -208,7 +210,7 @@ def own_reports(request: Request) -> HttpResponse:
     return render_page(request, "own_reports.html", reasons=moderation.REASONS, **reports)
 
 
-def enter_suspended(request: Request, *, email: str, password: str) -> HttpResponse:
+def log_in_suspended(request: Request, *, email: str, password: str) -> HttpResponse:
     """Gives a suspended user a cookie with which they can read and appeal the decisions.
 
     It is called after a normal log-in was refused because of the suspension.
@@ -240,7 +242,7 @@ def suspended(request: Request) -> HttpResponse:
     return response
 
 
-def _find_time(tweet_id: str) -> str | None:
+def _find_posting_time(tweet_id: str) -> str | None:
     """Returns the time that is encoded in a tweet's id.
 
     Returns None for an imported tweet that is older than `EPOCH`, because its id lacks the real
@@ -268,7 +270,7 @@ def _render_decisions(
         actions=actions["actions"],
         cursor=actions["next"],
         kinds=_ACTION_TEXTS,
-        posted_at=_find_time,
+        posted_at=_find_posting_time,
         now=format_time(timezone.now()),
         reasons=moderation.REASONS,
         action_id=action_id,

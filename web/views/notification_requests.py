@@ -68,7 +68,7 @@ def overview(request: Request) -> HttpResponse:
 
 
 @signed_in
-def read(request: Request, request_id: int) -> HttpResponse:
+def held_notifications(request: Request, request_id: int) -> HttpResponse:
     """Lists the held notifications of one request, without accepting the request."""
     held_request = notifications.get_request(str(request_id))["request"]
     page = notifications.list_notifications(

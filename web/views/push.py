@@ -43,7 +43,7 @@ _CHOICES = {
 
 
 @signed_in
-def choose(request: Request) -> HttpResponse:
+def push_settings(request: Request) -> HttpResponse:
     subscription = _find_subscription()
 
     def save() -> HttpResponse:

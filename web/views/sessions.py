@@ -20,7 +20,7 @@ from operations.json_types import User
 from operations.responses import SessionResponse
 from web.pages import errors_by_field, page, redirect_back, render_page
 from web.views.apps import keeps_opener
-from web.views.moderation import enter_suspended
+from web.views.moderation import log_in_suspended
 from web.visitors import Request, sign_in, sign_out
 
 _MAX_INVITATION_LENGTH = 100
@@ -45,7 +45,12 @@ def sign_up(request: Request) -> HttpResponse:
         site_context["has_old_invitation"] = True
     names = ("username", "email", "password", "reason", "invitation")
     return _handle_login_form(
-        request, "signup.html", accounts.register, names, start="/welcome", **site_context
+        request,
+        "signup.html",
+        accounts.register,
+        names,
+        default_next_url="/welcome",
+        **site_context,
     )
 
 
@@ -53,7 +58,7 @@ def sign_up(request: Request) -> HttpResponse:
 @page
 def log_in(request: Request) -> HttpResponse:
     return _handle_login_form(
-        request, "login.html", accounts.log_in, ("email", "password"), start="/home"
+        request, "login.html", accounts.log_in, ("email", "password"), default_next_url="/home"
     )
 
 
@@ -102,7 +107,7 @@ def _handle_login_form(
     operation: Callable[..., SessionResponse],
     field_names: tuple[str, ...],
     *,
-    start: str,
+    default_next_url: str,
     **site_context: object,
 ) -> HttpResponse:
     """Handles the log-in or the sign-up. A refused form keeps all values but the password."""
@@ -122,7 +127,7 @@ def _handle_login_form(
         session = operation(**values)
     except ServiceError as error:
         if error.message == SUSPENDED_MESSAGE:
-            return enter_suspended(request, email=values["email"], password=values["password"])
+            return log_in_suspended(request, email=values["email"], password=values["password"])
         values["password"] = ""
         return render_page(
             request, template, status=422, errors=errors_by_field(error), **context, **values
@@ -131,7 +136,9 @@ def _handle_login_form(
         return redirect("/signup?sent=1")
     if "follow" in intent:
         _follow(request, intent["follow"], token=session["token"])
-    response = redirect_back(request, "/welcome" if _is_new_applicant(session["user"]) else start)
+    response = redirect_back(
+        request, "/welcome" if _is_new_applicant(session["user"]) else default_next_url
+    )
     sign_in(request, response, session)
     return response
 
