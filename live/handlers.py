@@ -30,7 +30,7 @@ from common.live.log import (
     reset_clients_on_outage,
 )
 from common.text.tags import hashtags
-from grpc_services.clients import accounts, tweets
+from grpc_services.clients import accounts, tag_follows, tweets
 from messaging.events import (
     FiltersChanged,
     FollowAccepted,
@@ -190,7 +190,7 @@ class _Readers:
 
     def __init__(self, author_ids: Collection[int], tags: Collection[str] = ()) -> None:
         self._connected = presence.find_all_connected()
-        self._followed_tags = accounts.find_followed_tags(tags)
+        self._followed_tags = tag_follows.find_followed_tags(tags)
         self._followers: dict[int, set[int]] = {}
         for author_id, page in accounts.iter_first_follower_ids(author_ids):
             self._followers[author_id] = (
@@ -208,7 +208,7 @@ class _Readers:
             return self._connected.intersection([tweet.user_id, *tweet.mentioned_ids])
         user_ids = self.of_author(tweet.user_id)
         if tweet.visibility == tweets.PUBLIC:
-            user_ids = user_ids | accounts.find_tag_followers(
+            user_ids = user_ids | tag_follows.find_tag_followers(
                 self._followed_tags.intersection(tags), among=self._connected
             )
         return user_ids

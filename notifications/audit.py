@@ -11,7 +11,7 @@ from django.db.models.functions import Coalesce
 from common.batches import batched
 from common.database.transactions import alias, aliases, atomic
 from common.ids import first_id_at
-from grpc_services.clients import accounts, tweets
+from grpc_services.clients import accounts, participants
 from grpc_services.clients.accounts import Pair
 from messaging import events
 from messaging.codec import decode
@@ -227,7 +227,7 @@ def _caused_by_poll(event: events.PollEnded) -> Iterator[Key]:
 def _iter_voter_ids(tweet_id: int, *, were_reset: bool) -> Iterator[int]:
     after_id: int | None = 0
     while after_id is not None:
-        page = tweets.get_voter_ids(tweet_id, after_id=after_id, were_reset=were_reset)
+        page = participants.get_voter_ids(tweet_id, after_id=after_id, were_reset=were_reset)
         yield from page.items
         after_id = page.next
 
@@ -239,7 +239,7 @@ def _caused_by_edit(event: events.TweetEdited) -> Iterator[Key]:
         yield Key(user_id, "edited", event.id, event.user_id)
     before_id: int | None = first_id_at(event.edited_at)
     while before_id:
-        page = tweets.get_involved_ids(event.id, before_id=before_id)
+        page = participants.get_involved_ids(event.id, before_id=before_id)
         for user_id in set(page.items).difference(event.mentioned_ids):
             yield Key(user_id, "edited", event.id, event.user_id)
         before_id = page.next

@@ -5,7 +5,7 @@ from itertools import chain
 from typing import NamedTuple
 
 from common.ids import first_id_at
-from grpc_services.clients import accounts, drafts, tweets
+from grpc_services.clients import accounts, drafts, participants, tweets
 from grpc_services.clients.accounts import Pair, Relation
 from grpc_services.clients.notifications import Kind
 from grpc_services.clients.tweets import MarkKey, Reaction, ReactionKind, ThreadMute, Tweet
@@ -186,7 +186,7 @@ def _find_posts(keys: Collection[Key], tweets_by_id: Mapping[int, Tweet]) -> Ite
             yield key
     for tweet_id, by_recipient in edit_keys.items():
         if edited_at := tweets_by_id[tweet_id].edited_at:
-            ids = tweets.find_involved_ids(
+            ids = participants.find_involved_ids(
                 tweet_id, among=by_recipient, before_id=first_id_at(edited_at)
             )
             yield from (by_recipient[id] for id in ids)

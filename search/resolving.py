@@ -12,7 +12,7 @@ from functools import cached_property
 from common.errors import Unavailable
 from common.ids import possible_tweet_ids
 from common.times import to_ms
-from grpc_services.clients import accounts, tweets
+from grpc_services.clients import accounts, tag_follows, tweets
 from hydration.read import load_people
 from search.aliases import expand_aliases
 from search.expressions import Choice, Node, iter_terms, parse_expression
@@ -170,7 +170,7 @@ class _Resolver:
     def _home(self) -> Filter:
         return Filter(
             author_ids=(self._viewer_id, *accounts.iter_following_ids(self._viewer_id)),
-            hashtags=tuple(accounts.get_followed_tags(self._viewer_id)),
+            hashtags=tuple(tag_follows.get_followed_tags(self._viewer_id)),
         )
 
 

@@ -11,7 +11,7 @@ from datetime import datetime
 from common.text.tags import hashtags
 from feed import expected, writes
 from feed.writes import Delivery
-from grpc_services.clients import accounts, tweets
+from grpc_services.clients import accounts, tag_follows, tweets
 from grpc_services.clients.accounts import MAX_TAGS
 from grpc_services.clients.tweets import MENTIONED, PUBLIC, Tweet
 from messaging.events import TweetCreated
@@ -32,7 +32,7 @@ def deliveries_by_tags(tags: Mapping[int, Collection[str]]) -> Iterator[Delivery
     for names, ids in group_by_tags(tags).items():
         after_id: int | None = 0
         while names and after_id is not None:
-            page = accounts.get_tag_follower_ids(names, after_id=after_id)
+            page = tag_follows.get_tag_follower_ids(names, after_id=after_id)
             yield Delivery(None, ids, page.items)
             after_id = page.next
 
@@ -47,7 +47,9 @@ def group_by_tags(tags: Mapping[int, Collection[str]]) -> dict[tuple[str, ...], 
 
 def keep_followed(tags: Mapping[int, Collection[str]]) -> dict[int, set[str]]:
     """Returns each tweet's followed hashtags, and omits the tweets that have none."""
-    followed_tags = accounts.find_followed_tags({tag for names in tags.values() for tag in names})
+    followed_tags = tag_follows.find_followed_tags(
+        {tag for names in tags.values() for tag in names}
+    )
     return {
         id: tweet_tags
         for id, names in tags.items()
@@ -110,7 +112,7 @@ def _apply_edit(tweet: Tweet, changed_tags: Collection[str]) -> None:
     """Moves one tweet. Skips timelines that have it through its author or another hashtag."""
     tags = tags_of(tweet)
     for removal in deliveries_by_tags({tweet.id: set(changed_tags).difference(tags)}):
-        remaining_followers = accounts.find_tag_followers(tags, among=removal.user_ids)
+        remaining_followers = tag_follows.find_tag_followers(tags, among=removal.user_ids)
         user_ids = _without_followers(tweet.user_id, removal.user_ids)
         writes.unmerge(
             replace(removal, user_ids=[id for id in user_ids if id not in remaining_followers])

@@ -18,7 +18,7 @@ from common.http.pagination import Page
 from feed import expected, reads, writes
 from feed.fanout import recipients
 from feed.writes import Delivery
-from grpc_services.clients import accounts
+from grpc_services.clients import accounts, tag_follows
 from grpc_services.clients.tweets import MAX_ENTRIES, MENTIONED
 from messaging.events import EntryRemovalSliced, TweetDeleted, TweetUnreposted
 from messaging.outbox import publish_alone
@@ -110,7 +110,9 @@ def _may_be_listed(entry_ids: Collection[int], author_id: int | None) -> list[in
 def _followers(event: EntryRemovalSliced) -> Page[int]:
     after_id = event.after_id or 0
     if event.author_id is None:
-        return accounts.get_tag_follower_ids(event.tags, after_id=after_id, limit=SLICE_FOLLOWERS)
+        return tag_follows.get_tag_follower_ids(
+            event.tags, after_id=after_id, limit=SLICE_FOLLOWERS
+        )
     return accounts.get_follower_ids(
         user_id=event.author_id, after_id=after_id, limit=SLICE_FOLLOWERS
     )

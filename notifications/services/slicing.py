@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from common.database.transactions import atomic
 from common.ids import MAX_ID
-from grpc_services.clients import tweets
+from grpc_services.clients import participants, tweets
 from grpc_services.clients.notifications import Kind
 from messaging.events import EditSliced, FilteringSliced, NotificationsSliced, PollSliced
 from messaging.outbox import publish_alone
@@ -98,7 +98,7 @@ def notify_of_edit(tweet_id: int, *, before_id: int, mentioned_ids: Collection[i
     Newly mentioned users get a mention instead.
     """
     for tweet in tweets.get_tweets([tweet_id]):
-        page = tweets.get_involved_ids(tweet_id, before_id=before_id)
+        page = participants.get_involved_ids(tweet_id, before_id=before_id)
         refresh(
             Key(user_id, "edited", tweet_id, tweet.user_id)
             for user_id in page.items
@@ -122,7 +122,7 @@ def notify_of_poll(
     If it has ended, the first slice also notifies its author.
     """
     kind: Kind = "edited" if is_reset else "poll"
-    page = tweets.get_voter_ids(tweet_id, after_id=after_id, were_reset=is_reset)
+    page = participants.get_voter_ids(tweet_id, after_id=after_id, were_reset=is_reset)
     user_ids = page.items if after_id or is_reset else [author_id, *page.items]
     refresh(Key(user_id, kind, tweet_id, author_id) for user_id in user_ids)
     if page.next is not None:

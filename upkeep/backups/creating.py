@@ -139,7 +139,8 @@ def read_history(folder: Path) -> History:
     if not site_backups or is_left_over or (newest_manifest.accounts and not count):
         raise ForeignFolder(
             f"{folder} holds backups of another site ({newest_manifest.site_name}, "
-            f"{describe_count(newest_manifest.accounts, 'account')}) than that in {accounts.display_name} "
+            f"{describe_count(newest_manifest.accounts, 'account')}) "
+            f"than that in {accounts.display_name} "
             f"({describe_count(count, 'account')})"
         )
     return History(newest=previous_backup, replaced_site_backups=replaced_backups)

@@ -128,8 +128,8 @@ grpc_services.post           is_confirmed=yes                         allowed
 grpc_services.post           is_confirmed=no                          forbidden
 media.upload_file            is_banned=no                             allowed
 media.upload_file            is_banned=yes                            invalid
-media.describe_in_message    is_under_block=no                        allowed
-media.describe_in_message    is_under_block=yes                       forbidden
+media.edit_alt_text_in_direct_message    is_under_block=no                        allowed
+media.edit_alt_text_in_direct_message    is_under_block=yes                       forbidden
 media.load_file              knows_name=yes state=ready is_hidden=no  allowed
 media.load_file              knows_name=no state=ready is_hidden=no   not_found
 media.load_file              knows_name=yes state=ready is_hidden=yes not_found

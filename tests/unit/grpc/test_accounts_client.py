@@ -14,7 +14,7 @@ from accounts.models import TagFollow
 from accounts.models import User as UserRow
 from accounts.selectors import find_hidden
 from common.database.transactions import alias, now_us
-from grpc_services.clients import accounts
+from grpc_services.clients import accounts, tag_follows
 from grpc_services.clients.accounts import ProfileField, User
 from grpc_services.clients.media import Attachment, dump_one
 from grpc_services.generated import user_service_pb2 as pb
@@ -172,5 +172,5 @@ def test_the_default_page_has_100_follows(alice: UserRow) -> None:
 def test_a_number_above_all_ids_follows_no_hashtag(alice: UserRow) -> None:
     TagFollow.objects.create(id=5, user=alice, tag="a")
 
-    assert accounts.find_tag_followers(["a"], among=[2**63, alice.id]) == {alice.id}
-    assert accounts.find_tag_followers(["a"], among=[2**64 - 1]) == set()
+    assert tag_follows.find_tag_followers(["a"], among=[2**63, alice.id]) == {alice.id}
+    assert tag_follows.find_tag_followers(["a"], among=[2**64 - 1]) == set()

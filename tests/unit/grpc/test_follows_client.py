@@ -9,7 +9,7 @@ from accounts import services
 from accounts.models import Block, Mute, TagFollow
 from accounts.models import Follow as FollowRow
 from accounts.models import User as UserRow
-from grpc_services.clients import accounts
+from grpc_services.clients import accounts, tag_follows
 from grpc_services.clients.accounts import Follow, Relation
 from grpc_services.generated import user_service_pb2 as pb
 from tests.support.factories import FollowFactory, UserFactory
@@ -183,16 +183,16 @@ def test_followers_of_hashtags_come_once_and_in_pages(
 ) -> None:
     for id, user, tag in [(5, alice, "a"), (6, alice, "b"), (7, bob, "b"), (9, carol, "a")]:
         TagFollow.objects.create(id=id, user=user, tag=tag)
-    first = accounts.get_tag_follower_ids(["a", "b"], limit=1)
+    first = tag_follows.get_tag_follower_ids(["a", "b"], limit=1)
     assert list(first.items) == [alice.id]
-    last = accounts.get_tag_follower_ids(["a", "b"], after_id=alice.id)
+    last = tag_follows.get_tag_follower_ids(["a", "b"], after_id=alice.id)
     assert (list(last.items), last.next) == ([bob.id, carol.id], None)
     among = [bob.id, carol.id, 7]
-    assert accounts.find_tag_followers(["a", "b"], among=among) == {bob.id, carol.id}
-    assert accounts.find_tag_followers([], among=among) == set()
-    assert accounts.find_tag_followers(["a"], among=[]) == set()
-    assert accounts.find_followed_tags(["a", "c", "b", "\0"]) == {"a", "b"}
-    assert accounts.find_followed_tags([]) == set()
+    assert tag_follows.find_tag_followers(["a", "b"], among=among) == {bob.id, carol.id}
+    assert tag_follows.find_tag_followers([], among=among) == set()
+    assert tag_follows.find_tag_followers(["a"], among=[]) == set()
+    assert tag_follows.find_followed_tags(["a", "c", "b", "\0"]) == {"a", "b"}
+    assert tag_follows.find_followed_tags([]) == set()
 
 
 def test_later_pages_have_no_followers_of_other_users(alice: UserRow, carol: UserRow) -> None:

@@ -9,7 +9,7 @@ import pytest
 from accounts.models import User
 from common.ids import MAX_ID, new_id
 from grpc_services import link_previews
-from grpc_services.clients import media, polls, tweets
+from grpc_services.clients import media, participants, polls, tweets
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.polls import Poll
 from grpc_services.clients.tweets import (
@@ -290,15 +290,15 @@ def test_get_involved_ids_pages_through_reposts_replies_and_quotes(
     reply = write(bob, parent_id=tweet.id)
     quote = write(carol, quote_of=tweet.id)
     write(alice, parent_id=tweet.id, quote_of=tweet.id)
-    first = tweets.get_involved_ids(tweet.id, before_id=MAX_ID, limit=2)
+    first = participants.get_involved_ids(tweet.id, before_id=MAX_ID, limit=2)
     assert (first.items, first.next) == ([alice.id, carol.id], quote.id)
-    last = tweets.get_involved_ids(tweet.id, before_id=quote.id, limit=2)
+    last = participants.get_involved_ids(tweet.id, before_id=quote.id, limit=2)
     assert (last.items, last.next) == ([bob.id, carol.id], None)
-    assert tweets.get_involved_ids(tweet.id, before_id=reply.id).items == [carol.id]
+    assert participants.get_involved_ids(tweet.id, before_id=reply.id).items == [carol.id]
 
     among = [alice.id, bob.id]
-    assert tweets.find_involved_ids(tweet.id, among=among, before_id=quote.id) == {bob.id}
-    assert tweets.find_involved_ids(tweet.id, among=[], before_id=quote.id) == set()
+    assert participants.find_involved_ids(tweet.id, among=among, before_id=quote.id) == {bob.id}
+    assert participants.find_involved_ids(tweet.id, among=[], before_id=quote.id) == set()
 
 
 # Limits
@@ -316,4 +316,4 @@ def test_the_client_takes_lists_of_any_length(alice: User, bob: User) -> None:
     assert tweets.find_marks([MarkKey(*pair) for pair in pairs]).keys() == {(first.id, alice.id)}
     assert tweets.find_undone("like", pairs) == set(pairs[1:])
     assert tweets.find_thread_mutes([tweets.ThreadMute(*pair) for pair in pairs]) == set()
-    assert tweets.find_involved_ids(first.id, among=others, before_id=new_id()) == set()
+    assert participants.find_involved_ids(first.id, among=others, before_id=new_id()) == set()

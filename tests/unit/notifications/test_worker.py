@@ -17,7 +17,7 @@ from accounts.models import User
 from common.database.transactions import alias
 from common.errors import Unavailable
 from common.ids import first_id_at, new_id
-from grpc_services.clients import tweets as client
+from grpc_services.clients import participants
 from messaging.broker import broker
 from messaging.relay import relay_all
 from notifications import lists, selectors, services
@@ -146,9 +146,11 @@ def test_the_notifications_about_a_deleted_tweet_are_deleted_in_slices(
 def test_many_who_reacted_are_notified_of_an_edit_in_slices(
     alice: User, tweet: Tweet, drain: Drain, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    get_all = client.get_involved_ids
+    get_all = participants.get_involved_ids
     monkeypatch.setattr(
-        client, "get_involved_ids", lambda *args, **options: get_all(*args, **options, limit=2)
+        participants,
+        "get_involved_ids",
+        lambda *args, **options: get_all(*args, **options, limit=2),
     )
     for _ in range(5):
         tweets.repost(tweet_id=tweet.id, user_id=UserFactory.create().id)
