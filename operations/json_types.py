@@ -7,8 +7,6 @@ validates them at run time. `/schema` explains each field, and
 
 from typing import Literal, NotRequired, TypedDict
 
-from grpc_services.constants import NotificationKind
-
 
 class UserSummary(TypedDict):
     """The fields that `Author` and `User` share."""
@@ -233,7 +231,7 @@ class Chat(TypedDict):
 class Notification(TypedDict):
     id: str
     app_id: str
-    kind: NotificationKind
+    kind: str
     about: NotRequired[str]
     actors: list[User]
     count: int

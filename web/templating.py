@@ -90,13 +90,10 @@ def environment(**options: Any) -> Environment:
         "unlinked": render_unlinked,
     }
     # These macros are globals, because importing them in templates would take 2% of a page's time.
-    jinja.globals["new_items_button"] = vars(
-        jinja.get_template("web/new_items_button.html").module
-    )["new_items_button"]
-    jinja.globals["next_link"] = vars(jinja.get_template("web/next_link.html").module)["next_link"]
-    jinja.globals["gallery"] = vars(jinja.get_template("web/gallery.html").module)["gallery"]
-    poll_fields = vars(jinja.get_template("web/poll_fields.html").module)["poll_fields"]
-    jinja.globals |= {"poll_fields": poll_fields, "no_poll_fields": poll_fields()}
+    for name in ("new_items_button", "next_link", "gallery", "poll_fields"):
+        jinja.globals[name] = vars(jinja.get_template(f"web/{name}.html").module)[name]
+    poll_fields: Any = jinja.globals["poll_fields"]
+    jinja.globals["no_poll_fields"] = poll_fields()
     jinja.globals["limits"] = media_limits
     return jinja
 

@@ -83,7 +83,7 @@ def prepare(testbed: Testbed) -> Comparison:
 
     def check() -> None:
         if abs(sizes[send_bare] / sizes[send] - 1) > _SIZE_TOLERANCE:
-            raise CheckFailed(f"the limit sent {sizes[send_bare]} bytes, and we {sizes[send]}")
+            raise CheckFailed(f"the baseline sent {sizes[send_bare]} bytes, and we {sizes[send]}")
 
     send_bare = _prepare_baseline(testbed, server, subscribers.subscriptions)
     return Comparison(ours=lambda: rate(send), baseline=lambda: rate(send_bare), check=check)

@@ -102,7 +102,7 @@ def prepare(testbed: Testbed) -> Comparison:
         return _sample(before, after, tweets, baseline_cpu)
 
     def describe() -> str:
-        return f"{_describe(our_cpu)}; limit: {_describe(baseline_cpu)}"
+        return f"{_describe(our_cpu)}; baseline: {_describe(baseline_cpu)}"
 
     return Comparison(ours=ours, baseline=baseline, pid=web.pid, describe=describe)
 
