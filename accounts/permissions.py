@@ -230,8 +230,8 @@ def grant_privileges(*, by_superuser: bool) -> Decision:
 
 
 @Rule
-def manage(*, by_superuser: bool, of_staff: bool) -> Decision:
+def manage(*, by_superuser: bool, target_is_staff: bool) -> Decision:
     """Decides whether a user may edit, suspend or restore someone else's account."""
-    if may_moderate(by_superuser=by_superuser, of_staff=of_staff):
+    if may_moderate(by_superuser=by_superuser, target_is_staff=target_is_staff):
         return True
     return Forbidden("is staff; ask a superuser")

@@ -64,7 +64,7 @@ class Conflict(ServiceError):
 
 
 class TooMany(ServiceError):
-    """The same request may succeed after `retry_after` seconds."""
+    """A limit was reached. The same request may succeed after `retry_after` seconds."""
 
     code = "too_many_requests"
 
@@ -76,7 +76,7 @@ class TooMany(ServiceError):
 
 
 class Unavailable(ServiceError):
-    """A dependency is down: the same request may succeed later."""
+    """A dependency is down or not configured: the same request may succeed later."""
 
     code = "unavailable"
 
@@ -96,7 +96,7 @@ OUTAGES = (
 
 
 class NodeDown(redis.exceptions.ConnectionError):
-    """A node of a Redis Cluster is down, while other nodes respond."""
+    """A node of a Redis Cluster is down or its replicas lag, while other nodes respond."""
 
 
 class NodeReadOnly(NodeDown, redis.exceptions.ReadOnlyError):

@@ -15,7 +15,7 @@ from datetime import UTC, datetime, timedelta
 from common.errors import no_such
 
 RANDOM_BITS = 22
-# Successive ids of one millisecond differ by at most 2**_STEP_BITS.
+# `_next` adds a random step of at most 2**_STEP_BITS.
 _STEP_BITS = 10
 EPOCH = datetime(2020, 1, 1, tzinfo=UTC)
 EPOCH_MS = int(EPOCH.timestamp() * 1000)

@@ -13,7 +13,7 @@ MAX_VIDEO_BYTES = 250 * MEGABYTE  # animated GIFs, too
 MAX_MEGAPIXELS = 64
 MAX_VIDEO_MEGAPIXELS = 20  # a 6K screen
 MAX_VIDEO_SECONDS = 140  # as on X
-MAX_FRAMES = 7500  # for an animation, and for a video that exceeds MAX_FRAME_RATE
+MAX_FRAMES = 7500  # applies to an animation, and to a video that exceeds MAX_FRAME_RATE
 MAX_FRAME_RATE = 250
 MAX_ANIMATION_MEGAPIXELS = 10_000  # in all frames of a WebP, PNG or AVIF, which decode slowly
 
@@ -32,7 +32,7 @@ VIDEO_BITS_PER_SECOND = 4_000_000
 
 # The number of child processes that decode media, in each process that accepts uploads.
 DECODERS = 2
-DECODER_WAIT_SECONDS = 8  # the wait for a free decoder
+DECODER_WAIT_SECONDS = 8  # how long an upload waits for a free decoder
 DECODER_THREADS = 4  # per codec; each thread takes memory
 DECODER_BYTES = 1536 * MEGABYTE
 DECODER_START_SECONDS = 20

@@ -27,7 +27,7 @@ from common import public_addresses
 
 T = TypeVar("T")
 
-TIMEOUT_SECONDS = 10.0  # for the whole exchange
+TIMEOUT_SECONDS = 10.0  # covers the whole request and response
 MAX_REDIRECTS = 5
 _REDIRECT_STATUSES = (301, 302, 303, 307, 308)
 _CHUNK_BYTES = 65_536
@@ -44,11 +44,14 @@ _LONE_PERCENT = re.compile("%(?![0-9a-fA-F]{2})")
 
 
 class Refused(Exception):
-    """The URL must not be requested, and no connection was made."""
+    """The URL, or a redirect's target, is invalid or forbidden, and so was not requested."""
 
 
 class Failed(Exception):
-    """No response came in time. The message leaves out the URL, which may be a secret."""
+    """The request timed out, the connection failed, or the response was unusable.
+
+    The message leaves out the URL, which may be a secret.
+    """
 
 
 class Post(NamedTuple):
@@ -209,11 +212,12 @@ class Client:
 
     async def _resolve_future(self, future: Future[T], exchange: Coroutine[Any, Any, T]) -> None:
         try:
-            future.set_result(await self._guard(exchange))
+            future.set_result(await self._run_with_timeout(exchange))
         except Exception as error:
             future.set_exception(error)
 
-    async def _guard(self, exchange: Coroutine[Any, Any, T]) -> T:
+    async def _run_with_timeout(self, exchange: Coroutine[Any, Any, T]) -> T:
+        """Awaits the exchange, and translates its errors to `Refused` or `Failed`."""
         try:
             async with asyncio.timeout(self._seconds):
                 return await exchange
@@ -280,7 +284,10 @@ def _parse_url(text: str) -> URL:
 
 
 def _escape(text: str) -> str:
-    """Escapes only illegal characters. A header's bytes that are not UTF-8 come as surrogates."""
+    """Escapes only illegal characters.
+
+    aiohttp decodes a header's non-UTF-8 bytes as surrogates; `surrogateescape` restores them.
+    """
     return quote(_LONE_PERCENT.sub("%25", text), safe=_SAFE_CHARACTERS, errors="surrogateescape")
 
 
@@ -320,6 +327,7 @@ async def _save(response: aiohttp.ClientResponse, file: Path, max_bytes: int) ->
 
 
 def _check_url(url: URL) -> URL:
+    """Refuses a URL that has credentials, or whose scheme is not http or https."""
     if url.scheme not in ("http", "https") or "@" in url.raw_authority:
         raise Refused("the URL has credentials, or is not one of the web")
     return url

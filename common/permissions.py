@@ -38,9 +38,9 @@ class Rule(Generic[Facts]):
             raise Forbidden("you may not do this")
 
 
-def may_moderate(*, by_superuser: bool, of_staff: bool) -> bool:
+def may_moderate(*, by_superuser: bool, target_is_staff: bool) -> bool:
     """Returns whether a moderator may act on a user's account, tweets and uploads.
 
     If that user is a staff member, only superusers may.
     """
-    return by_superuser or not of_staff
+    return by_superuser or not target_is_staff

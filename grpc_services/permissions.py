@@ -7,5 +7,6 @@ from common.permissions import Decision, Rule
 @Rule
 def post(*, is_confirmed: bool) -> Decision:
     """Decides whether a user may post, repost or import if `REQUIRE_CONFIRMED_EMAIL` is on."""
+    # The user can request a new confirmation link on the settings page.
     problem = "confirm your e-mail address before you post; the settings send a new link"
     return is_confirmed or Forbidden(problem)

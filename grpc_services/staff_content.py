@@ -1,4 +1,4 @@
-"""The base of the admin's lists of tweets and uploads, which delete users' content."""
+"""The base ModelAdmin for tweets and uploads. Only a superuser may delete the staff's content."""
 
 from typing import Any
 
@@ -45,7 +45,7 @@ class ContentAdmin(LargeTableAdmin):
     def _refuse(self, request: HttpRequest, selection: QuerySet[Any]) -> bool:
         """Shows an error and returns True if the user may not delete the selected rows."""
         by_superuser = getattr(request.user, "is_superuser", False)
-        if may_moderate(by_superuser=by_superuser, of_staff=True):
+        if may_moderate(by_superuser=by_superuser, target_is_staff=True):
             return False
         try:
             owners = enforcement.get_standings(set(selection.values_list("user_id", flat=True)))

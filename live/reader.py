@@ -18,7 +18,7 @@ from common.redis.scripts import Script, read_script
 from live.positions import START, Position
 from messaging import loop_health
 
-LOOP_NAME = "live_log"  # for `messaging.loop_health`
+LOOP_NAME = "live_log"  # this loop's name in `messaging.loop_health`
 
 _BLOCK_MS = 1000
 _BATCH_SIZE = 1000  # records in a batch

@@ -49,7 +49,8 @@ class Watch:
         return self.group.has_work(self)
 
     def subscribe(self, wake: Callable[[], None], stop: threading.Event) -> None:
-        """Calls `wake` from another thread in each tick with work, and once `stop` is set.
+        """Calls `wake` from another thread in each tick with work, and one last time when `stop` is
+        set.
 
         If the shared statement fails or is slow, `wake` is called too, so that each loop runs its
         own query.

@@ -57,11 +57,11 @@ def open_messages(moderator: Moderator) -> Decision:
 
 
 @Rule
-def decide(moderator: Moderator, kind: str, *, user_id: int, of_staff: bool) -> Decision:
+def decide(moderator: Moderator, kind: str, *, user_id: int, target_is_staff: bool) -> Decision:
     """Decides whether the moderator may take, undo or uphold an action."""
     if kind == Kind.SUSPEND and moderator.id == user_id:
         return Forbidden("you cannot suspend yourself")
-    if not may_moderate(by_superuser=moderator.is_superuser, of_staff=of_staff):
+    if not may_moderate(by_superuser=moderator.is_superuser, target_is_staff=target_is_staff):
         return Forbidden("this account is staff; ask a superuser")
     if moderator.is_superuser:
         return True

@@ -26,6 +26,7 @@ class NotificationServicer(Base):
     def ShowNotifications(
         self, request: pb.ShowNotificationsReq, context: grpc.ServicerContext
     ) -> pb.ShowNotificationsRes:
+        """Returns the JSON of each notification, as its recipient sees it."""
         json_by_id = serialize_for_recipients(read_ids("ids", request.ids))
         return pb.ShowNotificationsRes(
             notifications=[
@@ -36,8 +37,10 @@ class NotificationServicer(Base):
     def FindAddressed(
         self, request: pb.FindAddressedReq, context: grpc.ServicerContext
     ) -> pb.FindAddressedRes:
+        """Returns the given users who have a notification of a tweet addressed to them."""
         user_ids = selectors.find_recipients_of_posts(read_ids("user_ids", request.user_ids))
         return pb.FindAddressedRes(user_ids=map(str, user_ids))
 
     def GetOwnData(self, request: OwnDataReq, context: grpc.ServicerContext) -> OwnDataRes:
+        """Returns the data that this service stores about a user, for the user's export."""
         return serve_own_data(request, OWN_DATA)

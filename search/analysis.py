@@ -1,4 +1,4 @@
-"""Splits text into tokens. All spellings of a word give the same token.
+"""Splits text into tokens. Case, accents and English endings do not change a word's token.
 
 Both backends index these tokens, so they find the same tweets. Only the order of hits differs,
 because FTS5 computes BM25 a little differently. Foreign documents, which other programs write to
@@ -75,8 +75,8 @@ def _tokenize_word(text: str) -> tuple[str, ...]:
 def _split_run(text: str) -> tuple[str, ...]:
     """Returns alternating characters and bigrams: 東京都 gives 東 東京 京 京都 都.
 
-    The tokens of a part of the run are next to each other in the tokens of the run, so a phrase
-    finds every part. Bigrams are rare and make phrases fast.
+    Any substring gives consecutive tokens, so a phrase query finds it. A bigram occurs in fewer
+    documents than a character, which speeds up the query.
     """
     units = _split_units(folding.fold(text))
     pairs = (first + second for first, second in pairwise(units))
@@ -105,7 +105,7 @@ def _stem(word: str) -> str:
 
 @cache
 def _load_stemmer() -> Any:
-    """Loads the English Snowball stemmer, which handles exceptions such as "news" and "new"."""
+    """Loads the English Snowball stemmer. It knows exceptions: "news" does not become "new"."""
     import snowballstemmer  # type: ignore[import-untyped]  # slow: it imports 30 languages
 
     return snowballstemmer.stemmer("english")

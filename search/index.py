@@ -201,7 +201,7 @@ class Rebuild(Protocol):
 
 
 class Superseded(Exception):
-    """Another rebuild has started and deleted this one's index."""
+    """Another rebuild has started and deleted this rebuild's index."""
 
 
 def cursor_expired_error() -> Malformed:

@@ -1,8 +1,8 @@
 """Alternative spellings of words: "e-mail" is also "email", and "cant" is also "can't".
 
 A query also searches for the alternative spelling of each word. It cannot guess where a joined word
-might have a hyphen, or "therapist" would find "the rapist". Instead, the index stores the joined
-forms of a tweet's hyphenated words.
+might have a hyphen, because "therapist" would then find "the rapist". Instead, the index stores the
+joined forms of a tweet's hyphenated words.
 """
 
 import re

@@ -30,7 +30,8 @@ HALF_LIFE = timedelta(hours=6)
 MAX_AGE = timedelta(days=7)
 # Reading only this many uses bounds the query time to about a second on large sites.
 _MAX_USES = 200_000
-# Each round finds hidden authors, which the next round leaves out.
+# The query runs at most this many times, each time without the limited, suspended or deleted
+# authors of its earlier results.
 _MAX_ROUNDS = 5
 # The key differs from "named-trends", where earlier versions cache a result that includes hidden
 # hashtags.

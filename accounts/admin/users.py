@@ -148,8 +148,10 @@ class UserAdmin(LargeTableAdmin):
     def has_change_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
         if not super().has_change_permission(request, obj):
             return False
-        of_staff = isinstance(obj, User) and obj.has_privileges
-        return permissions.manage.allows(by_superuser=_is_superuser(request), of_staff=of_staff)
+        target_is_staff = isinstance(obj, User) and obj.has_privileges
+        return permissions.manage.allows(
+            by_superuser=_is_superuser(request), target_is_staff=target_is_staff
+        )
 
     def save_model(
         self, request: HttpRequest, obj: User, form: "ModelForm[User]", change: bool

@@ -233,21 +233,21 @@ class User(AbstractBaseUser, PermissionsMixin):
             ),
         ]
         indexes: ClassVar = [
-            # for `with_display_name_prefix`
+            # This index serves `with_display_name_prefix`
             models.Index(Bytewise(Lower("display_name")), name="accounts_user_display_name"),
-            # for `accounts.selectors.misspelt`
+            # This index serves `accounts.selectors.misspelt`
             models.Index(Lower(FirstWord("display_name")), name="accounts_user_first_word"),
             models.Index(Lower(LastWord("display_name")), name="accounts_user_last_word"),
-            # for `with_words`
+            # This index serves `with_words`
             WordIndex(Words(_NAMES), name="accounts_user_name_words"),
-            # for the admin's filters, which match few rows
+            # Speeds up the admin's filters, which match few rows
             models.Index(
                 fields=["-id"],
                 condition=Q(suspended_at__isnull=False),
                 name="accounts_user_suspended",
             ),
             models.Index(fields=["-id"], condition=Q(is_staff=True), name="accounts_user_staff"),
-            # for the relay, which polls every two seconds
+            # Speeds up the relay, which polls every two seconds
             models.Index(
                 fields=["id"], condition=Q(unlocking=True), name="accounts_user_unlocking"
             ),

@@ -45,10 +45,12 @@ _PAIR_SQL_BY_FACT = {
     "FROM accounts_user WHERE id = person_id AND suspended_at IS NOT NULL) IS NOT NULL",
     "deleted": "SELECT 'deleted', viewer_id, person_id, NULL, NULL FROM pair "
     "WHERE (SELECT id FROM accounts_user WHERE id = person_id) IS NULL",
+    # "filtering" means that the viewer has muted words.
     "filtering": "SELECT 'filtering', viewer_id, person_id, NULL, NULL FROM pair "
     "WHERE (SELECT max(id) FROM accounts_filter WHERE user_id = viewer_id) IS NOT NULL",
 }
-# The fact `long_followed_by` sets `followed_by` only for a follow of at least this age.
+# If `find_relations` is asked for `long_followed_by`, it finds follows of at least this age, and
+# reports them in `Relation.followed_by`.
 LONG_FOLLOW_AGE = timedelta(days=3)
 
 
@@ -136,6 +138,7 @@ def _fields(
     if until is not None and until <= timezone.now():
         return {}
     if fact == "muting":
+        # "ignoring" and "ignored_by" mean that the mute also hides notifications.
         return {"muting": True, "muted_until": until, "ignoring": bool(hides_notifications)}
     if fact == "muted_by":
         return {"ignored_by": bool(hides_notifications)}

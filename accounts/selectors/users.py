@@ -46,7 +46,7 @@ def _user_from_row(row: Iterable[Any]) -> User:
     """Builds a `User` from the public columns of a row. All reads of public profiles use this."""
     columns = dict(zip(_PUBLIC_COLUMNS, row, strict=True))
     columns["display_name"] = columns["display_name"] or columns["username"]
-    # negative if a tweet's deletion was counted before its creation
+    # The stored counter is negative if a tweet's deletion was counted before its creation.
     columns["num_tweets"] = max(0, columns["num_tweets"])
     columns["fields"] = load_fields(columns["fields"])
     columns["avatar"] = media.load_one(columns["avatar"])

@@ -103,7 +103,7 @@ def trust_email(*, user_id: int, by_superuser: bool) -> None:
         user = User.objects.lock(user_id).get(user_id)
         if user is None or user.email_state != EmailState.UNCONFIRMED:
             raise Conflict("has no unconfirmed e-mail address")
-        permissions.manage.check(by_superuser=by_superuser, of_staff=user.has_privileges)
+        permissions.manage.check(by_superuser=by_superuser, target_is_staff=user.has_privileges)
         User.objects.filter(id=user_id).update(email_state=EmailState.ASSUMED)
 
 

@@ -108,5 +108,5 @@ def _lock(user_id: int, *, by_superuser: bool) -> User:
     user: User | None = User.objects.lock(user_id).get(user_id)
     if user is None:
         raise NotFound(f"no user {user_id}")
-    permissions.manage.check(by_superuser=by_superuser, of_staff=user.has_privileges)
+    permissions.manage.check(by_superuser=by_superuser, target_is_staff=user.has_privileges)
     return user

@@ -1,4 +1,6 @@
-"""Fills a site with members and tweets, and remembers what each list must show."""
+"""Fills a site with members and tweets, and records them, so that benchmarks can check the
+timelines and notifications.
+"""
 
 from dataclasses import dataclass, field
 from itertools import product
@@ -26,13 +28,14 @@ class Member:
     number: int
     id: str
     name: str
-    refresh: str
+    refresh_token: str
     # The headers that authenticate each kind of client.
     api: dict[str, str]
     app: dict[str, str]
     browser: dict[str, str]
     thread_id: int = 0  # the member's tweet with `REPLIES_PER_THREAD` replies
-    # The ids of the tweets in the member's notifications: their liked tweets, and replies to them.
+    # The ids of the tweets in the member's notifications: the member's tweets that others liked,
+    # and the replies to the member's thread.
     notified_tweet_ids: list[int] = field(default_factory=list)
 
     def follows(self, number: int) -> bool:
@@ -79,8 +82,8 @@ class Community:
     def renew_tokens(self) -> None:
         """Refreshes the access tokens, which last for only 15 minutes."""
         for member in self.members:
-            session = self._post("/users/refresh", refresh=member.refresh)
-            member.api, member.refresh = bearer(session["token"]), session["refresh"]
+            session = self._post("/users/refresh", refresh=member.refresh_token)
+            member.api, member.refresh_token = bearer(session["token"]), session["refresh"]
 
     def _register(self, number: int, app: dict[str, str]) -> Member:
         name = f"member{number:02}"

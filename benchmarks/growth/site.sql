@@ -1,4 +1,4 @@
--- A site of three years. filling.py sets $N (people), $T (entries) and $B (people of the smallest site).
+-- A site of three years. seeding.py sets $N (people), $T (entries) and $B (people of the smallest site).
 -- People:  1 star     writes 5 % of all entries, is followed by 80 %, follows as many at every size
 --          2 locked   writes 0.5 %, for followers, most with a picture
 --          3 bot      writes 3 %, and never replies

@@ -56,7 +56,7 @@ def _consume() -> set[int]:
 
 ROW = Row(
     name="consumer",
-    quantity="consumer, no work",
+    quantity="messages consumed by a handler that does nothing",
     baseline="pika, prefetch 1000, one ack per 100",
     unit="messages/s",
     criterion=Criterion.MIN_RATIO,

@@ -143,7 +143,7 @@ ROWS = [
     ),
     Row(
         name="mixed",
-        quantity="whole worker, 100 authors with 10,000 to no followers by a power law",
+        quantity="whole worker, 100 authors with 0 to 10,000 followers (power law)",
         baseline="redis-benchmark -P 1000 -c 1 LPUSH, lists as full",
         unit="deliveries/s",
         criterion=Criterion.MIN_RATIO,

@@ -184,7 +184,7 @@ ROWS = [
     ),
     Row(
         name="pictures",
-        quantity="feed page of 20 with avatars, and a picture in every third tweet",
+        quantity="feed page of 20 with avatars, and an image in every third tweet",
         baseline="the same without",
         unit="pages/s",
         criterion=Criterion.MIN_RATIO,

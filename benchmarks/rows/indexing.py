@@ -64,7 +64,7 @@ def _raw_requests(batches: Sequence[Sequence[Delivery]]) -> list[bytes]:
 
 ROW = Row(
     name="indexing",
-    quantity="tweets through the search worker's handler into the index",
+    quantity="tweets that the search worker's handler indexes",
     baseline="the same bulk requests to Elasticsearch directly",
     unit="tweets/s",
     criterion=Criterion.MIN_RATIO,

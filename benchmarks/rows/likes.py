@@ -67,7 +67,7 @@ def _check(tweet: Tweet) -> None:
 
 ROW = Row(
     name="likes",
-    quantity="a like, at 200 a second of one tweet, p99",
+    quantity="latency of a like while one tweet gets 200 a second, p99",
     unit="ms",
     criterion=Criterion.MAX_VALUE,
     gate=100,

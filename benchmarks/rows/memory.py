@@ -44,7 +44,7 @@ def _measure(testbed: Testbed, user_id: int, new_entries: list[int]) -> int:
 
 ROW = Row(
     name="memory",
-    quantity="memory of a timeline of 800",
+    quantity="memory of a timeline of 800 entries",
     baseline="8 bytes an id",
     unit="bytes",
     criterion=Criterion.MAX_RATIO,

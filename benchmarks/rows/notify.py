@@ -70,7 +70,7 @@ def _deliveries(tweet: Tweet, user_ids: Sequence[int]) -> Iterator[Delivery]:
 
 
 def _statements(tweet: Tweet, user_ids: Sequence[int]) -> list[str]:
-    """Returns statements that insert the same rows as the handler, in equal batches."""
+    """Returns statements that insert the same rows as the handler, with the same batch size."""
     rows = [
         f"({id}, 1, {user_id}, {tweet.user_id}, 'like', 0)"
         for id, user_id in zip(new_ids(len(user_ids)), user_ids, strict=True)
@@ -81,7 +81,7 @@ def _statements(tweet: Tweet, user_ids: Sequence[int]) -> list[str]:
 
 ROW = Row(
     name="notify",
-    quantity="likes of one tweet through the worker's handler into notifications",
+    quantity="likes of one tweet that the worker's handler turns into notifications",
     baseline="the bare INSERTs",
     unit="likes/s",
     criterion=Criterion.MIN_RATIO,

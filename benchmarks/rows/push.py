@@ -147,7 +147,7 @@ async def _send_each(session: aiohttp.ClientSession, targets: Iterator[_Target])
 
 ROW = Row(
     name="push",
-    quantity="notifications of replies through the queue and the sender to a loopback server",
+    quantity="notifications of replies that are queued and pushed to a loopback server",
     baseline="bare encryption and aiohttp",
     unit="pushes/s",
     criterion=Criterion.MIN_RATIO,

@@ -99,7 +99,7 @@ def _post(author_id: int) -> int:
 ROWS = [
     Row(
         name="slices",
-        quantity="small authors' tweets → timelines, p50, during one for 1,000,000",
+        quantity="small authors' tweets → timelines, p50, during a fan-out to 1,000,000",
         baseline="the same on an idle system",
         unit="ms",
         criterion=Criterion.MAX_RATIO,

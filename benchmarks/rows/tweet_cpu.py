@@ -157,7 +157,7 @@ def _describe(cpu_by_process: CpuByProcess) -> str:
 
 ROW = Row(
     name="tweet_cpu",
-    quantity="CPU of all processes for one tweet with all that follows it",
+    quantity="CPU of all processes for one tweet and its background work",
     baseline="the same for a bare view and the bare statements, messages and commands",
     unit="ms/tweet",
     criterion=Criterion.MAX_RATIO,

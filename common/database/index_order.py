@@ -1,11 +1,12 @@
-"""Makes PostgreSQL read one owner's rows by the owner's index, however many rows that owner has.
+"""Makes PostgreSQL use the index on `(column, id)` to list the rows with one value, such as one
+user's tweets, however many there are.
 
 For `WHERE user_id = 7 ORDER BY id DESC LIMIT 20`, the planner assumes that a frequent value is
 spread evenly, and walks the primary key until it has found 20 rows. If the user stopped writing two
 years ago, that reads two years of everybody's rows.
 
 `user_id BETWEEN 7 AND 7` matches the same rows, but the planner does not treat the column as a
-constant. So it must honour `ORDER BY user_id, id DESC`, and only the index on the owner's column
+constant. So it must honour `ORDER BY user_id, id DESC`, and only the index on `user_id`
 provides that order.
 
 Statements that are written by hand put the value and the limit into subqueries instead. The planner
@@ -39,8 +40,8 @@ class _EqualsAsRange(Lookup):
 def by_index(rows: Rows, column: str, value: int | str | Param, order: tuple[str, ...]) -> Rows:
     """Returns the rows whose column has the value.
 
-    `order` lists the column and the sort key. Their directions must both match an index, or both be
-    the opposite.
+    `order` lists the column and the sort key. It must be an index's order or its exact reverse: for
+    `(user_id, -id)`, either that or `(-user_id, id)`.
     """
     expression = value if isinstance(value, Param) else Value(value)
     return rows.filter(_EqualsAsRange(F(column), expression)).order_by(*order)

@@ -1,4 +1,4 @@
-"""Frequent reads, whose SQL is built and planned once instead of for each request.
+"""Prepared statements, whose SQL is built and planned once instead of for each request.
 
     @cache
     def _select_pins() -> str:

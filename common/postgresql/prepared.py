@@ -31,7 +31,7 @@ PREPARE {name} ({types}) AS {statement}
 class Connection(extensions.connection):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.may_prepare: bool | None = None  # unknown until the first frequent statement
+        self.may_prepare: bool | None = None  # unknown until the first `PreparedStatement`
         self.prepared: dict[str, str] = {}  # the `EXECUTE` of each statement
 
 

@@ -170,7 +170,11 @@ def _find_short_link(text: str, start: int, end: int) -> list[Span]:
 
 
 def _find_bare_links(text: str, domain: Span, rest: re.Match[str]) -> list[Span]:
-    """Returns the links without a protocol: only Latin domains. The last link gets the path."""
+    """Returns the links in a URL without a protocol.
+
+    Only the Latin parts of its domain are links. If there are several, the path belongs to the
+    last.
+    """
     links = list(_find_latin_domains(text, *domain))
     if links and rest["path"]:
         links[-1] = (links[-1][0], rest.end())
@@ -189,7 +193,7 @@ class _Run:
         self.end = end
         self._text = text
         self._dots = [dot.start() for dot in _DOT.finditer(text, start, end)]
-        self._top_levels = [_match_top_level(text, dot + 1) for dot in self._dots]
+        self._top_level_ends = [_match_top_level(text, dot + 1) for dot in self._dots]
         self._ends = self._find_ends()
 
     def find_domain(self, begin: int) -> Span | None:
@@ -199,7 +203,7 @@ class _Run:
             end = self._ends[index]
             low = max(begin, self._label_start(index))
             if end is None:  # this is the last label
-                end = self._top_levels[index]
+                end = self._top_level_ends[index]
                 low = max(low, self._text.rfind("_", low, dot) + 1)
             if end is not None and self._text[dot - 1] not in "-_":
                 start = self._find_start(low, dot)
@@ -215,7 +219,7 @@ class _Run:
             if label and label[0] not in "-_" and label[-1] not in "-_":
                 ends[index] = ends[index + 1]
                 if ends[index] is None and "_" not in label:
-                    ends[index] = self._top_levels[index + 1]
+                    ends[index] = self._top_level_ends[index + 1]
         return ends
 
     def _label_start(self, index: int) -> int:
@@ -234,9 +238,9 @@ def _find_latin_domains(text: str, start: int, end: int) -> Iterator[Span]:
     while labels := _LATIN_LABELS.search(text, start, end):
         start = labels.end()
         for dot in range(labels.end() - 1, labels.start(), -1):
-            if text[dot] == "." and (top_level := _match_top_level(text, dot + 1)):
-                yield labels.start(), top_level
-                start = top_level
+            if text[dot] == "." and (top_level_end := _match_top_level(text, dot + 1)):
+                yield labels.start(), top_level_end
+                start = top_level_end
                 break
 
 

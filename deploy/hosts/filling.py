@@ -1,4 +1,4 @@
-"""Fills addresses and passwords into the files for three hosts, for operators and `make hosts`.
+"""Renders one host's configuration files, by filling addresses and passwords into templates.
 
 `python3 -m deploy.hosts.filling FOLDER` takes the values from the environment.
 """

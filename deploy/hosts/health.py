@@ -1,6 +1,6 @@
 """Checks that all servers are healthy enough for the site to survive the loss of one host.
 
-It works only inside the network namespaces.
+It works only in the network namespaces in which `make hosts` simulates three hosts.
 """
 
 from __future__ import annotations

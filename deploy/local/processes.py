@@ -24,7 +24,9 @@ _LOG_TAIL_LENGTH = 4000
 
 
 class ProcessFailed(Exception):
-    """A process did not start or did not end. The message includes its log."""
+    """A process did not start, did not end, or exited with an error. The message includes its
+    log.
+    """
 
 
 class Process:

@@ -39,7 +39,7 @@ _MEGABYTES = {
     "pgbouncer": 10,
     "promtool": 100,
     "chromium": 540,
-    "whole-chromium": 650,
+    "whole-chromium": 650,  # the browser with its UI, as opposed to the headless shell
     "fonts": 20,
     "curl": 10,
     "openssl": 10,

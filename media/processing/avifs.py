@@ -11,7 +11,8 @@ _INDEX_MASK = 0x7F  # the highest bit marks an essential property
 
 
 def with_all_sizes(content: bytes) -> bytes:
-    """Gives each item without a size (`ispe`) the file's first size, replacing its `pixi`.
+    """Gives a width and height (`ispe`) to each image item that lacks them, by pointing its `pixi`
+    reference at the file's first `ispe`.
 
     `pixi` is the bit depth, which the decoder also finds in the stream. No box grows, so all
     offsets stay right.

@@ -25,14 +25,15 @@ log = logging.getLogger(__name__)
 MAX_ATTEMPTS = 3  # in case a page keeps crashing its worker
 LEASE_DURATION = timedelta(minutes=2)
 MAX_RUNNING = 200
-# A user gets only one of an origin's slots, so the others stay free for other users.
+# Limits the fetches that run at once per origin, per user, and per user and origin. The last limit
+# keeps one user from delaying other users' links to the same origin.
 MAX_RUNNING_PER_VALUE = {"origin": 4, "user_id": 10, "user_at_origin": 1}
 _USER_AT_ORIGIN = Concat(
     Cast("user_id", TextField()), Value(" "), "origin", output_field=TextField()
 )
 _BATCH_SIZE = 50
 _RUN_SECONDS = 5.0  # a busy fetcher returns after this time, so that its process can stop
-_WAIT_SECONDS = 0.05  # the wait for downloads, before it looks for new previews
+_WAIT_SECONDS = 0.05  # how long `run` waits for downloads before it looks for new previews
 
 
 class _Fetch(NamedTuple):

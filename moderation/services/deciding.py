@@ -180,9 +180,9 @@ def _notify_reporters(action: Action) -> None:
 def _authorize(moderator: Moderator, *kinds: str, user_id: int) -> str:
     """Checks that the moderator may take these actions. Returns the account's username."""
     account_status = enforcement.get_standings([user_id]).get(user_id)
-    of_staff = account_status is not None and account_status.is_staff
+    target_is_staff = account_status is not None and account_status.is_staff
     for kind in kinds:
-        permissions.decide.check(moderator, kind, user_id=user_id, of_staff=of_staff)
+        permissions.decide.check(moderator, kind, user_id=user_id, target_is_staff=target_is_staff)
     if account_status is None and kinds != (Kind.DISMISS,):
         raise Conflict("this account is deleted; dismiss its reports")
     return account_status.username if account_status else ""

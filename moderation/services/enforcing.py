@@ -69,6 +69,7 @@ def _expired_actions(now: datetime | Now) -> QuerySet[Action]:
 def enforce_due_actions() -> None:
     """Retries the due actions, lifts the expired actions, and measures the waiting times."""
     due_actions = Action.objects.exclude(due_at=None)
+    # The metric's label "effects" stands for the actions that are not enforced yet.
     _measure("effects", due_actions.aggregate(oldest=Min("due_at"))["oldest"])
     _measure("queue", Case.objects.aggregate(oldest=Min("waiting_since"))["oldest"])
     # The order is random, so that actions that keep failing do not starve the others.

@@ -54,7 +54,9 @@ def change_policy(caller: SignedIn, /, **verdicts: Verdict | None) -> Json:
 
     Rules that the body omits keep their values. The policy applies only to future notifications.
     """
-    return _serialize_policy(services.change_policy(user_id=caller.viewer_id, verdicts=verdicts))
+    return _serialize_policy(
+        services.change_policy(user_id=caller.viewer_id, actions_by_rule=verdicts)
+    )
 
 
 @operation(

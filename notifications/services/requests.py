@@ -24,16 +24,18 @@ BATCH_SIZE = 500
 # The maximum number of batches per call of `finish_requests`.
 _MAX_BATCHES = 20
 
+_DISMISS_THIS_AND_OLDER = "all"  # a stored value of `Request.answer`
 
-def change_policy(*, user_id: int, verdicts: Mapping[str, object]) -> Policy:
-    """Updates the user's policy. Rules that are not in `verdicts` keep their values."""
+
+def change_policy(*, user_id: int, actions_by_rule: Mapping[str, object]) -> Policy:
+    """Updates the user's policy. Rules that are not in `actions_by_rule` keep their values."""
     create_inboxes([user_id])
     with atomic("notifications"):
         if not Inbox.objects.lock([user_id]):
             raise no_such("account")
         policy = get_policy(user_id)
-        for rule, verdict in verdicts.items():
-            setattr(policy, rule, verdict)
+        for rule, action in actions_by_rule.items():
+            setattr(policy, rule, action)
         if any(getattr(policy, rule) != "show" for rule in RULES):
             policy.save()
         else:
@@ -52,7 +54,8 @@ def dismiss_requests(*, user_id: int, ids: Collection[int]) -> int:
 
 
 def dismiss_all_requests(*, user_id: int, up_to: int) -> None:
-    _decide(user_id, _find_undecided(user_id, up_to=up_to, limit=1), "all")
+    """Marks only the newest request. `_finish_batch` later dismisses the older requests too."""
+    _decide(user_id, _find_undecided(user_id, up_to=up_to, limit=1), _DISMISS_THIS_AND_OLDER)
 
 
 def forget_acceptances(pairs: Collection[Pair]) -> None:
@@ -88,10 +91,12 @@ def _finish_batch(user_id: int) -> None:
     with atomic("notifications"):
         changes = Changes([user_id])
         decided_requests = requests.select_decided().filter(user_id=user_id)
-        if newest := decided_requests.filter(answer="all").last():
+        if newest := decided_requests.filter(answer=_DISMISS_THIS_AND_OLDER).last():
             _dismiss_older(newest)
         decisions = dict(
-            decided_requests.exclude(answer="all").values_list("actor_id", "answer")[:BATCH_SIZE]
+            decided_requests.exclude(answer=_DISMISS_THIS_AND_OLDER).values_list(
+                "actor_id", "answer"
+            )[:BATCH_SIZE]
         )
         held_rows = Notification.objects.filter(
             user_id=user_id, actor_id__in=decisions, held_state__isnull=False

@@ -14,6 +14,7 @@ StartProduction = Callable[[dict[str, str]], str]
 
 @pytest.fixture(scope="module")
 def start_production() -> Iterator[StartProduction]:
+    """Yields a function that loads the production settings with the given environment."""
     command = make_command("-m", "tests.boundaries.production")
     with Popen(command, cwd=ROOT, stdin=PIPE, stdout=PIPE, text=True) as process:
 
@@ -26,7 +27,7 @@ def start_production() -> Iterator[StartProduction]:
 
 @pytest.fixture(scope="session")
 def served(tmp_path_factory: pytest.TempPathFactory, demo_data: Path) -> Iterator[Server]:
-    """The server of `make run`, once it has printed its example `curl` command."""
+    """Yields the server of `make run` with demo data, once it has printed its `curl` example."""
     server = start("serve", tmp_path_factory.mktemp("served"), copy_of=demo_data, **QUICK_BCRYPT)
     try:
         server.process.wait_until(lambda: server.process.find_in_log(r"(curl .+)\n"))

@@ -30,8 +30,8 @@ _MAX_SECONDS = 150.0
 class Times(NamedTuple):
     """The seconds from the loss of the host until each step succeeded, or None if it failed."""
 
-    feeds: float | None  # until a new tweet was in a follower's feed
-    search: float | None  # until a search found that tweet
+    feeds: float | None  # seconds until a new tweet was in a follower's feed
+    search: float | None  # seconds until a search found that tweet
 
 
 class Probes:

@@ -159,7 +159,7 @@ def one_server() -> Iterator[OneServer]:
     with ExitStack() as stack:
         folder = Path(tempfile.mkdtemp(prefix="microblog-one-server-", dir="/var/tmp"))
         stack.callback(shutil.rmtree, folder, ignore_errors=True)
-        folder.chmod(0o755)  # for PostgreSQL's user
+        folder.chmod(0o755)  # lets PostgreSQL's user enter the folder
         server_ports = Ports(postgres=ports.find_free(), redis=ports.find_free())
         [postgres] = [
             s

@@ -19,7 +19,7 @@ def run_postgres(*settings: str) -> Iterator[int]:
     """Runs the server, and yields its port. A setting has the form `name=value`."""
     need("postgres")
     folder = Path(tempfile.mkdtemp(prefix="microblog-postgres-", dir="/var/tmp"))
-    folder.chmod(0o755)  # for PostgreSQL's user
+    folder.chmod(0o755)  # lets PostgreSQL's user enter the folder
     server_ports = Ports(postgres=ports.find_free())
     [server] = [
         candidate

@@ -58,7 +58,7 @@ def serving() -> Iterator[Servers]:
     with ExitStack() as stack:
         folder = Path(tempfile.mkdtemp(prefix="microblog-tls-", dir="/var/tmp"))
         stack.callback(shutil.rmtree, folder, ignore_errors=True)
-        folder.chmod(0o755)  # for PostgreSQL's user
+        folder.chmod(0o755)  # lets PostgreSQL's user enter the folder
         (folder / "log").mkdir()
         authority = Authority(folder)
         certificate, key = authority.issue("server", is_for_localhost=False)

@@ -52,6 +52,7 @@ class ChatSerializer(serializers.Serializer[Any]):
     )
 
 
+# The response with a chat alone, without its messages.
 class OneChatAnswer(serializers.Serializer[Any]):
     conversation = ChatSerializer()
 
@@ -62,6 +63,7 @@ class ChatsAnswer(serializers.Serializer[Any]):
     next = serializers.CharField(allow_null=True, help_text="the cursor of the next page")
 
 
+# The response with a chat and a page of its messages.
 class ChatAnswer(TweetsAnswer):
     conversation = ChatSerializer()
 

@@ -10,7 +10,8 @@ from .environment import env
 DEFAULT_FROM_EMAIL: str = env.str("EMAIL_FROM", "microblog@localhost")
 EMAIL_URL: str | None = env.str("EMAIL_URL", "") or None
 EMAIL_TIMEOUT = 10  # seconds
-EMAIL_CONFIRMATION_SECONDS = 600  # for the response to a mail's text: RFC 5321, 4.5.3.2.6
+# How long to wait for the response to a mail's text: RFC 5321, 4.5.3.2.6
+EMAIL_CONFIRMATION_SECONDS = 600
 if EMAIL_URL:
     _parts = check_url("EMAIL_URL", EMAIL_URL, SMTP_PORTS)
     EMAIL_BACKEND = "common.smtp.EmailBackend"

@@ -8,6 +8,7 @@ from .environment import SERVICE_HOSTS, env, read_seconds
 GRPC_SERVICERS = {
     "user_service.User": "accounts.servicer.UserServicer",
     "tweet_service.Tweet": "tweets.servicer.TweetServicer",
+    # `people_api` is a frozen proto that exposes operations of five services.
     "people_api.Accounts": "operations.people_api.AccountsServicer",
     "people_api.Tweets": "operations.people_api.TweetsServicer",
     "people_api.Feed": "operations.people_api.FeedServicer",
@@ -69,6 +70,7 @@ for _service, _target in GRPC_TARGETS.items():
     if _target:
         check_grpc_target(GRPC_VARIABLES[_service], _target)
 GRPC_CHANNELS = {_service: _channel(_target) for _service, _target in GRPC_TARGETS.items()}
+# `SERVICE_HOSTS` maps a hosted service to the service in whose processes it runs.
 GRPC_CHANNELS |= {
     _hosted_service: GRPC_CHANNELS[_host] for _hosted_service, _host in SERVICE_HOSTS.items()
 }

@@ -9,7 +9,7 @@ from django.conf import settings
 from messaging.worker import Worker
 from upkeep.program import PROGRAM
 
-TIMEOUT_SECONDS = 3.0  # for a server's response
+TIMEOUT_SECONDS = 3.0  # how long a check waits for a server's response
 
 
 @dataclass(frozen=True)

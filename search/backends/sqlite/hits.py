@@ -28,7 +28,7 @@ _HAS_SEQUENCE_SQL = "instr(' ' || words.content || ' ', ?)"
 
 
 class Source(NamedTuple):
-    """The file of an index, and the query for it."""
+    """A connection to one SQLite search index, and the query to run on it."""
 
     connection: sqlite3.Connection
     query: Query

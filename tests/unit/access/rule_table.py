@@ -72,9 +72,9 @@ accounts.add_one_more_member num_members=3 limit=3                    invalid
 
 accounts.grant_privileges    by_superuser=yes                         allowed
 accounts.grant_privileges    by_superuser=no                          forbidden
-accounts.manage              by_superuser=yes of_staff=yes            allowed
-accounts.manage              by_superuser=no of_staff=no              allowed
-accounts.manage              by_superuser=no of_staff=yes             forbidden
+accounts.manage              by_superuser=yes target_is_staff=yes     allowed
+accounts.manage              by_superuser=no target_is_staff=no       allowed
+accounts.manage              by_superuser=no target_is_staff=yes      forbidden
 
 tweets.delete_tweet          user_id=1 author_id=1                    allowed
 tweets.delete_tweet          user_id=2 author_id=1                    forbidden
@@ -115,12 +115,12 @@ moderation.know_reporters    moderator=junior user_id=2               allowed
 moderation.know_reporters    moderator=root user_id=1                 forbidden
 moderation.open_messages     moderator=root                           allowed
 moderation.open_messages     moderator=junior                         forbidden
-moderation.decide            moderator=junior kind=warn user_id=2 of_staff=no allowed
-moderation.decide            moderator=junior kind=warn user_id=2 of_staff=yes forbidden
-moderation.decide            moderator=junior kind=suspend user_id=2 of_staff=no forbidden
-moderation.decide            moderator=junior kind=remove user_id=2 of_staff=no forbidden
-moderation.decide            moderator=root kind=suspend user_id=2 of_staff=yes allowed
-moderation.decide            moderator=root kind=suspend user_id=1 of_staff=yes forbidden
+moderation.decide            moderator=junior kind=warn user_id=2 target_is_staff=no allowed
+moderation.decide            moderator=junior kind=warn user_id=2 target_is_staff=yes forbidden
+moderation.decide            moderator=junior kind=suspend user_id=2 target_is_staff=no forbidden
+moderation.decide            moderator=junior kind=remove user_id=2 target_is_staff=no forbidden
+moderation.decide            moderator=root kind=suspend user_id=2 target_is_staff=yes allowed
+moderation.decide            moderator=root kind=suspend user_id=1 target_is_staff=yes forbidden
 media.use_upload             user_id=1 owner_id=1 state=ready         allowed
 media.use_upload             user_id=2 owner_id=1 state=ready         not_found
 media.use_upload             user_id=1 owner_id=1 state=removed       not_found

@@ -1,4 +1,6 @@
-"""An owner with an object of each kind, and a valid request for each route of the gateway."""
+"""Creates a user who owns a status, a list, a filter and so on, and builds a valid request for each
+Mastodon API route.
+"""
 
 import re
 from collections.abc import Callable
@@ -19,7 +21,7 @@ from tests.support.push import ENDPOINT, Device
 from tests.support.third_party import REDIRECT_URI, AppClient, app_of, check, register_app
 from tests.unit.mastodon_api.conftest import image_file, upload
 
-# The keys are the rows of the permission table, such as `GET /api/v1/lists/<id>`.
+# Each key is a method and a route, such as `GET /api/v1/lists/<id>`.
 ENDPOINTS: dict[str, Endpoint] = {
     f"{method} {re.sub(r'<[a-z]+:', '<', path)}": endpoint
     for path, methods in DECLARED.items()
@@ -41,7 +43,7 @@ class Scenario:
         app_of(friend).post("statuses", status="@owner Hi", visibility="direct")
         app_of(friend).post(f"statuses/{status_id}/favourite")
         refresh([Key(self.owner.id, "like", tweet_id_of(int(status_id)), friend.id)])
-        group = app.post("/api/v2/filters", **self._filter("rain"))
+        v2_filter = app.post("/api/v2/filters", **self._filter("rain"))
         # Each key is the path segment that precedes `<id>` or `<key>`.
         self.ids: dict[str, str] = {
             **dict.fromkeys(("accounts", "suggestions"), str(friend.id)),
@@ -54,8 +56,8 @@ class Scenario:
             "conversations": app.get("conversations")[0]["id"],
             "media": upload(app)["id"],
             **dict.fromkeys(("lists", "list"), app.post("lists", title="Friends")["id"]),
-            "v2/filters": group["id"],
-            **dict.fromkeys(("v1/filters", "keywords"), group["keywords"][0]["id"]),
+            "v2/filters": v2_filter["id"],
+            **dict.fromkeys(("v1/filters", "keywords"), v2_filter["keywords"][0]["id"]),
             "featured_tags": app.post("featured_tags", name="snow")["id"],
             "v1/notifications": app.get("notifications")[0]["id"],
             "notifications/requests": str(add_request(self.owner.id, tweet_id_of(int(status_id)))),
@@ -63,27 +65,27 @@ class Scenario:
         }
         self.registration = register_app()
 
-    def ask(self, app: AppClient, row: str, **changes: Any) -> Any:
-        method, route = row.split()
-        if row.endswith("/media") and method == "POST" and not changes:
+    def send_request(self, app: AppClient, method_and_route: str, **changes: Any) -> Any:
+        method, route = method_and_route.split()
+        if method_and_route.endswith("/media") and method == "POST" and not changes:
             return check(app.client.post(route, {"file": image_file()}))
-        return app.ask(method, self.fill(route), **self.params_of(row) | changes)
+        return app.ask(method, self.build_path(route), **self.params_of(method_and_route) | changes)
 
-    def fill(self, route: str, spoil: Callable[[str], str] = str) -> str:
+    def build_path(self, route: str, transform_id: Callable[[str], str] = str) -> str:
         def find_id(match: re.Match[str]) -> str:
             before = route[: match.start() - 1]
-            return spoil(
+            return transform_id(
                 next((id for word, id in self.ids.items() if before.endswith(f"/{word}")), "snow")
             )
 
         return re.sub(r"<\w+>", find_id, route).replace("/quotes/snow", "/quotes/1")
 
-    def params_of(self, row: str) -> dict[str, Any]:
-        return self._params.get(re.sub(r"/api/v1/|/api/|/<\w+>", "", row), {})
+    def params_of(self, method_and_route: str) -> dict[str, Any]:
+        return self._params.get(re.sub(r"/api/v1/|/api/|/<\w+>", "", method_and_route), {})
 
     @cached_property
     def _params(self) -> dict[str, dict[str, Any]]:
-        """The parameters, keyed by a row's text without its API prefix and placeholders."""
+        """The parameters, keyed by method and route, without the API prefix and placeholders."""
         friend_id, client = self.ids["accounts"], ("client_id", "client_secret")
         return {
             "POST apps": {"client_name": "Chirper", "redirect_uris": REDIRECT_URI},

@@ -30,7 +30,7 @@ def find_server_errors(scenario: Scenario, row: str, tries: list[dict[str, Any]]
     failed = []
     for changes in tries:
         with rolled_back():
-            if scenario.ask(scenario.app, row, **changes).status_code >= 500:
+            if scenario.send_request(scenario.app, row, **changes).status_code >= 500:
                 failed.append((row, changes))
     return failed
 
@@ -41,7 +41,7 @@ def test_odd_values_in_paths(db: None) -> None:
     for row in (row for row in ENDPOINTS if "<" in row):
         method, route = row.split()
         for value in ODD_IN_PATH[: 2 if "<id>" in row else None]:
-            path = scenario.fill(route, lambda _, value=value: value)
+            path = scenario.build_path(route, lambda _, value=value: value)
             response = scenario.app.ask(method, path, **scenario.params_of(row))
             statuses[method, path] = response.status_code
 

@@ -57,7 +57,7 @@ def test_each_role_gets_the_status_of_the_table(scenario: Scenario) -> None:
 
     def ask(app: AppClient, row: str) -> int:
         with rolled_back():
-            return scenario.ask(app, row).status_code
+            return scenario.send_request(app, row).status_code
 
     found = {
         row: {role: ask(app, row) for role, app in apps[scope].items()}
@@ -74,7 +74,7 @@ def test_all_other_scopes_together_are_too_few(scenario: Scenario) -> None:
         return app_of(scenario.owner, " ".join(others))
 
     found = {
-        row: scenario.ask(app_without(scope), row).status_code
+        row: scenario.send_request(app_without(scope), row).status_code
         for row, scope in SCOPES.items()
         if scope not in ("-", "any")
     }
@@ -89,7 +89,7 @@ def test_a_revoked_token_is_refused(
         services.revoke_app_token(scenario.app.token)
     revocations.reset()
 
-    found = {row: scenario.ask(scenario.app, row).status_code for row in SCOPES}
+    found = {row: scenario.send_request(scenario.app, row).status_code for row in SCOPES}
 
     assert found == {row: 200 if scope == "-" else 401 for row, scope in SCOPES.items()}
 

@@ -29,4 +29,5 @@ def mona(db: None) -> User:
 
 @pytest.fixture
 def desk(mona: User, alice: User) -> Desk:
+    """Returns the moderator Mona's client for the admin page of Alice's case."""
     return Desk(mona, alice.id)

@@ -1,3 +1,5 @@
+"""Prunes the tweets service's idempotency keys. It deletes no tweets."""
+
 from typing import Any
 
 from django.core.management.base import BaseCommand

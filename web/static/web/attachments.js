@@ -54,7 +54,7 @@ function addFiles(form, files) {
     const { key } = upload;
     uploads.set(key, upload);
     const isStill = file.type.startsWith("image/") && file.type !== "image/gif";
-    const problem = findSizeProblem(file, isStill ? limits.imageBytes : limits.videoBytes);
+    const problem = findSizeProblem(file, isStill ? limits.maxImageBytes : limits.maxVideoBytes);
     if (problem) upload.fail(problem);
     else upload.send({ file });
     upload.name = file.name;

@@ -58,7 +58,7 @@ async function previewFile(field) {
   const [file] = fileInput.files;
   fileInput.removeAttribute("name"); // the form submits the upload's id instead of the file
   delete field.dataset.crop;
-  const problem = file && findSizeProblem(file, field.dataset.imageBytes);
+  const problem = file && findSizeProblem(file, field.dataset.maxImageBytes);
   const bitmap = file && !problem && (await decode(file, DECODED_WIDTH));
   if (file !== fileInput.files[0]) return;
   field.querySelector(".crop").hidden = !bitmap;

@@ -1,5 +1,6 @@
 // This browser's push subscription. Pages load the module only where push is on, or in an installed app.
-const SETTINGS_KEY = "push"; // in localStorage: the visitor, the site's key and the choices
+// Stores who subscribed, the site's public VAPID key, and the notifications that they chose.
+const SETTINGS_KEY = "push"; // in localStorage
 const RENEWED_AT_KEY = "pushRenewedAt"; // in sessionStorage
 const DAY_MS = 24 * 3600 * 1000;
 
