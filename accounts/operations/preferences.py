@@ -17,12 +17,12 @@ from operations.declaring import OptionalAuth, SignedIn, operation
 
 @operation("GET", internal=True, scope="read")
 def get_preferences(caller: SignedIn) -> Json:
-    return _serialize_preferences(*selectors.get_own_settings(caller.viewer_id))
+    return _serialize_preferences(*selectors.get_profile_and_preferences(caller.viewer_id))
 
 
 @operation("GET", internal=True, scope="read", returns=responses.AccountResponse)
 def get_account_with_preferences(caller: SignedIn) -> Json:
-    user, preferences = selectors.get_own_settings(caller.viewer_id)
+    user, preferences = selectors.get_profile_and_preferences(caller.viewer_id)
     return {
         "user": serialize_user(user),
         "preferences": _serialize_preferences(user, preferences),

@@ -52,15 +52,15 @@ from accounts.selectors.suggestions import Suggestion, suggest
 from accounts.selectors.totals import count_totals
 from accounts.selectors.users import (
     as_public_user,
-    find_deleted,
-    find_hidden,
+    find_deleted_user_ids,
+    find_hidden_users,
     find_user,
     find_user_named,
     find_username_owners,
     get_account,
     get_accounts,
     get_accounts_named,
-    get_own_settings,
+    get_profile_and_preferences,
     get_user,
     get_users,
     get_users_named,

@@ -14,7 +14,13 @@ from django.utils import timezone
 from accounts import permissions
 from accounts.models import Block, FollowRequest, Mute, Note
 from accounts.selectors.relations import get_relations
-from accounts.selectors.users import find_hidden, find_suspended, get_accounts, get_user, get_users
+from accounts.selectors.users import (
+    find_hidden_users,
+    find_suspended_account,
+    get_accounts,
+    get_user,
+    get_users,
+)
 from common.database.index_order import newest_of
 from common.database.queries import fetch
 from common.errors import NotFound
@@ -116,14 +122,14 @@ def count_requests(user_id: int) -> int:
     requests = newest_of(FollowRequest.objects.all(), "target_id", user_id)
     ids = list(requests.values_list("user_id", flat=True)[:MAX_COUNTED_REQUESTS])
     # This is a second query because a join would make PostgreSQL scan the whole table of users.
-    return len(ids) - len(find_hidden(ids).user_ids)
+    return len(ids) - len(find_hidden_users(ids).user_ids)
 
 
 def _get_named(name: str, with_suspended: bool) -> Person:
     try:
         return Person(user=get_user(name), relation=None)
     except NotFound:
-        if with_suspended and (row := find_suspended(name)):
+        if with_suspended and (row := find_suspended_account(name)):
             return Person(
                 user=_empty_profile(row.id, row.username), relation=None, is_suspended=True
             )

@@ -6,7 +6,7 @@ from accounts.models import Grant, SpentRefresh, User
 from grpc_services.clients.sessions import Session
 
 
-def find_ended(sessions: Collection[Session]) -> list[Session]:
+def find_ended_sessions(sessions: Collection[Session]) -> list[Session]:
     """Returns the sessions that have ended, including those of suspended and deleted users."""
     users = User.objects.active().filter(id__in={session.user_id for session in sessions})
     epochs = dict(users.values_list("id", "session_epoch"))

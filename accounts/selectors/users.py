@@ -66,7 +66,7 @@ def get_account(user_id: int) -> models.User:
     return row
 
 
-def get_own_settings(user_id: int) -> tuple[User, dict[str, Any]]:
+def get_profile_and_preferences(user_id: int) -> tuple[User, dict[str, Any]]:
     """Reads the viewer's profile and preferences in one query. Raises as `get_account` does."""
     rows = fetch("accounts", _WITH_PREFERENCES_SQL, id=user_id)
     if not rows:
@@ -139,7 +139,7 @@ def _read_named(names: Collection[str]) -> tuple[list[User], set[str]]:
     return active, {user.username.lower() for suspended_at, user in users if suspended_at}
 
 
-def find_deleted(user_ids: Collection[int]) -> set[int]:
+def find_deleted_user_ids(user_ids: Collection[int]) -> set[int]:
     """Returns the ids without an account, in one query. A suspended account is not deleted."""
     rows = execute_frequent(
         "accounts", _HIDDEN_SQL.format(is_visible="true"), [(id,) for id in user_ids]
@@ -157,14 +157,14 @@ def get_accounts_named(usernames: Collection[str]) -> list[models.User]:
     return list(models.User.objects.named_any(_valid_names(usernames)))
 
 
-def find_suspended(name: str) -> models.User | None:
+def find_suspended_account(name: str) -> models.User | None:
     """Finds a suspended account by id or by username."""
     user_id = find_named_id(name)
     rows = get_accounts_named([name]) if user_id is None else get_accounts([user_id])
     return next((row for row in rows if not row.is_active), None)
 
 
-def find_hidden(user_ids: Collection[int], *, with_limited: bool = False) -> HiddenUsers:
+def find_hidden_users(user_ids: Collection[int], *, with_limited: bool = False) -> HiddenUsers:
     """Returns the ids of suspended or deleted users. `with_limited` adds limited users.
 
     The result's timestamp is read before the users are. A result that misses a change therefore has

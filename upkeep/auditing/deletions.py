@@ -87,7 +87,7 @@ def _being_removed() -> set[int]:
 
 
 def _findings(user_ids: Collection[int]) -> list[Finding]:
-    deleted_ids = accounts.selectors.find_deleted(user_ids)
+    deleted_ids = accounts.selectors.find_deleted_user_ids(user_ids)
     if not deleted_ids:
         return []
     remaining_kinds = {

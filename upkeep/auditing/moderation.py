@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterator, Sequence
 
 from accounts.models import Restriction, User
-from accounts.selectors import find_deleted
+from accounts.selectors import find_deleted_user_ids
 from media.models import LinkBan, Media, State
 from moderation.models import TWEET_KINDS, Action, Case, Kind, Report
 from moderation.services.enforcing import enforce
@@ -94,7 +94,7 @@ def _compare(actions: Collection[Action]) -> list[Finding]:
 
 
 def _find_deleted_users(user_ids: Collection[int]) -> list[Finding]:
-    deleted_ids = find_deleted(user_ids)
+    deleted_ids = find_deleted_user_ids(user_ids)
     case_ids = Case.objects.filter(id__in=deleted_ids, is_deleted=False).values_list(
         "id", flat=True
     )

@@ -12,7 +12,7 @@ from accounts import services
 from accounts.models import Follow as FollowRow
 from accounts.models import TagFollow
 from accounts.models import User as UserRow
-from accounts.selectors import find_hidden
+from accounts.selectors import find_hidden_users
 from common.database.transactions import alias, now_us
 from grpc_services.clients import accounts, tag_follows
 from grpc_services.clients.accounts import ProfileField, User
@@ -128,7 +128,7 @@ def test_find_hidden_takes_its_time_before_it_reads_the_users(alice: UserRow) ->
 
     before = now_us("accounts")
     with connections[alias("accounts")].execute_wrapper(note_time):
-        hidden = find_hidden([alice.id])
+        hidden = find_hidden_users([alice.id])
     assert len(read_at) == 1
     assert before <= hidden.as_of_us <= read_at[0]
 
