@@ -10,7 +10,7 @@ from messaging.events import Event, TweetCreated
 from messaging.worker import Delivery, Worker
 
 
-def created(id: int, user_id: int, content: str = "The first snow.") -> TweetCreated:
+def make_created_event(id: int, user_id: int, content: str = "The first snow.") -> TweetCreated:
     return TweetCreated(
         id=id, user_id=user_id, content=content, parent_id=None, created_at=created_at(id)
     )

@@ -6,7 +6,7 @@ import time
 from collections.abc import Callable, Iterable, Sequence
 from typing import Any, NamedTuple
 
-from benchmarks.everyday.community import HASHTAG, Community, Member, PostedTweet, write_text
+from benchmarks.everyday.community import HASHTAG, Community, Member, PostedTweet, make_tweet_text
 from benchmarks.http_load import Connection, request
 from benchmarks.samples import CheckFailed
 from common.ids import STATUS_ID_OFFSET
@@ -94,7 +94,7 @@ def like(site: Community, member: Member) -> Exchange:
 
 
 def post(site: Community, member: Member) -> Exchange:
-    text = write_text(member.number)
+    text = make_tweet_text(member.number)
     body = json.dumps({"status": text}).encode()
     raw_request = request("POST", "/api/v1/statuses", headers=member.app, body=body)
     return Exchange(
@@ -149,7 +149,7 @@ def api_like(site: Community, member: Member) -> Exchange:
 
 
 def api_post(site: Community, member: Member) -> Exchange:
-    text = write_text(member.number)
+    text = make_tweet_text(member.number)
     body = json.dumps({"content": text}).encode()
     raw_request = request("POST", "/tweet", headers=member.api, body=body)
     return Exchange(raw_request, lambda body: json.loads(body)["tweet"]["content"], text)

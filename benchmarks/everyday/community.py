@@ -119,7 +119,7 @@ class Community:
             )
 
     def _write(self, author: Member, parent_id: int | None = None) -> int:
-        text = write_text(len(self.tweets))
+        text = make_tweet_text(len(self.tweets))
         path = f"/tweet/{parent_id}/reply" if parent_id else "/tweet"
         id = int(self._post(path, author.api, content=text)["tweet"]["id"])
         self.tweets.append(PostedTweet(id, author.number, text, parent_id))
@@ -129,6 +129,6 @@ class Community:
         return self._client.post(path, headers=headers, json=body or None).raise_for_status().json()
 
 
-def write_text(number: int) -> str:
+def make_tweet_text(number: int) -> str:
     """Returns the text of the nth tweet. Every fifth text has the hashtag."""
     return f"{_TEXT} (trip {number})" + (f" #{HASHTAG}" if number % 5 == 0 else "")

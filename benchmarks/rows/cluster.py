@@ -62,7 +62,9 @@ def _using_cluster(servers: RedisClusterServers) -> Any:
 def _measure(author_id: int, names: Sequence[str], servers: dict[str, int]) -> Sample:
     entries = new_ids(TWEETS_PER_ROUND)
     before = sum(read_trees(servers).values())
-    events.handle(WORKER, [[events.delivery(id, events.created(id, author_id)) for id in entries]])
+    events.handle(
+        WORKER, [[events.delivery(id, events.make_created_event(id, author_id)) for id in entries]]
+    )
     seconds = sum(read_trees(servers).values()) - before
     heads = run_all([("LINDEX", name, 0) for name in names])
     if set(heads) != {str(entries[-1]).encode()}:

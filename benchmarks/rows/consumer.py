@@ -3,7 +3,7 @@ from collections.abc import Callable, Sequence
 from functools import partial
 
 from benchmarks import amqp
-from benchmarks.events import created, message
+from benchmarks.events import make_created_event, message
 from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.samples import CheckFailed, Sample
 from benchmarks.server_pids import RABBITMQ
@@ -23,7 +23,7 @@ def prepare(testbed: Testbed) -> Comparison:
 
     def measure(consume: Callable[[], set[int] | set[str]]) -> Sample:
         ids = set(new_ids(MESSAGES_PER_ROUND))
-        amqp.publish("", QUEUE, [message(created(id, id)) for id in ids])
+        amqp.publish("", QUEUE, [message(make_created_event(id, id)) for id in ids])
         watch = testbed.start_stopwatch(RABBITMQ, include_self=True)
         seen_ids = consume()
         sample = watch.stop(MESSAGES_PER_ROUND)

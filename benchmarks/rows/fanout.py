@@ -80,7 +80,9 @@ def _compare_worker(
 
     def ours() -> Sample:
         tweets = write_tweets([*followers] * tweets_each)
-        messages = [events.message(events.created(tweet.id, tweet.user_id)) for tweet in tweets]
+        messages = [
+            events.message(events.make_created_event(tweet.id, tweet.user_id)) for tweet in tweets
+        ]
         with worker.paused():
             amqp.publish(EXCHANGE, "tweet.created", messages)
             watch = testbed.start_stopwatch(POSTGRES, REDIS, RABBITMQ)

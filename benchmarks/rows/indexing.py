@@ -22,7 +22,8 @@ def prepare(testbed: Testbed) -> Comparison:
     users = {user.id for user in testbed.social_graph.users}
     tweets = Tweet.objects.tweets().filter(user_id__in=users).order_by("id")
     deliveries = [
-        events.delivery(row.id, events.created(row.id, row.user_id, row.content)) for row in tweets
+        events.delivery(row.id, events.make_created_event(row.id, row.user_id, row.content))
+        for row in tweets
     ]
     batches = list(batched(deliveries, BATCH_SIZE))
     testbed.defer(index().clear)

@@ -86,7 +86,7 @@ def fill_index(testbed: Testbed) -> None:
     for rows in batched(Tweet.objects.tweets().order_by("id"), BATCH_SIZE):
         for pause in waits():  # a cold Elasticsearch may not respond in time
             try:
-                add([events.created(row.id, row.user_id, row.content) for row in rows])
+                add([events.make_created_event(row.id, row.user_id, row.content) for row in rows])
                 break
             except Unavailable:
                 time.sleep(pause)
