@@ -129,7 +129,7 @@ def _receive_upload(view: Callable[..., HttpResponse]) -> Callable[..., HttpResp
         if multipart.IS_UPLOAD not in request.META:
             return view(request, *args, **kwargs)
         try:
-            with multipart.receiving(request, request.user.pk):
+            with multipart.receive_multipart(request, request.user.pk):
                 return view(request, *args, **kwargs)
         except ServiceError as error:
             text = f"Nothing was saved: {error.message}. Go back to find your text."

@@ -104,7 +104,7 @@ def possible_tweet_ids(id: int) -> tuple[int, ...]:
     return (id, id - STATUS_ID_OFFSET) if id > STATUS_ID_OFFSET else (id,)
 
 
-def find_named_id(name: str) -> int | None:
+def parse_id_unless_username(name: str) -> int | None:
     """Parses a URL segment that is an id or a username. Returns None for a username.
 
     An all-digit username has at most `MAX_USERNAME_DIGITS` digits; ids have more.

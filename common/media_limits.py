@@ -40,7 +40,7 @@ DECODER_IMAGE_SECONDS = 20
 DECODER_VIDEO_SECONDS = 1200
 
 # Uploads that one process receives at once, and how many of them may be one person's.
-MAX_ARRIVING = 12
+MAX_ARRIVING_UPLOADS = 12
 MAX_ARRIVING_PER_PERSON = MAX_PER_TWEET
 MAX_ARRIVING_ARCHIVES = 4  # uploads larger than any video; at most one per person
 # After the grace period, an upload must maintain this average speed.

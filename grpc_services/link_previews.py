@@ -15,7 +15,7 @@ import orjson
 from django.conf import settings
 
 from common.ids import parse_id
-from common.text.links import find_urls
+from common.text.links import find_links_and_private_urls
 
 MAX_LINKS = 3  # how many links of a text are tried
 _MAX_URL_LENGTH = 2000
@@ -89,7 +89,9 @@ def key_of(url: str) -> str:
 
 def list_links(text: str) -> tuple[str, ...]:
     """Returns the text's first `MAX_LINKS` distinct links to other sites, each with a scheme."""
-    urls = dict.fromkeys(_with_scheme(text[start:end]) for start, end in find_urls(text))
+    urls = dict.fromkeys(
+        _with_scheme(text[start:end]) for start, end in find_links_and_private_urls(text)
+    )
     return tuple(url for url in urls if len(url) <= _MAX_URL_LENGTH and _is_external(url))[
         :MAX_LINKS
     ]

@@ -9,7 +9,7 @@ from django.utils import timezone
 from common.batches import batched
 from common.ids import parse_id
 from common.redis.client import redis_client
-from common.redis.commands import run_all, value
+from common.redis.commands import reply_or_none, run_all
 from common.redis.lanes import Command
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.accounts import Relation
@@ -142,10 +142,10 @@ def _without_ended_mute(relation: Relation) -> Relation:
 
 
 def _fetch_hash(name: str) -> list[tuple[int, bytes]]:
-    reply: Any = value(run_all([("HGETALL", name)])[0]) or []
+    reply: Any = reply_or_none(run_all([("HGETALL", name)])[0]) or []
     pairs = zip(reply[::2], reply[1::2], strict=True)
     return [(int(id), cached) for id, cached in pairs if parse_id(id)]
 
 
 def _fetch(names: Iterable[str]) -> list[bytes | None]:
-    return [value(reply) for reply in run_all([("GET", name) for name in names])]
+    return [reply_or_none(reply) for reply in run_all([("GET", name) for name in names])]

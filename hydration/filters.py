@@ -13,7 +13,7 @@ import orjson
 
 from common.errors import OUTAGES, Unavailable
 from common.observability.metrics import FRAGMENTS_MISSED
-from common.redis.commands import run_all, value
+from common.redis.commands import reply_or_none, run_all
 from common.text.phrases import contains, normalise
 from grpc_services.clients.filters import Context, get_filters
 from hydration.assembly import HydratedTweet
@@ -109,7 +109,7 @@ def _load_words(viewer_id: int) -> Sequence[MutedWord]:
         log.warning("the cache is down: %s", error)
         lease = None
     else:
-        if (cached := decode_words(value(reply))) is not None:
+        if (cached := decode_words(reply_or_none(reply))) is not None:
             return cached
         lease = take_lease([key])
 

@@ -11,7 +11,7 @@ from typing import Any
 
 from django.conf import settings
 
-from common.redis.commands import run_all, value
+from common.redis.commands import reply_or_none, run_all
 from common.redis.lanes import Command
 from common.redis.scripts import Script, read_script
 from hydration.codec import (
@@ -66,7 +66,7 @@ def fetch_people(
         commands: list[Command] = [("GET", name) for name in names]
         if viewer_id is not None and related_ids:
             commands.append(("HMGET", relations_key(viewer_id), *related_ids))
-        values = list(map(value, run_all(commands, is_partial=True)))
+        values = list(map(reply_or_none, run_all(commands, is_partial=True)))
         codes = values.pop() if len(values) > len(names) else None
     return values, codes or [None] * len(related_ids)
 
@@ -117,7 +117,7 @@ class _ClusterFetcher:
                     hash_reads.append((target, ids))
         if not commands:
             return False
-        values = list(map(value, run_all(commands, is_partial=True)))
+        values = list(map(reply_or_none, run_all(commands, is_partial=True)))
         self._values |= zip(missing_keys, values[: len(missing_keys)], strict=True)
         for (target, ids), reply in zip(hash_reads, values[len(missing_keys) :], strict=True):
             target |= zip(ids, reply or [None] * len(ids), strict=True)

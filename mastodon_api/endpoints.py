@@ -190,7 +190,7 @@ def _call(endpoint: Endpoint, request: HttpRequest, path_arguments: dict[str, st
     # The sender must be known before a large body is read. The request is authenticated again
     # afterwards, because the access token may expire during the upload.
     session = _authenticate(endpoint, request, read_query(request)).session
-    with multipart.receiving(request, session.user_id if session else None):
+    with multipart.receive_multipart(request, session.user_id if session else None):
         return _run(
             endpoint, _authenticate(endpoint, request, read_params(request)), path_arguments
         )

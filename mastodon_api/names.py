@@ -7,7 +7,7 @@ import re
 
 from common.errors import no_such
 from common.handles import is_own_host
-from common.ids import find_named_id
+from common.ids import parse_id_unless_username
 from grpc_services.constants import USERNAME_PATTERN
 
 
@@ -17,7 +17,9 @@ def find_username(handle: str, site: str) -> str | None:
     is_ours = not host or is_own_host(host, site)
     return (
         name
-        if is_ours and re.fullmatch(USERNAME_PATTERN, name) and find_named_id(name) is None
+        if is_ours
+        and re.fullmatch(USERNAME_PATTERN, name)
+        and parse_id_unless_username(name) is None
         else None
     )
 
@@ -28,6 +30,6 @@ def is_own_url(url: str, site: str) -> bool:
 
 def require_account_id(id: str) -> str:
     """Returns the id. Raises `NotFound` for a short number, which would be read as a username."""
-    if find_named_id(id) is None:
+    if parse_id_unless_username(id) is None:
         raise no_such("user")
     return id

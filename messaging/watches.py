@@ -21,7 +21,7 @@ from django.db import close_old_connections, connections
 from django.db.models import DateTimeField, Expression, QuerySet
 from django.utils import timezone
 
-from common.database.queries import FrequentStatement
+from common.database.queries import PreparedStatement
 
 TICK_SECONDS = 2.0
 FAST_TICK_SECONDS = 0.5
@@ -136,7 +136,7 @@ def _join(watches: Iterable[Watch]) -> str:
 
 
 @lru_cache(32)
-def _build_frequent(watches: tuple[Watch, ...], using: str) -> FrequentStatement:
+def _build_frequent(watches: tuple[Watch, ...], using: str) -> PreparedStatement:
     """Builds a statement whose only parameter is the time, so its plan can use partial indexes."""
     with connections[using].cursor() as cursor:
         literals = [
@@ -146,7 +146,7 @@ def _build_frequent(watches: tuple[Watch, ...], using: str) -> FrequentStatement
             for watch in watches
             for value in watch.values
         ]
-    return FrequentStatement(_join(watches).replace("%%", "%%%%") % tuple(literals))
+    return PreparedStatement(_join(watches).replace("%%", "%%%%") % tuple(literals))
 
 
 _groups: dict[tuple[str, float], _Group] = {}

@@ -11,7 +11,7 @@ from urllib.parse import urlsplit
 from django.db import connections, models
 from django.db.models import Q
 
-from common.database.single_rows import execute_frequent
+from common.database.single_rows import execute_prepared
 from grpc_services.constants import NotificationKind as Kind
 
 KINDS: tuple[Kind, ...] = get_args(Kind)
@@ -41,7 +41,7 @@ class InboxQuerySet(models.QuerySet["Inbox"]):
             f"SELECT {', '.join(columns)} FROM notifications_inbox "  # noqa: S608 no user input
             f"WHERE user_id IN ({{rows}}) ORDER BY user_id {lock}"
         )
-        rows = execute_frequent("notifications", statement, [(id,) for id in user_ids])
+        rows = execute_prepared("notifications", statement, [(id,) for id in user_ids])
         inboxes = (Inbox.from_db(using, columns, row) for row in rows)
         return {inbox.user_id: inbox for inbox in inboxes}
 

@@ -7,7 +7,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from common.database.index_order import newest_of
 from common.database.queries import fetch
-from common.database.single_rows import execute_frequent
+from common.database.single_rows import execute_prepared
 from common.database.transactions import execute_with_values
 from grpc_services.clients.accounts import Pair
 from grpc_services.clients.notifications import Unread
@@ -105,7 +105,7 @@ class Recipients(NamedTuple):
 
 
 def find_recipients(keys: Iterable[Key]) -> Recipients:
-    rows = execute_frequent("notifications", _FIND_RECIPIENTS_SQL, {(key.user_id,) for key in keys})
+    rows = execute_prepared("notifications", _FIND_RECIPIENTS_SQL, {(key.user_id,) for key in keys})
     return Recipients(
         without_inbox={id for id, has_inbox, _, _ in rows if not has_inbox},
         with_policy={id for id, _, has_policy, _ in rows if has_policy},
@@ -116,14 +116,14 @@ def find_recipients(keys: Iterable[Key]) -> Recipients:
 def find_groups(keys: Iterable[Key]) -> dict[GroupKey, int]:
     """Returns the ids of the keys' existing groups."""
     group_keys = {key.group for key in keys}
-    rows = execute_frequent("notifications", _FIND_GROUPS_SQL, group_keys)
+    rows = execute_prepared("notifications", _FIND_GROUPS_SQL, group_keys)
     return {(user_id, kind, subject_id): id for user_id, kind, subject_id, id in rows if id}
 
 
 def find_rows(keys: Collection[Key], groups: Mapping[GroupKey, int]) -> dict[Key, Row]:
     """Returns the notifications that exist, by key."""
     keys_by_pair = {(groups[key.group], key.actor_id): key for key in keys if key.group in groups}
-    rows = map(Row._make, execute_frequent("notifications", _FIND_ROWS_SQL, keys_by_pair))
+    rows = map(Row._make, execute_prepared("notifications", _FIND_ROWS_SQL, keys_by_pair))
     return {keys_by_pair[row.group_id, row.actor_id]: row for row in rows}
 
 

@@ -13,7 +13,7 @@ import orjson
 
 from common.handles import is_foreign
 from common.text.hashtags import find_hashtags
-from common.text.links import find_urls
+from common.text.links import find_links_and_private_urls
 from common.text.mentions import AtWord, find_at_words
 from common.text.tags import hashtags
 from grpc_services.clients import accounts
@@ -51,13 +51,14 @@ def entities_of(content: str, mentions: tuple[Mention, ...]) -> Entities:
             for start, end in find_hashtags(content)
         ),
         urls=tuple(
-            Url(url=content[start:end], start=start, end=end) for start, end in find_urls(content)
+            Url(url=content[start:end], start=start, end=end)
+            for start, end in find_links_and_private_urls(content)
         ),
     )
 
 
 def has_link(content: str) -> bool:
-    return bool(_LINK_HINT_PATTERN.search(content) and find_urls(content))
+    return bool(_LINK_HINT_PATTERN.search(content) and find_links_and_private_urls(content))
 
 
 def find_tags(content: str, visibility: str) -> list[str]:

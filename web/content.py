@@ -9,7 +9,7 @@ from django.utils.html import escape, format_html
 from django.utils.safestring import SafeString, mark_safe
 
 from common.text.hashtags import find_hashtags
-from common.text.links import find_urls
+from common.text.links import find_links_and_private_urls
 from common.text.mentions import find_mentions
 from hydration.shapes import Json
 from operations.json_types import TweetContent, User
@@ -65,7 +65,11 @@ def find_mentioned(user: User) -> Collection[str]:
 
 
 def _find_entities(text: str) -> Json:
-    finders = {"mentions": find_mentions, "hashtags": find_hashtags, "urls": find_urls}
+    finders = {
+        "mentions": find_mentions,
+        "hashtags": find_hashtags,
+        "urls": find_links_and_private_urls,
+    }
     return {
         kind: [
             {"start": start, "end": end, _ENTITY_KEYS[kind]: text[start + 1 : end]}

@@ -49,7 +49,10 @@ class Sessions:
 
     def _receive_and_respond(self, request: Request) -> HttpResponseBase:
         try:
-            with multipart.receiving(request, request.viewer_id), acting_after_upload(request):
+            with (
+                multipart.receive_multipart(request, request.viewer_id),
+                acting_after_upload(request),
+            ):
                 return self._respond(request)
         except ServiceError as error:
             # The CSRF check has not run yet. Run it here, because otherwise `refuse_upload` could

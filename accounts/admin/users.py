@@ -20,7 +20,7 @@ from accounts.models import Follow, User, UserQuerySet
 from accounts.profiles import load_fields
 from common.admin import LargeTableAdmin, format_admin_time
 from common.errors import ServiceError
-from common.ids import find_named_id
+from common.ids import parse_id_unless_username
 
 _IDENTITY_FIELDS = ("id", "username", "email", "email_state")
 _ACTIVITY_FIELDS = ("tweets", "followers", "following", "joined", "suspended_at", "last_login")
@@ -130,7 +130,7 @@ class UserAdmin(LargeTableAdmin):
     ) -> tuple[QuerySet[User], bool]:
         assert isinstance(queryset, UserQuerySet)
         term = search_term.strip()
-        id = find_named_id(term)
+        id = parse_id_unless_username(term)
         if id:
             return queryset.filter(id=id), False
         if "@" in term[1:]:
@@ -237,7 +237,7 @@ class FollowAdmin(LargeTableAdmin):
         term = search_term.strip()
         if not term:
             return queryset, False
-        user_id = find_named_id(term)
+        user_id = parse_id_unless_username(term)
         if user_id is None:
             user_id = User.objects.named(term).values_list("id", flat=True).first()
         return queryset.filter(Q(follower_id=user_id) | Q(following_id=user_id)), False

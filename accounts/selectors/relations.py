@@ -9,7 +9,7 @@ from typing import Any
 from django.utils import timezone
 
 from common.database.queries import fetch
-from common.database.single_rows import execute_frequent
+from common.database.single_rows import execute_prepared
 from common.database.transactions import execute_with_values
 from common.ids import first_id_at
 from grpc_services.clients.accounts import Pair, Relation
@@ -119,7 +119,7 @@ def find_relations(pairs: Collection[Pair], *, facts: Collection[str] = ()) -> d
     fields_by_pair: dict[Pair, dict[str, Any]] = {}
     # The statement for `long_followed_by` embeds the current time, so it cannot be prepared and
     # reused.
-    run = execute_with_values if "long_followed_by" in facts else execute_frequent
+    run = execute_with_values if "long_followed_by" in facts else execute_prepared
     for fact, viewer_id, user_id, *mute in run("accounts", statement, pairs):
         if fields := _fields(fact, *mute):
             fields_by_pair.setdefault((viewer_id, user_id), {}).update(fields)

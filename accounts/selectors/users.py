@@ -9,10 +9,10 @@ from accounts.models import FormerUsername
 from accounts.profiles import load_fields
 from accounts.usernames import is_username
 from common.database.queries import fetch, find_row
-from common.database.single_rows import execute_frequent
+from common.database.single_rows import execute_prepared
 from common.database.transactions import execute_with_values, now_us
 from common.errors import no_such
-from common.ids import find_named_id
+from common.ids import parse_id_unless_username
 from grpc_services.clients import media
 from grpc_services.clients.accounts import HiddenUsers, User
 
@@ -82,7 +82,7 @@ def get_profile_and_preferences(user_id: int) -> tuple[User, dict[str, Any]]:
 
 def get_user(name: str) -> User:
     """Finds a user by id or by username, ignoring case. Raises `NotFound`."""
-    user_id = find_named_id(name)
+    user_id = parse_id_unless_username(name)
     user = find_user_named(name) if user_id is None else find_user(user_id)
     if user is None:
         raise no_such("user")
@@ -141,7 +141,7 @@ def _read_named(names: Collection[str]) -> tuple[list[User], set[str]]:
 
 def find_deleted_user_ids(user_ids: Collection[int]) -> set[int]:
     """Returns the ids without an account, in one query. A suspended account is not deleted."""
-    rows = execute_frequent(
+    rows = execute_prepared(
         "accounts", _HIDDEN_SQL.format(is_visible="true"), [(id,) for id in user_ids]
     )
     return {id for (id,) in rows}
@@ -159,7 +159,7 @@ def get_accounts_named(usernames: Collection[str]) -> list[models.User]:
 
 def find_suspended_account(name: str) -> models.User | None:
     """Finds a suspended account by id or by username."""
-    user_id = find_named_id(name)
+    user_id = parse_id_unless_username(name)
     rows = get_accounts_named([name]) if user_id is None else get_accounts([user_id])
     return next((row for row in rows if not row.is_active), None)
 
@@ -173,7 +173,7 @@ def find_hidden_users(user_ids: Collection[int], *, with_limited: bool = False) 
     """
     as_of_us = now_us("accounts")
     is_visible = "suspended_at IS NULL AND NOT limited" if with_limited else "suspended_at IS NULL"
-    rows = execute_frequent(
+    rows = execute_prepared(
         "accounts", _HIDDEN_SQL.format(is_visible=is_visible), [(id,) for id in user_ids]
     )
     return HiddenUsers(user_ids=frozenset(id for (id,) in rows), as_of_us=as_of_us)

@@ -14,7 +14,7 @@ from accounts.services.mailing import check_mail_rate, queue_mail
 from accounts.services.revocations import end_all_sessions
 from accounts.services.sessions import Session, check_own_password
 from accounts.usernames import placeholder_email
-from common.database.transactions import atomic, violated
+from common.database.transactions import atomic, violates_constraint
 from common.errors import Conflict, Invalid, Unauthenticated, Unavailable
 
 ALREADY_CONFIRMED_MESSAGE = "was used before, and your address is confirmed"
@@ -131,7 +131,7 @@ def _replace_email(user: User) -> None:
     try:
         end_all_sessions(user, "email", "new_email", "email_state")
     except IntegrityError as error:
-        if not violated(error, "accounts_user_email_unique"):
+        if not violates_constraint(error, "accounts_user_email_unique"):
             raise
         raise Conflict.of_field("link", "is for an address that another account has") from None
 

@@ -14,7 +14,7 @@ from accounts.services.admission import check_domain, check_invitation, use_invi
 from accounts.services.alerts import alert_of_application
 from accounts.services.mailing import check_mail_rate, queue_mail
 from accounts.services.sessions import Session
-from common.database.transactions import atomic, prune, violated, with_new_id
+from common.database.transactions import atomic, prune, violates_constraint, with_new_id
 from common.errors import Conflict, Invalid, NotFound, TooMany
 from common.http.throttling import count_ip_address
 from common.ids import created_at
@@ -113,7 +113,7 @@ def _create_application(
             )
             alert_of_application()
     except IntegrityError as error:
-        if not violated(error, "accounts_application_username_unique"):
+        if not violates_constraint(error, "accounts_application_username_unique"):
             raise
         raise _conflict(["username"]) from None
 
@@ -166,7 +166,9 @@ def _create_user(
         return with_new_id(write, model=User)
     except IntegrityError as error:
         taken_fields = [
-            name for name, constraint in _UNIQUE_CONSTRAINTS.items() if violated(error, constraint)
+            name
+            for name, constraint in _UNIQUE_CONSTRAINTS.items()
+            if violates_constraint(error, constraint)
         ]
         if not taken_fields:
             raise

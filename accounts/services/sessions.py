@@ -17,7 +17,7 @@ from accounts.services.revocations import end_all_sessions, revoke
 from accounts.tokens import RefreshClaims, TokenPair
 from accounts.usernames import placeholder_email
 from common import suspension
-from common.database.transactions import atomic, prune, violated
+from common.database.transactions import atomic, prune, violates_constraint
 from common.errors import NotFound, Unauthenticated
 from common.http.revocation import family_member
 from common.permissions import Rule
@@ -89,7 +89,9 @@ def refresh_session(*, refresh: str) -> TokenPair:
             SpentRefresh.objects.create(jti=claims.jti, expires_at=claims.expires_at)
             user = _find_owner(claims)
     except IntegrityError as error:
-        if not violated(error, "accounts_spentrefresh_pkey", "accounts_spentrefresh.jti"):
+        if not violates_constraint(
+            error, "accounts_spentrefresh_pkey", "accounts_spentrefresh.jti"
+        ):
             raise
         user = _find_owner(claims)
         if user is not None and not _is_repeatable(claims):

@@ -25,7 +25,7 @@ Row = TypeVar("Row", bound=Model)
 _ANY_PATTERN = re.compile(r"= ANY\((%\(\w+\)s)\)")
 
 
-class FrequentStatement(str):
+class PreparedStatement(str):
     """A statement that `common.postgresql.prepared` runs as a prepared statement."""
 
     __slots__ = ()
@@ -60,7 +60,7 @@ def fetch(service: str, statement: str, **values: int | str | list[int]) -> list
     connection = connections[alias(service)]
     with connection.cursor() as cursor:
         if connection.vendor == "postgresql":
-            cursor.execute(_mark_frequent(statement), values)
+            cursor.execute(_as_prepared_statement(statement), values)
             rows: list[tuple[Any, ...]] = cursor.fetchall() if cursor.description else []
             return rows
         lists = {name: str(value) for name, value in values.items() if isinstance(value, list)}
@@ -82,7 +82,7 @@ def _select_row(model: type[Model]) -> tuple[str, list[str]]:
     return to_sql(model._default_manager.filter(pk=Param("key")).values_list(*columns)), columns
 
 
-_mark_frequent = lru_cache(256)(FrequentStatement)
+_as_prepared_statement = lru_cache(256)(PreparedStatement)
 
 
 @lru_cache(256)

@@ -10,7 +10,7 @@ from common.database.queries import fetch
 from common.database.transactions import alias, execute_with_values
 
 
-def execute_frequent(
+def execute_prepared(
     service: str, statement: str, rows: Collection[Sequence[int | str]]
 ) -> list[tuple[Any, ...]]:
     """Works like `execute_with_values`, for a statement whose text is constant.

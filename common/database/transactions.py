@@ -106,7 +106,7 @@ def now_us(service: str) -> int:
         return int(cursor.fetchone()[0])
 
 
-def violated(error: IntegrityError, *names: str) -> bool:
+def violates_constraint(error: IntegrityError, *names: str) -> bool:
     """Returns whether one of the named constraints failed.
 
     SQLite's errors contain column names instead, so `names` should include those too.
@@ -131,7 +131,7 @@ def with_new_id(write: Callable[[int], T], *, model: type[Model] | tuple[type[Mo
         try:
             return write(new_id())
         except IntegrityError as error:
-            if not violated(error, *keys):
+            if not violates_constraint(error, *keys):
                 raise
     return write(new_id())
 

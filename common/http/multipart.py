@@ -56,7 +56,9 @@ def find_max_bytes(path: str) -> int:
 
 
 def is_large(headers: Mapping[str, Any]) -> bool:
-    """Returns whether `receiving` must read the body. Small bodies are read before the view."""
+    """Returns whether `receive_multipart` must read the body. Small bodies are read before the
+    view.
+    """
     return (
         IS_UPLOAD in headers and int(headers.get("CONTENT_LENGTH") or 0) > settings.MAX_BODY_BYTES
     )
@@ -86,7 +88,7 @@ class FileField(TextField):
 
 
 @contextmanager
-def receiving(request: HttpRequest, sender_id: int | None) -> Iterator[None]:
+def receive_multipart(request: HttpRequest, sender_id: int | None) -> Iterator[None]:
     """Fills `request.POST` and `request.FILES`. Raises `common.errors`.
 
     The request holds an upload slot until the `with` block ends, because decoding the file also
@@ -110,7 +112,7 @@ def receiving(request: HttpRequest, sender_id: int | None) -> Iterator[None]:
 
 
 def read_leading_fields(request: HttpRequest) -> QueryDict:
-    """Returns the text fields at the start of an upload that `receiving` has refused.
+    """Returns the text fields at the start of an upload that `receive_multipart` has refused.
 
     The result is empty if they are unreadable. The sender may be unauthenticated, so this reads at
     most `MAX_BODY_BYTES`, and each process does so for only one request at a time.

@@ -4,9 +4,9 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from threading import Semaphore
 
-from common.media_limits import MAX_ARRIVING
+from common.media_limits import MAX_ARRIVING_UPLOADS
 
-_transfers = Semaphore(MAX_ARRIVING)
+_transfers = Semaphore(MAX_ARRIVING_UPLOADS)
 _waiters: Semaphore | None = None
 _refused_uploads = Semaphore(1)  # for reading the first bytes of a refused upload
 

@@ -32,7 +32,7 @@ from django.db.utils import DatabaseErrorWrapper
 from psycopg2.errors import ReadOnlySqlTransaction
 
 from common.breakers import Breaker
-from common.database.queries import FrequentStatement
+from common.database.queries import PreparedStatement
 from common.errors import Unavailable
 from common.postgresql import deadlines, prepared, waiting
 from common.postgresql.schema import SchemaEditor
@@ -65,7 +65,7 @@ def breaker(host: str, port: str) -> Breaker:
 class _Operations(DatabaseOperations):
     def last_executed_query(self, cursor: Any, sql: str, params: Any) -> Any:
         """Returns a prepared statement's SQL instead of its name, for debug logs and tests."""
-        if isinstance(sql, FrequentStatement) and not cursor.closed:
+        if isinstance(sql, PreparedStatement) and not cursor.closed:
             return cursor.mogrify(sql, params).decode()
         return super().last_executed_query(cursor, sql, params)
 

@@ -11,7 +11,7 @@ from typing import Any
 
 from psycopg2 import errors, extensions
 
-from common.database.queries import FrequentStatement
+from common.database.queries import PreparedStatement
 
 # This limit is per connection. Further statements are not prepared.
 MAX_STATEMENTS = 100
@@ -39,7 +39,7 @@ class Cursor(extensions.cursor):
     connection: Connection
 
     def execute(self, query: Any, vars: Any = None) -> None:
-        if type(query) is not FrequentStatement:
+        if type(query) is not PreparedStatement:
             return super().execute(query, vars)
         connection = self.connection
         try:

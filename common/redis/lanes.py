@@ -10,7 +10,7 @@ import redis
 
 from common.redis.client import Value
 from common.redis.nodes import Node
-from common.redis.replies import classify
+from common.redis.replies import classify_failure
 
 T = TypeVar("T")
 
@@ -86,7 +86,7 @@ class Lane:
             batch_replies = replies[start : start + size] if replies else [self._failure] * size
             start += size
             if not _SUCCESS_TYPES.issuperset(map(type, batch_replies)) and any(
-                map(classify, batch_replies)
+                map(classify_failure, batch_replies)
             ):
                 self.failed_batches.append((batch, batch_replies))
             else:

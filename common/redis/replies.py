@@ -25,7 +25,7 @@ class Failure(Enum):
 RETRYABLE_FAILURES = frozenset({Failure.MOVED, Failure.ASK, Failure.TRYAGAIN, Failure.NOSCRIPT})
 
 
-def classify(reply: Any) -> Failure | None:
+def classify_failure(reply: Any) -> Failure | None:
     """Returns the kind of failure, or None for a final reply, which may be an error."""
     if not isinstance(reply, Exception):
         return None

@@ -3,7 +3,7 @@
 import re
 import unicodedata
 
-from common.text.links import find_urls
+from common.text.links import find_links_and_private_urls
 from common.text.normalizing import to_normal_form
 from common.text.spans import Span, drop_starting_in
 
@@ -62,7 +62,9 @@ def find_urls_with_path(text: str) -> list[Span]:
         return []
     spans = [match.span() for match in _URL_WITH_PATH.finditer(text)]
     spans += [
-        (start, end) for start, end in find_urls(text) if _HAS_PATH.match(text, start, end + 1)
+        (start, end)
+        for start, end in find_links_and_private_urls(text)
+        if _HAS_PATH.match(text, start, end + 1)
     ]
     urls: list[Span] = []
     for start, end in sorted(spans):

@@ -4,7 +4,7 @@ A link has a domain: one or more labels, each followed by a dot, and a top-level
 twitter-text's table. A label may have hyphens inside, and each label but the last may have
 underscores.
 
-`find_urls` adds the URLs of private networks, which twitter-text does not know.
+`find_links_and_private_urls` adds the URLs of private networks, which twitter-text does not know.
 """
 
 import re
@@ -28,7 +28,7 @@ _DIRECTIONAL = r"\u202a-\u202e\u061c\u200e\u200f\u2066-\u2069"
 _SEPARATOR = f"{_PUNCTUATION}{_SPACES}{_INVALID}{_DIRECTIONAL}"
 _LETTER = f"[^{_SEPARATOR}._-]"
 
-_RUN = re.compile(f"[^{_SEPARATOR}]+")
+_BETWEEN_SEPARATORS = re.compile(f"[^{_SEPARATOR}]+")
 # A domain may begin after a Japanese character, but not inside an English word.
 _DOMAIN_START = re.compile(rf"(?<![a-z0-9@＠$#＃{_INVALID}]){_LETTER}", re.IGNORECASE)  # noqa: RUF001
 _DOT = re.compile(r"\.")
@@ -77,7 +77,7 @@ _PRIVATE_TOP_LEVELS = frozenset(
 )
 
 
-def find_urls(text: str) -> list[Span]:
+def find_links_and_private_urls(text: str) -> list[Span]:
     """Returns the spans to render as links. A tweet's length is based on `find_links` instead."""
     links = find_links(text)
     if "://" not in text or not (private_urls := list(_find_private_urls(text))):
@@ -121,7 +121,7 @@ def find_links(text: str) -> list[Span]:
     """Returns the start and the end of each link, with or without a protocol."""
     links: list[Span] = []
     position = 0  # the end of the last URL
-    for match in _RUN.finditer(text):
+    for match in _BETWEEN_SEPARATORS.finditer(text):
         if "." not in match[0].strip("."):
             continue
         run = _Run(text, *match.span())
@@ -140,7 +140,7 @@ def find_links(text: str) -> list[Span]:
             position = rest.end()
             if _is_valid(text[start:end], protocol, position - start):
                 if protocol:
-                    links += _find_short_link(text, protocol.start(), position)
+                    links += _find_link_with_protocol(text, protocol.start(), position)
                 elif not start or text[start - 1] not in "-_./":
                     links += _find_bare_links(text, domain, rest)
     return links
@@ -161,7 +161,7 @@ def _is_valid(domain: str, protocol: re.Match[str] | None, length: int) -> bool:
     return length + len(encoded) - len(domain) <= _MAX_URL_LENGTH
 
 
-def _find_short_link(text: str, start: int, end: int) -> list[Span]:
+def _find_link_with_protocol(text: str, start: int, end: int) -> list[Span]:
     """Returns the span of a URL with a protocol. A t.co link ends after its slug and query."""
     short_link = _SHORT_LINK.match(text, start, end)
     if short_link is None:

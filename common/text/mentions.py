@@ -9,7 +9,7 @@ import re
 import unicodedata
 from typing import NamedTuple
 
-from common.text.links import ACCENTED, find_urls
+from common.text.links import ACCENTED, find_links_and_private_urls
 from common.text.spans import Span, drop_starting_in
 
 # The syntax of a username, for patterns that ignore case.
@@ -74,7 +74,11 @@ def find_at_words(text: str, *, is_restricted: bool, with_attached: bool = False
         if _may_start(text, match.start(), is_restricted=is_restricted)
         or (with_attached and not _IN_EMAIL.match(text, match.start()))
     }
-    return [words[span] for span in drop_starting_in(words, find_urls(text))] if words else []
+    return (
+        [words[span] for span in drop_starting_in(words, find_links_and_private_urls(text))]
+        if words
+        else []
+    )
 
 
 def find_mentions(text: str) -> list[Span]:

@@ -8,7 +8,7 @@ from common.text.contractions import OTHER_WORDS
 from common.text.emoji import SEQUENCE
 from common.text.folding import fold
 from common.text.hashtags import find_urls_with_path
-from common.text.links import find_urls
+from common.text.links import find_links_and_private_urls
 from common.text.normalizing import to_normal_form
 
 _JOINER = "\u200d"  # within an emoji
@@ -96,7 +96,10 @@ def _occurs(text: str, phrase: str, whole_word: bool) -> bool:
 @lru_cache(256)
 def _find_anchors(text: str) -> frozenset[int]:
     """Returns the positions of `#` in URLs, or directly after them, as in "example.com#top"."""
-    spans = [*find_urls_with_path(text), *((end, end + 1) for _, end in find_urls(text))]
+    spans = [
+        *find_urls_with_path(text),
+        *((end, end + 1) for _, end in find_links_and_private_urls(text)),
+    ]
     return frozenset(
         position for span in spans for position in range(*span) if text.startswith("#", position)
     )

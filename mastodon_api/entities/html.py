@@ -10,7 +10,7 @@ from urllib.parse import quote
 import orjson
 
 from common.text.hashtags import find_hashtags
-from common.text.links import find_urls
+from common.text.links import find_links_and_private_urls
 from operations.json_types import Entities
 
 _VISIBLE_URL_LENGTH = 30  # characters
@@ -49,7 +49,7 @@ def render_paragraphs(text: str, site: str) -> str:
 
 def render_line(text: str, site: str) -> str:
     """Renders a text without stored entities. Its mentions are not linked."""
-    kinds = ((find_urls, _render_url), (find_hashtags, _render_hashtag))
+    kinds = ((find_links_and_private_urls, _render_url), (find_hashtags, _render_hashtag))
     links = [(start, end, render) for find, render in kinds for start, end in find(text)]
     return _with_links(text, links, site, {})
 

@@ -19,7 +19,7 @@ from django.db.models import QuerySet
 from common import embedded_backends
 from common.backoff import waits
 from common.database.queries import fetch
-from common.database.single_rows import execute_frequent
+from common.database.single_rows import execute_prepared
 from common.database.transactions import alias, execute, on_commit
 from common.errors import OUTAGES, Unavailable
 from messaging import loop_health, watches
@@ -217,7 +217,7 @@ def _handle(worker: Worker, deliveries: Sequence[Delivery]) -> None:
         QueuedMessage.objects.filter(id__in=dead_tags).update(queue=dead_queue(worker.queue))
     if tags := [(delivery.tag,) for delivery in deliveries if delivery.tag not in dead_tags]:
         suffix = _WITHOUT_FLUSH_SQL if _is_postgresql() else ""
-        execute_frequent("messaging", _DELETE_SQL + suffix, tags)
+        execute_prepared("messaging", _DELETE_SQL + suffix, tags)
 
 
 def _delivery(

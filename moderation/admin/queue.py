@@ -16,7 +16,7 @@ from django.utils.timesince import timesince
 
 from common.admin import LargeTableAdmin
 from common.errors import ServiceError, Unavailable
-from common.ids import find_named_id, new_id
+from common.ids import new_id, parse_id_unless_username
 from moderation import permissions
 from moderation.admin import case_page, messages_page
 from moderation.admin.forms import DecisionForm, moderator_of
@@ -123,7 +123,7 @@ class QueueAdmin(LargeTableAdmin):
         self, request: HttpRequest, queryset: QuerySet[Case], search_term: str
     ) -> tuple[QuerySet[Case], bool]:
         term = search_term.strip().removeprefix("@")
-        if id := find_named_id(term):
+        if id := parse_id_unless_username(term):
             return queryset.filter(id=id), False
         return (queryset.filter(username__istartswith=term) if term else queryset), False
 

@@ -6,7 +6,7 @@ On a small site, the worker usually handles one event at a time, so this is the 
 from django.db import IntegrityError, connections
 
 from common.database.queries import fetch
-from common.database.transactions import alias, violated
+from common.database.transactions import alias, violates_constraint
 from common.ids import RANDOM_BITS, new_id
 from notifications.expected import Expected, Key
 from notifications.models import State
@@ -67,7 +67,7 @@ def add_if_plain(key: Key, expected: Expected) -> bool:
             **key._asdict(),
         )
     except IntegrityError as error:
-        if not violated(error, "notifications_once", "notifications_notification_pkey"):
+        if not violates_constraint(error, "notifications_once", "notifications_notification_pkey"):
             raise
         return False
     return bool(rows)

@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from django.db.models import Exists, F, OuterRef, QuerySet
 
 from common.batches import batched
-from common.database.single_rows import execute_frequent
+from common.database.single_rows import execute_prepared
 from common.database.transactions import atomic, execute_with_values
 from common.ids import new_id, new_ids
 from grpc_services.clients import accounts
@@ -207,7 +207,7 @@ class Changes:
                 )
                 for key in pending
             ]
-            inserted_ids = {id for (id,) in execute_frequent("notifications", _INSERT_SQL, values)}
+            inserted_ids = {id for (id,) in execute_prepared("notifications", _INSERT_SQL, values)}
             for key, (id, _) in ids.items():
                 if id in inserted_ids:
                     row = Row(id, groups[key.group], key.user_id, key.actor_id, pending.pop(key))
@@ -279,11 +279,11 @@ class Changes:
         """Updates the requests, groups and inboxes of the changed notifications."""
         update_requests(self._held_pairs)
         if self._shown_deltas:
-            execute_frequent("notifications", _UPDATE_GROUPS_SQL, list(self._shown_deltas.items()))
+            execute_prepared("notifications", _UPDATE_GROUPS_SQL, list(self._shown_deltas.items()))
             inboxes = [
                 (id, inbox.newest_id, inbox.num_unread) for id, inbox in self.inboxes.items()
             ]
-            execute_frequent("notifications", _UPDATE_INBOXES_SQL, inboxes)
+            execute_prepared("notifications", _UPDATE_INBOXES_SQL, inboxes)
 
     def _draw_ids(self, keys: Collection[Key]) -> dict[Key, tuple[int, int]]:
         """Returns an id and an app id per key. Each recipient starts in an unused millisecond."""
@@ -306,5 +306,5 @@ class Changes:
 
 
 def _create_groups(keys: Collection[GroupKey]) -> dict[GroupKey, int]:
-    rows = execute_frequent("notifications", _INSERT_GROUPS_SQL, keys)
+    rows = execute_prepared("notifications", _INSERT_GROUPS_SQL, keys)
     return {(user_id, kind, subject_id): id for user_id, kind, subject_id, id in rows}

@@ -149,7 +149,7 @@ def test_slow_uploads_are_limited_and_take_no_thread_of_others(address: str) -> 
             for _ in range(each):
                 send(stack, address, head + BEFORE_FILE + noise())
 
-        for _ in range(limits.MAX_ARRIVING // each - 1):
+        for _ in range(limits.MAX_ARRIVING_UPLOADS // each - 1):
             begin_uploads()
         wait_until(is_refused_beside_more_uploads, 30)
         posted = httpx.post(f"{address}/tweet", json={"content": "Hi"}, headers=dora, timeout=30)

@@ -123,7 +123,7 @@ def test_slow_uploads_are_limited_and_take_no_thread_of_others(
 ) -> None:
     each = limits.MAX_ARRIVING_PER_PERSON
     with ExitStack() as stack:
-        for _ in range(limits.MAX_ARRIVING // each):
+        for _ in range(limits.MAX_ARRIVING_UPLOADS // each):
             person = register(server.address)
             for status in [100] * each + [429]:
                 client = begin_upload(server.address, "/media", person, limits.MEGABYTE)

@@ -15,7 +15,7 @@ from common.database.index_order import by_index, newest_of
 from common.database.queries import Param, fetch, to_sql
 from common.database.transactions import execute
 from common.errors import no_such
-from common.ids import MAX_ID, find_named_id
+from common.ids import MAX_ID, parse_id_unless_username
 from grpc_services.clients import accounts
 from grpc_services.clients.tweets import PUBLIC, FollowedTag
 from tweets.models import Bookmark, Like, Tweet, TweetMedia, TweetTag
@@ -196,7 +196,7 @@ def list_reply_ids(parent_ids: Collection[int], *, limit: int) -> list[int]:
 
 def get_author_id(name: str) -> int:
     """Resolves an id or username to a user id. The caller must check that the account exists."""
-    if (author_id := find_named_id(name)) is not None:
+    if (author_id := parse_id_unless_username(name)) is not None:
         return author_id
     if (author := accounts.find_user(username=name)) is None:
         raise no_such("user")

@@ -7,7 +7,7 @@ from django.db.models import Q
 
 from common.database.index_order import newest_of
 from common.database.queries import fetch
-from common.database.single_rows import execute_frequent
+from common.database.single_rows import execute_prepared
 from common.errors import no_such
 from common.http.pagination import Page, cut_page
 from common.ids import MAX_ID
@@ -113,7 +113,7 @@ def find_thread_mutes(pairs: Collection[ThreadMute]) -> list[ThreadMute]:
 
     Runs one query, and two more if there are direct messages.
     """
-    rows = execute_frequent(
+    rows = execute_prepared(
         "tweets", _THREAD_MUTES_SQL, [(pair.tweet_id, pair.user_id) for pair in pairs]
     )
     muted_pairs = {ThreadMute(*pair) for *pair, _, is_muted in rows if is_muted}
@@ -139,7 +139,7 @@ def find_undone(kind: ReactionKind, reactions: Collection[tuple[int, int]]) -> s
         return set()
     return {
         (tweet_id, user_id)
-        for tweet_id, user_id in execute_frequent("tweets", _UNDONE_SQL[kind], reactions)
+        for tweet_id, user_id in execute_prepared("tweets", _UNDONE_SQL[kind], reactions)
     }
 
 

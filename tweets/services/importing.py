@@ -16,7 +16,7 @@ from django.db import IntegrityError
 from django.utils import timezone
 
 from common import privacy
-from common.database.transactions import atomic, lock, violated
+from common.database.transactions import atomic, lock, violates_constraint
 from common.errors import Invalid, Unavailable
 from common.ids import EPOCH, first_id_at
 from common.text.invisible import is_invisible
@@ -66,7 +66,7 @@ def import_tweets(tweets: Sequence[ImportedTweet], *, user_id: int) -> ImportRes
                 lock("tweets", f"imports of {user_id}")
                 return _write(tweets, media_by_key, user_id, spread)
         except IntegrityError as error:
-            if not violated(error, *_ID_CONSTRAINTS):
+            if not violates_constraint(error, *_ID_CONSTRAINTS):
                 raise
     raise Unavailable("the tweets' ids were taken: try again")
 

@@ -6,7 +6,7 @@ from dataclasses import replace
 from django.db import IntegrityError
 from django.utils import timezone
 
-from common.database.transactions import atomic, violated
+from common.database.transactions import atomic, violates_constraint
 from common.postgresql.statements import Row
 from grpc_services.clients.tweets import Tweet as TweetRecord
 from messaging.events import TweetLiked, TweetUnliked
@@ -34,7 +34,7 @@ def like(*, tweet_id: int, user_id: int) -> TweetRecord:
             viewer=user_id,
         )
     except IntegrityError as error:  # a concurrent request has liked the tweet
-        if not violated(error, "tweets_like_once", "tweets_like.tweet_id"):
+        if not violates_constraint(error, "tweets_like_once", "tweets_like.tweet_id"):
             raise
         return selectors.get_tweet(tweet.id, viewer_id=user_id)
     return replace(tweet, liked=True, num_likes=num_likes)

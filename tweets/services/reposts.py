@@ -7,7 +7,7 @@ from typing import Any
 from django.db import IntegrityError
 from django.utils import timezone
 
-from common.database.transactions import atomic, violated, with_new_id
+from common.database.transactions import atomic, violates_constraint, with_new_id
 from common.ids import created_at
 from common.postgresql.statements import Row
 from grpc_services.clients.tweets import Tweet as TweetRecord
@@ -46,7 +46,7 @@ def repost(*, tweet_id: int, user_id: int) -> TweetRecord:
     try:
         num_reposts = with_new_id(write, model=Tweet)
     except IntegrityError as error:  # a concurrent request has reposted it
-        if not violated(error, "tweets_tweet_one_repost", "tweets_tweet.repost_of_id"):
+        if not violates_constraint(error, "tweets_tweet_one_repost", "tweets_tweet.repost_of_id"):
             raise
         return selectors.get_tweet(tweet.id, viewer_id=user_id)
     return replace(tweet, reposted=True, num_reposts=num_reposts)

@@ -7,7 +7,7 @@ from typing import NamedTuple, cast
 
 from django.db import IntegrityError
 
-from common.database.transactions import atomic, violated, with_new_id
+from common.database.transactions import atomic, violates_constraint, with_new_id
 from common.errors import Forbidden, Invalid, NotFound
 from common.handles import find_mentioned_names
 from common.http.throttling import count_items
@@ -174,6 +174,6 @@ def _write_post(tweet: TweetRecord) -> TweetRecord:
     try:
         return with_new_id(attempt, model=Tweet)
     except IntegrityError as error:
-        if violated(error, *MEDIA_CONSTRAINTS):
+        if violates_constraint(error, *MEDIA_CONSTRAINTS):
             raise upload_in_use_error() from error
         raise

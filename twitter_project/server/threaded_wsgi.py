@@ -44,7 +44,7 @@ STALLED_SECONDS = 30.0
 _READ_SECONDS = 0.01
 _READ_BYTES = 256 * 1024
 # Two spare threads can still send a refusal while `MAX_ARRIVING` uploads are in progress.
-_UPLOAD_THREADS = media_limits.MAX_ARRIVING + 2
+_UPLOAD_THREADS = media_limits.MAX_ARRIVING_UPLOADS + 2
 # Each of these threads may hold a connection to the database.
 _FILE_THREADS = 4
 # Further requests for files get 503 while this many wait for a thread or for the storage.

@@ -88,6 +88,6 @@ def test_other_conflicts_are_not_retried(alice):
 
     with pytest.raises(IntegrityError) as error:
         with_new_id(write, model=User)
-    assert transactions.violated(error.value, "accounts_user_username_unique")
-    assert not transactions.violated(error.value, "accounts_user_email_unique")
+    assert transactions.violates_constraint(error.value, "accounts_user_username_unique")
+    assert not transactions.violates_constraint(error.value, "accounts_user_email_unique")
     assert len(calls) == 1

@@ -4,7 +4,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from common.text.length import measure
-from common.text.links import find_links, find_urls
+from common.text.links import find_links, find_links_and_private_urls
 from common.text.mentions import find_mentions
 from tests.support.linear import assert_linear
 from tests.support.public_data import read_conformance
@@ -83,7 +83,7 @@ def test_links_begin_and_end_where_a_reader_expects(text: str, expected: list[st
 def test_a_url_of_a_private_network_is_a_link_without_mentions(url: str) -> None:
     text = f"(see {url})."
 
-    assert [text[start:end] for start, end in find_urls(text)] == [url]
+    assert [text[start:end] for start, end in find_links_and_private_urls(text)] == [url]
     assert find_mentions(text) == []
 
 
@@ -99,7 +99,7 @@ def test_a_url_of_a_private_network_is_a_link_without_mentions(url: str) -> None
     ],
 )
 def test_other_texts_have_only_the_links_of_twitter_text(text: str) -> None:
-    assert find_urls(text) == find_links(text)
+    assert find_links_and_private_urls(text) == find_links(text)
 
 
 def test_a_url_of_a_private_network_counts_by_its_characters() -> None:
@@ -111,7 +111,7 @@ def test_a_url_of_a_private_network_counts_by_its_characters() -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("unit", ["http://a", "http://a/", "http://a.", "a.", "a-", "/!"])
 def test_private_urls_are_found_in_linear_time(unit: str) -> None:
-    assert_linear(find_urls, lambda length: ("http://a" + unit * length)[:length])
+    assert_linear(find_links_and_private_urls, lambda length: ("http://a" + unit * length)[:length])
 
 
 def test_a_domain_has_at_most_253_characters_and_63_in_a_label() -> None:

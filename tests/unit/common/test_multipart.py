@@ -13,7 +13,7 @@ from pytest_django import Settings
 from common import media_limits
 from common.errors import Invalid, Malformed, TooMany, Unauthenticated, Unavailable
 from common.http import multipart
-from common.http.multipart import IS_UPLOAD, receiving
+from common.http.multipart import IS_UPLOAD, receive_multipart
 from common.storage import uploads
 from tests.support.uploading import AFTER_FILE, BEFORE_FILE, CONTENT_TYPE
 
@@ -26,20 +26,23 @@ def arriving(received: bytes, path: str = "/media") -> HttpRequest:
 
 
 def test_half_a_body_is_no_form_without_a_file() -> None:
-    with pytest.raises(Malformed, match="interrupted"), receiving(arriving(BODY[:70_000]), 1):
+    with (
+        pytest.raises(Malformed, match="interrupted"),
+        receive_multipart(arriving(BODY[:70_000]), 1),
+    ):
         pass
 
 
 def test_an_upload_must_keep_up_its_pace(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(media_limits, "UPLOAD_GRACE_SECONDS", -60)
 
-    with pytest.raises(Malformed, match="too slow"), receiving(arriving(BODY), 1):
+    with pytest.raises(Malformed, match="too slow"), receive_multipart(arriving(BODY), 1):
         pass
 
 
 def test_nothing_reads_a_refused_body_later() -> None:
     request = arriving(BODY)
-    with pytest.raises(Unauthenticated), receiving(request, None):
+    with pytest.raises(Unauthenticated), receive_multipart(request, None):
         pass
 
     assert not request.POST
@@ -60,7 +63,7 @@ def test_a_broken_storage_is_an_outage(settings: Settings, tmp_path: Path) -> No
 
     with pytest.raises(Unavailable), uploads.stored(ContentFile(b"text")):
         pass
-    with pytest.raises(Unavailable), receiving(arriving(BODY), 1):
+    with pytest.raises(Unavailable), receive_multipart(arriving(BODY), 1):
         pass
 
 
@@ -75,11 +78,11 @@ def test_an_archive_arrives_alone_and_needs_room(monkeypatch: pytest.MonkeyPatch
     monkeypatch.setattr(multipart, "MAX_BYTES", 1000)
     first, second, third = (arriving(BODY, "/users/me/import") for _ in range(3))
     monkeypatch.setattr(uploads, "_SPARE_BYTES", 0)
-    with receiving(first, 1), pytest.raises(TooMany), receiving(second, 1):
+    with receive_multipart(first, 1), pytest.raises(TooMany), receive_multipart(second, 1):
         pass
     assert first.FILES["file"].size == 100_000
     first.close()
 
     monkeypatch.setattr(uploads, "_SPARE_BYTES", 2**60)
-    with pytest.raises(Invalid, match="free space"), receiving(third, 1):
+    with pytest.raises(Invalid, match="free space"), receive_multipart(third, 1):
         pass

@@ -14,7 +14,7 @@ from django.forms import model_to_dict
 from django.utils import timezone
 
 from accounts.models import User
-from common.database.queries import FrequentStatement, Param, fetch, find_row, to_sql
+from common.database.queries import Param, PreparedStatement, fetch, find_row, to_sql
 from common.postgresql.base import DatabaseWrapper
 from common.postgresql.prepared import MAX_STATEMENTS
 from deploy.local import ports
@@ -23,7 +23,7 @@ from deploy.stack import pgbouncer
 from tests.support.programs import need, need_default_servers
 
 AWKWARD = "it's 100% %(id)s \\ $1"
-NEXT = FrequentStatement("SELECT %(number)s + 1")
+NEXT = PreparedStatement("SELECT %(number)s + 1")
 
 
 @pytest.mark.embedded
@@ -73,7 +73,7 @@ def test_one_plan_serves_all_values(cursor: Any) -> None:
 
 @pytest.mark.real
 def test_a_page_of_a_large_table_is_not_compiled(cursor: Any) -> None:
-    page = FrequentStatement("SELECT generate_series(1, 1000000000) LIMIT %(limit)s")
+    page = PreparedStatement("SELECT generate_series(1, 1000000000) LIMIT %(limit)s")
     read(cursor, page, limit=1)
 
     [plan] = read(cursor, f"EXPLAIN (FORMAT JSON) {cursor.connection.prepared[page]}", limit=1)
@@ -86,7 +86,7 @@ def test_a_page_of_a_large_table_is_not_compiled(cursor: Any) -> None:
 def test_a_connection_keeps_a_bounded_number(cursor: Any) -> None:
     for added in range(MAX_STATEMENTS + 2):
         assert (
-            read(cursor, FrequentStatement(f"SELECT %(number)s + {added}"), number=1) == 1 + added
+            read(cursor, PreparedStatement(f"SELECT %(number)s + {added}"), number=1) == 1 + added
         )
 
     assert read(cursor, "SELECT count(*) FROM pg_prepared_statements") == MAX_STATEMENTS
@@ -95,7 +95,7 @@ def test_a_connection_keeps_a_bounded_number(cursor: Any) -> None:
 @pytest.mark.real
 @pytest.mark.parametrize("change", ["DEALLOCATE ALL", "ALTER TABLE sizes ALTER size TYPE bigint"])
 def test_a_read_survives_a_reset_or_a_migration(cursor: Any, change: str) -> None:
-    statement = FrequentStatement("SELECT size FROM sizes WHERE size > %(least)s")
+    statement = PreparedStatement("SELECT size FROM sizes WHERE size > %(least)s")
     cursor.execute("CREATE TEMPORARY TABLE sizes AS SELECT 5 AS size")
     read(cursor, statement, least=1)
 
