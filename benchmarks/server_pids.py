@@ -8,7 +8,7 @@ from django.conf import settings
 
 from benchmarks.cpu import find_parent, is_process
 from benchmarks.http_load import Connection, request
-from deploy.local.rabbitmq_management import manage
+from deploy.local.rabbitmq_management import call_management_api
 from deploy.local.readiness import connect
 
 # The servers' process names, as in /proc/<pid>/comm.
@@ -29,7 +29,7 @@ def _find() -> Iterator[tuple[int, str]]:
         yield find_parent(backend), POSTGRES
     with closing(redis.Redis.from_url(str(settings.REDIS_URL))) as client:
         yield client.info("server")["process_id"], REDIS
-    [node] = manage(str(settings.RABBITMQ_URL), "GET", "nodes")
+    [node] = call_management_api(str(settings.RABBITMQ_URL), "GET", "nodes")
     yield int(node["os_pid"]), RABBITMQ
     elasticsearch = Connection(str(settings.ELASTICSEARCH_URL))
     nodes = elasticsearch.fetch_json(request("GET", "/_nodes/process"))["nodes"]

@@ -76,7 +76,7 @@ class Collection:
 
 
 @contextmanager
-def collecting(
+def collect_in_background(
     arguments: Sequence[str], environment: dict[str, str] | None = None
 ) -> Iterator[Collection]:
     """Lists tests in the background."""

@@ -17,7 +17,7 @@ from tempfile import TemporaryDirectory
 from deploy.local.errors import DeployError, ServersUnavailable
 from deploy.local.interrupts import Interrupted, raise_on_interrupts
 from deploy.results import Results, summarise
-from deploy.runs import EMBEDDED, ROOT, Collection, Run, collecting, plan
+from deploy.runs import EMBEDDED, ROOT, Collection, Run, collect_in_background, plan
 from deploy.services import lifecycle, programs
 from deploy.services.needs import EXTRA_PROGRAMS, LONG_TEST_PROGRAMS, SERVER_PROGRAMS
 
@@ -100,7 +100,7 @@ def _start_servers(stack: ExitStack, selected_run: Run) -> str | None:
 
 def _collect_system_tests(stack: ExitStack) -> list[Collection]:
     return [
-        stack.enter_context(collecting(arguments, os.environ | _WITH_BYTE_CODE))
+        stack.enter_context(collect_in_background(arguments, os.environ | _WITH_BYTE_CODE))
         for arguments in plan(Run.SYSTEM).values()
     ]
 

@@ -6,7 +6,7 @@ import json
 import secrets
 from pathlib import Path
 
-from deploy.hosts.filling import REDIS_PORTS, fill_all, write_private
+from deploy.hosts.filling import REDIS_PORTS, render_config_files, write_private
 from deploy.hosts.network import CLIENT_NAMESPACE, FOLDER, HOSTS
 from twitter_project.settings.local_keys import keys
 
@@ -26,7 +26,7 @@ def write_all(files: Path) -> None:
     )
     addresses = {f"HOST_{number}": host.address for number, host in enumerate(HOSTS, 1)}
     for host in HOSTS:
-        texts = fill_all({"HOST": host.address, **addresses, **read_secrets()}, files)
+        texts = render_config_files({"HOST": host.address, **addresses, **read_secrets()}, files)
         texts["site.env"] += _format_test_site_env()
         # The tests read the database from outside the three hosts.
         rule = f"pg_hba:\n    - host all all {CLIENT_NAMESPACE.address}/32 scram-sha-256\n"

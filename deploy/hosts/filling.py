@@ -22,7 +22,7 @@ _COMMENT_OR_PLACEHOLDER_PATTERN = re.compile(r"^#.*|\$\{(\w+)\}", re.MULTILINE)
 _VALUE_PATTERN = re.compile(r"[A-Za-z0-9._-]+")
 
 
-def fill_all(values: Mapping[str, str], files: Path = TEMPLATE_DIR) -> dict[str, str]:
+def render_config_files(values: Mapping[str, str], files: Path = TEMPLATE_DIR) -> dict[str, str]:
     """Returns the text of each file of one host, by its name."""
     texts = {file.name: file.read_text() for file in files.iterdir() if file.is_file()}
     texts["haproxy.cfg"] = f"{_SHARED_PROXY_CONFIG.read_text()}\n{texts['haproxy.cfg']}"
@@ -55,7 +55,7 @@ def main() -> None:
     parser.add_argument("folder", type=Path, help="where to write the files")
     folder = parser.parse_args().folder
     try:
-        texts = fill_all(os.environ)
+        texts = render_config_files(os.environ)
         folder.mkdir(mode=0o700, exist_ok=True)
         for name, text in texts.items():
             write_private(folder / name, text)

@@ -29,7 +29,7 @@ def form_cluster() -> None:
     machines.start_storage()
     for host in HOSTS:
         machines.start_servers(host)
-    health.wait_for([health.check_redis_servers], START_SECONDS)
+    health.wait_for([health.check_redis_ping], START_SECONDS)
     _create_redis_cluster()
     # A quorum queue is replicated only to the nodes that exist when it is declared, so all RabbitMQ
     # nodes must have joined before the site starts.

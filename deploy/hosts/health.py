@@ -68,13 +68,13 @@ def check_elasticsearch(host: Host) -> str:
     return "" if (status, nodes) == ("green", len(HOSTS)) else f"it is {status} with {nodes} nodes"
 
 
-def check_redis_servers(host: Host) -> str:
+def check_redis_ping(host: Host) -> str:
     for port in REDIS_PORTS:
         _query_redis(host, port, "PING")
     return ""
 
 
-def check_redis(host: Host) -> str:
+def check_redis_cluster(host: Host) -> str:
     master, replica = (_query_redis(host, port, "INFO", "replication") for port in REDIS_PORTS)
     if master["role"] != "master" or replica.get("master_link_status") != "up":
         return "the host lacks its master or its replica"
@@ -99,7 +99,13 @@ def check_site(host: Host) -> str:
     return ""
 
 
-ALL_CHECKS = (check_postgresql, check_rabbitmq, check_elasticsearch, check_redis, check_site)
+ALL_CHECKS = (
+    check_postgresql,
+    check_rabbitmq,
+    check_elasticsearch,
+    check_redis_cluster,
+    check_site,
+)
 
 
 def read_members(host: Host) -> list[dict[str, Any]]:
@@ -110,7 +116,7 @@ def read_members(host: Host) -> list[dict[str, Any]]:
 
 def query_rabbitmq(host: Host, path: str) -> Any:
     url = f"amqp://microblog:{read_secrets()['RABBITMQ_PASSWORD']}@{host.address}"
-    return rabbitmq_management.manage(url, "GET", path, timeout=_TIMEOUT_SECONDS)
+    return rabbitmq_management.call_management_api(url, "GET", path, timeout=_TIMEOUT_SECONDS)
 
 
 def _find_problem(check: Check) -> str:

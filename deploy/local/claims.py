@@ -23,7 +23,7 @@ from psycopg2 import sql
 from psycopg2.extensions import parse_dsn
 
 from deploy.local.errors import DeployError
-from deploy.local.rabbitmq_management import manage
+from deploy.local.rabbitmq_management import call_management_api
 from deploy.services.lifecycle import is_started_here
 from messaging.broker import list_queues
 
@@ -229,7 +229,7 @@ class Queues:
         return pika.BlockingConnection(pika.URLParameters(self.url))
 
     def _manage(self, method: str) -> None:
-        manage(self.url, method, f"vhosts/{self._quoted_name()}")
+        call_management_api(self.url, method, f"vhosts/{self._quoted_name()}")
 
 
 def _purge_queues(connection: pika.BlockingConnection) -> None:

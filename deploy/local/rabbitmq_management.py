@@ -13,7 +13,7 @@ _PORT_OFFSET = 10_000  # the management port minus the AMQP port
 _EMPTY_SSL_CONTEXT = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
 
 
-def manage(
+def call_management_api(
     amqp_url: str, method: str, path: str, body: object = None, *, timeout: float = 60
 ) -> Any:
     """Calls the API, and returns the response's JSON or None. Raises `httpx.HTTPError`.

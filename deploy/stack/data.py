@@ -12,7 +12,7 @@ import redis
 
 from deploy.local import ports
 from deploy.local.errors import DeployError
-from deploy.local.rabbitmq_management import manage
+from deploy.local.rabbitmq_management import call_management_api
 from deploy.services import servers
 from deploy.stack.environment import RABBITMQ_URL, SERVER_PORTS, redis_url
 from deploy.stack.topology import TOPOLOGIES, name_databases
@@ -67,7 +67,7 @@ def _postgres() -> Iterator[psycopg2.extensions.cursor]:
 
 def _call_rabbitmq(method: str, path: str) -> None:
     with _explain_errors("RabbitMQ"):
-        manage(RABBITMQ_URL, method, path)
+        call_management_api(RABBITMQ_URL, method, path)
 
 
 def _call_elasticsearch(method: str, path: str) -> bytes:

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from deploy.runs import EMBEDDED, REAL, Run, collecting, plan
+from deploy.runs import EMBEDDED, REAL, Run, collect_in_background, plan
 from deploy.test import describe_system_tests
 from tests.support.commands import ROOT, make_command, run
 
@@ -35,7 +35,7 @@ def tests() -> Tests:
     }
     with ExitStack() as stack:
         collections = {
-            name: stack.enter_context(collecting(arguments, make_environment()))
+            name: stack.enter_context(collect_in_background(arguments, make_environment()))
             for name, arguments in selections.items()
         }
         return {name: set(collection.list_tests()) for name, collection in collections.items()}
@@ -62,16 +62,18 @@ def test_make_test_runs_the_guides_38_tests_and_no_others_of_their_folders(tests
 
 def test_make_test_says_how_many_tests_the_other_run_has() -> None:
     with (
-        collecting(
+        collect_in_background(
             ["tests/boundaries/test_runs.py", "-k", "falls or twice"], make_environment()
         ) as two,
-        collecting(["tests/boundaries/test_runs.py", "-k", "guides"], make_environment()) as one,
+        collect_in_background(
+            ["tests/boundaries/test_runs.py", "-k", "guides"], make_environment()
+        ) as one,
     ):
         assert describe_system_tests([two, one]).startswith("`make test-system` has 3 more tests")
 
 
 def test_make_test_says_why_the_other_run_cannot_start() -> None:
-    with collecting(["tests/nowhere"], make_environment()) as collection:
+    with collect_in_background(["tests/nowhere"], make_environment()) as collection:
         assert describe_system_tests([collection]) == (
             "`make test-system` will fail, because pytest cannot list the tests: "
             "ERROR: file or directory not found: tests/nowhere"

@@ -10,7 +10,7 @@ import pytest
 from django.conf import settings
 
 from deploy.local import ports
-from deploy.local.rabbitmq_management import manage
+from deploy.local.rabbitmq_management import call_management_api
 from tests.support.commands import ROOT
 from tests.support.programs import environment_with, need_default_servers
 from tests.support.serving import EMBEDDED
@@ -56,7 +56,7 @@ def test_a_tweet_reaches_the_feed_only_through_the_worker(
             capture_output=True, text=True, check=False,
         )  # fmt: skip
     finally:
-        manage(str(settings.RABBITMQ_URL), "DELETE", f"vhosts/{host}")
+        call_management_api(str(settings.RABBITMQ_URL), "DELETE", f"vhosts/{host}")
 
     assert done.returncode == 0, done.stderr
     feeds = re.findall(r'\{"tweets":.*', done.stdout)

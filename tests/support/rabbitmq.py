@@ -7,7 +7,7 @@ from urllib.parse import urlsplit
 import pika
 from django.conf import settings
 
-from deploy.local.rabbitmq_management import manage
+from deploy.local.rabbitmq_management import call_management_api
 from messaging.broker import aside_queue, dead_queue
 from messaging.worker import Worker
 
@@ -31,8 +31,8 @@ def policy(queue: str, definition: dict[str, int]) -> Iterator[None]:
     """Sets a RabbitMQ policy during the block. Declare the queue inside the block."""
     url = str(settings.RABBITMQ_URL)
     path = f"policies{urlsplit(url).path}/{queue}"
-    manage(url, "PUT", path, {"pattern": f"^{queue}$", "definition": definition})
+    call_management_api(url, "PUT", path, {"pattern": f"^{queue}$", "definition": definition})
     try:
         yield
     finally:
-        manage(url, "DELETE", path)
+        call_management_api(url, "DELETE", path)
