@@ -179,7 +179,7 @@ class _InstrumentedChannel:
         def call(
             request: Any, timeout: float | None = None, metadata: Any = None, invoke: Any = send
         ) -> Any:
-            with measured(service, method):
+            with measure_call(service, method):
                 return invoke(
                     request, timeout=timeout, metadata=[*(metadata or ()), *_tracing_metadata()]
                 )
@@ -190,7 +190,7 @@ class _InstrumentedChannel:
 
 
 @contextmanager
-def measured(service: str, method: str) -> Iterator[None]:
+def measure_call(service: str, method: str) -> Iterator[None]:
     """Measures a call, over a channel or to a function of this process."""
     started, code = perf_counter(), grpc.StatusCode.OK
     try:
