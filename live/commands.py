@@ -16,13 +16,13 @@ from common.live import presence
 from hydration.read import load
 from live.positions import START, EventId, parse_event_id
 from live.subscriber import Subscriber
-from live.topics import MAX_WATCHED, check_topic_count, parse_topics, tweet_of
+from live.topics import MAX_WATCHED_TWEETS, check_topic_count, parse_topics, tweet_of
 
 
 class CommandBody(StrictSerializer):
     subscribe = ListField(child=TextField(), default=list)
     unsubscribe = ListField(child=TextField(), default=list)
-    watch = ListField(child=TextField(), default=None, max_length=MAX_WATCHED)
+    watch = ListField(child=TextField(), default=None, max_length=MAX_WATCHED_TWEETS)
     resume = TextField(default=None)  # the id of the last event that the client has
 
 

@@ -3,7 +3,7 @@ from typing import Any
 from rest_framework import serializers
 
 from common.http.serializers import TextField
-from live.topics import DEFAULT_TOPICS, MAX_WATCHED
+from live.topics import DEFAULT_TOPICS, MAX_WATCHED_TWEETS
 
 
 class EventsQuery(serializers.Serializer[Any]):
@@ -15,5 +15,5 @@ class EventsQuery(serializers.Serializer[Any]):
     watch = serializers.CharField(
         default="",
         allow_blank=True,
-        help_text=f"ids of tweets that you show, {MAX_WATCHED} at most",
+        help_text=f"ids of tweets that you show, {MAX_WATCHED_TWEETS} at most",
     )

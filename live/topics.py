@@ -9,7 +9,7 @@ from common.text.tags import require_hashtag
 
 # These limits are per connection.
 MAX_TOPICS = 100
-MAX_WATCHED = 100
+MAX_WATCHED_TWEETS = 100
 DEFAULT_TOPICS = (HOME, NOTIFICATIONS)
 _TWEET_PREFIX = "tweet:"
 

@@ -24,7 +24,7 @@ from live.hub import hub
 from live.positions import EventId
 from live.serializers import EventsQuery
 from live.subscriber import ConnectionEnded, Subscriber
-from live.topics import DEFAULT_TOPICS, MAX_WATCHED, check_topic_count, parse_topics
+from live.topics import DEFAULT_TOPICS, MAX_WATCHED_TWEETS, check_topic_count, parse_topics
 
 logger = logging.getLogger(__name__)
 
@@ -80,8 +80,8 @@ class EventsView(ConnectionView):
         topics = parse_topics(query["subscribe"].split(","))
         check_topic_count(topics)
         watched_ids = parse_watched(query["watch"].split(","))
-        if len(watched_ids) > MAX_WATCHED:
-            raise Malformed.of_field("watch", f"must be {MAX_WATCHED} tweets at most")
+        if len(watched_ids) > MAX_WATCHED_TWEETS:
+            raise Malformed.of_field("watch", f"must be {MAX_WATCHED_TWEETS} tweets at most")
         after = read_last_id(request.META.get("HTTP_LAST_EVENT_ID"))
         return EventStream(self.connect(request, topics, watched_ids), after)
 
