@@ -20,7 +20,7 @@ from benchmarks.subscribers import REPLY, Subscribers
 from benchmarks.testbed import Testbed
 from media import handlers as media
 from media.models import LinkPreview
-from media.services.link_fetcher import MAX_RUNNING_PER_VALUE
+from media.services.link_fetcher import CONCURRENCY_LIMIT_BY_FIELD
 from messaging.broker import broker
 from messaging.models import OutboxEvent
 from messaging.watches import FAST_TICK_SECONDS
@@ -43,7 +43,7 @@ def prepare_quiet(testbed: Testbed) -> Comparison:
 def prepare_hanging(testbed: Testbed) -> Comparison:
     """Measures the delay while other push endpoints and linked pages on the same host hang."""
     # Several ports are needed, because the fetcher limits the concurrent requests per origin.
-    server = testbed.enter(push_server.serving(NUM_HANGING // MAX_RUNNING_PER_VALUE["origin"]))
+    server = testbed.enter(push_server.serving(NUM_HANGING // CONCURRENCY_LIMIT_BY_FIELD["origin"]))
     endpoints = [f"{server.urls[0]}{HANGING_PATH}{number}" for number in range(NUM_HANGING)]
     subscribers = Subscribers.make("hanging", endpoints)
     testbed.defer(subscribers.unsubscribe)

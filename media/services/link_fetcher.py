@@ -27,7 +27,7 @@ LEASE_DURATION = timedelta(minutes=2)
 MAX_RUNNING = 200
 # Limits the fetches that run at once per origin, per user, and per user and origin. The last limit
 # keeps one user from delaying other users' links to the same origin.
-MAX_RUNNING_PER_VALUE = {"origin": 4, "user_id": 10, "user_at_origin": 1}
+CONCURRENCY_LIMIT_BY_FIELD = {"origin": 4, "user_id": 10, "user_at_origin": 1}
 _USER_AT_ORIGIN = Concat(
     Cast("user_id", TextField()), Value(" "), "origin", output_field=TextField()
 )
@@ -82,7 +82,7 @@ class Fetcher:
             limit=min(_BATCH_SIZE, MAX_RUNNING - len(running_previews)),
             duration=LEASE_DURATION,
             running=running_previews,
-            max_per_value=MAX_RUNNING_PER_VALUE,
+            max_per_value=CONCURRENCY_LIMIT_BY_FIELD,
         )
         if leased_previews:
             ids = [preview.id for preview in leased_previews]

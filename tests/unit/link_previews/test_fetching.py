@@ -22,7 +22,7 @@ from common.outgoing import Client
 from deploy.local.conditions import wait_until
 from media.models import NO_OWNER, LinkPreview, Media
 from media.services import links, previewing
-from media.services.link_fetcher import MAX_ATTEMPTS, MAX_RUNNING_PER_VALUE, Fetcher
+from media.services.link_fetcher import CONCURRENCY_LIMIT_BY_FIELD, MAX_ATTEMPTS, Fetcher
 from media.services.link_reading import MAX_IMAGE_BYTES, MAX_PAGE_BYTES
 from tests.support import media_samples
 from tests.support.link_previews import (
@@ -332,8 +332,8 @@ def test_a_page_that_kills_each_worker_is_given_up(linked_site: LinkedSite, auth
     ("num_origins", "num_users", "num_running"),
     [
         (100, 100, 100),
-        (1, 100, MAX_RUNNING_PER_VALUE["origin"]),
-        (100, 1, MAX_RUNNING_PER_VALUE["user_id"]),
+        (1, 100, CONCURRENCY_LIMIT_BY_FIELD["origin"]),
+        (100, 1, CONCURRENCY_LIMIT_BY_FIELD["user_id"]),
     ],
 )
 def test_hanging_pages_do_not_hold_up_another(
@@ -364,7 +364,7 @@ def test_hanging_pages_do_not_hold_up_another(
 def test_one_user_does_not_hold_up_another_at_the_same_host(
     linked_site: LinkedSite, author: Person, reader: Person
 ) -> None:
-    for number in range(MAX_RUNNING_PER_VALUE["origin"] + 1):
+    for number in range(CONCURRENCY_LIMIT_BY_FIELD["origin"] + 1):
         author.post(linked_site.serve(hang, f"/hang/{number}"))
     linked_site.drain()
     tweet_id = reader.post(linked_site.url)
