@@ -115,7 +115,7 @@ class _Group:
         now = str(connection.ops.adapt_datetimefield_value(timezone.now()))
         with connection.cursor() as cursor:
             if connection.vendor == "postgresql":
-                cursor.execute(_build_frequent(watches, self._using), {"now": now})
+                cursor.execute(_build_prepared_statement(watches, self._using), {"now": now})
             else:
                 values = [
                     now if isinstance(value, Now) else value
@@ -136,7 +136,7 @@ def _join(watches: Iterable[Watch]) -> str:
 
 
 @lru_cache(32)
-def _build_frequent(watches: tuple[Watch, ...], using: str) -> PreparedStatement:
+def _build_prepared_statement(watches: tuple[Watch, ...], using: str) -> PreparedStatement:
     """Builds a statement whose only parameter is the time, so its plan can use partial indexes."""
     with connections[using].cursor() as cursor:
         literals = [
