@@ -37,7 +37,7 @@ class Kind(models.TextChoices):
 
 TWEET_KINDS = (Kind.SENSITIVE, Kind.REMOVE, Kind.REMOVE_PREVIEW)
 # Lifting these actions does not bring the removed content back.
-IRREVERSIBLE_KINDS = (Kind.REMOVE, Kind.REMOVE_MEDIA)
+REMOVAL_KINDS = (Kind.REMOVE, Kind.REMOVE_MEDIA)
 ACCOUNT_KINDS = (Kind.LIMIT, Kind.SUSPEND)  # these can be temporary
 # The actions whose appeal waits for a moderator.
 OPEN_APPEAL = Q(answered_at__isnull=False, upheld_at=None, undone_at=None)

@@ -14,7 +14,7 @@ from grpc_services.clients import enforcement
 from moderation import permissions
 from moderation.admin.evidence import read_evidence
 from moderation.admin.forms import AppealForm, DecisionForm, NoteForm, moderator_of
-from moderation.models import IRREVERSIBLE_KINDS, MAX_TEXT_LENGTH, OPEN_APPEAL, Action, Case, Kind
+from moderation.models import MAX_TEXT_LENGTH, OPEN_APPEAL, REMOVAL_KINDS, Action, Case, Kind
 from moderation.services import deciding
 
 # The page shows at most this many reports, and as many actions and notes.
@@ -123,7 +123,7 @@ def _build_context(request: HttpRequest, case: Case, selected_ids: list[int]) ->
             with_recent=request.user.has_perm("tweets.view_tweet"),
         ),
         "actions": list(case.actions.order_by(appeals_first, "-id")[:_MAX_ROWS]),
-        "final": IRREVERSIBLE_KINDS,
+        "final": REMOVAL_KINDS,
     }
     if not knows_reporters:
         return context

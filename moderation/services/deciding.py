@@ -16,8 +16,8 @@ from messaging.outbox import publish
 from moderation import permissions, selectors
 from moderation.models import (
     ACCOUNT_KINDS,
-    IRREVERSIBLE_KINDS,
     OPEN_APPEAL,
+    REMOVAL_KINDS,
     TWEET_KINDS,
     Action,
     Case,
@@ -93,7 +93,7 @@ def take_actions(
 def undo(moderator: Moderator, *, user_id: int, action_id: int) -> Action:
     """Lifts the action and opens its reports again. Idempotent."""
     action = _get_action(moderator, user_id, action_id)
-    if action.kind in IRREVERSIBLE_KINDS:
+    if action.kind in REMOVAL_KINDS:
         raise Conflict("a removal cannot be undone")
     with atomic("moderation"):
         lock_case(user_id)

@@ -15,7 +15,7 @@ from common.observability.metrics import MODERATION_WAIT
 from grpc_services.clients import enforcement
 from messaging import periodic
 from messaging.watches import Now
-from moderation.models import ACCOUNT_KINDS, IRREVERSIBLE_KINDS, Action, Case, Kind
+from moderation.models import ACCOUNT_KINDS, REMOVAL_KINDS, Action, Case, Kind
 
 _BATCH_SIZE = 100
 
@@ -46,15 +46,17 @@ def _apply(action: Action, *, is_lifted: bool) -> None:
         enforcement.ban_links(action.link_keys or (), action_id=action.id, is_lifted=is_lifted)
         if not is_lifted:
             enforcement.remove_previews(action.tweet_ids)
-    elif action.kind in IRREVERSIBLE_KINDS:
+    elif action.kind in REMOVAL_KINDS:
         if action.tweet_ids and not is_lifted:
             enforcement.remove_tweets(action.tweet_ids, user_id=action.case_id)
         elif action.tweet_ids:
-            enforcement.allow_import(_find_cleared_tweets(action), user_id=action.case_id)
+            enforcement.allow_import(
+                _find_tweets_to_allow_importing(action), user_id=action.case_id
+            )
         enforcement.remove_media(action.media_ids or (), is_lifted=is_lifted)
 
 
-def _find_cleared_tweets(action: Action) -> set[int]:
+def _find_tweets_to_allow_importing(action: Action) -> set[int]:
     """Returns the action's tweets, except those that another active removal also covers."""
     active_removals = Action.objects.filter(case=action.case_id, kind=Kind.REMOVE, undone_at=None)
     return set(action.tweet_ids).difference(*active_removals.values_list("tweet_ids", flat=True))
@@ -70,8 +72,8 @@ def enforce_due_actions() -> None:
     """Retries the due actions, lifts the expired actions, and measures the waiting times."""
     due_actions = Action.objects.exclude(due_at=None)
     # The metric's label "effects" stands for the actions that are not enforced yet.
-    _measure("effects", due_actions.aggregate(oldest=Min("due_at"))["oldest"])
-    _measure("queue", Case.objects.aggregate(oldest=Min("waiting_since"))["oldest"])
+    _report_age("effects", due_actions.aggregate(oldest=Min("due_at"))["oldest"])
+    _report_age("queue", Case.objects.aggregate(oldest=Min("waiting_since"))["oldest"])
     # The order is random, so that actions that keep failing do not starve the others.
     for action in due_actions.order_by("?")[:_BATCH_SIZE]:
         enforce(action)
@@ -82,5 +84,5 @@ def enforce_due_actions() -> None:
         Action.objects.filter(id=action.id).update(has_ended=True)
 
 
-def _measure(label: str, since: datetime | None) -> None:
+def _report_age(label: str, since: datetime | None) -> None:
     MODERATION_WAIT.labels(label).set((timezone.now() - since).total_seconds() if since else 0)
