@@ -73,7 +73,9 @@ def find_wrong(keys: Collection[Key]) -> dict[Key, str]:
     missing = expected.keys() - stored.keys()
     deleted_ids = accounts.find_deleted({key.user_id for key in missing})
     problems = {key: "no" for key in missing if key.user_id not in deleted_ids}
-    unmarked = selectors.read_in_chats().filter(id__in=[row.id for row in stored.values()])
+    unmarked = selectors.select_already_read_in_chat().filter(
+        id__in=[row.id for row in stored.values()]
+    )
     unmarked_ids = set(unmarked.values_list("id", flat=True))
     for key, row in stored.items():
         if key not in expected:

@@ -188,8 +188,8 @@ def notify_reporters(events: Sequence[ReportsClosed]) -> None:
 
 def refresh_between(events: Sequence[UserBlocked] | Sequence[UserUnblocked]) -> None:
     for event in events:
-        services.refresh_caused(event.user_id, user_id=event.blocked_id)
-        services.refresh_caused(event.blocked_id, user_id=event.user_id)
+        services.refresh_caused_by_actor(event.user_id, user_id=event.blocked_id)
+        services.refresh_caused_by_actor(event.blocked_id, user_id=event.user_id)
 
 
 def apply_blocks(events: Sequence[UserBlocked]) -> None:
@@ -200,7 +200,7 @@ def apply_blocks(events: Sequence[UserBlocked]) -> None:
 
 def refresh_muted(events: Sequence[UserMuted] | Sequence[UserUnmuted]) -> None:
     for event in events:
-        services.refresh_caused(event.muted_id, user_id=event.user_id)
+        services.refresh_caused_by_actor(event.muted_id, user_id=event.user_id)
 
 
 def refresh_filtered(events: Sequence[FiltersChanged]) -> None:
@@ -215,13 +215,13 @@ def refresh_more_filtered(events: Sequence[FilteringSliced]) -> None:
 
 def refresh_caused(events: Sequence[UserSuspended] | Sequence[UserRestored]) -> None:
     for event in events:
-        services.refresh_caused(event.id)
+        services.refresh_caused_by_actor(event.id)
 
 
 def forget_users(events: Sequence[UserDeleted]) -> None:
     for event in events:
         services.delete_received(event.id)
-        services.refresh_caused(event.id)
+        services.refresh_caused_by_actor(event.id)
 
 
 def handle_next_slice(events: Sequence[NotificationsSliced]) -> None:
@@ -233,7 +233,9 @@ def handle_next_slice(events: Sequence[NotificationsSliced]) -> None:
             user_id, before_id = event.after
             services.drop_older(user_id=user_id, group_id=event.group_id, before_id=before_id)
         elif event.actor_id is not None:
-            services.refresh_caused(event.actor_id, user_id=event.user_id, after=event.after)
+            services.refresh_caused_by_actor(
+                event.actor_id, user_id=event.user_id, after=event.after
+            )
         elif event.user_id is not None:
             services.delete_received(event.user_id)
 

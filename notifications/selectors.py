@@ -201,7 +201,7 @@ def find_unfiled(*, user_id: int | None, limit: int) -> list[Key]:
     return [Key(*row) for row in rows.values_list(*_KEY_COLUMNS)[:limit]]
 
 
-def read_in_chats() -> QuerySet[Notification]:
+def select_already_read_in_chat() -> QuerySet[Notification]:
     """Selects the notifications not yet marked as read whose message was read in its chat."""
     is_read = ReadChat.objects.filter(
         user_id=OuterRef("user_id"),

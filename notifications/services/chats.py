@@ -26,7 +26,11 @@ def mark_chat_read(*, user_id: int, chat_id: int, up_to: int) -> None:
         position = ReadChat.objects.filter(user_id=user_id, chat_id=chat_id)
         if not position.update(up_to=Greatest("up_to", up_to)):
             ReadChat.objects.create(user_id=user_id, chat_id=chat_id, up_to=up_to)
-    unread_rows = selectors.read_in_chats().filter(user_id=user_id, chat_id=chat_id).order_by("id")
+    unread_rows = (
+        selectors.select_already_read_in_chat()
+        .filter(user_id=user_id, chat_id=chat_id)
+        .order_by("id")
+    )
     while unread_rows.exists():
         with atomic("notifications"):
             changes = Changes([user_id])

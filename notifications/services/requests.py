@@ -16,7 +16,7 @@ from notifications import requests
 from notifications.announcing import announce_unread
 from notifications.models import RULES, AcceptedSender, Inbox, Notification, Policy, Request, State
 from notifications.policy import get_policy
-from notifications.selectors import read_in_chats, read_rows
+from notifications.selectors import read_rows, select_already_read_in_chat
 from notifications.services.writing import Changes, create_inboxes
 
 # The number of requests, and of notifications, that one transaction finishes.
@@ -104,7 +104,9 @@ def _finish_batch(user_id: int) -> None:
         rows = read_rows(held_rows.order_by("actor_id"), limit=BATCH_SIZE)
         accepted_rows = [row for row in rows if decisions[row.actor_id] == "accept"]
         changes.release(accepted_rows)
-        changes.mark_read(read_in_chats().filter(id__in=[row.id for row in accepted_rows]))
+        changes.mark_read(
+            select_already_read_in_chat().filter(id__in=[row.id for row in accepted_rows])
+        )
         changes.update([row for row in rows if decisions[row.actor_id] != "accept"], State.DROPPED)
         if len(rows) < BATCH_SIZE:
             Request.objects.filter(user_id=user_id, actor_id__in=decisions).delete()

@@ -47,7 +47,9 @@ def refresh_about(tweet_ids: Collection[int]) -> None:
     )
 
 
-def refresh_caused(actor_id: int, *, user_id: int | None = None, after: Sequence[int] = ()) -> None:
+def refresh_caused_by_actor(
+    actor_id: int, *, user_id: int | None = None, after: Sequence[int] = ()
+) -> None:
     """Refreshes the notifications that the actor caused, for all recipients or for `user_id`."""
     batch = selectors.find_caused(actor_id, user_id=user_id, after=after, limit=SLICE_SIZE)
     refresh(key for _, key in batch)

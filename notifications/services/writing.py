@@ -20,8 +20,8 @@ from notifications.selectors import (
     find_groups,
     find_recipients,
     find_rows,
-    read_in_chats,
     read_rows,
+    select_already_read_in_chat,
 )
 from notifications.services.app_ids import end_of_millisecond, next_app_id
 from notifications.services.fast_path import add_if_plain
@@ -264,7 +264,7 @@ class Changes:
         """Marks the notifications whose message was read in its chat."""
         if key_list := list(keys):
             ids = [row.id for row in find_rows(key_list, find_groups(key_list)).values()]
-            self.mark_read(read_in_chats().filter(id__in=ids))
+            self.mark_read(select_already_read_in_chat().filter(id__in=ids))
 
     def mark_read(self, notifications: QuerySet[Notification]) -> int:
         """Marks shown notifications as read. Returns their number."""

@@ -195,7 +195,7 @@ def test_dismissing_deletes_them_and_a_later_one_asks_again(
     alice: User, recipient: Recipient, stranger: Person, notified: Notified
 ) -> None:
     recipient.answer("dismiss")
-    services.refresh_caused(stranger.id)
+    services.refresh_caused_by_actor(stranger.id)
     assert (recipient.waiting(), notified(alice), find_problems()) == ({}, [], [])
 
     stranger.post("@alice again")
