@@ -21,7 +21,7 @@ _STOP_WORDS = """
 _STOP_WORD_SET = frozenset(_STOP_WORDS.split())
 
 
-def loosen(query: Query) -> Query | None:
+def to_any_word_query(query: Query) -> Query | None:
     """Returns a query for which any one of the words is enough.
 
     Returns None if the query has fewer than two words outside quotes, or only stop words.

@@ -22,7 +22,7 @@ from hydration.shapes import FACTS, Json
 from hydration.visibility import People
 from search import cursor as cursors
 from search.index import Hit, HitPage, Position, current_hour, index
-from search.partial_matches import loosen
+from search.partial_matches import to_any_word_query
 from search.query import Query
 from search.resolving import resolve
 
@@ -87,10 +87,10 @@ def search(
         return ResultPage(results=results, total=hit_page.total, next=next, is_partial=is_partial)
 
     if cursor:
-        return read((cursors.continues_partial(cursor) and loosen(query)) or query)
+        return read((cursors.continues_partial(cursor) and to_any_word_query(query)) or query)
     page = read(query)
     is_empty = not page.total or not (offset or page.results or page.next)
-    if partial and is_empty and (loosened := loosen(query)):
+    if partial and is_empty and (loosened := to_any_word_query(query)):
         return read(loosened)
     return page
 

@@ -26,7 +26,7 @@ from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.samples import Sample
 from benchmarks.testbed import Testbed
 from search.index import Document, Position, current_hour, index
-from search.partial_matches import loosen
+from search.partial_matches import to_any_word_query
 from search.resolving import resolve
 
 DEPTH = 10
@@ -76,7 +76,7 @@ def ndcg(judged: JudgedQuery) -> float:
     """Returns the query's nDCG. Like the search page, it falls back on partial matches."""
     query = resolve(judged.query, viewer_id=1)
     search = partial(index().search, position=Position(hour=current_hour()), limit=DEPTH)
-    hits = search(query).hits or search(loosen(query) or query).hits
+    hits = search(query).hits or search(to_any_word_query(query) or query).hits
     best = sorted(judged.grades.values(), reverse=True)[:DEPTH]
     return _dcg(judged.grades.get(int(hit.key), 0) for hit in hits) / _dcg(best)
 
