@@ -20,7 +20,7 @@ from tests.formats.reading import Read
 from tests.formats.stored import find_time, unpack
 from tests.support.commands import ROOT
 from tests.support.programs import environment_with
-from tests.support.serving import EMBEDDED, Server
+from tests.support.serving import EMBEDDED_BACKENDS_ENV, Server
 
 CommandResult = subprocess.CompletedProcess[str]
 
@@ -91,7 +91,11 @@ class Installation:
         return {str(file.relative_to(self.media)): file.read_bytes() for file in files}
 
     def _command(self, variables: dict[str, str]) -> list[str]:
-        unset = [word for name in (*EMBEDDED, "ELASTICSEARCH_INDEX") for word in ("-u", name)]
+        unset = [
+            word
+            for name in (*EMBEDDED_BACKENDS_ENV, "ELASTICSEARCH_INDEX")
+            for word in ("-u", name)
+        ]
         environment = {"RATE_LIMITS": "off", **self.variables, **variables}
         if any(value.startswith("postgres") for value in environment.values()):
             environment.setdefault("PATH", environment_with("pg_dump")["PATH"])

@@ -18,7 +18,7 @@ from pytest_django import Settings
 from media.models import Media, State
 from tests.backups.conftest import OwnSite
 from tests.backups.installations import list_backups, read_manifest
-from tests.support.programs import need
+from tests.support.programs import require_program
 from upkeep import data_lock
 from upkeep.backups import folder as folders
 from upkeep.doctor.configuration import check_restore
@@ -49,7 +49,9 @@ def test_sha256sum_reads_the_list_of_files(site: OwnSite) -> None:
     site.add_image()
 
     subprocess.run(
-        [need("sha256sum"), "--check", "--quiet", "SHA256SUMS"], cwd=site.back_up(), check=True
+        [require_program("sha256sum"), "--check", "--quiet", "SHA256SUMS"],
+        cwd=site.back_up(),
+        check=True,
     )
 
 

@@ -17,7 +17,7 @@ from deploy.stack import pgbouncer
 from messaging.broker import Message, broker
 from tests.backups.installations import Installation, list_backups, owned_database
 from tests.formats import postgresql
-from tests.support.programs import environment_with, need, need_default_servers
+from tests.support.programs import environment_with, need_default_servers, require_program
 from twitter_project.settings.local_keys import keys
 
 pytestmark = [pytest.mark.slow, pytest.mark.real, pytest.mark.long]
@@ -36,7 +36,7 @@ def installation(empty_postgresql: str, tmp_path: Path) -> Installation:
 def path_with(folder: Path, name: str, script: str) -> str:
     """A PATH on which the script stands before the real program, which it has as $REAL."""
     folder.mkdir(exist_ok=True)
-    (folder / name).write_text(f"#!/bin/sh\nREAL={need(name)}\n{script}\n")
+    (folder / name).write_text(f"#!/bin/sh\nREAL={require_program(name)}\n{script}\n")
     (folder / name).chmod(0o755)
     return f"{folder}:{environment_with(name)['PATH']}"
 
@@ -86,7 +86,7 @@ def test_pgbouncer_is_refused(tmp_path: Path) -> None:
     with ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         pgbouncer.configure(folder, port)
-        command = [need("pgbouncer"), folder / "pgbouncer.ini"]
+        command = [require_program("pgbouncer"), folder / "pgbouncer.ini"]
         pooler = stack.enter_context(subprocess.Popen(command, stderr=subprocess.DEVNULL))
         stack.callback(pooler.kill)
         wait_until(lambda: ports.accepts_connections(port))

@@ -10,7 +10,7 @@ import httpx
 import pytest
 
 from deploy.local.conditions import wait_until
-from tests.support.serving import QUICK, Server, start, use_wsgi
+from tests.support.serving import FAST_SIGNUP_ENV, Server, start, use_wsgi
 
 THREADS = 4  # of `serve`
 HALF_A_REQUEST = (
@@ -85,7 +85,7 @@ def test_stalled_bodies_occupy_no_thread(served: Server, dora: httpx.Client) -> 
 @pytest.fixture(scope="module")
 def on_wsgi(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
     folder = tmp_path_factory.mktemp("wsgi")
-    with start("serve", folder, "--no-seed", **QUICK | use_wsgi(folder)) as server:
+    with start("serve", folder, "--no-seed", **FAST_SIGNUP_ENV | use_wsgi(folder)) as server:
         yield server
 
 

@@ -12,7 +12,7 @@ import httpx
 import pytest
 
 from tests.support.commands import ROOT
-from tests.support.serving import QUICK, Server, start
+from tests.support.serving import FAST_SIGNUP_ENV, Server, start
 
 ALICE = {"email": "alice@example.com", "password": "password"}
 # Runs the Schemathesis command, with the interpreter tuned as in manage.py.
@@ -29,7 +29,9 @@ schemathesis()
 @pytest.fixture(scope="module")
 def unlimited(tmp_path_factory: pytest.TempPathFactory, demo_data: Path) -> Iterator[Server]:
     """A server with the demo data and without rate limits."""
-    server = start("serve", tmp_path_factory.mktemp("contract"), copy_of=demo_data, **QUICK)
+    server = start(
+        "serve", tmp_path_factory.mktemp("contract"), copy_of=demo_data, **FAST_SIGNUP_ENV
+    )
     try:
         server.wait_until_ready()
         yield server

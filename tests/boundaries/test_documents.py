@@ -8,10 +8,10 @@ from pathlib import PurePath
 import pytest
 
 from tests.support.commands import ROOT
-from tests.support.programs import need
+from tests.support.programs import require_program
 
 FILES = subprocess.run(
-    [need("git"), "ls-files"], cwd=ROOT, capture_output=True, text=True, check=True
+    [require_program("git"), "ls-files"], cwd=ROOT, capture_output=True, text=True, check=True
 ).stdout.split()
 FILE_NAMES = {PurePath(file).name for file in FILES}
 DOCUMENTS = [file for file in FILES if file.endswith(".md")]

@@ -13,7 +13,7 @@ from deploy.local.conditions import wait_until
 from tests.support.factories import RegistrationFactory
 from tests.support.proxy import Proxy
 from tests.support.seaweedfs import connect, seaweedfs, variables  # noqa: F401 fixture
-from tests.support.serving import QUICK, Server, start, use_wsgi
+from tests.support.serving import FAST_SIGNUP_ENV, Server, start, use_wsgi
 from tests.support.uploads import tiny_image
 
 pytestmark = pytest.mark.long
@@ -32,7 +32,7 @@ def proxy(seaweedfs: int) -> Iterator[Proxy]:  # noqa: F811
 def server(request: pytest.FixtureRequest, proxy: Proxy, tmp_path: Path) -> Iterator[Server]:
     bucket = f"test-{uuid4().hex}"
     connect(proxy.port).create_bucket(Bucket=bucket)
-    environment = QUICK | variables(proxy.port, bucket)
+    environment = FAST_SIGNUP_ENV | variables(proxy.port, bucket)
     if request.param == "wsgi":
         environment |= use_wsgi(tmp_path)
     started = start("serve", tmp_path, "--no-seed", **environment)

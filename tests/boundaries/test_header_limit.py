@@ -8,7 +8,7 @@ from pathlib import Path
 import httpx
 import pytest
 
-from tests.support.serving import QUICK, start, use_wsgi
+from tests.support.serving import FAST_SIGNUP_ENV, start, use_wsgi
 
 LIMIT = 32 * 1024
 PLAIN = b"GET /health HTTP/1.1\r\nHost: localhost\r\n"
@@ -29,7 +29,7 @@ def port(
 ) -> Iterator[int]:
     folder, command = tmp_path_factory.mktemp("headers"), request.param.split()[0]
     options = ["--noreload"] if command == "runserver" else []
-    environment = QUICK | use_wsgi(folder) if "WSGI" in request.param else QUICK
+    environment = FAST_SIGNUP_ENV | use_wsgi(folder) if "WSGI" in request.param else FAST_SIGNUP_ENV
     with start(command, folder, *options, copy_of=demo_data, **environment) as server:
         yield int(server.address.rpartition(":")[2])
 

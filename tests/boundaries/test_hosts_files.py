@@ -16,7 +16,7 @@ from deploy.local.errors import DeployError
 from deploy.local.processes import ROOT
 from tests.boundaries.test_boundaries import PRODUCTION
 from tests.support.commands import run
-from tests.support.programs import need
+from tests.support.programs import require_program
 
 MANUAL = (ROOT / "docs/operations/several-hosts.md").read_text()
 
@@ -63,7 +63,7 @@ def test_a_secret_that_would_break_a_file_is_refused(tmp_path: Path, secret: str
 
 def test_haproxy_accepts_its_file(filled: Path, tmp_path: Path) -> None:
     environment = {"PROXY_USER": "daemon", "PROXY_GROUP": "daemon", "CERTIFICATES": str(tmp_path)}
-    command = [need("haproxy"), "-c", "-f", filled / "haproxy.cfg"]
+    command = [require_program("haproxy"), "-c", "-f", filled / "haproxy.cfg"]
 
     answer = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
 

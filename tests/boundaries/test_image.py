@@ -18,7 +18,7 @@ from deploy.local.conditions import wait_until
 from deploy.local.probes import responds
 from tests.support.commands import ROOT
 from tests.support.pages_with_files import load_files
-from tests.support.programs import need
+from tests.support.programs import require_program
 from tests.support.redis_server import own_redis  # noqa: F401
 from twitter_project.settings.local_keys import generate
 
@@ -58,7 +58,13 @@ def become_user(root: Path) -> list[str]:
     """
     if os.geteuid() != 0:
         return []
-    switch = [str(need("setpriv")), f"--reuid={USER}", f"--regid={USER}", "--clear-groups", "env"]
+    switch = [
+        str(require_program("setpriv")),
+        f"--reuid={USER}",
+        f"--regid={USER}",
+        "--clear-groups",
+        "env",
+    ]
     probe = subprocess.run([*switch, sys.executable, "-c", "import django"], check=False)
     if probe.returncode == 0:
         for folder in ("data", "data/media"):  # SQLite, in place of PostgreSQL, has a lock there

@@ -11,7 +11,7 @@ import pytest
 from deploy.local import ports
 from deploy.local.processes import Process
 from tests.support.commands import ROOT
-from tests.support.serving import EMBEDDED, Server
+from tests.support.serving import EMBEDDED_BACKENDS_ENV, Server
 from upkeep.version import DATA_FORMAT, VERSION
 
 
@@ -43,7 +43,7 @@ def test_it_serves_from_any_folder_with_its_data_in_the_users(tmp_path: Path) ->
     share = tmp_path / "Application Support"  # macOS has a blank in its path
     folder.mkdir()
     port = ports.find_free()
-    environment = {**EMBEDDED, "DATA_DIR": "", "XDG_DATA_HOME": str(share)}
+    environment = {**EMBEDDED_BACKENDS_ENV, "DATA_DIR": "", "XDG_DATA_HOME": str(share)}
     process = Process(
         tmp_path / "log", "serve", "--no-seed", "--port", str(port),
         program=[str(command)], cwd=str(folder), **environment,

@@ -21,7 +21,7 @@ from tests.support.commands import ROOT, run
 from tests.support.mail_server import MailServer
 from tests.support.one_server import OneServer, commit_all, one_server, read_commands
 from tests.support.pages_with_files import load_files
-from tests.support.programs import need
+from tests.support.programs import require_program
 from tests.support.site_proxies import describe_installation
 from tests.support.uploading import noise
 from twitter_project.installing import system_files
@@ -70,7 +70,13 @@ def test_a_unit_is_sandboxed(name: str, tmp_path: Path) -> None:
     unit = tmp_path / f"{name}.service"
     unit.write_text(files.get(f"systemd/system/{unit.name}", plain))
 
-    command = [need("systemd-analyze"), "security", "--offline=true", "--threshold=29", unit]
+    command = [
+        require_program("systemd-analyze"),
+        "security",
+        "--offline=true",
+        "--threshold=29",
+        unit,
+    ]
     result = subprocess.run(command, capture_output=True, text=True, check=False)
 
     assert result.returncode == 0, result.stdout + result.stderr

@@ -17,7 +17,7 @@ from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.local.probes import responds
 from tests.support.commands import ROOT
-from tests.support.programs import need
+from tests.support.programs import require_program
 from tests.support.serving import Server, start
 
 LIMIT = 5
@@ -78,7 +78,7 @@ def run_haproxy(layout: str, variables: dict[str, str]) -> Iterator[int]:
     files = [word for name in ("haproxy", layout) for word in ("-f", f"deploy/stack/{name}.cfg")]
     with ExitStack() as stack:
         process = subprocess.Popen(
-            [need("haproxy"), "-db", *files],
+            [require_program("haproxy"), "-db", *files],
             cwd=ROOT,
             env=variables | {name: str(value) for name, value in own.items()},
             stdin=subprocess.DEVNULL,
@@ -149,7 +149,7 @@ def test_a_certificate_turns_on_https_in_compose() -> None:
 
     def check(certificate: str) -> str:
         answer = subprocess.run(
-            [need("haproxy"), "-c", "-V", *files],
+            [require_program("haproxy"), "-c", "-V", *files],
             cwd=ROOT,
             env={"PROXY_ADMIN": "8404", "TLS_CERTIFICATE": certificate},
             capture_output=True,
@@ -168,7 +168,7 @@ def test_haproxy_accepts_the_configuration_of_one_server(tmp_path: Path) -> None
     # Only a system-wide installation makes this user and this group.
     joined = joined.replace("user haproxy", "uid 99").replace("group haproxy", "gid 99")
 
-    command = [need("haproxy"), "-c", "-f", "/dev/stdin"]
+    command = [require_program("haproxy"), "-c", "-f", "/dev/stdin"]
     subprocess.run(command, input=joined, text=True, env={"PROXY_ADMIN": "8404"}, check=True)
 
 

@@ -21,7 +21,7 @@ from tests.boundaries.test_uploads import register, upload
 from tests.support import site_proxies
 from tests.support.app_session import run_app_session
 from tests.support.commands import ROOT
-from tests.support.serving import QUICK, Server, start
+from tests.support.serving import FAST_SIGNUP_ENV, Server, start
 from tests.support.uploading import BEFORE_FILE, CONTENT_TYPE, noise
 
 pytestmark = pytest.mark.slow
@@ -46,7 +46,7 @@ def proxy(request: pytest.FixtureRequest) -> Proxy:
 def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
     folder = tmp_path_factory.mktemp("site")
     server = start(
-        "serve", folder, "--no-seed", NUM_PROXIES="1", PROXY_HEADERS="forwarded", **QUICK
+        "serve", folder, "--no-seed", NUM_PROXIES="1", PROXY_HEADERS="forwarded", **FAST_SIGNUP_ENV
     )
     with server:
         yield server

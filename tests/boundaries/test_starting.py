@@ -9,7 +9,7 @@ import pytest
 
 from deploy.local.conditions import wait_until
 from tests.support.commands import ROOT, run
-from tests.support.serving import EMBEDDED, start
+from tests.support.serving import EMBEDDED_BACKENDS_ENV, start
 
 STARTS = 4
 AT_ONCE = 2
@@ -96,10 +96,10 @@ startup.start()
 
 
 def test_threads_that_connect_at_once_share_one_embedded_redis() -> None:
-    assert run("-c", _CONNECT_AT_ONCE, environment=EMBEDDED).stdout == "{32}\n"
+    assert run("-c", _CONNECT_AT_ONCE, environment=EMBEDDED_BACKENDS_ENV).stdout == "{32}\n"
 
 
 def test_each_embedded_part_exists_once_before_a_loop_starts(tmp_path: Path) -> None:
-    environment = {**EMBEDDED, "DATA_DIR": str(tmp_path)}
+    environment = {**EMBEDDED_BACKENDS_ENV, "DATA_DIR": str(tmp_path)}
 
     assert run("-c", _COUNT_PARTS, environment=environment).stdout == "[1, 1, 1]\n"

@@ -25,7 +25,7 @@ from tests.support.archive_samples import x_file, x_tweet
 from tests.support.commands import ROOT
 from tests.support.factories import RegistrationFactory
 from tests.support.programs import need_proc
-from tests.support.serving import EMBEDDED, QUICK, Server, start
+from tests.support.serving import EMBEDDED_BACKENDS_ENV, FAST_SIGNUP_ENV, Server, start
 from tests.support.uploading import (
     AFTER_FILE,
     BEFORE_FILE,
@@ -43,7 +43,7 @@ Headers = dict[str, str]
 @pytest.fixture(scope="module")
 def server(tmp_path_factory: pytest.TempPathFactory, empty_data: Path) -> Iterator[Server]:
     folder = tmp_path_factory.mktemp("uploads")
-    with start("serve", folder, "--no-seed", copy_of=empty_data, **QUICK) as server:
+    with start("serve", folder, "--no-seed", copy_of=empty_data, **FAST_SIGNUP_ENV) as server:
         yield server
 
 
@@ -184,7 +184,11 @@ Command().run_from_argv(["manage.py", "serve", "--no-seed", "--port", sys.argv[1
 def wsgi_address(tmp_path: Path) -> Iterator[str]:
     port = ports.find_free()
     command = [sys.executable, "-c", _SERVE_BY_WSGI, str(port)]
-    environment = EMBEDDED | {"DATA_DIR": str(tmp_path), "MONITOR_LISTEN": "", "RATE_LIMITS": "off"}
+    environment = EMBEDDED_BACKENDS_ENV | {
+        "DATA_DIR": str(tmp_path),
+        "MONITOR_LISTEN": "",
+        "RATE_LIMITS": "off",
+    }
     with subprocess.Popen(command, cwd=ROOT, env=environment) as process:
         try:
             wait_until(lambda: responds(f"http://127.0.0.1:{port}/health"), 120)

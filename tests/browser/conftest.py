@@ -12,8 +12,8 @@ from deploy.services import programs
 from tests.conftest import is_real
 from tests.support.browsing import OpenBrowser, Visitor
 from tests.support.commands import ROOT
-from tests.support.programs import environment_with, need
-from tests.support.serving import QUICK, start
+from tests.support.programs import environment_with, require_program
+from tests.support.serving import FAST_SIGNUP_ENV, start
 from tests.support.system import processes, system  # noqa: F401 fixtures
 
 # This applies to all waits and assertions. On a busy machine, a response can take many seconds.
@@ -45,8 +45,8 @@ def pytest_itemcollected(item: pytest.Item) -> None:
 def chromium() -> dict[str, Any]:
     """The options for launching Chromium. If it is missing, skips before a site is started."""
     return {
-        "executable_path": need("chromium"),
-        "env": environment_with() | {"FONTCONFIG_FILE": str(need("fonts"))},
+        "executable_path": require_program("chromium"),
+        "env": environment_with() | {"FONTCONFIG_FILE": str(require_program("fonts"))},
         "args": [*_OFFLINE_FLAGS, *_LOW_CPU_FLAGS],
     }
 
@@ -75,7 +75,10 @@ def browser(chromium: dict[str, Any], site: str) -> Iterator[Browser]:
 def whole_browser(browser: Browser, chromium: dict[str, Any]) -> Iterator[Browser]:
     """A full Chromium, limited to localhost. Unlike the headless shell, it shows notifications."""
     rules = "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost"
-    overrides = {"executable_path": need("whole-chromium"), "args": [*_OFFLINE_FLAGS, rules]}
+    overrides = {
+        "executable_path": require_program("whole-chromium"),
+        "args": [*_OFFLINE_FLAGS, rules],
+    }
     with browser.browser_type.launch(**chromium | overrides) as instance:
         yield instance
 
@@ -83,7 +86,9 @@ def whole_browser(browser: Browser, chromium: dict[str, Any]) -> Iterator[Browse
 @pytest.fixture(scope="package")
 def demo(tmp_path_factory: pytest.TempPathFactory, demo_data: Path) -> Iterator[str]:
     """The URL of `make run`, with its demo data."""
-    with start("serve", tmp_path_factory.mktemp("site"), copy_of=demo_data, **QUICK) as server:
+    with start(
+        "serve", tmp_path_factory.mktemp("site"), copy_of=demo_data, **FAST_SIGNUP_ENV
+    ) as server:
         yield server.address
 
 

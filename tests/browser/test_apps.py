@@ -16,7 +16,7 @@ from deploy.local.conditions import wait_until
 from tests.support.accessibility import RULES, examine
 from tests.support.app_session import fetch_token, register_app
 from tests.support.browsing import PASSWORD, OpenBrowser
-from tests.support.serving import QUICK, start
+from tests.support.serving import FAST_SIGNUP_ENV, start
 from tests.support.site_proxies import describe_installation, run_caddy
 from tests.support.third_party import authorize_url
 from twitter_project.installing.system_files import render
@@ -116,7 +116,7 @@ def test_a_popup_over_https_reaches_its_opener(
     open_browser: OpenBrowser, web_app: str, tmp_path: Path
 ) -> None:
     """Only over HTTPS do the pages have the header that cuts a popup off."""
-    settings = QUICK | {"DJANGO_SETTINGS_MODULE": "tests.support.https_settings"}
+    settings = FAST_SIGNUP_ENV | {"DJANGO_SETTINGS_MODULE": "tests.support.https_settings"}
     server = start(
         "serve", tmp_path, "--no-seed", NUM_PROXIES="1", PROXY_HEADERS="forwarded", **settings
     )

@@ -10,7 +10,7 @@ from playwright.sync_api import expect
 from tests.support.accessibility import examine
 from tests.support.browsing import OpenBrowser
 from tests.support.loopback_sites import Exchange, Site, respond
-from tests.support.serving import QUICK, start
+from tests.support.serving import FAST_SIGNUP_ENV, start
 from upkeep.seeding.drawings import landscape
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow]
@@ -49,7 +49,7 @@ def test_a_preview_arrives_on_open_pages_and_moves_nothing(
 ) -> None:
     site, may_answer = linked
     with start(
-        "serve", tmp_path, "--no-seed", copy_of=empty_data, **QUICK, **ONLY_LOOPBACK
+        "serve", tmp_path, "--no-seed", copy_of=empty_data, **FAST_SIGNUP_ENV, **ONLY_LOOPBACK
     ) as server:
         author = open_browser(base_url=server.address).register()
         for number in range(6):
@@ -95,7 +95,7 @@ def test_an_author_sees_and_declines_a_preview_before_posting(
     site, may_answer = linked
     may_answer.set()
     with start(
-        "serve", tmp_path, "--no-seed", copy_of=empty_data, **QUICK, **ONLY_LOOPBACK
+        "serve", tmp_path, "--no-seed", copy_of=empty_data, **FAST_SIGNUP_ENV, **ONLY_LOOPBACK
     ) as server:
         author = open_browser(base_url=server.address).register()
         page, form = author.page, author.page.locator("main .composer")

@@ -19,7 +19,7 @@ from tests.chaos.outside import Outside
 from tests.support.certificates import Authority
 from tests.support.components import server_component
 from tests.support.own_postgres import postgres_url
-from tests.support.programs import need
+from tests.support.programs import require_program
 from tests.support.proxy import Proxy
 from tests.support.redis_cluster import make_cluster
 
@@ -50,7 +50,7 @@ def outside(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Outside]:
 @pytest.fixture(scope="session")
 def deployment(request: pytest.FixtureRequest, outside: Outside) -> Iterator[Deployment]:
     for name in ("postgres", "redis-server", "rabbitmq-server", "epmd", "java", "elasticsearch"):
-        need(name)
+        require_program(name)
     with ExitStack() as stack:
         folder = Path(tempfile.mkdtemp(prefix="microblog-chaos-", dir="/var/tmp"))
         stack.callback(shutil.rmtree, folder, ignore_errors=True)

@@ -15,7 +15,7 @@ from elasticsearch import Elasticsearch
 from deploy.local.redis_cluster import RedisClusterServers
 from deploy.services.launching import BASE_ENVIRONMENT
 from tests.support.components import Component
-from tests.support.programs import need
+from tests.support.programs import require_program
 from tests.support.proxy import Proxy
 
 
@@ -139,7 +139,7 @@ def _block(targets: Targets, on: bool) -> None:
 def _alarm(targets: Targets, on: bool) -> None:
     """Turns RabbitMQ's memory alarm on or off. During an alarm, it blocks all publishers."""
     limit = "0" if on else "0.8"
-    command = [str(need("rabbitmqctl")), "set_vm_memory_high_watermark", limit]
+    command = [str(require_program("rabbitmqctl")), "set_vm_memory_high_watermark", limit]
     environment = BASE_ENVIRONMENT | targets.rabbitmq_environment
     _retry(lambda: subprocess.run(command, env=environment, check=True, capture_output=True))
 

@@ -14,7 +14,7 @@ from tests.chaos.deployment import Deployment
 from tests.chaos.site import START_SECONDS
 from tests.support.components import Component, server_component
 from tests.support.own_postgres import postgres_url
-from tests.support.programs import need
+from tests.support.programs import require_program
 
 NAME = "standby"
 
@@ -85,7 +85,7 @@ def _copy(deployment: Deployment, server: Server) -> None:
     source = f"{deployment.targets.postgres_url}?application_name={NAME}"
     options = ["--write-recovery-conf", "--checkpoint=fast", "--no-sync"]
     subprocess.run(
-        [need("pg_basebackup"), f"--dbname={source}", f"--pgdata={data}", *options],
+        [require_program("pg_basebackup"), f"--dbname={source}", f"--pgdata={data}", *options],
         cwd="/",
         env=BASE_ENVIRONMENT,
         user=server.user,

@@ -18,7 +18,7 @@ from tests.chaos.load import Person
 from tests.chaos.newcomers import Newcomers
 from tests.chaos.people import SHORT_NODES, seed_people
 from tests.chaos.verdict import find_wrong_writes, wait_until_idle
-from tests.support.programs import environment_with, need
+from tests.support.programs import environment_with, require_program
 
 pytestmark = pytest.mark.chaos
 
@@ -98,7 +98,7 @@ def test_a_backup_under_load_restores_everything(
         thread.join(60)
 
     create = ["createdb", f"--maintenance-db={deployment.targets.postgres_url}", "restored_test"]
-    subprocess.run([need(create[0]), *create[1:]], check=True, cwd="/")
+    subprocess.run([require_program(create[0]), *create[1:]], check=True, cwd="/")
     succeed(with_programs(restored), "restore", backups)
     assert succeed(restored, "audit", "--wait", "1").splitlines()[-1] == "no differences"
 

@@ -9,7 +9,7 @@ import pytest
 
 from deploy.local import ports
 from tests.support.programs import environment_with
-from tests.support.serving import QUICK, start
+from tests.support.serving import FAST_SIGNUP_ENV, start
 
 PORT_OF_SUITES = 3000  # this port is hard-coded in the tests of toot and Mastodon.py
 ONLY_LOOPBACK = Path(__file__).with_name("loopback")  # for PYTHONPATH
@@ -20,7 +20,7 @@ def serving(folder: Path, port: int) -> Iterator[str]:
     if ports.is_taken(port):
         pytest.fail(f"port {port} is taken by {ports.describe_listener(port)}", pytrace=False)
     url = f"http://localhost:{port}"
-    settings = {**QUICK, "OAUTH_PASSWORD_GRANT": "true", "SITE_URL": url}
+    settings = {**FAST_SIGNUP_ENV, "OAUTH_PASSWORD_GRANT": "true", "SITE_URL": url}
     server = start(
         "serve", folder, "--no-seed", port=port, PYTHONPATH=str(ONLY_LOOPBACK), **settings
     )

@@ -17,7 +17,7 @@ from deploy.local.conditions import wait_until
 from tests.clients.running import ONLY_LOOPBACK, serving
 from tests.support.factories import RegistrationFactory
 from tests.support.people import expect
-from tests.support.programs import need
+from tests.support.programs import require_program
 
 pytestmark = [pytest.mark.long, pytest.mark.demo]
 
@@ -27,7 +27,7 @@ def running_bot(url: str, folder: Path) -> Iterator[tuple[subprocess.Popen[str],
     """Allows the bot as its owner would. Gives its process and the id of its account."""
     manual = (settings.BASE_DIR / "docs/apps.md").read_text()
     [code] = re.findall(r"(?s)```python\n(.*?)```", manual)
-    package = need("mastodon_py")
+    package = require_program("mastodon_py")
     paths = os.pathsep.join(map(str, (ONLY_LOOPBACK, package / "source", package / "lib")))
     identity = RegistrationFactory()
     with (

@@ -13,7 +13,7 @@ from deploy.local import ports
 from notifications.models import Subscription
 from notifications.push.encryption import PushEncryptor
 from tests.clients.running import PORT_OF_SUITES, run, serving
-from tests.support.programs import need
+from tests.support.programs import require_program
 from tests.support.push import ENDPOINT, Device
 
 pytestmark = [pytest.mark.long, pytest.mark.demo]
@@ -27,7 +27,7 @@ TOOT_FAILURES = [
 
 
 def test_toot_passes_its_own_tests(tmp_path: Path) -> None:
-    toot = need("toot")
+    toot = require_program("toot")
     source = shutil.copytree(toot / "source", tmp_path / "toot")
 
     with serving(tmp_path, PORT_OF_SUITES) as url:
@@ -46,8 +46,8 @@ def test_toot_passes_its_own_tests(tmp_path: Path) -> None:
 
 
 def test_megalodon_reads_writes_and_streams(tmp_path: Path) -> None:
-    command: list[str | Path] = [need("node"), Path(__file__).with_name("megalodon.cjs")]
-    modules = need("megalodon") / "node_modules"
+    command: list[str | Path] = [require_program("node"), Path(__file__).with_name("megalodon.cjs")]
+    modules = require_program("megalodon") / "node_modules"
 
     with serving(tmp_path, ports.find_free()) as url:
         status, output = run([*command, url], tmp_path, NODE_PATH=str(modules))
@@ -71,6 +71,6 @@ def test_another_implementation_decrypts_a_push(tmp_path: Path, is_standard: boo
         "version": headers["Content-Encoding"],
         **dict(re.findall(r"\b(salt|dh)=([\w-]+)", " ".join(headers.values()))),
     }
-    command = [need("node"), Path(__file__).with_name("decrypt.cjs"), json.dumps(push)]
-    modules = need("http_ece") / "node_modules"
+    command = [require_program("node"), Path(__file__).with_name("decrypt.cjs"), json.dumps(push)]
+    modules = require_program("http_ece") / "node_modules"
     assert run(command, tmp_path, NODE_PATH=str(modules)) == (0, payload)

@@ -11,7 +11,7 @@ import httpx
 import pytest
 
 from tests.clients.running import ONLY_LOOPBACK, PORT_OF_SUITES, run, serving
-from tests.support.programs import need
+from tests.support.programs import require_program
 
 pytestmark = [pytest.mark.long, pytest.mark.demo]
 
@@ -70,7 +70,7 @@ def prepare_suite(source: Path, credentials: dict[str, str]) -> None:
 
 
 def test_mastodon_py_passes_its_own_tests(tmp_path: Path) -> None:
-    package = need("mastodon_py")
+    package = require_program("mastodon_py")
     source = shutil.copytree(
         package / "source", tmp_path / "suite", ignore=shutil.ignore_patterns("*.yaml", "*.pkl")
     )

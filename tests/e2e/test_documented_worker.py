@@ -13,7 +13,7 @@ from deploy.local import ports
 from deploy.local.rabbitmq_management import call_management_api
 from tests.support.commands import ROOT
 from tests.support.programs import environment_with, need_default_servers
-from tests.support.serving import EMBEDDED
+from tests.support.serving import EMBEDDED_BACKENDS_ENV
 
 pytestmark = [pytest.mark.e2e, pytest.mark.slow, pytest.mark.long]
 
@@ -46,7 +46,9 @@ def test_a_tweet_reaches_the_feed_only_through_the_worker(
     }.items():
         assert printed in script
         script = script.replace(printed, own)
-    inherited = {name: value for name, value in environment.items() if name not in EMBEDDED}
+    inherited = {
+        name: value for name, value in environment.items() if name not in EMBEDDED_BACKENDS_ENV
+    }
     path = f"{Path(sys.executable).parent}:{inherited['PATH']}"
 
     try:

@@ -10,7 +10,7 @@ from deploy.local.processes import Process
 from tests.formats import postgresql
 from tests.formats.stored import unpack
 from tests.support.own_postgres import postgres_url, run_postgres
-from tests.support.serving import EMBEDDED
+from tests.support.serving import EMBEDDED_BACKENDS_ENV
 
 pytestmark = [pytest.mark.real, pytest.mark.long]
 
@@ -48,7 +48,7 @@ def test_a_migration_ends_autovacuum_without_stopping_requests(
     postgresql.load(url, tmp_path)
     postgresql.query(url, BLOAT.format(table=table))
     wait_until(lambda: postgresql.query(url, VACUUMS.format(table=table)), 60)
-    environment = {**EMBEDDED, "DATABASE_URL": url, "DATA_DIR": str(tmp_path)}
+    environment = {**EMBEDDED_BACKENDS_ENV, "DATABASE_URL": url, "DATA_DIR": str(tmp_path)}
     migration = Process(tmp_path / "migration.log", "migrate_databases", **environment)
     stalls = set()
 

@@ -27,7 +27,7 @@ from tests.support.factories import PASSWORD
 from tests.support.fixture_types import Drain
 from tests.support.link_previews import LinkedSite, linked_site  # noqa: F401 fixture
 from tests.support.messages import ids_of, readers, send
-from tests.support.moderation import Desk, actions_against, make_moderator
+from tests.support.moderation import CaseAdminClient, actions_against, make_moderator
 from tests.support.programs import environment_with, need_commit
 from tests.support.third_party import AppClient, app_of
 from tests.support.timelines import Person
@@ -240,7 +240,7 @@ def test_the_guides_statement_lets_the_last_release_show_removed_previews(
     linked_site: LinkedSite,  # noqa: F811 fixture
     tmp_path: Path,
 ) -> None:
-    author, desk = Person(alice), Desk(make_moderator("mod"), alice.id)
+    author, desk = Person(alice), CaseAdminClient(make_moderator("mod"), alice.id)
     desk.act("remove", author.post("rude"))
     desk.act("remove_preview", linked_site.post(author))
     decisions = actions_against(author)

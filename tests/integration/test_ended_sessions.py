@@ -18,7 +18,7 @@ from tests.support.components import Component
 from tests.support.conditions import eventually
 from tests.support.factories import PASSWORD
 from tests.support.people import expect, register
-from tests.support.programs import need
+from tests.support.programs import require_program
 from tests.support.system import RUNSERVER, System
 
 pytestmark = [pytest.mark.integration, pytest.mark.system]
@@ -30,7 +30,7 @@ class OwnRedis(Component):
     def __init__(self, folder: Path) -> None:
         self.port = ports.find_free()
         options = ["--bind", "127.0.0.1", "--port", str(self.port), "--dir", str(folder)]
-        command = [str(need("redis-server")), *options, "--save", ""]
+        command = [str(require_program("redis-server")), *options, "--save", ""]
         super().__init__("redis", lambda: subprocess.Popen(command, stdout=subprocess.DEVNULL))
 
     def start(self) -> None:

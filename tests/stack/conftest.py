@@ -20,7 +20,7 @@ from deploy.stack.environment import redis_url
 from tests.support.commands import ROOT
 from tests.support.mail_server import receiving_mail
 from tests.support.people import Member, expect
-from tests.support.programs import environment_with, need, need_default_servers
+from tests.support.programs import environment_with, need_default_servers, require_program
 
 PORTS = PORT, _ = 18000, 15051  # below the ephemeral ports
 NAME, REDIS_DB = "stack_test", 9
@@ -95,8 +95,8 @@ def running(
     ports: tuple[int, int] = PORTS,
 ) -> Iterator[None]:
     """Runs the stack during the block and deletes its data."""
-    need("haproxy")
-    need("pgbouncer")
+    require_program("haproxy")
+    require_program("pgbouncer")
     need_default_servers()
     # Only Redis needs a claim, because the other stores are named after the stack.
     store = claims.RedisDatabase(redis_url(redis_db))

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.commands import run
-from tests.support.serving import QUICK, start
+from tests.support.serving import FAST_SIGNUP_ENV, start
 
 
 @pytest.fixture(scope="session")
@@ -44,7 +44,7 @@ def _migrate(folder: Path) -> Path:
 
 
 def _serve_until_idle(folder: Path) -> Path:
-    server = start("serve", folder, **QUICK)
+    server = start("serve", folder, **FAST_SIGNUP_ENV)
     try:
         server.wait_until_ready()
         with closing(sqlite3.connect(server.data / "db.sqlite3", timeout=20)) as database:

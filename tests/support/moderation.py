@@ -42,7 +42,7 @@ def actions_against(person: Person) -> list[dict[str, Any]]:
     return list(person.client.get("/users/me/moderation").json()["actions"])
 
 
-class Desk:
+class CaseAdminClient:
     """A moderator's client for the admin page of one account's moderation case."""
 
     def __init__(self, staff: User, user_id: int) -> None:

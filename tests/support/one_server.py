@@ -22,7 +22,7 @@ from deploy.local.probes import responds
 from deploy.services.servers import PASSWORD, USER, Ports, list_servers
 from tests.support.commands import ROOT
 from tests.support.components import server_component
-from tests.support.programs import need
+from tests.support.programs import require_program
 from tests.support.site_proxies import run_caddy
 
 _NEEDS_ROOT_PATTERN = re.compile(r"(apt|adduser|chown) |.*[ >]/etc|/etc/|systemctl reenable")
@@ -43,7 +43,7 @@ class OneServer:
         self.server_ports = server_ports
         self.inputs: list[str] = []  # typed at the prompts of the next command
         self._running = {"microblog": ExitStack(), "caddy": ExitStack()}
-        programs = [str(need(name).parent) for name in ("psql", "git", "make")]
+        programs = [str(require_program(name).parent) for name in ("psql", "git", "make")]
         self._environment = {"PATH": os.pathsep.join([*programs, os.defpath]), "HOME": str(folder)}
         # `manage.py init` stores these variables, so that no later command uses the machine's
         # default servers.
@@ -155,7 +155,7 @@ class OneServer:
 
 @contextmanager
 def one_server() -> Iterator[OneServer]:
-    need("postgres")
+    require_program("postgres")
     with ExitStack() as stack:
         folder = Path(tempfile.mkdtemp(prefix="microblog-one-server-", dir="/var/tmp"))
         stack.callback(shutil.rmtree, folder, ignore_errors=True)
@@ -174,7 +174,7 @@ def one_server() -> Iterator[OneServer]:
         (folder / "redis.conf").write_text(
             f"bind 127.0.0.1\nport {server_ports.redis}\ndir {folder}\n"
         )
-        command = [need("redis-server"), folder / "redis.conf"]
+        command = [require_program("redis-server"), folder / "redis.conf"]
         redis = stack.enter_context(subprocess.Popen(command, stdout=subprocess.DEVNULL))
         stack.callback(redis.kill)
 
@@ -189,14 +189,29 @@ def one_server() -> Iterator[OneServer]:
 
 
 def commit_all(repository: Path) -> None:
-    git = [need("git"), "-C", repository, "-c", "user.name=test", "-c", "user.email=a@example.com"]
+    git = [
+        require_program("git"),
+        "-C",
+        repository,
+        "-c",
+        "user.name=test",
+        "-c",
+        "user.email=a@example.com",
+    ]
     environment = {"GIT_CONFIG_GLOBAL": os.devnull}
     for words in (["init", "-q", "-b", "main"], ["add", "-A"], ["commit", "-qm", "test"]):
         subprocess.run([*git, *words], env=environment, check=True)
 
 
 def _publish_working_tree(repository: Path) -> None:
-    listing = [need("git"), "ls-files", "-z", "--cached", "--others", "--exclude-standard"]
+    listing = [
+        require_program("git"),
+        "ls-files",
+        "-z",
+        "--cached",
+        "--others",
+        "--exclude-standard",
+    ]
     for name in subprocess.check_output(listing, cwd=ROOT, text=True).split("\0"):
         if (ROOT / name).is_file() and not name.startswith(("tests/", "benchmarks/")):
             (repository / name).parent.mkdir(parents=True, exist_ok=True)

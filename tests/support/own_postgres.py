@@ -11,13 +11,13 @@ from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.services.servers import DATABASE, PASSWORD, USER, Ports, list_servers
 from tests.support.components import server_component
-from tests.support.programs import need
+from tests.support.programs import require_program
 
 
 @contextmanager
 def run_postgres(*settings: str) -> Iterator[int]:
     """Runs the server, and yields its port. A setting has the form `name=value`."""
-    need("postgres")
+    require_program("postgres")
     folder = Path(tempfile.mkdtemp(prefix="microblog-postgres-", dir="/var/tmp"))
     folder.chmod(0o755)  # lets PostgreSQL's user enter the folder
     server_ports = Ports(postgres=ports.find_free())

@@ -25,7 +25,7 @@ def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object
     return (yield)
 
 
-def need(name: str) -> Path:
+def require_program(name: str) -> Path:
     """Returns the program's path, or skips the test. See `deploy/services/programs.py:find`."""
     if _is_quick_test.get():
         pytest.fail(f"`make test` does not get {name}: mark this test `system`", pytrace=False)
@@ -52,7 +52,7 @@ def need_default_servers() -> None:
 def environment_with(*names: str) -> dict[str, str]:
     """Returns this process's environment, with these programs on PATH, for a shell script."""
     environment = dict(os.environ)  # noqa: TID251 the child inherits it
-    folders = [str(need(name).parent) for name in names]
+    folders = [str(require_program(name).parent) for name in names]
     return environment | {"PATH": os.pathsep.join([*folders, environment["PATH"]])}
 
 

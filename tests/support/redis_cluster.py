@@ -11,7 +11,7 @@ from redis.crc import key_slot
 from common.redis.nodes import nodes
 from deploy.local.ports import LOOPBACK
 from deploy.local.redis_cluster import Node, RedisClusterServers
-from tests.support.programs import need
+from tests.support.programs import require_program
 from tests.support.settings import read_settings
 
 # This is long enough to avoid failovers. A test that kills nodes starts a cluster of its own.
@@ -21,8 +21,8 @@ _SETTINGS = ("REDIS_URL", "REDIS_NODES", "REDIS_IS_CLUSTER", "CACHES", "PROBES")
 
 def make_cluster(*arguments: Any, **options: Any) -> RedisClusterServers:
     """Returns a cluster that is not started yet. Skips the test if Redis is not installed."""
-    need("redis-server")
-    need("redis-cli")
+    require_program("redis-server")
+    require_program("redis-cli")
     return RedisClusterServers(*arguments, **options)
 
 

@@ -9,7 +9,7 @@ import redis
 
 from deploy.local import ports
 from deploy.local.conditions import wait_until
-from tests.support.programs import need
+from tests.support.programs import require_program
 from tests.support.redis_cluster import with_redis
 
 
@@ -18,7 +18,9 @@ def own_redis(tmp_path: Path) -> Iterator[redis.Redis]:
     """Starts a Redis server, and points `REDIS_URL` at it."""
     port = ports.find_free()
     options = ["--bind", "127.0.0.1", "--port", str(port), "--dir", str(tmp_path), "--save", ""]
-    process = subprocess.Popen([need("redis-server"), *options], stdout=subprocess.DEVNULL)
+    process = subprocess.Popen(
+        [require_program("redis-server"), *options], stdout=subprocess.DEVNULL
+    )
     try:
         wait_until(lambda: ports.accepts_connections(port))
         with with_redis(f"redis://127.0.0.1:{port}/0"), redis.Redis(port=port) as client:

@@ -11,7 +11,7 @@ import pytest
 from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.services.seaweedfs import list_options
-from tests.support.programs import need
+from tests.support.programs import require_program
 
 ADMIN = "admin"
 UNLISTING = "unlisting"  # may read and write, but not list
@@ -22,7 +22,7 @@ _SECRET = "secret of the tests"
 @pytest.fixture(scope="module")
 def seaweedfs(tmp_path_factory: pytest.TempPathFactory) -> Iterator[int]:
     """Starts SeaweedFS, and yields the port of its S3 API."""
-    program = need("weed")
+    program = require_program("weed")
     folder = tmp_path_factory.mktemp("seaweedfs")
     identities = [
         {"name": key, "credentials": [{"accessKey": key, "secretKey": _SECRET}], "actions": actions}

@@ -11,7 +11,7 @@ from deploy.local.processes import Process
 from deploy.local.readiness import monitor_url
 
 # These variables select embedded backends, whatever the tests use.
-EMBEDDED = {
+EMBEDDED_BACKENDS_ENV = {
     "DJANGO_SETTINGS_MODULE": "twitter_project.settings.dev",
     **dict.fromkeys(["DATABASE_URL", "REDIS_URL", "RABBITMQ_URL", "ELASTICSEARCH_URL"], ""),
     **dict.fromkeys(["USERS_GRPC", "TWEETS_GRPC", "FEED_GRPC", "SEARCH_GRPC"], ""),
@@ -20,7 +20,7 @@ EMBEDDED = {
 }
 QUICK_BCRYPT = {"DJANGO_SETTINGS_MODULE": "tests.support.quick_settings"}
 # These variables suit tests that register many people.
-QUICK = {"RATE_LIMITS": "false", **QUICK_BCRYPT}
+FAST_SIGNUP_ENV = {"RATE_LIMITS": "false", **QUICK_BCRYPT}
 # A variant of `serve` that runs as it does with real RabbitMQ and Redis: on granian's WSGI server,
 # with one pool of threads.
 _ON_WSGI = """
@@ -77,7 +77,7 @@ def start(
     data = folder / "var"
     if copy_of is not None:
         shutil.copytree(copy_of, data)
-    environment = {**EMBEDDED, "DATA_DIR": str(data), **environment}
+    environment = {**EMBEDDED_BACKENDS_ENV, "DATA_DIR": str(data), **environment}
     process = Process(folder / f"{command}.log", *words, *options, cwd=cwd, **environment)
     return Server(process, f"http://127.0.0.1:{port}", data)
 
@@ -88,6 +88,6 @@ def use_wsgi(folder: Path) -> dict[str, str]:
     commands.mkdir(parents=True)
     (commands / "serve.py").write_text(_ON_WSGI)
     (folder / "on_wsgi/settings.py").write_text(
-        f"from {QUICK['DJANGO_SETTINGS_MODULE']} import *\nINSTALLED_APPS.insert(0, 'on_wsgi')\n"
+        f"from {FAST_SIGNUP_ENV['DJANGO_SETTINGS_MODULE']} import *\nINSTALLED_APPS.insert(0, 'on_wsgi')\n"
     )
     return {"PYTHONPATH": str(folder), "DJANGO_SETTINGS_MODULE": "on_wsgi.settings"}

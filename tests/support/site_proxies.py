@@ -10,7 +10,7 @@ from pathlib import Path
 from deploy.local import ports
 from deploy.local.conditions import wait_until
 from tests.support.commands import ROOT
-from tests.support.programs import need
+from tests.support.programs import require_program
 from twitter_project.installing.system_files import BACKUP_FOLDER, Installation, render
 
 # These options keep Caddy from contacting a certificate authority or installing a root certificate.
@@ -69,7 +69,7 @@ def run_caddy(
     assert "\tadmin off\n" in caddyfile
     file = folder / "Caddyfile"
     file.write_text(caddyfile.replace("{\n", _CADDY_ON_LOOPBACK.format(https_port=https_port), 1))
-    with _run([need(program), "run", "--config", file], port, {"HOME": str(folder)}):
+    with _run([require_program(program), "run", "--config", file], port, {"HOME": str(folder)}):
         yield
 
 
@@ -85,7 +85,7 @@ def nginx(folder: Path, site_port: int) -> Iterator[int]:
     temporary = " ".join(f"{kind}_temp_path {folder}/{kind};" for kind in kinds)
     file = folder / "nginx.conf"
     file.write_text(_NGINX.format(folder=folder, temporary=temporary, block=block))
-    with _run([need("nginx"), "-e", "stderr", "-p", folder, "-c", file], port, {}):
+    with _run([require_program("nginx"), "-e", "stderr", "-p", folder, "-c", file], port, {}):
         yield port
 
 
@@ -97,7 +97,11 @@ def haproxy(folder: Path, site_port: int) -> Iterator[int]:
     text = re.sub(r"(?m)^ +(bind :|user |group ).*", "", text).replace("/dev/log", "stderr")
     file = folder / "haproxy.cfg"
     file.write_text(text.replace("127.0.0.1:8000", f"127.0.0.1:{site_port}"))
-    with _run([need("haproxy"), "-db", "-f", file], port, {"PROXY_ADMIN": str(ports.find_free())}):
+    with _run(
+        [require_program("haproxy"), "-db", "-f", file],
+        port,
+        {"PROXY_ADMIN": str(ports.find_free())},
+    ):
         yield port
 
 

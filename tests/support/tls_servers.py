@@ -19,7 +19,7 @@ from deploy.local.conditions import wait_until
 from deploy.services.servers import DATABASE, PASSWORD, USER, Ports, Server, list_servers
 from tests.support.certificates import Authority
 from tests.support.components import server_component
-from tests.support.programs import need
+from tests.support.programs import require_program
 from tests.support.proxy import Proxy
 
 REDIS_PASSWORD = "a/b@c"  # must be percent-encoded in a URL
@@ -53,8 +53,8 @@ class Servers:
 
 @contextmanager
 def serving() -> Iterator[Servers]:
-    need("postgres")
-    need("redis-server")
+    require_program("postgres")
+    require_program("redis-server")
     with ExitStack() as stack:
         folder = Path(tempfile.mkdtemp(prefix="microblog-tls-", dir="/var/tmp"))
         stack.callback(shutil.rmtree, folder, ignore_errors=True)

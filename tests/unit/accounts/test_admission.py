@@ -10,7 +10,7 @@ from accounts import services
 from accounts.models import Application, Invitation, RefusedDomain, User
 from tests.support.factories import PASSWORD, UserFactory
 from tests.support.jobs import start_import
-from tests.support.moderation import Desk, make_moderator
+from tests.support.moderation import CaseAdminClient, make_moderator
 from tests.support.timelines import Person
 
 
@@ -21,7 +21,7 @@ def register(api, name="dora", **fields):
 
 @pytest.fixture
 def moderator(db):
-    return Desk(make_moderator("mona"), 0).client
+    return CaseAdminClient(make_moderator("mona"), 0).client
 
 
 @pytest.mark.parametrize("registration", ["closed", "approval"])

@@ -6,7 +6,7 @@ from django.core import mail
 from accounts import services
 from accounts.models import Follow, User
 from tests.support.factories import UserFactory
-from tests.support.moderation import Desk, make_moderator
+from tests.support.moderation import CaseAdminClient, make_moderator
 from tests.support.timelines import Person
 from tests.unit.accounts.test_recovery import choose, forget, read_link
 
@@ -69,7 +69,7 @@ def test_a_used_account_is_sent_to_a_moderator_and_its_earlier_link_ends(
 def test_a_moderator_can_vouch_for_the_address(api, dora):
     dora.post()
 
-    Desk(make_moderator("mona"), 0).select("accounts/user", "trust_email", dora.id)
+    CaseAdminClient(make_moderator("mona"), 0).select("accounts/user", "trust_email", dora.id)
 
     ask(api)
     assert choose(api, read_link()).status_code == 200

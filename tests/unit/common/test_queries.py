@@ -20,7 +20,7 @@ from common.postgresql.prepared import MAX_STATEMENTS
 from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.stack import pgbouncer
-from tests.support.programs import need, need_default_servers
+from tests.support.programs import need_default_servers, require_program
 
 AWKWARD = "it's 100% %(id)s \\ $1"
 NEXT = PreparedStatement("SELECT %(number)s + 1")
@@ -112,7 +112,7 @@ def test_nothing_is_left_in_the_sessions_of_a_pooler(db: None) -> None:
     with ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         pgbouncer.configure(folder, port)
-        command = [need("pgbouncer"), folder / "pgbouncer.ini"]
+        command = [require_program("pgbouncer"), folder / "pgbouncer.ini"]
         pooler = stack.enter_context(subprocess.Popen(command, stderr=subprocess.DEVNULL))
         stack.callback(pooler.kill)
         wait_until(lambda: ports.accepts_connections(port))

@@ -11,12 +11,12 @@ import pytest
 
 from deploy.services import installation, programs, unpacking
 from tests.support.commands import ROOT
-from tests.support.programs import need
+from tests.support.programs import require_program
 
 
 @pytest.fixture(scope="module")
 def apt_programs() -> list[Path]:
-    return [need(name) for name in ("apt-get", "dpkg", "dpkg-deb", "tar", "rm")]
+    return [require_program(name) for name in ("apt-get", "dpkg", "dpkg-deb", "tar", "rm")]
 
 
 @pytest.fixture

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from deploy.services import programs
-from tests.support.programs import need
+from tests.support.programs import require_program
 
 
 def add_program(path: Path) -> Path:
@@ -46,7 +46,7 @@ def test_the_newest_chromium_of_playwright_is_found(
 
 def test_a_test_without_its_program_is_skipped_with_the_remedy(tools: Path) -> None:
     with pytest.raises(pytest.skip.Exception, match=r"curl is missing: .*deploy\.services install"):
-        need("curl")
+        require_program("curl")
 
 
 @pytest.mark.parametrize("name", ["ip", "nft", "etcd", "patroni", "rabbitmq4"])
@@ -60,6 +60,6 @@ def test_a_test_without_its_program_fails_in_ci(
     monkeypatch.setenv("CI", "true")
 
     with pytest.raises((pytest.fail.Exception, pytest.skip.Exception), match="curl") as raised:
-        need("curl")
+        require_program("curl")
 
     assert raised.type is pytest.fail.Exception

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from deploy.local import daemons
-from tests.support.programs import need
+from tests.support.programs import require_program
 
 
 @pytest.mark.parametrize("has_proc", [True, False])
@@ -15,7 +15,7 @@ def test_a_recorded_process_is_found_until_it_ends(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, has_proc: bool
 ) -> None:
     if not has_proc:
-        monkeypatch.setenv("PATH", str(need("ps").parent), prepend=":")
+        monkeypatch.setenv("PATH", str(require_program("ps").parent), prepend=":")
         monkeypatch.setattr(daemons, "PROC", tmp_path / "missing")
     record = tmp_path / "record.json"
 

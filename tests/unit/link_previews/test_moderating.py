@@ -12,7 +12,7 @@ from media.services.link_images import complete_uses
 from moderation.models import Action, LogEntry
 from notifications.models import Notification
 from tests.support.link_previews import TITLE, LinkedSite, card_of, redirect
-from tests.support.moderation import Desk, actions_against, make_moderator, report
+from tests.support.moderation import CaseAdminClient, actions_against, make_moderator, report
 from tests.support.timelines import Person
 from tests.support.uploads import loads
 from tests.unit.link_previews.test_composing import ask
@@ -24,8 +24,8 @@ SUMMARY = "Sleep from Vienna to Rome"
 
 
 @pytest.fixture
-def desk(author: Person) -> Desk:
-    return Desk(make_moderator("mod"), author.id)
+def desk(author: Person) -> CaseAdminClient:
+    return CaseAdminClient(make_moderator("mod"), author.id)
 
 
 @pytest.fixture
@@ -33,13 +33,13 @@ def tweet_id(linked_site: LinkedSite, author: Person) -> int:
     return linked_site.post(author, linked_site.serve_with_image(description=SUMMARY))
 
 
-def load_pictures(desk: Desk) -> list[int]:
+def load_pictures(desk: CaseAdminClient) -> list[int]:
     urls = re.findall(r'<img class="preview" src="([^"]+)"', desk.read())
     return [desk.client.get(url).status_code for url in urls]
 
 
 def test_a_report_keeps_the_picture_and_the_description(
-    linked_site: LinkedSite, author: Person, reader: Person, desk: Desk, tweet_id: int
+    linked_site: LinkedSite, author: Person, reader: Person, desk: CaseAdminClient, tweet_id: int
 ) -> None:
     assert load_pictures(desk) == [200]
     report(reader, author, tweet_id)
@@ -57,12 +57,17 @@ def test_the_copied_context_has_the_description(
 ) -> None:
     report(author, reader, reader.post("look", quote_of=str(tweet_id)))
 
-    assert SUMMARY in Desk(make_moderator("mod"), reader.id).read()
+    assert SUMMARY in CaseAdminClient(make_moderator("mod"), reader.id).read()
 
 
 @pytest.mark.parametrize("way", ["case", "list"])
 def test_the_removal_of_a_tweet_names_its_preview_and_leaves_the_shared_picture(
-    linked_site: LinkedSite, author: Person, reader: Person, desk: Desk, tweet_id: int, way: str
+    linked_site: LinkedSite,
+    author: Person,
+    reader: Person,
+    desk: CaseAdminClient,
+    tweet_id: int,
+    way: str,
 ) -> None:
     other_id = linked_site.post(reader)
     report(reader, author, tweet_id)
@@ -84,7 +89,7 @@ def test_a_removal_is_logged_and_told_and_holds_for_new_tweets(
     reader: Person,
     alice: User,
     visit: Visit,
-    desk: Desk,
+    desk: CaseAdminClient,
     tweet_id: int,
     way: str,
 ) -> None:
@@ -112,7 +117,7 @@ def test_a_removal_is_logged_and_told_and_holds_for_new_tweets(
 
 
 def test_a_ban_covers_the_url_that_the_card_opened_and_all_redirects_to_it(
-    linked_site: LinkedSite, author: Person, desk: Desk
+    linked_site: LinkedSite, author: Person, desk: CaseAdminClient
 ) -> None:
     for path in ("/one", "/two", "/known"):
         linked_site.serve(redirect(linked_site.url), path)
@@ -128,7 +133,7 @@ def test_a_ban_covers_the_url_that_the_card_opened_and_all_redirects_to_it(
 
 @pytest.mark.parametrize("is_undone", [False, True])
 def test_the_audit_repairs_a_ban_that_old_code_did_not_change(
-    desk: Desk, tweet_id: int, is_undone: bool
+    desk: CaseAdminClient, tweet_id: int, is_undone: bool
 ) -> None:
     desk.act("remove_preview", tweet_id)
     if is_undone:
@@ -142,7 +147,7 @@ def test_the_audit_repairs_a_ban_that_old_code_did_not_change(
 
 
 def test_the_reported_link_is_banned_although_the_author_has_replaced_it(
-    linked_site: LinkedSite, author: Person, reader: Person, desk: Desk, tweet_id: int
+    linked_site: LinkedSite, author: Person, reader: Person, desk: CaseAdminClient, tweet_id: int
 ) -> None:
     report(reader, author, tweet_id)
     author.edit(tweet_id, harmless := f"{linked_site.url}/harmless")
@@ -154,7 +159,7 @@ def test_the_reported_link_is_banned_although_the_author_has_replaced_it(
     assert linked_site.preview(reader, harmless)
 
 
-def test_a_removal_needs_a_tweet_with_a_preview(author: Person, desk: Desk) -> None:
+def test_a_removal_needs_a_tweet_with_a_preview(author: Person, desk: CaseAdminClient) -> None:
     response = desk.send("remove_preview", author.post())
 
     assert "None of these tweets has a link preview" in response.text

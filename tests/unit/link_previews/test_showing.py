@@ -11,7 +11,7 @@ from selectolax.lexbor import LexborHTMLParser
 from accounts.models import User
 from tests.support.jobs import export
 from tests.support.link_previews import TITLE, LinkedSite, card_of, page
-from tests.support.moderation import Desk, make_moderator, report
+from tests.support.moderation import CaseAdminClient, make_moderator, report
 from tests.support.third_party import app_of
 from tests.support.timelines import Person
 from tests.unit.web.conftest import Visit
@@ -76,7 +76,7 @@ def test_a_report_keeps_the_card(marked_up: int, author: Person, reader: Person)
     assert report(reader, author, marked_up).status_code == 200
     author.delete(marked_up)
 
-    document = LexborHTMLParser(Desk(make_moderator("mod"), author.id).read())
+    document = LexborHTMLParser(CaseAdminClient(make_moderator("mod"), author.id).read())
 
     assert f"Link preview (127.0.0.1): {MARKUP}" in document.text()
     assert not document.css("u")

@@ -17,7 +17,7 @@ from tests.support.archive_samples import import_file, x_file, x_tweet
 from tests.support.deliveries import Backlog
 from tests.support.drafts import body_of, make_due, save, schedule
 from tests.support.link_previews import TITLE, LinkedSite, card_of, page
-from tests.support.moderation import Desk, make_moderator
+from tests.support.moderation import CaseAdminClient, make_moderator
 from tests.support.timelines import Person
 from tests.support.uploads import loads, make_image
 from tests.unit.web.conftest import Visit
@@ -233,7 +233,7 @@ def test_a_removed_card_does_not_come_back(
     elif way == "page":
         visit(alice).post(f"/t/{tweet_id}/remove_link_preview")
     else:
-        desk = Desk(make_moderator("mod"), alice.id)
+        desk = CaseAdminClient(make_moderator("mod"), alice.id)
         desk.select("tweets/tweet", "remove_link_previews", tweet_id)
     linked_site.drain()
     assert (card_of(tweet_id, author), LinkUse.objects.get().id) == (None, other_id)
@@ -268,7 +268,7 @@ def test_a_deletion_leaves_the_same_card_of_others(
     if way == "author":
         author.delete(tweet_id)
     elif way == "moderator":
-        Desk(make_moderator("mod"), author.id).act("remove", tweet_id)
+        CaseAdminClient(make_moderator("mod"), author.id).act("remove", tweet_id)
     else:
         accounts.delete_user(user_id=author.id)
     linked_site.drain()

@@ -7,7 +7,7 @@ import pytest
 from accounts.models import User
 from tests.support.drafts import later, make_due
 from tests.support.fixture_types import Drain
-from tests.support.moderation import Desk, make_moderator
+from tests.support.moderation import CaseAdminClient, make_moderator
 from tests.support.third_party import AppClient, app_of
 from tests.support.timelines import Person
 from tests.support.uploads import make_image
@@ -80,7 +80,7 @@ def test_a_text_that_moderators_marked_has_a_warning(
     alice: User, alices: AppClient, drain: Drain
 ) -> None:
     path = f"statuses/{alices.post('statuses', status='Rude')['id']}"
-    Desk(make_moderator("mod"), alice.id).act("sensitive", Tweet.objects.get().id)
+    CaseAdminClient(make_moderator("mod"), alice.id).act("sensitive", Tweet.objects.get().id)
     drain()
 
     warning = alices.get(f"{path}/source")["spoiler_text"]

@@ -3,7 +3,7 @@
 import pytest
 
 from accounts.models import User
-from tests.support.moderation import Desk, make_moderator
+from tests.support.moderation import CaseAdminClient, make_moderator
 from tests.support.timelines import Person
 
 
@@ -28,6 +28,6 @@ def mona(db: None) -> User:
 
 
 @pytest.fixture
-def desk(mona: User, alice: User) -> Desk:
+def desk(mona: User, alice: User) -> CaseAdminClient:
     """Returns the moderator Mona's client for the admin page of Alice's case."""
-    return Desk(mona, alice.id)
+    return CaseAdminClient(mona, alice.id)

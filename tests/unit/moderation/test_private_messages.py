@@ -19,7 +19,7 @@ from media.services import claims
 from moderation.models import LogEntry
 from tests.support.factories import TweetFactory, UserFactory
 from tests.support.fixture_types import Drain
-from tests.support.moderation import QUEUE, Desk, actions_against, report
+from tests.support.moderation import QUEUE, CaseAdminClient, actions_against, report
 from tests.support.timelines import Person
 from tests.support.uploads import make_image
 from tweets.models import Tweet
@@ -79,7 +79,7 @@ def test_no_page_shows_an_unreported_message(
         # an earlier version recorded the text of a message that staff deleted
         deleted = [TweetFactory.build(user_id=author.id, content="hush deleted")]
         AdminEntry.objects.log_actions(staff.id, deleted, DELETION)
-        desk = Desk(staff, author.id)
+        desk = CaseAdminClient(staff, author.id)
         asking = desk.client.get(f"{QUEUE}{author.id}/messages/", REASON)
         pages = dict(crawl(desk.client)) | {"asking": asking}
 
@@ -94,7 +94,7 @@ def test_no_page_shows_an_unreported_message(
 def test_a_superuser_opens_messages_with_a_reason_which_is_logged(
     picture: Media, author: Person, root: User, mona: User, drain: Drain
 ) -> None:
-    desk, address = Desk(root, author.id), f"{QUEUE}{author.id}/messages/"
+    desk, address = CaseAdminClient(root, author.id), f"{QUEUE}{author.id}/messages/"
     assert address in desk.read()
     for form in ({}, {"reason": " "}, {"reason": "x" * 1001}, REASON | {"since": "soon"}):
         refused = desk.client.post(address, form)
@@ -118,10 +118,12 @@ def test_a_superuser_opens_messages_with_a_reason_which_is_logged(
     assert desk.client.head(file).status_code == 200
     other = make_image(author.id)
     assert desk.client.head(file.replace(f"/{picture.id}/", f"/{other.id}/")).status_code == 404
-    assert Desk(mona, author.id).client.head(file).status_code == 404
+    assert CaseAdminClient(mona, author.id).client.head(file).status_code == 404
 
 
-def test_a_moderator_cannot_open_messages(picture: Media, author: Person, desk: Desk) -> None:
+def test_a_moderator_cannot_open_messages(
+    picture: Media, author: Person, desk: CaseAdminClient
+) -> None:
     address = f"{QUEUE}{author.id}/messages/"
     assert address not in desk.read()
     assert desk.client.post(address, REASON).status_code == 403
@@ -132,7 +134,7 @@ def test_each_page_of_messages_is_logged(
     picture: Media, author: Person, root: User, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setitem(OWN_DATA, "messages", replace(OWN_DATA["messages"], page_size=1))
-    client, address = Desk(root, author.id).client, f"{QUEUE}{author.id}/messages/"
+    client, address = CaseAdminClient(root, author.id).client, f"{QUEUE}{author.id}/messages/"
     first, second = Tweet.objects.order_by("id")
 
     page = client.post(address, REASON | {"since": first.created_at.date()}).text

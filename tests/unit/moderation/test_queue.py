@@ -11,7 +11,7 @@ from moderation import roles
 from moderation.models import LogEntry
 from moderation.services import reporting
 from tests.support.factories import UserFactory
-from tests.support.moderation import Desk, actions_against, make_moderator, report
+from tests.support.moderation import CaseAdminClient, actions_against, make_moderator, report
 from tests.support.timelines import Person
 from tweets.models import Tweet
 
@@ -84,7 +84,7 @@ def test_moderators_read_all_texts_of_a_tweet_with_or_without_a_report(author, r
 def test_staff_do_not_learn_who_reported_them(reporter, mona):
     message = Person(mona).post("@bob boo", visibility="mentioned")
     report(reporter, mona, message, text="rude to me")
-    desk = Desk(mona, mona.id)
+    desk = CaseAdminClient(mona, mona.id)
     assert (desk.queue(), desk.send("dismiss").status_code) == ([], 404)
 
     User.objects.filter(id=mona.id).update(is_superuser=True)

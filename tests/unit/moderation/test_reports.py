@@ -16,7 +16,7 @@ from moderation.permissions import Moderator
 from moderation.services import deciding, reporting
 from moderation.services.pruning import prune_reports
 from tests.support.factories import UserFactory
-from tests.support.moderation import Desk, report
+from tests.support.moderation import CaseAdminClient, report
 from tests.support.races import kinds, run_concurrently
 from tests.support.tweets import edit_under_block
 from tests.support.uploads import loads, make_image, post_image, stored_keys
@@ -79,7 +79,9 @@ def test_copies_outlive_edits_and_removal_by_thirty_days(author, reporter, desk,
     assert "&lt;b&gt;pills" in desk.read()
     assert b"".join(desk.client.get(address).streaming_content)
     assert not loads(tweet["media"][0]["url"])
-    assert Desk(UserFactory.create(is_staff=True), 0).client.get(address).status_code == 403
+    assert (
+        CaseAdminClient(UserFactory.create(is_staff=True), 0).client.get(address).status_code == 403
+    )
 
     prune_after(31)
     assert "pills" not in desk.read()

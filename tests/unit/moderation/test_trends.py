@@ -8,7 +8,7 @@ from accounts.models import User
 from common.ids import STATUS_ID_OFFSET
 from tests.support.factories import UserFactory
 from tests.support.fixture_types import Drain
-from tests.support.moderation import Desk
+from tests.support.moderation import CaseAdminClient
 from tests.support.third_party import app_of
 from tests.support.timelines import Person
 from tweets import trending_tweets
@@ -34,7 +34,7 @@ def read_trends(person: Person) -> set[str]:
 @pytest.mark.django_db(transaction=True)  # the cache is invalidated after the commit
 @pytest.mark.usefixtures("trending")
 def test_a_hashtag_leaves_all_trends_at_once_and_returns(
-    desk: Desk, reader: Person, carol: User
+    desk: CaseAdminClient, reader: Person, carol: User
 ) -> None:
     assert read_trends(reader) == {"cafe", "snow"}
 
@@ -52,7 +52,9 @@ def test_a_hashtag_leaves_all_trends_at_once_and_returns(
 
 
 @pytest.mark.usefixtures("trending")
-def test_an_earlier_version_cannot_cache_the_hashtag_again(desk: Desk, reader: Person) -> None:
+def test_an_earlier_version_cannot_cache_the_hashtag_again(
+    desk: CaseAdminClient, reader: Person
+) -> None:
     desk.client.post(ADD, {"tag": "cafe"})
 
     cache.set_many({"named-trends": {"Café": Trend("cafe", 3)}, "named-trends:fresh": 1})
@@ -60,7 +62,7 @@ def test_an_earlier_version_cannot_cache_the_hashtag_again(desk: Desk, reader: P
     assert read_trends(reader) == {"snow"}
 
 
-def test_both_steps_are_logged(desk: Desk, drain: Drain) -> None:
+def test_both_steps_are_logged(desk: CaseAdminClient, drain: Drain) -> None:
     for _ in range(2):
         desk.client.post(ADD, {"tag": "#Snow"})
     id = HiddenTrend.objects.get().id
@@ -78,20 +80,20 @@ def test_both_steps_are_logged(desk: Desk, drain: Drain) -> None:
 
 
 @pytest.mark.parametrize("text", ["#", "two words", "<b>", "x" * 6000], ids=lambda text: text[:9])
-def test_only_a_hashtag_is_accepted(desk: Desk, text: str) -> None:
+def test_only_a_hashtag_is_accepted(desk: CaseAdminClient, text: str) -> None:
     assert "Enter one hashtag" in desk.client.post(ADD, {"tag": text}).text
 
 
 @pytest.mark.parametrize("path", [ADD, ADD_TWEET])
 def test_staff_need_the_permission_to_delete_tweets(alice: User, path: str) -> None:
-    helper = Desk(UserFactory.create(is_staff=True), alice.id)
+    helper = CaseAdminClient(UserFactory.create(is_staff=True), alice.id)
 
     assert helper.client.post(path, {"tag": "snow"}).status_code == 403
 
 
 @pytest.mark.django_db(transaction=True)  # the cache is invalidated after the commit
 def test_a_tweet_leaves_the_trends_at_once_and_returns_and_both_are_logged(
-    desk: Desk, author: Person, reader: Person, drain: Drain
+    desk: CaseAdminClient, author: Person, reader: Person, drain: Drain
 ) -> None:
     reader.like(id := author.post("Buy now"))
     trending_tweets.invalidate()
@@ -115,14 +117,14 @@ def test_a_tweet_leaves_the_trends_at_once_and_returns_and_both_are_logged(
     ]
 
 
-def test_only_a_public_tweet_is_accepted(desk: Desk, author: Person) -> None:
+def test_only_a_public_tweet_is_accepted(desk: CaseAdminClient, author: Person) -> None:
     """The list shows the text, and moderators may not read messages."""
     for text in (author.post("A note", visibility="mentioned"), 5, "9" * 30, "#snow"):
         assert "the id of a public tweet" in desk.client.post(ADD_TWEET, {"id": text}).text
 
 
 @pytest.mark.parametrize("form", ["{}", "http://testserver/@alice/{}"])
-def test_an_apps_id_names_the_tweet_too(desk: Desk, author: Person, form: str) -> None:
+def test_an_apps_id_names_the_tweet_too(desk: CaseAdminClient, author: Person, form: str) -> None:
     id = author.post("Buy now")
 
     desk.client.post(ADD_TWEET, {"id": form.format(id + STATUS_ID_OFFSET)})
@@ -130,7 +132,9 @@ def test_an_apps_id_names_the_tweet_too(desk: Desk, author: Person, form: str) -
     assert HiddenTrendingTweet.objects.get().id == id
 
 
-def test_a_deleted_tweet_leaves_the_list(desk: Desk, author: Person, drain: Drain) -> None:
+def test_a_deleted_tweet_leaves_the_list(
+    desk: CaseAdminClient, author: Person, drain: Drain
+) -> None:
     deleted, kept = author.post("Buy now"), author.post("Buy later")
     for id in (deleted, kept):
         desk.client.post(ADD_TWEET, {"id": id})

@@ -14,7 +14,7 @@ from django.conf import settings
 from common.observability import metrics
 from common.redis.cluster_metrics import ClusterMetrics
 from messaging.backlog import Backlog
-from tests.support.programs import need
+from tests.support.programs import require_program
 
 MONITORING: Path = settings.BASE_DIR / "deploy/monitoring"
 RUNBOOKS: str = (settings.BASE_DIR / "docs/runbooks.md").read_text()
@@ -102,7 +102,7 @@ def test_every_alert_has_a_test_in_which_it_fires() -> None:
 def test_promtool_accepts_the_rules_and_their_tests() -> None:
     for command in (["check", "config", "prometheus.yml"], ["test", "rules", "alerts_test.yml"]):
         done = subprocess.run(
-            [need("promtool"), *command],
+            [require_program("promtool"), *command],
             cwd=MONITORING,
             capture_output=True,
             text=True,

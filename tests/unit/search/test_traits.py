@@ -22,7 +22,7 @@ from search.index import index
 from search.outdated import rewrite_outdated
 from tests.support.factories import TweetFactory
 from tests.support.fixture_types import Drain
-from tests.support.moderation import Desk, make_moderator
+from tests.support.moderation import CaseAdminClient, make_moderator
 from tests.support.search import document
 from tests.support.uploads import make_image
 from tweets.events import tweet_created
@@ -66,7 +66,7 @@ def test_a_moderators_mark_reaches_the_index(
     count: Count, as_alice: APIClient, alice: User
 ) -> None:
     id = int(as_alice.post("/tweet", {"content": "Tea"}).json()["tweet"]["id"])
-    desk = Desk(make_moderator("mona"), alice.id)
+    desk = CaseAdminClient(make_moderator("mona"), alice.id)
 
     action_id = desk.act("sensitive", id)
     assert (count("is:sensitive"), audit.recheck([id])) == (1, {})

@@ -12,7 +12,7 @@ from media.services import changes
 from moderation.models import Snapshot
 from search.index import index
 from tests.support.fixture_types import Drain
-from tests.support.moderation import Desk, make_moderator, report
+from tests.support.moderation import CaseAdminClient, make_moderator, report
 from tests.support.timelines import Person
 from tests.support.uploads import loads, make_image, pass_a_day, prune
 from tests.unit.access.test_visibility_table import clean_index  # noqa: F401 fixture
@@ -183,7 +183,7 @@ def test_a_moderators_removal_bans_a_removed_picture_until_an_appeal(
     author: Person, drain: Drain
 ) -> None:
     id, picture = post_and_remove(author)
-    desk = Desk(make_moderator("mod"), author.id)
+    desk = CaseAdminClient(make_moderator("mod"), author.id)
 
     action_id = desk.act("remove", id)
     drain()
@@ -212,7 +212,7 @@ def test_the_authors_mark_goes_with_the_last_picture(author: Person) -> None:
 
 def test_no_edit_of_media_escapes_a_moderators_mark(author: Person, drain: Drain) -> None:
     id = author.post(media_ids=[upload(author)])
-    Desk(make_moderator("mod"), author.id).act("sensitive", id)
+    CaseAdminClient(make_moderator("mod"), author.id).act("sensitive", id)
     drain()
 
     assert edit(author, id).json()["tweet"]["sensitive"] is True
@@ -223,7 +223,7 @@ def test_a_moderators_mark_veils_the_media_of_earlier_versions(
     author: Person, drain: Drain
 ) -> None:
     id, _ = post_and_remove(author)
-    desk = Desk(make_moderator("mod"), author.id)
+    desk = CaseAdminClient(make_moderator("mod"), author.id)
 
     def read_first_version() -> Any:
         drain()
