@@ -73,14 +73,14 @@ class Trend(NamedTuple):
 
 def read() -> dict[str, Trend]:
     """Returns the trends by their most common spelling, highest score first."""
-    return once_a_minute(_CACHE_KEY, _calculate_named)
+    return once_a_minute(_CACHE_KEY, _calculate_by_spelling)
 
 
 def invalidate() -> None:
     invalidate_result(_CACHE_KEY)
 
 
-def _calculate_named() -> dict[str, Trend]:
+def _calculate_by_spelling() -> dict[str, Trend]:
     trends = calculate()
     names = find_spellings([trend.tag for trend in trends], viewer_id=None)
     return {names.get(trend.tag, trend.tag): trend for trend in trends}

@@ -179,7 +179,7 @@ def list_scheduled(
 def get_draft(caller: SignedIn, draft_id: str) -> Json:
     """One's draft, scheduled or not."""
     return _draft_response(
-        selectors.get_own(require_id(draft_id, "draft"), user_id=caller.viewer_id)
+        selectors.get_own_draft(require_id(draft_id, "draft"), user_id=caller.viewer_id)
     )
 
 

@@ -124,7 +124,7 @@ def list_of_user(
         excluded_kinds.discard("replies")  # `find` already leaves out the replies
     condition = conditions.of_tags(all_of=_fold_tags(all_of))
     for kind in excluded_kinds:
-        condition &= conditions.WITHOUT[kind]
+        condition &= conditions.EXCLUSION_CONDITIONS[kind]
     tweets = read_page(
         find, viewer_id=viewer_id, condition=condition, cursor=cursor, limit=limit, **lower
     )

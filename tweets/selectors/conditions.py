@@ -9,7 +9,7 @@ from tweets.models import TweetTag
 from tweets.models.tweets import TABS
 
 IN_OWN_THREAD = Q(parent_user_id=F("user_id"))
-WITHOUT = {
+EXCLUSION_CONDITIONS = {
     "reposts": Q(repost_of=None),
     "replies": TABS["tweets"] | IN_OWN_THREAD,
     "messages": ~Q(visibility=MENTIONED),

@@ -11,7 +11,7 @@ from tweets import permissions
 from tweets.models import Draft, DraftMedia
 
 
-def get_own(draft_id: int, *, user_id: int) -> Draft:
+def get_own_draft(draft_id: int, *, user_id: int) -> Draft:
     draft = Draft.objects.filter(id=draft_id).first()
     if draft is None:
         raise no_such("draft")

@@ -25,7 +25,7 @@ from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC, UNLISTED
 from tweets.models import ChatTweet, Tweet, TweetTag
 from tweets.models.tweets import FOLLOWERS_ONLY_WITH_RECIPIENTS, MAY_BE_SELF_MESSAGE, TABS
 from tweets.recipients import addresses_viewer, json_markers
-from tweets.selectors.conditions import IN_OWN_THREAD, WITHOUT
+from tweets.selectors.conditions import EXCLUSION_CONDITIONS, IN_OWN_THREAD
 from tweets.selectors.listings import KEY, ListedEntry, fetch_below, select_page
 
 PUBLIC_DEPTH = 10_000  # how many of an author's newest entries are searched for public tweets
@@ -114,7 +114,10 @@ def _select(
     if not (profile_tab or with_replies):
         replies = author_entries.filter(TABS["replies"])
         exceptions = [
-            *((rows, condition & WITHOUT["replies"]) for rows, condition in exceptions),
+            *(
+                (rows, condition & EXCLUSION_CONDITIONS["replies"])
+                for rows, condition in exceptions
+            ),
             *(
                 (newest_of(replies, "visibility", visibility), IN_OWN_THREAD)
                 for visibility in visibilities

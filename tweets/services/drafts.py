@@ -18,7 +18,7 @@ from messaging.events import DraftFailureCleared
 from messaging.outbox import publish
 from tweets import addressing
 from tweets.models import AddressedDraft, Draft, DraftMedia, TweetMedia
-from tweets.selectors.drafts import get_own
+from tweets.selectors.drafts import get_own_draft
 from tweets.services import threads
 from tweets.services.draft_audience import set_audience
 from tweets.services.idempotency import RecordIds, create_once
@@ -76,12 +76,12 @@ def save_draft(
         return with_new_id(lambda id: insert(id, record), model=Draft)
 
     [id] = create_once(create, user_id=user_id, key=idempotency_key, request=["draft", fields])
-    return draft if id == draft.id else get_own(id, user_id=user_id)
+    return draft if id == draft.id else get_own_draft(id, user_id=user_id)
 
 
 def change_draft(*, draft_id: int, user_id: int, **changes: Unpack[DraftFields]) -> Draft:
     """Changes the draft, and clears its failure."""
-    draft = get_own(draft_id, user_id=user_id)
+    draft = get_own_draft(draft_id, user_id=user_id)
     num_counted = len(draft.parts) if draft.scheduled_at else 0
     if not draft.scheduled_at:
         draft.meanings = None  # the @names are resolved afresh when the draft is scheduled again
@@ -103,14 +103,14 @@ def change_draft(*, draft_id: int, user_id: int, **changes: Unpack[DraftFields])
 
 def delete_draft(*, draft_id: int, user_id: int) -> None:
     with atomic("tweets"):
-        _remove(get_own(draft_id, user_id=user_id))
+        _remove(get_own_draft(draft_id, user_id=user_id))
 
 
 def post_draft(*, draft_id: int, user_id: int, idempotency_key: str | None = None) -> list[int]:
     """Posts the draft now. Returns the ids of the tweets."""
 
     def create(record: RecordIds) -> list[int]:
-        draft = get_own(draft_id, user_id=user_id)
+        draft = get_own_draft(draft_id, user_id=user_id)
         unsaved_tweets = prepare(draft)
         threads.check_post_rate(user_id, draft.parts)
         with atomic("tweets"):

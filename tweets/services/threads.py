@@ -22,7 +22,7 @@ from tweets.models import Tweet
 from tweets.services.chats import file_in_chats
 from tweets.services.idempotency import RecordIds, create_once
 from tweets.services.posting import MEDIA_CONSTRAINTS, upload_in_use_error, write_tweet
-from tweets.services.unsaved import Options, build_unsaved_tweet, complete, with_id
+from tweets.services.unsaved import Options, build_unsaved_tweet, fill_dependent_fields, with_id
 
 
 class ThreadAudience(NamedTuple):
@@ -136,7 +136,7 @@ def _prepare_post(
     content = check_content(post["content"], may_be_empty=may_be_empty, is_addressed=is_addressed)
     options = _options_of(post, audience)
     tweet = build_unsaved_tweet(user_id, content, audience.reply_to, options)
-    return complete(tweet, options, author, widest=audience.widest)
+    return fill_dependent_fields(tweet, options, author, widest=audience.widest)
 
 
 def _with_recipients(message: TweetRecord, *, previous: TweetRecord | None) -> TweetRecord:

@@ -66,7 +66,7 @@ def with_id(tweet: Tweet, id: int) -> Tweet:
     return replace(tweet, id=id, entry_id=id, created_at=created_at(id))
 
 
-def complete(
+def fill_dependent_fields(
     tweet: Tweet, options: Options, author: People | None, *, widest: Visibility = PUBLIC
 ) -> Tweet:
     """Fills in the fields that depend on other tweets, and on the accounts and media services.
