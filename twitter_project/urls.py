@@ -13,18 +13,18 @@ from modern_csrf.middleware import ModernCsrfViewMiddleware
 
 from twitter_project import views
 from twitter_project.server.headers import ADMIN_HEADERS, WEB_HEADERS, route_headers
-from twitter_project.server.routes import decorated, route_middleware
+from twitter_project.server.routes import decorate_routes, route_middleware
 from web.middleware import Sessions
 
 admin.autodiscover()
 admin.site.unregister(TOTPDevice)  # its page shows secret keys; use `manage.py enrol_staff`
-admin_urls = decorated(
+admin_urls = decorate_routes(
     admin.site.urls,
     route_headers(ADMIN_HEADERS),
     route_middleware(SessionMiddleware, AuthenticationMiddleware, OTPMiddleware, MessageMiddleware),
 )
 
-web_urls, _, _ = decorated(
+web_urls, _, _ = decorate_routes(
     include("web.urls" if "web" in settings.SERVICES else []),
     route_headers(WEB_HEADERS),
     route_middleware(Sessions, ModernCsrfViewMiddleware, MessageMiddleware),

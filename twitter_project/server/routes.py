@@ -52,7 +52,7 @@ def _wrap_with_middleware(factory: Callable[..., Any]) -> Decorator:
     return decorate
 
 
-def decorated(included: Included, *decorators: Decorator) -> Included:
+def decorate_routes(included: Included, *decorators: Decorator) -> Included:
     """Decorates every view of a group of routes; the first decorator is outermost."""
     urls, app_name, namespace = included
     routes = urls if isinstance(urls, list) else urls.urlpatterns

@@ -11,7 +11,7 @@ from django.urls import URLPattern, URLResolver, include, path
 from pytest_django import Settings
 
 from twitter_project.server.headers import route_headers
-from twitter_project.server.routes import decorated, route_middleware
+from twitter_project.server.routes import decorate_routes, route_middleware
 
 Handler = Callable[[HttpRequest], HttpResponseBase]
 
@@ -49,7 +49,7 @@ urlpatterns = [
     path("csrf", route_middleware(MessageMiddleware, CsrfViewMiddleware)(bare)),
     path(
         "group/",
-        decorated(
+        decorate_routes(
             include(([path("", include(group))], "group")),
             route_headers({"Referrer-Policy": "origin", "X-Frame-Options": "SAMEORIGIN"}),
             route_middleware(named("outer"), named("inner")),
