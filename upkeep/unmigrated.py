@@ -12,11 +12,11 @@ UNMIGRATED_MESSAGE = f"the database lacks migrations: run {PROGRAM} migrate_data
 def is_unmigrated() -> bool:
     """Returns whether a database lacks migrations, or False if a database does not respond."""
     try:
-        return any(map(find_unapplied, connections))
+        return any(map(find_unapplied_migrations, connections))
     except Error:
         return False
 
 
-def find_unapplied(using: str) -> list[str]:
+def find_unapplied_migrations(using: str) -> list[str]:
     executor = MigrationExecutor(connections[using])
     return [str(step) for step, _ in executor.migration_plan(executor.loader.graph.leaf_nodes())]

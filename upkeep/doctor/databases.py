@@ -17,7 +17,7 @@ from tweets.models import Recount
 from upkeep.doctor.findings import Finding, check_dead_letters, compare_clock
 from upkeep.doctor.hosts import check_postgresql
 from upkeep.program import PROGRAM
-from upkeep.unmigrated import find_unapplied
+from upkeep.unmigrated import find_unapplied_migrations
 
 MAX_OUTBOX_SECONDS = 60.0  # the relay publishes an event within milliseconds
 UNVERIFIED_SSL_MODES = {"allow", "prefer", "require", "verify-ca"}  # these skip the hostname check
@@ -42,7 +42,7 @@ def check_database(using: str) -> Iterator[Finding]:
         if mode in UNVERIFIED_SSL_MODES:
             text = f"sslmode={mode} does not verify the server's host name"
             yield Finding(component, text, "set sslmode=verify-full in its URL")
-        if plan := find_unapplied(using):
+        if plan := find_unapplied_migrations(using):
             names = ", ".join(plan[:3])
             text = f"{len(plan)} unapplied migrations: {names}" + (" …" if len(plan) > 3 else "")
             yield Finding(component, text, f"{PROGRAM} migrate_databases")
