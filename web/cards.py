@@ -10,7 +10,7 @@ from markupsafe import Markup
 
 from hydration.messages import is_in_chat
 from operations.json_types import Tweet
-from web.linked_tweets import add_linked
+from web.linked_tweets import add_linked_tweets
 from web.lookups import find_users
 
 UndoAction = Literal["unlike", "undo_repost", "remove_bookmark"]
@@ -28,7 +28,7 @@ def render_cards(
 ) -> Markup:
     """Renders a card for each tweet, and passes `options` to `render_card`."""
     page = list(tweets)
-    add_linked(page)
+    add_linked_tweets(page)
     names = {} if options.get("placement") else find_parent_authors(page)
     cards = [
         render_card(

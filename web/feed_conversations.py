@@ -7,7 +7,7 @@ from markupsafe import Markup
 from operations.json_types import Tweet
 from operations.responses import FeedPage
 from web.cards import find_parent_authors, render_card
-from web.linked_tweets import add_linked
+from web.linked_tweets import add_linked_tweets
 
 _THREAD_LINK = Markup('<a class="rest" href="/t/{}">Show this thread</a>')
 
@@ -15,7 +15,7 @@ _THREAD_LINK = Markup('<a class="rest" href="/t/{}">Show this thread</a>')
 def render_conversations(feed: FeedPage, *, viewer_id: int | None) -> Markup:
     """Renders a response of `GET /feed?view=conversations`."""
     tweets = {tweet["id"]: tweet for tweet in feed["tweets"]}
-    add_linked(feed["tweets"])
+    add_linked_tweets(feed["tweets"])
     names = find_parent_authors(feed["tweets"])
     # During an upgrade, an older feed service ignores the `view` parameter.
     conversations = feed.get("conversations") or [

@@ -23,7 +23,7 @@ def find_own_tweet_id(url: str) -> str | None:
     return str(parsed.tweet_id) if parsed and is_own else None
 
 
-def add_linked(tweets: Iterable[Tweet | None]) -> None:
+def add_linked_tweets(tweets: Iterable[Tweet | None]) -> None:
     """Sets `linked` in each tweet or nested reply that links to a tweet of this site.
 
     The linked tweets are fetched in batches, with the visitor's permissions. If that fails,

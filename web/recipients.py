@@ -73,7 +73,7 @@ def from_texts(
     return _without_viewer(people, viewer_id)
 
 
-def differ_between_posts(texts: Sequence[str], people: Sequence[Recipient]) -> bool:
+def thread_mentions_non_recipient(texts: Sequence[str], people: Sequence[Recipient]) -> bool:
     """Returns whether a post of the thread mentions somebody who is not among `people`."""
     mentioned_names = {name for text in texts for name in find_mentioned_names(text)}
     return len(texts) > 1 and not mentioned_names <= {

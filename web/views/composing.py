@@ -29,7 +29,7 @@ from web.composer_form import (
     resubmission_context,
 )
 from web.emoji_names import search_emoji
-from web.linked_tweets import add_linked
+from web.linked_tweets import add_linked_tweets
 from web.pages import errors_by_field, is_partial, render_page, signed_in
 from web.templating import chat_or_tweet_url
 from web.unsent import LOST_FILES_FIELD, form_page
@@ -168,7 +168,7 @@ def _post_now(request: Request, fields: Json, destination: Destination) -> HttpR
 
 def _respond_with_tweet(request: Request, tweet: Tweet) -> HttpResponse:
     if is_partial(request):
-        add_linked([tweet])
+        add_linked_tweets([tweet])
         # Scripts insert a new reply only on a thread's page, so it is rendered for that page.
         placement = "thread" if tweet["parent_id"] else ""
         card = render_card(tweet, viewer_id=request.viewer_id, placement=placement)

@@ -193,7 +193,7 @@ def _open(request: Request, draft: Json) -> HttpResponse:
     elif context["chosen_audience"].value == "mentioned":
         texts = [other["content"] for other in posts]
         context["to"] = recipients.from_texts(texts, context["reply_to"], request.viewer_id)
-        context["has_mixed_parts"] = recipients.differ_between_posts(texts, context["to"])
+        context["has_mixed_parts"] = recipients.thread_mentions_non_recipient(texts, context["to"])
     context |= {
         "attachments": [_find_attachment(draft, id) for id in post.get("media_ids", ())],
         "poll": post.get("poll"),

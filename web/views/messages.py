@@ -18,7 +18,7 @@ from operations.responses import MessagePage
 from tweets import operations as tweets
 from web import uploading
 from web.chats import checksum, present_chat, present_messages
-from web.linked_tweets import add_linked
+from web.linked_tweets import add_linked_tweets
 from web.lookups import get_users_named
 from web.pages import errors_by_field, is_partial, render_page, signed_in
 from web.unsent import form_page
@@ -136,7 +136,7 @@ def _render_or_send(
             raise
         error = next(iter(errors_by_field(refusal).values()))[0]
 
-    add_linked(page)
+    add_linked_tweets(page)
     revealed_ids = request.GET.get("reveal", "").split(",")
     context: Json = {
         "chat": chat,

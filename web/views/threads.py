@@ -17,7 +17,7 @@ from tweets import operations as tweets
 from web.cards import render_card
 from web.chats import present_chat
 from web.composer import composer_context
-from web.linked_tweets import add_linked
+from web.linked_tweets import add_linked_tweets
 from web.page_tweets import PageTweet
 from web.pages import is_partial, page, render_list
 from web.templating import tweet_url
@@ -36,7 +36,7 @@ def by_id(request: Request, tweet_id: str) -> HttpResponse:
     """Redirects to the tweet's page. A script gets the tweet's card instead."""
     tweet = _get_thread(tweet_id, limit=1)["tweet"]
     if is_partial(request):
-        add_linked([tweet])
+        add_linked_tweets([tweet])
         placement = "thread" if "thread" in request.GET else ""
         return HttpResponse(render_card(tweet, viewer_id=request.viewer_id, placement=placement))
     if tweet["author"]:
@@ -60,7 +60,7 @@ def thread(request: Request, name: str, tweet_id: str) -> HttpResponse:
     tweet, viewer_id = response["tweet"], request.viewer_id
     if tweet["author"] and tweet_url(tweet) != request.path and not is_partial(request):
         return redirect(tweet_url(tweet))
-    add_linked([tweet, *response["ancestors"], *response["replies"]])
+    add_linked_tweets([tweet, *response["ancestors"], *response["replies"]])
     tweet = mark_read_only(tweet)
     continuation, replies = (
         ([], response["replies"])
