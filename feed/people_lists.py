@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from functools import partial
 
-from common.http.filling import Bounds
+from common.http.filtered_pages import Bounds
 from feed.conversations import ConversationsPage, Cursor, fill_conversations
 from feed.pages import Skeleton
 from feed.timeline import Chunk, FeedPage, fill_page, hydrate

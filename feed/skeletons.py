@@ -4,7 +4,7 @@ from collections.abc import Callable
 from functools import partial
 from typing import NamedTuple
 
-from common.http.filling import Bounds
+from common.http.filtered_pages import Bounds
 from common.ids import MAX_ID
 from feed import older_entries
 from feed.pages import Skeleton, read_skeleton

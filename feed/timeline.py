@@ -14,7 +14,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from common.http.filling import Bounds
+from common.http.filtered_pages import Bounds
 from common.ids import MAX_ID
 from feed import skeletons
 from feed.pages import Skeleton, read_skeleton
@@ -102,7 +102,7 @@ def fill_page(read: Callable[[int, int], Chunk], bounds: Bounds, *, limit: int) 
 
     `read` accepts an id, and the number of entries to read after it within the bounds.
 
-    Unlike `common.http.filling.fill_page`, it reads ids together with their tweets.
+    Unlike `common.http.filtered_pages.fill_page`, it reads ids together with their tweets.
     """
     last_id: int | None = MAX_ID if bounds.start is None else bounds.start
     seen_ids: set[int] = set()

@@ -5,7 +5,7 @@ from functools import lru_cache
 
 import orjson
 
-from common.http.filling import Bounds, FindRows, fill_page
+from common.http.filtered_pages import Bounds, FindRows, fill_page
 from common.http.pagination import Page, serialize_cursors
 from common.ids import created_at
 from common.times import format_time

@@ -7,7 +7,7 @@ import orjson
 from django.db.models import QuerySet
 
 from common.database.queries import fetch
-from common.http.filling import Bounds, fill_page
+from common.http.filtered_pages import Bounds, fill_page
 from common.http.pagination import Page
 from common.ids import MAX_ID, created_at
 from common.times import format_time

@@ -13,7 +13,7 @@ import orjson
 
 from common.chat_ids import chat_id_of
 from common.errors import Unavailable, no_such
-from common.http.filling import Bounds, fill_page
+from common.http.filtered_pages import Bounds, fill_page
 from common.http.pagination import Page
 from grpc_services.clients.contacts import get_contacts
 from grpc_services.clients.tweets import ThreadMute

@@ -25,7 +25,7 @@ from accounts.models import User
 from accounts.services import apps, recovery, restrictions
 from archives.models import UNFINISHED_STATES, Job
 from archives.services.running import run_jobs
-from benchmarks.growth import cases, filling
+from benchmarks.growth import cases, seeding
 from benchmarks.growth.cases import Case
 from common.database.transactions import execute
 from deploy.local import claims
@@ -128,7 +128,7 @@ def main(smallest: int, scale: int, file: Path) -> None:
     with claims.claim([claims.Database(settings.DATABASE_URL, is_temporary=True)]):
         call_command("migrate", verbosity=0)
         storage.may_delete()  # gives the empty storage this site's id
-        filling.fill(people=smallest * scale, smallest=smallest)
+        seeding.fill(people=smallest * scale, smallest=smallest)
         # With parallel workers, the plans would depend on the server's cores.
         execute("tweets", "SET max_parallel_workers_per_gather = 0", [])
         connection.close_at = None
@@ -240,7 +240,7 @@ def _browser_client(person: str) -> Client:
     if person == "boss":
         client.force_login(User.objects.get(username=person))
     elif person != "anybody":
-        client.post("/login", {"email": f"{person}@example.com", "password": filling.PASSWORD})
+        client.post("/login", {"email": f"{person}@example.com", "password": seeding.PASSWORD})
     return client
 
 

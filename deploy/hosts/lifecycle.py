@@ -47,7 +47,7 @@ def start(files: Path | None) -> None:
         _OWNER_FILE.write_text(str(ROOT))
         configuration.write_all(files)
         network.create()
-        if _run_inside([sys.executable, "-m", "deploy.hosts.forming"]) != 0:
+        if _run_inside([sys.executable, "-m", "deploy.hosts.cluster_setup"]) != 0:
             raise DeployError(
                 f"the hosts did not start; a copy of their logs is in {_SAVED_LOGS_DIR}"
             )

@@ -10,7 +10,7 @@ from functools import partial
 from typing import Literal, Unpack
 
 from common.errors import no_such
-from common.http.filling import Bounds, FindRows, LowerBoundsQuery
+from common.http.filtered_pages import Bounds, FindRows, LowerBoundsQuery
 from common.http.pagination import DEFAULT_LIMIT, Page
 from common.ids import require_id
 from grpc_services.clients.notifications import Kind

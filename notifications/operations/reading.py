@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from functools import partial
 from typing import Literal, Unpack, cast
 
-from common.http.filling import Bounds, LowerBoundsQuery
+from common.http.filtered_pages import Bounds, LowerBoundsQuery
 from common.http.pagination import DEFAULT_LIMIT
 from common.ids import MAX_ID, require_id
 from grpc_services.clients.notifications import Kind, Unread

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import Unpack
 
 from common.errors import no_such
-from common.http.filling import Bounds, LowerBoundsQuery
+from common.http.filtered_pages import Bounds, LowerBoundsQuery
 from common.http.pagination import DEFAULT_LIMIT, BoundedQuery, serialize_cursors
 from common.ids import require_id
 from hydration.shapes import TWEET_EXAMPLE, USER_EXAMPLE, Json

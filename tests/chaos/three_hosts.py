@@ -9,8 +9,8 @@ from typing import Any, NamedTuple
 import httpx
 
 from deploy.hosts import health, machines
+from deploy.hosts.cluster_setup import database_url
 from deploy.hosts.configuration import read_secrets
-from deploy.hosts.forming import database_url
 from deploy.hosts.network import HOSTS, Host
 from tests.chaos.site import Site
 

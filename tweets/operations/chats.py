@@ -6,7 +6,7 @@ from typing import Unpack
 import orjson
 
 from common.errors import Invalid
-from common.http.filling import Bounds, LowerBoundsQuery
+from common.http.filtered_pages import Bounds, LowerBoundsQuery
 from common.http.lookups import read_ids
 from common.http.pagination import (
     DEFAULT_LIMIT,

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from functools import partial
 from typing import Unpack
 
-from common.http.filling import Bounds, LowerBoundsQuery, fill_page
+from common.http.filtered_pages import Bounds, LowerBoundsQuery, fill_page
 from common.http.pagination import (
     DEFAULT_LIMIT,
     BoundedQuery,

@@ -7,7 +7,7 @@ import orjson
 from django.db.models import Q
 
 from common.errors import no_such
-from common.http.filling import BoundsQuery, LowerBoundsQuery
+from common.http.filtered_pages import BoundsQuery, LowerBoundsQuery
 from common.http.lookups import read_ids
 from common.http.pagination import DEFAULT_LIMIT, BoundedQuery, Page
 from common.ids import created_at

@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from common.http.filling import Bounds, fill_page, read_upwards
+from common.http.filtered_pages import Bounds, fill_page, read_upwards
 from common.http.pagination import Page
 from common.ids import MAX_ID
 

@@ -1,6 +1,6 @@
 """Sets up the cluster with the one-time steps of docs/operations/several-hosts.md.
 
-`python -m deploy.hosts.forming` runs inside the namespaces, where it can reach the hosts.
+`python -m deploy.hosts.cluster_setup` runs inside the namespaces, where it can reach the hosts.
 """
 
 from __future__ import annotations
