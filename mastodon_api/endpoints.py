@@ -98,7 +98,7 @@ class Endpoint(NamedTuple):
 
 
 # The endpoints by path and method, in the order of their declaration.
-ENDPOINTS_BY_PATH: dict[str, dict[str, Endpoint]] = {}
+DECLARED: dict[str, dict[str, Endpoint]] = {}
 
 
 def endpoint(
@@ -108,7 +108,7 @@ def endpoint(
     method, path = route.split()
 
     def declare(function: Function) -> Function:
-        ENDPOINTS_BY_PATH.setdefault(path, {})[method] = Endpoint(function, scope, takes_files)
+        DECLARED.setdefault(path, {})[method] = Endpoint(function, scope, takes_files)
         return function
 
     return declare

@@ -4,7 +4,7 @@ from django.urls import URLPattern, path, register_converter
 from django.urls.converters import StringConverter
 
 from mastodon_api import views  # noqa: F401 declares the endpoints
-from mastodon_api.endpoints import ENDPOINTS_BY_PATH, make_view
+from mastodon_api.endpoints import DECLARED, make_view
 from mastodon_api.ids import tweet_id_of
 
 _FREQUENT_SUFFIXES = ("/statuses", "/context", "/favourite")
@@ -34,7 +34,7 @@ def _routes(prefix: str, paths: list[str]) -> list[URLPattern]:
     Each path is also routed with a trailing slash, which avoids a redirect.
     """
     ordered = sorted(paths, key=lambda name: ("<" in name, not name.endswith(_FREQUENT_SUFFIXES)))
-    view_by_path = {name: make_view(ENDPOINTS_BY_PATH[name]) for name in ordered}
+    view_by_path = {name: make_view(DECLARED[name]) for name in ordered}
     return [
         path(name.removeprefix(prefix) + slash, view)
         for slash in ("", "/")
@@ -42,7 +42,7 @@ def _routes(prefix: str, paths: list[str]) -> list[URLPattern]:
     ]
 
 
-_api_routes = _routes("/api/", [name for name in ENDPOINTS_BY_PATH if name.startswith("/api/")])
+_api_routes = _routes("/api/", [name for name in DECLARED if name.startswith("/api/")])
 
 api_patterns = [*_api_routes, path("<path:unknown>", make_view({}))]  # below /api/
-other_patterns = _routes("/", [name for name in ENDPOINTS_BY_PATH if not name.startswith("/api/")])
+other_patterns = _routes("/", [name for name in DECLARED if not name.startswith("/api/")])

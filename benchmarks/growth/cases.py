@@ -7,7 +7,7 @@ from pathlib import Path
 
 from django.urls import URLPattern, URLResolver, get_resolver, resolve
 
-from mastodon_api.endpoints import ENDPOINTS_BY_PATH
+from mastodon_api.endpoints import DECLARED
 from web.urls import ACTIONS
 
 _WRITE_CASE_PATTERN = re.compile(r"(\* )?(\S+) ([A-Z]+) (\S+) ?(.*?)(?: ?> (\w+)=(\S+))?")
@@ -78,7 +78,7 @@ def find_missing(cases: Iterable[Case]) -> list[str]:
         if case.method in _METHODS
     }
     mastodon_routes = {
-        (method, path[1:]) for path, methods in ENDPOINTS_BY_PATH.items() for method in methods
+        (method, path[1:]) for path, methods in DECLARED.items() for method in methods
     }
     missing = (
         {*_list_routes(get_resolver().url_patterns), *mastodon_routes}
@@ -91,7 +91,7 @@ def find_missing(cases: Iterable[Case]) -> list[str]:
 
 def _list_absent() -> Iterator[tuple[str, str]]:
     """Yields the stub endpoints for Mastodon features that we lack. They run no queries."""
-    for path, methods in ENDPOINTS_BY_PATH.items():
+    for path, methods in DECLARED.items():
         for method, endpoint in methods.items():
             if getattr(endpoint.function, "func", endpoint.function).__module__.endswith(".absent"):
                 yield method, path[1:]

@@ -83,10 +83,10 @@ def test_make_test_says_why_the_other_run_cannot_start() -> None:
 def test_a_test_that_needs_a_program_must_have_the_marker_system(tmp_path: Path) -> None:
     (tmp_path / "test_sample.py").write_text(
         "import pytest\n"
-        "from tests.support.programs import need\n"
-        "def test_unmarked(): need('sh')\n"
+        "from tests.support.programs import require_program\n"
+        "def test_unmarked(): require_program('sh')\n"
         "@pytest.mark.system\n"
-        "def test_marked(): need('sh')\n"
+        "def test_marked(): require_program('sh')\n"
     )
 
     result = run("-m", "pytest", "-c", str(ROOT / "pytest.ini"), str(tmp_path))

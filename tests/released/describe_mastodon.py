@@ -13,7 +13,7 @@ from django.urls import is_valid_path
 
 from common.errors import Invalid
 from mastodon_api import streaming, views  # noqa: F401 declares the endpoints
-from mastodon_api.endpoints import ANY_SCOPE, ENDPOINTS_BY_PATH, Endpoint, find_token
+from mastodon_api.endpoints import ANY_SCOPE, DECLARED, Endpoint, find_token
 from mastodon_api.params import Params
 from mastodon_api.streams import read_stream
 from tests.released.describe_http import Json
@@ -34,7 +34,7 @@ def describe() -> Json:
     """Returns the description of the Mastodon API. It needs a database."""
     entities = Entities()
     operations = {}
-    for path, endpoints in ENDPOINTS_BY_PATH.items():
+    for path, endpoints in DECLARED.items():
         route = re.sub(r"<\w+:(\w+)>", r"{\1}", path)
         for method, endpoint in endpoints.items():
             operations[f"{method} {route}"] = operation = describe_endpoint(endpoint, entities)

@@ -6,7 +6,7 @@ from typing import Literal, NotRequired, TypedDict
 
 import pytest
 
-from mastodon_api.endpoints import ENDPOINTS_BY_PATH, Call, Endpoint
+from mastodon_api.endpoints import DECLARED, Call, Endpoint
 from mastodon_api.params import Params
 from tests.released.compare_http import compare_operations
 from tests.released.describe_http import Json
@@ -140,7 +140,7 @@ def test_a_route_may_not_need_another_scope() -> None:
 
 @pytest.mark.django_db
 def test_a_removed_endpoint_is_a_break(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.delitem(ENDPOINTS_BY_PATH["/oauth/revoke"], "POST")
+    monkeypatch.delitem(DECLARED["/oauth/revoke"], "POST")
 
     assert "POST /oauth/revoke: is gone" in compare_operations(
         read_released("mastodon"), describe()

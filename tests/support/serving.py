@@ -88,6 +88,7 @@ def use_wsgi(folder: Path) -> dict[str, str]:
     commands.mkdir(parents=True)
     (commands / "serve.py").write_text(_ON_WSGI)
     (folder / "on_wsgi/settings.py").write_text(
-        f"from {FAST_SIGNUP_ENV['DJANGO_SETTINGS_MODULE']} import *\nINSTALLED_APPS.insert(0, 'on_wsgi')\n"
+        f"from {FAST_SIGNUP_ENV['DJANGO_SETTINGS_MODULE']} import *\n"
+        "INSTALLED_APPS.insert(0, 'on_wsgi')\n"
     )
     return {"PYTHONPATH": str(folder), "DJANGO_SETTINGS_MODULE": "on_wsgi.settings"}

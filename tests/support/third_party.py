@@ -12,7 +12,7 @@ from django.test import Client
 from accounts import services
 from accounts.models import App, User
 from common.ids import STATUS_ID_OFFSET
-from mastodon_api.endpoints import ENDPOINTS_BY_PATH, find_endpoint
+from mastodon_api.endpoints import DECLARED, find_endpoint
 
 EVERYTHING = "read write follow push"
 REDIRECT_URI = "myapp://callback"
@@ -98,7 +98,7 @@ def check(response: Any) -> Any:
     assert not _BOUND_WITH_ZERO.search(response.get("Link", ""))
     check_numbers(response.json())
     route = "/" + response.resolver_match.route.removesuffix("/")
-    function = find_endpoint(ENDPOINTS_BY_PATH[route], response.request["REQUEST_METHOD"]).function
+    function = find_endpoint(DECLARED[route], response.request["REQUEST_METHOD"]).function
     kind = _get_hints(getattr(function, "func", function))["return"]
     problem = find_problem(response.json(), dict[str, None] if kind is NoneType else kind, route)
     assert problem is None, problem

@@ -43,7 +43,7 @@ STALLED_SECONDS = 30.0
 # A thread reads the chunks of a streamed response for this long, or until it has this many bytes.
 _READ_SECONDS = 0.01
 _READ_BYTES = 256 * 1024
-# Two spare threads can still send a refusal while `MAX_ARRIVING` uploads are in progress.
+# Two spare threads can still send a refusal while `MAX_ARRIVING_UPLOADS` uploads are in progress.
 _UPLOAD_THREADS = media_limits.MAX_ARRIVING_UPLOADS + 2
 # Each of these threads may hold a connection to the database.
 _FILE_THREADS = 4

@@ -10,7 +10,7 @@ from typing import Any
 from accounts.models import FollowRequest, User
 from common.ids import new_id
 from mastodon_api import views  # noqa: F401 declares the endpoints
-from mastodon_api.endpoints import ENDPOINTS_BY_PATH, Endpoint
+from mastodon_api.endpoints import DECLARED, Endpoint
 from mastodon_api.ids import tweet_id_of
 from notifications.expected import Key
 from notifications.services import refresh
@@ -24,7 +24,7 @@ from tests.unit.mastodon_api.conftest import image_file, upload
 # Each key is a method and a route, such as `GET /api/v1/lists/<id>`.
 ENDPOINTS: dict[str, Endpoint] = {
     f"{method} {re.sub(r'<[a-z]+:', '<', path)}": endpoint
-    for path, methods in ENDPOINTS_BY_PATH.items()
+    for path, methods in DECLARED.items()
     for method, endpoint in methods.items()
 }
 POLL = {"options": ["a", "b"], "expires_in": 3600}
