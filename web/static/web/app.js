@@ -36,7 +36,7 @@ function startOnDemand() {
     if (event.detail < 2) import("./viewer.js").then(({ openViewer }) => openViewer(link), () => location.assign(link.href));
   });
   document.addEventListener("change", ({ target }) => {
-    if (target.closest("[data-purpose]")) import("./crop.js").then(({ changeProfileImage }) => changeProfileImage(target));
+    if (target.closest("[data-purpose]")) import("./crop.js").then(({ changePicture }) => changePicture(target));
   });
 }
 
@@ -102,7 +102,7 @@ function startNavigation() {
   let openTimer;
   document.addEventListener("pointerdown", () => clearTimeout(openTimer));
   document.addEventListener("click", (event) => {
-    const tweet = event.target.closest(".tweet:not(.main-tweet), .notified-tweet");
+    const tweet = event.target.closest(".tweet:not(.focus), .said");
     if (tweet && !event.target.closest(INTERACTIVE_SELECTOR) && getSelection().isCollapsed) {
       const link = tweet.querySelector("a.when");
       if (event.ctrlKey || event.metaKey) window.open(link.href);

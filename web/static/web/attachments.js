@@ -1,7 +1,7 @@
 // The attachments of a composer. Each is a row with the form's fields `media_id` and `media_alt`.
 import { readOwnAutosave, writeAutosave } from "./autosave.js";
 import { toast } from "./toast.js";
-import { decode, showProgress, findSizeProblem, Upload } from "./uploads.js";
+import { decode, showProgress, tooLarge, Upload } from "./uploads.js";
 
 const PREVIEW_WIDTH = 480;
 const renderButton = (action, icon) => `<button type="button" class="plain" data-do="${action}"><i class="i ${icon}" aria-hidden="true"></i></button>`;
@@ -21,7 +21,7 @@ const isVideoOrGif = ({ media, fields }) => (media?.kind ? media.kind !== "image
 
 export const uploadsOf = (form) => rowsOf(form).map((row) => uploads.get(row.dataset.key));
 
-export function listAttachments(form) {
+export function listPictures(form) {
   return rowsOf(form).map((row) => ({
     key: row.dataset.key,
     id: row.querySelector("[name=media_id]").value,
@@ -29,7 +29,7 @@ export function listAttachments(form) {
   }));
 }
 
-export function restoreAttachments(form, attachments = []) {
+export function restorePictures(form, attachments = []) {
   listOf(form).replaceChildren();
   for (const { id, alt, key = id } of attachments) {
     if (!uploads.has(key)) {
@@ -54,7 +54,7 @@ function addFiles(form, files) {
     const { key } = upload;
     uploads.set(key, upload);
     const isStill = file.type.startsWith("image/") && file.type !== "image/gif";
-    const problem = findSizeProblem(file, isStill ? limits.maxImageBytes : limits.maxVideoBytes);
+    const problem = tooLarge(file, isStill ? limits.imageBytes : limits.videoBytes);
     if (problem) upload.fail(problem);
     else upload.send({ file });
     upload.name = file.name;
@@ -149,7 +149,7 @@ export function startAttaching(form) {
     const media = JSON.parse(row.dataset.posted);
     uploads.set(media.id, Object.assign(new Upload(), { state: "ready", note: "", media }));
   }
-  restoreAttachments(form, listAttachments(form));
+  restorePictures(form, listPictures(form));
 
   attachButton.addEventListener("click", () => fileInput.click());
   fileInput.addEventListener("change", () => {

@@ -1,7 +1,7 @@
-import { listAttachments, restoreAttachments, startAttaching, startDropping, uploadsOf } from "./attachments.js";
+import { listPictures, restorePictures, startAttaching, startDropping, uploadsOf } from "./attachments.js";
 import { closeDialog } from "./dialog.js";
 import { dropAutosave, hasAutosave, readAutosave, readOwnAutosave, writeAutosave } from "./autosave.js";
-import { fetchLengths, measure } from "./length.js";
+import { askLengths, measure } from "./length.js";
 import { fillPoll, readPoll } from "./poll_fields.js";
 import { showOwnReply } from "./new_replies.js";
 import { toast } from "./toast.js";
@@ -36,12 +36,12 @@ function restoreForm(form, key) {
   form.elements.sensitive.checked = Boolean(autosave.sensitive);
   if (form.elements.without_preview) form.elements.without_preview.checked = Boolean(autosave.without_preview);
   fillPoll(form, autosave.poll);
-  restoreAttachments(form, autosave.pictures);
+  restorePictures(form, autosave.pictures);
 }
 
 function saveForm(form, key) {
   const textarea = form.elements.content;
-  const attachments = listAttachments(form);
+  const attachments = listPictures(form);
   const poll = readPoll(form);
   if (!attachments.length && !poll && (!textarea.value.trim() || textarea.value === textarea.dataset.opening)) return dropAutosave(key);
   const autosave = Object.fromEntries(AUTOSAVE_FIELDS.map((name) => [name, form.elements[name].value]));
@@ -69,12 +69,12 @@ function leaveDraft(url) {
 
 // This field buffers keystrokes until the form of the thread's next post has loaded. It is not sent.
 function addTypeAheadField(form) {
-  if (!form.querySelector(".type-ahead")) {
-    const typeAheadField = Object.assign(document.createElement("textarea"), { className: "type-ahead", ariaLabel: "Next part", dir: "auto" });
+  if (!form.querySelector(".early")) {
+    const typeAheadField = Object.assign(document.createElement("textarea"), { className: "early", ariaLabel: "Next part", dir: "auto" });
     typeAheadField.oninput = typeAheadField.onkeydown = (event) => event.stopPropagation();
     form.querySelector(".tools").before(typeAheadField);
   }
-  form.querySelector(".type-ahead").focus();
+  form.querySelector(".early").focus();
 }
 
 // A reply's prefilled mentions do not count as text.
@@ -167,7 +167,7 @@ function startTypingAids(form) {
     clearTimeout(timer);
     if (isMessage(form)) return;
     // If the request fails, the estimate is used.
-    timer = setTimeout(() => fetchLengths(textarea.value).then(() => updateCounter(form), () => {}), DEBOUNCE_MS);
+    timer = setTimeout(() => askLengths(textarea.value).then(() => updateCounter(form), () => {}), DEBOUNCE_MS);
   }
   let lastInput, moduleLoad;
   textarea.addEventListener("input", (event) => {
@@ -198,7 +198,7 @@ function clear(form) {
 // The posted text may have begun in the page and continued in the dialog, or the other way round.
 function dropPostedAutosaves(form) {
   const postedText = form.elements.content.value;
-  const keys = listAttachments(form).map(({ key }) => key);
+  const keys = listPictures(form).map(({ key }) => key);
   dropAutosave(form.dataset.autosave, postedText); // a later dialog may have another text
   for (const name of [form.dataset.topic, form.dataset.topic + DIALOG_SUFFIX]) {
     const { content = "", pictures: attachments = [] } = readOwnAutosave(name) ?? {};
@@ -283,7 +283,7 @@ function prepare(form) {
   form.addEventListener("htmx:afterRequest", async ({ target, detail }) => {
     if (target !== form) return;
     setSending(form, false);
-    const typeAheadField = form.querySelector(".type-ahead");
+    const typeAheadField = form.querySelector(".early");
     if (!detail.successful && typeAheadField?.value === "") {
       typeAheadField.remove();
       textarea.focus();
@@ -300,7 +300,7 @@ function prepare(form) {
     if (isContinued) {
       clearPostedForms(form, form);
       for (const child of form.children) child.inert = child !== typeAheadField; // the form must not be sent again
-      return import("./next_part.js").then(({ openNextPost }) => openNextPost(form, nextUrl)).catch(() => leaveDraft(nextUrl));
+      return import("./next_part.js").then(({ openNextPart }) => openNextPart(form, nextUrl)).catch(() => leaveDraft(nextUrl));
     }
     for (const upload of uploadsOf(form)) upload.remove();
     clearPostedForms(form);

@@ -1,5 +1,5 @@
 // Lets the user crop an avatar or a banner. The Save button uploads the file before it sends the form.
-import { decode, showProgress, findSizeProblem, Upload } from "./uploads.js";
+import { decode, showProgress, tooLarge, Upload } from "./uploads.js";
 
 const DECODED_WIDTH = 2000;
 const STEP_FRACTION = 0.05; // an arrow key moves the image by this fraction of the frame
@@ -58,7 +58,7 @@ async function previewFile(field) {
   const [file] = fileInput.files;
   fileInput.removeAttribute("name"); // the form submits the upload's id instead of the file
   delete field.dataset.crop;
-  const problem = file && findSizeProblem(file, field.dataset.maxImageBytes);
+  const problem = file && tooLarge(file, field.dataset.imageBytes);
   const bitmap = file && !problem && (await decode(file, DECODED_WIDTH));
   if (file !== fileInput.files[0]) return;
   field.querySelector(".crop").hidden = !bitmap;
@@ -80,7 +80,7 @@ async function uploadFile(field) {
   return upload.state === "ready";
 }
 
-export function changeProfileImage(target) {
+export function changePicture(target) {
   const field = target.closest("[data-purpose]");
   const removeCheckbox = field.querySelector("[type=checkbox]");
   if (target.type === "range") return;

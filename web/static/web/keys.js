@@ -1,5 +1,5 @@
 const PATHS_BY_KEY = { h: "/home", e: "/explore", n: "/notifications", m: "/messages", l: "/lists", d: "/drafts", b: "/bookmarks", s: "/settings" };
-const SELECTORS_BY_KEY = { l: ".like", b: ".bookmark", r: ".reply", o: ":is(.warning, .sensitive-media):not([open]) > summary, [data-view]" };
+const SELECTORS_BY_KEY = { l: ".like", b: ".bookmark", r: ".reply", o: ":is(.warning, .veil):not([open]) > summary, [data-view]" };
 const ITEM_SELECTOR = "main :is(article.tweet:not(.gone), .more-replies, .notice)";
 const SEARCH_HASH = "#searching";
 
@@ -50,9 +50,9 @@ function runShortcut(key) {
   else if (key === "g") awaitsPageKey = true;
   else if (key === "/") focusSearch();
   else if (key === "n") document.querySelector("a.compose")?.click();
-  else if (key === ".") document.querySelector(".new-items")?.click();
+  else if (key === ".") document.querySelector(".fresh")?.click();
   else if (key === "?") import("./keys_help.js").then(({ showHelp }) => showHelp());
-  else if (key === "Enter" && document.activeElement.matches("article:not(.main-tweet)")) document.activeElement.querySelector("a.when, a.cover").click();
+  else if (key === "Enter" && document.activeElement.matches("article:not(.focus)")) document.activeElement.querySelector("a.when, a.cover").click();
   else if (SELECTORS_BY_KEY[key]) currentTweet()?.querySelector(SELECTORS_BY_KEY[key])?.click();
   else if (key === "t") openReposts();
   else return false;

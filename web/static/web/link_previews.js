@@ -32,7 +32,7 @@ function replacePreview(tweet, newCard) {
   window.htmx.process(removeButton);
 }
 
-export async function updatePreview(id, preview) {
+export async function showPreview(id, preview) {
   let newCard;
   if (preview) {
     const response = await fetch(`/t/${id}`, { headers: { "HX-Request": "true" } }).catch(() => {});

@@ -1,5 +1,5 @@
 // Likes and bookmarks show at once, and are reverted if the request fails.
-import { saveButtons } from "./restore.js";
+import { rememberButtons } from "./restore.js";
 import { toast } from "./toast.js";
 import { showNumber } from "./updates.js";
 
@@ -84,7 +84,7 @@ const isFocusLost = () => document.activeElement === document.body;
 // After a response has replaced a tweet's buttons, restores the focus and updates the tweet's other cards.
 function syncButtons(pressedButton, actions) {
   const id = actions.dataset.actions;
-  saveButtons(id, actions.outerHTML);
+  rememberButtons(id, actions.outerHTML);
   for (const other of document.querySelectorAll(`[data-actions="${id}"]`)) {
     if (other === actions) continue;
     other.innerHTML = actions.innerHTML;

@@ -22,7 +22,7 @@ export async function subscribe(key) {
   return { endpoint, p256dh: keys.p256dh, auth: keys.auth };
 }
 
-export function saveSettings(key, choices) {
+export function remember(key, choices) {
   localStorage.setItem(SETTINGS_KEY, JSON.stringify({ visitor: document.body.dataset.visitor, key, choices }));
 }
 
@@ -35,7 +35,7 @@ export async function forget() {
 }
 
 // Closes the open notifications that lead to this path.
-export async function closeNotificationsFor(path) {
+export async function closeShown(path) {
   const registration = await navigator.serviceWorker?.getRegistration();
   for (const notification of (await registration?.getNotifications?.()) ?? []) if (notification.data?.url === path) notification.close();
 }

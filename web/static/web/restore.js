@@ -22,7 +22,7 @@ function saveFeed() {
   if (html && html.length <= MAX_HTML_LENGTH) write(key(), { html, top: scrollY, position: document.body.dataset.position });
 }
 
-export function saveButtons(id, html) {
+export function rememberButtons(id, html) {
   const others = (read("pressed") || []).filter(([otherId]) => otherId !== id);
   write("pressed", [...others, [id, html]].slice(-MAX_SAVED_BUTTONS));
 }

@@ -4,8 +4,8 @@ import { toast } from "./toast.js";
 const MAX_REPLY_TOPICS = 90; // a connection has at most 100 subscriptions
 
 export const conversation = () => document.querySelector(".conversation");
-export const findTweet = (id) => document.getElementById(`t${id}`);
-export const parseHtml = (html) => new DOMParser().parseFromString(html, "text/html").body;
+export const find = (id) => document.getElementById(`t${id}`);
+export const parse = (html) => new DOMParser().parseFromString(html, "text/html").body;
 
 // Returns the topics that deliver replies to the page's replies.
 export function replyTopics() {
@@ -17,13 +17,13 @@ export function replyTopics() {
 export function startThreads() {
   document.addEventListener("htmx:beforeSwap", ({ target, detail }) => {
     if (!target.matches(".more-replies") || !detail.shouldSwap) return;
-    const partial = parseHtml(detail.serverResponse);
+    const partial = parse(detail.serverResponse);
     for (const reply of partial.querySelectorAll(".branch > .tweet")) {
-      if (findTweet(reply.dataset.id)) reply.parentElement.remove();
+      if (find(reply.dataset.id)) reply.parentElement.remove();
     }
     detail.serverResponse = partial.innerHTML;
     const firstId = partial.querySelector(".tweet")?.dataset.id;
-    if (firstId) setTimeout(() => findTweet(firstId)?.focus({ preventScroll: true }));
+    if (firstId) setTimeout(() => find(firstId)?.focus({ preventScroll: true }));
     else toast("The other replies are unavailable.");
   });
 }

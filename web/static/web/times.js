@@ -21,7 +21,7 @@ function formatTimeLeft(date) {
   return new Intl.RelativeTimeFormat("en").format(Math.max(1, Math.round(seconds / size)), unit);
 }
 
-export function formatTimes(root) {
+export function showTimes(root) {
   for (const time of root.querySelectorAll("time[datetime]:not(.zoned > *)")) {
     const date = new Date(time.dateTime);
     const format = time.closest(".exact") ? exactFormat : time.closest(".day") && dateFormat;
@@ -32,7 +32,7 @@ export function formatTimes(root) {
 
 export function startTimes() {
   document.cookie = `browser_zone=${exactFormat.resolvedOptions().timeZone}; path=/explore; max-age=${30 * DAY}; samesite=lax`;
-  formatTimes(document);
-  document.addEventListener("htmx:load", (event) => formatTimes(event.target));
-  setInterval(() => document.hidden || formatTimes(document), MINUTE * 1000);
+  showTimes(document);
+  document.addEventListener("htmx:load", (event) => showTimes(event.target));
+  setInterval(() => document.hidden || showTimes(document), MINUTE * 1000);
 }

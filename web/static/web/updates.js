@@ -1,7 +1,7 @@
 // Changes the page when live events arrive. Nothing moves while the user reads: new tweets wait behind a button,
 // and a tweet that is gone leaves its place empty.
 import { conversation } from "./threads.js";
-import { formatTimes } from "./times.js";
+import { showTimes } from "./times.js";
 import { toast } from "./toast.js";
 
 const MAX_WATCHED_TWEETS = 100;
@@ -10,10 +10,10 @@ const OWN_TWEET_DELAY_MS = 3000; // gives the composer time to show its tweet
 const compactFormat = new Intl.NumberFormat("en", { notation: "compact", maximumFractionDigits: 1 });
 
 export const topic = () => document.querySelector("[data-live]")?.dataset.live;
-const button = () => document.querySelector(".new-items");
+const button = () => document.querySelector(".fresh");
 const tweetsOf = (id) => document.querySelectorAll(`.tweet[data-id="${id}"]`);
 
-export function watchedIds() {
+export function watched() {
   const ids = [...document.querySelectorAll("main .tweet[data-id]")].map((tweet) => tweet.dataset.id);
   return [...new Set(ids)].slice(-MAX_WATCHED_TWEETS);
 }
@@ -27,14 +27,14 @@ function showUnread(number) {
   document.title = (number ? `(${label}) ` : "") + document.title.replace(/^\(\d+\+?\) /, "");
 }
 
-export async function fetchUnreadCount() {
+export async function countUnread() {
   const response = await fetch("/notifications/unread", { headers: { "HX-Request": "true" } }).catch(() => {});
   if (response?.ok) showUnread((await response.json()).unread);
   refreshChats(); // events may have been missed
 }
 
 // Renews the cookie from which pages show the badge of Messages.
-export async function fetchUnreadChats() {
+export async function askUnreadChats() {
   const response = await fetch("/messages/unread", { headers: { "HX-Request": "true" } }).catch(() => {});
   if (!response?.ok) return;
   document.getElementById("unread-messages").hidden = !(await response.json()).unread;
@@ -42,8 +42,8 @@ export async function fetchUnreadChats() {
 }
 
 function refreshChats() {
-  fetchUnreadChats();
-  document.dispatchEvent(new Event("chats-changed"));
+  askUnreadChats();
+  document.dispatchEvent(new Event("chatted"));
 }
 
 // New items wait behind a button. A page has at most one such button, for tweets, notifications or requests.
@@ -115,10 +115,10 @@ export const handlers = {
       if ((filtered || tweet.querySelector(".filtered")) && !card.querySelector(".filtered")) continue;
       for (const selector of [":scope > header", ":scope > .text"]) {
         const replacement = card.querySelector(".tweet").querySelector(selector).cloneNode(true);
-        if (tweet.matches(".main-tweet")) replacement.querySelector(".when:has(time)")?.remove(); // its time is below the text
+        if (tweet.matches(".focus")) replacement.querySelector(".when:has(time)")?.remove(); // its time is below the text
         tweet.querySelector(selector).replaceChildren(...replacement.childNodes);
       }
-      formatTimes(tweet);
+      showTimes(tweet);
       window.htmx.process(tweet); // activates the buttons of a poll
     }
   },
@@ -129,9 +129,9 @@ export const handlers = {
     newItems.remove(id);
   },
   counts({ id, num_likes, num_replies, num_reposts, num_quotes, poll, link_preview }) {
-    if (poll) import("./polls.js").then(({ updatePoll }) => updatePoll(id, poll));
+    if (poll) import("./polls.js").then(({ showPoll }) => showPoll(id, poll));
     if ([...tweetsOf(id)].some((tweet) => tweet.querySelector(":not(.quoted) > .link-preview")?.getAttribute("href") !== link_preview?.url)) {
-      import("./link_previews.js").then(({ updatePreview }) => updatePreview(id, link_preview));
+      import("./link_previews.js").then(({ showPreview }) => showPreview(id, link_preview));
     }
     for (const link of document.querySelectorAll(`[data-stats="${id}"] a`)) {
       const { word } = link.dataset;
@@ -166,11 +166,11 @@ export const handlers = {
   },
   reset(_, to) {
     delete document.getElementById("unread").dataset.number; // until the response arrives
-    if (to.includes("notifications")) fetchUnreadCount();
+    if (to.includes("notifications")) countUnread();
     if (!to.includes(topic())) return;
     const offer = () => newItems.setOthers(true);
     if (newItems.others || String(to) !== "home") return offer();
-    import("./feed_news.js").then(async ({ hasNewTweets }) => (await hasNewTweets()) && offer()).catch(offer);
+    import("./feed_news.js").then(async ({ hasNews }) => (await hasNews()) && offer()).catch(offer);
   },
 };
 
@@ -186,14 +186,14 @@ function placeReplies(event) {
 
 // Tweets that arrive while the button is loading stay behind the button.
 export function startUpdates() {
-  if (!document.cookie.split("; ").includes(`chats_asked=${document.body.dataset.visitor}`)) fetchUnreadChats();
+  if (!document.cookie.split("; ").includes(`chats_asked=${document.body.dataset.visitor}`)) askUnreadChats();
   document.addEventListener("htmx:confirm", placeReplies);
   let loadedIds = [];
   document.addEventListener("htmx:beforeRequest", ({ target }) => {
-    if (target.matches?.(".new-items")) loadedIds = [...newItems.ids.keys()];
+    if (target.matches?.(".fresh")) loadedIds = [...newItems.ids.keys()];
   });
   document.addEventListener("htmx:afterRequest", ({ target, detail }) => {
-    if (!target.matches?.(".new-items") || !detail.successful) return;
+    if (!target.matches?.(".fresh") || !detail.successful) return;
     newItems.remove(...loadedIds);
     newItems.setOthers(false);
   });

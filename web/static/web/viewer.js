@@ -1,7 +1,7 @@
 // The viewer shows a tweet's images in the dialog.
 // They are in a scrolling row, so the browser handles swiping and zooming.
 import { closeDialog, showDialog } from "./dialog.js";
-import { reloadCard } from "./gallery.js";
+import { renewCard } from "./gallery.js";
 
 const VIEWER_HTML = `<div class="viewer">
   <header>
@@ -21,7 +21,7 @@ const createElement = (tag, properties) => Object.assign(document.createElement(
 function makeSlide(link) {
   const thumbnail = link.querySelector("img");
   const image = createElement("img", { src: thumbnail.src, alt: thumbnail.alt });
-  createElement("img", { src: link.href }).decode().then(() => (image.src = link.href), () => reloadCard(link, link.href));
+  createElement("img", { src: link.href }).decode().then(() => (image.src = link.href), () => renewCard(link, link.href));
   const slide = createElement("figure");
   slide.append(image);
   if (link.matches(":has(+ .described)")) {
