@@ -175,7 +175,7 @@ class Client:
         return aiohttp.ClientSession(
             connector=connector,
             cookie_jar=aiohttp.DummyCookieJar(),
-            timeout=aiohttp.ClientTimeout(),  # `_guard` enforces the timeout
+            timeout=aiohttp.ClientTimeout(),  # `_run_with_timeout` enforces the timeout
             trust_env=False,
             max_headers=_MAX_HEADERS,
             max_field_size=_MAX_HEADER_BYTES,

@@ -85,15 +85,17 @@ def find_missing(cases: Iterable[Case]) -> list[str]:
         - covered_routes
         - _EXEMPT_ROUTES
     )
-    missing -= set(_list_absent())
+    missing -= set(_list_unsupported())
     return sorted(f"{method} /{route}" for method, route in missing)
 
 
-def _list_absent() -> Iterator[tuple[str, str]]:
+def _list_unsupported() -> Iterator[tuple[str, str]]:
     """Yields the stub endpoints for Mastodon features that we lack. They run no queries."""
     for path, methods in DECLARED.items():
         for method, endpoint in methods.items():
-            if getattr(endpoint.function, "func", endpoint.function).__module__.endswith(".absent"):
+            if getattr(endpoint.function, "func", endpoint.function).__module__.endswith(
+                ".unsupported"
+            ):
                 yield method, path[1:]
 
 

@@ -35,7 +35,7 @@ from common.media_limits import MEGABYTE
 from common.observability.metrics import STORAGE_FAILURES
 from common.storage import storage_threads
 
-log = logging.getLogger(__name__)
+log = logging.getLogger("common.uploads")  # operators may filter by this released name
 
 FOLDER = "uploads"
 KEY_PATTERN = re.compile(rf"{FOLDER}/[0-9a-f]{{32}}")

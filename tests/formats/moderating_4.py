@@ -37,7 +37,8 @@ from moderation.services import deciding
 
 ids = dict(User.objects.values_list("username", "id"))
 moderator = Moderator(id=ids[{MODERATOR!r}], username={MODERATOR!r}, is_superuser=True)
-deciding.act(moderator, "limit", user_id=ids["judy"], duration=timedelta(seconds=1))
+act = getattr(deciding, "take_actions", None) or deciding.act  # its name up to format 4
+act(moderator, "limit", user_id=ids["judy"], duration=timedelta(seconds=1))
 """
 
 

@@ -32,7 +32,8 @@ staff = User.objects.filter(username={MODERATOR!r})
 staff.update(is_staff=True, is_superuser=True)
 moderator = Moderator(id=staff.get().id, username={MODERATOR!r}, is_superuser=True)
 case = Case.objects.get(username={SPAMMER!r})
-deciding.act(moderator, "remove", user_id=case.id, reason="spam", explanation={EXPLANATION!r})
+act = getattr(deciding, "take_actions", None) or deciding.act  # its name up to format 4
+act(moderator, "remove", user_id=case.id, reason="spam", explanation={EXPLANATION!r})
 deciding.write_note(moderator, case, {NOTE!r})
 """
 

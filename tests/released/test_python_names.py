@@ -34,6 +34,7 @@ CALLS = {
     "mastodon_api.endpoints:endpoint": (1, "scope"),
     "messaging.outbox:publish": (1, "service"),
     "messaging.worker:Worker": (0, "queue", "handlers"),
+    "tests.support.races:at_once": (1,),
     "tweets.examples:one": (1,),
     "tweets.operations:like": (1,),
     "tweets.operations:unlike": (1,),

@@ -104,7 +104,7 @@ def test_all_processes_but_the_relay_share_pgbouncers_connections(stack: Stack) 
     # The relay's: one for each database, and one for each of its periodic functions.
     direct = Counter(database for database, _ in unpooled - waking)
     assert direct.keys() == databases
-    # A thread watches each database with such functions, and one more the punctual ones of tweets.
+    # A thread watches each database with such functions, and one more the frequent ones of tweets.
     watching = sum(count > 1 for count in direct.values()) + 1
     assert direct.total() == len(databases) + sum(map(len, settings.PERIODIC.values())) + watching
     assert databases == {database for database, _ in pooled}

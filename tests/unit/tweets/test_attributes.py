@@ -38,7 +38,7 @@ DECLARED: dict[str, Collection[str]] = {
     "grpc_services/attributes.py:AttributeArguments": AttributeArguments.__annotations__,
     "tweets/models/tweets.py:Tweet": [column.name for column in Tweet._meta.fields],
     "tweets/models/tweets.py:TweetVersion": [column.name for column in TweetVersion._meta.fields],
-    "tweets/serializers.py:EditBody": list(EditBody().fields),
+    "tweets/serializers/tweets.py:EditBody": list(EditBody().fields),
     "hydration/shapes.py:FACTS": [fact.name for fact in FACTS],
     "tests/support/attributes.py:SAMPLES": SAMPLES,
 }
