@@ -120,7 +120,7 @@ def test_no_acknowledged_write_is_lost_or_doubled(
     ]
     written = Counter(kind for load in newcomers for kind, _ in load.acknowledged)
     audit = deployment.manage("audit", "--wait", "5")
-    answers = sum((one.answers for one in (*ledgers, *newcomers)), Counter())
+    answers = sum((one.responses for one in (*ledgers, *newcomers)), Counter())
     restarts = sum(part.starts - 1 for part in deployment.components)
     print_line(
         capsys,

@@ -114,7 +114,7 @@ def test_the_site_survives_the_loss_of_any_host(
     wrong_switches, switches = compare_toggles(site, people)
     wrongly_notified, mentions = compare_notifications(site, ledgers)
     wrong_pictures, pictures = compare_media(site, ledgers)
-    answers = sum((one.answers for one in (*ledgers, newcomers)), Counter())
+    answers = sum((one.responses for one in (*ledgers, newcomers)), Counter())
     print_line(
         capsys,
         f"chaos: {answers.total()} requests {dict(answers.most_common())}\n"
