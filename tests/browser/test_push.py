@@ -165,7 +165,7 @@ def test_the_pages_can_be_installed_and_say_when_they_are_offline(
 
     offline = worker.evaluate("""async () => {
         const failed = Promise.reject(new TypeError("offline"));
-        return (await load({ preloadResponse: failed })).text();
+        return (await loadPage({ preloadResponse: failed })).text();
     }""")
 
     assert "No connection" in offline
