@@ -43,7 +43,7 @@ def narrowest(*visibilities: str) -> Visibility:
 # reposts a tweet of the recipient; follows, asks to follow, or accepts a follow request; edits a
 # tweet that the recipient reposted, quoted or replied to. A poll that the recipient wrote or voted
 # in has ended.
-NotificationKind = Literal[
+ApiNotificationKind = Literal[
     "mention",
     "reply",
     "quote",
@@ -56,8 +56,9 @@ NotificationKind = Literal[
     "moderation",  # moderators acted on the recipient, who is also the actor
     "poll",
     "draft_failed",  # a scheduled tweet was not posted; the actor is the recipient
-    "report",  # moderators closed the recipient's report; the API calls it `moderation`
 ]
+# `report` means that moderators closed the recipient's report. The API calls it `moderation`.
+NotificationKind = Literal[ApiNotificationKind, "report"]
 
 # The kinds of push that a device can subscribe to. `message` stands for the mention, reply or quote
 # of a direct message.

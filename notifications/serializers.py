@@ -8,10 +8,11 @@ from rest_framework import serializers
 from common.http.pagination import BoundedQuery, NumberField, PageQuery, previous_field
 from common.http.serializers import IdField, ListField, OptionField, StrictSerializer, TextField
 from common.ids import ID_PATTERN
+from grpc_services.constants import ApiNotificationKind
 from hydration.shapes import TweetSerializer, UserSerializer
 from notifications import models
 
-KINDS = tuple(kind for kind in models.KINDS if kind != "report")  # see `notifications.pages`
+KINDS: tuple[ApiNotificationKind, ...] = get_args(ApiNotificationKind)
 _KIND_PATTERN = "|".join(KINDS)
 
 

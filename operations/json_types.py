@@ -7,6 +7,8 @@ validates them at run time. `/schema` explains each field, and
 
 from typing import Literal, NotRequired, TypedDict
 
+from grpc_services.constants import ApiNotificationKind
+
 
 class UserSummary(TypedDict):
     """The fields that `Author` and `User` share."""
@@ -231,7 +233,7 @@ class Chat(TypedDict):
 class Notification(TypedDict):
     id: str
     app_id: str
-    kind: str
+    kind: ApiNotificationKind
     about: NotRequired[str]
     actors: list[User]
     count: int

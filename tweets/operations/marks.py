@@ -20,20 +20,24 @@ def _sets_mark(
     route: str, example: Json, **options: Unpack[Options]
 ) -> Declare[responses.TweetResponse]:
     """Declares an operation that marks a tweet."""
-    options |= {"scope": "write", "response": serializers.TweetAnswer, "response_example": example}
-    return operation(route, returns=responses.TweetResponse, **options)
+    defaults: Options = {
+        "scope": "write",
+        "response": serializers.TweetAnswer,
+        "response_example": example,
+    }
+    return operation(route, returns=responses.TweetResponse, **(defaults | options))
 
 
 def _removes_mark(
     route: str, example: Json, **options: Unpack[Options]
 ) -> Declare[responses.UndoResponse]:
     """Declares an operation that removes a mark, even from a tweet that has become hidden."""
-    options |= {
+    defaults: Options = {
         "scope": "write",
         "response": serializers.TakenBackAnswer,
         "response_example": example,
     }
-    return operation(route, returns=responses.UndoResponse, **options)
+    return operation(route, returns=responses.UndoResponse, **(defaults | options))
 
 
 @_sets_mark("POST /tweet/{tweet_id}/like", examples.tweet_response("tweet liked", liked=True))
