@@ -37,12 +37,14 @@ def test_each_speed_in_the_readme_is_the_result_of_its_benchmark() -> None:
     section = README.partition("\n## Speed\n")[2].partition("\n## ")[0]
     results = (settings.BASE_DIR / "docs/performance.md").read_text()
     first_ranges = dict(re.findall(r"(?m)^\|? ?`([\w.]+)`.+?([\d,.]+\u2013[\d,.]+)", results))
-    on_one_server = ("home", "profile", "thread", "like", "post", "memory")
+    on_one_server = ("home", "profile", "thread", "like", "post")
     names = [*(f"everyday.{call}" for call in on_one_server), "feed", "delivery", "million"]
 
     shown = re.findall(r"[\d,.]+ to [\d,.]+", section)
 
     assert shown == [first_ranges[name].replace("\u2013", " to ") for name in names]
+    [memory] = re.findall(r"`everyday.memory` .+? (\d+ MB)", results)
+    assert f"needs {memory} of memory" in section
 
 
 def test_the_api_guide_lists_every_route_with_its_need_for_a_token() -> None:
