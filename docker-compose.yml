@@ -26,6 +26,7 @@ x-app: &app
     SITE_NAME: # without a value: that of .env, if it has one
     SITE_URL: ${SITE_URL:-http://127.0.0.1:8000}
     REGISTRATION:
+    MEMBERS_ONLY:
     REQUIRE_CONFIRMED_EMAIL:
     OAUTH_PASSWORD_GRANT:
     PUSH:

@@ -95,6 +95,7 @@ class Endpoint(NamedTuple):
     function: Callable[..., object]
     scope: str | None
     takes_files: bool
+    for_strangers: bool
 
 
 # The endpoints by path and method, in the order of their declaration.
@@ -102,13 +103,18 @@ DECLARED: dict[str, dict[str, Endpoint]] = {}
 
 
 def endpoint(
-    route: str, *, scope: str | None, takes_files: bool = False
+    route: str, *, scope: str | None, takes_files: bool = False, for_strangers: bool = False
 ) -> Callable[[Function], Function]:
-    """Declares an endpoint. `route` is a method and a Django path. `scope=None` ignores tokens."""
+    """Declares an endpoint. `route` is a method and a Django path. `scope=None` ignores tokens.
+
+    On a members-only site, an endpoint with a scope needs a user, unless it is `for_strangers`.
+    """
     method, path = route.split()
 
     def declare(function: Function) -> Function:
-        DECLARED.setdefault(path, {})[method] = Endpoint(function, scope, takes_files)
+        DECLARED.setdefault(path, {})[method] = Endpoint(
+            function, scope, takes_files, for_strangers or scope is None
+        )
         return function
 
     return declare
@@ -206,6 +212,9 @@ def _authenticate(endpoint: Endpoint, request: HttpRequest, params: Params) -> C
 
 
 def _run(endpoint: Endpoint, call: Call, path_arguments: dict[str, str]) -> HttpResponse:
+    # The operations refuse strangers. This gives the same 401 to a request that reaches none.
+    if settings.MEMBERS_ONLY and not endpoint.for_strangers:
+        call.require_user()
     access_token = call.session.access_token if call.session else None
     with acting(token=access_token, address=client_address(call.request)):
         body = endpoint.function(call, **path_arguments)

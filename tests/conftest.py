@@ -19,6 +19,7 @@ from rest_framework.test import APIClient
 
 from accounts import tokens
 from accounts.models import User
+from common import members_only
 from common.http.revocation import revocations
 from common.http.throttling import local_tokens, rate_of
 from common.postgresql import deadlines
@@ -48,6 +49,8 @@ logging.getLogger("httpx").setLevel(logging.WARNING)
 # Without this cache, each httpx client would read all of the system's certificates, which takes 40
 # ms.
 httpx._transports.default.create_ssl_context = cache(httpx.create_ssl_context)
+# A server checks the mark at its start. Otherwise the first test would count the check's queries.
+members_only._is_mark_checked = True
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:

@@ -19,12 +19,13 @@ from common import media_limits
 from common.times import parse_time
 from operations.json_types import Tweet, UserSummary
 from web import gallery
+from web.audiences import PUBLIC_LABEL, UNLISTED_LABEL
 from web.avatars import avatar_of, draw_banner, drawn_avatar_of
 from web.content import external_link, render_content, render_text, render_unlinked
 from web.scripts import load_module
 
 _AUDIENCE_LABELS = {
-    "unlisted": "Everyone, but not in searches",
+    "unlisted": UNLISTED_LABEL,
     "followers": "Followers and the mentioned only",
     "mentioned": "Direct message",
 }
@@ -95,6 +96,7 @@ def environment(**options: Any) -> Environment:
     poll_fields: Any = jinja.globals["poll_fields"]
     jinja.globals["no_poll_fields"] = poll_fields()
     jinja.globals["limits"] = media_limits
+    jinja.globals |= {"public_label": PUBLIC_LABEL, "unlisted_label": UNLISTED_LABEL}
     return jinja
 
 
@@ -168,4 +170,4 @@ def badge(number: int | None) -> str:
 
 
 def audience(visibility: str) -> str:
-    return _AUDIENCE_LABELS.get(visibility, "Everyone")
+    return str(_AUDIENCE_LABELS.get(visibility, PUBLIC_LABEL))

@@ -9,5 +9,6 @@ from accounts.models.relations import Block, Follow, FollowRequest, Mute, Note, 
 from accounts.models.restrictions import LIMIT, SUSPEND, Restriction
 from accounts.models.sessions import ResetRequest, Revocation, SpentRefresh
 from accounts.models.site_pages import SitePage
+from accounts.models.site_profile import SiteProfile
 from accounts.models.tweet_counts import MAX_KEY_LENGTH, TweetCount
 from accounts.models.users import EmailState, User, UserQuerySet

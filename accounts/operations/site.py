@@ -12,10 +12,12 @@ from operations.declaring import NoToken, OptionalAuth, SignedIn, operation
     "GET /site",
     tag="sessions",
     scope="read",
+    for_strangers=True,
     query=serializers.SiteQuery,
     response=serializers.SiteAnswer,
     response_example={
         "registration": "open",
+        "members_only": False,
         "sends_email": True,
         "pages": {"rules": "Be kind."},
         "is_demo": False,
@@ -23,11 +25,13 @@ from operations.declaring import NoToken, OptionalAuth, SignedIn, operation
 )
 def get_site(caller: OptionalAuth, invitation: str = "") -> Json:
     """Get the site's rules, and how to register."""
+    may_offer_demo = settings.EMBEDDED_DATABASE and not settings.MEMBERS_ONLY
     return {
         "registration": settings.REGISTRATION,
+        "members_only": settings.MEMBERS_ONLY,
         "sends_email": mails.can_send(),
         "pages": selectors.get_site_pages(),
-        "is_demo": settings.EMBEDDED_DATABASE and bool(demo.find_logins(["alice"])),
+        "is_demo": may_offer_demo and bool(demo.find_logins(["alice"])),
         **({"is_invited": services.is_valid_invitation(invitation)} if invitation else {}),
     }
 
@@ -52,4 +56,6 @@ def count_waiting(caller: SignedIn) -> Json:
 @operation("GET", internal=True, scope="read", is_counted=False)
 def count_totals(caller: NoToken) -> Json:
     """Returns the numbers of accounts and tweets, which are cached for an hour."""
+    if settings.MEMBERS_ONLY:
+        return {"num_users": 0, "num_tweets": 0}
     return selectors.count_totals()

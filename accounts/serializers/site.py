@@ -21,6 +21,7 @@ class WaitingAnswer(serializers.Serializer[Any]):
 
 class SiteAnswer(serializers.Serializer[Any]):
     registration = serializers.ChoiceField(["open", "approval", "closed"])
+    members_only = serializers.BooleanField(help_text="whether reading needs an access token")
     sends_email = serializers.BooleanField()
     pages = serializers.DictField(
         child=serializers.CharField(),

@@ -57,7 +57,7 @@ class Configuration(Limits):
     urls: dict[str, str | None]
     vapid: dict[str, str]
     translation: dict[str, bool]
-    timelines_access: dict[str, dict[str, Literal["public", "disabled"]]]
+    timelines_access: dict[str, dict[str, Literal["public", "authenticated", "disabled"]]]
     limited_federation: bool
 
 

@@ -83,7 +83,7 @@ def register(call: Call) -> Registration:
     }
 
 
-@endpoint("GET /api/v1/apps/verify_credentials", scope=ANY_SCOPE)
+@endpoint("GET /api/v1/apps/verify_credentials", scope=ANY_SCOPE, for_strangers=True)
 def verify(call: Call) -> Application:
     if call.session is None:
         raise Unauthenticated("this needs an access token: log in first")
@@ -146,7 +146,7 @@ def describe_server(call: Call) -> dict[str, str | list[str]]:
     }
 
 
-@endpoint("POST /api/v1/accounts", scope="write:accounts")
+@endpoint("POST /api/v1/accounts", scope="write:accounts", for_strangers=True)
 def sign_up(call: Call) -> Token | RefusedRegistration:
     if call.token is None:
         raise Unauthenticated("this needs a token of the app itself, from client_credentials")

@@ -68,6 +68,7 @@ def describe_v1(call: Call) -> InstanceV1:
 def describe(call: Call) -> Instance:
     site = accounts.get_site()
     is_open = site["registration"] == "open"
+    feed_access = "authenticated" if settings.MEMBERS_ONLY else "public"
     return {
         "domain": urlsplit(call.site).netloc,
         "title": settings.SITE_NAME,
@@ -90,8 +91,8 @@ def describe(call: Call) -> Instance:
             "vapid": {"public_key": get_push_key()},
             "translation": {"enabled": False},
             "timelines_access": {
-                "live_feeds": {"local": "public", "remote": "disabled"},
-                "hashtag_feeds": {"local": "public", "remote": "disabled"},
+                "live_feeds": {"local": feed_access, "remote": "disabled"},
+                "hashtag_feeds": {"local": feed_access, "remote": "disabled"},
                 "trending_link_feeds": {"local": "disabled", "remote": "disabled"},
             },
             "limited_federation": True,

@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from functools import wraps
 from typing import Any
 
+from django.conf import settings
 from django.http import HttpRequest, HttpResponseBase
 
 from common.http.headers import add_trusted_headers
@@ -61,5 +62,7 @@ def add_headers(request: HttpRequest, response: HttpResponseBase) -> None:
     extra_headers = getattr(match.func, "route_headers", None) if match else None
     headers = {**API_HEADERS, **extra_headers} if extra_headers else API_HEADERS
     add_trusted_headers(response, headers)
+    if settings.MEMBERS_ONLY:
+        add_trusted_headers(response, {"X-Robots-Tag": "noindex"})
     if request.is_secure():  # over plain HTTP browsers ignore it and log an error
         response.setdefault("Cross-Origin-Opener-Policy", "same-origin")

@@ -16,8 +16,13 @@ SITE_NAME: str = env.str("SITE_NAME", "Microblog")  # shown by the web client
 # The URL that links in e-mails begin with. If it is unset, `serve` and `runserver` use the URL on
 # which they listen.
 SITE_URL: str = env.str("SITE_URL", "").rstrip("/")
+# This is a variable, so that neither an outage nor a stolen admin password can open the site.
+MEMBERS_ONLY: bool = env.bool("MEMBERS_ONLY", False)
+MEMBERS_ONLY_MARK_CHECK = "accounts.members_only_mark.store_or_check"
 REGISTRATION: str = env.str(
-    "REGISTRATION", "open", validate=validate.OneOf(["open", "approval", "closed"])
+    "REGISTRATION",
+    "closed" if MEMBERS_ONLY else "open",
+    validate=validate.OneOf(["open", "approval", "closed"]),
 )
 ALLOWED_HOSTS = env.list("ALLOWED_HOSTS", ["localhost", "127.0.0.1", "[::1]"])
 # Pages on these origins may call the API: see twitter_project/server/cors.py.

@@ -18,6 +18,7 @@ from upkeep.doctor.findings import Finding
 from upkeep.doctor.hosts import check_processes, check_queue_members
 from upkeep.doctor.live import check_live
 from upkeep.doctor.mail import check_mail
+from upkeep.doctor.members_only import check_members_only
 from upkeep.doctor.outgoing import check_link_previews, check_push
 from upkeep.doctor.pairing import check_pairing
 from upkeep.doctor.rabbitmq import check_rabbitmq
@@ -44,6 +45,7 @@ def run_checks() -> Iterator[Finding]:
         "grpc": check_grpc,
         "hosts": check_processes,
         "server": check_server,
+        "members only": check_members_only,
         "mail": check_mail,
         "push": check_push,
         "link previews": check_link_previews,

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.conf import settings
 from django.http import HttpResponse
 from django.shortcuts import redirect
 
@@ -13,7 +14,7 @@ from operations.responses import TweetPage
 from search import operations as search
 from tweets import operations as tweets
 from web import recent_searches, zones
-from web.pages import errors_by_field, is_partial, page, render_page
+from web.pages import errors_by_field, is_partial, page, redirect_to_login, render_page
 from web.views.timelines import render_tweets
 from web.visitors import Request
 
@@ -30,6 +31,8 @@ _NUM_PEOPLE_IN_TAB = 50
 @page
 def explore(request: Request) -> HttpResponse:
     """Shows the Explore page or search results. A POST removes one or all recent searches."""
+    if settings.MEMBERS_ONLY and not request.visitor:  # an anonymous search calls no operation
+        return redirect_to_login(request)
     if request.method == "POST":
         return _remove_recent_searches(request)
     query = " ".join(request.GET.get("q", "").split())

@@ -7,6 +7,7 @@ from contextlib import suppress
 from functools import partial
 from typing import Any
 
+from django.conf import settings
 from django.http import HttpResponse, QueryDict
 from django.shortcuts import redirect
 from django.urls import reverse
@@ -130,7 +131,7 @@ def _list_reportable_tweets(
     """Returns the user's tweets that the visitor can attach to the report.
 
     If either has blocked the other, these are the direct messages in their chat. If the visitor is
-    the blocker, the tweets that anonymous visitors can read are included too.
+    the blocker, the tweets that everybody can read are included too.
     """
     candidates, name = [], user["username"].lower()
     is_blocking = (user.get("relation") or {}).get("blocking")
@@ -145,7 +146,9 @@ def _list_reportable_tweets(
     if not is_hidden:
         candidates += tweets.list_of_user(user["id"], limit=_MAX_OFFERED_TWEETS)["tweets"]
     elif is_blocking:
-        with acting(token=None, address=client_address(request)):
+        # A public site sends no token, because servers of data format 4 ignore `without_viewer`.
+        token = request.token if settings.MEMBERS_ONLY else None
+        with acting(token=token, address=client_address(request), without_viewer=True):
             with suppress(NotFound):
                 candidates[:0] = (
                     [tweets.get_thread(reported_id, limit=1)["tweet"]] if reported_id else []

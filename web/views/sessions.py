@@ -37,7 +37,7 @@ def sign_up(request: Request) -> HttpResponse:
     # Render the form anyway, so that the input is not lost. The accounts service checks the sign-up
     # when it is available again.
     except Unavailable:
-        site_context = {}
+        site_context = {"registration": ""}
     site_context["is_sent"] = "sent" in request.GET
     if site_context.get("is_invited", bool(invitation)):
         site_context |= {"registration": "open", "code": invitation}

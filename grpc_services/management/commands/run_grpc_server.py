@@ -7,6 +7,7 @@ from django.core.management.base import BaseCommand, CommandError
 
 from common.command_options import MAX_PORT, has_port
 from common.database.newer_databases import check_databases
+from common.members_only import check_mark_at_start
 from common.observability import monitor
 from common.postgresql import deadlines
 from grpc_services.servers import GRPC_SERVICE_NAMES, Server
@@ -41,6 +42,7 @@ class Command(BaseCommand):
             raise CommandError(f"{address}: must be HOST:PORT, with a port from 0 to {MAX_PORT}")
         deadlines.set_for_process(settings.DATABASE_DEADLINE_SECONDS)
         check_databases()
+        check_mark_at_start()
         stop = stop_on_signals()
         try:
             server = Server(*services, address=address)

@@ -75,22 +75,22 @@ ADMIN = rows(admin_table.ADMIN)
 def routes() -> dict[str, Any]:
     """The view at each route of the API and the admin. The gateways have tables of their own."""
     return {
-        f"/{_readable(address)}": pattern.callback
-        for address, pattern in _walk(get_resolver(), "")
+        f"/{to_readable(address)}": pattern.callback
+        for address, pattern in walk_routes(get_resolver(), "")
         if not pattern.callback.__module__.startswith(("web.", "mastodon_api."))
     }
 
 
-def _readable(address: str) -> str:
+def to_readable(address: str) -> str:
     """Removes converters and regular expressions: /tweet/<tweet_id>."""
     return re.sub(r"<\w+:(\w+)>|\^?\(\?P<(\w+)>.*?\)(/?)\$", r"<\1\2>\3", address)
 
 
-def _walk(resolver: URLResolver, before: str) -> Iterator[tuple[str, URLPattern]]:
+def walk_routes(resolver: URLResolver, before: str) -> Iterator[tuple[str, URLPattern]]:
     for pattern in resolver.url_patterns:
         address = before + str(pattern.pattern)
         if isinstance(pattern, URLResolver):
-            yield from _walk(pattern, address)
+            yield from walk_routes(pattern, address)
         else:
             yield address, pattern
 

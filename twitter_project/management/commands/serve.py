@@ -27,6 +27,7 @@ from common import command_options as types
 from common import lifecycle
 from common.addresses import is_loopback
 from common.database.newer_databases import check_databases
+from common.members_only import check_mark_at_start
 from common.observability import monitor
 from upkeep import data_lock, embedded_database
 
@@ -159,6 +160,7 @@ def prepare(host: str, port: int | str, *, migrate: bool, seed: bool | None) -> 
     check_databases()
     if migrate:
         call_command("migrate_databases", verbosity=0)
+    check_mark_at_start()
     if _should_seed(seed):
         embedded_database.seed(is_public=is_public, if_new=not seed)
     if is_public:
