@@ -3,6 +3,7 @@
 import logging
 import re
 import smtplib
+from email.header import Header
 from enum import Enum, auto
 
 from django.conf import settings
@@ -50,7 +51,7 @@ def deliver(subject: str, text: str, *, email: str, username: str) -> Outcome:
         log.warning("no mail can reach the address of @%s", username)
         return Outcome.DONE
     try:
-        send_mail(subject, text, None, [email])
+        send_mail(_escape_subject(subject), text, None, [email])
     except Unconfirmed as error:
         log.warning("the mail to @%s may be lost: %s", username, error)
         return Outcome.UNCONFIRMED
@@ -79,6 +80,11 @@ def deliver(subject: str, text: str, *, email: str, username: str) -> Outcome:
         return Outcome.DONE
     log.warning("the mail server refuses the mail to @%s: %s", username, response)
     return Outcome.DONE if code >= 500 else Outcome.DEFERRED
+
+
+def _escape_subject(subject: str) -> str:
+    """Encodes a subject that a mail program would otherwise decode (RFC 2047)."""
+    return Header(subject, "utf-8").encode(linesep="") if "=?" in subject else subject
 
 
 def is_deliverable(email: str) -> bool:

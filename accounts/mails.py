@@ -8,6 +8,7 @@ from django.core import signing
 from django.utils.crypto import salted_hmac
 
 from accounts.mail_delivery import Outcome, deliver
+from accounts.selectors.site_profile import find_site_name
 from common.errors import Invalid
 
 LINK_LIFETIME = timedelta(days=3)
@@ -96,8 +97,9 @@ def can_send() -> bool:
 
 def send(kind: str, *, email: str, username: str, **values: str) -> Outcome:
     """Sends a mail of this kind. `values` fill the other placeholders of its text."""
+    site_name = find_site_name() or settings.SITE_NAME
     subject, *paragraphs = (
-        text.format(site=settings.SITE_NAME, url=settings.SITE_URL, username=username, **values)
+        text.format(site=site_name, url=settings.SITE_URL, username=username, **values)
         for text in TEXTS[kind]
     )
     return deliver(subject, "\n\n".join(paragraphs) + "\n", email=email, username=username)

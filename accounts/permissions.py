@@ -13,6 +13,8 @@ STAFF_MAY: Mapping[str, Container[str]] = {
     "follow": {"view"},
     "application": {"view", "change"},  # "change" approves and refuses
     "sitepage": {"view", "add", "change", "delete"},
+    "siteprofile": {"change"},
+    "announcement": {"view", "add", "change", "delete"},
     "invitation": {"view", "add", "delete"},
     "refuseddomain": {"view", "add", "delete"},
 }

@@ -9,7 +9,7 @@ from django.contrib import admin, messages
 from django.core import signing
 from django.core.paginator import Paginator
 from django.db.models import Model, QuerySet
-from django.forms import BooleanField, CharField, ModelForm
+from django.forms import BooleanField, CharField, DateTimeField, DateTimeInput, ModelForm
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.urls import URLPattern
 from django.utils.formats import date_format
@@ -105,6 +105,14 @@ class MultilineField(CharField):
         return with_lf(super().to_python(value) or "")
 
 
+class DateTimePickerField(DateTimeField):
+    """Uses the browser's own picker instead of the admin's two inputs."""
+
+    def __init__(self, **options: Any) -> None:
+        widget = DateTimeInput({"type": "datetime-local"}, "%Y-%m-%dT%H:%M")
+        super().__init__(**options | {"widget": widget})
+
+
 class _UploadForm(ModelForm):  # type: ignore[type-arg]
     def is_multipart(self) -> bool:
         return True
@@ -119,11 +127,15 @@ class LongTextAdmin(LargeTableAdmin):
         routes = super().get_urls()
         for route in routes:
             if (route.name or "").endswith(("_add", "_change")):
-                route.callback = _receive_upload(route.callback)
+                route.callback = receive_upload(route.callback, max_bytes=MEGABYTE)
         return routes
 
 
-def _receive_upload(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
+def receive_upload(
+    view: Callable[..., HttpResponse], *, max_bytes: int
+) -> Callable[..., HttpResponse]:
+    """Lets a view of the admin accept a multipart form."""
+
     @wraps(view)
     def receive(request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         if multipart.IS_UPLOAD not in request.META:
@@ -135,7 +147,7 @@ def _receive_upload(view: Callable[..., HttpResponse]) -> Callable[..., HttpResp
             text = f"Nothing was saved: {error.message}. Go back to find your text."
             return HttpResponse(text, status=STATUS[type(error)], content_type=_PLAIN_TEXT)
 
-    return multipart.takes_files(receive, max_bytes=MEGABYTE)
+    return multipart.takes_files(receive, max_bytes=max_bytes)
 
 
 def format_admin_time(moment: datetime) -> str:

@@ -20,7 +20,7 @@ from grpc_services.requests import check_size, read_ids, read_option
 from media import selectors
 from media.models import State
 from media.selectors import OWN_DATA
-from media.services import bans, claims, importing
+from media.services import bans, claims, importing, logos
 
 
 class MediaServicer(Base):
@@ -84,3 +84,8 @@ class MediaServicer(Base):
         action_id = require_id(request.action_id, "action")
         bans.ban_links(list(request.keys), action_id=action_id, is_lifted=request.is_lifted)
         return pb.BanLinksRes()
+
+    def RenderLogo(
+        self, request: pb.RenderLogoReq, context: grpc.ServicerContext
+    ) -> pb.RenderLogoRes:
+        return pb.RenderLogoRes(pngs=logos.render_logo(request.logo))

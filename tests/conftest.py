@@ -19,7 +19,7 @@ from rest_framework.test import APIClient
 
 from accounts import tokens
 from accounts.models import User
-from common import members_only
+from common import members_only, site_profile
 from common.http.revocation import revocations
 from common.http.throttling import local_tokens, rate_of
 from common.postgresql import deadlines
@@ -123,8 +123,9 @@ def pytest_sessionfinish() -> None:
 
 
 def pytest_runtest_setup() -> None:
-    """Clears the process's deadline, which importing wsgi.py or running a worker has set."""
+    """Clears the cached site profile, and the deadline that wsgi.py or a worker has set."""
     deadlines.set_for_process(None)
+    site_profile.invalidate()
 
 
 @receiver(connection_created)

@@ -21,7 +21,7 @@ from django.utils.functional import SimpleLazyObject
 from django_otp import devices_for_user, user_has_device
 from django_otp.admin import OTPAdminAuthenticationForm
 
-from accounts import attempts, services
+from accounts import attempts, selectors, services
 from accounts.models import User
 from accounts.selectors.waiting import count_waiting
 from common.database.transactions import atomic
@@ -130,18 +130,20 @@ def _too_many(error: TooMany) -> ValidationError:
 
 
 class Site(AdminSite):
-    site_header = site_title = settings.SITE_NAME
     index_title = "Administration"
     enable_nav_sidebar = False  # lists need the width
     login_form = SignInForm
     login_template = "twitter_project/admin_login.html"
 
     def each_context(self, request: HttpRequest) -> dict[str, Any]:
-        """Adds the version, and `waiting`: the numbers of items that wait for moderators.
+        """Adds the name, the version, and `waiting`: the counts of the moderation queue.
 
         `waiting` is lazy, so it is read during rendering, after the view's transaction has ended.
         """
+        profile = selectors.get_cached_site_profile()
         return super().each_context(request) | {
+            "site_header": profile.name,
+            "site_title": profile.name,
             "waiting": SimpleLazyObject(partial(_find_waiting, request)),
             "microblog_version": describe_version(),
         }

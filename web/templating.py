@@ -16,6 +16,7 @@ from jinja2.ext import Extension
 from jinja2.lexer import TOKEN_DATA, Token, TokenStream
 
 from common import media_limits
+from common.site_profile import DEFAULT_DESCRIPTION
 from common.times import parse_time
 from operations.json_types import Tweet, UserSummary
 from web import gallery
@@ -96,6 +97,7 @@ def environment(**options: Any) -> Environment:
     poll_fields: Any = jinja.globals["poll_fields"]
     jinja.globals["no_poll_fields"] = poll_fields()
     jinja.globals["limits"] = media_limits
+    jinja.globals["default_description"] = DEFAULT_DESCRIPTION
     jinja.globals |= {"public_label": PUBLIC_LABEL, "unlisted_label": UNLISTED_LABEL}
     return jinja
 

@@ -9,7 +9,9 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from grpc_services.constants import USERNAME_PATTERN
 from web.views import (
+    announcements,
     app_links,
+    appearance,
     apps,
     chats,
     composing,
@@ -92,6 +94,10 @@ PAGES: Mapping[str, Callable[..., HttpResponseBase]] = {
     "about/design": design.design,
     "about/manifest.json": installing.manifest,
     "about/offline": installing.offline,
+    "about/site.css": appearance.stylesheet,
+    "about/images/<slug:kind>-<slug:digest>.png": appearance.image,
+    "favicon.ico": appearance.favicon,
+    "robots.txt": site.robots,
     "sw.js": installing.service_worker,
     "avatars/me": people.own_avatar,
     "avatars/<int:user_id>.svg": people.avatar,
@@ -168,6 +174,7 @@ FORMS = {
     f"{_TWEET}/delete": tweets.delete,
 }
 ACTIONS = {
+    "announcements/<int:announcement_id>/dismiss": announcements.dismiss,
     "compose/lengths": composing.lengths,
     "compose/preview": composing.preview_link,
     "compose/recipients": composing.resolve_recipients,

@@ -1,1 +1,1 @@
-from accounts.admin import admission, groups, site_pages, users
+from accounts.admin import admission, announcements, groups, site_pages, site_profile, users

@@ -15,7 +15,7 @@ from accounts import permissions, services
 from accounts.models import Application, Invitation, RefusedDomain, User
 from accounts.selectors.invitations import is_unauthorized
 from accounts.selectors.waiting import APPROVE_PERMISSION
-from common.admin import LargeTableAdmin
+from common.admin import DateTimePickerField, LargeTableAdmin
 from common.errors import ServiceError
 
 
@@ -94,10 +94,7 @@ class InvitationAdmin(AdmissionAdmin):
     list_display_links = None
     fields = ("note", "max_uses", "expires_at")
     formfield_overrides = {  # noqa: RUF012 Django declares it as an instance variable
-        DateTimeField: {
-            "form_class": forms.DateTimeField,
-            "widget": forms.DateTimeInput({"type": "datetime-local"}, "%Y-%m-%dT%H:%M"),
-        }
+        DateTimeField: {"form_class": DateTimePickerField}
     }
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Invitation]:

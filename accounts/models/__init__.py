@@ -1,4 +1,5 @@
 from accounts.models.admission import Invitation, RefusedDomain
+from accounts.models.announcements import Announcement, AnnouncementRead
 from accounts.models.applications import MAX_REASON_LENGTH, Application
 from accounts.models.apps import App, AppCode, Grant
 from accounts.models.former_usernames import FormerUsername
@@ -9,6 +10,6 @@ from accounts.models.relations import Block, Follow, FollowRequest, Mute, Note, 
 from accounts.models.restrictions import LIMIT, SUSPEND, Restriction
 from accounts.models.sessions import ResetRequest, Revocation, SpentRefresh
 from accounts.models.site_pages import SitePage
-from accounts.models.site_profile import SiteProfile
+from accounts.models.site_profile import SiteImage, SiteProfile
 from accounts.models.tweet_counts import MAX_KEY_LENGTH, TweetCount
 from accounts.models.users import EmailState, User, UserQuerySet

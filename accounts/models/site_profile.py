@@ -8,8 +8,28 @@ class SiteProfile(models.Model):
 
     ID = 1
 
+    # An empty field means the default of `common.site_profile`.
+    name = models.CharField(max_length=50, blank=True)
+    headline = models.CharField(max_length=80, blank=True)
+    description = models.CharField(max_length=300, blank=True)
+    accent = models.CharField(max_length=7, blank=True)
     # See `common.members_only`.
     was_members_only = models.BooleanField(default=False, editable=False)
 
+    class Meta:
+        verbose_name = verbose_name_plural = "name, logo and colour"
+
     def __str__(self) -> str:
         return "Name, logo and colour"
+
+
+class SiteImage(models.Model):
+    """The logo in one size. It is no `Media` row, which would be deleted with its uploader."""
+
+    kind = models.CharField(max_length=20, unique=True)
+    # a hash of `png`, which is part of the image's URL
+    digest = models.CharField(max_length=16)
+    png = models.BinaryField()
+
+    def __str__(self) -> str:
+        return f"logo as {self.kind}"

@@ -1,5 +1,6 @@
 """The API's operations on accounts and relations: see `operations.declaring`."""
 
+from accounts.operations.announcements import list_announcements, mark_announcement_read
 from accounts.operations.apps import (
     decide_app_request,
     issue_app_token,
@@ -93,7 +94,14 @@ from accounts.operations.sessions import (
     register,
     reset_password,
 )
-from accounts.operations.site import count_totals, count_waiting, get_site
+from accounts.operations.site import (
+    count_totals,
+    count_waiting,
+    get_cached_site_profile,
+    get_site,
+    get_site_image,
+    get_site_profile,
+)
 from accounts.operations.users import (
     count_follow_requests,
     delete_account,

@@ -1,5 +1,6 @@
 """Read queries of the accounts service. Their number does not grow with the batch or page size."""
 
+from accounts.selectors.announcements import list_announcements
 from accounts.selectors.apps import get_grant, select_grants
 from accounts.selectors.counters import find_follow_drift, follow_drift, list_num_tweets
 from accounts.selectors.filters import (
@@ -47,7 +48,13 @@ from accounts.selectors.preferences import find_trend_eligible, get_preferences,
 from accounts.selectors.relations import find_relations, get_relations
 from accounts.selectors.revocations import find_revocations, iter_revocations
 from accounts.selectors.search import find_people
-from accounts.selectors.site_pages import get_site_pages
+from accounts.selectors.site_pages import get_site_pages, list_rules, render_site_page
+from accounts.selectors.site_profile import (
+    find_site_image,
+    find_site_name,
+    get_cached_site_profile,
+    load_site_profile,
+)
 from accounts.selectors.suggestions import Suggestion, suggest
 from accounts.selectors.totals import count_totals
 from accounts.selectors.users import (

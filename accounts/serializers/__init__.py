@@ -68,7 +68,14 @@ from accounts.serializers.sessions import (
     SuspensionAnswer,
     TokensAnswer,
 )
-from accounts.serializers.site import HelloAnswer, SiteAnswer, SiteQuery, WaitingAnswer
+from accounts.serializers.site import (
+    AnnouncementsAnswer,
+    HelloAnswer,
+    SiteAnswer,
+    SiteImageQuery,
+    SiteQuery,
+    WaitingAnswer,
+)
 from accounts.serializers.users import (
     OwnPeopleQuery,
     ProfileBody,

@@ -2,6 +2,7 @@
 
 from accounts.services.admission import is_valid_invitation, withdraw_unauthorized_invitations
 from accounts.services.alerts import alert_of_cases, send_alerts
+from accounts.services.announcements import delete_announcement, mark_announcement_read
 from accounts.services.apps import (
     create_grant,
     open_app_session,
@@ -70,5 +71,6 @@ from accounts.services.sessions import (
     refresh_session,
     set_password,
 )
+from accounts.services.site_profile import update_site_profile
 from accounts.services.tags import follow_tag, unfollow_tag
 from accounts.services.users import delete_account, delete_user, update_profile

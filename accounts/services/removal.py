@@ -5,6 +5,7 @@ from django.db.models.functions import Greatest
 from django.utils import timezone
 
 from accounts.models import (
+    AnnouncementRead,
     AppCode,
     Block,
     FeaturedTag,
@@ -38,6 +39,7 @@ UNCOUNTED_TABLES: list[tuple[type[Model], str, str]] = [
     *((model, "user_id", "id") for model in (Filter, PeopleList, ListMember, Grant)),
     *((model, "user_id", "id") for model in (FilterGroup, FeaturedTag)),
     (Preferences, "user_id", "user_id"),
+    (AnnouncementRead, "user_id", "announcement_id"),
     (AppCode, "user_id", "expires_at"),  # this table is small, as codes expire within minutes
     (ListMember, "target_id", "user_id"),
 ]

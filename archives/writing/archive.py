@@ -3,6 +3,7 @@
 import logging
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from functools import cached_property
 from io import SEEK_END
 from pathlib import Path
 from typing import IO, Any, NamedTuple
@@ -16,11 +17,11 @@ from jinja2 import ChainableUndefined, Environment, FileSystemLoader
 from archives import files
 from archives.writing import tables
 from archives.writing.sections import SECTIONS, Section
-from common.errors import no_such
+from common.errors import Unavailable, no_such
 from common.media_limits import MEGABYTE
 from common.storage.stored_files import open_seekable
 from common.times import format_time, parse_time
-from grpc_services.clients import own_data
+from grpc_services.clients import accounts, own_data
 from grpc_services.clients.own_data import Row
 
 log = logging.getLogger(__name__)
@@ -159,8 +160,15 @@ class Archive:
             attachment["missing"] = True
 
     def _add_page(self, name: str, template: str, **context: Any) -> None:
-        context |= {"site": settings.SITE_NAME, "url": tables.site_url()}
+        context |= {"site": self._site_name, "url": tables.site_url()}
         self._add(name, _jinja.get_template(template).render(context).encode())
+
+    @cached_property
+    def _site_name(self) -> str:
+        try:
+            return accounts.get_site_name()
+        except Unavailable:  # during an upgrade, the service may not have this call yet
+            return settings.SITE_NAME
 
     def _add(self, name: str, content: bytes) -> None:
         self._zip.writestr(self._make_zip_info(name), content)

@@ -214,3 +214,7 @@ INSERT INTO moderation_action (id, case_id, moderator, kind, reason, tweet_ids)
 SELECT tid(n), uid(n), 'boss', 'warn', 'spam', '[]' FROM generate_series(1, $N, 25) n;
 INSERT INTO moderation_logentry (id, moderator, user_id, step) SELECT id, 'boss', case_id, 'warn'
     FROM moderation_action;
+
+-- Every second user has dismissed the announcement.
+INSERT INTO accounts_announcement (id, text, starts_at, updated_at) VALUES (1, 'Welcome', at(tid(1)), now());
+INSERT INTO accounts_announcementread (user_id, announcement_id) SELECT uid(n), 1 FROM generate_series(10, $N, 2) n;

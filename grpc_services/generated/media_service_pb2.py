@@ -25,7 +25,7 @@ _sym_db = _symbol_database.Default()
 from grpc_services.generated import own_data_pb2 as grpc__services_dot_generated_dot_own__data__pb2
 
 
-DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n+grpc_services/generated/media_service.proto\x12\rmedia_service\x1a&grpc_services/generated/own_data.proto\":\n\x08\x43laimReq\x12\x0b\n\x03ids\x18\x01 \x03(\t\x12\x10\n\x08owner_id\x18\x02 \x01(\t\x12\x0f\n\x07purpose\x18\x03 \x01(\t\"F\n\x11KeepForHistoryReq\x12\x0b\n\x03ids\x18\x01 \x03(\t\x12\x10\n\x08tweet_id\x18\x02 \x01(\t\x12\x12\n\nvisibility\x18\x03 \x01(\t\"\x13\n\x11KeepForHistoryRes\"\x8f\x01\n\x0fImportUploadReq\x12\x12\n\nupload_key\x18\x01 \x01(\t\x12\x10\n\x08owner_id\x18\x02 \x01(\t\x12\x0b\n\x03\x61lt\x18\x03 \x01(\t\x12\x17\n\x0fidempotency_key\x18\x04 \x01(\t\x12\x0e\n\x06is_gif\x18\x05 \x01(\x08\x12\x0f\n\x07\x66ocus_x\x18\x06 \x01(\x01\x12\x0f\n\x07\x66ocus_y\x18\x07 \x01(\x01\"A\n\x0fImportUploadRes\x12\n\n\x02id\x18\x01 \x01(\t\x12\x10\n\x08is_image\x18\x02 \x01(\x08\x12\x10\n\x08is_ready\x18\x03 \x01(\x08\" \n\x11GetAttachmentsReq\x12\x0b\n\x03ids\x18\x01 \x03(\t\"%\n\x0e\x41ttachmentsRes\x12\x13\n\x0b\x61ttachments\x18\x01 \x01(\t\"n\n\x0b\x46ileKeysRes\x12\x32\n\x04keys\x18\x01 \x03(\x0b\x32$.media_service.FileKeysRes.KeysEntry\x1a+\n\tKeysEntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\t:\x02\x38\x01\"0\n\x0eRemoveMediaReq\x12\x0b\n\x03ids\x18\x01 \x03(\t\x12\x11\n\tis_lifted\x18\x02 \x01(\x08\"\x10\n\x0eRemoveMediaRes\"A\n\x0b\x42\x61nLinksReq\x12\x11\n\taction_id\x18\x01 \x01(\t\x12\x0c\n\x04keys\x18\x02 \x03(\t\x12\x11\n\tis_lifted\x18\x03 \x01(\x08\"\r\n\x0b\x42\x61nLinksRes2\xd9\x04\n\x05Media\x12?\n\x05\x43laim\x12\x17.media_service.ClaimReq\x1a\x1d.media_service.AttachmentsRes\x12T\n\x0eKeepForHistory\x12 .media_service.KeepForHistoryReq\x1a .media_service.KeepForHistoryRes\x12N\n\x0cImportUpload\x12\x1e.media_service.ImportUploadReq\x1a\x1e.media_service.ImportUploadRes\x12\x38\n\nGetOwnData\x12\x14.own_data.OwnDataReq\x1a\x14.own_data.OwnDataRes\x12Q\n\x0eGetAttachments\x12 .media_service.GetAttachmentsReq\x1a\x1d.media_service.AttachmentsRes\x12K\n\x0bGetFileKeys\x12 .media_service.GetAttachmentsReq\x1a\x1a.media_service.FileKeysRes\x12K\n\x0bRemoveMedia\x12\x1d.media_service.RemoveMediaReq\x1a\x1d.media_service.RemoveMediaRes\x12\x42\n\x08\x42\x61nLinks\x12\x1a.media_service.BanLinksReq\x1a\x1a.media_service.BanLinksResb\x06proto3')
+DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n+grpc_services/generated/media_service.proto\x12\rmedia_service\x1a&grpc_services/generated/own_data.proto\":\n\x08\x43laimReq\x12\x0b\n\x03ids\x18\x01 \x03(\t\x12\x10\n\x08owner_id\x18\x02 \x01(\t\x12\x0f\n\x07purpose\x18\x03 \x01(\t\"F\n\x11KeepForHistoryReq\x12\x0b\n\x03ids\x18\x01 \x03(\t\x12\x10\n\x08tweet_id\x18\x02 \x01(\t\x12\x12\n\nvisibility\x18\x03 \x01(\t\"\x13\n\x11KeepForHistoryRes\"\x8f\x01\n\x0fImportUploadReq\x12\x12\n\nupload_key\x18\x01 \x01(\t\x12\x10\n\x08owner_id\x18\x02 \x01(\t\x12\x0b\n\x03\x61lt\x18\x03 \x01(\t\x12\x17\n\x0fidempotency_key\x18\x04 \x01(\t\x12\x0e\n\x06is_gif\x18\x05 \x01(\x08\x12\x0f\n\x07\x66ocus_x\x18\x06 \x01(\x01\x12\x0f\n\x07\x66ocus_y\x18\x07 \x01(\x01\"A\n\x0fImportUploadRes\x12\n\n\x02id\x18\x01 \x01(\t\x12\x10\n\x08is_image\x18\x02 \x01(\x08\x12\x10\n\x08is_ready\x18\x03 \x01(\x08\" \n\x11GetAttachmentsReq\x12\x0b\n\x03ids\x18\x01 \x03(\t\"%\n\x0e\x41ttachmentsRes\x12\x13\n\x0b\x61ttachments\x18\x01 \x01(\t\"n\n\x0b\x46ileKeysRes\x12\x32\n\x04keys\x18\x01 \x03(\x0b\x32$.media_service.FileKeysRes.KeysEntry\x1a+\n\tKeysEntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\t:\x02\x38\x01\"0\n\x0eRemoveMediaReq\x12\x0b\n\x03ids\x18\x01 \x03(\t\x12\x11\n\tis_lifted\x18\x02 \x01(\x08\"\x10\n\x0eRemoveMediaRes\"A\n\x0b\x42\x61nLinksReq\x12\x11\n\taction_id\x18\x01 \x01(\t\x12\x0c\n\x04keys\x18\x02 \x03(\t\x12\x11\n\tis_lifted\x18\x03 \x01(\x08\"\r\n\x0b\x42\x61nLinksRes\"\x1d\n\rRenderLogoReq\x12\x0c\n\x04logo\x18\x01 \x01(\x0c\"r\n\rRenderLogoRes\x12\x34\n\x04pngs\x18\x01 \x03(\x0b\x32&.media_service.RenderLogoRes.PngsEntry\x1a+\n\tPngsEntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\x0c:\x02\x38\x01\x32\xa3\x05\n\x05Media\x12?\n\x05\x43laim\x12\x17.media_service.ClaimReq\x1a\x1d.media_service.AttachmentsRes\x12T\n\x0eKeepForHistory\x12 .media_service.KeepForHistoryReq\x1a .media_service.KeepForHistoryRes\x12N\n\x0cImportUpload\x12\x1e.media_service.ImportUploadReq\x1a\x1e.media_service.ImportUploadRes\x12\x38\n\nGetOwnData\x12\x14.own_data.OwnDataReq\x1a\x14.own_data.OwnDataRes\x12Q\n\x0eGetAttachments\x12 .media_service.GetAttachmentsReq\x1a\x1d.media_service.AttachmentsRes\x12K\n\x0bGetFileKeys\x12 .media_service.GetAttachmentsReq\x1a\x1a.media_service.FileKeysRes\x12K\n\x0bRemoveMedia\x12\x1d.media_service.RemoveMediaReq\x1a\x1d.media_service.RemoveMediaRes\x12\x42\n\x08\x42\x61nLinks\x12\x1a.media_service.BanLinksReq\x1a\x1a.media_service.BanLinksRes\x12H\n\nRenderLogo\x12\x1c.media_service.RenderLogoReq\x1a\x1c.media_service.RenderLogoResb\x06proto3')
 
 _globals = globals()
 _builder.BuildMessageAndEnumDescriptors(DESCRIPTOR, _globals)
@@ -34,6 +34,8 @@ if not _descriptor._USE_C_DESCRIPTORS:
   DESCRIPTOR._loaded_options = None
   _globals['_FILEKEYSRES_KEYSENTRY']._loaded_options = None
   _globals['_FILEKEYSRES_KEYSENTRY']._serialized_options = b'8\001'
+  _globals['_RENDERLOGORES_PNGSENTRY']._loaded_options = None
+  _globals['_RENDERLOGORES_PNGSENTRY']._serialized_options = b'8\001'
   _globals['_CLAIMREQ']._serialized_start=102
   _globals['_CLAIMREQ']._serialized_end=160
   _globals['_KEEPFORHISTORYREQ']._serialized_start=162
@@ -60,6 +62,12 @@ if not _descriptor._USE_C_DESCRIPTORS:
   _globals['_BANLINKSREQ']._serialized_end=786
   _globals['_BANLINKSRES']._serialized_start=788
   _globals['_BANLINKSRES']._serialized_end=801
-  _globals['_MEDIA']._serialized_start=804
-  _globals['_MEDIA']._serialized_end=1405
+  _globals['_RENDERLOGOREQ']._serialized_start=803
+  _globals['_RENDERLOGOREQ']._serialized_end=832
+  _globals['_RENDERLOGORES']._serialized_start=834
+  _globals['_RENDERLOGORES']._serialized_end=948
+  _globals['_RENDERLOGORES_PNGSENTRY']._serialized_start=905
+  _globals['_RENDERLOGORES_PNGSENTRY']._serialized_end=948
+  _globals['_MEDIA']._serialized_start=951
+  _globals['_MEDIA']._serialized_end=1626
 # @@protoc_insertion_point(module_scope)

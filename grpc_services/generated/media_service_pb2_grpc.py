@@ -76,6 +76,11 @@ class MediaStub:
                 request_serializer=grpc__services_dot_generated_dot_media__service__pb2.BanLinksReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_media__service__pb2.BanLinksRes.FromString,
                 _registered_method=True)
+        self.RenderLogo = channel.unary_unary(
+                '/media_service.Media/RenderLogo',
+                request_serializer=grpc__services_dot_generated_dot_media__service__pb2.RenderLogoReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_media__service__pb2.RenderLogoRes.FromString,
+                _registered_method=True)
 
 
 class MediaServicer:
@@ -139,6 +144,13 @@ class MediaServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def RenderLogo(self, request, context):
+        """Converts the site's logo into icons and a card. It stores nothing.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
 
 def add_MediaServicer_to_server(servicer, server):
     rpc_method_handlers = {
@@ -181,6 +193,11 @@ def add_MediaServicer_to_server(servicer, server):
                     servicer.BanLinks,
                     request_deserializer=grpc__services_dot_generated_dot_media__service__pb2.BanLinksReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_media__service__pb2.BanLinksRes.SerializeToString,
+            ),
+            'RenderLogo': grpc.unary_unary_rpc_method_handler(
+                    servicer.RenderLogo,
+                    request_deserializer=grpc__services_dot_generated_dot_media__service__pb2.RenderLogoReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_media__service__pb2.RenderLogoRes.SerializeToString,
             ),
     }
     generic_handler = grpc.method_handlers_generic_handler(
@@ -400,6 +417,33 @@ class Media:
             '/media_service.Media/BanLinks',
             grpc__services_dot_generated_dot_media__service__pb2.BanLinksReq.SerializeToString,
             grpc__services_dot_generated_dot_media__service__pb2.BanLinksRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def RenderLogo(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/media_service.Media/RenderLogo',
+            grpc__services_dot_generated_dot_media__service__pb2.RenderLogoReq.SerializeToString,
+            grpc__services_dot_generated_dot_media__service__pb2.RenderLogoRes.FromString,
             options,
             channel_credentials,
             insecure,

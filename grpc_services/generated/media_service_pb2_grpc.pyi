@@ -52,6 +52,8 @@ class MediaStub:
     """Removes uploads for a moderator, and bans their files for their owners; 1,000 ids at most."""
     BanLinks: _grpc.UnaryUnaryMultiCallable[_media_service_pb2.BanLinksReq, _media_service_pb2.BanLinksRes]
     """Keeps links from getting a preview in further tweets, for a moderator; 1,000 keys at most."""
+    RenderLogo: _grpc.UnaryUnaryMultiCallable[_media_service_pb2.RenderLogoReq, _media_service_pb2.RenderLogoRes]
+    """Converts the site's logo into icons and a card. It stores nothing."""
 
 @_typing.type_check_only
 class MediaAsyncStub(MediaStub):
@@ -76,6 +78,8 @@ class MediaAsyncStub(MediaStub):
     """Removes uploads for a moderator, and bans their files for their owners; 1,000 ids at most."""
     BanLinks: _aio.UnaryUnaryMultiCallable[_media_service_pb2.BanLinksReq, _media_service_pb2.BanLinksRes]  # type: ignore[assignment]
     """Keeps links from getting a preview in further tweets, for a moderator; 1,000 keys at most."""
+    RenderLogo: _aio.UnaryUnaryMultiCallable[_media_service_pb2.RenderLogoReq, _media_service_pb2.RenderLogoRes]  # type: ignore[assignment]
+    """Converts the site's logo into icons and a card. It stores nothing."""
 
 class MediaServicer(metaclass=_abc_1.ABCMeta):
     """Provides the media of tweets and profiles. Ids are decimal strings."""
@@ -145,5 +149,13 @@ class MediaServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_media_service_pb2.BanLinksRes, _abc.Awaitable[_media_service_pb2.BanLinksRes]]:
         """Keeps links from getting a preview in further tweets, for a moderator; 1,000 keys at most."""
+
+    @_abc_1.abstractmethod
+    def RenderLogo(
+        self,
+        request: _media_service_pb2.RenderLogoReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_media_service_pb2.RenderLogoRes, _abc.Awaitable[_media_service_pb2.RenderLogoRes]]:
+        """Converts the site's logo into icons and a card. It stores nothing."""
 
 def add_MediaServicer_to_server(servicer: MediaServicer, server: _typing.Union[_grpc.Server, _aio.Server]) -> None: ...

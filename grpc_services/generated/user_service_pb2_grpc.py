@@ -52,6 +52,11 @@ class UserStub:
                 request_serializer=grpc__services_dot_generated_dot_own__data__pb2.OwnDataReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_own__data__pb2.OwnDataRes.FromString,
                 _registered_method=True)
+        self.GetSiteName = channel.unary_unary(
+                '/user_service.User/GetSiteName',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetSiteNameReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.GetSiteNameRes.FromString,
+                _registered_method=True)
         self.CheckPassword = channel.unary_unary(
                 '/user_service.User/CheckPassword',
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.CheckPasswordReq.SerializeToString,
@@ -210,6 +215,13 @@ class UserServicer:
 
     def GetOwnData(self, request, context):
         """Returns a user's own rows, including private rows, for an export.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def GetSiteName(self, request, context):
+        """Returns the name that the administrator has given the site, which may be empty.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -425,6 +437,11 @@ def add_UserServicer_to_server(servicer, server):
                     servicer.GetOwnData,
                     request_deserializer=grpc__services_dot_generated_dot_own__data__pb2.OwnDataReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_own__data__pb2.OwnDataRes.SerializeToString,
+            ),
+            'GetSiteName': grpc.unary_unary_rpc_method_handler(
+                    servicer.GetSiteName,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.GetSiteNameReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetSiteNameRes.SerializeToString,
             ),
             'CheckPassword': grpc.unary_unary_rpc_method_handler(
                     servicer.CheckPassword,
@@ -645,6 +662,33 @@ class User:
             '/user_service.User/GetOwnData',
             grpc__services_dot_generated_dot_own__data__pb2.OwnDataReq.SerializeToString,
             grpc__services_dot_generated_dot_own__data__pb2.OwnDataRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def GetSiteName(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/GetSiteName',
+            grpc__services_dot_generated_dot_user__service__pb2.GetSiteNameReq.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.GetSiteNameRes.FromString,
             options,
             channel_credentials,
             insecure,

@@ -43,6 +43,8 @@ class UserStub:
     GetUsers: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetUsersReq, _user_service_pb2.GetUsersRes]
     GetOwnData: _grpc.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]
     """Returns a user's own rows, including private rows, for an export."""
+    GetSiteName: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetSiteNameReq, _user_service_pb2.GetSiteNameRes]
+    """Returns the name that the administrator has given the site, which may be empty."""
     CheckPassword: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.CheckPasswordReq, _user_service_pb2.CheckPasswordRes]
     """Refuses a wrong password, and counts it as a failed attempt."""
     IncrementTweets: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.IncrementTweetsReq, _user_service_pb2.IncrementTweetsRes]
@@ -121,6 +123,8 @@ class UserAsyncStub(UserStub):
     GetUsers: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetUsersReq, _user_service_pb2.GetUsersRes]  # type: ignore[assignment]
     GetOwnData: _aio.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]  # type: ignore[assignment]
     """Returns a user's own rows, including private rows, for an export."""
+    GetSiteName: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetSiteNameReq, _user_service_pb2.GetSiteNameRes]  # type: ignore[assignment]
+    """Returns the name that the administrator has given the site, which may be empty."""
     CheckPassword: _aio.UnaryUnaryMultiCallable[_user_service_pb2.CheckPasswordReq, _user_service_pb2.CheckPasswordRes]  # type: ignore[assignment]
     """Refuses a wrong password, and counts it as a failed attempt."""
     IncrementTweets: _aio.UnaryUnaryMultiCallable[_user_service_pb2.IncrementTweetsReq, _user_service_pb2.IncrementTweetsRes]  # type: ignore[assignment]
@@ -214,6 +218,14 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_own_data_pb2.OwnDataRes, _abc.Awaitable[_own_data_pb2.OwnDataRes]]:
         """Returns a user's own rows, including private rows, for an export."""
+
+    @_abc_1.abstractmethod
+    def GetSiteName(
+        self,
+        request: _user_service_pb2.GetSiteNameReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.GetSiteNameRes, _abc.Awaitable[_user_service_pb2.GetSiteNameRes]]:
+        """Returns the name that the administrator has given the site, which may be empty."""
 
     @_abc_1.abstractmethod
     def CheckPassword(

@@ -103,3 +103,8 @@ def _render_url(text: str, site: str) -> str:
     spans = "".join(f'<span class="{name}">{escape(part)}</span>' for name, part in parts)
     attributes = 'target="_blank" rel="nofollow noopener" translate="no"'
     return f'<a href="{escape(url)}" {attributes}>{spans}</a>'
+
+
+def adapt_site_html(html: str, site: str) -> str:
+    """Prepares a site page or an announcement for apps, which need absolute URLs."""
+    return re.sub('href="/(?!/)', lambda _: f'href="{site}/', html).replace(' dir="auto"', "")

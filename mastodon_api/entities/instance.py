@@ -75,6 +75,11 @@ class Contact(TypedDict):
     account: None
 
 
+class Icon(TypedDict):
+    src: str
+    size: str
+
+
 class Instance(TypedDict):
     domain: str
     title: str
@@ -83,7 +88,7 @@ class Instance(TypedDict):
     description: str
     usage: dict[str, dict[str, int]]
     thumbnail: dict[str, str]
-    icon: EmptyList
+    icon: list[Icon]
     languages: list[str]
     configuration: Configuration
     registrations: Registrations

@@ -1,6 +1,7 @@
 """One module for each family of endpoints. Importing a module declares its endpoints."""
 
 from mastodon_api.views import (
+    announcements,
     apps,
     conversations,
     filters,

@@ -1,19 +1,20 @@
 """Describes the server and its features. Apps read these endpoints before any others."""
 
 import re
+from html import escape
 from typing import TypedDict
 from urllib.parse import urlsplit
 
 from django.conf import settings
 from django.conf.global_settings import LANGUAGES
-from django.templatetags.static import static
 
 from accounts import operations as accounts
 from common.ids import EPOCH
+from common.text import plain_pages
 from common.times import format_time
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
-from mastodon_api.entities.html import render_paragraphs
+from mastodon_api.entities.html import adapt_site_html, render_paragraphs
 from mastodon_api.entities.instance import LIMITS, Instance, InstanceV1, NodeInfo, Rule
 from mastodon_api.views.apps import get_push_key
 
@@ -39,11 +40,12 @@ class Language(TypedDict):
 @endpoint("GET /api/v1/instance", scope=None)
 def describe_v1(call: Call) -> InstanceV1:
     site, totals = accounts.get_site(), accounts.count_totals()
+    profile = accounts.get_cached_site_profile()
     return {
         "uri": urlsplit(call.site).netloc,
-        "title": settings.SITE_NAME,
-        "short_description": _DESCRIPTION,
-        "description": _DESCRIPTION,
+        "title": profile.name,
+        "short_description": profile.description or _DESCRIPTION,
+        "description": escape(profile.description, quote=False) or _DESCRIPTION,  # HTML
         "email": _find_email(site),
         "version": VERSION,
         "urls": {"streaming_api": _streaming_url(call)},
@@ -52,7 +54,7 @@ def describe_v1(call: Call) -> InstanceV1:
             "status_count": totals["num_tweets"],
             "domain_count": 0,
         },
-        "thumbnail": call.site + static("web/site.png"),
+        "thumbnail": call.site + profile.images["card"],
         "languages": ["en"],
         "registrations": site["registration"] == "open",
         "approval_required": False,
@@ -67,17 +69,22 @@ def describe_v1(call: Call) -> InstanceV1:
 @endpoint("GET /api/v2/instance", scope=None)
 def describe(call: Call) -> Instance:
     site = accounts.get_site()
+    profile = accounts.get_cached_site_profile()
     is_open = site["registration"] == "open"
     feed_access = "authenticated" if settings.MEMBERS_ONLY else "public"
     return {
         "domain": urlsplit(call.site).netloc,
-        "title": settings.SITE_NAME,
+        "title": profile.name,
         "version": VERSION,
         "source_url": f"{call.site}/about",
-        "description": _DESCRIPTION,
+        "description": profile.description or _DESCRIPTION,
         "usage": {"users": {"active_month": 0}},  # the site does not record who is active
-        "thumbnail": {"url": call.site + static("web/site.png")},
-        "icon": [],
+        "thumbnail": {"url": call.site + profile.images["card"]},
+        "icon": [
+            {"src": call.site + profile.images[side], "size": f"{side}x{side}"}
+            for side in ("192", "512")
+            if profile.has_logo
+        ],
         "languages": ["en"],
         "configuration": {
             **LIMITS,
@@ -118,14 +125,19 @@ def list_rules(call: Call) -> list[Rule]:
 
 @endpoint("GET /api/v1/instance/extended_description", scope=None)
 def get_extended_description(call: Call) -> ExtendedDescription:
-    text = f"{_DESCRIPTION}\n\n{accounts.get_site()['pages'].get('contact', '')}".strip()
-    return {"updated_at": format_time(EPOCH), "content": render_paragraphs(text, call.site)}
+    """Returns the About page. Until that is written, it returns the description and the contact."""
+    site = accounts.get_site()
+    description = accounts.get_cached_site_profile().description or _DESCRIPTION
+    content = _render_page(call, site, "about") or (
+        render_paragraphs(description, call.site) + _render_page(call, site, "contact")
+    )
+    return {"updated_at": format_time(EPOCH), "content": content}
 
 
 @endpoint("GET /api/v1/instance/privacy_policy", scope=None)
 def get_privacy_policy(call: Call) -> ExtendedDescription:
-    text = accounts.get_site()["pages"].get("privacy", "")
-    return {"updated_at": format_time(EPOCH), "content": render_paragraphs(text, call.site)}
+    content = _render_page(call, accounts.get_site(), "privacy")
+    return {"updated_at": format_time(EPOCH), "content": content}
 
 
 @endpoint("GET /api/v1/instance/languages", scope=None)
@@ -157,7 +169,7 @@ def get_nodeinfo(call: Call) -> NodeInfo:
         "usage": {"users": {"total": totals["num_users"]}, "localPosts": totals["num_tweets"]},
         "openRegistrations": settings.REGISTRATION == "open",
         "metadata": {
-            "nodeName": settings.SITE_NAME,
+            "nodeName": accounts.get_cached_site_profile().name,
             "upstream": {"name": "mastodon", "version": MASTODON_VERSION},
         },
     }
@@ -173,7 +185,14 @@ def _find_email(site: Json) -> str:
     return match[0] if match else ""
 
 
+def _render_page(call: Call, site: Json, name: str) -> str:
+    # During an upgrade, an older version of the accounts service sends only the text.
+    html = site.get("pages_html", {}).get(name) or plain_pages.render(site["pages"].get(name, ""))
+    return adapt_site_html(html, call.site)
+
+
 def _serialize_rules(site: Json) -> list[Rule]:
-    """Returns one rule for each paragraph of the site's rules page."""
-    paragraphs = filter(None, map(str.strip, re.split(r"\n\s*\n", site["pages"].get("rules", ""))))
-    return [Rule(id=str(number), text=text, hint="") for number, text in enumerate(paragraphs, 1)]
+    rules = (
+        site["rules"] if "rules" in site else plain_pages.list_rules(site["pages"].get("rules", ""))
+    )
+    return [Rule(id=str(number), text=text, hint="") for number, text in enumerate(rules, 1)]

@@ -40,7 +40,7 @@ def report(call: Call) -> Report:
     # A report has no field for the chosen rules, so they are appended to its text.
     rules = ", ".join(params.ids("rule_ids"))
     text = "\n".join(
-        filter(None, (params.text("comment"), rules and f"Paragraphs of the rules: {rules}"))
+        filter(None, (params.text("comment"), rules and f"Numbers of the rules: {rules}"))
     )
     stored_report = moderation.report(
         _REASONS.get(category, "other"),

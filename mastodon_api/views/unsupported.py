@@ -7,7 +7,7 @@ from functools import partial
 from typing import TypedDict
 
 from common.errors import Invalid
-from mastodon_api.endpoints import ANY_SCOPE, Call, endpoint
+from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import EmptyList
 
 # Maps each path to the scope that it needs. None means that it is public.
@@ -17,12 +17,18 @@ _EMPTY_LISTS = {
     "v1/trends/links": None,
     "v1/instance/peers": None,
     "v1/accounts/<id:id>/endorsements": None,
-    "v1/announcements": ANY_SCOPE,
     "v1/domain_blocks": "read:blocks",
     "v1/endorsements": "read:accounts",
     "v2/filters/<id:id>/statuses": "read:filters",
 }
 _REFUSED_WRITES = {
+    **dict.fromkeys(
+        (
+            f"{method} /api/v1/announcements/<id:id>/reactions/<str:name>"
+            for method in ("PUT", "DELETE")
+        ),
+        ("write:favourites", "announcements have no reactions"),
+    ),
     "POST /api/v1/domain_blocks": ("write:blocks", "there are no other servers to block"),
     "POST /api/v1/accounts/<id:id>/endorse": (
         "write:accounts",

@@ -3,7 +3,15 @@
 Only child processes import the decoders (`child.py`), so a bad file cannot crash a server.
 """
 
-from .pool import encode_video, make_preview, process, read_oembed, read_page, stop_idle_decoders
+from .pool import (
+    encode_video,
+    make_preview,
+    process,
+    read_oembed,
+    read_page,
+    render_logo,
+    stop_idle_decoders,
+)
 from .results import CONTENT_TYPES, Busy, Crop, Interrupted, Page, Pending, Processed, Refused
 
 __all__ = [
@@ -20,5 +28,6 @@ __all__ = [
     "process",
     "read_oembed",
     "read_page",
+    "render_logo",
     "stop_idle_decoders",
 ]

@@ -17,7 +17,7 @@ from typing import Any
 
 from common import media_limits as limits
 
-from . import formats, images, opening, truncation
+from . import formats, images, logos, opening, truncation
 from .results import DAMAGED_MESSAGE, Crop, Pending, Processed, Refused
 
 _MACHINE_FAULTS = (errno.ENOSPC, errno.EDQUOT, errno.EROFS, errno.EMFILE, errno.EACCES)
@@ -45,6 +45,9 @@ def _run_job(job: dict[str, Any]) -> dict[str, Any]:
             return {"page": _read_page(source, folder, job)}
         if job["task"] == "preview":
             return {"preview": _preview(source, folder)}
+        if job["task"] == "logo":
+            _check_bytes(source, limits.MAX_LOGO_BYTES, "a logo")
+            return {"images": logos.render(source, folder)}
         return asdict(_process(source, folder, job["purpose"], job["crop"]))
     except Refused as refusal:
         return {"refused": str(refusal)}

@@ -70,6 +70,13 @@ def make_preview(source: Path, folder: Path) -> Path:
     return folder / Path(response["preview"]).name
 
 
+def render_logo(source: Path, folder: Path) -> list[Path]:
+    """Makes the site's icons in `folder`, each named after its kind. Raises Refused or Busy."""
+    response = _run_quick_job({"task": "logo"}, source, folder)
+    _raise_failure(response)
+    return [folder / Path(path).name for path in response["images"]]
+
+
 def read_page(source: Path, folder: Path, *, charset: str, url: str) -> Page:
     """Reads an HTML page for a link preview. Raises Refused or Busy."""
     return _run_page_job({"task": "page", "charset": charset, "url": url}, source, folder)

@@ -15,6 +15,12 @@ CORRECTIONS: dict[str, dict[str, str]] = {
         "^(replies|reposts|messages)(,(replies|reposts|messages)){0,2}$": "The pattern is wider.",
     },
     "mastodon": {
+        "GET /api/v1/announcements > response 200 > items: type was null, is object": (
+            "The list was always empty, and Mastodon's has announcements."
+        ),
+        "Instance in responses > icon > items: type was null, is object": (
+            "The list was always empty, and still is on a site without a logo."
+        ),
         "GET /api/v2/notifications/unread_count > account_id: type was any, is integer": (
             "It always was an account's id, but the count wrongly included all accounts."
         ),

@@ -30,5 +30,5 @@ In the settings you can download your data, or delete your account.
 
 def add_site_pages() -> None:
     """Creates the pages, without overwriting any that the administrator has written."""
-    pages = [SitePage(name=name, text=text) for name, text in _TEXTS.items()]
+    pages = [SitePage(name=name, text=text, is_markdown=True) for name, text in _TEXTS.items()]
     SitePage.objects.bulk_create(pages, ignore_conflicts=True)

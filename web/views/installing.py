@@ -3,19 +3,22 @@
 from functools import cache
 from pathlib import Path
 
-from django.conf import settings
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
-from django.templatetags.static import static
+
+from accounts import operations as accounts
+from common.palette import LIGHT, derive_palette
+from common.site_profile import DEFAULT_ACCENT
 
 # Each icon's name, size in pixels and purpose. A launcher may crop a "maskable" icon.
 _ICONS = (("192", 192, "any"), ("512", 512, "any"), ("maskable", 512, "maskable"))
 
 
 def manifest(request: HttpRequest) -> HttpResponse:
+    profile = accounts.get_cached_site_profile()
     icons = [
         {
-            "src": static(f"web/icon-{name}.png"),
+            "src": profile.images[name],
             "sizes": f"{size}x{size}",
             "type": "image/png",
             "purpose": purpose,
@@ -24,19 +27,19 @@ def manifest(request: HttpRequest) -> HttpResponse:
     ]
     content = {
         "id": "/home",
-        "name": settings.SITE_NAME,
-        "short_name": settings.SITE_NAME,
+        "name": profile.name,
+        "short_name": profile.name,
         "start_url": "/home",
         "scope": "/",
         "display": "standalone",
         "background_color": "#ffffff",
-        "theme_color": "#0b6e66",
+        "theme_color": derive_palette(profile.accent or DEFAULT_ACCENT, LIGHT).accent,
         "icons": icons,
     }
     return JsonResponse(
         content,
         content_type="application/manifest+json",
-        headers={"Cache-Control": "public, max-age=86400"},
+        headers={"Cache-Control": "public, max-age=600"},
     )
 
 
@@ -54,7 +57,9 @@ def service_worker(request: HttpRequest) -> HttpResponse:
 
 def offline(request: HttpRequest) -> HttpResponse:
     """Renders the offline page. Its CSS is inline, as the service worker caches nothing else."""
-    response = render(request, "web/offline.html", {"site": settings.SITE_NAME})
+    response = render(
+        request, "web/offline.html", {"site": accounts.get_cached_site_profile().name}
+    )
     response["Content-Security-Policy"] = (
         "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; frame-ancestors 'none'"
     )

@@ -69,6 +69,22 @@ GET     /admin/accounts/sitepage/<object_id>/change/        302     302    302  
 POST    /admin/accounts/sitepage/<object_id>/change/        302     302    302    302        200
 GET     /admin/accounts/sitepage/<object_id>/               302     302    302    302        302
 POST    /admin/accounts/sitepage/<object_id>/               302     302    302    302        302
+
+GET     /admin/accounts/announcement/                       302     302    302    302        200
+POST    /admin/accounts/announcement/                       302     302    302    302        200
+GET     /admin/accounts/announcement/add/                   302     302    302    302        200
+POST    /admin/accounts/announcement/add/                   302     302    302    302        200
+GET     /admin/accounts/announcement/<object_id>/history/   302     302    302    302        200
+POST    /admin/accounts/announcement/<object_id>/history/   302     302    302    302        200
+GET     /admin/accounts/announcement/<object_id>/delete/    302     302    302    302        200
+POST    /admin/accounts/announcement/<object_id>/delete/    302     302    302    302        302
+GET     /admin/accounts/announcement/<object_id>/change/    302     302    302    302        200
+POST    /admin/accounts/announcement/<object_id>/change/    302     302    302    302        200
+GET     /admin/accounts/announcement/<object_id>/           302     302    302    302        302
+POST    /admin/accounts/announcement/<object_id>/           302     302    302    302        302
+
+GET     /admin/accounts/siteprofile/                        302     302    302    302        200
+POST    /admin/accounts/siteprofile/                        302     302    302    302        302
 GET     /admin/accounts/invitation/                         302     302    302    302        200
 POST    /admin/accounts/invitation/                         302     302    302    302        200
 GET     /admin/accounts/invitation/add/                     302     302    302    302        200

@@ -39,6 +39,8 @@ POST    /users/me/email/resend                              401     204    204  
 POST    /users/me/email/confirm                             401     200    403    401        403
 POST    /users/email/release                                422     422    422    422        422
 GET     /site                                               200     200    200    401        200
+GET     /users/me/announcements                             401     200    200    401        200
+POST    /users/me/announcements/<announcement_id>/read      401     204    204    401        204
 POST    /users/me/password                                  401     204    204    401        204
 GET     /users/<name>                                       200     200    200    401        200
 GET     /users                                              200     200    200    401        200
@@ -277,6 +279,7 @@ tweet_service.Tweet/GetInvolvedIds     UNAUTHENTICATED  none   none   none      
 tweet_service.Tweet/GetSiteId          UNAUTHENTICATED  found  found  found      found
 user_service.User/CheckPassword        UNAUTHENTICATED  none   none   UNAUTHENTICATED none
 user_service.User/GetOwnData           UNAUTHENTICATED  found  none   none       none
+user_service.User/GetSiteName          UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/GetOwnData         UNAUTHENTICATED  found  none   none       none
 media_service.Media/GetOwnData         UNAUTHENTICATED  found  none   none       none
 moderation_service.Moderation/GetOwnData UNAUTHENTICATED  found  none   none       none
@@ -285,6 +288,7 @@ media_service.Media/Claim              UNAUTHENTICATED  found  invalid invalid  
 media_service.Media/ImportUpload       UNAUTHENTICATED  invalid invalid invalid  invalid
 moderation_service.Moderation/CountWaiting UNAUTHENTICATED  none   none   none       none
 media_service.Media/BanLinks           UNAUTHENTICATED  none   none   none       none
+media_service.Media/RenderLogo         UNAUTHENTICATED  invalid invalid invalid  invalid
 media_service.Media/KeepForHistory     UNAUTHENTICATED  none   none   none       none
 media_service.Media/RemoveMedia        UNAUTHENTICATED  none   none   none       none
 media_service.Media/GetFileKeys        UNAUTHENTICATED  found  found  found      found

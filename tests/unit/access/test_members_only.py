@@ -32,6 +32,7 @@ OPEN_ROUTES = """
 / /login /signup /forgot /release /logout /settings /settings/theme /oauth/authorize /admin/login
 /about /about/rules /about/privacy /about/contact /about/design /about/manifest.json /about/offline
 /auth/edit /auth/password/new /terms /privacy-policy
+/about/site.css /about/images/<kind>-<digest>.png /favicon.ico /robots.txt
 /sw.js /avatars/<user_id>.svg /avatars/<user_id>.png /avatars/<user_id>/banner.png
 
 /site /docs /schema /health /ready
@@ -51,7 +52,7 @@ MISSING_ROUTES = {
     *("/static/<path>", "/media/files/<file_name>"),
 }
 OPEN_OPERATIONS = """
-get_site count_totals get_push_key get_public_profiles
+get_site get_site_profile get_site_image count_totals get_push_key get_public_profiles
 register log_in log_in_suspended refresh_session log_out forgot_password reset_password
 release_email list_actions_suspended answer_action_suspended
 register_app read_app_request issue_app_token open_app_session revoke_app_token register_by_app
@@ -95,6 +96,7 @@ def fill(route: str, values: dict[str, str]) -> str:
     values = values | {
         "id": values["user_id" if "/accounts/" in route else "tweet_id"],
         "app_label": "accounts",
+        "kind": "icon",
     }
     path = re.sub(r"<(\w+)>", lambda match: values.get(match[1], "1"), route)
     return f"{path}?q=snow&acct={values['name']}&ids={values['tweet_id']}&id[]={values['user_id']}"

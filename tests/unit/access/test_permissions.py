@@ -17,7 +17,7 @@ from django.utils import timezone
 from rest_framework.test import APIClient
 
 from accounts import mails, services, tokens
-from accounts.models import Application, Invitation, RefusedDomain, SitePage, User
+from accounts.models import Announcement, Application, Invitation, RefusedDomain, SitePage, User
 from accounts.services.recovery import make_link
 from common.chat_ids import chat_id_of
 from common.http.revocation import revocations
@@ -130,6 +130,7 @@ class Scenario:
         self.owner: User = self.users["owner"]
         self.application = Application.objects.create(username="applicant")
         self.page = SitePage.objects.create(name="rules")
+        self.announcement = Announcement.objects.create(text="Hello")
         self.invitation = Invitation.objects.create()
         self.domain = RefusedDomain.objects.create(name="spam.example")
         self.trend = HiddenTrend.objects.create(tag="spam")
@@ -188,6 +189,7 @@ class Scenario:
             "/admin/accounts/user/": self.owner.id,
             "/admin/accounts/application/": self.application.id,
             "/admin/accounts/sitepage/": self.page.id,
+            "/admin/accounts/announcement/": self.announcement.id,
             "/admin/accounts/invitation/": self.invitation.id,
             "/admin/accounts/refuseddomain/": self.domain.id,
             "/admin/accounts/follow/": self.friend.id,
@@ -236,6 +238,7 @@ class Scenario:
             "<file_name>": name_of(self.picture, self.picture.file_key),
             "<action_id>": str(self.action.id),
             "<tag>": "snow",
+            "<announcement_id>": str(self.announcement.id),
             "<app_id>": "1",
         }
         for name, value in values.items():

@@ -64,6 +64,7 @@ LEFT_OUT = {
     ],
     "only says how far the user has read": [
         *("tweets.ChatMember", "notifications.Inbox", "notifications.ReadChat"),
+        "accounts.AnnouncementRead",
     ],
     "is a secret of a log-in": [
         *(
@@ -86,6 +87,7 @@ LEFT_OUT = {
     ],
     "belongs to no account": [
         *("accounts.Application", "accounts.FormerUsername", "accounts.SitePage"),
+        *("accounts.SiteProfile", "accounts.SiteImage", "accounts.Announcement"),
         *("accounts.Invitation", "accounts.RefusedDomain", "messaging.SiteId"),
         *("accounts.App", "notifications.PushKey", "media.LinkBan", "tweets.HiddenTrend"),
         "tweets.HiddenTrendingTweet",

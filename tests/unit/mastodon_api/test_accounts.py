@@ -175,7 +175,7 @@ def test_a_report_reaches_the_moderators(bob: User, alices: AppClient, bobs: App
     assert report["target_account"]["acct"] == "bob"
     assert (Report.objects.get().reason, Report.objects.get().text) == (
         "illegal",
-        "Paragraphs of the rules: 2",
+        "Numbers of the rules: 2",
     )
 
 

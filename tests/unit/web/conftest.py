@@ -4,7 +4,7 @@ import pytest
 from django.test import Client
 
 from accounts.models import User
-from tests.support.factories import PASSWORD
+from tests.support.factories import PASSWORD, UserFactory
 
 Visit = Callable[[User], Client]
 
@@ -19,3 +19,12 @@ def visit() -> Visit:
         return client
 
     return visit
+
+
+@pytest.fixture
+def superuser(db: None, visit: Visit) -> Client:
+    """A superuser's browser, which is signed in to the site and to the admin."""
+    user = UserFactory.create(username="founder", is_staff=True, is_superuser=True)
+    client = visit(user)
+    client.force_login(user)
+    return client

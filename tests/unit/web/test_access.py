@@ -22,6 +22,7 @@ OPEN = {
     "@<username:name>/<tweet:tweet_id>/reposts", "@<username:name>/media",
     "avatars/<int:user_id>.png", "avatars/<int:user_id>/banner.png",
     "about/manifest.json", "about/offline", "sw.js",
+    "about/site.css", "about/images/<slug:kind>-<slug:digest>.png", "favicon.ico", "robots.txt",
     "auth/edit", "auth/password/new", "terms", "privacy-policy",
 }  # fmt: skip
 ROUTES = [str(route.pattern) for route in urls.urlpatterns]
@@ -31,6 +32,8 @@ def fill(route: str, author: User) -> str:
     tweet = TweetFactory.create(user_id=author.id)
     values = {
         "<int:job_id>": "1",
+        "<int:announcement_id>": "1",
+        "<slug:kind>-<slug:digest>": "icon-0",
         "<int:app_id>": "1",
         "<int:user_id>": str(author.id),
         "<username:name>": author.username,

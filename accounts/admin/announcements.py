@@ -1,0 +1,59 @@
+"""Admin pages for announcements."""
+
+from typing import Any, ClassVar
+
+from django import forms
+from django.contrib import admin
+from django.db.models import QuerySet
+from django.http import HttpRequest
+from django.utils import timezone
+
+from accounts import permissions, services
+from accounts.admin.site_profile import ProfileInvalidatingAdmin
+from accounts.models import Announcement
+from common.admin import DateTimePickerField, MultilineField
+from common.text import markdown
+
+
+class AnnouncementForm(forms.ModelForm):  # type: ignore[type-arg]
+    class Meta:
+        field_classes: ClassVar = {
+            "text": MultilineField,
+            "starts_at": DateTimePickerField,
+            "ends_at": DateTimePickerField,
+        }
+        help_texts: ClassVar = {
+            "text": f"Each user sees it on Home until they dismiss it. {markdown.HELP_TEXT}",
+            "starts_at": "In UTC.",
+            "ends_at": "In UTC. Without an end, it stays until you delete it.",
+        }
+
+    def clean(self) -> None:
+        starts_at, ends_at = self.cleaned_data.get("starts_at"), self.cleaned_data.get("ends_at")
+        if starts_at and ends_at and ends_at <= starts_at:
+            self.add_error("ends_at", "The end must be after the start.")
+
+
+@admin.register(Announcement)
+class AnnouncementAdmin(ProfileInvalidatingAdmin):
+    staff_may = permissions.STAFF_MAY["announcement"]
+    form = AnnouncementForm
+    list_display = ("__str__", "state", "starts_at", "ends_at")
+
+    @admin.display
+    def state(self, announcement: Announcement) -> str:
+        now = timezone.now()
+        if announcement.starts_at > now:
+            return "scheduled"
+        return "ended" if announcement.ends_at and announcement.ends_at <= now else "current"
+
+    def get_deleted_objects(self, objs: Any, request: HttpRequest) -> Any:
+        """Lists only the announcements. Django would load and list every user's read mark."""
+        return [str(obj) for obj in objs], {"announcements": len(objs)}, set(), []
+
+    def delete_model(self, request: HttpRequest, obj: Announcement) -> None:
+        services.delete_announcement(obj.id)
+
+    def delete_queryset(self, request: HttpRequest, queryset: QuerySet[Announcement]) -> None:
+        for announcement in queryset:
+            services.delete_announcement(announcement.id)

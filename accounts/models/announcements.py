@@ -1,0 +1,49 @@
+"""Notices from the administrator to all users."""
+
+from typing import ClassVar
+
+from django.db import models
+from django.utils import timezone
+from django.utils.text import Truncator
+
+from accounts.models.users import User
+
+
+class AnnouncementQuerySet(models.QuerySet["Announcement"]):
+    def started(self) -> "AnnouncementQuerySet":
+        return self.filter(starts_at__lte=timezone.now())
+
+    def current(self) -> "AnnouncementQuerySet":
+        return self.started().exclude(ends_at__lte=timezone.now())
+
+
+class Announcement(models.Model):
+    # in Markdown
+    text = models.TextField(max_length=2000)
+    starts_at = models.DateTimeField(default=timezone.now)
+    ends_at = models.DateTimeField(null=True, blank=True)
+    updated_at = models.DateTimeField(auto_now=True)
+
+    objects = AnnouncementQuerySet.as_manager()
+
+    def __str__(self) -> str:
+        return Truncator(self.text).chars(60)
+
+
+class AnnouncementRead(models.Model):
+    """Records that a user has dismissed an announcement."""
+
+    user = models.ForeignKey(
+        User, models.DO_NOTHING, related_name="+", db_constraint=False, db_index=False
+    )
+    announcement = models.ForeignKey(Announcement, models.CASCADE, related_name="+")
+
+    class Meta:
+        constraints: ClassVar = [
+            models.UniqueConstraint(
+                fields=["user", "announcement"], name="accounts_announcementread_once"
+            ),
+        ]
+
+    def __str__(self) -> str:
+        return f"{self.user_id} has read announcement {self.announcement_id}"

@@ -1,0 +1,34 @@
+"""Every accent becomes readable in both themes."""
+
+from itertools import product
+from pathlib import Path
+
+import pytest
+from django.contrib.staticfiles import finders
+
+from common.palette import DARK, LIGHT, Theme, contrast, derive_palette
+
+
+@pytest.mark.parametrize(("colour", "ratio"), [("#000000", 21), ("#767676", 4.54), ("#ff0000", 4)])
+def test_the_contrast_with_white_is_that_of_wcag(colour: str, ratio: float) -> None:
+    assert contrast(colour, "#ffffff") == pytest.approx(ratio, abs=0.01)
+
+
+@pytest.mark.parametrize("theme", [LIGHT, DARK])
+def test_each_of_4096_colours_becomes_readable(theme: Theme) -> None:
+    for channels in product(range(0, 256, 17), repeat=3):
+        accent, on_accent, tint = derive_palette(f"#{bytes(channels).hex()}", theme)
+
+        assert min(contrast(accent, other) for other in (on_accent, tint, theme.quiet)) >= 4.5
+
+
+def test_a_colour_changes_only_where_it_must() -> None:
+    assert derive_palette("#ffcc00", DARK).accent == "#ffcc00"
+    assert 4.5 < contrast(derive_palette("#ffcc00", LIGHT).accent, LIGHT.paper) < 5.6
+
+
+def test_the_backgrounds_are_those_of_the_stylesheet() -> None:
+    styles = Path(finders.find("web/base.css")).read_text().replace("#fff,", "#ffffff,")
+
+    assert f"--paper: light-dark({LIGHT.paper}, {DARK.paper})" in styles
+    assert f"--quiet: light-dark({LIGHT.quiet}, {DARK.quiet})" in styles
