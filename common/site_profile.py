@@ -29,7 +29,7 @@ DEFAULT_IMAGES = {
     "card": "web/site.png",
 }
 
-_CACHE_KEY = "site profile"
+_CACHE_KEY = "site-profile"
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -3,11 +3,11 @@
 import math
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
-from functools import lru_cache
 from typing import NamedTuple
 
 import orjson
 
+from common.memoizing import memoize_small
 from hydration.codec import (
     ANONYMOUS,
     MARK_JSON,
@@ -200,7 +200,7 @@ class PageData:
         return b'%b,"author":%b%b}' % (self._with_poll(quoted), author, mark)
 
 
-@lru_cache(MEMO_SIZE)
+@memoize_small(MEMO_SIZE)
 def assemble_cached(entry_id: int, row: Row) -> HydratedTweet | None:
     """Assembles a tweet from cached values alone. Returns None if they are not sufficient.
 

@@ -7,11 +7,11 @@ relation anyway, so viewers without filters do not cause an extra round trip.
 import logging
 import time
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from functools import lru_cache
 
 import orjson
 
 from common.errors import OUTAGES, Unavailable
+from common.memoizing import memoize_small
 from common.observability.metrics import FRAGMENTS_MISSED
 from common.redis.commands import reply_or_none, run_all
 from common.text.phrases import contains, normalise
@@ -122,7 +122,7 @@ def _load_words(viewer_id: int) -> Sequence[MutedWord]:
     return words
 
 
-@lru_cache(2048)
+@memoize_small(2048)
 def _read_texts(json: bytes) -> list[tuple[str, str]]:
     """Returns the author's id and the normalised text of a tweet, and of the tweet that it quotes.
 

@@ -1,11 +1,11 @@
 """Decides which replies a viewer's feed shows. The feed and live updates share these rules."""
 
 import time
-from functools import lru_cache
 from typing import NamedTuple
 
 import orjson
 
+from common.memoizing import memoize_small
 from hydration.assembly import MEMO_SIZE, HydratedTweet
 
 
@@ -15,7 +15,7 @@ class Reply(NamedTuple):
     continues_thread: bool  # the author replies to a tweet of their own
 
 
-@lru_cache(MEMO_SIZE)
+@memoize_small(MEMO_SIZE)
 def find_reply(tweet: HydratedTweet) -> Reply | None:
     """Returns a reply's parent details, or None for other tweets. Memoized, as it parses JSON."""
     facts = orjson.loads(tweet.json)

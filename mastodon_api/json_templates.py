@@ -5,11 +5,11 @@ account's counts change.
 """
 
 from collections.abc import Mapping, Sequence
-from functools import lru_cache
 from typing import NamedTuple, cast
 
 import orjson
 
+from common.memoizing import memoize_small
 from mastodon_api.entities.accounts import Account
 from mastodon_api.entities.notifications import serialize_notification
 from mastodon_api.entities.statuses import StatusContext, authors_of, serialize_status
@@ -52,7 +52,7 @@ def find_template(tweet: bytes, site: str, viewer_id: str | None) -> Template | 
     return template
 
 
-@lru_cache(_CACHE_SIZE)
+@memoize_small(_CACHE_SIZE)
 def _make_template(json: bytes, site: str, viewer_id: str | None) -> Template | None:
     tweet: Tweet = orjson.loads(json)
     authors = list(authors_of(tweet))
@@ -62,7 +62,7 @@ def _make_template(json: bytes, site: str, viewer_id: str | None) -> Template | 
     return _split_at_gaps(serialize_status(tweet, StatusContext(site, viewer_id, gaps)), gaps)
 
 
-@lru_cache(_CACHE_SIZE // 2)
+@memoize_small(_CACHE_SIZE // 2)
 def find_notification_template(json: bytes, site: str, viewer_id: str | None) -> Template | None:
     """Returns a notification's template, or None in the same cases as `find_template`."""
     item: Notification = orjson.loads(json)

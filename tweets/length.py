@@ -1,19 +1,26 @@
 """Checks the content of a tweet."""
 
+from collections.abc import Iterable
+
+from django.conf import settings
+
 from common.errors import Invalid
 from common.text.invisible import is_invisible
-from common.text.length import MAX_CHARACTERS, measure
+from common.text.length import MAX_CHARACTERS, MAX_THREAD_LENGTH, measure
 from common.text.storable import UNSTORABLE
 from grpc_services.constants import MAX_MESSAGE_LENGTH
 
-MAX_LENGTH = 280
 
-
-def check_content(content: str, *, may_be_empty: bool = False, is_addressed: bool = False) -> str:
+def check_content(
+    content: str, *, may_be_empty: bool = False, is_addressed: bool = False, previous: str = ""
+) -> str:
     """Validates the content, and returns it without surrounding white space. Raises `Invalid`.
 
     `is_addressed` means a direct message with explicit recipients. It may be longer than a tweet,
     and its length is a plain character count.
+
+    `previous` is the text that an edit replaces. The edit may be as long as that, because the tweet
+    may be imported, or older than the site's current limit.
     """
     content = content.strip()
     if may_be_empty and not content:
@@ -32,11 +39,20 @@ def check_content(content: str, *, may_be_empty: bool = False, is_addressed: boo
                 "content", f"must be at most {MAX_MESSAGE_LENGTH} characters long"
             )
         return content
+    max_length = max(settings.TWEET_LENGTH, measure(previous))
     if len(content) > MAX_CHARACTERS:
-        raise Invalid.of_field("content", f"must be at most {MAX_LENGTH} characters long")
+        raise Invalid.of_field("content", f"must be at most {max_length} characters long")
     length = measure(content)
-    if length > MAX_LENGTH:
+    if length > max_length:
         raise Invalid.of_field(
-            "content", f"must be at most {MAX_LENGTH} characters long; it counts {length}"
+            "content", f"must be at most {max_length} characters long; it counts {length}"
         )
     return content
+
+
+def check_thread_length(contents: Iterable[str]) -> None:
+    if (length := sum(map(measure, contents))) > MAX_THREAD_LENGTH:
+        problem = (
+            f"must be at most {MAX_THREAD_LENGTH} characters long together; they count {length}"
+        )
+        raise Invalid.of_field("parts", f"{problem}, so post the rest as a reply")

@@ -1,13 +1,13 @@
 """Renders cards. A card is the HTML of a tweet, and is memoized by the tweet's JSON."""
 
 from collections.abc import Iterable, Sequence
-from functools import lru_cache
 from typing import Literal
 
 import orjson
 from django.template.loader import get_template
 from markupsafe import Markup
 
+from common.memoizing import memoize_small
 from hydration.messages import is_in_chat
 from operations.json_types import Tweet
 from web.linked_tweets import add_linked_tweets
@@ -69,7 +69,7 @@ def render_card(
     tweet of a thread's page.
     """
     if tweet is None:
-        return _render("web/unavailable.html", b"null", is_own=False)
+        return _render("web/unavailable.html", b"null", False)
     is_own = tweet["user_id"] == str(viewer_id)
     return _render("web/tweet.html", orjson.dumps(tweet), is_own, placement, label, parent_username)
 
@@ -89,7 +89,7 @@ def render_actions(tweet: Tweet, *, viewer_id: int | None) -> Markup:
     return _render("web/actions.html", orjson.dumps(tweet), tweet["user_id"] == str(viewer_id))
 
 
-@lru_cache(_CACHE_SIZE)
+@memoize_small(_CACHE_SIZE)
 def _render(
     template: str,
     json: bytes,

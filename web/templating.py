@@ -17,6 +17,7 @@ from jinja2.lexer import TOKEN_DATA, Token, TokenStream
 
 from common import media_limits
 from common.site_profile import DEFAULT_DESCRIPTION
+from common.text.length import measure
 from common.times import parse_time
 from operations.json_types import Tweet, UserSummary
 from web import gallery
@@ -30,6 +31,8 @@ _AUDIENCE_LABELS = {
     "followers": "Followers and the mentioned only",
     "mentioned": "Direct message",
 }
+# Lists show this many lines of a tweet (tweets.css). A small phone fits this much into a line.
+_MAX_LINES, _LINE_LENGTH = 20, 24
 
 
 class _Environment(Environment):
@@ -78,6 +81,7 @@ def environment(**options: Any) -> Environment:
         "icon": icon,
         "link": external_link,
         "linked": render_text,
+        "may_be_cut": may_be_cut,
         "module": load_module,
         "kind_label": gallery.kind_label,
         "embeddable_media": gallery.embeddable_media,
@@ -155,6 +159,13 @@ def preview(tweet: Tweet) -> str:
         return f"Content warning: {warning}"
     text: str = tweet["content"] or gallery.describe_media(tweet)
     return text or ("Quote" if tweet.get("quote_of") else "")
+
+
+def may_be_cut(content: str) -> bool:
+    """Returns whether a list may cut this text on a narrow screen."""
+    if content.count("\n") + 2 * len(content) // _LINE_LENGTH < _MAX_LINES:  # most tweets
+        return False
+    return sum(1 + measure(line) // _LINE_LENGTH for line in content.split("\n")) > _MAX_LINES
 
 
 def shorten(number: int | None) -> str:

@@ -22,6 +22,7 @@ from operations.declaring import NoToken, OptionalAuth, SignedIn, operation
     response_example={
         "registration": "open",
         "members_only": False,
+        "tweet_length": 280,
         "sends_email": True,
         "name": "Chess club",
         "headline": "Your move.",
@@ -41,6 +42,7 @@ def get_site(caller: OptionalAuth, invitation: str = "") -> Json:
     return {
         "registration": settings.REGISTRATION,
         "members_only": settings.MEMBERS_ONLY,
+        "tweet_length": settings.TWEET_LENGTH,
         "sends_email": mails.can_send(),
         "name": profile.name,
         "headline": profile.headline or site_profile.DEFAULT_HEADLINE,

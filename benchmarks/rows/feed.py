@@ -18,6 +18,9 @@ PAGE_SIZE = 20
 READER_COUNT = 100
 HIDDEN_USER_COUNT = 500  # a reader blocks this many users, and mutes as many
 _ROUND_SECONDS = 0.3
+_LONG_TEXT = ("#rowing #river " + 40 * "We rowed up to the old bridge, and turned in the fog. ")[
+    :2000
+]
 
 
 def prepare_feed(testbed: Testbed) -> Comparison:
@@ -87,6 +90,27 @@ def prepare_media(testbed: Testbed) -> Comparison:
     return Comparison(
         ours=prepare_load(testbed, base_url, requests, bodies),
         baseline=prepare_load(testbed, base_url, *read_feeds(testbed, base_url, [text_reader])),
+    )
+
+
+def prepare_long_tweets(testbed: Testbed) -> Comparison:
+    """Compares a feed whose tweets all have the greatest `TWEET_LENGTH` with a usual feed."""
+    usual_reader, long_reader = (
+        User.objects.get(
+            id=HeavyReader.make(name, followed=PAGE_SIZE, tweets=3 * PAGE_SIZE).user_id
+        )
+        for name in ("brief", "wordy")
+    )
+    Tweet.objects.filter(id__in=newest_entries(long_reader.id, PAGE_SIZE)).update(
+        content=_LONG_TEXT
+    )
+    base_url, _ = testbed.web(threads=4)
+    requests, bodies = read_feeds(testbed, base_url, [long_reader])
+    if bodies[0].count(_LONG_TEXT.encode()) != PAGE_SIZE:
+        raise CheckFailed("the feed lacks long tweets")
+    return Comparison(
+        ours=prepare_load(testbed, base_url, requests, bodies),
+        baseline=prepare_load(testbed, base_url, *read_feeds(testbed, base_url, [usual_reader])),
     )
 
 
@@ -191,6 +215,17 @@ ROWS = [
         gate=0.95,
         goal=1.0,
         prepare=prepare_media,
+        rounds=31,
+    ),
+    Row(
+        name="long_tweets",
+        quantity="feed page of 20 tweets with 2,000 characters each",
+        baseline="the same with usual tweets",
+        unit="pages/s",
+        criterion=Criterion.MIN_RATIO,
+        gate=0.60,
+        goal=1.0,
+        prepare=prepare_long_tweets,
         rounds=31,
     ),
 ]

@@ -20,6 +20,8 @@ _SINGLE_WEIGHT_PATTERN = re.compile("[\0-\u10ff\u2000-\u200d\u2010-\u201f\u2032-
 MAX_CHARACTERS = 4000
 # A thread that is posted in one request has at most this many tweets.
 MAX_THREAD_POSTS = 25
+# Those tweets together count at most this much, so that the request fits into `MAX_BODY_BYTES`.
+MAX_THREAD_LENGTH = 7000
 
 # Most tweets are ASCII and do not match this pattern: they have neither links nor emoji, and each
 # character counts 1.

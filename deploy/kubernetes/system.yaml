@@ -20,6 +20,7 @@ data:
   ALLOWED_HOSTS: microblog.example.com
   EMAIL_FROM: microblog@microblog.example.com
   MEMBERS_ONLY: "off" # see docs/operations/private-site.md
+  TWEET_LENGTH: "280"
   NUM_PROXIES: "1"
   MONITOR_LISTEN: 0.0.0.0:9100
   # Uploads answer 503 until you name a private bucket. Add S3_ACCESS_KEY and S3_SECRET_KEY to the Secret.

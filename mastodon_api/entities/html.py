@@ -9,6 +9,7 @@ from urllib.parse import quote
 
 import orjson
 
+from common.memoizing import memoize_small
 from common.text.hashtags import find_hashtags
 from common.text.links import find_links_and_private_urls
 from operations.json_types import Entities
@@ -28,7 +29,7 @@ def render_content(text: str, entities: Entities, site: str) -> str:
     return _render_with_entities(text, orjson.dumps(entities), site)
 
 
-@lru_cache(4096)
+@memoize_small(4096)
 def _render_with_entities(text: str, dumped_entities: bytes, site: str) -> str:
     """Renders a text with its links. It is memoized, because many readers get the same tweets."""
     entities = orjson.loads(dumped_entities)

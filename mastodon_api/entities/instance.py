@@ -2,6 +2,8 @@
 
 from typing import Literal, TypedDict
 
+from django.conf import settings
+
 from common import media_limits
 from grpc_services import constants
 from mastodon_api.entities.accounts import EmptyList
@@ -119,7 +121,7 @@ LIMITS: Limits = {
         "profile_field_value_limit": 200,
     },
     "statuses": {
-        "max_characters": 280,
+        "max_characters": settings.TWEET_LENGTH,
         "max_media_attachments": media_limits.MAX_PER_TWEET,
         "characters_reserved_per_url": 23,
     },

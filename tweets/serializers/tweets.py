@@ -2,6 +2,7 @@
 
 from typing import Any, get_args
 
+from django.conf import settings
 from drf_spectacular.utils import extend_schema_field
 from rest_framework import serializers
 
@@ -36,9 +37,9 @@ from hydration.shapes import (
 )
 
 _CONTENT_HELP = (
-    "up to 280 characters by twitter-text's weights: a link counts 23, an emoji 2. Only a quote "
-    "or a tweet with media may have none. A message with stored recipients may have 2,000 code "
-    "points."
+    f"up to {settings.TWEET_LENGTH} characters by twitter-text's weights: a link counts 23, an "
+    "emoji 2. Only a quote or a tweet with media may have none. A message with stored recipients "
+    "may have 2,000 code points."
 )
 
 

@@ -17,7 +17,7 @@ from grpc_services.clients.tweets import Tweet as TweetRecord
 from hydration.shapes import Json
 from hydration.visibility import People
 from tweets import addressing, selectors
-from tweets.length import check_content
+from tweets.length import check_content, check_thread_length
 from tweets.models import Tweet
 from tweets.services.chats import file_in_chats
 from tweets.services.idempotency import RecordIds, create_once
@@ -87,6 +87,8 @@ def prepare(
         audience = audience._replace(reply_to=None, visibility=tweet.visibility)
     if recipient_ids:
         addressing.check_addressed(unsaved_tweets[0], recipient_ids)
+    else:
+        check_thread_length(tweet.content for tweet in unsaved_tweets)
     return unsaved_tweets
 
 

@@ -4,6 +4,7 @@ from rest_framework.test import APIClient
 from accounts.models import User
 from tests.support.factories import TweetFactory
 from tests.support.fixture_types import SignIn
+from tests.unit.web.conftest import visit  # noqa: F401 fixture
 from tweets.models import Tweet
 
 

@@ -6,7 +6,7 @@ import { fillPoll, readPoll } from "./poll_fields.js";
 import { showOwnReply } from "./new_replies.js";
 import { toast } from "./toast.js";
 
-const MAX_LENGTH = 280;
+const DEFAULT_LENGTH = 280;
 const DEBOUNCE_MS = 120;
 const AUTOSAVE_FIELDS = ["content", "visibility", "content_warning", "language", "key", "to_names"];
 const DIALOG_SUFFIX = "-dialog";
@@ -87,7 +87,7 @@ function isEmpty(form) {
 function updateCounter(form) {
   const textarea = form.elements.content;
   const counter = form.querySelector(".counter");
-  const numRemaining = isMessage(form) ? textarea.dataset.messageLength - [...textarea.value.trim()].length : MAX_LENGTH - measure(textarea.value);
+  const numRemaining = isMessage(form) ? textarea.dataset.messageLength - [...textarea.value.trim()].length : (textarea.dataset.length ?? DEFAULT_LENGTH) - measure(textarea.value);
   counter.textContent = String(numRemaining);
   counter.classList.toggle("over", numRemaining < 0);
   form.querySelector("button:not([type])").disabled = numRemaining < 0 || isEmpty(form) || textarea.readOnly;

@@ -1,0 +1,45 @@
+"""Memoizes functions of tweets, except for the few tweets that would take too much memory."""
+
+from collections.abc import Callable
+from functools import lru_cache, wraps
+from typing import Any, TypeVar, cast
+
+Function = TypeVar("Function", bound=Callable[..., Any])
+
+# A usual tweet's JSON has 1 or 2 kB. With 2,000 characters of hashtags it can have 26 kB.
+MAX_ARGUMENT_BYTES = 6000
+
+
+class _TooLarge(Exception):
+    """Leaves `lru_cache` without a result to store."""
+
+
+def memoize_small(max_entries: int) -> Callable[[Function], Function]:
+    """Works like `lru_cache`, but stores no call whose arguments exceed `MAX_ARGUMENT_BYTES`.
+
+    The arguments must be positional. Only a miss measures them, so that hits stay fast.
+    """
+
+    def decorate(function: Function) -> Function:
+        @lru_cache(max_entries)
+        def call_if_small(*arguments: Any) -> Any:
+            if _measure(arguments) > MAX_ARGUMENT_BYTES:
+                raise _TooLarge
+            return function(*arguments)
+
+        @wraps(function)
+        def call(*arguments: Any) -> Any:
+            try:
+                return call_if_small(*arguments)
+            except _TooLarge:
+                return function(*arguments)
+
+        return cast(Function, call)
+
+    return decorate
+
+
+def _measure(value: object) -> int:
+    if isinstance(value, (bytes, str)):
+        return len(value)
+    return sum(map(_measure, value)) if isinstance(value, tuple) else 0
