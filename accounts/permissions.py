@@ -221,6 +221,11 @@ def add_one_more_member(*, num_members: int, limit: int) -> Decision:
 
 
 @Rule
+def set_up_site(*, is_administrator: bool) -> Decision:
+    return is_administrator or Forbidden("only superusers set up the site")
+
+
+@Rule
 def count_waiting(*, is_staff: bool) -> Decision:
     return is_staff or Forbidden("only moderators have a queue")
 

@@ -17,6 +17,8 @@ def serialize_account(row: User) -> Json:
         "email": row.email,
         "messages_from": row.messages_from,
     }
+    if row.is_administrator:
+        data["administrator"] = True
     return data | {"moderator": True} if row.is_moderator else data
 
 

@@ -161,6 +161,9 @@ class UserSerializer(ShapeSerializer):
     email = serializers.EmailField(required=False, help_text="only for the user itself")
     messages_from = serializers.CharField(required=False, help_text="only for the user itself")
     moderator = serializers.BooleanField(required=False, help_text="only for a moderator itself")
+    administrator = serializers.BooleanField(
+        required=False, help_text="only for a superuser itself"
+    )
     suspended = serializers.BooleanField(
         required=False, help_text="only for a suspended account, whose profile is empty"
     )

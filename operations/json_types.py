@@ -60,6 +60,7 @@ class User(UserSummary):
     email: NotRequired[str]
     messages_from: NotRequired[str]
     moderator: NotRequired[bool]
+    administrator: NotRequired[bool]
     suspended: NotRequired[bool]
 
 

@@ -6,5 +6,5 @@ from django.conf import settings
 from django.utils.functional import lazy
 from django.utils.text import format_lazy
 
-PUBLIC_LABEL = cast(str, lazy(lambda: "Members" if settings.MEMBERS_ONLY else "Everyone", str)())
+PUBLIC_LABEL = lazy(lambda: "Members" if settings.MEMBERS_ONLY else "Everyone", str)()
 UNLISTED_LABEL = cast(str, format_lazy("{}, but not in searches", PUBLIC_LABEL))

@@ -34,6 +34,7 @@ from web.views import (
     push,
     sessions,
     settings,
+    setup,
     site,
     site_pages,
     threads,
@@ -175,6 +176,7 @@ FORMS = {
 }
 ACTIONS = {
     "announcements/<int:announcement_id>/dismiss": announcements.dismiss,
+    "setup/dismiss": setup.dismiss,
     "compose/lengths": composing.lengths,
     "compose/preview": composing.preview_link,
     "compose/recipients": composing.resolve_recipients,

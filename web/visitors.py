@@ -43,6 +43,13 @@ COOKIE_LIFETIME = timedelta(days=400)
 AVATAR_CACHE_SECONDS = 300
 # See `web.recent_searches`.
 SEARCHES_COOKIE, SEARCHES_PATH = "searches", "/explore"
+# Home asks for the superusers' checklist while this cookie exists. See `web.views.setup`.
+SETUP_COOKIE = "setup"
+_ROLE_BY_COOKIE = {
+    "moderator": "moderator",
+    "administrator": "administrator",
+    SETUP_COOKIE: "administrator",
+}
 _REFRESH_MARGIN = timedelta(seconds=60)
 _TOKEN_CACHE_DURATION = timedelta(seconds=30)
 
@@ -102,12 +109,12 @@ def sign_in(request: HttpRequest, response: HttpResponse, login: SessionResponse
     )
     forget_account(response)  # the previous session may have ended without a log-out
     remember_locked(response, login["user"]["locked"])
-    remember_moderator(response, login["user"])
+    remember_roles(response, login["user"])
 
 
 def forget_account(response: HttpResponse) -> None:
     """Deletes the cookies that would tell the browser's next user about the account."""
-    for name in ("moderator", "chats", "chats_asked", "locked"):
+    for name in (*_ROLE_BY_COOKIE, "chats", "chats_asked", "locked"):
         response.delete_cookie(name)
 
 
@@ -145,17 +152,22 @@ def was_locked(request: HttpRequest) -> bool:
     return bool(request.COOKIES.get("locked"))
 
 
-def remember_moderator(response: HttpResponse, account: User) -> None:
-    """Stores in a cookie whether the user is a moderator.
+def remember_roles(response: HttpResponse, account: User) -> None:
+    """Stores in cookies whether the user is a moderator or a superuser.
 
-    Pages can then link to the moderation queue without a query. The cookie grants no permissions.
+    Pages can then link to the admin without a query. The cookies grant no permissions.
     """
-    if account.get("moderator"):
-        response.set_cookie(
-            "moderator", account["id"], max_age=COOKIE_LIFETIME, httponly=True, samesite="Lax"
-        )
-    else:
-        response.delete_cookie("moderator")
+    for name, role in _ROLE_BY_COOKIE.items():
+        if account.get(role):
+            response.set_cookie(
+                name, account["id"], max_age=COOKIE_LIFETIME, httponly=True, samesite="Lax"
+            )
+        else:
+            response.delete_cookie(name)
+
+
+def was_administrator(request: Request) -> bool:
+    return request.COOKIES.get("administrator") == str(request.viewer_id)
 
 
 def was_moderator(request: Request) -> bool:

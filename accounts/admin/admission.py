@@ -10,6 +10,7 @@ from django.contrib import admin, messages
 from django.db.models import DateTimeField, Model, QuerySet
 from django.http import HttpRequest
 from django.utils import timezone
+from django.utils.html import format_html
 
 from accounts import permissions, services
 from accounts.models import Application, Invitation, RefusedDomain, User
@@ -97,6 +98,9 @@ class InvitationAdmin(AdmissionAdmin):
         DateTimeField: {"form_class": DateTimePickerField}
     }
 
+    class Media:
+        js = ("accounts/copy_button.js",)
+
     def get_queryset(self, request: HttpRequest) -> QuerySet[Invitation]:
         invitations: QuerySet[Invitation] = super().get_queryset(request)
         return invitations.annotate(is_unauthorized=is_unauthorized())
@@ -109,11 +113,17 @@ class InvitationAdmin(AdmissionAdmin):
             return "(used up)"
         if invitation.expires_at <= timezone.now():
             return "(expired)"
-        return f"{settings.SITE_URL}/signup?invitation={invitation.code}"
+        return format_html(
+            '<span class="invitation">{}/signup?invitation={}</span> '
+            '<button type="button" class="button" aria-live="polite" data-copy>Copy</button>',
+            settings.SITE_URL,
+            invitation.code,
+        )
 
     def save_model(self, request: HttpRequest, obj: Invitation, form: Any, change: bool) -> None:
         obj.created_by = str(request.user)
         super().save_model(request, obj, form, change)
+        self.message_user(request, format_html("Send this link: {}", self.link(obj)))
 
 
 class DomainField(forms.CharField):

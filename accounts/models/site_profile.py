@@ -15,6 +15,8 @@ class SiteProfile(models.Model):
     accent = models.CharField(max_length=7, blank=True)
     # See `common.members_only`.
     was_members_only = models.BooleanField(default=False, editable=False)
+    # hides the superusers' checklist
+    is_setup_dismissed = models.BooleanField(default=False, editable=False)
 
     class Meta:
         verbose_name = verbose_name_plural = "name, logo and colour"

@@ -315,6 +315,10 @@ class User(AbstractBaseUser, PermissionsMixin):
         return self.is_staff or self.is_superuser
 
     @property
+    def is_administrator(self) -> bool:
+        return self.is_staff and self.is_superuser
+
+    @property
     def is_moderator(self) -> bool:
         """Whether this account may view the queue of reports. Only staff cause a database query."""
         return self.is_staff and self.has_perm("moderation.view_case")

@@ -94,6 +94,7 @@ from accounts.operations.sessions import (
     register,
     reset_password,
 )
+from accounts.operations.setup import dismiss_setup, get_setup
 from accounts.operations.site import (
     count_totals,
     count_waiting,

@@ -48,6 +48,7 @@ from accounts.selectors.preferences import find_trend_eligible, get_preferences,
 from accounts.selectors.relations import find_relations, get_relations
 from accounts.selectors.revocations import find_revocations, iter_revocations
 from accounts.selectors.search import find_people
+from accounts.selectors.setup import find_setup_steps
 from accounts.selectors.site_pages import get_site_pages, list_rules, render_site_page
 from accounts.selectors.site_profile import (
     find_site_image,

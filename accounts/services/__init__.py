@@ -71,6 +71,6 @@ from accounts.services.sessions import (
     refresh_session,
     set_password,
 )
-from accounts.services.site_profile import update_site_profile
+from accounts.services.site_profile import dismiss_setup, update_site_profile
 from accounts.services.tags import follow_tag, unfollow_tag
 from accounts.services.users import delete_account, delete_user, update_profile

@@ -25,3 +25,7 @@ def update_site_profile(
             )
     site_profile.invalidate()
     return profile
+
+
+def dismiss_setup() -> None:
+    SiteProfile.objects.update_or_create(id=SiteProfile.ID, defaults={"is_setup_dismissed": True})

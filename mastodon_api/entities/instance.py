@@ -8,6 +8,8 @@ from common import media_limits
 from grpc_services import constants
 from mastodon_api.entities.accounts import EmptyList
 
+FeedAccess = Literal["public", "authenticated", "disabled"]
+
 MIME_TYPES = [
     *(
         "image/jpeg",
@@ -59,7 +61,7 @@ class Configuration(Limits):
     urls: dict[str, str | None]
     vapid: dict[str, str]
     translation: dict[str, bool]
-    timelines_access: dict[str, dict[str, Literal["public", "authenticated", "disabled"]]]
+    timelines_access: dict[str, dict[str, FeedAccess]]
     limited_federation: bool
 
 

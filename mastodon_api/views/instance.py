@@ -15,7 +15,7 @@ from common.times import format_time
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.html import adapt_site_html, render_paragraphs
-from mastodon_api.entities.instance import LIMITS, Instance, InstanceV1, NodeInfo, Rule
+from mastodon_api.entities.instance import LIMITS, FeedAccess, Instance, InstanceV1, NodeInfo, Rule
 from mastodon_api.views.apps import get_push_key
 
 MASTODON_VERSION = "4.5.0"
@@ -71,7 +71,7 @@ def describe(call: Call) -> Instance:
     site = accounts.get_site()
     profile = accounts.get_cached_site_profile()
     is_open = site["registration"] == "open"
-    feed_access = "authenticated" if settings.MEMBERS_ONLY else "public"
+    feed_access: FeedAccess = "authenticated" if settings.MEMBERS_ONLY else "public"
     return {
         "domain": urlsplit(call.site).netloc,
         "title": profile.name,

@@ -12,7 +12,12 @@ from django.core.management.base import CommandError
 from twitter_project import env_file
 from twitter_project.folders import find_username, nearest_existing_path
 from twitter_project.installing.questions import Questions
-from twitter_project.installing.variables import NO_MAIL, PRODUCTION_SETTINGS, VARIABLE_BY_FLAG
+from twitter_project.installing.variables import (
+    NO_MAIL,
+    PRODUCTION_SETTINGS,
+    VARIABLE_BY_FLAG,
+    is_on,
+)
 
 _MULTI_PROCESS_VARIABLES = re.compile(r"RABBITMQ_URL|SERVICES|[A-Z]+_GRPC")
 # If these are set only in the shell, the systemd service does not get them, and looks for its data
@@ -58,10 +63,17 @@ def check_env_file(file: Path, file_variables: Mapping[str, str], questions: Que
         flag_value = questions.find_flag(flag)
         stored_value = file_variables.get(name, NO_MAIL if name == "EMAIL_URL" else "")
         if flag_value is not None and _simplify(str(flag_value)) != _simplify(stored_value):
-            raise CommandError(
-                f"{flag}: differs from {name} in {file}, which init never changes; "
-                "edit that file, or leave out the flag"
-            )
+            raise _differs(flag, name, file)
+    is_members_only = is_on(file_variables.get("MEMBERS_ONLY", ""))
+    if questions.options.get("members_only") not in (None, is_members_only):
+        raise _differs("--members-only", "MEMBERS_ONLY", file)
+
+
+def _differs(flag: str, variable: str, file: Path) -> CommandError:
+    return CommandError(
+        f"{flag}: differs from {variable} in {file}, which init never changes; "
+        "edit that file, or leave out the flag"
+    )
 
 
 def _simplify(value: str) -> str:

@@ -46,6 +46,7 @@ def ask(questions: Questions) -> dict[str, str]:
         "SINGLE_PROCESS": "on",
         "ALLOWED_HOSTS": domain,
         "SITE_NAME": questions.ask("--site-name", "Name of the site", _check_name, domain),
+        **({"MEMBERS_ONLY": "on"} if _ask_members_only(questions) else {}),
         "REGISTRATION": "closed",
         "LINK_PREVIEWS": "on",
         **_ask_for_mail(questions, domain),
@@ -74,6 +75,28 @@ def _check_name(name: str, value: str) -> str:
         raise ImproperlyConfigured(f"{name}: must be one line of text in UTF-8")
     env_file.render({name: value})  # raises for a value that the file can't hold
     return value.strip()
+
+
+def is_on(value: str) -> bool:
+    """Reads the value of a Boolean variable before the settings exist."""
+    return value.lower() in ("on", "true", "t", "yes", "y", "1")
+
+
+def _ask_members_only(questions: Questions) -> bool:
+    """Suggests members only at a terminal, so that existing scripts still get a public site."""
+    if (choice := questions.options.get("members_only")) is not None:
+        return bool(choice)
+    if is_on(questions.environment.get("MEMBERS_ONLY", "")):
+        return True
+    question = "Who may read the site? Type members or everyone"
+    default = "members" if questions.has_terminal else "everyone"
+    return questions.ask("readers", question, _check_readers, default) == "members"
+
+
+def _check_readers(name: str, value: str) -> str:
+    if value.lower() not in ("members", "everyone"):
+        raise ImproperlyConfigured(f"{name}: must be members or everyone")
+    return value.lower()
 
 
 def _choose_url(questions: Questions, flag: str, scheme: str) -> str:

@@ -1,5 +1,6 @@
 """The demo's rules, privacy notice and contact page."""
 
+from accounts import services
 from accounts.models import SitePage
 
 _TEXTS = {
@@ -32,3 +33,4 @@ def add_site_pages() -> None:
     """Creates the pages, without overwriting any that the administrator has written."""
     pages = [SitePage(name=name, text=text, is_markdown=True) for name, text in _TEXTS.items()]
     SitePage.objects.bulk_create(pages, ignore_conflicts=True)
+    services.dismiss_setup()  # the demo is a finished site

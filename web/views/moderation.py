@@ -35,7 +35,7 @@ from web.pages import (
     signed_in,
 )
 from web.unsent import form_page
-from web.visitors import Request, remember_moderator
+from web.visitors import Request, remember_roles
 
 _SUSPENDED_URL = "/suspended"
 _COOKIE = "suspension"
@@ -178,7 +178,7 @@ def decisions(request: Request) -> HttpResponse:
         moderation.answer_action,
         moderates=account.get("moderator", False),
     )
-    remember_moderator(response, account)
+    remember_roles(response, account)
     return response
 
 
@@ -188,12 +188,15 @@ def queue(request: Request) -> HttpResponse:
 
     Other users get a 404, so that they do not learn the admin's URL.
     """
-    if not accounts.get_account()["user"].get("moderator"):
+    account = accounts.get_account()["user"]
+    if not account.get("moderator"):
         raise NotFound("there is no such page")
     if tweet_id := request.GET.get("tweet"):
         tweet = tweets.get_thread(tweet_id, limit=1)["tweet"]
         case = reverse("admin:moderation_case_change", args=[tweet["user_id"]])
         return redirect(f"{case}?tweet={tweet['id']}")
+    if account.get("administrator"):
+        return redirect("admin:index")
     with suppress(Unavailable):
         waiting = accounts.count_waiting()
         if waiting["applications"] and not (waiting["reports"] or waiting["appeals"]):

@@ -11,6 +11,8 @@ accounts.reset_password      has_trusted_email=no is_unused=yes       allowed
 accounts.reset_password      has_trusted_email=no is_unused=no        forbidden
 accounts.count_waiting       is_staff=yes                             allowed
 accounts.count_waiting       is_staff=no                              forbidden
+accounts.set_up_site         is_administrator=yes                     allowed
+accounts.set_up_site         is_administrator=no                      forbidden
 accounts.confirm_email       user_id=1 owner_id=1                     allowed
 accounts.confirm_email       user_id=2 owner_id=1                     forbidden
 accounts.log_in              account=active                           allowed

@@ -5,6 +5,7 @@ import sqlite3
 import stat
 from contextlib import closing
 from dataclasses import replace
+from io import StringIO
 from pathlib import Path
 
 import pytest
@@ -28,7 +29,7 @@ PASSWORDS = {"EMAIL_PASSWORD": "a/b@c $d", "DJANGO_SUPERUSER_PASSWORD": "passwor
 REFUSALS = (ImproperlyConfigured, CommandError)
 
 
-def given(**changes: str | None) -> Questions:
+def given(**changes: str | bool | None) -> Questions:
     """Names in capitals are variables, and the others flags."""
     environment = PASSWORDS | {name: text or "" for name, text in changes.items() if name.isupper()}
     return Questions(FLAGS | changes, environment, has_terminal=False)
@@ -52,6 +53,26 @@ def test_a_new_site_is_closed_and_has_only_the_secrets_that_it_needs() -> None:
         "PROXY_HEADERS": "forwarded",
         **variables.DEFAULT_URLS,
     }
+
+
+def test_a_script_asks_for_a_members_only_site_by_the_flag_or_the_variable() -> None:
+    assert variables.ask(given(members_only=True))["MEMBERS_ONLY"] == "on"
+    assert variables.ask(given(MEMBERS_ONLY="true"))["MEMBERS_ONLY"] == "on"
+
+
+@pytest.mark.parametrize(("typed", "value"), [("\n", "on"), ("all\nEveryone\n", None)])
+def test_a_terminal_suggests_members(
+    typed: str, value: str | None, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("sys.stdin", StringIO(typed))
+    questions = replace(given(site_name="Club", email_url="none"), has_terminal=True)
+
+    assert variables.ask(questions).get("MEMBERS_ONLY") == value
+
+
+def test_a_second_run_does_not_pretend_to_close_a_public_site() -> None:
+    with pytest.raises(CommandError, match="--members-only: differs"):
+        existing.check_env_file(Path(".env"), variables.ask(given()), given(members_only=True))
 
 
 def test_a_site_can_begin_without_mail() -> None:

@@ -49,6 +49,11 @@ class Command(BaseCommand):
         }.items():
             parser.add_argument(flag, help=text)
         parser.add_argument(
+            "--members-only",
+            action=argparse.BooleanOptionalAction,
+            help="let only members read the site (asked at a terminal, otherwise off)",
+        )
+        parser.add_argument(
             "--port", type=types.port, help="the site's port on loopback (PORT, or 8000)"
         )
 
@@ -147,7 +152,9 @@ class Command(BaseCommand):
             f"  cp --recursive --backup {shlex.quote(str(installation.etc))}/. /etc\n"
             "  systemctl enable --now microblog\n"
             "  systemctl restart caddy\n"
-            f"Then sign in at {settings.SITE_URL}/{settings.ADMIN_PATH}\n"
+            f"Then log in at {settings.SITE_URL}/login, where a checklist has the next steps.\n"
+            f"The admin is at {settings.SITE_URL}/{settings.ADMIN_PATH}\n"
+            f"{'Only members' if settings.MEMBERS_ONLY else 'Everyone'} can read the site.\n"
             f"REGISTRATION in .env says who can register. It is `{settings.REGISTRATION}` now."
         )
 

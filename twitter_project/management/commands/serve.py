@@ -1,8 +1,10 @@
 import argparse
 import multiprocessing
 import os
+import shlex
 import signal
 import socket
+import sys
 import threading
 import time
 from collections.abc import Callable
@@ -14,7 +16,7 @@ from typing import Any
 from django.conf import settings
 from django.core.management import call_command
 from django.core.management.base import BaseCommand, CommandError
-from django.db import connections
+from django.db import Error, connections
 from django.utils.module_loading import import_string
 from granian import Granian
 from granian.constants import Interfaces
@@ -23,6 +25,7 @@ from granian.log import LogLevels
 from granian.server.mp import WorkerProcess
 
 from accounts.demo import find_logins
+from accounts.models import User
 from common import command_options as types
 from common import lifecycle
 from common.addresses import is_loopback
@@ -30,6 +33,7 @@ from common.database.newer_databases import check_databases
 from common.members_only import check_mark_at_start
 from common.observability import monitor
 from upkeep import data_lock, embedded_database
+from upkeep.program import PROGRAM
 
 _KILL_AFTER_SECONDS = 15  # how long a worker may take to finish its requests
 _WSGI = "twitter_project.wsgi.application"
@@ -143,7 +147,17 @@ def format_greeting(url: str, *, with_demo: bool) -> str:
             f"  curl -s {url}/users/login -H 'Content-Type: application/json' "
             """-d '{"email": "alice@example.com", "password": "password"}'""",
         ]
+    if _lacks_superuser():
+        program = PROGRAM if PROGRAM != "manage.py" else f"{shlex.quote(sys.executable)} {PROGRAM}"
+        lines += ["The site has no administrator yet. Create one:", f"  {program} createsuperuser"]
     return "\n".join(lines)
+
+
+def _lacks_superuser() -> bool:
+    try:
+        return not User.objects.filter(is_staff=True, is_superuser=True).exists()
+    except Error:  # a server also starts while its database is down or not yet migrated
+        return False
 
 
 def prepare(host: str, port: int | str, *, migrate: bool, seed: bool | None) -> str:

@@ -1,0 +1,29 @@
+"""Operations on the checklist that a new site shows to its superusers."""
+
+from django.conf import settings
+
+from accounts import mails, permissions, selectors, services
+from accounts.models import User
+from hydration.shapes import Json
+from operations.declaring import SignedIn, operation
+
+
+@operation("GET", internal=True, is_counted=False)
+def get_setup(caller: SignedIn) -> Json:
+    """Returns whether each step is done. `steps` is None once the checklist has ended."""
+    steps = selectors.find_setup_steps(_get_administrator(caller))
+    prints_mail = ".console." in settings.EMAIL_BACKEND  # the default in development
+    return {"steps": steps, "sends_email": mails.can_send() and not prints_mail}
+
+
+@operation("POST", internal=True)
+def dismiss_setup(caller: SignedIn) -> None:
+    """Ends the checklist for all superusers."""
+    _get_administrator(caller)
+    services.dismiss_setup()
+
+
+def _get_administrator(caller: SignedIn) -> User:
+    user = selectors.get_account(caller.viewer_id)
+    permissions.set_up_site.check(is_administrator=user.is_administrator)
+    return user
