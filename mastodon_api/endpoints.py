@@ -95,7 +95,7 @@ class Endpoint(NamedTuple):
     function: Callable[..., object]
     scope: str | None
     takes_files: bool
-    for_strangers: bool
+    for_strangers: bool = False
 
 
 # The endpoints by path and method, in the order of their declaration.

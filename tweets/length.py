@@ -52,7 +52,5 @@ def check_content(
 
 def check_thread_length(contents: Iterable[str]) -> None:
     if (length := sum(map(measure, contents))) > MAX_THREAD_LENGTH:
-        problem = (
-            f"must be at most {MAX_THREAD_LENGTH} characters long together; they count {length}"
-        )
-        raise Invalid.of_field("parts", f"{problem}, so post the rest as a reply")
+        problem = f"must be at most {MAX_THREAD_LENGTH} characters in total, not {length}"
+        raise Invalid.of_field("parts", f"{problem}; post the rest as a reply")

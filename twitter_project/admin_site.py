@@ -144,6 +144,9 @@ class Site(AdminSite):
         return super().each_context(request) | {
             "site_header": profile.name,
             "site_title": profile.name,
+            "site_icon": profile.images["icon"]
+            if profile.has_logo and "web" in settings.SERVICES
+            else "",
             "waiting": SimpleLazyObject(partial(_find_waiting, request)),
             "microblog_version": describe_version(),
         }

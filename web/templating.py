@@ -33,6 +33,7 @@ _AUDIENCE_LABELS = {
 }
 # Lists show this many lines of a tweet (tweets.css). A small phone fits this much into a line.
 _MAX_LINES, _LINE_LENGTH = 20, 24
+_EXCERPT_LENGTH = 400
 
 
 class _Environment(Environment):
@@ -75,6 +76,7 @@ def environment(**options: Any) -> Environment:
         "card_source": gallery.card_source,
         "content": render_content,
         "drawn_avatar": drawn_avatar_of,
+        "excerpt": excerpt,
         "avatar": avatar_of,
         "focus_classes": gallery.focus_classes,
         "frame_ratio": gallery.frame_ratio,
@@ -159,6 +161,11 @@ def preview(tweet: Tweet) -> str:
         return f"Content warning: {warning}"
     text: str = tweet["content"] or gallery.describe_media(tweet)
     return text or ("Quote" if tweet.get("quote_of") else "")
+
+
+def excerpt(text: str) -> str:
+    """Cuts a long tweet where a page only refers to it."""
+    return text if len(text) <= _EXCERPT_LENGTH else truncatechars(text, _EXCERPT_LENGTH)
 
 
 def may_be_cut(content: str) -> bool:

@@ -15,7 +15,7 @@ from common import site_profile
 from common.admin import LargeTableAdmin, receive_upload
 from common.database.transactions import on_commit
 from common.errors import Invalid, Unavailable
-from common.media_limits import MAX_IMAGE_BYTES
+from common.media_limits import MAX_VIDEO_BYTES
 from common.palette import DARK, LIGHT, derive_palette
 
 
@@ -30,8 +30,8 @@ class SiteProfileAdmin(LargeTableAdmin):
     staff_may = permissions.STAFF_MAY["siteprofile"]
 
     def get_urls(self) -> list[URLPattern]:
-        # The route accepts any photo, so that the form can say that it is too large for a logo.
-        view = receive_upload(self.admin_site.admin_view(self.edit), max_bytes=MAX_IMAGE_BYTES)
+        # The route accepts any upload, so that the form can say that it is too large for a logo.
+        view = receive_upload(self.admin_site.admin_view(self.edit), max_bytes=MAX_VIDEO_BYTES)
         return [path("", view, name="accounts_siteprofile_changelist")]
 
     def edit(self, request: HttpRequest) -> HttpResponse:

@@ -11,6 +11,7 @@ from accounts.models import SiteProfile
 from common import site_profile
 from common.media_limits import MAX_LOGO_BYTES, MEGABYTE
 from common.palette import COLOUR_PATTERN
+from common.text.invisible import is_invisible
 
 _MAX_LOGO_SIZE = f"{MAX_LOGO_BYTES // MEGABYTE} MB"
 
@@ -24,10 +25,14 @@ class LineField(forms.CharField):
         )
     ]
 
+    def to_python(self, value: Any) -> str:
+        text = super().to_python(value)
+        return text if text and not is_invisible(text) else ""
+
 
 class ParagraphField(LineField):
     def to_python(self, value: Any) -> str:
-        return " ".join((value or "").split())
+        return " ".join(super().to_python(value).split())
 
 
 class ColourField(forms.CharField):
@@ -73,7 +78,7 @@ class SiteProfileForm(forms.ModelForm):  # type: ignore[type-arg]
         }
         help_texts: ClassVar = {
             "name": "Pages, e-mails and apps show it.",
-            "accent": "Links and buttons have it. Each theme darkens or lightens it until text is "
+            "accent": "Links and buttons use it. Each theme darkens or lightens it until text is "
             "readable.",
             "headline": "The heading of the front page.",
             "description": "The front page, apps and previews of shared links show it.",

@@ -27,7 +27,7 @@ class WaitingAnswer(serializers.Serializer[Any]):
 class SiteAnswer(serializers.Serializer[Any]):
     registration = serializers.ChoiceField(["open", "approval", "closed"])
     members_only = serializers.BooleanField(help_text="whether reading needs an access token")
-    tweet_length = serializers.IntegerField(help_text="the most characters of a new tweet")
+    tweet_length = serializers.IntegerField(help_text="the maximum length of a new tweet")
     sends_email = serializers.BooleanField()
     name = serializers.CharField()
     headline = serializers.CharField()

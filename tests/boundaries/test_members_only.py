@@ -43,8 +43,10 @@ def test_only_open_site_publishes_a_members_only_site(tmp_path: Path, demo_data:
 
 def test_apps_stream_and_strangers_do_not(tmp_path: Path, empty_data: Path) -> None:
     variables = FAST_SIGNUP_ENV | {"MEMBERS_ONLY": "on", "REGISTRATION": "open"}
-    with start("serve", tmp_path, "--no-seed", copy_of=empty_data, **variables) as server:
+    with start("serve", tmp_path, copy_of=empty_data, **variables) as server:
         run_app_session(server.address)
+        demo_login = {"email": "alice@example.com", "password": "password"}
+        assert httpx.post(f"{server.address}/users/login", json=demo_login).status_code == 401
 
         for path in ("/live", "/api/v1/streaming?stream=public"):
             with pytest.raises(WebSocketBadStatusException, match="401"):

@@ -16,6 +16,7 @@ from twitter_project.installing.variables import (
     NO_MAIL,
     PRODUCTION_SETTINGS,
     VARIABLE_BY_FLAG,
+    find_members_only,
     is_on,
 )
 
@@ -65,7 +66,7 @@ def check_env_file(file: Path, file_variables: Mapping[str, str], questions: Que
         if flag_value is not None and _simplify(str(flag_value)) != _simplify(stored_value):
             raise _differs(flag, name, file)
     is_members_only = is_on(file_variables.get("MEMBERS_ONLY", ""))
-    if questions.options.get("members_only") not in (None, is_members_only):
+    if find_members_only(questions) not in (None, is_members_only):
         raise _differs("--members-only", "MEMBERS_ONLY", file)
 
 

@@ -82,12 +82,20 @@ def is_on(value: str) -> bool:
     return value.lower() in ("on", "true", "t", "yes", "y", "1")
 
 
+def find_members_only(questions: Questions) -> bool | None:
+    """Returns the choice that the flag or the shell's variable makes, if any."""
+    flag: bool | None = questions.options.get("members_only")
+    if not is_on(questions.environment.get("MEMBERS_ONLY", "")):
+        return flag
+    if flag is False:
+        raise ImproperlyConfigured("MEMBERS_ONLY: contradicts --no-members-only; unset it")
+    return True
+
+
 def _ask_members_only(questions: Questions) -> bool:
     """Suggests members only at a terminal, so that existing scripts still get a public site."""
-    if (choice := questions.options.get("members_only")) is not None:
-        return bool(choice)
-    if is_on(questions.environment.get("MEMBERS_ONLY", "")):
-        return True
+    if (choice := find_members_only(questions)) is not None:
+        return choice
     question = "Who may read the site? Type members or everyone"
     default = "members" if questions.has_terminal else "everyone"
     return questions.ask("readers", question, _check_readers, default) == "members"

@@ -100,6 +100,7 @@ def test_a_lookup_that_is_not_a_declared_filter_is_refused(
 
 
 def test_the_number_of_queries_does_not_grow_with_the_rows(staff: Client, alice: User) -> None:
+    staff.get(USERS)  # caches the site's profile
     FollowFactory.create(follower=alice)
     few = len(queries(staff, USERS)), len(queries(staff, FOLLOWS))
     for _ in range(10):

@@ -55,6 +55,7 @@ def test_a_page_has_no_inline_script_or_style(path: str, db: None) -> None:
         ("POST", "/admin/login/", 403, "forbidden"),
     ],
 )
+@pytest.mark.django_db
 def test_every_error_has_the_common_shape(method: str, path: str, status: int, code: str) -> None:
     answer = Client(enforce_csrf_checks=True).generic(method, path)
 

@@ -68,6 +68,7 @@ guest  app    owner  other
     GET    /oauth/userinfo                                         profile
     POST   /oauth/userinfo                                         profile
     GET    /api/v1/announcements                                   any
+    POST   /api/v1/announcements/<id>/dismiss                      write:accounts
     GET    /api/v1/preferences                                     read:accounts
     GET    /api/v1/suggestions                                     read:accounts
     GET    /api/v1/endorsements                                    read:accounts
@@ -203,6 +204,8 @@ guest  app    owner  other
 # This server does not support these features.
 401    401    422    422
     POST   /api/v1/domain_blocks                                   write:blocks
+    PUT    /api/v1/announcements/<id>/reactions/<name>             write:favourites
+    DELETE /api/v1/announcements/<id>/reactions/<name>             write:favourites
     POST   /api/v1/accounts/<id>/endorse                           write:accounts
     POST   /api/v1/accounts/<id>/pin                               write:accounts
     POST   /api/v2/filters/<id>/statuses                           write:filters

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from functools import cached_property
 from typing import Any
 
-from accounts.models import FollowRequest, User
+from accounts.models import Announcement, FollowRequest, User
 from common.ids import new_id
 from mastodon_api import views  # noqa: F401 declares the endpoints
 from mastodon_api.endpoints import DECLARED, Endpoint
@@ -59,6 +59,8 @@ class Scenario:
             "v2/filters": v2_filter["id"],
             **dict.fromkeys(("v1/filters", "keywords"), v2_filter["keywords"][0]["id"]),
             "featured_tags": app.post("featured_tags", name="snow")["id"],
+            "announcements": str(Announcement.objects.create(text="Hello").id),
+            "reactions": "star",
             "v1/notifications": app.get("notifications")[0]["id"],
             "notifications/requests": str(add_request(self.owner.id, tweet_id_of(int(status_id)))),
             "v2/notifications": f"favourite-{status_id}",

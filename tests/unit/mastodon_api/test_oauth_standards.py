@@ -155,7 +155,7 @@ def test_invalid_tokens_count_for_their_address(
 def test_the_consent_names_messages_for_each_scope_that_reads_them() -> None:
     showing_statuses = {
         scope
-        for function, scope, _ in ENDPOINTS.values()
+        for function, scope, *_ in ENDPOINTS.values()
         if scope and has_status(get_type_hints(getattr(function, "func", function))["return"])
     }
 

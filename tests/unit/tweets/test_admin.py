@@ -78,6 +78,7 @@ def test_the_list_has_the_newest_tweets_first_and_no_reposts(
 def test_the_list_names_the_authors_with_one_call_to_accounts(
     staff: Client, django_assert_num_queries: Any
 ) -> None:
+    staff.get(TWEETS)  # caches the site's profile
     for _ in range(2):
         for _ in range(10):
             TweetFactory.create(user_id=UserFactory.create().id)

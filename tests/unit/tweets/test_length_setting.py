@@ -119,3 +119,24 @@ def test_a_word_of_over_280_letters_is_no_hashtag(as_alice: APIClient) -> None:
     tweet = as_alice.post("/tweet", {"content": "#" + "ก" * 1999}).json()["tweet"]
 
     assert tweet["entities"]["hashtags"] == []
+
+
+@pytest.mark.parametrize("path", ["/drafts", "/notifications"])
+def test_a_page_that_only_refers_to_a_long_text_cuts_it(
+    path: str,
+    as_alice: APIClient,
+    alice: User,
+    bob: User,
+    sign_in: SignIn,
+    visit: Visit,
+    drain: Drain,
+) -> None:
+    text = f"Upstream {'and on ' * 200}downstream"
+    save(as_alice, text)
+    sign_in(bob).post(f"/tweet/{TweetFactory.create(user_id=alice.id, content=text).id}/like")
+    drain()
+
+    page = visit(alice).get(path).text
+
+    assert "Upstream" in page
+    assert "downstream" not in page

@@ -77,6 +77,7 @@ def test_the_url_of_a_profile_opens_it(client: Client, url: str) -> None:
     assert client.get("/explore", {"q": url})["Location"] == "/@bob"
 
 
+@pytest.mark.django_db
 def test_the_url_of_a_profile_on_another_site_is_searched_for(client: Client) -> None:
     assert client.get("/explore", {"q": "https://other.example/@bob"}).status_code == 200
 

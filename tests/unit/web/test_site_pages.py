@@ -16,7 +16,13 @@ pytestmark = pytest.mark.django_db
     ("text", "html"),
     [
         ("# Title", "<h2>Title</h2>"),
-        ("###### Title", "<h6>Title</h6>"),
+        ("## A\n### B", "<h2>A</h2>\n<h3>B</h3>"),
+        ("# A\n###### B", "<h2>A</h2>\n<h6>B</h6>"),
+        ("[A](www.a.org)", '<p><a href="https://www.a.org">A</a></p>'),
+        (
+            "_http://a.org/__b__.py_",
+            '<p><em><a href="http://a.org/__b__.py">http://a.org/__b__.py</a></em></p>',
+        ),
         ("**Bold**\nline", "<p><strong>Bold</strong><br>\nline</p>"),
         ("[Rules](/about/rules)", '<p><a href="/about/rules">Rules</a></p>'),
         ("[www.a.org](https://b.org)", '<p><a href="https://b.org">www.a.org</a></p>'),
@@ -110,3 +116,9 @@ def test_apps_get_the_about_page_with_absolute_links(settings: Settings) -> None
     content = AppClient().get("instance/extended_description")["content"]
 
     assert content == '<p><a href="https://club.example/about/rules">Rules</a></p>'
+
+
+def test_apps_get_the_contact_address_without_its_markdown() -> None:
+    SitePage.objects.create(name="contact", text="_board@example.com_", is_markdown=True)
+
+    assert AppClient().get("instance")["email"] == "board@example.com"

@@ -200,3 +200,9 @@ def test_robots_txt_does_not_name_the_admin(db: None) -> None:
     lines = Client().get("/robots.txt").text.splitlines()
 
     assert lines == ["User-agent: *", "Disallow: /api/", "Disallow: /oauth/", "Disallow: /explore"]
+
+
+def test_an_invisible_name_means_the_default(superuser: Client) -> None:
+    save(superuser, name="\u200b")
+
+    assert Client().get("/site").json()["name"] == "Microblog"

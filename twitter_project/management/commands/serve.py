@@ -149,7 +149,10 @@ def format_greeting(url: str, *, with_demo: bool) -> str:
         ]
     if _lacks_superuser():
         program = PROGRAM if PROGRAM != "manage.py" else f"{shlex.quote(sys.executable)} {PROGRAM}"
-        lines += ["The site has no administrator yet. Create one:", f"  {program} createsuperuser"]
+        lines += [
+            "The site has no administrator yet. Create one, with the same variables as here:",
+            f"  {program} createsuperuser",
+        ]
     return "\n".join(lines)
 
 
@@ -186,7 +189,10 @@ def prepare(host: str, port: int | str, *, migrate: bool, seed: bool | None) -> 
 
 
 def _should_seed(option: bool | None) -> bool:
-    return bool(settings.EMBEDDED_DATABASE) if option is None else option
+    """Gives a members-only site the demo only on request, because its passwords are public."""
+    return (
+        bool(settings.EMBEDDED_DATABASE and not settings.MEMBERS_ONLY) if option is None else option
+    )
 
 
 # The next three functions are `on_startup` hooks. granian calls them in the main process, after it
