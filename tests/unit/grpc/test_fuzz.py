@@ -70,6 +70,7 @@ def values(field: FieldDescriptor, known: dict[str, str]) -> st.SearchStrategy[A
             for kind, (lowest, highest) in INTEGERS.items()
         },
         FieldDescriptor.TYPE_BOOL: st.booleans(),
+        FieldDescriptor.TYPE_BYTES: st.binary(max_size=200),
         FieldDescriptor.TYPE_DOUBLE: st.floats(),
     }
     one = kinds[field.type] if field.message_type is None else fields(field.message_type, known)
