@@ -181,7 +181,8 @@ def _streaming_url(call: Call) -> str:
 
 def _find_email(site: Json) -> str:
     """Returns the first e-mail address on the contact page."""
-    match = _EMAIL_PATTERN.search(site.get("pages_html", site["pages"]).get("contact", ""))
+    pages = site.get("pages_html") or site["pages"]
+    match = _EMAIL_PATTERN.search(pages.get("contact", ""))
     return match[0] if match else ""
 
 
