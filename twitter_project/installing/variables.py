@@ -26,6 +26,8 @@ VARIABLE_BY_FLAG = {
     "--redis-url": "REDIS_URL",
     "--port": "PORT",
 }
+# A script that passes all of these flags expects no question, even if it runs at a terminal.
+_SCRIPT_FLAGS = ("--domain", "--site-name", "--email-url", "--admin-username", "--admin-email")
 _LABEL = r"[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?"
 _DOMAIN_PATTERN = re.compile(rf"localhost|(?=.{{,253}}$)({_LABEL}\.)+(?=[a-z]){_LABEL}")
 # If these variables are set in the shell, `init` uses them. They are copied to `.env`, so that the
@@ -96,6 +98,8 @@ def _ask_members_only(questions: Questions) -> bool:
     """Suggests members only at a terminal, so that existing scripts still get a public site."""
     if (choice := find_members_only(questions)) is not None:
         return choice
+    if all(map(questions.find_flag, _SCRIPT_FLAGS)):
+        return False
     question = "Who may read the site? Type members or everyone"
     default = "members" if questions.has_terminal else "everyone"
     return questions.ask("readers", question, _check_readers, default) == "members"

@@ -65,9 +65,17 @@ def test_a_terminal_suggests_members(
     typed: str, value: str | None, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("sys.stdin", StringIO(typed))
-    questions = replace(given(site_name="Club", email_url="none"), has_terminal=True)
+    questions = replace(
+        given(site_name="Club", email_url="none", admin_email=None), has_terminal=True
+    )
 
     assert variables.ask(questions).get("MEMBERS_ONLY") == value
+
+
+def test_a_script_with_all_flags_is_not_asked_at_a_terminal() -> None:
+    questions = replace(given(site_name="Club", email_url="none"), has_terminal=True)
+
+    assert "MEMBERS_ONLY" not in variables.ask(questions)
 
 
 def test_a_second_run_does_not_pretend_to_close_a_public_site() -> None:
