@@ -53,16 +53,19 @@ class Migration(migrations.Migration):
             name='is_markdown',
             field=models.BooleanField(db_default=False, default=False, editable=False),
         ),
-        migrations.AlterField(
-            model_name='sitepage',
-            name='name',
-            field=models.CharField(choices=[('rules', 'Rules'), ('privacy', 'Privacy'), ('contact', 'Contact'), ('front', 'Front page'), ('about', 'About')], max_length=20, unique=True),
-        ),
-        migrations.AlterField(
-            model_name='sitepage',
-            name='text',
-            field=models.TextField(max_length=30000),
-        ),
+        # Only the choices and a help text change, so the table stays as it is.
+        migrations.SeparateDatabaseAndState(state_operations=[
+            migrations.AlterField(
+                model_name='sitepage',
+                name='name',
+                field=models.CharField(choices=[('rules', 'Rules'), ('privacy', 'Privacy'), ('contact', 'Contact'), ('front', 'Front page'), ('about', 'About')], max_length=20, unique=True),
+            ),
+            migrations.AlterField(
+                model_name='sitepage',
+                name='text',
+                field=models.TextField(max_length=30000),
+            ),
+        ]),
         migrations.CreateModel(
             name='AnnouncementRead',
             fields=[
