@@ -9,6 +9,7 @@ COPY manage.py ./
 COPY accounts accounts
 COPY archives archives
 COPY common common
+COPY federation federation
 COPY feed feed
 COPY grpc_services grpc_services
 COPY hydration hydration

@@ -165,6 +165,18 @@ def follow(*, blocking: bool) -> Decision:
 
 
 @Rule
+def follow_across_servers(
+    *, is_remote: bool, target_is_remote: bool, target_federates: bool
+) -> Decision:
+    """Lets remote people follow the users who share with other servers."""
+    if target_is_remote:
+        return Invalid.of_field(
+            "following_id", "is on another server, and cannot be followed from here"
+        )
+    return not is_remote or target_federates or no_such("user")
+
+
+@Rule
 def follow_one_more(*, num_following: int, limit: int) -> Decision:
     if num_following < limit:
         return True

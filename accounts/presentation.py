@@ -1,5 +1,7 @@
 """The JSON of accounts, follows and tokens."""
 
+from django.conf import settings
+
 from accounts.models import EmailState, User
 from accounts.selectors import ListedFollow, Person, Suggestion, as_public_user
 from accounts.serializers import FOLLOW
@@ -17,6 +19,8 @@ def serialize_account(row: User) -> Json:
         "email": row.email,
         "messages_from": row.messages_from,
     }
+    if settings.FEDERATES:
+        data["federates"] = None if row.federates_from is None else row.federates_from > 0
     if row.is_administrator:
         data["administrator"] = True
     return data | {"moderator": True} if row.is_moderator else data

@@ -14,10 +14,6 @@ from common.text.lines import have_same_lines, in_one_line
 from grpc_services.clients.accounts import ProfileField
 from grpc_services.constants import MessagesFrom
 
-MAX_PROFILE_FIELDS = 4
-# The maximum lengths of a custom field's name and value, in characters.
-MAX_FIELD_NAME_LENGTH, MAX_FIELD_VALUE_LENGTH = 50, 200
-
 _NOT_VISIBLE_MESSAGE = "must contain a visible character"
 _BREAKS_LINE_MESSAGE = "must not contain direction marks, control characters or line breaks"
 _INVALID_URL_MESSAGE = "must be an http or https URL, such as https://example.com"
@@ -36,6 +32,7 @@ class Profile(TypedDict, total=False):
     locked: bool
     hides_follows: bool
     bot: bool
+    federates: bool
     messages_from: MessagesFrom
     avatar_id: str  # an upload's id; an empty string removes the image
     header_id: str

@@ -1,5 +1,6 @@
 """Distinguishes this site's handles, such as `@alice@example.com`, from other sites' handles."""
 
+import re
 from contextlib import suppress
 from urllib.parse import urlsplit
 
@@ -7,6 +8,15 @@ from django.conf import settings
 from django.http.request import split_domain_port
 
 from common.text.mentions import AtWord, find_at_words
+
+# The form in which the site stores the handle of a person on another server.
+HANDLE_PATTERN = r"[A-Za-z0-9_.-]{1,64}@[A-Za-z0-9.-]{1,253}(?::[0-9]{1,5})?"
+MAX_HANDLE_LENGTH = 324
+
+
+def is_handle(name: str) -> bool:
+    """Returns whether the name is a remote person's, such as `bob@example.org`."""
+    return "@" in name and re.fullmatch(HANDLE_PATTERN, name) is not None
 
 
 def is_own_host(host: str, site: str = "") -> bool:

@@ -14,8 +14,9 @@ from collections.abc import Callable, Coroutine, Iterable, Mapping, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
 from fnmatch import fnmatchcase
 from functools import lru_cache
+from io import BytesIO
 from pathlib import Path
-from typing import Any, NamedTuple, TypeVar
+from typing import IO, Any, NamedTuple, TypeVar
 from urllib.parse import quote
 
 import aiohttp
@@ -54,6 +55,10 @@ class Failed(Exception):
     """
 
 
+class TooLarge(Failed):
+    """The response's body exceeds the caller's limit."""
+
+
 class Post(NamedTuple):
     url: str
     body: bytes
@@ -63,6 +68,13 @@ class Post(NamedTuple):
 class Response(NamedTuple):
     status: int
     headers: Mapping[str, str]  # the names are case-insensitive
+
+
+class Document(NamedTuple):
+    status: int
+    media_type: str
+    location: str  # the absolute target of a redirect, or empty
+    body: bytes  # empty unless the status is 200
 
 
 class Download(NamedTuple):
@@ -139,6 +151,10 @@ class Client:
     def post_all(self, posts: Iterable[Post]) -> list[Future[Response]]:
         """Sends the POST requests. Does not follow redirects or read response bodies."""
         return self._submit([self._post(*post) for post in posts])
+
+    def get(self, url: str, headers: Mapping[str, str], *, max_bytes: int) -> Future[Document]:
+        """Sends one GET. It does not follow redirects, because the headers may sign the URL."""
+        return self._submit([self._get(url, headers, max_bytes)])[0]
 
     def download(
         self,
@@ -240,6 +256,19 @@ class Client:
         ) as response:
             return Response(response.status, response.headers)
 
+    async def _get(self, text: str, headers: Mapping[str, str], max_bytes: int) -> Document:
+        url = _check_url(URL(text, encoded=True))
+        headers = {**headers, "Accept-Encoding": "gzip"}
+        async with self._session.get(url, headers=headers, allow_redirects=False) as response:
+            _check_parsed_headers(response)
+            location, body = "", BytesIO()
+            if response.status in _REDIRECT_STATUSES and "Location" in response.headers:
+                location = str(_join(url, _parse_url(response.headers["Location"])))
+            if response.status == 200 and await _save(response, body, max_bytes):
+                raise TooLarge("its body is too large")
+            media_type, _ = _read_content_type(response)
+            return Document(response.status, media_type, location, body.getvalue())
+
     async def _download(
         self,
         text: str,
@@ -263,7 +292,8 @@ class Client:
                 limits = [max_bytes[type] for type in max_bytes if fnmatchcase(media_type, type)]
                 if not limits:
                     raise Failed("it has another media type")
-                is_truncated = await _save(response, file, limits[0])
+                with file.open("wb") as output:
+                    is_truncated = await _save(response, output, limits[0])
                 return Download(urls, media_type, charset, is_truncated)
         raise Failed("too many redirects")
 
@@ -315,14 +345,13 @@ def _read_content_type(response: aiohttp.ClientResponse) -> tuple[str, str]:
         raise Failed("its Content-Type is not valid") from None
 
 
-async def _save(response: aiohttp.ClientResponse, file: Path, max_bytes: int) -> bool:
-    """Writes up to `max_bytes` of the body to the file. Returns whether the body was longer."""
-    with file.open("wb") as output:
-        async for chunk in response.content.iter_chunked(_CHUNK_BYTES):
-            remaining_bytes = max_bytes - output.tell()
-            output.write(chunk[:remaining_bytes])
-            if len(chunk) > remaining_bytes:
-                return True
+async def _save(response: aiohttp.ClientResponse, output: IO[bytes], max_bytes: int) -> bool:
+    """Writes up to `max_bytes` of the body. Returns whether the body was longer."""
+    async for chunk in response.content.iter_chunked(_CHUNK_BYTES):
+        remaining_bytes = max_bytes - output.tell()
+        output.write(chunk[:remaining_bytes])
+        if len(chunk) > remaining_bytes:
+            return True
     return False
 
 

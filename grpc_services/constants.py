@@ -10,6 +10,10 @@ from typing import Any, Literal, get_args
 # Every username matches this pattern. The accounts service has the exact rule.
 USERNAME_PATTERN = r"[A-Za-z0-9_.-]{1,30}"
 MAX_LISTS = 50  # per user
+MAX_DISPLAY_NAME_LENGTH, MAX_BIO_LENGTH = 50, 160
+MAX_PROFILE_FIELDS = 4
+# The maximum lengths of a custom field's name and value, in characters.
+MAX_FIELD_NAME_LENGTH, MAX_FIELD_VALUE_LENGTH = 50, 200
 MAX_FEATURED_TAGS = 10
 MIN_POLL_OPTIONS = 2
 MAX_POLL_OPTIONS = 4

@@ -10,3 +10,9 @@ def post(*, is_confirmed: bool) -> Decision:
     # The user can request a new confirmation link on the settings page.
     problem = "confirm your e-mail address before you post; the settings send a new link"
     return is_confirmed or Forbidden(problem)
+
+
+@Rule
+def act_for_remote(*, is_remote: bool) -> Decision:
+    """Keeps other servers from acting in the name of a local user."""
+    return is_remote or Forbidden("this is not a person on another server")

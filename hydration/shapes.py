@@ -160,6 +160,14 @@ class UserSerializer(ShapeSerializer):
     relation = RelationSerializer(required=False, help_text=_SIGNED_IN_HELP)
     email = serializers.EmailField(required=False, help_text="only for the user itself")
     messages_from = serializers.CharField(required=False, help_text="only for the user itself")
+    federates = serializers.BooleanField(
+        required=False,
+        allow_null=True,
+        help_text="only for the user itself, if the site federates; null until the user decides",
+    )
+    url = serializers.CharField(
+        required=False, help_text="only for a person on another server: their page there"
+    )
     moderator = serializers.BooleanField(required=False, help_text="only for a moderator itself")
     administrator = serializers.BooleanField(
         required=False, help_text="only for a superuser itself"
@@ -175,10 +183,13 @@ def serialize_author(user: User) -> Json:
 
 
 def serialize_user(user: User, *, relation: Relation | None = None) -> Json:
+    data = serialize_shape(USER, user)
+    if user.url:
+        data["url"] = user.url
     if relation is None:
-        return serialize_shape(USER, user)
+        return data
     return (
-        serialize_shape(USER, user)
+        data
         | serialize_shape(FOLLOWS, relation)
         | {"relation": serialize_shape(RELATION, relation)}
     )

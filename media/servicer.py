@@ -4,6 +4,7 @@ import re
 from typing import get_args
 
 import grpc
+from django.core.files.base import ContentFile
 
 from common.errors import Invalid
 from common.ids import parse_id, require_id
@@ -11,6 +12,7 @@ from common.media_limits import MAX_ALT_LENGTH
 from common.storage import uploads
 from grpc_services.clients.imports import FILE, UPLOAD, Upload
 from grpc_services.clients.media import dump
+from grpc_services.clients.remote_people import MAX_AVATAR_BYTES, require_remote
 from grpc_services.constants import Visibility
 from grpc_services.generated import media_service_pb2 as pb
 from grpc_services.generated.media_service_pb2_grpc import MediaServicer as Base
@@ -20,7 +22,7 @@ from grpc_services.requests import check_size, read_ids, read_option
 from media import selectors
 from media.models import State
 from media.selectors import OWN_DATA
-from media.services import bans, claims, importing, logos
+from media.services import bans, claims, importing, logos, uploading
 
 
 class MediaServicer(Base):
@@ -89,3 +91,13 @@ class MediaServicer(Base):
         self, request: pb.RenderLogoReq, context: grpc.ServicerContext
     ) -> pb.RenderLogoRes:
         return pb.RenderLogoRes(pngs=logos.render_logo(request.logo))
+
+    def UploadRemoteAvatar(
+        self, request: pb.UploadRemoteAvatarReq, context: grpc.ServicerContext
+    ) -> pb.ImportUploadRes:
+        check_size("image", request.image, MAX_AVATAR_BYTES)
+        user_id = require_id(request.owner_id, "user")
+        require_remote(user_id)
+        with uploads.stored(ContentFile(request.image)) as key:
+            media = uploading.upload(key, user_id=user_id, purpose="avatar")
+        return UPLOAD.to_proto(Upload(media.id, is_image=True, is_ready=True))

@@ -7,6 +7,7 @@ from typing import Any
 
 from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError
+from django.db import connections
 from django.utils.module_loading import import_string
 
 from common.database.newer_databases import check_databases
@@ -62,6 +63,8 @@ class WorkerCommand(BaseCommand):
         self.stdout.write(f"{queues}: waiting for messages; stop with SIGTERM or Ctrl-C")
         deadlines.set_for_process(settings.DATABASE_PATIENCE_SECONDS)
         check_databases()
+        import_string(settings.FEDERATION_START_CHECK)()
+        connections.close_all()
         stop = stop_on_signals()
         monitor.start(lambda: self._ready(stop))
         paths = [path for worker in self.workers for path in worker.periodic]

@@ -3,7 +3,13 @@
 from collections.abc import Sequence
 
 from grpc_services.clients import enforcement
-from messaging.events import ModerationRequested, StaffActed, TrendModerated, UserDeleted
+from messaging.events import (
+    DomainsModerated,
+    ModerationRequested,
+    StaffActed,
+    TrendModerated,
+    UserDeleted,
+)
 from messaging.worker import Handler, Worker
 from moderation.services import pruning, recording
 
@@ -18,6 +24,7 @@ def alert_moderators(events: Sequence[ModerationRequested]) -> None:
 
 
 HANDLERS: dict[str, Handler] = {
+    DomainsModerated.routing_key: recording.record_domains,
     ModerationRequested.routing_key: alert_moderators,
     StaffActed.routing_key: recording.record,
     TrendModerated.routing_key: recording.record_trends,

@@ -10,6 +10,7 @@ from django.db.models import Q
 from django.utils import timezone
 
 from common import ids
+from common.handles import MAX_HANDLE_LENGTH
 
 MAX_TEXT_LENGTH = 1000
 
@@ -48,7 +49,7 @@ class Case(models.Model):
 
     # the user's id in the accounts service; no foreign key crosses services
     id = models.BigIntegerField(primary_key=True)
-    username = models.CharField(max_length=30, db_index=True)
+    username = models.CharField(max_length=MAX_HANDLE_LENGTH, db_index=True)
     # the account is deleted; the case is deleted with its last report
     is_deleted = models.BooleanField(default=False)
 
@@ -221,9 +222,10 @@ class LogEntry(Dated):
     """
 
     moderator = models.CharField(max_length=30, db_index=True)
-    # the affected user's id in the accounts service; 0 for a change to the trends
+    # the affected user's id in the accounts service; 0 for a change to the trends or to domains
     user_id = models.BigIntegerField(db_index=True)
-    # a `Kind`, or undo, uphold, grant, restore, note, open_messages, hide_trend, show_trend
+    # a `Kind`, or undo, uphold, grant, restore, note, open_messages, hide_trend, show_trend,
+    # set_domain, lift_domain
     step = models.CharField(max_length=16)
     detail = models.TextField(default="")
 

@@ -5,6 +5,7 @@ from typing import Any
 
 from rest_framework import serializers
 
+from common.handles import MAX_HANDLE_LENGTH
 from common.http.serializers import IdField, ListField, OptionField, StrictSerializer, TextField
 from hydration.shapes import ID, TEXT, TEXT_OR_EMPTY, TIME, Field, Kind, ShapeSerializer
 from moderation.models import MAX_TEXT_LENGTH, Reason
@@ -61,7 +62,9 @@ class ReportBody(StrictSerializer):
     needs_one_of = ("user_id", "username")
 
     user_id = IdField(required=False)
-    username = TextField(max_length=30, required=False, help_text="has no effect beside `user_id`")
+    username = TextField(
+        max_length=MAX_HANDLE_LENGTH, required=False, help_text="has no effect beside `user_id`"
+    )
     reason = OptionField(Reason.values)
     tweet_ids = ListField(
         child=IdField(),

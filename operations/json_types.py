@@ -59,6 +59,8 @@ class User(UserSummary):
     relation: NotRequired[Relation]
     email: NotRequired[str]
     messages_from: NotRequired[str]
+    federates: NotRequired[bool | None]
+    url: NotRequired[str]
     moderator: NotRequired[bool]
     administrator: NotRequired[bool]
     suspended: NotRequired[bool]

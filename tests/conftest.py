@@ -33,6 +33,7 @@ from messaging.worker import workers
 from tests.support import database_sessions, draining
 from tests.support.demo_data import demo_data, empty_data  # noqa: F401 fixtures
 from tests.support.factories import UserFactory
+from tests.support.federating import _federation_queue, dora, fediverse, peer, peer_authority  # noqa: F401 fixtures
 from tests.support.fixture_types import Drain, Rates, SignIn
 from tests.support.migrated_sqlite import migrate_with_cache
 from tests.support.races import kept_connections  # noqa: F401 fixture

@@ -17,7 +17,8 @@ from twitter_project.server.routes import decorate_routes, route_middleware
 from web.middleware import Sessions
 
 admin.autodiscover()
-admin.site.unregister(TOTPDevice)  # its page shows secret keys; use `manage.py enrol_staff`
+if admin.site.is_registered(TOTPDevice):
+    admin.site.unregister(TOTPDevice)  # its page shows secret keys; use `manage.py enrol_staff`
 admin_urls = decorate_routes(
     admin.site.urls,
     route_headers(ADMIN_HEADERS),
@@ -34,6 +35,7 @@ web_urls, _, _ = decorate_routes(
 _SERVICES_BY_TRAFFIC = (
     *("feed", "tweets", "media", "search", "notifications", "web", "accounts", "live"),
     *("moderation", "archives"),
+    *(["federation"] if settings.FEDERATES else []),
 )
 
 

@@ -5,9 +5,6 @@ from typing import Any
 from django import forms
 
 from accounts.profiles import (
-    MAX_FIELD_NAME_LENGTH,
-    MAX_FIELD_VALUE_LENGTH,
-    MAX_PROFILE_FIELDS,
     check_profile,
     is_unchanged,
     load_fields,
@@ -16,6 +13,11 @@ from common.admin import MultilineField
 from common.errors import Invalid
 from common.text.lines import in_one_line
 from grpc_services.clients.accounts import ProfileField
+from grpc_services.constants import (
+    MAX_FIELD_NAME_LENGTH,
+    MAX_FIELD_VALUE_LENGTH,
+    MAX_PROFILE_FIELDS,
+)
 
 PROFILE_FIELDS = ("display_name", "bio", "website", "location")
 # The two inputs of each of the profile's custom fields.

@@ -27,9 +27,11 @@ from accounts.models.name_words import (
 )
 from accounts.passwords import normalize_password
 from accounts.usernames import MAX_LENGTH, is_reserved, is_username
+from common.database.unique_index import UniqueIndex
 from common.ids import new_id
 
 _LAST_CHARACTER = "\U0010ffff"
+REMOTE_PREFIX = "~"
 _NAMES = Names("username", "display_name")
 _SEPARATOR_PATTERN = f"[{re.escape(SEPARATORS)}]"
 
@@ -59,6 +61,16 @@ class UserQuerySet(models.QuerySet["User"]):
         """Excludes suspended users."""
         return self.filter(suspended_at=None)
 
+    def local(self) -> "UserQuerySet":
+        """Excludes people on other servers."""
+        return self.filter(handle=None)
+
+    def with_handles(self, handles: Collection[str]) -> "UserQuerySet":
+        """Matches remote people, ignoring case."""
+        return self.alias(lower_handle=Lower("handle")).filter(
+            handle__isnull=False, lower_handle__in=[handle.lower() for handle in handles]
+        )
+
     def staff_with(self, permission: str) -> "UserQuerySet":
         """Selects the active staff who have the permission. A user can appear more than once."""
         app, _, name = permission.partition(".")
@@ -70,7 +82,9 @@ class UserQuerySet(models.QuerySet["User"]):
         return self.active().filter(has_permission, is_staff=True)
 
     def named(self, username: str) -> "UserQuerySet":
-        """Matches the username, ignoring case."""
+        """Matches a local user's name, ignoring case."""
+        if username.startswith(REMOTE_PREFIX):
+            return self.none()
         return self.alias(lower_username=Lower("username")).filter(lower_username=username.lower())
 
     def named_any(self, lower_names: Collection[str]) -> "UserQuerySet":
@@ -173,8 +187,15 @@ class User(AbstractBaseUser, PermissionsMixin):
     )
     # a pending address, which replaces `email` once it is confirmed; not unique
     new_email = models.EmailField(max_length=254, blank=True, default="", db_default="")
-    # unique ignoring case; shown as typed
+    # Unique ignoring case, and shown as typed. A remote person has `~` and the id instead.
     username = models.CharField(max_length=MAX_LENGTH)
+    # `name@host` for a person on another server, and null for a local user; unique ignoring case
+    handle = models.TextField(null=True, blank=True)  # noqa: DJ001
+    # a remote person's page on their own server
+    url = models.TextField(blank=True, default="", db_default="")
+    # Only tweets with a greater id go to other servers. It is 0 if the user shares nothing, and
+    # null until the user has decided.
+    federates_from = models.BigIntegerField(null=True, blank=True)
     # free text; if it is empty, the username is shown
     display_name = models.CharField(max_length=50, blank=True)
     bio = models.CharField(max_length=160, blank=True)
@@ -233,6 +254,11 @@ class User(AbstractBaseUser, PermissionsMixin):
             ),
         ]
         indexes: ClassVar = [
+            UniqueIndex(
+                Lower("handle"),
+                condition=Q(handle__isnull=False),
+                name="accounts_user_handle_unique",
+            ),
             # This index serves `with_display_name_prefix`
             models.Index(Bytewise(Lower("display_name")), name="accounts_user_display_name"),
             # This index serves `accounts.selectors.misspelt`
@@ -254,7 +280,7 @@ class User(AbstractBaseUser, PermissionsMixin):
         ]
 
     def __str__(self) -> str:
-        return self.username
+        return self.public_name
 
     def set_password(self, raw_password: str | None) -> None:
         super().set_password(None if raw_password is None else normalize_password(raw_password))
@@ -270,7 +296,7 @@ class User(AbstractBaseUser, PermissionsMixin):
 
         That rule is here because every way of logging in calls this method.
         """
-        is_correct = self._matches_password(raw_password)
+        is_correct = self._matches_password(raw_password) and not self.is_remote
         return is_correct and (settings.DEMO_LOGINS or not self.has_public_password)
 
     def _matches_password(self, raw_password: str | None) -> bool:
@@ -301,8 +327,17 @@ class User(AbstractBaseUser, PermissionsMixin):
         return salted_hmac("accounts.User", text, algorithm="sha256").hexdigest()
 
     @property
+    def is_remote(self) -> bool:
+        return self.handle is not None
+
+    @property
+    def public_name(self) -> str:
+        """The `username` in responses, which is the handle for a remote person."""
+        return self.handle or self.username
+
+    @property
     def name_for_display(self) -> str:
-        return self.display_name or self.username
+        return self.display_name or self.public_name
 
     @property
     def has_trusted_email(self) -> bool:

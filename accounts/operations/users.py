@@ -32,7 +32,7 @@ def get_account(caller: SignedIn) -> Json:
     tag="users",
     scope="write",
     body=serializers.ProfileBody,
-    essential="hides_follows",
+    essential=("hides_follows", "federates"),
     response=serializers.UserAnswer,
     returns=responses.UserResponse,
     request_example={"display_name": "Alice", "bio": "Writes."},

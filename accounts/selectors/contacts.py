@@ -13,7 +13,12 @@ from grpc_services.clients.contacts import Contact
 
 def get_contacts(viewer_id: int, user_ids: Collection[int]) -> dict[int, Contact]:
     """Returns one contact per id, unknown ids included, in three queries at most."""
-    rows = User.objects.filter(id__in=user_ids).values_list("id", "suspended_at", "messages_from")
+    # Messages do not reach other servers, so a remote person counts as gone.
+    rows = (
+        User.objects.local()
+        .filter(id__in=user_ids)
+        .values_list("id", "suspended_at", "messages_from")
+    )
     users = list(rows)
     relations = get_relations(viewer_id, user_ids)
     # A deleted account's blocks are removed in the background, and are ignored until then.

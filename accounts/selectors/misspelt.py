@@ -67,7 +67,12 @@ def look_up(spellings: set[str]) -> Iterator[UserQuerySet]:
         *(_capitalise(spelling) for spelling in spellings if not spelling.isascii()),
     ]
     for name in _INDEXED_NAMES:
-        yield User.objects.active().filter(IsAmong(name, texts)).order_by(name)[:_MAX_CANDIDATES]
+        yield (
+            User.objects.active()
+            .local()
+            .filter(IsAmong(name, texts))
+            .order_by(name)[:_MAX_CANDIDATES]
+        )
 
 
 def _find_followed(spellings: set[str], viewer_id: int) -> dict[int, int]:

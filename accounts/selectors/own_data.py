@@ -9,6 +9,9 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 import orjson
+from django.conf import settings
+from django.db.models import TextField
+from django.db.models.functions import Coalesce
 
 from accounts.models import (
     Block,
@@ -44,6 +47,7 @@ def _serialize_profile(user: User) -> Row:
     return {
         "id": str(user.id),
         **{name: getattr(user, name) for name in _PROFILE_FIELDS},
+        **({"federates": bool(user.federates_from)} if settings.FEDERATES else {}),
         "fields": [{"name": name, "value": value} for name, value in custom_fields],
         **{name: image and serialize_attachment(image) for name, image in images.items()},
     }
@@ -58,12 +62,14 @@ def _relation_source(
         person = getattr(row, other_side)
         return {
             "user_id": str(person.id),
-            "username": person.username,
+            "username": person.public_name,
             "created_at": created_at(row.id),
             **{name: getattr(row, name) for name in columns},
         }
 
-    rows = model.objects.select_related(other_side).only(f"{other_side}__username", *columns)
+    rows = model.objects.select_related(other_side).only(
+        f"{other_side}__username", f"{other_side}__handle", *columns
+    )
     if other_side == "follower":
         rows = rows.filter(follower__suspended_at=None)
     return Source(lambda id: rows.filter(**{own_side: id}), per_row(serialize))
@@ -73,7 +79,9 @@ def _serialize_lists(lists: Sequence[PeopleList]) -> Iterator[Row]:
     members = defaultdict(list)
     rows = ListMember.objects.filter(list_id__in=[people_list.id for people_list in lists])
     for list_id, id, name in rows.order_by("id").values_list(
-        "list_id", "target", "target__username"
+        "list_id",
+        "target",
+        Coalesce("target__handle", "target__username", output_field=TextField()),
     ):
         members[list_id].append({"user_id": str(id), "username": name})
     return (

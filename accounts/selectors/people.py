@@ -86,7 +86,7 @@ def get_people(
     """Returns the existing users by id, each with the viewer's relation. Runs up to 3 queries."""
     users = get_users(user_ids)
     missing = set(user_ids) - users.keys() if with_suspended else ()
-    suspended = {row.id: _empty_profile(row.id, row.username) for row in get_accounts(missing)}
+    suspended = {row.id: _empty_profile(row.id, row.public_name) for row in get_accounts(missing)}
     users |= suspended
     relations = {} if viewer_id is None else get_relations(viewer_id, users)
     return {
@@ -131,7 +131,7 @@ def _get_named(name: str, with_suspended: bool) -> Person:
     except NotFound:
         if with_suspended and (row := find_suspended_account(name)):
             return Person(
-                user=_empty_profile(row.id, row.username), relation=None, is_suspended=True
+                user=_empty_profile(row.id, row.public_name), relation=None, is_suspended=True
             )
         raise
 

@@ -1,8 +1,12 @@
 """Finds users by a part of their names, for autocompletion."""
 
+from django.conf import settings
+
 from accounts.models import Follow, User
 from accounts.selectors.misspelt import find_misspelt
 from accounts.selectors.people import Person, get_people
+from accounts.selectors.users import find_user_named
+from common.handles import is_handle
 from hydration.visibility import NO_RELATION, is_listed
 
 # A short prefix matches many users, so each query reads only this many, in the order of an index.
@@ -19,10 +23,18 @@ def find_people(
     Followed users come first, then an exact username, then the users with the most followers. Next
     come followed users who have the text inside a word. This takes nine queries. If there are fewer
     than `limit` results, five more queries add names that differ by one letter. Users who block the
-    viewer or are blocked are left out.
+    viewer or are blocked are left out. A remote person is found only by the whole handle.
     """
     text = text.removeprefix("@")
-    active = User.objects.active()
+    if (
+        settings.FEDERATES
+        and not only_followed
+        and is_handle(text)
+        and (user := find_user_named(text))
+    ):
+        person = get_people([user.id], viewer_id=viewer_id).get(user.id)
+        return [person] if person and _may_find(person, text) else []
+    active = User.objects.active().local()
     by_username = active.with_username_prefix(text).order_by("lower_username")
     by_display_name = active.with_display_name_prefix(text).order_by("lower_display_name")
     followed = Follow.objects.filter(follower_id=viewer_id).values("following_id")

@@ -15,6 +15,7 @@ def find_setup_steps(user: User) -> dict[str, bool] | None:
         "contact": SitePage.Name.CONTACT in page_names,
         "tweet": user.num_tweets > 0,
         # An invitation may have been deleted after its use.
-        "invitation": Invitation.objects.exists() or User.objects.filter(is_staff=False).exists(),
+        "invitation": Invitation.objects.exists()
+        or User.objects.local().filter(is_staff=False).exists(),
     }
     return None if all(steps.values()) else steps

@@ -16,7 +16,7 @@ _MAX_SAMPLED_PAGES = 500
 _NUM_PAGES_SQL = "SELECT pg_relation_size('accounts_user') / current_setting('block_size')::int"
 _SAMPLE_SQL = """
 SELECT count(*), coalesce(sum(num_tweets), 0) FROM accounts_user
-TABLESAMPLE SYSTEM (%s) REPEATABLE (1) WHERE suspended_at IS NULL
+TABLESAMPLE SYSTEM (%s) REPEATABLE (1) WHERE suspended_at IS NULL AND handle IS NULL
 """
 
 
@@ -28,7 +28,7 @@ def count_totals() -> dict[str, int]:
 def _count() -> dict[str, int]:
     if connections[alias("accounts")].vendor != "postgresql":
         sums = {"num_users": Count("id"), "num_tweets": Sum("num_tweets", default=0)}
-        return dict(User.objects.active().aggregate(**sums))
+        return dict(User.objects.active().local().aggregate(**sums))
     [(pages,)] = execute("accounts", _NUM_PAGES_SQL, [])
     share = min(_MAX_SAMPLED_PAGES / max(pages, 1), 1)
     [(num_users, num_tweets)] = execute("accounts", _SAMPLE_SQL, [100 * share])

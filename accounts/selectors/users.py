@@ -12,15 +12,17 @@ from common.database.queries import fetch, find_row
 from common.database.single_rows import execute_prepared
 from common.database.transactions import execute_with_values, now_us
 from common.errors import no_such
+from common.handles import is_handle
 from common.ids import parse_id_unless_username
 from grpc_services.clients import media
 from grpc_services.clients.accounts import HiddenUsers, User
 
-# The public columns of the user table have the same names as the fields of the `User` dataclass.
-_PUBLIC_COLUMNS = tuple(field.name for field in fields(User))
+# Apart from `handle`, the public columns have the names of the fields of the `User` dataclass.
+_PUBLIC_COLUMNS = (*(field.name for field in fields(User)), "handle")
 _ACTIVE_SQL = f"SELECT {', '.join(_PUBLIC_COLUMNS)} FROM accounts_user WHERE suspended_at IS NULL"  # noqa: S608 no user input
 _BY_IDS_SQL = f"{_ACTIVE_SQL} AND id = ANY(%(ids)s)"
 _BY_NAME_SQL = f"{_ACTIVE_SQL} AND lower(username) = %(name)s"
+_BY_HANDLE_SQL = f"{_ACTIVE_SQL} AND handle IS NOT NULL AND lower(handle) = %(name)s"
 # These apply to a user who has no row of preferences.
 _DEFAULT_PREFERENCES = {
     field.name: field.get_default()
@@ -45,6 +47,7 @@ WHERE (SELECT id FROM accounts_user WHERE id = user_id AND {is_visible}) IS NULL
 def _user_from_row(row: Iterable[Any]) -> User:
     """Builds a `User` from the public columns of a row. All reads of public profiles use this."""
     columns = dict(zip(_PUBLIC_COLUMNS, row, strict=True))
+    columns["username"] = columns.pop("handle") or columns["username"]
     columns["display_name"] = columns["display_name"] or columns["username"]
     # The stored counter is negative if a tweet's deletion was counted before its creation.
     columns["num_tweets"] = max(0, columns["num_tweets"])
@@ -94,9 +97,11 @@ def find_user(user_id: int) -> User | None:
 
 
 def find_user_named(username: str) -> User | None:
-    if not is_username(username):
+    """Finds a local user by username, or a remote person by handle."""
+    if not is_username(username) and not is_handle(username):
         return None
-    return next(map(_user_from_row, fetch("accounts", _BY_NAME_SQL, name=username.lower())), None)
+    statement = _BY_HANDLE_SQL if "@" in username else _BY_NAME_SQL
+    return next(map(_user_from_row, fetch("accounts", statement, name=username.lower())), None)
 
 
 def get_users(user_ids: Collection[int]) -> dict[int, User]:
@@ -153,8 +158,11 @@ def get_accounts(user_ids: Collection[int]) -> list[models.User]:
 
 
 def get_accounts_named(usernames: Collection[str]) -> list[models.User]:
-    """Returns the rows for the usernames, ignoring case and including suspended users."""
-    return list(models.User.objects.named_any(_valid_names(usernames)))
+    """Returns the rows for usernames and handles, ignoring case and including suspended users."""
+    return [
+        *models.User.objects.named_any(_valid_names(usernames)),
+        *models.User.objects.with_handles([*filter(is_handle, usernames)]),
+    ]
 
 
 def find_suspended_account(name: str) -> models.User | None:

@@ -4,11 +4,6 @@ from typing import Any, get_args
 
 from rest_framework import serializers
 
-from accounts.profiles import (
-    MAX_FIELD_NAME_LENGTH,
-    MAX_FIELD_VALUE_LENGTH,
-    MAX_PROFILE_FIELDS,
-)
 from common.http.lookups import CommaListField, IdsField
 from common.http.pagination import PageQuery
 from common.http.serializers import (
@@ -21,7 +16,15 @@ from common.http.serializers import (
 )
 from grpc_services.clients.accounts import ProfileField
 from grpc_services.clients.calls import MAX_IDS
-from grpc_services.constants import USERNAME_PATTERN, MessagesFrom
+from grpc_services.constants import (
+    MAX_BIO_LENGTH,
+    MAX_DISPLAY_NAME_LENGTH,
+    MAX_FIELD_NAME_LENGTH,
+    MAX_FIELD_VALUE_LENGTH,
+    MAX_PROFILE_FIELDS,
+    USERNAME_PATTERN,
+    MessagesFrom,
+)
 from hydration.shapes import (
     AuthorSerializer,
     UserSerializer,
@@ -38,12 +41,12 @@ class ProfileFieldBody(StrictSerializer):
 
 class ProfileBody(StrictSerializer):
     display_name = TextField(
-        max_length=50,
+        max_length=MAX_DISPLAY_NAME_LENGTH,
         allow_blank=True,
         required=False,
         help_text="if empty, the username is shown",
     )
-    bio = TextField(max_length=160, allow_blank=True, required=False)
+    bio = TextField(max_length=MAX_BIO_LENGTH, allow_blank=True, required=False)
     website = TextField(
         max_length=200, allow_blank=True, required=False, help_text="an http or https URL"
     )
@@ -62,6 +65,10 @@ class ProfileBody(StrictSerializer):
         required=False, help_text="others see neither your followers nor whom you follow"
     )
     bot = FlagField(required=False, help_text="a program writes the tweets")
+    federates = FlagField(
+        required=False,
+        help_text="share your profile and later tweets with other servers, if the site federates",
+    )
     messages_from = OptionField(
         get_args(MessagesFrom),
         required=False,

@@ -40,6 +40,11 @@ def follow(*, follower_id: int, following_id: int) -> Follow | None:
 def _follow(id: int, follower_id: int, following_id: int) -> Follow | None:
     with locked_pair(follower_id, following_id) as pair:
         permissions.follow.check(blocking=pair.relation.blocking)
+        permissions.follow_across_servers.check(
+            is_remote=pair.user.is_remote,
+            target_is_remote=pair.target.is_remote,
+            target_federates=bool(pair.target.federates_from),
+        )
         if pair.relation.following:
             return Follow.objects.get(follower_id=follower_id, following_id=following_id)
         if pair.relation.requested:

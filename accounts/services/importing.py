@@ -25,7 +25,7 @@ PREFERENCE_KINDS = ("lists", "muted_words", "hashtags")
 def import_relations(relations: Sequence[ImportedRelation], *, user_id: int) -> list[str]:
     """Imports the relations. Returns an error message for each, which is empty on success."""
     users = selectors.get_accounts_named([relation.username for relation in relations])
-    ids = {user.username.lower(): user.id for user in users}
+    ids = {user.public_name.lower(): user.id for user in users}
     lists = dict(PeopleList.objects.filter(user_id=user_id).values_list("name", "id"))
     return [
         _import_relation(relation, user_id, ids.get(relation.username.lower()), lists)

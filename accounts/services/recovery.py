@@ -88,7 +88,7 @@ def _mail(request: ResetRequest) -> Outcome:
     The owner of an unconfirmed address always gets a link to remove it from the account, even if
     the account is suspended: spammers register with other people's addresses.
     """
-    user = User.objects.with_email(request.email).first()
+    user = User.objects.local().with_email(request.email).first()
     if user is None or (user.has_trusted_email and not user.is_active):
         return Outcome.DONE
     if user.is_active and _may_reset(user):

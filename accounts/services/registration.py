@@ -135,6 +135,8 @@ def _create_user(
     invitation: str = "",
 ) -> User:
     """Atomically creates the user, queues the mail, and uses up the invitation or application."""
+    # An applicant may have filled in the form before it mentioned federation, and is asked later.
+    knows_of_federation = application is None
 
     def write(id: int) -> User:
         user = User(
@@ -144,6 +146,7 @@ def _create_user(
             username=username,
             password=password_hash,
             created_at=created_at(id),
+            federates_from=id if settings.FEDERATES and knows_of_federation else None,
         )
         with atomic("accounts"):
             if application:

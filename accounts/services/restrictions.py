@@ -72,8 +72,11 @@ def _active_restrictions(user_id: int, kind: str) -> QuerySet[Restriction]:
 def _set_suspended(user: User, is_suspended: bool) -> None:
     if is_suspended and user.is_active:
         user.suspended_at = timezone.now()
-        end_all_sessions(user, "suspended_at")
-        withdraw_invitations(user)
+        if user.is_remote:
+            user.save(update_fields=["suspended_at"])
+        else:
+            end_all_sessions(user, "suspended_at")
+            withdraw_invitations(user)
         outbox.publish(UserSuspended(id=user.id, at=user.suspended_at), service="accounts")
     elif not is_suspended and not user.is_active:
         user.suspended_at = None

@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from typing import Any, Unpack, cast
 
+from django.conf import settings
 from django.utils import timezone
 
 from accounts import permissions
@@ -13,8 +14,9 @@ from accounts.services.profile_images import PROFILE_IMAGES, claim_profile_image
 from accounts.services.revocations import revoke
 from accounts.services.sessions import check_own_password
 from common.database.transactions import atomic
-from common.errors import NotFound
+from common.errors import Invalid, NotFound
 from common.http.revocation import user_member
+from common.ids import new_id
 from common.privacy import require_privacy_enabled
 from hydration.invalidate import Change, drop_after_commit, withhold_user
 from messaging import outbox
@@ -29,6 +31,9 @@ def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Pr
     `accounts.services.requests`.
     """
     columns: dict[str, Any] = {**changes}
+    federates = columns.pop("federates", None)
+    if federates and not settings.FEDERATES:
+        raise Invalid.of_field("federates", "this site does not share with other servers")
     if "fields" in changes:
         columns["fields"] = dump_fields(changes["fields"])
     for purpose in PROFILE_IMAGES:
@@ -38,6 +43,8 @@ def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Pr
         user: User | None = User.objects.lock(user_id).get(user_id)
         permissions.edit_profile.check(user, by_staff=by_staff)
         assert user is not None  # the permission check has raised otherwise
+        if federates is not None:
+            columns["federates_from"] = (user.federates_from or new_id()) if federates else 0
         changed_names = {name for name in columns if getattr(user, name) != columns[name]}
         inputs: Mapping[str, Any] = changes
         new_values = {
@@ -59,7 +66,9 @@ def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Pr
                 setattr(user, name, value)
             drop_after_commit("accounts", Change(users=[user_id]))
             outbox.publish(
-                UserUpdated(id=user.id, username=user.username, display_name=user.name_for_display),
+                UserUpdated(
+                    id=user.id, username=user.public_name, display_name=user.name_for_display
+                ),
                 service="accounts",
             )
     return user
@@ -79,15 +88,16 @@ def delete_user(*, user_id: int) -> None:
     account, and the counters of its followers and followed users still count its follows.
     """
     with atomic("accounts"):
-        user = User.objects.only("id", "username").lock(user_id).get(user_id)
+        user = User.objects.only("id", "username", "handle").lock(user_id).get(user_id)
         if user is None:
             raise NotFound(f"no user {user_id}")
-        former = FormerUsername.of(user.username)
-        FormerUsername.objects.bulk_create([former], ignore_conflicts=True)
+        if not user.is_remote:
+            former = FormerUsername.of(user.username)
+            FormerUsername.objects.bulk_create([former], ignore_conflicts=True)
+            revoke(user_member(user_id))
         User.objects.filter(id=user_id).delete()
         QueuedMail.objects.filter(user_id=user_id).delete()
         Alert.objects.filter(user_id=user_id).delete()
         withdraw_invitations(user)
         outbox.publish(UserDeleted(id=user_id, at=timezone.now()), service="accounts")
-        revoke(user_member(user_id))
         drop_after_commit("accounts", Change(users=[user_id]))

@@ -8,7 +8,6 @@ from datetime import UTC, datetime
 from hashlib import sha256
 from typing import IO
 
-from archives.reading import html_text
 from archives.reading.decoding import has_undecoded_bytes
 from archives.reading.json_records import (
     SHAPE_ERRORS,
@@ -37,6 +36,7 @@ from archives.reading.records import (
 )
 from archives.reading.sorting import open_database
 from archives.reading.zips import Zip
+from common.text import html_text
 
 OUTBOX_PATTERN = r"outbox\.json"
 START_PATTERN = re.compile(r'(?s:.*?)(?<!\\)"orderedItems"\s*:\s*\[')

@@ -179,6 +179,37 @@ MODERATION_WAIT = Gauge(
     ["part"],
     multiprocess_mode="mostrecent",
 )
+FEDERATION_REFUSALS = Counter(
+    "microblog_federation_refusals_total", "Requests that the inbox refused", ["reason"]
+)
+FEDERATION_ACTIVITIES = Counter(
+    "microblog_federation_activities_total",
+    "Activities that the inbox accepted: applied, retried, or the reason for dropping them",
+    ["result"],
+)
+FEDERATION_DELIVERIES = Counter(
+    "microblog_federation_deliveries_total",
+    "Deliveries to other servers: sent, skipped, retried, refused or expired",
+    ["result"],
+)
+FEDERATION_BACKLOG = Gauge(
+    "microblog_federation_backlog",
+    "Activities that wait: unverified, incoming or outgoing",
+    ["kind"],
+    multiprocess_mode="mostrecent",
+)
+FEDERATION_WAIT = Gauge(
+    "microblog_federation_wait_seconds",
+    "How long the oldest due lane of a job has waited for a worker",
+    ["kind"],
+    multiprocess_mode="mostrecent",
+)
+FEDERATION_HOSTS = Gauge(
+    "microblog_federation_hosts",
+    "Other servers: reachable, failing or dead",
+    ["state"],
+    multiprocess_mode="mostrecent",
+)
 LOOP_UP = Gauge(
     "microblog_loop_up",
     "Whether the relay, a function that it repeats or a queue's worker is up: 0 if it waits",

@@ -12,7 +12,7 @@ from deploy.services import programs
 
 SERVICES = ("accounts", "tweets", "feed", "search", "notifications", "media")
 # These services run inside the processes of the notifications and media services.
-_HOSTED_SERVICES = ("moderation", "archives")
+_HOSTED_SERVICES = ("moderation", "archives", "federation")
 TOPOLOGIES = ("one", "services", "databases")
 
 PGBOUNCER = "pgbouncer"

@@ -378,3 +378,26 @@ class RenderLogoRes(_message.Message):
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
 Global___RenderLogoRes: _TypeAlias = RenderLogoRes  # noqa: Y015
+
+@_typing.final
+class UploadRemoteAvatarReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    OWNER_ID_FIELD_NUMBER: _builtins.int
+    IMAGE_FIELD_NUMBER: _builtins.int
+    owner_id: _builtins.str
+    image: _builtins.bytes
+    """8 MB at most"""
+    def __init__(
+        self,
+        *,
+        owner_id: _builtins.str = ...,
+        image: _builtins.bytes = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["image", b"image", "owner_id", b"owner_id"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___UploadRemoteAvatarReq: _TypeAlias = UploadRemoteAvatarReq  # noqa: Y015

@@ -81,6 +81,11 @@ class MediaStub:
                 request_serializer=grpc__services_dot_generated_dot_media__service__pb2.RenderLogoReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_media__service__pb2.RenderLogoRes.FromString,
                 _registered_method=True)
+        self.UploadRemoteAvatar = channel.unary_unary(
+                '/media_service.Media/UploadRemoteAvatar',
+                request_serializer=grpc__services_dot_generated_dot_media__service__pb2.UploadRemoteAvatarReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_media__service__pb2.ImportUploadRes.FromString,
+                _registered_method=True)
 
 
 class MediaServicer:
@@ -151,6 +156,13 @@ class MediaServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def UploadRemoteAvatar(self, request, context):
+        """Uploads the avatar of a person on another server. It refuses a local user.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
 
 def add_MediaServicer_to_server(servicer, server):
     rpc_method_handlers = {
@@ -198,6 +210,11 @@ def add_MediaServicer_to_server(servicer, server):
                     servicer.RenderLogo,
                     request_deserializer=grpc__services_dot_generated_dot_media__service__pb2.RenderLogoReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_media__service__pb2.RenderLogoRes.SerializeToString,
+            ),
+            'UploadRemoteAvatar': grpc.unary_unary_rpc_method_handler(
+                    servicer.UploadRemoteAvatar,
+                    request_deserializer=grpc__services_dot_generated_dot_media__service__pb2.UploadRemoteAvatarReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_media__service__pb2.ImportUploadRes.SerializeToString,
             ),
     }
     generic_handler = grpc.method_handlers_generic_handler(
@@ -444,6 +461,33 @@ class Media:
             '/media_service.Media/RenderLogo',
             grpc__services_dot_generated_dot_media__service__pb2.RenderLogoReq.SerializeToString,
             grpc__services_dot_generated_dot_media__service__pb2.RenderLogoRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def UploadRemoteAvatar(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/media_service.Media/UploadRemoteAvatar',
+            grpc__services_dot_generated_dot_media__service__pb2.UploadRemoteAvatarReq.SerializeToString,
+            grpc__services_dot_generated_dot_media__service__pb2.ImportUploadRes.FromString,
             options,
             channel_credentials,
             insecure,

@@ -54,6 +54,8 @@ class MediaStub:
     """Keeps links from getting a preview in further tweets, for a moderator; 1,000 keys at most."""
     RenderLogo: _grpc.UnaryUnaryMultiCallable[_media_service_pb2.RenderLogoReq, _media_service_pb2.RenderLogoRes]
     """Converts the site's logo into icons and a card. It stores nothing."""
+    UploadRemoteAvatar: _grpc.UnaryUnaryMultiCallable[_media_service_pb2.UploadRemoteAvatarReq, _media_service_pb2.ImportUploadRes]
+    """Uploads the avatar of a person on another server. It refuses a local user."""
 
 @_typing.type_check_only
 class MediaAsyncStub(MediaStub):
@@ -80,6 +82,8 @@ class MediaAsyncStub(MediaStub):
     """Keeps links from getting a preview in further tweets, for a moderator; 1,000 keys at most."""
     RenderLogo: _aio.UnaryUnaryMultiCallable[_media_service_pb2.RenderLogoReq, _media_service_pb2.RenderLogoRes]  # type: ignore[assignment]
     """Converts the site's logo into icons and a card. It stores nothing."""
+    UploadRemoteAvatar: _aio.UnaryUnaryMultiCallable[_media_service_pb2.UploadRemoteAvatarReq, _media_service_pb2.ImportUploadRes]  # type: ignore[assignment]
+    """Uploads the avatar of a person on another server. It refuses a local user."""
 
 class MediaServicer(metaclass=_abc_1.ABCMeta):
     """Provides the media of tweets and profiles. Ids are decimal strings."""
@@ -157,5 +161,13 @@ class MediaServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_media_service_pb2.RenderLogoRes, _abc.Awaitable[_media_service_pb2.RenderLogoRes]]:
         """Converts the site's logo into icons and a card. It stores nothing."""
+
+    @_abc_1.abstractmethod
+    def UploadRemoteAvatar(
+        self,
+        request: _media_service_pb2.UploadRemoteAvatarReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_media_service_pb2.ImportUploadRes, _abc.Awaitable[_media_service_pb2.ImportUploadRes]]:
+        """Uploads the avatar of a person on another server. It refuses a local user."""
 
 def add_MediaServicer_to_server(servicer: MediaServicer, server: _typing.Union[_grpc.Server, _aio.Server]) -> None: ...

@@ -1531,3 +1531,74 @@ class GetSiteIdRes(_message.Message):
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
 Global___GetSiteIdRes: _TypeAlias = GetSiteIdRes  # noqa: Y015
+
+@_typing.final
+class SetRemoteReactionReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_ID_FIELD_NUMBER: _builtins.int
+    TWEET_ID_FIELD_NUMBER: _builtins.int
+    KIND_FIELD_NUMBER: _builtins.int
+    IS_UNDONE_FIELD_NUMBER: _builtins.int
+    user_id: _builtins.str
+    tweet_id: _builtins.str
+    kind: _builtins.str
+    """like or repost"""
+    is_undone: _builtins.bool
+    def __init__(
+        self,
+        *,
+        user_id: _builtins.str = ...,
+        tweet_id: _builtins.str = ...,
+        kind: _builtins.str = ...,
+        is_undone: _builtins.bool = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["is_undone", b"is_undone", "kind", b"kind", "tweet_id", b"tweet_id", "user_id", b"user_id"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___SetRemoteReactionReq: _TypeAlias = SetRemoteReactionReq  # noqa: Y015
+
+@_typing.final
+class SetRemoteReactionRes(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    def __init__(
+        self,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___SetRemoteReactionRes: _TypeAlias = SetRemoteReactionRes  # noqa: Y015
+
+@_typing.final
+class ListCollectionReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    KIND_FIELD_NUMBER: _builtins.int
+    OWNER_ID_FIELD_NUMBER: _builtins.int
+    CURSOR_FIELD_NUMBER: _builtins.int
+    kind: _builtins.str
+    """A user's `public` or `pinned` tweets, newest first, or a tweet's `replies`, oldest first."""
+    owner_id: _builtins.str
+    cursor: _builtins.str
+    """the last id of the previous page"""
+    def __init__(
+        self,
+        *,
+        kind: _builtins.str = ...,
+        owner_id: _builtins.str = ...,
+        cursor: _builtins.str = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["cursor", b"cursor", "kind", b"kind", "owner_id", b"owner_id"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___ListCollectionReq: _TypeAlias = ListCollectionReq  # noqa: Y015

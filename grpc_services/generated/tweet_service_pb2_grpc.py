@@ -156,6 +156,16 @@ class TweetStub:
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetEarlierVersionsReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetEarlierMediaRes.FromString,
                 _registered_method=True)
+        self.SetRemoteReaction = channel.unary_unary(
+                '/tweet_service.Tweet/SetRemoteReaction',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.SetRemoteReactionReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.SetRemoteReactionRes.FromString,
+                _registered_method=True)
+        self.ListCollection = channel.unary_unary(
+                '/tweet_service.Tweet/ListCollection',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.ListCollectionReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.AmongIds.FromString,
+                _registered_method=True)
 
 
 class TweetServicer:
@@ -338,6 +348,20 @@ class TweetServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def SetRemoteReaction(self, request, context):
+        """Likes or reposts for a person on another server, or undoes that. It refuses a local user.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def ListCollection(self, request, context):
+        """Returns a page of 20 tweet ids. The caller checks who may see them.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
 
 def add_TweetServicer_to_server(servicer, server):
     rpc_method_handlers = {
@@ -460,6 +484,16 @@ def add_TweetServicer_to_server(servicer, server):
                     servicer.GetEarlierMedia,
                     request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetEarlierVersionsReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetEarlierMediaRes.SerializeToString,
+            ),
+            'SetRemoteReaction': grpc.unary_unary_rpc_method_handler(
+                    servicer.SetRemoteReaction,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.SetRemoteReactionReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.SetRemoteReactionRes.SerializeToString,
+            ),
+            'ListCollection': grpc.unary_unary_rpc_method_handler(
+                    servicer.ListCollection,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.ListCollectionReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.AmongIds.SerializeToString,
             ),
     }
     generic_handler = grpc.method_handlers_generic_handler(
@@ -1111,6 +1145,60 @@ class Tweet:
             '/tweet_service.Tweet/GetEarlierMedia',
             grpc__services_dot_generated_dot_tweet__service__pb2.GetEarlierVersionsReq.SerializeToString,
             grpc__services_dot_generated_dot_tweet__service__pb2.GetEarlierMediaRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def SetRemoteReaction(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/SetRemoteReaction',
+            grpc__services_dot_generated_dot_tweet__service__pb2.SetRemoteReactionReq.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.SetRemoteReactionRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def ListCollection(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/ListCollection',
+            grpc__services_dot_generated_dot_tweet__service__pb2.ListCollectionReq.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.AmongIds.FromString,
             options,
             channel_credentials,
             insecure,

@@ -97,6 +97,10 @@ class TweetStub:
     """Returns the tweets that have these attachments in any version; 1,000 ids at most."""
     GetEarlierMedia: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetEarlierVersionsReq, _tweet_service_pb2.GetEarlierMediaRes]
     """Returns the uploads that the earlier versions of these tweets have; 1,000 ids at most."""
+    SetRemoteReaction: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.SetRemoteReactionReq, _tweet_service_pb2.SetRemoteReactionRes]
+    """Likes or reposts for a person on another server, or undoes that. It refuses a local user."""
+    ListCollection: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.ListCollectionReq, _tweet_service_pb2.AmongIds]
+    """Returns a page of 20 tweet ids. The caller checks who may see them."""
 
 @_typing.type_check_only
 class TweetAsyncStub(TweetStub):
@@ -166,6 +170,10 @@ class TweetAsyncStub(TweetStub):
     """Returns the tweets that have these attachments in any version; 1,000 ids at most."""
     GetEarlierMedia: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetEarlierVersionsReq, _tweet_service_pb2.GetEarlierMediaRes]  # type: ignore[assignment]
     """Returns the uploads that the earlier versions of these tweets have; 1,000 ids at most."""
+    SetRemoteReaction: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.SetRemoteReactionReq, _tweet_service_pb2.SetRemoteReactionRes]  # type: ignore[assignment]
+    """Likes or reposts for a person on another server, or undoes that. It refuses a local user."""
+    ListCollection: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.ListCollectionReq, _tweet_service_pb2.AmongIds]  # type: ignore[assignment]
+    """Returns a page of 20 tweet ids. The caller checks who may see them."""
 
 class TweetServicer(metaclass=_abc_1.ABCMeta):
     """Reads tweets. An entry of a timeline is a tweet or a repost of one."""
@@ -376,5 +384,21 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.GetEarlierMediaRes, _abc.Awaitable[_tweet_service_pb2.GetEarlierMediaRes]]:
         """Returns the uploads that the earlier versions of these tweets have; 1,000 ids at most."""
+
+    @_abc_1.abstractmethod
+    def SetRemoteReaction(
+        self,
+        request: _tweet_service_pb2.SetRemoteReactionReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.SetRemoteReactionRes, _abc.Awaitable[_tweet_service_pb2.SetRemoteReactionRes]]:
+        """Likes or reposts for a person on another server, or undoes that. It refuses a local user."""
+
+    @_abc_1.abstractmethod
+    def ListCollection(
+        self,
+        request: _tweet_service_pb2.ListCollectionReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.AmongIds, _abc.Awaitable[_tweet_service_pb2.AmongIds]]:
+        """Returns a page of 20 tweet ids. The caller checks who may see them."""
 
 def add_TweetServicer_to_server(servicer: TweetServicer, server: _typing.Union[_grpc.Server, _aio.Server]) -> None: ...

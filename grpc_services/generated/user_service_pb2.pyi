@@ -39,6 +39,7 @@ class UserStruct(_message.Message):
     HEADER_FIELD_NUMBER: _builtins.int
     HIDES_FOLLOWS_FIELD_NUMBER: _builtins.int
     LAST_TWEETED_ON_FIELD_NUMBER: _builtins.int
+    URL_FIELD_NUMBER: _builtins.int
     LIMITED_FIELD_NUMBER: _builtins.int
     id: _builtins.str
     username: _builtins.str
@@ -61,6 +62,8 @@ class UserStruct(_message.Message):
     """hidden from users; GetFollowers and GetFollowing still list them"""
     last_tweeted_on: _builtins.str
     """such as 2026-11-23, in UTC, or empty"""
+    url: _builtins.str
+    """only for a person on another server, whose username is name@host"""
     limited: _builtins.bool
     """moderators have limited the account"""
     @_builtins.property
@@ -85,11 +88,12 @@ class UserStruct(_message.Message):
         header: _builtins.str = ...,
         hides_follows: _builtins.bool = ...,
         last_tweeted_on: _builtins.str = ...,
+        url: _builtins.str = ...,
         limited: _builtins.bool = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["avatar", b"avatar", "bio", b"bio", "bot", b"bot", "created_at_ms", b"created_at_ms", "display_name", b"display_name", "fields", b"fields", "header", b"header", "hides_follows", b"hides_follows", "id", b"id", "last_tweeted_on", b"last_tweeted_on", "limited", b"limited", "location", b"location", "locked", b"locked", "num_followers", b"num_followers", "num_following", b"num_following", "num_tweets", b"num_tweets", "username", b"username", "website", b"website"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["avatar", b"avatar", "bio", b"bio", "bot", b"bot", "created_at_ms", b"created_at_ms", "display_name", b"display_name", "fields", b"fields", "header", b"header", "hides_follows", b"hides_follows", "id", b"id", "last_tweeted_on", b"last_tweeted_on", "limited", b"limited", "location", b"location", "locked", b"locked", "num_followers", b"num_followers", "num_following", b"num_following", "num_tweets", b"num_tweets", "url", b"url", "username", b"username", "website", b"website"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
@@ -1714,16 +1718,217 @@ class GetSiteNameRes(_message.Message):
     DESCRIPTOR: _descriptor.Descriptor
 
     NAME_FIELD_NUMBER: _builtins.int
+    ICON_DIGEST_FIELD_NUMBER: _builtins.int
     name: _builtins.str
+    icon_digest: _builtins.str
+    """of the logo with 512 pixels, or empty"""
     def __init__(
         self,
         *,
         name: _builtins.str = ...,
+        icon_digest: _builtins.str = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["name", b"name"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["icon_digest", b"icon_digest", "name", b"name"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
 Global___GetSiteNameRes: _TypeAlias = GetSiteNameRes  # noqa: Y015
+
+@_typing.final
+class GetLocalProfilesReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_IDS_FIELD_NUMBER: _builtins.int
+    @_builtins.property
+    def user_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
+    def __init__(
+        self,
+        *,
+        user_ids: _abc.Iterable[_builtins.str] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["user_ids", b"user_ids"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___GetLocalProfilesReq: _TypeAlias = GetLocalProfilesReq  # noqa: Y015
+
+@_typing.final
+class LocalProfileStruct(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_FIELD_NUMBER: _builtins.int
+    FEDERATES_FROM_FIELD_NUMBER: _builtins.int
+    IS_SUSPENDED_FIELD_NUMBER: _builtins.int
+    IS_DISCOVERABLE_FIELD_NUMBER: _builtins.int
+    federates_from: _builtins.int
+    """only tweets with a greater id may leave the site; 0 means none"""
+    is_suspended: _builtins.bool
+    is_discoverable: _builtins.bool
+    @_builtins.property
+    def user(self) -> Global___UserStruct: ...
+    def __init__(
+        self,
+        *,
+        user: Global___UserStruct | None = ...,
+        federates_from: _builtins.int = ...,
+        is_suspended: _builtins.bool = ...,
+        is_discoverable: _builtins.bool = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _typing.Literal["user", b"user"]  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["federates_from", b"federates_from", "is_discoverable", b"is_discoverable", "is_suspended", b"is_suspended", "user", b"user"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___LocalProfileStruct: _TypeAlias = LocalProfileStruct  # noqa: Y015
+
+@_typing.final
+class GetLocalProfilesRes(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    PROFILES_FIELD_NUMBER: _builtins.int
+    @_builtins.property
+    def profiles(self) -> _containers.RepeatedCompositeFieldContainer[Global___LocalProfileStruct]: ...
+    def __init__(
+        self,
+        *,
+        profiles: _abc.Iterable[Global___LocalProfileStruct] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["profiles", b"profiles"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___GetLocalProfilesRes: _TypeAlias = GetLocalProfilesRes  # noqa: Y015
+
+@_typing.final
+class RemoteProfileStruct(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_ID_FIELD_NUMBER: _builtins.int
+    HANDLE_FIELD_NUMBER: _builtins.int
+    URL_FIELD_NUMBER: _builtins.int
+    DISPLAY_NAME_FIELD_NUMBER: _builtins.int
+    BIO_FIELD_NUMBER: _builtins.int
+    FIELDS_FIELD_NUMBER: _builtins.int
+    LOCKED_FIELD_NUMBER: _builtins.int
+    BOT_FIELD_NUMBER: _builtins.int
+    user_id: _builtins.str
+    handle: _builtins.str
+    url: _builtins.str
+    display_name: _builtins.str
+    bio: _builtins.str
+    locked: _builtins.bool
+    bot: _builtins.bool
+    @_builtins.property
+    def fields(self) -> _containers.RepeatedCompositeFieldContainer[Global___ProfileFieldStruct]: ...
+    def __init__(
+        self,
+        *,
+        user_id: _builtins.str = ...,
+        handle: _builtins.str = ...,
+        url: _builtins.str = ...,
+        display_name: _builtins.str = ...,
+        bio: _builtins.str = ...,
+        fields: _abc.Iterable[Global___ProfileFieldStruct] | None = ...,
+        locked: _builtins.bool = ...,
+        bot: _builtins.bool = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["bio", b"bio", "bot", b"bot", "display_name", b"display_name", "fields", b"fields", "handle", b"handle", "locked", b"locked", "url", b"url", "user_id", b"user_id"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___RemoteProfileStruct: _TypeAlias = RemoteProfileStruct  # noqa: Y015
+
+@_typing.final
+class SetRemoteAvatarReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_ID_FIELD_NUMBER: _builtins.int
+    MEDIA_ID_FIELD_NUMBER: _builtins.int
+    user_id: _builtins.str
+    media_id: _builtins.str
+    """empty removes the avatar"""
+    def __init__(
+        self,
+        *,
+        user_id: _builtins.str = ...,
+        media_id: _builtins.str = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["media_id", b"media_id", "user_id", b"user_id"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___SetRemoteAvatarReq: _TypeAlias = SetRemoteAvatarReq  # noqa: Y015
+
+@_typing.final
+class SetRemoteRelationReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_ID_FIELD_NUMBER: _builtins.int
+    TARGET_ID_FIELD_NUMBER: _builtins.int
+    KIND_FIELD_NUMBER: _builtins.int
+    IS_UNDONE_FIELD_NUMBER: _builtins.int
+    user_id: _builtins.str
+    target_id: _builtins.str
+    kind: _builtins.str
+    """follow or block"""
+    is_undone: _builtins.bool
+    def __init__(
+        self,
+        *,
+        user_id: _builtins.str = ...,
+        target_id: _builtins.str = ...,
+        kind: _builtins.str = ...,
+        is_undone: _builtins.bool = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["is_undone", b"is_undone", "kind", b"kind", "target_id", b"target_id", "user_id", b"user_id"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___SetRemoteRelationReq: _TypeAlias = SetRemoteRelationReq  # noqa: Y015
+
+@_typing.final
+class DeleteRemoteUserReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_ID_FIELD_NUMBER: _builtins.int
+    user_id: _builtins.str
+    def __init__(
+        self,
+        *,
+        user_id: _builtins.str = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["user_id", b"user_id"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___DeleteRemoteUserReq: _TypeAlias = DeleteRemoteUserReq  # noqa: Y015
+
+@_typing.final
+class RemoteUserRes(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    def __init__(
+        self,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___RemoteUserRes: _TypeAlias = RemoteUserRes  # noqa: Y015

@@ -192,6 +192,31 @@ class UserStub:
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetFollowedTagsReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.GetFollowedTagsRes.FromString,
                 _registered_method=True)
+        self.GetLocalProfiles = channel.unary_unary(
+                '/user_service.User/GetLocalProfiles',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetLocalProfilesReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.GetLocalProfilesRes.FromString,
+                _registered_method=True)
+        self.SaveRemoteUser = channel.unary_unary(
+                '/user_service.User/SaveRemoteUser',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.RemoteProfileStruct.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.RemoteUserRes.FromString,
+                _registered_method=True)
+        self.SetRemoteAvatar = channel.unary_unary(
+                '/user_service.User/SetRemoteAvatar',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.SetRemoteAvatarReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.RemoteUserRes.FromString,
+                _registered_method=True)
+        self.SetRemoteRelation = channel.unary_unary(
+                '/user_service.User/SetRemoteRelation',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.SetRemoteRelationReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.RemoteUserRes.FromString,
+                _registered_method=True)
+        self.DeleteRemoteUser = channel.unary_unary(
+                '/user_service.User/DeleteRemoteUser',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.DeleteRemoteUserReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.RemoteUserRes.FromString,
+                _registered_method=True)
 
 
 class UserServicer:
@@ -420,6 +445,39 @@ class UserServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def GetLocalProfiles(self, request, context):
+        """Returns the profiles of local users, including suspended ones, with their consent to federate.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def SaveRemoteUser(self, request, context):
+        """The next four calls act for a person on another server. They refuse a local user.
+        Creates or updates the person. Another person with the same handle loses it.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def SetRemoteAvatar(self, request, context):
+        """Missing associated documentation comment in .proto file."""
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def SetRemoteRelation(self, request, context):
+        """Missing associated documentation comment in .proto file."""
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def DeleteRemoteUser(self, request, context):
+        """Missing associated documentation comment in .proto file."""
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
 
 def add_UserServicer_to_server(servicer, server):
     rpc_method_handlers = {
@@ -577,6 +635,31 @@ def add_UserServicer_to_server(servicer, server):
                     servicer.GetFollowedTags,
                     request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.GetFollowedTagsReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetFollowedTagsRes.SerializeToString,
+            ),
+            'GetLocalProfiles': grpc.unary_unary_rpc_method_handler(
+                    servicer.GetLocalProfiles,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.GetLocalProfilesReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetLocalProfilesRes.SerializeToString,
+            ),
+            'SaveRemoteUser': grpc.unary_unary_rpc_method_handler(
+                    servicer.SaveRemoteUser,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.RemoteProfileStruct.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.RemoteUserRes.SerializeToString,
+            ),
+            'SetRemoteAvatar': grpc.unary_unary_rpc_method_handler(
+                    servicer.SetRemoteAvatar,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.SetRemoteAvatarReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.RemoteUserRes.SerializeToString,
+            ),
+            'SetRemoteRelation': grpc.unary_unary_rpc_method_handler(
+                    servicer.SetRemoteRelation,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.SetRemoteRelationReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.RemoteUserRes.SerializeToString,
+            ),
+            'DeleteRemoteUser': grpc.unary_unary_rpc_method_handler(
+                    servicer.DeleteRemoteUser,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.DeleteRemoteUserReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.RemoteUserRes.SerializeToString,
             ),
     }
     generic_handler = grpc.method_handlers_generic_handler(
@@ -1418,6 +1501,141 @@ class User:
             '/user_service.User/GetFollowedTags',
             grpc__services_dot_generated_dot_user__service__pb2.GetFollowedTagsReq.SerializeToString,
             grpc__services_dot_generated_dot_user__service__pb2.GetFollowedTagsRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def GetLocalProfiles(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/GetLocalProfiles',
+            grpc__services_dot_generated_dot_user__service__pb2.GetLocalProfilesReq.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.GetLocalProfilesRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def SaveRemoteUser(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/SaveRemoteUser',
+            grpc__services_dot_generated_dot_user__service__pb2.RemoteProfileStruct.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.RemoteUserRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def SetRemoteAvatar(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/SetRemoteAvatar',
+            grpc__services_dot_generated_dot_user__service__pb2.SetRemoteAvatarReq.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.RemoteUserRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def SetRemoteRelation(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/SetRemoteRelation',
+            grpc__services_dot_generated_dot_user__service__pb2.SetRemoteRelationReq.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.RemoteUserRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def DeleteRemoteUser(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/DeleteRemoteUser',
+            grpc__services_dot_generated_dot_user__service__pb2.DeleteRemoteUserReq.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.RemoteUserRes.FromString,
             options,
             channel_credentials,
             insecure,

@@ -108,6 +108,15 @@ class UserStub:
     """Returns the given hashtags that have a follower."""
     GetFollowedTags: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetFollowedTagsReq, _user_service_pb2.GetFollowedTagsRes]
     """Returns the hashtags that a user follows, newest first, 100 at most."""
+    GetLocalProfiles: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetLocalProfilesReq, _user_service_pb2.GetLocalProfilesRes]
+    """Returns the profiles of local users, including suspended ones, with their consent to federate."""
+    SaveRemoteUser: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.RemoteProfileStruct, _user_service_pb2.RemoteUserRes]
+    """The next four calls act for a person on another server. They refuse a local user.
+    Creates or updates the person. Another person with the same handle loses it.
+    """
+    SetRemoteAvatar: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.SetRemoteAvatarReq, _user_service_pb2.RemoteUserRes]
+    SetRemoteRelation: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.SetRemoteRelationReq, _user_service_pb2.RemoteUserRes]
+    DeleteRemoteUser: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.DeleteRemoteUserReq, _user_service_pb2.RemoteUserRes]
 
 @_typing.type_check_only
 class UserAsyncStub(UserStub):
@@ -188,6 +197,15 @@ class UserAsyncStub(UserStub):
     """Returns the given hashtags that have a follower."""
     GetFollowedTags: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetFollowedTagsReq, _user_service_pb2.GetFollowedTagsRes]  # type: ignore[assignment]
     """Returns the hashtags that a user follows, newest first, 100 at most."""
+    GetLocalProfiles: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetLocalProfilesReq, _user_service_pb2.GetLocalProfilesRes]  # type: ignore[assignment]
+    """Returns the profiles of local users, including suspended ones, with their consent to federate."""
+    SaveRemoteUser: _aio.UnaryUnaryMultiCallable[_user_service_pb2.RemoteProfileStruct, _user_service_pb2.RemoteUserRes]  # type: ignore[assignment]
+    """The next four calls act for a person on another server. They refuse a local user.
+    Creates or updates the person. Another person with the same handle loses it.
+    """
+    SetRemoteAvatar: _aio.UnaryUnaryMultiCallable[_user_service_pb2.SetRemoteAvatarReq, _user_service_pb2.RemoteUserRes]  # type: ignore[assignment]
+    SetRemoteRelation: _aio.UnaryUnaryMultiCallable[_user_service_pb2.SetRemoteRelationReq, _user_service_pb2.RemoteUserRes]  # type: ignore[assignment]
+    DeleteRemoteUser: _aio.UnaryUnaryMultiCallable[_user_service_pb2.DeleteRemoteUserReq, _user_service_pb2.RemoteUserRes]  # type: ignore[assignment]
 
 class UserServicer(metaclass=_abc_1.ABCMeta):
     """Reads and counts users. Ids are decimal strings. Responses omit unknown, suspended and deleted
@@ -451,5 +469,44 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.GetFollowedTagsRes, _abc.Awaitable[_user_service_pb2.GetFollowedTagsRes]]:
         """Returns the hashtags that a user follows, newest first, 100 at most."""
+
+    @_abc_1.abstractmethod
+    def GetLocalProfiles(
+        self,
+        request: _user_service_pb2.GetLocalProfilesReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.GetLocalProfilesRes, _abc.Awaitable[_user_service_pb2.GetLocalProfilesRes]]:
+        """Returns the profiles of local users, including suspended ones, with their consent to federate."""
+
+    @_abc_1.abstractmethod
+    def SaveRemoteUser(
+        self,
+        request: _user_service_pb2.RemoteProfileStruct,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.RemoteUserRes, _abc.Awaitable[_user_service_pb2.RemoteUserRes]]:
+        """The next four calls act for a person on another server. They refuse a local user.
+        Creates or updates the person. Another person with the same handle loses it.
+        """
+
+    @_abc_1.abstractmethod
+    def SetRemoteAvatar(
+        self,
+        request: _user_service_pb2.SetRemoteAvatarReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.RemoteUserRes, _abc.Awaitable[_user_service_pb2.RemoteUserRes]]: ...
+
+    @_abc_1.abstractmethod
+    def SetRemoteRelation(
+        self,
+        request: _user_service_pb2.SetRemoteRelationReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.RemoteUserRes, _abc.Awaitable[_user_service_pb2.RemoteUserRes]]: ...
+
+    @_abc_1.abstractmethod
+    def DeleteRemoteUser(
+        self,
+        request: _user_service_pb2.DeleteRemoteUserReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.RemoteUserRes, _abc.Awaitable[_user_service_pb2.RemoteUserRes]]: ...
 
 def add_UserServicer_to_server(servicer: UserServicer, server: _typing.Union[_grpc.Server, _aio.Server]) -> None: ...

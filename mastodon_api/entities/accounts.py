@@ -2,8 +2,8 @@
 
 from typing import Literal, TypeAlias, TypedDict
 
+from common.text import html
 from hydration.shapes import Json
-from mastodon_api.entities import html
 from operations.json_types import User
 
 # An empty list, for features that this server lacks, such as custom emojis.

@@ -5,9 +5,9 @@ from dataclasses import dataclass
 from typing import Literal, NotRequired, TypedDict
 
 from common.ids import created_at
+from common.text import html
 from common.times import format_time
 from grpc_services.constants import FOLLOWERS, MENTIONED, PUBLIC, UNLISTED
-from mastodon_api.entities import html
 from mastodon_api.entities.accounts import VISIBILITIES, Account, EmptyList, Visibility
 from mastodon_api.entities.cards import PreviewCard, serialize_card
 from mastodon_api.entities.filters import Filter, FilterResult, serialize_filter_results

@@ -3,10 +3,10 @@
 from typing import TypedDict
 
 from accounts import operations as accounts
+from common.text.html import adapt_site_html
 from hydration.shapes import Json
 from mastodon_api.endpoints import ANY_SCOPE, Call, endpoint
 from mastodon_api.entities.accounts import EmptyList
-from mastodon_api.entities.html import adapt_site_html
 
 
 class Announcement(TypedDict):

@@ -11,10 +11,10 @@ from django.conf.global_settings import LANGUAGES
 from accounts import operations as accounts
 from common.ids import EPOCH
 from common.text import plain_pages
+from common.text.html import adapt_site_html, render_paragraphs
 from common.times import format_time
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
-from mastodon_api.entities.html import adapt_site_html, render_paragraphs
 from mastodon_api.entities.instance import LIMITS, FeedAccess, Instance, InstanceV1, NodeInfo, Rule
 from mastodon_api.views.apps import get_push_key
 

@@ -3,8 +3,8 @@
 from typing import TypedDict
 
 from common.http.pagination import MAX_LIMIT
+from common.text import html
 from mastodon_api.endpoints import Call, endpoint
-from mastodon_api.entities import html
 from mastodon_api.entities.accounts import Account, EmptyList
 from mastodon_api.entities.media import MediaAttachment, serialize_attachment
 from mastodon_api.entities.statuses import Status, is_sensitive, spoiler_text_of

@@ -11,11 +11,11 @@ from common.errors import no_such
 from common.http.pagination import MAX_LIMIT
 from common.scopes import covers
 from common.text.folding import fold
+from common.text.html import tag_url
 from common.text.tags import require_hashtag
 from grpc_services.constants import MAX_FEATURED_TAGS
 from hydration.shapes import Json
 from mastodon_api.endpoints import ANY_SCOPE, Call, endpoint
-from mastodon_api.entities.html import tag_url
 from mastodon_api.names import require_account_id
 from mastodon_api.paging import PageSizes, read_limit
 from tweets import operations as tweets

@@ -6,6 +6,12 @@ needs the current state queries it. `messaging.codec` writes and reads them.
 """
 
 from messaging.events.base import Event
+from messaging.events.federation import (
+    DeliverySliced,
+    DomainsModerated,
+    RulesSliced,
+    UnsharingSliced,
+)
 from messaging.events.slices import (
     AuthorCheckDeferred,
     AuthorSliced,

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from common.database.transactions import atomic
 from grpc_services.clients import enforcement
-from messaging.events import StaffActed, TrendModerated
+from messaging.events import DomainsModerated, StaffActed, TrendModerated
 from moderation.models import Action, Case, Kind, LogEntry
 from moderation.services.cases import lock_case, log, open_case, recount_open_reports_and_appeals
 from moderation.services.enforcing import enforce
@@ -34,19 +34,28 @@ def record(events: Sequence[StaffActed]) -> None:
 
 
 def record_trends(events: Sequence[TrendModerated]) -> None:
-    """Logs changes to the trends, as `record` does. These entries do not concern an account."""
     for event in events:
-        with atomic("moderation"):
-            lock_case(0)
-            if not LogEntry.objects.filter(id=event.id).exists():
-                log(
-                    event.kind,
-                    f"tweet {event.tweet_id}" if event.tweet_id else f"#{event.tag}",
-                    id=event.id,
-                    moderator=event.moderator,
-                    user_id=0,
-                    notifies=False,
-                )
+        _log_once(event, f"tweet {event.tweet_id}" if event.tweet_id else f"#{event.tag}")
+
+
+def record_domains(events: Sequence[DomainsModerated]) -> None:
+    for event in events:
+        _log_once(event, "; ".join(event.rules))
+
+
+def _log_once(event: TrendModerated | DomainsModerated, detail: str) -> None:
+    """Logs a change that does not concern an account."""
+    with atomic("moderation"):
+        lock_case(0)
+        if not LogEntry.objects.filter(id=event.id).exists():
+            log(
+                event.kind,
+                detail,
+                id=event.id,
+                moderator=event.moderator,
+                user_id=0,
+                notifies=False,
+            )
 
 
 def _write_actions(case: Case, event: StaffActed) -> None:

@@ -20,6 +20,7 @@ SERVICES = {
     "media",
     "moderation",
     "archives",
+    "federation",
 }
 OUR_APPS = {*SERVICES, "grpc_services", "messaging", "twitter_project", "upkeep"}
 OUR_COMMANDS = sorted(name for name, app in get_commands().items() if app in OUR_APPS)

@@ -13,7 +13,7 @@ from django.db.migrations import Migration, operations
 from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.operations.base import Operation
 
-from common.constraints import AddCheckForNewRows
+from common.constraints import AddCheckForNewRows, RaiseMaxLength
 from common.database.newer_databases import BREAKING_MARKER
 from common.indexes import AddIndexOnline, RemoveIndexOnline
 
@@ -26,6 +26,7 @@ APPS = {
     "media",
     "moderation",
     "archives",
+    "federation",
     "messaging",
     "web",
 }
@@ -74,6 +75,15 @@ def is_of_new_column(operation: Operation, migration: Migration) -> bool:
     )
 
 
+def only_raises_length(operation: Operation, migration: Migration, loader: MigrationLoader) -> bool:
+    if not isinstance(operation, RaiseMaxLength):
+        return False
+    state = loader.project_state((migration.app_label, migration.name), at_end=False)
+    field = state.models[migration.app_label, operation.model_name].fields[operation.name]
+    old, new = field.deconstruct()[1:], operation.field.deconstruct()[1:]
+    return old[-1].pop("max_length") < new[-1].pop("max_length") and old == new
+
+
 def test_migrations_after_the_first_only_add() -> None:
     """Old code refuses to start on a database with a breaking one."""
     loader = MigrationLoader(None)
@@ -85,6 +95,7 @@ def test_migrations_after_the_first_only_add() -> None:
         for operation in migration.operations
         if not is_harmless(operation) and not is_of_new_table(operation, migration)
         if not is_of_new_column(operation, migration)
+        if not only_raises_length(operation, migration, loader)
     ]
 
     assert harmful == []

@@ -22,11 +22,16 @@ class Authority:
         self.file = self._write(f"{name}.pem", certificate.public_bytes(_PEM))
 
     def issue(
-        self, name: str, *, ends_in: timedelta = DAY, is_for_localhost: bool = True
+        self,
+        name: str,
+        *,
+        ends_in: timedelta = DAY,
+        is_for_localhost: bool = True,
+        ip: str = "127.0.0.1",
     ) -> tuple[str, str]:
-        """Writes a certificate for 127.0.0.1 and its key; returns the two paths."""
+        """Writes a certificate for the IP address, and its key; returns the two paths."""
         key = ec.generate_private_key(ec.SECP256R1())
-        hosts = [_ADDRESS, _LOCALHOST] if is_for_localhost else [_ADDRESS]
+        hosts = [x509.IPAddress(ip_address(ip)), *([_LOCALHOST] if is_for_localhost else [])]
         certificate = self._sign(_name(name), key, ends_in, hosts)
         secret = key.private_bytes(
             _PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
@@ -70,5 +75,4 @@ def _name(name: str) -> x509.Name:
 
 
 _PEM = serialization.Encoding.PEM
-_ADDRESS = x509.IPAddress(ip_address("127.0.0.1"))
 _LOCALHOST = x509.DNSName("localhost")

@@ -19,10 +19,11 @@ class Received(NamedTuple):
 
 class Exchange(BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
+    disable_nagle_algorithm = True
     server: "Site"
 
     def do_GET(self) -> None:
-        body = self.rfile.read(length := int(self.headers.get("Content-Length", 0)))
+        self.body = body = self.rfile.read(length := int(self.headers.get("Content-Length", 0)))
         if len(body) < length:
             raise ConnectionError("the client has left")
         self.server.received.append(Received(self.path, self.headers, body))
@@ -68,9 +69,9 @@ class Site(ThreadingHTTPServer):
 
     request_queue_size = 256
 
-    def __init__(self, authority: Authority | None = None) -> None:
-        super().__init__(("127.0.0.1", 0), Exchange)
-        self.url = f"{'https' if authority else 'http'}://127.0.0.1:{self.server_port}"
+    def __init__(self, authority: Authority | None = None, ip: str = "127.0.0.1") -> None:
+        super().__init__((ip, 0), Exchange)
+        self.url = f"{'https' if authority else 'http'}://{ip}:{self.server_port}"
         self.routes: dict[str, Route] = {}
         self.otherwise = respond(201)  # handles the paths that are not in `routes`
         self.received: list[Received] = []
@@ -78,7 +79,7 @@ class Site(ThreadingHTTPServer):
         self.closing = threading.Event()
         self._tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER) if authority else None
         if self._tls:
-            self._tls.load_cert_chain(*authority.issue("site"))
+            self._tls.load_cert_chain(*authority.issue("site", ip=ip))
 
     def is_at(self, ip: str, port: int) -> bool:
         """Serves as a connection guard that allows only this site."""

@@ -16,7 +16,7 @@ from typing import Any
 from django.conf import settings
 from django.http import HttpRequest, UnreadablePostError
 
-from common.http import multipart, transfers
+from common.http import multipart, transfers, waiting
 from common.storage import storage_threads
 
 _MAX_LENGTH_DIGITS = 15
@@ -38,6 +38,7 @@ def leave_one_free(threads: int, *, for_files_too: bool) -> None:
     """
     global _readers
     _readers = Semaphore(max(threads - 1, 1))
+    waiting.share_threads(threads // 2, _readers)
     if for_files_too:
         transfers.share_threads(max(threads // 2, 1), _readers)
         storage_threads.leave_one_free(threads)
@@ -50,6 +51,12 @@ class Refused(Exception):
         super().__init__(message)
         self.status = status
         self.code = code
+
+
+def max_body_bytes(path: str) -> int:
+    """Returns the limit of a body without files."""
+    is_inbox = settings.FEDERATES and path.startswith("/ap/")
+    return settings.MAX_ACTIVITY_BYTES if is_inbox else settings.MAX_BODY_BYTES
 
 
 def is_upload(method: str, content_type: str, path: str) -> bool:
@@ -68,7 +75,7 @@ def expect_unknown_length(environ: dict[str, Any]) -> None:
     """
     if _lacks_length(environ) and environ.get("wsgi.input_terminated"):
         environ[multipart.LENGTH_IS_UNKNOWN] = True
-        limit = multipart.MAX_BYTES if _has_files(environ) else settings.MAX_BODY_BYTES
+        limit = multipart.MAX_BYTES if _has_files(environ) else max_body_bytes(environ["PATH_INFO"])
         environ["CONTENT_LENGTH"] = str(limit + 1)
 
 
@@ -85,11 +92,12 @@ def read(request: HttpRequest) -> None:
         if multipart.is_large(headers):
             return
     is_unknown = headers.get(multipart.LENGTH_IS_UNKNOWN, False)
-    if length > settings.MAX_BODY_BYTES and not is_unknown:
+    limit = max_body_bytes(headers["PATH_INFO"])
+    if length > limit and not is_unknown:
         raise _too_large()
     body = _read(request)
     if is_unknown:
-        if len(body) > settings.MAX_BODY_BYTES:
+        if len(body) > limit:
             raise _too_large()
         headers["CONTENT_LENGTH"] = str(len(body))
     elif len(body) < length:

@@ -89,7 +89,7 @@ class ThreadedWSGI:
         # A large body is read lazily, so a client that expects `100 Continue` does not send the
         # file if the view refuses the request.
         is_large = is_upload and (length is None or length > settings.MAX_BODY_BYTES)
-        body = _Upload(receive) if is_large else await _read_body(length, receive)
+        body = _Upload(receive) if is_large else await _read_body(scope["path"], length, receive)
         if scope["method"] == "GET" and self._file_paths.search(scope["path"]):
             pool = self._file_pool
             status, headers, content = await self._open_file(scope, body)
@@ -258,14 +258,14 @@ def _make_key(header: bytes) -> str:
     return key if header in (b"content-type", b"content-length") else f"HTTP_{key}"
 
 
-async def _read_body(length: int | None, receive: Receive) -> Any:
+async def _read_body(path: str, length: int | None, receive: Receive) -> Any:
     """Waits for the body without a thread, and returns it as a file.
 
     A body beyond the limit is truncated, because the application refuses it anyway.
     """
     if length == 0:
         return BytesIO()
-    limit = settings.MAX_BODY_BYTES
+    limit = request_bodies.max_body_bytes(path)
     bytes_to_read = limit + 1 if length is None else length if length <= limit else 1
     body = bytearray()
     try:

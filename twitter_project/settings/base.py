@@ -8,6 +8,7 @@ from pathlib import Path
 from .databases import *
 from .email import *
 from .environment import *
+from .federation import *
 from .grpc import *
 from .http import *
 from .messaging import *
@@ -49,6 +50,7 @@ INSTALLED_APPS = [
     "media",
     "moderation",
     "archives",
+    "federation",
     "web",
     "upkeep",
     "grpc_services",

@@ -16,7 +16,7 @@ DATA_DIR = folders.find_data_folder(env.str("DATA_DIR", ""))
 
 # Maps each service without processes of its own to the service that hosts it. A hosted service runs
 # in its host's web processes, gRPC servers and workers, and by default in its host's database.
-SERVICE_HOSTS = {"moderation": "notifications", "archives": "media"}
+SERVICE_HOSTS = {"moderation": "notifications", "archives": "media", "federation": "notifications"}
 ALL_SERVICES = (
     *("accounts", "tweets", "feed", "search", "notifications", "media", "live", "web"),
     *SERVICE_HOSTS,

@@ -69,6 +69,7 @@ RATES: dict[str, str | None] = {
         "login": "120/min",
         "register": "60/min",
         "app": "60/hour",  # registrations of third-party apps, by IP address
+        "lookup": "30/min",  # searches for people on other servers, by user
         # Links for forgotten passwords: by IP address, and by e-mail address.
         "forgot": "20/hour",
         "forgot_account": "5/hour",

@@ -5,6 +5,7 @@ from typing import Any
 from . import tls
 from .addresses import check_one_host, check_url
 from .environment import TLS_CA_FILE, env
+from .federation import FEDERATION
 
 RABBITMQ_URL: str | None = env.str("RABBITMQ_URL", None)
 if RABBITMQ_URL:
@@ -84,3 +85,6 @@ PERIODIC: dict[str, list[str]] = {
         "tweets.services.end_polls",
     ],
 }
+if FEDERATION != "off":
+    WORKERS["federation"] = "federation.handlers.WORKER"
+    PRUNES["federation"] = ["federation.services.pruning.prune_federation"]

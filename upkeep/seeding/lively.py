@@ -107,7 +107,10 @@ def _welcome(name: str, rng: random.Random) -> None:
     """Follows somebody who is new here."""
     demo_names = _VISITORS | _read_lines().keys()
     newest_names = (
-        User.objects.active().order_by("-id").values_list("username", flat=True)[:_RECENT_COUNT]
+        User.objects.active()
+        .local()
+        .order_by("-id")
+        .values_list("username", flat=True)[:_RECENT_COUNT]
     )
     if newcomers := [username for username in newest_names if username not in demo_names]:
         accounts.follow_user(rng.choice(newcomers))

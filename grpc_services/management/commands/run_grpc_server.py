@@ -4,6 +4,7 @@ from typing import Any
 from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
 from django.core.management.base import BaseCommand, CommandError
+from django.utils.module_loading import import_string
 
 from common.command_options import MAX_PORT, has_port
 from common.database.newer_databases import check_databases
@@ -42,6 +43,7 @@ class Command(BaseCommand):
             raise CommandError(f"{address}: must be HOST:PORT, with a port from 0 to {MAX_PORT}")
         deadlines.set_for_process(settings.DATABASE_DEADLINE_SECONDS)
         check_databases()
+        import_string(settings.FEDERATION_START_CHECK)()
         check_mark_at_start()
         stop = stop_on_signals()
         try:

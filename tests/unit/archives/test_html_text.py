@@ -2,7 +2,7 @@
 
 import pytest
 
-from archives.reading.html_text import as_text
+from common.text.html_text import as_text
 from tests.support.archive_samples import records_of, x_file, x_note, x_tweet, zipped
 from tests.support.linear import assert_linear
 

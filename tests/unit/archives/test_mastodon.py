@@ -3,7 +3,7 @@
 import pytest
 
 from archives.reading import recognise
-from archives.reading.html_text import as_text
+from common.text.html_text import as_text
 from grpc_services.clients import media
 from notifications.models import Notification
 from tests.support.archive_samples import (

@@ -177,6 +177,7 @@ def prepare(host: str, port: int | str, *, migrate: bool, seed: bool | None) -> 
     check_databases()
     if migrate:
         call_command("migrate_databases", verbosity=0)
+    import_string(settings.FEDERATION_START_CHECK)()
     check_mark_at_start()
     if _should_seed(seed):
         embedded_database.seed(is_public=is_public, if_new=not seed)

@@ -25,7 +25,7 @@ class Command(BaseCommand):
         tweets = Tweet.objects.filter(visibility__in=("public", "unlisted"), repost_of=None)
         self.stdout.write(
             f"Anybody on the web will be able to read "
-            f"{describe_count(User.objects.active().count(), 'account')} and up to "
+            f"{describe_count(User.objects.active().local().count(), 'account')} and up to "
             f"{describe_count(tweets.count(), 'tweet')} that were meant for members. "
             "Tweets for followers and direct messages stay private."
         )

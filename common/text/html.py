@@ -1,10 +1,13 @@
-"""Renders users' text as HTML. Apps find mentions and hashtags in it by their classes."""
+"""Renders users' text as HTML for apps and for other servers.
+
+Both find mentions and hashtags in it by their classes.
+"""
 
 import re
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from functools import lru_cache
 from html import escape
-from typing import TypeAlias
+from typing import Any, TypeAlias
 from urllib.parse import quote
 
 import orjson
@@ -12,7 +15,6 @@ import orjson
 from common.memoizing import memoize_small
 from common.text.hashtags import find_hashtags
 from common.text.links import find_links_and_private_urls
-from operations.json_types import Entities
 
 _VISIBLE_URL_LENGTH = 30  # characters
 _URL_START = re.compile(r"(https?://)?(www\.)?", re.IGNORECASE)
@@ -22,7 +24,7 @@ _EMPTY_LINES = re.compile(r"\n{2,}")
 _Link: TypeAlias = tuple[int, int, Callable[[str, str], str]]
 
 
-def render_content(text: str, entities: Entities, site: str) -> str:
+def render_content(text: str, entities: Mapping[str, Any], site: str) -> str:
     """Renders a tweet's text, and links the URLs, mentions and hashtags in `entities`."""
     if not any(entities.values()):
         return _in_paragraphs(escape(text))

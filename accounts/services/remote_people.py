@@ -1,0 +1,93 @@
+"""The writes for people on other servers. All are idempotent, and refuse a local user."""
+
+from django.contrib.auth.hashers import make_password
+
+from accounts.models import EmailState, User
+from accounts.models.users import REMOTE_PREFIX
+from accounts.profiles import dump_fields
+from accounts.services.follows import end_follow, end_request, follow
+from accounts.services.relations import block, unblock
+from accounts.services.users import delete_user, update_profile
+from accounts.usernames import placeholder_email
+from common.database.transactions import atomic, lock
+from common.errors import no_such
+from grpc_services import permissions
+from grpc_services.clients.remote_people import RemoteProfile
+from hydration.invalidate import Change, drop_after_commit
+from messaging import outbox
+from messaging.events import UserUpdated
+
+# A person whose handle has passed to somebody else gets a handle on this reserved domain.
+_NO_HOST = "handle.invalid"
+
+
+def save_user(profile: RemoteProfile, *, user_id: int, handle: str) -> None:
+    with atomic("accounts"):
+        lock("accounts", f"handle {handle.lower()}")
+        owner_ids = User.objects.with_handles([handle]).values_list("id", flat=True)
+        users = User.objects.lock(user_id, *owner_ids)
+        user = users.pop(user_id, None) or _create_user(user_id)
+        permissions.act_for_remote.check(is_remote=user.is_remote)
+        for former_owner in users.values():
+            _update(former_owner, {"handle": f"{former_owner.id}@{_NO_HOST}"})
+        _update(user, profile._asdict() | {"handle": handle, "fields": dump_fields(profile.fields)})
+
+
+def _create_user(user_id: int) -> User:
+    username = f"{REMOTE_PREFIX}{user_id}"
+    user: User = User.objects.create(
+        id=user_id,
+        username=username,
+        handle=f"{user_id}@{_NO_HOST}",
+        email=placeholder_email(username),
+        email_state=EmailState.RELEASED,
+        password=make_password(None),
+    )
+    return user
+
+
+def _update(user: User, columns: dict[str, object]) -> None:
+    if all(getattr(user, name) == value for name, value in columns.items()):
+        return
+    for name, value in columns.items():
+        setattr(user, name, value)
+    user.save(update_fields=columns)
+    drop_after_commit("accounts", Change(users=[user.id]))
+    event = UserUpdated(id=user.id, username=user.public_name, display_name=user.name_for_display)
+    outbox.publish(event, service="accounts")
+
+
+def set_avatar(*, user_id: int, media_id: int | None) -> None:
+    _require_remote(user_id)
+    update_profile(user_id=user_id, avatar_id=str(media_id or ""))
+
+
+def set_relation(kind: str, *, user_id: int, target_id: int, is_undone: bool) -> None:
+    _require_remote(user_id)
+    if kind == "block":
+        (unblock if is_undone else block)(user_id=user_id, target_id=target_id)
+    elif is_undone:
+        _unfollow(user_id, target_id)
+    else:
+        follow(follower_id=user_id, following_id=target_id)
+
+
+def _unfollow(follower_id: int, following_id: int) -> None:
+    """Ends a follow or a request, even if the follower is suspended."""
+    with atomic("accounts"):
+        User.objects.lock(follower_id, following_id)
+        if end_follow(follower_id, following_id) or end_request(follower_id, following_id):
+            drop_after_commit("accounts", Change(relations=[(follower_id, following_id)]))
+
+
+def delete(*, user_id: int) -> None:
+    if User.objects.filter(id=user_id).exists():
+        _require_remote(user_id)
+        delete_user(user_id=user_id)
+
+
+def _require_remote(user_id: int) -> None:
+    user = User.objects.only("handle").filter(id=user_id).first()
+    if user is None:
+        raise no_such("user")
+    permissions.act_for_remote.check(is_remote=user.is_remote)

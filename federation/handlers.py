@@ -1,0 +1,118 @@
+"""Turns local events into deliveries. The actions of remote people cause none."""
+
+from collections.abc import Sequence
+
+from federation.models import Actor, Lane
+from federation.services import hosts, publishing, queueing, relations, restricting
+from federation.services.queueing import Broadcast
+from grpc_services.clients import accounts
+from messaging import events
+from messaging.worker import Handler, Worker
+
+
+def publish_tweets(batch: Sequence[events.TweetCreated | events.TweetReposted]) -> None:
+    publishing.publish_entries({event.id: event.user_id for event in batch})
+
+
+def publish_edits(batch: Sequence[events.TweetEdited]) -> None:
+    publishing.publish_edits({event.id: event.edited_at for event in batch})
+
+
+def publish_amendments(batch: Sequence[events.TweetsAmended]) -> None:
+    for event in batch:
+        publishing.publish_edits(dict.fromkeys(event.ids, event.at), is_amendment=True)
+
+
+def publish_deletions(batch: Sequence[events.TweetDeleted]) -> None:
+    publishing.publish_deletions({event.id: event.id for event in batch})
+
+
+def publish_undone_reposts(batch: Sequence[events.TweetUnreposted]) -> None:
+    publishing.publish_deletions({event.id: event.tweet_id for event in batch})
+
+
+def publish_profiles(
+    batch: Sequence[events.UserUpdated | events.UserSuspended | events.UserRestored],
+) -> None:
+    for user_id in publishing.find_held({event.id for event in batch}):
+        relations.remove_unshared_followers(user_id)
+        publishing.publish_profile(user_id)
+
+
+def publish_profile_images(batch: Sequence[events.MediaChanged]) -> None:
+    """Announces images that moderators have removed, or that have new URLs."""
+    user_ids = publishing.find_held({event.user_id for event in batch if event.purpose != "tweet"})
+    accounts.refresh_profile_images(user_ids)  # the tweets worker may not have done it yet
+    for user_id in user_ids:
+        publishing.publish_profile(user_id)
+
+
+def forget_users(batch: Sequence[events.UserDeleted]) -> None:
+    Actor.objects.filter(id__in=[event.id for event in batch]).delete()
+    for event in batch:
+        publishing.publish_account_deletion(event.id)
+
+
+def sync_follows(
+    batch: Sequence[events.FollowAccepted | events.FollowRefused | events.UserUnfollowed],
+) -> None:
+    relations.sync_follows({(event.follower_id, event.following_id) for event in batch})
+
+
+def sync_blocks(batch: Sequence[events.UserBlocked | events.UserUnblocked]) -> None:
+    relations.sync_blocks({(event.blocked_id, event.user_id) for event in batch})
+
+
+def queue_next_slices(batch: Sequence[events.DeliverySliced]) -> None:
+    for event in batch:
+        broadcast = Broadcast(*(getattr(event, name) for name in Broadcast._fields))
+        queueing.queue_broadcast(broadcast, event.after_inbox)
+
+
+def remove_next_followers(batch: Sequence[events.UnsharingSliced]) -> None:
+    for user_id in {event.user_id for event in batch}:
+        relations.remove_unshared_followers(user_id)
+
+
+def apply_rules(batch: Sequence[events.RulesSliced]) -> None:
+    """Continues the pass with the lowest id, because that covers the others."""
+    after_id = min(event.after_id for event in batch)
+    if not after_id:
+        hosts.wake(Lane.objects.all())
+    restricting.apply_rules_after(after_id)
+
+
+HANDLERS: dict[str, Handler] = {
+    "tweet.created": publish_tweets,
+    "tweet.reposted": publish_tweets,
+    "tweet.edited": publish_edits,
+    "tweet.amended": publish_amendments,
+    "tweet.deleted": publish_deletions,
+    "tweet.unreposted": publish_undone_reposts,
+    "user.updated": publish_profiles,
+    "user.suspended": publish_profiles,
+    "user.restored": publish_profiles,
+    "media.changed": publish_profile_images,
+    "user.deleted": forget_users,
+    "follow.accepted": sync_follows,
+    "follow.refused": sync_follows,
+    "user.unfollowed": sync_follows,
+    "user.blocked": sync_blocks,
+    "user.unblocked": sync_blocks,
+    "federation.delivery_sliced": queue_next_slices,
+    "federation.unsharing_sliced": remove_next_followers,
+    "federation.rules_sliced": apply_rules,
+}
+
+WORKER = Worker(
+    queue="federation",
+    handlers=HANDLERS,
+    periodic=(
+        "federation.services.jobs.send_activities",
+        "federation.services.jobs.verify_activities",
+        "federation.services.jobs.receive_activities",
+        "federation.services.jobs.look_up_people",
+        "federation.services.jobs.refresh_people",
+        "federation.services.jobs.measure_federation",
+    ),
+)

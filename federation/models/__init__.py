@@ -1,0 +1,23 @@
+from federation.models.hosts import DEAD_AFTER, DomainRule, Host, RuleImport, Severity
+from federation.models.local import SITE_ID, Holder, Key, SharedTweet, SiteState
+from federation.models.remote import (
+    Actor,
+    ActorKey,
+    ActorRestriction,
+    Follower,
+    KeyFetch,
+    ReceivedActivity,
+    SentBlock,
+)
+from federation.models.work import (
+    DURABLE_KINDS,
+    Delivery,
+    Incoming,
+    Job,
+    Kind,
+    Lane,
+    Lookup,
+    Refresh,
+    Unverified,
+    Waiting,
+)

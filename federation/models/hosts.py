@@ -1,0 +1,66 @@
+"""Other servers, and the moderators' rules for their domains."""
+
+from datetime import timedelta
+
+from django.db import models
+from django.utils import timezone
+
+# A host whose deliveries have failed for this long is dead.
+DEAD_AFTER = timedelta(days=7)
+
+
+class Host(models.Model):
+    """A server to which the site delivers."""
+
+    # in lower case and punycode, with its port unless that is 443
+    name = models.TextField(unique=True)
+    # the time of the first failure since the last success
+    failing_since = models.DateTimeField(null=True)
+    num_failures = models.IntegerField(default=0)
+    paused_until = models.DateTimeField(null=True)
+    last_error = models.TextField(default="")
+
+    def __str__(self) -> str:
+        return self.name
+
+    @property
+    def is_dead(self) -> bool:
+        return self.failing_since is not None and self.failing_since < timezone.now() - DEAD_AFTER
+
+
+class Severity(models.TextChoices):
+    """The values are those of Mastodon's lists, the mildest first."""
+
+    NONE = "noop", "No restriction"
+    SILENCE = "silence", "Silence"
+    SUSPEND = "suspend", "Suspend"
+
+
+class RuleImport(models.Model):
+    """An imported list of domains. Undoing it lifts its rules."""
+
+    file_name = models.TextField()
+    moderator = models.CharField(max_length=30)
+    created_at = models.DateTimeField(default=timezone.now)
+
+    def __str__(self) -> str:
+        return self.file_name
+
+
+class DomainRule(models.Model):
+    """Applies to a domain, and to its subdomains unless they have their own rule."""
+
+    domain = models.CharField(max_length=253, unique=True)
+    severity = models.CharField(max_length=7, choices=Severity, default=Severity.SUSPEND)
+    # with FEDERATION=listed, the site talks only to such domains and their subdomains
+    is_allowed = models.BooleanField("allowed", default=False)
+    reject_media = models.BooleanField(default=False)
+    # The next three fields are kept for exported lists.
+    reject_reports = models.BooleanField(default=False)
+    public_comment = models.TextField(blank=True, default="", max_length=1000)
+    obfuscate = models.BooleanField(default=False)
+    # null if a moderator has written or changed the rule by hand
+    source = models.ForeignKey(RuleImport, models.SET_NULL, null=True, related_name="rules")
+
+    def __str__(self) -> str:
+        return self.domain

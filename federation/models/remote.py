@@ -1,0 +1,157 @@
+"""Actors on other servers, and their relations to local users."""
+
+from django.db import models
+from django.db.models import Q
+from django.utils import timezone
+
+
+class Actor(models.Model):
+    """A person or a server's own actor. It gets an account when it first concerns a local user."""
+
+    # also the id of its account in the accounts service
+    id = models.BigIntegerField(primary_key=True)
+    uri = models.TextField(unique=True)
+    host = models.TextField(db_index=True)
+    # the host's shared inbox if it has one, and else the actor's own
+    inbox = models.TextField()
+    # its `preferredUsername`
+    name = models.TextField()
+    # the fields of `grpc_services.clients.remote_people.RemoteProfile`, as plain text
+    profile = models.JSONField()
+    # its own server has suspended it
+    is_suspended = models.BooleanField(default=False)
+    # the avatar that its document names, and the one that was last downloaded
+    avatar_url = models.TextField(default="")
+    stored_avatar_url = models.TextField(default="")
+    # when its document was read; null after a restore
+    fetched_at = models.DateTimeField(null=True)
+    # the earliest time at which the site reads the document again, unless the actor asks for it
+    next_check_at = models.DateTimeField(default=timezone.now)
+
+    # `name@host` as WebFinger confirmed it; empty until the actor has an account
+    handle = models.TextField(default="")
+    # The next two fields limit the accounts that one domain creates.
+    registered_domain = models.TextField()
+    admitted_at = models.DateTimeField(null=True)
+
+    class Meta:
+        indexes = (
+            models.Index(
+                fields=("registered_domain", "admitted_at"), name="federation_actor_admitted"
+            ),
+            models.Index(
+                fields=("id",), condition=Q(admitted_at=None), name="federation_actor_unadmitted"
+            ),
+        )
+
+    def __str__(self) -> str:
+        return self.handle or self.uri
+
+    @property
+    def hosts(self) -> set[str]:
+        """Its own host and that of its handle. The rules for both apply."""
+        return {self.host, self.handle.partition("@")[2] or self.host}
+
+
+class ActorKey(models.Model):
+    """A public key that an actor's document lists."""
+
+    uri = models.TextField(unique=True)
+    actor = models.ForeignKey(Actor, models.CASCADE, related_name="keys")
+    pem = models.TextField()
+
+    def __str__(self) -> str:
+        return self.uri
+
+
+class KeyFetch(models.Model):
+    """Keeps strangers from making the site request a key again and again."""
+
+    # the key's id without its fragment
+    url = models.TextField(primary_key=True)
+    expires_at = models.DateTimeField(db_index=True)
+    # its host did not respond
+    has_failed = models.BooleanField()
+
+    def __str__(self) -> str:
+        return self.url
+
+
+class ActorRestriction(models.Model):
+    """A restriction of an actor's account, because of its domain or its own server's suspension."""
+
+    # also the id of the `Restriction` in the accounts service
+    id = models.BigIntegerField(primary_key=True)
+    actor = models.ForeignKey(Actor, models.CASCADE, related_name="restrictions")
+    # limit or suspend
+    kind = models.CharField(max_length=7)
+    # the accounts service has imposed it
+    is_imposed = models.BooleanField(default=False)
+    # the row is deleted once the accounts service has lifted it, too
+    is_lifted = models.BooleanField(default=False)
+
+    def __str__(self) -> str:
+        return f"{self.kind} {self.actor_id}"
+
+
+class ReceivedActivity(models.Model):
+    """A `Follow`, `Like`, `Announce` or `Block`. An `Undo` may name only its id."""
+
+    actor = models.ForeignKey(Actor, models.CASCADE, related_name="activities", db_index=False)
+    uri = models.TextField()
+    # The type is empty, and the target 0, if only an `Undo` with its id has arrived.
+    type = models.CharField(max_length=8)
+    # a local user or tweet
+    target_id = models.BigIntegerField()
+    # An undone activity keeps its row for a week, so that a late copy has no effect.
+    undone_at = models.DateTimeField(null=True, db_index=True)
+
+    class Meta:
+        constraints = (
+            models.UniqueConstraint(fields=("actor", "uri"), name="federation_activity_once"),
+        )
+        indexes = (models.Index(fields=("target_id", "actor"), name="federation_activity_target"),)
+
+    def __str__(self) -> str:
+        return self.uri
+
+
+class Follower(models.Model):
+    """A copy of a remote follow or request, so that fan-out never reads local followers."""
+
+    # a repeated `Follow` replaces the row, and so gets a new id
+    id = models.BigIntegerField(primary_key=True)
+    user_id = models.BigIntegerField()
+    actor = models.ForeignKey(Actor, models.CASCADE, related_name="follows")
+    # a copy of the actor's inbox
+    inbox = models.TextField()
+    # the id of the `Follow`, which `Accept` and `Reject` repeat
+    follow_uri = models.TextField()
+    is_accepted = models.BooleanField(default=False)
+
+    class Meta:
+        constraints = (
+            models.UniqueConstraint(fields=("user_id", "actor"), name="federation_follower_once"),
+        )
+        indexes = (
+            models.Index(fields=("user_id", "inbox", "actor"), name="federation_follower_inbox"),
+        )
+
+    def __str__(self) -> str:
+        return f"{self.actor_id} follows {self.user_id}"
+
+
+class SentBlock(models.Model):
+    """A local user's `Block`, whose `Undo` repeats its id."""
+
+    id = models.BigIntegerField(primary_key=True)
+    user_id = models.BigIntegerField()
+    actor = models.ForeignKey(Actor, models.CASCADE, related_name="+")
+
+    class Meta:
+        constraints = (
+            models.UniqueConstraint(fields=("user_id", "actor"), name="federation_block_once"),
+        )
+
+    def __str__(self) -> str:
+        return f"{self.user_id} blocks {self.actor_id}"

@@ -1,0 +1,154 @@
+"""The waiting work. Each row belongs to a lane, and workers lease lanes instead of rows."""
+
+from django.db import models
+from django.utils import timezone
+
+from federation.models.remote import Actor
+
+
+class Job(models.TextChoices):
+    SEND = "send"
+    VERIFY = "verify"
+    RECEIVE = "receive"
+    REFRESH = "refresh"
+    LOOK_UP = "look_up"
+
+
+class Lane(models.Model):
+    """A sequence of rows for one host, which are handled one at a time. It ends with its rows."""
+
+    # see `federation.services.lanes.lane_of`
+    id = models.BigIntegerField(primary_key=True)
+    job = models.CharField(max_length=7, choices=Job)
+    host = models.TextField(db_index=True)
+    due_at = models.DateTimeField()
+    # the worker that leases the lane, and until when
+    owner = models.BigIntegerField(null=True)
+    leased_until = models.DateTimeField(null=True)
+
+    class Meta:
+        indexes = (models.Index(fields=("job", "due_at"), name="federation_lane_due"),)
+
+    def __str__(self) -> str:
+        return f"{self.job} {self.host}"
+
+
+class Kind(models.TextChoices):
+    """The activities that the site sends."""
+
+    CREATE = "create"
+    UPDATE = "update"
+    DELETE = "delete"
+    ANNOUNCE = "announce"
+    UNDO_ANNOUNCE = "undo_announce"
+    UPDATE_ACTOR = "update_actor"
+    DELETE_ACTOR = "delete_actor"
+    ACCEPT = "accept"
+    REJECT = "reject"
+    BLOCK = "block"
+    UNDO_BLOCK = "undo_block"
+
+
+# These activities take something back. They also wait for a host that is dead or suspended.
+DURABLE_KINDS = (
+    Kind.DELETE,
+    Kind.UNDO_ANNOUNCE,
+    Kind.DELETE_ACTOR,
+    Kind.REJECT,
+    Kind.BLOCK,
+    Kind.UNDO_BLOCK,
+)
+
+
+class Delivery(models.Model):
+    """An activity for one inbox. Its body is written when it is sent, from the present state."""
+
+    lane_id = models.BigIntegerField()
+    inbox = models.TextField()
+    kind = models.CharField(max_length=13, choices=Kind)
+    sender_id = models.BigIntegerField(db_index=True)
+    # the id of a tweet, a repost, the sender, a block, or a response to a `Follow`
+    subject_id = models.BigIntegerField()
+    # distinguishes the updates of one subject
+    version = models.BigIntegerField(default=0)
+    # the tweet of an undone repost
+    object_id = models.BigIntegerField(default=0)
+    # the remote person whom a response or a block concerns, and the id of their `Follow`
+    actor_uri = models.TextField(default="")
+    follow_uri = models.TextField(default="")
+    # how often the inbox has refused its signature
+    num_refusals = models.SmallIntegerField(default=0)
+    expires_at = models.DateTimeField(db_index=True)
+
+    class Meta:
+        constraints = (
+            models.UniqueConstraint(
+                fields=("subject_id", "kind", "version", "inbox"), name="federation_delivery_once"
+            ),
+        )
+        indexes = (models.Index(fields=("lane_id", "id"), name="federation_delivery_lane"),)
+
+    def __str__(self) -> str:
+        return f"{self.kind} {self.subject_id}"
+
+
+class Waiting(models.Model):
+    """The base of the rows that `federation.services.runner` handles."""
+
+    id = models.BigIntegerField(primary_key=True)
+    lane_id = models.BigIntegerField()
+    due_at = models.DateTimeField(default=timezone.now)
+    num_failures = models.SmallIntegerField(default=0)
+
+    class Meta:
+        abstract = True
+        indexes = (models.Index(fields=("lane_id", "id"), name="federation_%(class)s_lane"),)
+
+    def __str__(self) -> str:
+        return f"{self._meta.verbose_name} {self.id}"
+
+
+class Unverified(Waiting):
+    """A signed request that waits for its key. These rows are *the pool*."""
+
+    # identifies a repeated request
+    fingerprint = models.TextField(unique=True)
+    key_uri = models.TextField()
+    signed_text = models.BinaryField()
+    signature = models.BinaryField()
+    # see `Incoming.activity`; null for a GET
+    activity = models.JSONField(null=True)
+    # for a GET: the user whose profile or tweet it has fetched
+    fetched_user_id = models.BigIntegerField(null=True)
+
+
+class Incoming(Waiting):
+    """An activity whose signature is verified."""
+
+    fingerprint = models.TextField(unique=True)
+    signer = models.ForeignKey(Actor, models.CASCADE, related_name="incoming")
+    # the fields of `federation.protocol.incoming.Activity`; the rest of the body is not stored
+    activity = models.JSONField()
+
+
+class Refresh(Waiting):
+    """A request to read something of an actor again."""
+
+    class Subject(models.TextChoices):
+        PROFILE = "profile"
+        AVATAR = "avatar"
+        DELETION = "deletion"  # somebody else claims that the actor is deleted
+
+    actor = models.ForeignKey(Actor, models.CASCADE, related_name="refreshes")
+    subject = models.CharField(max_length=8, choices=Subject)
+
+
+class Lookup(Waiting):
+    """A user's search for a remote person. When it succeeds, it leaves its lane."""
+
+    NO_LANE = 0
+
+    user_id = models.BigIntegerField()
+    # a handle or a URL
+    query = models.TextField()
+    result_id = models.BigIntegerField(null=True)

@@ -1,0 +1,131 @@
+"""Writes tweets as `Note` objects."""
+
+import re
+from collections.abc import Iterable, Mapping
+from dataclasses import asdict, replace
+from datetime import datetime
+from html import escape
+from typing import NamedTuple
+
+from django.conf import settings
+
+from common.activitypub import tweet_uri, user_uri
+from common.text import html
+from common.times import format_time
+from federation.protocol import uris
+from grpc_services.clients.media import Attachment
+from grpc_services.clients.tweets import Tweet
+from grpc_services.constants import PUBLIC, UNLISTED
+from hydration.shapes import Json
+
+_MEDIA_TYPES = {"jpg": "image/jpeg", "png": "image/png", "webp": "image/webp", "mp4": "video/mp4"}
+
+
+class SharedEntry(NamedTuple):
+    """A tweet or a repost that may leave the site."""
+
+    tweet: Tweet
+    # by id: the author, the reposter, and the recipients who share with other servers
+    usernames: Mapping[int, str]
+    # the tweet's own, or `followers` for the repost of a locked account
+    visibility: str
+    updated_at: datetime | None
+
+    @property
+    def sender_id(self) -> int:
+        return self.tweet.reposted_by_id or self.tweet.user_id
+
+    @property
+    def is_restricted(self) -> bool:
+        return self.visibility not in (PUBLIC, UNLISTED)
+
+
+def serialize_note(entry: SharedEntry) -> Json:
+    tweet, site = entry.tweet, settings.SITE_URL
+    uri, content = tweet_uri(tweet.id), _render_content(entry)
+    mentioned_ids = [id for id in tweet.recipient_ids if id in entry.usernames]
+    note = {
+        "id": uri,
+        "type": "Note",
+        "attributedTo": user_uri(tweet.user_id),
+        "url": f"{html.profile_url(entry.usernames[tweet.user_id], site)}/{tweet.id}",
+        "published": format_time(tweet.created_at),
+        **serialize_audience(entry, mentioned_ids),
+        "inReplyTo": tweet_uri(tweet.parent_id) if tweet.parent_id else None,
+        "summary": _as_summary(tweet.content_warning) or None,
+        "sensitive": tweet.sensitive or bool(tweet.content_warning),
+        "content": content,
+        "attachment": [*map(_serialize_attachment, tweet.media)],
+        "tag": [
+            *(_serialize_mention(id, entry.usernames[id]) for id in mentioned_ids),
+            *map(_serialize_hashtag, dict.fromkeys(tag.tag for tag in tweet.entities.hashtags)),
+        ],
+        "replies": f"{uri}/replies",
+    }
+    if tweet.language:
+        note["contentMap"] = {tweet.language: content}
+    if entry.updated_at:
+        note["updated"] = format_time(entry.updated_at)
+    return note
+
+
+def serialize_audience(entry: SharedEntry, user_ids: Iterable[int]) -> Json:
+    followers, users = uris.of_followers(entry.sender_id), map(user_uri, user_ids)
+    if entry.visibility == PUBLIC:
+        return {"to": [uris.EVERYONE], "cc": [followers, *users]}
+    if entry.visibility == UNLISTED:
+        return {"to": [followers], "cc": [uris.EVERYONE, *users]}
+    return {"to": [followers], "cc": [*users]}
+
+
+def serialize_image(path: str) -> Json:
+    media_type = _MEDIA_TYPES[path.rpartition(".")[2]]
+    return {"type": "Image", "mediaType": media_type, "url": settings.SITE_URL + path}
+
+
+def _as_summary(warning: str) -> str:
+    """Escapes only the start of a tag: Mastodon reads a summary as text, and others as HTML."""
+    return re.sub("<(?=[A-Za-z/!?])", "&lt;", warning)
+
+
+def _render_content(entry: SharedEntry) -> str:
+    """Renders the text. A poll and a quote follow it, as text and a link."""
+    tweet, site = entry.tweet, settings.SITE_URL
+    mentions = (
+        mention for mention in tweet.entities.mentions if mention.user_id in entry.usernames
+    )
+    entities = asdict(replace(tweet.entities, mentions=tuple(mentions)))
+    content = html.render_content(tweet.content, entities, site)
+    if tweet.poll:
+        options = "".join(f"<br />- {escape(option)}" for option in tweet.poll.options)
+        content += f"<p>Poll: {_render_link(tweet.id)}{options}</p>"
+    if tweet.quote_of:
+        content += f"<p>RE: {_render_link(tweet.quote_of)}</p>"
+    return content
+
+
+def _render_link(tweet_id: int) -> str:
+    url = escape(f"{settings.SITE_URL}/t/{tweet_id}")
+    return f'<a href="{url}">{url}</a>'
+
+
+def _serialize_attachment(attachment: Attachment) -> Json:
+    document = serialize_image(attachment.url) | {
+        "type": "Document",
+        "name": attachment.alt or None,
+        "blurhash": attachment.blurhash or None,
+        "focalPoint": [attachment.focus_x, attachment.focus_y],
+        "width": attachment.width,
+        "height": attachment.height,
+    }
+    if attachment.kind != "image":
+        document["icon"] = serialize_image(attachment.preview_url)
+    return document
+
+
+def _serialize_mention(user_id: int, username: str) -> Json:
+    return {"type": "Mention", "href": user_uri(user_id), "name": f"@{username}@{uris.own_host()}"}
+
+
+def _serialize_hashtag(tag: str) -> Json:
+    return {"type": "Hashtag", "href": html.tag_url(tag, settings.SITE_URL), "name": f"#{tag}"}

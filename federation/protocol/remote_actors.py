@@ -1,0 +1,123 @@
+"""Reads the documents of remote actors. Their HTML becomes plain text here."""
+
+from collections.abc import Iterator
+from itertools import islice
+from typing import NamedTuple
+
+from common.activitypub import MEDIA_TYPES
+from common.text import html_text
+from common.text.invisible import to_line
+from common.text.links import find_links_and_private_urls
+from common.text.storable import storable
+from federation.errors import Dropped
+from federation.protocol import signatures, uris
+from federation.protocol.properties import (
+    get_flag,
+    get_object,
+    get_prose,
+    get_text,
+    get_type,
+    get_uri,
+    list_objects,
+)
+from grpc_services import constants
+from grpc_services.clients.accounts import ProfileField
+from grpc_services.clients.remote_people import RemoteProfile
+from hydration.shapes import Json
+
+ACTOR_TYPES = ("Person", "Service", "Application", "Group", "Organization")
+_MAX_HTML_LENGTH = 4000  # many times the texts that a profile keeps
+_MAX_PEM_LENGTH = 2000
+_MAX_KEYS = 10
+_MAX_NAME_LENGTH = 255  # a server's own actor is often named after its host
+
+
+class ActorDocument(NamedTuple):
+    uri: str
+    inbox: str
+    name: str
+    profile: RemoteProfile
+    avatar_url: str
+    is_suspended: bool
+    pems: dict[str, str]  # by the key's id; empty for a key that the document only links to
+
+
+def read_actor(document: Json) -> ActorDocument:
+    """Raises `Dropped` unless the document is an actor with an inbox on its own host."""
+    uri, type = get_text(document, "id"), get_type(document, ACTOR_TYPES)
+    host = uris.host_of(uri)
+    inboxes = (
+        get_uri(get_object(document, "endpoints"), "sharedInbox"),
+        get_uri(document, "inbox"),
+    )
+    inbox = next((uris.find_url(url) for url in inboxes if uris.host_of(url) == host), None)
+    if not type or not inbox:
+        raise Dropped("bad_actor")
+    return ActorDocument(
+        uri=uri,
+        inbox=inbox,
+        name=_as_line(get_text(document, "preferredUsername"), _MAX_NAME_LENGTH),
+        profile=_read_profile(document, uri, is_bot=type in ("Service", "Application")),
+        avatar_url=get_uri(get_object(document, "icon"), "url") or get_uri(document, "icon"),
+        is_suspended=get_flag(document, "suspended"),
+        pems={
+            key_uri: read_pem(key)
+            for key in list_objects(document, "publicKey")[:_MAX_KEYS]
+            if uris.host_of(key_uri := get_uri(key, "id")) == host
+            if get_uri(key, "owner") in ("", uri)
+        },
+    )
+
+
+def read_pem(key: Json) -> str:
+    pem = storable(get_text(key, "publicKeyPem"))
+    return pem if len(pem) <= _MAX_PEM_LENGTH and signatures.find_public_key(pem) else ""
+
+
+def _read_profile(document: Json, uri: str, *, is_bot: bool) -> RemoteProfile:
+    url = get_uri(document, "url")
+    lines = map(to_line, _as_text(get_prose(document, "summary")).splitlines())
+    return RemoteProfile(
+        url=uris.find_url(url if uris.host_of(url) == uris.host_of(uri) else uri) or uri,
+        display_name=_as_line(get_prose(document, "name"), constants.MAX_DISPLAY_NAME_LENGTH),
+        bio=_cut("\n".join(lines).strip(), constants.MAX_BIO_LENGTH),
+        fields=tuple(islice(_read_fields(document), constants.MAX_PROFILE_FIELDS)),
+        locked=get_flag(document, "manuallyApprovesFollowers"),
+        bot=is_bot,
+    )
+
+
+def _read_fields(document: Json) -> Iterator[ProfileField]:
+    for field in list_objects(document, "attachment"):
+        name = _as_line(get_prose(field, "name"), constants.MAX_FIELD_NAME_LENGTH)
+        if name and get_type(field, ["PropertyValue"]):
+            value = _as_text(get_text(field, "value"))
+            yield ProfileField(name, _as_line(value, constants.MAX_FIELD_VALUE_LENGTH))
+
+
+def _as_text(html: str) -> str:
+    return storable(html_text.as_text(html[:_MAX_HTML_LENGTH], {}))
+
+
+def _as_line(text: str, max_length: int) -> str:
+    return _cut(to_line(storable(text[:_MAX_HTML_LENGTH])), max_length)
+
+
+def _cut(text: str, max_length: int) -> str:
+    """Shortens the text. A link is never cut in two, because the rest would lead elsewhere."""
+    if len(text) <= max_length:
+        return text
+    end = max_length - 1
+    links = find_links_and_private_urls(text)
+    end = next((start for start, stop in links if start < end < stop), end)
+    return f"{text[:end]}…"
+
+
+def read_webfinger(document: Json) -> tuple[str | None, list[str]]:
+    """Returns the handle that a WebFinger response is about, and the ids of its actors."""
+    actor_uris = [
+        get_uri(link, "href")
+        for link in list_objects(document, "links")
+        if link.get("rel") == "self" and get_text(link, "type").startswith(MEDIA_TYPES)
+    ]
+    return uris.find_handle(get_text(document, "subject")), [*filter(None, actor_uris)]

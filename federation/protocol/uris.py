@@ -1,0 +1,121 @@
+"""Builds our ids, and checks the URLs and host names that other servers send."""
+
+import re
+from ipaddress import IPv4Address
+from urllib.parse import urlsplit
+
+import idna
+from django.conf import settings
+from django.utils.encoding import iri_to_uri
+
+from common.activitypub import tweet_uri, user_uri
+from common.handles import is_handle
+from common.ids import parse_id
+from federation.models import SITE_ID
+
+EVERYONE = "https://www.w3.org/ns/activitystreams#Public"
+# The name of the site's actor is longer than any username.
+SITE_ACTOR_NAME = "the.server.itself.and.not.a.person"
+MAX_URL_BYTES = 2000  # an entry of a PostgreSQL index holds 2,700
+
+_URL = re.compile(r"https://(?P<host>[^/?#]+)(?P<target>[^#]*)(?:#.*)?")
+_HOST = re.compile(r"(?P<name>[^:]{1,253})(?::(?P<port>[1-9][0-9]{0,4}))?")
+_DOMAIN = re.compile(r"(?:[a-z0-9-]{1,63}\.)+[a-z][a-z0-9-]{1,62}")
+# Under a country's domain, these labels are usually public suffixes, as in co.uk.
+_SECOND_LEVELS = {"ac", "co", "com", "edu", "gov", "me", "ne", "net", "or", "org"}
+
+
+def of_actor(user_id: int) -> str:
+    return f"{settings.SITE_URL}/ap/site" if user_id == SITE_ID else user_uri(user_id)
+
+
+def of_key(user_id: int) -> str:
+    return f"{of_actor(user_id)}#main-key"
+
+
+def of_followers(user_id: int) -> str:
+    return f"{of_actor(user_id)}/followers"
+
+
+def own_host() -> str:
+    return urlsplit(settings.SITE_URL).netloc
+
+
+def find_user_id(uri: str) -> int | None:
+    return _find_id(uri, user_uri(""))
+
+
+def find_tweet_id(uri: str) -> int | None:
+    return _find_id(uri, tweet_uri(""))
+
+
+def _find_id(uri: str, prefix: str) -> int | None:
+    return parse_id(uri[len(prefix) :]) if uri.startswith(prefix) else None
+
+
+def find_domain(text: str) -> str | None:
+    """Returns a domain in lower case and punycode, or an IPv4 address. Returns None for others."""
+    if len(text) > 253:
+        return None
+    try:
+        name = text.lower() if text.isascii() else idna.encode(text, uts46=True).decode()
+        return name if _DOMAIN.fullmatch(name) else str(IPv4Address(name))
+    except ValueError:
+        return None
+
+
+def find_host(text: str) -> str | None:
+    """Returns a host in its only stored form, or None if it is invalid."""
+    match = _HOST.fullmatch(text)
+    if not match or not (domain := find_domain(match["name"])) or int(match["port"] or 0) > 65535:
+        return None
+    return domain if match["port"] in (None, "443") else f"{domain}:{match['port']}"
+
+
+def find_url(text: str) -> str | None:
+    """Returns an HTTPS URL in ASCII and without its fragment, or None if it is invalid."""
+    if " " in text or not text.isprintable() or len(text.encode()) > MAX_URL_BYTES:
+        return None
+    match = _URL.fullmatch(text)
+    if not match or not (host := find_host(match["host"])):
+        return None
+    url = f"https://{host}/{iri_to_uri(match['target']).removeprefix('/')}"
+    return url if len(url) <= MAX_URL_BYTES else None
+
+
+def host_of(uri: str) -> str:
+    """Returns the host of a URL, or "" if the URL is invalid."""
+    url = find_url(uri)
+    return url.split("/")[2] if url else ""
+
+
+def is_foreign(host: str) -> bool:
+    """Returns whether the host may be another server. A port or an IP needs `OUTGOING_ALLOW`."""
+    if not host or host == own_host():
+        return False
+    domain, _, port = host.partition(":")
+    if _DOMAIN.fullmatch(domain):
+        return not port or bool(settings.OUTGOING_ALLOW)
+    return any(IPv4Address(domain) in network for network in settings.OUTGOING_ALLOW)
+
+
+def find_handle(text: str) -> str | None:
+    """Returns `name@host` with a normalized host. The text may begin with `@` or `acct:`."""
+    name, _, host = text.removeprefix("acct:").removeprefix("@").partition("@")
+    handle = f"{name}@{find_host(host) or ''}"
+    return handle if is_handle(handle) else None
+
+
+def list_domains(host: str) -> list[str]:
+    """Returns the host's domain and its parent domains, the longest first."""
+    labels = host.partition(":")[0].split(".")
+    return [".".join(labels[start:]) for start in range(len(labels) - 1)]
+
+
+def registered_domain(host: str) -> str:
+    """Estimates the domain that the host's owner has bought."""
+    labels = host.partition(":")[0].split(".")
+    if labels[-1].isdigit():
+        return ".".join(labels)
+    has_long_suffix = len(labels[-1]) == 2 and labels[-2] in _SECOND_LEVELS
+    return ".".join(labels[-3 if has_long_suffix else -2 :])

@@ -1,0 +1,38 @@
+"""Measures the backlogs and the hosts, for metrics and `doctor`."""
+
+from django.db.models import Count, Min, Q
+from django.utils import timezone
+
+from federation.models import DEAD_AFTER, Delivery, Host, Incoming, Job, Lane, Unverified
+
+_MAX_COUNT = 1_000_000
+
+
+def count_backlogs() -> dict[str, int]:
+    return {
+        "unverified": Unverified.objects.count(),
+        "incoming": Incoming.objects.all()[:_MAX_COUNT].count(),
+        "outgoing": Delivery.objects.all()[:_MAX_COUNT].count(),
+    }
+
+
+def measure_waits() -> dict[str, float]:
+    """Returns, for each job, the seconds since its oldest lane became due."""
+    now = timezone.now()
+    oldest = dict(Lane.objects.filter(due_at__lt=now).values_list("job").annotate(Min("due_at")))
+    return {job: (now - oldest.get(job, now)).total_seconds() for job in Job.values}
+
+
+def host_conditions() -> dict[str, Q]:
+    dead_since = timezone.now() - DEAD_AFTER
+    return {
+        "reachable": Q(failing_since=None),
+        "failing": Q(failing_since__gte=dead_since),
+        "dead": Q(failing_since__lt=dead_since),
+    }
+
+
+def count_hosts() -> dict[str, int]:
+    return Host.objects.aggregate(
+        **{state: Count("id", filter=condition) for state, condition in host_conditions().items()}
+    )

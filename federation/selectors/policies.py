@@ -1,0 +1,58 @@
+"""Finds the rules that apply to hosts."""
+
+from collections import Counter
+from collections.abc import Collection, Iterable, Sequence
+from typing import NamedTuple
+
+from django.conf import settings
+from django.db.models import Count, Value
+from django.db.models.functions import StrIndex, Substr
+
+from federation import permissions
+from federation.models import DomainRule, Follower, Severity
+from federation.protocol import uris
+
+
+class Policy(NamedTuple):
+    may_talk: bool
+    severity: str
+    rejects_media: bool
+
+
+def get_policies(hosts: Iterable[str]) -> dict[str, Policy]:
+    domains_by_host = {host: uris.list_domains(host) for host in hosts}
+    rules = DomainRule.objects.in_bulk(set().union(*domains_by_host.values()), field_name="domain")
+    return {
+        host: _combine([rules[domain] for domain in domains if domain in rules])
+        for host, domains in domains_by_host.items()
+    }
+
+
+def may_talk_to(*hosts: str) -> bool:
+    return all(policy.may_talk for policy in get_policies(hosts).values())
+
+
+def _combine(rules: Sequence[DomainRule]) -> Policy:
+    """Lets the most specific rule decide, which is the first. Any rule can allow the host."""
+    severity = rules[0].severity if rules else Severity.NONE
+    may_talk = permissions.talk_to_host.allows(
+        mode=settings.FEDERATION if settings.FEDERATES else "off",
+        is_allowed=any(rule.is_allowed for rule in rules),
+        is_suspended=severity == Severity.SUSPEND,
+    )
+    return Policy(may_talk, severity, rejects_media=bool(rules) and rules[0].reject_media)
+
+
+def count_follows(domains: Collection[str]) -> dict[str, int]:
+    """Counts the follows and requests that new rules for these domains would affect, by domain."""
+    ruled_domains = {*domains, *DomainRule.objects.values_list("domain", flat=True)}
+    handle_host = Substr("actor__handle", StrIndex("actor__handle", Value("@")) + 1)
+    rows = Follower.objects.values_list("actor__host", handle_host).annotate(count=Count("id"))
+    counts: Counter[str] = Counter()
+    for *hosts, count in rows:
+        nearest_domains = {
+            next((domain for domain in uris.list_domains(host) if domain in ruled_domains), "")
+            for host in hosts
+        }
+        counts.update(dict.fromkeys(nearest_domains, count))
+    return {domain: counts[domain] for domain in domains if counts[domain]}

@@ -1,0 +1,124 @@
+"""Stores remote actors, and keeps their accounts in step with their documents."""
+
+from datetime import timedelta
+from typing import Any
+
+from django.utils import timezone
+
+from common.database.transactions import atomic
+from common.ids import new_id
+from federation.errors import Dropped, Missing, Postponed
+from federation.models import Actor, ActorKey, Refresh
+from federation.protocol import uris
+from federation.protocol.remote_actors import ActorDocument, read_actor
+from federation.services import queueing, refreshes, restricting
+from federation.services.fetching import Fetcher, Task
+from grpc_services.clients import remote_people
+from grpc_services.clients.accounts import ProfileField
+from grpc_services.clients.remote_people import RemoteProfile
+
+MAX_PROFILE_AGE = timedelta(days=1)
+MAX_NEW_ACCOUNTS_PER_HOUR = 1000  # for each registered domain
+
+
+def get_or_create(document: ActorDocument) -> Actor:
+    host = uris.host_of(document.uri)
+    values = {"id": new_id(), "host": host, "registered_domain": uris.registered_domain(host)}
+    return Actor.objects.get_or_create(uri=document.uri, defaults=values | _columns_of(document))[0]
+
+
+def _columns_of(document: ActorDocument) -> dict[str, Any]:
+    names = ("inbox", "name", "avatar_url", "is_suspended")
+    columns = {name: getattr(document, name) for name in names}
+    return columns | {"profile": document.profile._asdict(), "fetched_at": timezone.now()}
+
+
+def store_keys(actor: Actor, document: ActorDocument) -> None:
+    """Replaces the actor's keys. A key's id stays with the first actor who lists it."""
+    pems = {uri: pem for uri, pem in document.pems.items() if pem}
+    with atomic("federation"):
+        actor.keys.exclude(uri__in=document.pems.keys() - pems).delete()
+        rows = [ActorKey(actor=actor, uri=uri, pem=pem) for uri, pem in pems.items()]
+        ActorKey.objects.bulk_create(rows, ignore_conflicts=True)
+
+
+def prepare(actor: Actor, fetcher: Fetcher) -> Task[None]:
+    """Makes sure that the actor has an account, with the restrictions of its domain."""
+    if actor.fetched_at is None:
+        yield from refresh(actor, fetcher)
+    elif actor.fetched_at < timezone.now() - MAX_PROFILE_AGE:
+        refreshes.queue_check(actor, Refresh.Subject.PROFILE)
+    if not actor.handle:
+        _check_quota(actor)
+        handle = yield from _verify_handle(actor, fetcher)
+        _check_quota(actor)
+        Actor.objects.filter(id=actor.id).update(admitted_at=timezone.now())
+        _save_account(actor, handle)
+    restricting.apply_rules([actor])
+
+
+def refresh(actor: Actor, fetcher: Fetcher, *, expects_deletion: bool = False) -> Task[None]:
+    """Reads the actor's document again. A 404 deletes the actor only if that is expected."""
+    try:
+        document = read_actor((yield from fetcher.get_document(actor.uri)))
+    except Missing as error:
+        if error.is_gone or expects_deletion:
+            delete(actor)
+        raise
+    _update(actor, document)
+    if not actor.handle:
+        return
+    restricting.apply_rules([actor])  # a suspension must not wait for WebFinger
+    _save_account(actor, (yield from _verify_handle(actor, fetcher)))
+    restricting.apply_rules([actor])
+
+
+def _update(actor: Actor, document: ActorDocument) -> None:
+    with atomic("federation"):
+        if not Actor.objects.filter(id=actor.id).update(**_columns_of(document)):
+            raise Dropped("unknown_actor")
+        store_keys(actor, document)
+        moved_follows = actor.follows.exclude(inbox=document.inbox)
+        for user_id in moved_follows.values_list("user_id", flat=True):
+            queueing.add_holders(user_id, [document.inbox])
+        moved_follows.update(inbox=document.inbox)
+        actor.refresh_from_db()
+
+
+def delete(actor: Actor) -> None:
+    remote_people.delete_user(user_id=actor.id)
+    Actor.objects.filter(id=actor.id).delete()
+
+
+def _check_quota(actor: Actor) -> None:
+    recent_actors = Actor.objects.filter(
+        registered_domain=actor.registered_domain,
+        admitted_at__gt=timezone.now() - timedelta(hours=1),
+    )
+    if recent_actors.count() >= MAX_NEW_ACCOUNTS_PER_HOUR:
+        raise Postponed("its domain has created too many accounts")
+
+
+def _verify_handle(actor: Actor, fetcher: Fetcher) -> Task[str]:
+    """Returns the actor's handle. If that is on another host, both hosts must confirm it."""
+    handle = uris.find_handle(f"{actor.name}@{actor.host}")
+    for _ in range(2):
+        if handle is None:
+            break
+        subject, actor_uris = yield from fetcher.get_webfinger(handle)
+        if actor.uri not in actor_uris:
+            break
+        if subject is None or subject.lower() == handle.lower():
+            return handle
+        handle = subject
+    raise Dropped("bad_handle")
+
+
+def _save_account(actor: Actor, handle: str) -> None:
+    fields = tuple(ProfileField(*field) for field in actor.profile["fields"])
+    profile = RemoteProfile(**actor.profile)._replace(fields=fields)
+    remote_people.save_user(profile, user_id=actor.id, handle=handle)
+    actor.handle = handle
+    if not Actor.objects.filter(id=actor.id).update(handle=handle):  # it was deleted meanwhile
+        remote_people.delete_user(user_id=actor.id)
+        raise Dropped("unknown_actor")

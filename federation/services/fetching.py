@@ -1,0 +1,104 @@
+"""Fetches documents from other servers, signed as the site.
+
+The methods are generators that yield the future of each request. `runner` resumes them when the
+response has arrived, so one thread and one database connection serve many hosts at once.
+"""
+
+from collections.abc import Generator
+from concurrent.futures import Future
+from typing import Any, TypeAlias, TypeVar
+
+from django.conf import settings
+
+from common import outgoing
+from common.activitypub import MEDIA_TYPE, MEDIA_TYPES
+from federation.errors import Dropped, Missing, Postponed
+from federation.models import SITE_ID
+from federation.protocol import properties, signatures, uris
+from federation.protocol.properties import get_text
+from federation.protocol.remote_actors import read_webfinger
+from federation.selectors import policies
+from federation.services import keys
+from grpc_services.clients.remote_people import MAX_AVATAR_BYTES
+from hydration.shapes import Json
+
+T = TypeVar("T")
+Task: TypeAlias = Generator[Future[Any] | None, None, T]
+
+MAX_REQUESTS = 50
+MAX_REDIRECTS = 3
+_ACCEPT = f'{MEDIA_TYPE}, application/ld+json; profile="https://www.w3.org/ns/activitystreams"'
+
+
+class Fetcher:
+    """Makes the requests for one row of waiting work. It raises `Dropped` or `Postponed`."""
+
+    def __init__(self, client: outgoing.Client) -> None:
+        self._client = client
+        self._num_requests = 0
+
+    def get_document(self, uri: str) -> Task[Json]:
+        """Returns the document with exactly this id."""
+        document, is_at_own_id = yield from self.get_any_document(uri)
+        if not is_at_own_id or get_text(document, "id") != uri:
+            raise Dropped("wrong_origin")
+        return document
+
+    def get_any_document(self, url: str) -> Task[tuple[Json, bool]]:
+        """Returns a document, and whether it is at its own id. Only then can it be trusted."""
+        final_url, response = yield from self._get(url, _ACCEPT, settings.MAX_ACTIVITY_BYTES)
+        if response.media_type not in MEDIA_TYPES:
+            raise Dropped("wrong_media_type")
+        document = properties.parse(response.body)
+        return document, uris.find_url(get_text(document, "id")) == final_url
+
+    def get_webfinger(self, handle: str) -> Task[tuple[str | None, list[str]]]:
+        url = f"https://{handle.partition('@')[2]}/.well-known/webfinger?resource=acct:{handle}"
+        accept = "application/jrd+json, application/json"
+        _, response = yield from self._get(url, accept, settings.MAX_ACTIVITY_BYTES)
+        return read_webfinger(properties.parse(response.body))
+
+    def get_image(self, url: str) -> Task[bytes]:
+        _, response = yield from self._get(url, "image/*", MAX_AVATAR_BYTES)
+        return response.body
+
+    def _get(self, target: str, accept: str, max_bytes: int) -> Task[tuple[str, outgoing.Document]]:
+        for _ in range(1 + MAX_REDIRECTS):
+            url = self._admit(target)
+            headers = signatures.sign(keys.get_key(SITE_ID), uris.of_key(SITE_ID), url)
+            future = self._client.get(url, headers | {"accept": accept}, max_bytes=max_bytes)
+            yield future
+            response = _read_response(future)
+            if not response.location:
+                return url, response
+            target = response.location
+        raise Dropped("too_many_redirects")
+
+    def _admit(self, target: str) -> str:
+        url, host = uris.find_url(target), uris.host_of(target)
+        if not url or not uris.is_foreign(host):
+            raise Dropped("bad_url")
+        if not policies.may_talk_to(host):
+            raise Dropped("barred_host")
+        self._num_requests += 1
+        if self._num_requests > MAX_REQUESTS:
+            raise Dropped("too_many_requests")
+        return url
+
+
+def _read_response(future: Future[outgoing.Document]) -> outgoing.Document:
+    try:
+        response = future.result()
+    except outgoing.Refused:
+        raise Dropped("bad_url") from None
+    except outgoing.TooLarge:
+        raise Dropped("too_large") from None
+    except outgoing.Failed as error:
+        raise Postponed(str(error)) from None
+    if response.status == 200 or response.location:
+        return response
+    if response.status in (404, 410):
+        raise Missing(is_gone=response.status == 410)
+    if response.status in (401, 408, 429) or response.status >= 500:
+        raise Postponed(f"status {response.status}")
+    raise Dropped("fetch_refused")

@@ -1,0 +1,77 @@
+"""The worker's periodic jobs. Each has its own thread and HTTP client, so none delays another."""
+
+from functools import cache, partial
+from typing import TYPE_CHECKING, Any
+
+from django.utils import timezone
+
+from common.observability.metrics import FEDERATION_BACKLOG, FEDERATION_HOSTS, FEDERATION_WAIT
+from federation.models import Job, SiteState
+from federation.selectors import health
+from federation.services import lanes, site
+from messaging import periodic
+
+if TYPE_CHECKING:
+    from federation.services.runner import Runner
+    from federation.services.sender import Sender
+
+
+@periodic.high_frequency
+@periodic.when(partial(lanes.select_due, Job.SEND))
+def send_activities() -> None:
+    _run(Job.SEND)
+
+
+@periodic.high_frequency
+@periodic.when(partial(lanes.select_due, Job.VERIFY))
+def verify_activities() -> None:
+    _run(Job.VERIFY)
+
+
+@periodic.high_frequency
+@periodic.when(partial(lanes.select_due, Job.RECEIVE))
+def receive_activities() -> None:
+    _run(Job.RECEIVE)
+
+
+@periodic.high_frequency
+@periodic.when(partial(lanes.select_due, Job.LOOK_UP))
+def look_up_people() -> None:
+    _run(Job.LOOK_UP)
+
+
+@periodic.when(partial(lanes.select_due, Job.REFRESH))
+def refresh_people() -> None:
+    _run(Job.REFRESH)
+
+
+@periodic.when(lambda now: SiteState.objects.exclude(id=SiteState.ID).order_by("id"))
+def measure_federation() -> None:
+    """Sets the gauges. Its query never has a row, so it runs once in `periodic.IDLE_SECONDS`."""
+    gauges = (
+        (FEDERATION_BACKLOG, health.count_backlogs()),
+        (FEDERATION_WAIT, health.measure_waits()),
+        (FEDERATION_HOSTS, health.count_hosts()),
+    )
+    for gauge, values in gauges:
+        for label, value in values.items():
+            gauge.labels(label).set(value)
+
+
+def _run(job: Job) -> None:
+    if lanes.select_due(job, timezone.now()).exists() and site.is_active():
+        _get_runner(job).run()
+
+
+@cache
+def _get_runner(job: Job) -> "Runner[Any] | Sender":
+    """Returns the job's runner. The imports are lazy, so a site without peers loads no aiohttp."""
+    from common.outgoing import Client
+    from federation.services import looking_up, receiving, refreshing, verifying
+    from federation.services.runner import Runner, Work
+    from federation.services.sender import Sender
+
+    if job == Job.SEND:
+        return Sender(Client())
+    works: list[Work[Any]] = [verifying.WORK, receiving.WORK, looking_up.WORK, refreshing.WORK]
+    return Runner(next(work for work in works if work.job == job), Client())

@@ -1,0 +1,69 @@
+"""Deletes federation's expired rows, and the rows of deleted accounts."""
+
+from datetime import timedelta
+
+from django.db.models import Exists, Model, OuterRef
+from django.utils import timezone
+
+from common.database.transactions import prune
+from common.ids import first_id_at
+from common.observability.metrics import FEDERATION_DELIVERIES
+from federation.models import (
+    Actor,
+    Delivery,
+    Follower,
+    Holder,
+    Key,
+    KeyFetch,
+    Lookup,
+    ReceivedActivity,
+    SentBlock,
+    SharedTweet,
+)
+
+UNDO_MEMORY = timedelta(days=7)
+_UNUSED_ACTOR_LIFETIME = timedelta(days=7)
+_LOOKUP_LIFETIME = timedelta(minutes=10)
+_USERS_PER_CALL = 20
+# The tables that refer to a local user, with the column that does so.
+_USER_TABLES: tuple[tuple[type[Model], str], ...] = (
+    (Follower, "user_id"),
+    (Holder, "user_id"),
+    (SentBlock, "user_id"),
+    (SharedTweet, "user_id"),
+    (ReceivedActivity, "target_id"),
+)
+
+
+def prune_federation() -> int:
+    """Deletes a batch of each kind. Returns the number of rows."""
+    now = timezone.now()
+    num_expired = prune(Delivery.objects.filter(expires_at__lt=now), by="expires_at")
+    FEDERATION_DELIVERIES.labels("expired").inc(num_expired)
+    unused_actors = Actor.objects.filter(
+        admitted_at=None,
+        id__lt=first_id_at(now - _UNUSED_ACTOR_LIFETIME),
+        incoming=None,
+        activities=None,
+    )
+    return (
+        num_expired
+        + prune(KeyFetch.objects.filter(expires_at__lt=now), by="expires_at")
+        + prune(ReceivedActivity.objects.filter(undone_at__lt=now - UNDO_MEMORY), by="undone_at")
+        + prune(Lookup.objects.filter(id__lt=first_id_at(now - _LOOKUP_LIFETIME)), by="id")
+        + prune(unused_actors, by="id")
+        + _erase_deleted_users()
+    )
+
+
+def _erase_deleted_users() -> int:
+    """Erases the users whose `Delete` was delivered or has expired. The key goes last."""
+    has_deliveries = Exists(Delivery.objects.filter(sender_id=OuterRef("user_id")))
+    count = 0
+    for key in Key.objects.filter(~has_deliveries, deleted_at__isnull=False)[:_USERS_PER_CALL]:
+        num_rows = sum(
+            prune(model._base_manager.filter(**{column: key.user_id}), by=column)
+            for model, column in _USER_TABLES
+        )
+        count += num_rows or key.delete()[0]
+    return count

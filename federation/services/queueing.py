@@ -1,0 +1,135 @@
+"""Turns activities into `Delivery` rows, one for each inbox."""
+
+from collections.abc import Collection, Iterable, Sequence
+from datetime import timedelta
+from typing import Any, NamedTuple
+
+from django.db.models import QuerySet
+from django.utils import timezone
+
+from common.database.transactions import atomic
+from federation.models import (
+    DEAD_AFTER,
+    DURABLE_KINDS,
+    Actor,
+    Delivery,
+    Follower,
+    Holder,
+    Host,
+    Job,
+    Key,
+    Kind,
+    Lane,
+    SharedTweet,
+)
+from federation.protocol.notes import SharedEntry
+from federation.selectors import policies
+from federation.services import lanes
+from messaging import outbox
+from messaging.events import DeliverySliced
+
+SLICE_SIZE = 1000  # in inboxes
+LANES_PER_HOST = 4
+# A delivery outlasts an outage of a week, and the pause after it.
+LIFETIME, DURABLE_LIFETIME = timedelta(days=8), timedelta(days=90)
+
+
+class Broadcast(NamedTuple):
+    """An activity for many inboxes. `Delivery` explains the first fields."""
+
+    kind: str
+    sender_id: int
+    subject_id: int
+    version: int = 0
+    object_id: int = 0
+    author_id: int = 0  # of a reposted tweet; the inboxes become this user's holders, too
+    is_for_holders: bool = False  # otherwise it goes only to the inboxes of followers
+
+
+def queue_broadcast(broadcast: Broadcast, after_inbox: str = "") -> None:
+    """Queues one slice of inboxes, and publishes an event for the next."""
+    rows: QuerySet[Any] = (
+        Holder.objects.all()
+        if broadcast.is_for_holders
+        else Follower.objects.filter(is_accepted=True)
+    )
+    rows = rows.filter(user_id=broadcast.sender_id, inbox__gt=after_inbox).order_by("inbox")
+    inboxes = list(rows.values_list("inbox", flat=True).distinct()[:SLICE_SIZE])
+    columns = broadcast._asdict()
+    del columns["author_id"], columns["is_for_holders"]
+    now = timezone.now()
+    with atomic("federation"):
+        if broadcast.author_id:
+            add_holders(broadcast.author_id, inboxes)
+        queue([Delivery(inbox=inbox, **columns) for inbox in inboxes])
+        if len(inboxes) == SLICE_SIZE:
+            next_slice = DeliverySliced(**broadcast._asdict(), after_inbox=inboxes[-1], at=now)
+            outbox.publish(next_slice, service="federation")
+        elif broadcast.kind == Kind.DELETE_ACTOR:
+            Key.objects.filter(user_id=broadcast.sender_id).update(deleted_at=now)
+
+
+def queue_for_actor(
+    actor: Actor, *kinds: Kind, sender_id: int, subject_id: int, follow_uri: str = ""
+) -> None:
+    columns = {"sender_id": sender_id, "subject_id": subject_id, "follow_uri": follow_uri}
+    with atomic("federation"):
+        queue(
+            [
+                Delivery(kind=kind, inbox=actor.inbox, actor_uri=actor.uri, **columns)
+                for kind in kinds
+            ]
+        )
+
+
+def queue(deliveries: Sequence[Delivery]) -> None:
+    """Stores deliveries in the caller's transaction. Dead and barred hosts get durable ones
+    only.
+    """
+    now = timezone.now()
+    host_policies = policies.get_policies({_host_of(row.inbox) for row in deliveries})
+    dead_hosts = Host.objects.filter(name__in=host_policies, failing_since__lt=now - DEAD_AFTER)
+    dead_names = set(dead_hosts.values_list("name", flat=True))
+    used_lanes: dict[tuple[str, int], Lane] = {}
+    rows = []
+    for row in deliveries:
+        host, is_durable = _host_of(row.inbox), row.kind in DURABLE_KINDS
+        if not is_durable and (host in dead_names or not host_policies[host].may_talk):
+            continue
+        key = (host, row.sender_id % LANES_PER_HOST)
+        if key not in used_lanes:
+            used_lanes[key] = lanes.lane_of(Job.SEND, *key)
+        row.lane_id = used_lanes[key].id
+        row.expires_at = now + (DURABLE_LIFETIME if is_durable else LIFETIME)
+        rows.append(row)
+    lanes.open_lanes(used_lanes.values())
+    Delivery.objects.bulk_create(rows, ignore_conflicts=True)
+
+
+def add_holders(user_id: int, inboxes: Collection[str]) -> None:
+    holders = [Holder(user_id=user_id, inbox=inbox, host=_host_of(inbox)) for inbox in inboxes]
+    names = sorted({holder.host for holder in holders})
+    Host.objects.bulk_create([Host(name=name) for name in names], ignore_conflicts=True)
+    Holder.objects.bulk_create(holders, ignore_conflicts=True)
+
+
+def add_holding_host(user_id: int, actor: Actor) -> None:
+    """Records that the actor's host has something of the user. One of its inboxes is enough."""
+    if not Holder.objects.filter(user_id=user_id, host=actor.host).exists():
+        add_holders(user_id, [actor.inbox])
+
+
+def mark_shared(entries: Iterable[SharedEntry]) -> None:
+    """Records that the entries leave the site. It does not write if all are recorded."""
+    by_id = {entry.tweet.entry_id: entry for entry in entries}
+    known_ids = set(SharedTweet.objects.filter(id__in=by_id).values_list("id", flat=True))
+    rows = [
+        SharedTweet(id=id, user_id=entry.sender_id, is_restricted=entry.is_restricted)
+        for id, entry in sorted(by_id.items())
+        if id not in known_ids
+    ]
+    SharedTweet.objects.bulk_create(rows, ignore_conflicts=True)
+
+
+def _host_of(inbox: str) -> str:
+    return inbox.split("/")[2]  # stored inboxes are normalized

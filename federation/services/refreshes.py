@@ -1,0 +1,69 @@
+"""Queues requests to read an actor again. `refreshing` handles them."""
+
+from datetime import timedelta
+
+from django.utils import timezone
+
+from common.database.transactions import atomic
+from common.ids import new_id
+from federation.models import Actor, ActorKey, Job, KeyFetch, Refresh, SiteState
+from federation.protocol.incoming import Activity
+from federation.services import lanes
+
+# Strangers can make the site read an actor's document only this often.
+CHECK_INTERVAL = timedelta(hours=1)
+_BATCH_SIZE = 500
+_SUBJECTS = {"Update": Refresh.Subject.PROFILE, "Delete": Refresh.Subject.DELETION}
+
+
+def follow_hint(activity: Activity) -> None:
+    """Asks the actor's own server about a change that the actor has not signed."""
+    subject = _SUBJECTS.get(activity.type)
+    if subject and (actor := Actor.objects.filter(uri=activity.actor_uri).first()):
+        queue_check(actor, subject)
+
+
+def queue_check(actor: Actor, subject: Refresh.Subject) -> None:
+    if actor.refreshes.filter(subject=subject).exists():
+        return
+    due_at = max(actor.next_check_at, timezone.now())
+    Actor.objects.filter(id=actor.id).update(next_check_at=due_at + CHECK_INTERVAL)
+    lanes.add(
+        Refresh(actor=actor, subject=subject, due_at=due_at), lanes.lane_of(Job.REFRESH, actor.host)
+    )
+
+
+def queue_avatar(actor: Actor) -> None:
+    if not actor.refreshes.filter(subject=Refresh.Subject.AVATAR).exists():
+        lanes.add(
+            Refresh(actor=actor, subject=Refresh.Subject.AVATAR),
+            lanes.lane_of(Job.REFRESH, actor.host),
+        )
+
+
+def resume() -> int:
+    """Ends the pause after a restore. Returns the number of remote people, who are read again.
+
+    Their keys are forgotten, because they may have been revoked since the backup.
+    """
+    ActorKey.objects.all().delete()
+    KeyFetch.objects.all().delete()
+    Actor.objects.update(fetched_at=None)
+    people = Actor.objects.exclude(handle="").order_by("id").values_list("id", "host")
+    after_id = 0
+    while batch := dict(people.filter(id__gt=after_id)[:_BATCH_SIZE]):
+        by_host = {host: lanes.lane_of(Job.REFRESH, host) for host in batch.values()}
+        with atomic("federation"):
+            lanes.open_lanes(by_host.values())
+            Refresh.objects.bulk_create(
+                Refresh(
+                    id=new_id(),
+                    lane_id=by_host[host].id,
+                    actor_id=id,
+                    subject=Refresh.Subject.PROFILE,
+                )
+                for id, host in batch.items()
+            )
+        after_id = max(batch)
+    SiteState.objects.update(is_paused=False)
+    return people.count()

@@ -1,0 +1,39 @@
+"""Reads profiles and avatars in the background, so that no activity waits for them."""
+
+from common.errors import Invalid, TooMany
+from federation.errors import Dropped
+from federation.models import Actor, Job, Refresh
+from federation.selectors import policies
+from federation.services import actors, restricting
+from federation.services.fetching import Fetcher, Task
+from federation.services.runner import Work
+from grpc_services.clients import accounts, remote_people
+
+
+def refresh(row: Refresh, fetcher: Fetcher) -> Task[None]:
+    actor = row.actor
+    if row.subject != Refresh.Subject.AVATAR:
+        expects_deletion = row.subject == Refresh.Subject.DELETION
+        yield from actors.refresh(actor, fetcher, expects_deletion=expects_deletion)
+    else:
+        url = restricting.choose_avatar(actor, policies.get_policies(actor.hosts))
+        if url != actor.stored_avatar_url:
+            yield from _store_avatar(actor, url, fetcher)
+            return  # the row is handled again, because the profile may have changed meanwhile
+    row.delete()
+
+
+def _store_avatar(actor: Actor, url: str, fetcher: Fetcher) -> Task[None]:
+    if accounts.find_hidden([actor.id]).user_ids:
+        raise Dropped("not_permitted")
+    try:
+        remote_people.set_avatar(
+            (yield from fetcher.get_image(url)) if url else b"", user_id=actor.id
+        )
+    except (Dropped, Invalid, TooMany):
+        remote_people.set_avatar(b"", user_id=actor.id)
+    Actor.objects.filter(id=actor.id).update(stored_avatar_url=url)
+
+
+# Each lane may hold an avatar of 8 MB in memory.
+WORK = Work(job=Job.REFRESH, model=Refresh, handle=refresh, max_lanes=16, max_retries=3)

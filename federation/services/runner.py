@@ -1,0 +1,113 @@
+"""Handles the waiting rows of one job: each lane in order, and different lanes concurrently."""
+
+import logging
+import time
+from collections.abc import Callable
+from concurrent.futures import FIRST_COMPLETED, Future, wait
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import timedelta
+from typing import Any, Generic, TypeVar
+
+from django.db.models import Subquery
+from django.utils import timezone
+
+from common import outgoing
+from common.database.index_order import by_index
+from common.errors import OUTAGES, Unavailable
+from common.observability.metrics import FEDERATION_ACTIVITIES
+from federation.errors import Dropped, Postponed
+from federation.models import Job, Waiting
+from federation.services.fetching import Fetcher, Task
+from federation.services.lanes import Leases
+
+log = logging.getLogger(__name__)
+
+Row = TypeVar("Row", bound=Waiting)
+
+_RUN_SECONDS = 5.0  # a busy runner returns after this time, so that its process can stop
+_WAIT_SECONDS = 0.1  # how long it waits for a response before it looks for new work
+_OUTAGE_PAUSE = timedelta(seconds=5)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Work(Generic[Row]):
+    job: Job
+    model: type[Row]
+    # It is called until it has deleted or postponed the row, or raises an exception.
+    handle: Callable[[Row, Fetcher], Task[None]]
+    max_lanes: int
+    max_retries: int
+    first_pause: timedelta = timedelta(seconds=30)  # it doubles with each retry
+    is_counted: bool = False  # the metric of activities counts its failures
+
+
+class Runner(Generic[Row]):
+    """One thread calls `run` repeatedly, and requests continue between the calls."""
+
+    def __init__(self, work: Work[Row], client: outgoing.Client) -> None:
+        self._work, self._client = work, client
+        self._rows = work.model._default_manager.all()
+        self._leases = Leases(work.job, work.max_lanes)
+        self._tasks: dict[int, tuple[Task[None], Future[Any] | None]] = {}  # by lane
+
+    def run(self) -> None:
+        """Works until nothing is due, or time runs out."""
+        until = time.monotonic() + _RUN_SECONDS
+        while self.step() and time.monotonic() < until:
+            pass
+
+    def step(self) -> bool:
+        """Resumes each lane that does not wait for a response. Returns False when idle."""
+        self._leases.update()
+        self._tasks = {
+            id: self._tasks.get(id) or (self._work_on(id), None) for id in self._leases.lanes
+        }
+        if not self._tasks:
+            return False
+        for id, (task, future) in list(self._tasks.items()):
+            if future is None or future.done():
+                del self._tasks[id]  # after an outage, the next step begins this row anew
+                with suppress(StopIteration):
+                    self._tasks[id] = (task, next(task))
+        futures = [future for _, future in self._tasks.values() if future]
+        if len(futures) == len(self._tasks):
+            wait(futures, _WAIT_SECONDS, FIRST_COMPLETED)
+        return True
+
+    def _work_on(self, lane_id: int) -> Task[None]:
+        rows = by_index(self._rows, "lane_id", lane_id, ("lane_id", "id"))
+        while self._leases.has_turn(lane_id) and (
+            row := rows.filter(due_at__lte=timezone.now()).first()
+        ):
+            yield from self._handle(row)
+            yield None
+        first_due_at = Subquery(rows.order_by("due_at").values("due_at")[:1])
+        self._leases.release([lane_id], rows=self._rows, not_before=first_due_at)
+
+    def _handle(self, row: Row) -> Task[None]:
+        stored_row = self._rows.filter(id=row.id)
+        try:
+            yield from self._work.handle(row, Fetcher(self._client))
+            return
+        except OUTAGES:
+            raise
+        except Unavailable as error:  # our own outage does not count as an attempt
+            log.warning("%s waits: %s", row, error)
+            stored_row.update(due_at=timezone.now() + _OUTAGE_PAUSE)
+            return
+        except Dropped as error:
+            result = error.reason
+        except Exception as error:
+            if not isinstance(error, Postponed):
+                log.exception("%s failed", row)
+            result = "retried" if row.num_failures < self._work.max_retries else "failed"
+
+        if result == "retried":
+            pause = self._work.first_pause * 2**row.num_failures
+            stored_row.update(due_at=timezone.now() + pause, num_failures=row.num_failures + 1)
+        else:
+            stored_row.delete()
+        log.info("%s: %s", self._leases.lanes[row.lane_id], result)
+        if self._work.is_counted:
+            FEDERATION_ACTIVITIES.labels(result).inc()

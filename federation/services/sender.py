@@ -1,0 +1,159 @@
+"""Sends deliveries. Each lane has one request in flight, so a host that hangs delays no other."""
+
+import logging
+import time
+from collections import Counter
+from collections.abc import Collection, Mapping, Sequence
+from concurrent.futures import Future, wait
+from datetime import timedelta
+from typing import NamedTuple
+
+from django.db.models import OuterRef, Subquery, Value
+from django.utils import timezone
+from django.utils.http import parse_http_date_safe
+
+from common import outgoing
+from common.batches import batched
+from common.observability.metrics import FEDERATION_DELIVERIES
+from federation.models import Delivery, Host, Job, Lane
+from federation.protocol import signatures, uris
+from federation.selectors import policies
+from federation.services import composing, hosts, keys, lanes
+from federation.services.lanes import Leases
+
+log = logging.getLogger(__name__)
+
+MAX_LANES = 500
+# Deliveries are signed in batches of this size, so that the first need not wait for the last.
+_BATCH_SIZE = 200
+_RUN_SECONDS = 5.0  # a busy sender returns after this time, so that its process can stop
+_WAIT_SECONDS = 0.05  # how long it waits for responses before it looks for new work
+_WAIT_SECONDS_PER_REQUEST = 0.001  # larger batches cost less for each delivery
+_TEMPORARY_STATUSES = (408, 429)
+_MAX_REFUSALS = 2  # a host that could not fetch our key responds with 401
+
+
+class _Request(NamedTuple):
+    delivery: Delivery
+    host: str
+    future: Future[outgoing.Response]
+
+
+class Sender:
+    """One thread calls `run` repeatedly, and requests continue between the calls."""
+
+    def __init__(self, client: outgoing.Client) -> None:
+        self._client = client
+        self._leases = Leases(Job.SEND, MAX_LANES)
+        self._requests: dict[int, _Request] = {}  # by lane
+
+    def run(self) -> None:
+        """Sends until nothing is due, or time runs out."""
+        until = time.monotonic() + _RUN_SECONDS
+        while self.step() and time.monotonic() < until:
+            pass
+
+    def step(self) -> bool:
+        """Starts a request in each free lane, and stores responses. Returns False when idle."""
+        self._leases.update()
+        if not self._leases.lanes and not self._requests:
+            return False
+        free_lanes = [lane for id, lane in self._leases.lanes.items() if id not in self._requests]
+        futures = [
+            future
+            for batch in batched(free_lanes, _BATCH_SIZE)
+            for future in self._start(self._take_next(batch))
+        ]
+        seconds = _WAIT_SECONDS + _WAIT_SECONDS_PER_REQUEST * len(futures)
+        wait(
+            futures if free_lanes else [request.future for request in self._requests.values()],
+            seconds,
+        )
+        self._finish()
+        return True
+
+    def _take_next(self, free_lanes: Collection[Lane]) -> list[Delivery]:
+        """Returns the oldest delivery of each lane that may send, and releases the other lanes."""
+        now, rows = timezone.now(), Delivery.objects.all()
+        host_policies = policies.get_policies({lane.host for lane in free_lanes})
+        paused_hosts = Host.objects.filter(name__in=host_policies, paused_until__gt=now)
+        paused_names = set(paused_hosts.values_list("name", flat=True))
+        barred_ids = {lane.id for lane in free_lanes if not host_policies[lane.host].may_talk}
+        ready_ids = {
+            lane.id
+            for lane in free_lanes
+            if lane.host not in paused_names and self._leases.has_turn(lane.id)
+        }
+        ready_lanes = Lane.objects.filter(id__in=ready_ids - barred_ids)
+        first_ids = ready_lanes.values_list(lanes.first_row_id(rows), flat=True)
+        deliveries = list(rows.filter(id__in=list(first_ids)))
+
+        resting_ids = {lane.id for lane in free_lanes} - {row.lane_id for row in deliveries}
+        end_of_pause = Subquery(Host.objects.filter(name=OuterRef("host")).values("paused_until"))
+        self._leases.release(resting_ids - barred_ids, rows=rows, not_before=end_of_pause)
+        self._leases.release(barred_ids, rows=rows, not_before=Value(now + hosts.MAX_PAUSE))
+        return deliveries
+
+    def _start(self, deliveries: Sequence[Delivery]) -> list[Future[outgoing.Response]]:
+        bodies = composing.compose(deliveries)
+        _delete({row.id: "skipped" for row in deliveries if row.id not in bodies})
+        rows = [row for row in deliveries if row.id in bodies]
+        private_keys = keys.get_keys({row.sender_id for row in rows})
+        posts = []
+        for row in rows:
+            key, body = private_keys[row.sender_id], bodies[row.id]
+            headers = signatures.sign(key, uris.of_key(row.sender_id), row.inbox, body)
+            posts.append(outgoing.Post(row.inbox, body, headers))
+        futures = self._client.post_all(posts)
+        for row, future in zip(rows, futures, strict=True):
+            self._requests[row.lane_id] = _Request(
+                row, self._leases.lanes[row.lane_id].host, future
+            )
+        return futures
+
+    def _finish(self) -> None:
+        """Stores the responses. If the database is down, the next step stores them."""
+        done = [request for request in self._requests.values() if request.future.done()]
+        if not done:
+            return
+        results = {request.delivery.id: _store_result(request) for request in done}
+        final_results = {id: result for id, result in results.items() if result != "retried"}
+        _delete(final_results)
+        FEDERATION_DELIVERIES.labels("retried").inc(len(results) - len(final_results))
+        hosts.record_success(
+            {request.host for request in done if request.delivery.id in final_results}
+        )
+        for request in done:
+            del self._requests[request.delivery.lane_id]
+
+
+def _delete(results: Mapping[int, str]) -> None:
+    if results:
+        Delivery.objects.filter(id__in=results).delete()
+    for result, count in Counter(results.values()).items():
+        FEDERATION_DELIVERIES.labels(result).inc(count)
+
+
+def _store_result(request: _Request) -> str:
+    """Pauses a host that fails. Returns the result's label for the metric."""
+    delivery, host, future = request
+    if error := future.exception():
+        hosts.record_failure(host, str(error))
+        return "retried"
+    status, headers = future.result()
+    if 200 <= status < 300:
+        return "sent"
+    if status == 401 and delivery.num_refusals < _MAX_REFUSALS:
+        Delivery.objects.filter(id=delivery.id).update(num_refusals=delivery.num_refusals + 1)
+    elif status < 500 and status not in _TEMPORARY_STATUSES:
+        log.info("%s refused an activity with status %s", host, status)
+        return "refused"
+    retry_after = _read_retry_after(headers.get("Retry-After", ""))
+    hosts.record_failure(host, f"status {status}", retry_after=retry_after)
+    return "retried"
+
+
+def _read_retry_after(header: str) -> timedelta:
+    if header.isdecimal() and len(header) < 10:
+        return timedelta(seconds=int(header))
+    return timedelta(seconds=(parse_http_date_safe(header) or 0) - time.time())
