@@ -5,7 +5,7 @@ from contextlib import suppress
 
 from django.conf import settings
 
-from common.errors import NotFound, no_such
+from common.errors import NotFound, Unavailable, no_such
 from common.http import waiting
 from federation.models import Job, Lookup
 from federation.protocol import uris
@@ -51,7 +51,7 @@ def find_remote_user_id(query: str) -> str | None:
     The worker continues after the wait has ended, so a later search finds the handle at once.
     """
     deadline = time.monotonic() + MAX_WAIT_SECONDS - _POLL_SECONDS
-    with suppress(NotFound), waiting.reserve_thread() as may_wait:
+    with suppress(NotFound, Unavailable), waiting.reserve_thread() as may_wait:
         lookup_id = start_lookup(query=query)["lookup_id"]
         while may_wait and time.monotonic() < deadline:
             time.sleep(_POLL_SECONDS)

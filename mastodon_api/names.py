@@ -1,6 +1,6 @@
 """Parses the handles, URLs and account ids that apps send.
 
-Apps write a user as `@name` or as `@name@host`. This site has no users on other hosts.
+Apps write a user as `@name` or as `@name@host`.
 """
 
 import re

@@ -32,7 +32,7 @@ from upkeep.version import describe_version
 
 View = TypeVar("View", bound=Callable[..., Any])
 
-_APP_ORDER = ("moderation", "accounts", "tweets", "media")
+_APP_ORDER = ("moderation", "accounts", "tweets", "media", "federation")
 
 
 class SignInForm(OTPAdminAuthenticationForm):  # type: ignore[misc]

@@ -19,6 +19,8 @@ from web.middleware import Sessions
 admin.autodiscover()
 if admin.site.is_registered(TOTPDevice):
     admin.site.unregister(TOTPDevice)  # its page shows secret keys; use `manage.py enrol_staff`
+if settings.FEDERATION != "off":
+    import_string("federation.admin.pages.register")(admin.site)
 admin_urls = decorate_routes(
     admin.site.urls,
     route_headers(ADMIN_HEADERS),

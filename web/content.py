@@ -59,6 +59,8 @@ def render_unlinked(text: str) -> SafeString:
 
 def find_mentioned(user: User) -> Collection[str]:
     """Returns the lower-case usernames that a profile mentions and the visitor may see."""
+    if "url" in user:  # in a remote profile, @alice is not our alice
+        return ()
     texts = [user["bio"], *(field["value"] for field in user["fields"])]
     names = {text[start + 1 : end].lower() for text in texts for start, end in find_mentions(text)}
     return get_users_named(names).keys()

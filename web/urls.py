@@ -7,6 +7,7 @@ from django.urls import URLPattern, path, register_converter
 from django.urls.converters import StringConverter
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from common.handles import HANDLE_PATTERN
 from grpc_services.constants import USERNAME_PATTERN
 from web.views import (
     announcements,
@@ -46,7 +47,7 @@ from web.views import (
 
 
 class UsernameConverter(StringConverter):
-    regex = USERNAME_PATTERN
+    regex = f"{USERNAME_PATTERN}|{HANDLE_PATTERN}"
 
 
 class IdConverter(StringConverter):

@@ -45,6 +45,8 @@ AVATAR_CACHE_SECONDS = 300
 SEARCHES_COOKIE, SEARCHES_PATH = "searches", "/explore"
 # Home asks for the superusers' checklist while this cookie exists. See `web.views.setup`.
 SETUP_COOKIE = "setup"
+# Without this cookie, Home checks whether the user has decided on sharing with other servers.
+DECIDED_COOKIE = "sharing_decided"
 _ROLE_BY_COOKIE = {
     "moderator": "moderator",
     "administrator": "administrator",
@@ -116,6 +118,8 @@ def forget_account(response: HttpResponse) -> None:
     """Deletes the cookies that would tell the browser's next user about the account."""
     for name in (*_ROLE_BY_COOKIE, "chats", "chats_asked", "locked"):
         response.delete_cookie(name)
+    if settings.FEDERATES:
+        response.delete_cookie(DECIDED_COOKIE)
 
 
 def remember_unread_chats(

@@ -8,13 +8,14 @@ import re
 from collections.abc import Callable, Sequence
 from typing import Any
 
+from django.conf import settings
 from django.contrib import admin, messages
 from django.core.exceptions import ValidationError
 from django.db.models import Model, Q, QuerySet
 from django.forms import ModelForm, ModelMultipleChoiceField
 from django.http import HttpRequest
 
-from accounts import permissions, services
+from accounts import permissions, selectors, services
 from accounts.admin.user_form import CUSTOM_FIELD_ROWS, PROFILE_FIELDS, UserForm
 from accounts.models import Follow, User, UserQuerySet
 from accounts.profiles import load_fields
@@ -22,7 +23,7 @@ from common.admin import LargeTableAdmin, format_admin_time
 from common.errors import ServiceError
 from common.ids import parse_id_unless_username
 
-_IDENTITY_FIELDS = ("id", "username", "email", "email_state")
+_IDENTITY_FIELDS = ("id", "name", "email", "email_state")
 _ACTIVITY_FIELDS = ("tweets", "followers", "following", "joined", "suspended_at", "last_login")
 # The fields that control access to the admin and permissions in it.
 _FLAGS = ("is_staff", "is_superuser")
@@ -66,7 +67,7 @@ class GroupsField(ModelMultipleChoiceField):  # type: ignore[type-arg]
 class UserAdmin(LargeTableAdmin):
     staff_may = permissions.STAFF_MAY["user"]
     form = UserForm
-    list_display = ("username", "email", "state", "tweets", "followers", "joined")
+    list_display = ("name", "email", "state", "tweets", "followers", "joined")
     list_filter = (StateFilter,)
     search_fields = ("username",)
     search_help_text = "an id, an e-mail address, or the start of a username"
@@ -80,13 +81,18 @@ class UserAdmin(LargeTableAdmin):
     )
     readonly_fields = (*_IDENTITY_FIELDS, *_ACTIVITY_FIELDS)
 
+    @admin.display(description="username")
+    def name(self, user: User) -> str:
+        return user.public_name
+
     @admin.display
     def state(self, user: User) -> str:
         states = {
             "suspended": not user.is_active,
             "hidden": user.limited,
             "staff": user.has_privileges,
-            "unconfirmed": not user.has_trusted_email,
+            "unconfirmed": not user.has_trusted_email and not user.is_remote,
+            "on another server": user.is_remote,
         }
         return ", ".join(label for label, applies in states.items() if applies)
 
@@ -134,7 +140,9 @@ class UserAdmin(LargeTableAdmin):
         if id:
             return queryset.filter(id=id), False
         if "@" in term[1:]:
-            return queryset.with_email(term), False
+            remote_people = queryset.with_handles([term.removeprefix("@")])
+            is_remote = settings.FEDERATES and remote_people.exists()
+            return remote_people if is_remote else queryset.with_email(term), False
         return (queryset.with_username_prefix(term.removeprefix("@")) if term else queryset), False
 
     def formfield_for_manytomany(self, db_field: Any, request: HttpRequest, **kwargs: Any) -> Any:
@@ -147,6 +155,8 @@ class UserAdmin(LargeTableAdmin):
 
     def has_change_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
         if not super().has_change_permission(request, obj):
+            return False
+        if isinstance(obj, User) and obj.is_remote:  # their own server decides on the profile
             return False
         target_is_staff = isinstance(obj, User) and obj.has_privileges
         return permissions.manage.allows(
@@ -198,7 +208,9 @@ class UserAdmin(LargeTableAdmin):
             services.trust_email(user_id=user_id, by_superuser=by_superuser)
             self.log_change(request, User(id=user_id), "Trusted the e-mail address.")
 
-        self._apply_to_users(request, queryset, trust, "can now ask for a new password")
+        self._apply_to_users(
+            request, queryset.filter(handle=None), trust, "can now ask for a new password"
+        )
 
     def _apply_to_users(
         self,
@@ -239,5 +251,5 @@ class FollowAdmin(LargeTableAdmin):
             return queryset, False
         user_id = parse_id_unless_username(term)
         if user_id is None:
-            user_id = User.objects.named(term).values_list("id", flat=True).first()
+            user_id = next((user.id for user in selectors.get_accounts_named([term])), None)
         return queryset.filter(Q(follower_id=user_id) | Q(following_id=user_id)), False

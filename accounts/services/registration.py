@@ -38,6 +38,7 @@ def register(
     reason: str = "",
     ip_address: str = "",
     invitation: str = "",
+    is_by_app: bool = False,
 ) -> Session | None:
     """Creates an account and returns its session, or None if it must wait for approval.
 
@@ -62,8 +63,15 @@ def register(
         mail = "registered"
     except TooMany:  # register anyway; the user can request the confirmation mail later
         mail = None
+    # An app's form does not mention federation, so its users are asked later, as applicants are.
+    federates = settings.FEDERATES and not is_by_app
     user = _create_user(
-        email, username, passwords.encode(password), mail=mail, invitation=invitation
+        email,
+        username,
+        passwords.encode(password),
+        mail=mail,
+        invitation=invitation,
+        federates=federates,
     )
     return Session(user=user, tokens=tokens.issue(user))
 
@@ -133,10 +141,9 @@ def _create_user(
     mail: str | None,
     application: Application | None = None,
     invitation: str = "",
+    federates: bool = False,
 ) -> User:
     """Atomically creates the user, queues the mail, and uses up the invitation or application."""
-    # An applicant may have filled in the form before it mentioned federation, and is asked later.
-    knows_of_federation = application is None
 
     def write(id: int) -> User:
         user = User(
@@ -146,7 +153,7 @@ def _create_user(
             username=username,
             password=password_hash,
             created_at=created_at(id),
-            federates_from=id if settings.FEDERATES and knows_of_federation else None,
+            federates_from=id if federates else None,
         )
         with atomic("accounts"):
             if application:

@@ -1,6 +1,7 @@
 """Imports follows, blocks, mutes, notes, bookmarks and the members of lists."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from urllib.parse import urlsplit
 
 from django.conf import settings
@@ -18,6 +19,8 @@ def apply(lines: Sequence[ListEntry], user_id: int, outcome: Outcome) -> None:
     for line in lines:
         if _is_local_host(line.host):
             local_lines.append(line)
+        elif settings.FEDERATES and line.kind != "follows":  # works if the site knows the person
+            local_lines.append(replace(line, name=f"{line.name}@{line.host}"))
         else:
             outcome.report(line, _OTHER_SITE_MESSAGE)
     relations = [

@@ -33,7 +33,8 @@ def site_host() -> str:
 
 
 def _handle(user: Row) -> str:
-    return f"{user['username']}@{site_host()}"
+    name: str = user["username"]
+    return name if "@" in name else f"{name}@{site_host()}"
 
 
 # Keyed by section name.

@@ -2,6 +2,9 @@
 
 from typing import Literal, TypeAlias, TypedDict
 
+from django.conf import settings
+
+from common.activitypub import user_uri
 from common.text import html
 from hydration.shapes import Json
 from operations.json_types import User
@@ -109,9 +112,10 @@ def serialize_account(user: User, site: str) -> Account:
     id, name = user["id"], user["username"]
     avatar = site + (user["avatar_url"] or f"/avatars/{id}.png")
     header = site + (user["header_url"] or f"/avatars/{id}/banner.png")
+    url = user.get("url") or html.profile_url(name, site)
     return {
         "id": id,
-        "username": name,
+        "username": name.partition("@")[0],
         "acct": name,
         "display_name": "" if user["display_name"] == name else user["display_name"],
         "locked": user["locked"],
@@ -121,8 +125,8 @@ def serialize_account(user: User, site: str) -> Account:
         "group": False,
         "created_at": user["created_at"],
         "note": html.render_paragraphs(user["bio"], site),
-        "url": html.profile_url(name, site),
-        "uri": html.profile_url(name, site),
+        "url": url,
+        "uri": user_uri(id) if settings.FEDERATES and "@" not in name else url,
         "avatar": avatar,
         "avatar_static": avatar,
         "header": header,

@@ -104,7 +104,7 @@ class Instance(TypedDict):
 class NodeInfo(TypedDict):
     version: str
     software: dict[str, str]
-    protocols: EmptyList
+    protocols: list[str]
     services: dict[str, EmptyList]
     usage: dict[str, int | dict[str, int]]
     openRegistrations: bool

@@ -4,6 +4,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Literal, NotRequired, TypedDict
 
+from django.conf import settings
+
+from common.activitypub import tweet_uri
 from common.ids import created_at
 from common.text import html
 from common.times import format_time
@@ -138,7 +141,7 @@ def serialize_status(tweet: Tweet, context: StatusContext) -> Status:
     return {
         **status,
         "id": status_id(tweet["entry_id"]),
-        "uri": url,
+        "uri": f"{tweet_uri(tweet['entry_id'])}/activity" if settings.FEDERATES else url,
         "url": url,
         "created_at": format_time(created_at(int(tweet["entry_id"]))),
         "edited_at": None,
@@ -221,7 +224,7 @@ def _serialize_tweet(tweet: Tweet, context: StatusContext) -> Status:
         "spoiler_text": spoiler_text_of(tweet),
         "visibility": VISIBILITIES[visibility],
         "language": tweet["language"] or None,
-        "uri": url,
+        "uri": tweet_uri(tweet["id"]) if settings.FEDERATES else url,
         "url": url,
         "replies_count": tweet["num_replies"],
         "reblogs_count": tweet["num_reposts"],

@@ -22,7 +22,8 @@ MASTODON_VERSION = "4.5.0"
 VERSION = f"{MASTODON_VERSION} (compatible; Microblog)"
 API_VERSION = 7
 
-_DESCRIPTION = "A microblog. It works with Mastodon's apps, and does not federate."
+_FEDERATES = "federates" if settings.FEDERATES else "does not federate"
+_DESCRIPTION = f"A microblog. It works with Mastodon's apps, and {_FEDERATES}."
 _EMAIL_PATTERN = re.compile(r"[\w.+-]{1,64}@[\w-]{1,63}(\.[\w-]{1,63}){1,8}")
 _NODEINFO_SCHEMA = "http://nodeinfo.diaspora.software/ns/schema/2.0"
 
@@ -102,7 +103,7 @@ def describe(call: Call) -> Instance:
                 "hashtag_feeds": {"local": feed_access, "remote": "disabled"},
                 "trending_link_feeds": {"local": "disabled", "remote": "disabled"},
             },
-            "limited_federation": True,
+            "limited_federation": settings.FEDERATION != "open",
         },
         "registrations": {
             "enabled": is_open,
@@ -164,7 +165,7 @@ def get_nodeinfo(call: Call) -> NodeInfo:
     return {
         "version": "2.0",
         "software": {"name": "microblog", "version": VERSION},
-        "protocols": [],
+        "protocols": ["activitypub"] if settings.FEDERATES else [],
         "services": {"inbound": [], "outbound": []},
         "usage": {"users": {"total": totals["num_users"]}, "localPosts": totals["num_tweets"]},
         "openRegistrations": settings.REGISTRATION == "open",
@@ -181,15 +182,12 @@ def _streaming_url(call: Call) -> str:
 
 def _find_email(site: Json) -> str:
     """Returns the first e-mail address on the contact page."""
-    pages = site.get("pages_html") or site["pages"]
-    match = _EMAIL_PATTERN.search(pages.get("contact", ""))
+    match = _EMAIL_PATTERN.search(plain_pages.html_of(site, "contact"))
     return match[0] if match else ""
 
 
 def _render_page(call: Call, site: Json, name: str) -> str:
-    # During an upgrade, an older version of the accounts service sends only the text.
-    html = site.get("pages_html", {}).get(name) or plain_pages.render(site["pages"].get(name, ""))
-    return adapt_site_html(html, call.site)
+    return adapt_site_html(plain_pages.html_of(site, name), call.site)
 
 
 def _serialize_rules(site: Json) -> list[Rule]:

@@ -5,6 +5,7 @@ from typing import TypedDict
 from accounts import operations as accounts
 from common.errors import no_such
 from common.http.pagination import MAX_LIMIT
+from federation import operations as federation
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import Account, serialize_account
 from mastodon_api.names import find_username, require_account_id
@@ -25,7 +26,8 @@ def get(call: Call, id: str) -> Account:
 
 @endpoint("GET /api/v1/accounts/lookup", scope="read:accounts")
 def look_up(call: Call) -> Account:
-    if (name := find_username(call.params.required("acct"), call.site)) is None:
+    handle = call.params.required("acct").strip()
+    if (name := federation.find_remote_query(handle) or find_username(handle, call.site)) is None:
         raise no_such("user")
     return serialize_account(accounts.get_user(name)["user"], call.site)
 

@@ -11,6 +11,7 @@ from common.handles import is_own_host
 from common.http.pagination import MAX_LIMIT
 from common.ids import possible_tweet_ids
 from common.text.tweet_urls import parse_profile_url, parse_tweet_url
+from federation import operations as federation
 from grpc_services.constants import PUBLIC, UNLISTED
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import Account, serialize_account
@@ -19,7 +20,7 @@ from mastodon_api.names import find_username, is_own_url, require_account_id
 from mastodon_api.paging import OTHER_PAGE_SIZES, STATUS_PAGE_SIZES, PageSizes, read_limit
 from mastodon_api.presentation import get_tweet, serialize_tweets
 from mastodon_api.views.tags import Tag, serialize_tags
-from operations.json_types import Tweet
+from operations.json_types import Tweet, User
 from search import operations as search
 from tweets import operations as tweets
 
@@ -70,6 +71,9 @@ def _read_window(call: Call, limits: PageSizes) -> slice:
 
 
 def _find_accounts(call: Call, text: str, limits: PageSizes) -> list[Account]:
+    if query := federation.find_remote_query(text):
+        people = _find_remote_people(call, query)[_read_window(call, limits)]
+        return [serialize_account(user, call.site) for user in people]
     if (profile := parse_profile_url(text)) and is_own_host(profile.host, call.site):
         text = f"@{profile.username}"
     elif _URL_PATTERN.fullmatch(text):
@@ -95,6 +99,18 @@ def _find_accounts(call: Call, text: str, limits: PageSizes) -> list[Account]:
             users.insert(0, accounts.get_user(name)["user"])
     users.sort(key=lambda user: user["username"].lower() != words.lower())
     return [serialize_account(user, call.site) for user in users[window]]
+
+
+def _find_remote_people(call: Call, query: str) -> list[User]:
+    """Asks the person's server only with `resolve`, and only for a user who is logged in."""
+    if call.params.flag("following"):
+        return []
+    with suppress(NotFound):
+        return [accounts.get_user(query)["user"]]
+    user_id = (
+        call.viewer_id and call.params.flag("resolve") and federation.find_remote_user_id(query)
+    )
+    return accounts.look_up_profiles([user_id])["users"] if user_id else []
 
 
 def _find_tweets(call: Call, text: str) -> list[Tweet]:

@@ -6,6 +6,8 @@ All other endpoints that it lacks respond with 404, which apps interpret as "not
 from functools import partial
 from typing import TypedDict
 
+from django.conf import settings
+
 from common.errors import Invalid
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import EmptyList
@@ -29,7 +31,12 @@ _REFUSED_WRITES = {
         ),
         ("write:favourites", "announcements have no reactions"),
     ),
-    "POST /api/v1/domain_blocks": ("write:blocks", "there are no other servers to block"),
+    "POST /api/v1/domain_blocks": (
+        "write:blocks",
+        "only moderators block servers"
+        if settings.FEDERATES
+        else "there are no other servers to block",
+    ),
     "POST /api/v1/accounts/<id:id>/endorse": (
         "write:accounts",
         "profiles feature no other accounts",

@@ -8,12 +8,14 @@ from django.shortcuts import redirect
 
 from accounts import operations as accounts
 from common.errors import Invalid
+from common.handles import drop_own_host
 from common.text.tweet_urls import parse_profile_url, parse_tweet_url
+from federation import operations as federation
 from operations.json_types import User
 from operations.responses import TweetPage
 from search import operations as search
 from tweets import operations as tweets
-from web import recent_searches, zones
+from web import federating, recent_searches, zones
 from web.pages import errors_by_field, is_partial, page, redirect_to_login, render_page
 from web.views.timelines import render_tweets
 from web.visitors import Request
@@ -109,6 +111,10 @@ def _find_people(query: str, limit: int) -> list[User]:
     Hashtags and excluded words are skipped, because fuzzy search would treat them as misspelt
     names.
     """
+    if remote_query := federation.find_remote_query(query):
+        return federating.find_remote_people(remote_query)
+    if settings.FEDERATES:
+        query = drop_own_host(query)
     if len(query) > _MAX_NAME_LENGTH or query.startswith(("#", "-")):
         return []
     return list(accounts.search_people(query, limit=limit)["users"])

@@ -16,6 +16,7 @@ from django.utils import timezone
 from accounts import operations as accounts
 from common import suspension
 from common.errors import Invalid, NotFound, Unauthenticated, Unavailable
+from common.handles import is_handle
 from common.http.throttling import client_address
 from common.ids import EPOCH, created_at
 from common.times import format_time
@@ -68,7 +69,7 @@ def choose_reported_user(request: Request) -> HttpResponse:
     """Asks which user to report. After a block, the profile and its report link are hidden."""
     value = request.GET.get("username", "")
     name = value.strip().removeprefix("@")
-    if re.fullmatch(USERNAME_PATTERN, name):
+    if re.fullmatch(USERNAME_PATTERN, name) or (settings.FEDERATES and is_handle(name)):
         return redirect(f"/@{name}/report")
     return render_page(request, "report_whom.html", typed=value)
 

@@ -62,11 +62,18 @@ def profile(request: Request) -> HttpResponse:
 
 @signed_in
 def privacy(request: Request) -> HttpResponse:
+    if "from_home" in request.POST:  # Home asks only about sharing with other servers
+        decision: Json = {"federates": _read_switch(request, "federates")}
+        accounts.update_profile(**decision)
+        messages.success(request, "Your choice is saved.")
+        return redirect("/home")
+
     def save() -> HttpResponse:
         choices: Json = {"locked": "locked" in request.POST}
         if "messages_from" in request.POST:
             choices["messages_from"] = request.POST["messages_from"]
         choices["hides_follows"] = _read_switch(request, "hides_follows")
+        choices["federates"] = _read_switch(request, "federates")
         accounts.update_profile(**choices)
         if (discoverable := _read_switch(request, "discoverable")) is not None:
             accounts.update_preferences(discoverable=discoverable)

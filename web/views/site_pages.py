@@ -10,7 +10,5 @@ from web.visitors import Request
 
 @page
 def site_page(request: Request, kind: str) -> HttpResponse:
-    site = accounts.get_site()
-    # During an upgrade, an older version of the accounts service sends only the text.
-    html = site.get("pages_html", {}).get(kind) or plain_pages.render(site["pages"].get(kind, ""))
+    html = plain_pages.html_of(accounts.get_site(), kind)
     return render_page(request, "site_page.html", name=kind, html=html)

@@ -289,6 +289,14 @@ media_service.Media/ImportUpload       UNAUTHENTICATED  invalid invalid invalid 
 moderation_service.Moderation/CountWaiting UNAUTHENTICATED  none   none   none       none
 media_service.Media/BanLinks           UNAUTHENTICATED  none   none   none       none
 media_service.Media/RenderLogo         UNAUTHENTICATED  invalid invalid invalid  invalid
+media_service.Media/UploadRemoteAvatar UNAUTHENTICATED  denied denied NOT_FOUND  denied
+tweet_service.Tweet/SetRemoteReaction  UNAUTHENTICATED  denied denied NOT_FOUND  denied
+tweet_service.Tweet/ListCollection     UNAUTHENTICATED  found  none   none       none
+user_service.User/GetLocalProfiles     UNAUTHENTICATED  found  found  found      found
+user_service.User/SaveRemoteUser       UNAUTHENTICATED  denied denied denied     denied
+user_service.User/SetRemoteAvatar      UNAUTHENTICATED  denied denied denied     denied
+user_service.User/SetRemoteRelation    UNAUTHENTICATED  denied denied denied     denied
+user_service.User/DeleteRemoteUser     UNAUTHENTICATED  denied denied denied     denied
 media_service.Media/KeepForHistory     UNAUTHENTICATED  none   none   none       none
 media_service.Media/RemoveMedia        UNAUTHENTICATED  none   none   none       none
 media_service.Media/GetFileKeys        UNAUTHENTICATED  found  found  found      found

@@ -44,6 +44,23 @@ accounts.act_on              user=active target=none                  not_found
 accounts.act_on              user=suspended target=active             not_authenticated
 accounts.act_on              user=none target=active                  not_authenticated
 
+federation.talk_to_host      mode=open is_allowed=no is_suspended=no     allowed
+federation.talk_to_host      mode=open is_allowed=yes is_suspended=yes   forbidden
+federation.talk_to_host      mode=listed is_allowed=yes is_suspended=no  allowed
+federation.talk_to_host      mode=listed is_allowed=no is_suspended=no   forbidden
+federation.talk_to_host      mode=off is_allowed=yes is_suspended=no     forbidden
+federation.share_profile     profile=sharing                          allowed
+federation.share_profile     profile=not_sharing                      forbidden
+federation.share_profile     profile=none                             forbidden
+federation.share_entry       entry=new_tweet profiles=its_author      allowed
+federation.share_entry       entry=old_tweet profiles=its_author      forbidden
+grpc_services.act_for_remote is_remote=yes                            allowed
+grpc_services.act_for_remote is_remote=no                             forbidden
+accounts.follow_across_servers is_remote=no target_is_remote=no target_federates=no   allowed
+accounts.follow_across_servers is_remote=yes target_is_remote=no target_federates=yes allowed
+accounts.follow_across_servers is_remote=yes target_is_remote=no target_federates=no  not_found
+accounts.follow_across_servers is_remote=no target_is_remote=yes target_federates=no  invalid
+
 accounts.follow_another      follower_id=1 following_id=2             allowed
 accounts.follow_another      follower_id=1 following_id=1             bad_request
 accounts.follow              blocking=no                              allowed

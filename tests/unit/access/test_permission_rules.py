@@ -13,6 +13,10 @@ from common.errors import ServiceError
 from common.ids import EPOCH
 from common.permissions import Rule
 from grpc_services.clients.contacts import Contact
+from grpc_services.clients.sharing import PROFILE
+from grpc_services.clients.tweets import TWEET
+from grpc_services.generated.tweet_service_pb2 import TweetStruct
+from grpc_services.generated.user_service_pb2 import LocalProfileStruct
 from moderation.permissions import Moderator
 from tests.unit.access import rule_table
 
@@ -23,7 +27,13 @@ class Account:
 
 
 _ANYONE = Contact(is_gone=False, blocked_at=None, refuses_new_chats=False, following=False)
+_SHARING = PROFILE.from_proto(LocalProfileStruct(federates_from=5))
 _FACTS: dict[str, Any] = {
+    "sharing": _SHARING,
+    "not_sharing": replace(_SHARING, federates_from=0),
+    "its_author": {1: _SHARING},
+    "new_tweet": TWEET.from_proto(TweetStruct(id="6", entry_id="6", user_id="1")),
+    "old_tweet": TWEET.from_proto(TweetStruct(id="4", entry_id="4", user_id="1")),
     "active": Account(is_active=True),
     "suspended": Account(is_active=False),
     "junior": Moderator(id=1, username="junior", permissions={"moderation.change_case"}),

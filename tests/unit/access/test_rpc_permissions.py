@@ -112,6 +112,15 @@ def _ask(
         ids |= {"ids": ["1"], "tweet_id": "1", "visibility": "public"}
     if method.name == "BanLinks":
         ids["action_id"] = "1"
+    if method.name in ("SaveRemoteUser", "SetRemoteRelation"):
+        ids |= {
+            "handle": "a@a.example",
+            "url": "https://a.example/",
+            "kind": "block",
+            "target_id": "1",
+        }
+    if method.name == "ListCollection":
+        ids["kind"] = "public"
     asked = method.input_type
     for field in asked.fields:
         if field.type == FieldDescriptor.TYPE_FIXED64 and field.is_repeated:
@@ -124,6 +133,6 @@ def _ask(
     try:
         response = call(request, timeout=10, metadata=metadata)
     except grpc.RpcError as error:
-        code = error.code()
-        return "invalid" if code == grpc.StatusCode.FAILED_PRECONDITION else str(code.name)
+        name = error.code().name
+        return {"FAILED_PRECONDITION": "invalid", "PERMISSION_DENIED": "denied"}.get(name, name)
     return "found" if response.ByteSize() else "none"

@@ -88,6 +88,8 @@ LEFT_OUT = {
     "belongs to no account": [
         *("accounts.Application", "accounts.FormerUsername", "accounts.SitePage"),
         *("accounts.SiteProfile", "accounts.SiteImage", "accounts.Announcement"),
+        # These rows record deliveries and other servers. The export has the relations themselves.
+        *(model._meta.label for model in apps.get_app_config("federation").get_models()),
         *("accounts.Invitation", "accounts.RefusedDomain", "messaging.SiteId"),
         *("accounts.App", "notifications.PushKey", "media.LinkBan", "tweets.HiddenTrend"),
         "tweets.HiddenTrendingTweet",

@@ -1,8 +1,14 @@
 import logging
+from collections import Counter
 
 import pytest
+from django.test import Client
 
+from common.observability.metrics import FEDERATION_ACTIVITIES
 from tests.support.federating import share
+from tests.support.moderation import make_moderator
+from tests.unit.mastodon_api.conftest import alices  # noqa: F401 fixture
+from tests.unit.web.conftest import visit  # noqa: F401 fixture
 
 
 @pytest.fixture
@@ -34,3 +40,23 @@ def _no_unexpected_errors(caplog):
     assert [
         record.exc_text for record in records if record.exc_info and record.levelno >= logging.ERROR
     ] == []
+
+
+@pytest.fixture
+def results():
+    """Returns the results that the metric of activities has counted during the test."""
+
+    def read():
+        samples = FEDERATION_ACTIVITIES.collect()[0].samples
+        return Counter({s.labels["result"]: s.value for s in samples if s.name.endswith("_total")})
+
+    before = read()
+    return lambda: dict(read() - before)
+
+
+@pytest.fixture
+def moderator(fediverse):
+    """A moderator's browser, which is signed in to the admin."""
+    client = Client()
+    client.force_login(make_moderator("mona"))
+    return client

@@ -1,0 +1,209 @@
+"""The lists of hosts and of the rules for their domains."""
+
+from typing import Any, ClassVar
+
+from django import forms
+from django.conf import settings
+from django.contrib import admin
+from django.contrib.auth.decorators import permission_required
+from django.db.models import Func, Model, OuterRef, Q, QuerySet, Subquery
+from django.http import HttpRequest
+from django.template.defaultfilters import pluralize
+from django.urls import URLPattern, path
+
+from common.admin import LargeTableAdmin, format_admin_time, receive_upload
+from common.errors import Invalid
+from federation import domain_lists, permissions
+from federation.admin import importing
+from federation.models import Delivery, DomainRule, Follower, Host, Incoming, Lane, Severity
+from federation.selectors import health, policies
+from federation.services import hosts, rules
+
+
+def register(site: admin.AdminSite) -> None:
+    site.register(Host, HostAdmin)
+    site.register(DomainRule, DomainRuleAdmin)
+
+
+class _ModeratorsAdmin(LargeTableAdmin):
+    def has_module_permission(self, request: HttpRequest) -> bool:
+        return request.user.has_perm(permissions.MODERATE_PERMISSION)
+
+    def has_view_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
+        return self.has_module_permission(request)
+
+    def has_add_permission(self, request: HttpRequest) -> bool:
+        return "add" in self.staff_may and self.has_module_permission(request)
+
+    def has_change_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
+        return "change" in self.staff_may and self.has_module_permission(request)
+
+    def has_delete_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
+        return "delete" in self.staff_may and self.has_module_permission(request)
+
+
+class _StateFilter(admin.SimpleListFilter):
+    title = parameter_name = "state"
+
+    def lookups(self, request: HttpRequest, model_admin: Any) -> list[tuple[str, str]]:
+        return [(state, state.title()) for state in health.host_conditions()]
+
+    def queryset(self, request: HttpRequest, queryset: QuerySet[Host]) -> QuerySet[Host]:
+        return queryset.filter(health.host_conditions().get(self.value() or "", Q()))
+
+
+def _count(rows: QuerySet[Any]) -> Subquery:
+    return Subquery(rows.values(count=Func("id", function="COUNT")))
+
+
+class HostAdmin(_ModeratorsAdmin):
+    staff_may = permissions.STAFF_MAY["host"]
+    actions = ("retry",)
+    list_display = (
+        "name",
+        "state",
+        "rule",
+        "follows",
+        "outgoing",
+        "incoming",
+        "paused_until",
+        "last_error",
+    )
+    list_display_links = None
+    list_filter = (_StateFilter,)
+    ordering = ("name",)
+    search_fields = ("name",)
+    search_help_text = "a part of a host's name"
+
+    def get_changelist_instance(self, request: HttpRequest) -> Any:
+        """Adds the numbers and the policy to the hosts of this page."""
+        changelist = super().get_changelist_instance(request)
+        by_name = {host.name: host for host in changelist.result_list}
+        lane_ids = Lane.objects.filter(host=OuterRef(OuterRef("name"))).values("id")
+        counts = Host.objects.filter(name__in=by_name).values(
+            "name",
+            num_follows=_count(Follower.objects.filter(actor__host=OuterRef("name"))),
+            num_outgoing=_count(Delivery.objects.filter(lane_id__in=lane_ids)),
+            num_incoming=_count(Incoming.objects.filter(lane_id__in=lane_ids)),
+        )
+        host_policies = policies.get_policies(by_name)
+        for row in counts:
+            vars(by_name[row["name"]]).update(row, policy=host_policies[row["name"]])
+        return changelist
+
+    @admin.display
+    def state(self, host: Host) -> str:
+        if host.failing_since is None:
+            return "Reachable"
+        since = format_admin_time(host.failing_since)
+        return f"Dead; failing since {since}" if host.is_dead else f"Failing since {since}"
+
+    @admin.display
+    def rule(self, host: Any) -> str:
+        if host.policy.severity != Severity.NONE:
+            return str(Severity(host.policy.severity).label)
+        return "" if host.policy.may_talk else "Not allowed"
+
+    @admin.display
+    def follows(self, host: Any) -> int:
+        return int(host.num_follows)
+
+    @admin.display(description="to send")
+    def outgoing(self, host: Any) -> int:
+        return int(host.num_outgoing)
+
+    @admin.display(description="to apply")
+    def incoming(self, host: Any) -> int:
+        return int(host.num_incoming)
+
+    @admin.action(description="Try the selected hosts again now", permissions=["view"])
+    def retry(self, request: HttpRequest, queryset: QuerySet[Host]) -> None:
+        hosts.retry([host.name for host in queryset])
+        self.message_user(request, "Their deliveries are due again.")
+
+
+class _RuleForm(forms.ModelForm):  # type: ignore[type-arg]
+    # Holds the domain once the moderator has seen how many follows its suspension affects.
+    confirmed_domain = forms.CharField(required=False, widget=forms.HiddenInput)
+
+    class Meta:
+        model = DomainRule
+        fields = ("domain", "severity", "is_allowed", "reject_media", "public_comment")
+        help_texts: ClassVar = {
+            "domain": "The rule also covers the subdomains that have no rule of their own.",
+            "severity": "Silencing limits the domain's people, as you can limit a member. "
+            "Suspending hides them, and stops all exchange. Deleting the rule restores them.",
+            "is_allowed": "With FEDERATION=listed, the site talks only to allowed domains.",
+            "reject_media": "Removes the avatars of its people.",
+            "public_comment": "Appears in exported lists.",
+        }
+
+    def clean_domain(self) -> str:
+        try:
+            return domain_lists.parse_domain(self.cleaned_data["domain"])
+        except Invalid as error:
+            raise forms.ValidationError(f"This {error}.") from None
+
+    def clean_is_allowed(self) -> bool:
+        is_allowed: bool = self.cleaned_data["is_allowed"]
+        if is_allowed and settings.MEMBERS_ONLY:
+            raise forms.ValidationError("A members-only site cannot allow a domain.")
+        if is_allowed and self.cleaned_data.get("severity") == Severity.SUSPEND:
+            raise forms.ValidationError("A suspended domain cannot be allowed.")
+        return is_allowed
+
+    def clean(self) -> None:
+        super().clean()
+        values = self.cleaned_data
+        domain = values.get("domain", self.instance.domain)
+        is_new = not self.instance.pk or "severity" in self.changed_data
+        if self.errors or not is_new or values["severity"] != Severity.SUSPEND:
+            return
+        count = policies.count_follows([domain]).get(domain)
+        if count and values["confirmed_domain"] != domain:
+            self.data = {name: self.data[name] for name in self.data} | {"confirmed_domain": domain}
+            raise forms.ValidationError(
+                f"This suspends {count:,} follow{pluralize(count)} from {domain}. "
+                "Save again to confirm."
+            )
+
+
+class DomainRuleAdmin(_ModeratorsAdmin):
+    staff_may = permissions.STAFF_MAY["domainrule"]
+    form = _RuleForm
+    fields = (*_RuleForm.Meta.fields, "confirmed_domain")
+    list_display = ("domain", "severity", "is_allowed", "reject_media", "source")
+    list_select_related = ("source",)
+    ordering = ("domain",)
+    search_fields = ("domain",)
+    search_help_text = "a part of a domain"
+
+    def get_urls(self) -> list[URLPattern]:
+        for_moderators = permission_required(permissions.MODERATE_PERMISSION, raise_exception=True)
+        import_page = self.admin_site.admin_view(for_moderators(importing.import_page))
+        export = self.admin_site.admin_view(for_moderators(importing.export))
+        return [
+            path(
+                "import/",
+                receive_upload(import_page, max_bytes=domain_lists.MAX_BYTES),
+                name="federation_import",
+            ),
+            path("export/", export, name="federation_export"),
+            *super().get_urls(),
+        ]
+
+    def get_readonly_fields(self, request: HttpRequest, obj: Model | None = None) -> list[str]:
+        return ["domain"] if obj else []
+
+    def get_changeform_initial_data(self, request: HttpRequest) -> dict[str, Any]:
+        is_listed = settings.FEDERATION == "listed"
+        return {"severity": Severity.NONE, "is_allowed": True} if is_listed else {}
+
+    def save_model(self, request: HttpRequest, obj: DomainRule, form: Any, change: bool) -> None:
+        rules.save_rule(obj, moderator=request.user.get_username())
+
+    def delete_model(self, request: HttpRequest, obj: DomainRule) -> None:
+        self.delete_queryset(request, DomainRule.objects.filter(id=obj.id))
+
+    def delete_queryset(self, request: HttpRequest, queryset: QuerySet[DomainRule]) -> None:
+        rules.lift_rules(queryset, moderator=request.user.get_username())

@@ -1,0 +1,48 @@
+"""The parts of the pages that exist only on a site that federates."""
+
+from contextlib import suppress
+
+from django.conf import settings
+from django.http import HttpResponse
+from django.shortcuts import redirect
+
+from accounts import operations as accounts
+from common.activitypub import MEDIA_TYPES
+from common.errors import NotFound, Unavailable
+from federation import operations as federation
+from operations.json_types import User
+from web.visitors import COOKIE_LIFETIME, DECIDED_COOKIE, Request
+
+
+def wants_activitypub(request: Request) -> bool:
+    """Returns whether another server asks for the page. Browsers never name these media types."""
+    return settings.FEDERATES and any(
+        type in request.headers.get("Accept", "") for type in MEDIA_TYPES
+    )
+
+
+def redirect_server(uri: str) -> HttpResponse:
+    response = redirect(uri)
+    response["Vary"] = "Accept"
+    return response
+
+
+def find_is_undecided(request: Request) -> bool | None:
+    """Returns whether to ask the visitor about sharing, or None if that was not checked."""
+    if not settings.FEDERATES or request.COOKIES.get(DECIDED_COOKIE):
+        return None
+    with suppress(Unavailable):
+        return accounts.get_account()["user"].get("federates") is None
+    return None
+
+
+def remember_decided(response: HttpResponse) -> None:
+    response.set_cookie(DECIDED_COOKIE, "1", max_age=COOKIE_LIFETIME, httponly=True, samesite="Lax")
+
+
+def find_remote_people(query: str) -> list[User]:
+    """Returns the person with this handle or URL. An unknown one is fetched from their server."""
+    with suppress(NotFound):
+        return [accounts.get_user(query)["user"]]
+    user_id = federation.find_remote_user_id(query)
+    return accounts.look_up_profiles([user_id])["users"] if user_id else []
