@@ -16,6 +16,7 @@ from twitter_project.installing.variables import (
     NO_MAIL,
     PRODUCTION_SETTINGS,
     VARIABLE_BY_FLAG,
+    find_federation,
     find_members_only,
     is_on,
 )
@@ -68,6 +69,8 @@ def check_env_file(file: Path, file_variables: Mapping[str, str], questions: Que
     is_members_only = is_on(file_variables.get("MEMBERS_ONLY", ""))
     if find_members_only(questions) not in (None, is_members_only):
         raise _differs("--members-only", "MEMBERS_ONLY", file)
+    if find_federation(questions) not in (None, file_variables.get("FEDERATION", "off")):
+        raise _differs("--federation", "FEDERATION", file)
 
 
 def _differs(flag: str, variable: str, file: Path) -> CommandError:

@@ -6,6 +6,7 @@ from pathlib import Path
 from urllib.parse import quote, unquote, urlsplit
 
 from django.core.exceptions import ImproperlyConfigured
+from marshmallow.fields import Boolean
 
 from common.mail_checks import check_login, check_sender
 from twitter_project import env_file, folders
@@ -48,7 +49,7 @@ def ask(questions: Questions) -> dict[str, str]:
         "SINGLE_PROCESS": "on",
         "ALLOWED_HOSTS": domain,
         "SITE_NAME": questions.ask("--site-name", "Name of the site", _check_name, domain),
-        **({"MEMBERS_ONLY": "on"} if _ask_members_only(questions) else {}),
+        **_ask_for_audience(questions, domain),
         "REGISTRATION": "closed",
         "LINK_PREVIEWS": "on",
         **_ask_for_mail(questions, domain),
@@ -80,8 +81,8 @@ def _check_name(name: str, value: str) -> str:
 
 
 def is_on(value: str) -> bool:
-    """Reads the value of a Boolean variable before the settings exist."""
-    return value.lower() in ("on", "true", "t", "yes", "y", "1")
+    """Reads the value of a Boolean variable as `env.bool` does, before the settings exist."""
+    return value in Boolean.truthy
 
 
 def find_members_only(questions: Questions) -> bool | None:
@@ -94,11 +95,51 @@ def find_members_only(questions: Questions) -> bool | None:
     return True
 
 
+def find_federation(questions: Questions) -> str | None:
+    """Returns the mode that the flag or the shell's variable chooses, if any."""
+    flag, variable = questions.find_flag("--federation"), questions.environment.get("FEDERATION")
+    if flag is None:
+        return _check_federation("FEDERATION", variable) if variable else None
+    if variable and variable != flag:
+        raise ImproperlyConfigured("FEDERATION: contradicts --federation; unset it")
+    return _check_federation("--federation", flag)
+
+
+def _ask_for_audience(questions: Questions, domain: str) -> dict[str, str]:
+    """Returns MEMBERS_ONLY, FEDERATION or neither. Federation is final, so it is not suggested."""
+    mode = find_federation(questions)
+    if mode in (None, "off") and _ask_members_only(questions):
+        return {"MEMBERS_ONLY": "on"}
+    if mode is None and domain != "localhost" and not _is_script(questions):
+        question = (
+            "May people on other servers, such as Mastodon, follow your users? The domain can then "
+            "never change.\nType open (all servers), listed (those that you allow) or off"
+        )
+        mode = questions.ask("--federation", question, _check_federation, "off")
+    if mode is None or mode == "off":
+        return {}
+    if find_members_only(questions):
+        raise ImproperlyConfigured("--federation: must be off for a members-only site")
+    if domain == "localhost":
+        raise ImproperlyConfigured("--federation: needs a domain that other servers can reach")
+    return {"FEDERATION": mode}
+
+
+def _check_federation(name: str, value: str) -> str:
+    if value.lower() not in ("off", "open", "listed"):
+        raise ImproperlyConfigured(f"{name}: must be off, open or listed")
+    return value.lower()
+
+
+def _is_script(questions: Questions) -> bool:
+    return all(map(questions.find_flag, _SCRIPT_FLAGS))
+
+
 def _ask_members_only(questions: Questions) -> bool:
     """Suggests members only at a terminal, so that existing scripts still get a public site."""
     if (choice := find_members_only(questions)) is not None:
         return choice
-    if all(map(questions.find_flag, _SCRIPT_FLAGS)):
+    if _is_script(questions):
         return False
     question = "Who may read the site? Type members or everyone"
     default = "members" if questions.has_terminal else "everyone"

@@ -60,7 +60,7 @@ def test_a_script_asks_for_a_members_only_site_by_the_flag_or_the_variable() -> 
     assert variables.ask(given(MEMBERS_ONLY="true"))["MEMBERS_ONLY"] == "on"
 
 
-@pytest.mark.parametrize(("typed", "value"), [("\n", "on"), ("all\nEveryone\n", None)])
+@pytest.mark.parametrize(("typed", "value"), [("\n", "on"), ("all\nEveryone\n\n", None)])
 def test_a_terminal_suggests_members(
     typed: str, value: str | None, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -75,7 +75,50 @@ def test_a_terminal_suggests_members(
 def test_a_script_with_all_flags_is_not_asked_at_a_terminal() -> None:
     questions = replace(given(site_name="Club", email_url="none"), has_terminal=True)
 
-    assert "MEMBERS_ONLY" not in variables.ask(questions)
+    assert {"MEMBERS_ONLY", "FEDERATION"}.isdisjoint(variables.ask(questions))
+
+
+@pytest.mark.parametrize(
+    ("choices", "typed", "mode"),
+    [
+        ({}, "members\n", None),
+        ({}, "everyone\n\n", None),
+        ({}, "everyone\nyes\nOpen\n", "open"),
+        ({"domain": "localhost"}, "everyone\n", None),
+        ({"federation": "off"}, "everyone\n", None),
+        ({"federation": "listed"}, "", "listed"),
+        ({"FEDERATION": "open"}, "", "open"),
+    ],
+)
+def test_only_a_public_site_without_a_choice_is_asked_about_federation(
+    choices: dict[str, str], typed: str, mode: str | None, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("sys.stdin", StringIO(typed))
+    questions = given(site_name="Club", email_url="none", admin_email=None, **choices)
+
+    assert variables.ask(replace(questions, has_terminal=True)).get("FEDERATION") == mode
+
+
+@pytest.mark.parametrize(
+    ("questions", "problem"),
+    [
+        (given(federation="on"), "must be off, open or listed"),
+        (given(federation="listed", members_only=True), "members-only"),
+        (given(federation="open", domain="localhost"), "needs a domain"),
+        (given(federation="off", FEDERATION="open"), "contradicts"),
+    ],
+)
+def test_impossible_federation_is_refused(questions: Questions, problem: str) -> None:
+    with pytest.raises(ImproperlyConfigured, match=problem):
+        variables.ask(questions)
+
+
+def test_a_second_run_does_not_pretend_to_turn_federation_on() -> None:
+    written = variables.ask(given(federation="off"))
+
+    existing.check_env_file(Path(".env"), written, given(federation="off"))
+    with pytest.raises(CommandError, match="--federation: differs"):
+        existing.check_env_file(Path(".env"), written, given(federation="open"))
 
 
 def test_a_second_run_does_not_pretend_to_close_a_public_site() -> None:

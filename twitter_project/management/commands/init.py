@@ -54,6 +54,12 @@ class Command(BaseCommand):
             help="let only members read the site (asked at a terminal, otherwise off)",
         )
         parser.add_argument(
+            "--federation",
+            metavar="MODE",
+            help="let people on other servers follow: open, listed or off; with the first two, "
+            "the domain can never change (asked at a terminal, otherwise off)",
+        )
+        parser.add_argument(
             "--port", type=types.port, help="the site's port on loopback (PORT, or 8000)"
         )
 
@@ -157,6 +163,11 @@ class Command(BaseCommand):
             f"{'Only members' if settings.MEMBERS_ONLY else 'Everyone'} can read the site.\n"
             f"REGISTRATION in .env says who can register. It is `{settings.REGISTRATION}` now."
         )
+        if settings.FEDERATES:
+            peers = "all servers" if settings.FEDERATION == "open" else "the servers that you allow"
+            self.stdout.write(
+                f"The site federates with {peers}. Its domain cannot change after the first start."
+            )
 
 
 def _describe_installation(file: Path) -> system_files.Installation:
