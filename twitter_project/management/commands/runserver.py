@@ -34,7 +34,8 @@ class Server:
 class Command(Runserver):
     help = (
         "Serves on a developer's machine and reloads edited code. It first migrates the embedded "
-        "database, and writes the demo data if the database has never had an account."
+        "database, and writes the demo data if the database has never had an account. "
+        "A members-only site gets no demo data."
     )
 
     server_cls = Server  # type: ignore[assignment]

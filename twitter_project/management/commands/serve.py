@@ -47,7 +47,7 @@ class Command(BaseCommand):
     help = (
         "Serves HTTP until SIGTERM or Ctrl-C. It first migrates the embedded database, and writes "
         "the demo data if the database has never had an account. Any other database needs "
-        "--migrate and --seed for this."
+        "--migrate and --seed for this. A members-only site gets no demo data without --seed."
     )
 
     # Whether this port also serves live updates. That needs ASGI, which is slightly slower.
