@@ -276,3 +276,54 @@ groups:
         annotations:
           summary: "one push in twenty is accepted only after {{ $value | humanizeDuration }}"
           runbook: docs/runbooks.md#pusheslate
+
+      # Other servers can cause most of these, and they retry, so none wakes anybody.
+      - alert: FederationStuck
+        expr: max by (kind) (microblog_federation_wait_seconds) > 300
+        for: 10m
+        labels: { severity: ticket }
+        annotations:
+          summary: "federation's job {{ $labels.kind }} has waited {{ $value | humanizeDuration }}"
+          runbook: docs/runbooks.md#federationstuck
+
+      - alert: FederationBacklog
+        expr: |
+          max by (kind) (microblog_federation_backlog{kind!="outgoing"}) > 5000
+          or max by (kind) (microblog_federation_backlog{kind="outgoing"}) > 100000
+        for: 30m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $value }} {{ $labels.kind }} activities are waiting"
+          runbook: docs/runbooks.md#federationbacklog
+
+      - alert: FederationHostsFail
+        expr: |
+          sum(max by (state) (microblog_federation_hosts{state!="reachable"}))
+            / sum(max by (state) (microblog_federation_hosts)) > 0.5
+          and sum(max by (state) (microblog_federation_hosts{state!="reachable"})) >= 5
+        for: 30m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the other servers are failing or dead"
+          runbook: docs/runbooks.md#federationhostsfail
+
+      - alert: DeliveriesRefused
+        expr: |
+          sum(increase(microblog_federation_deliveries_total{result="refused"}[1h]))
+            / sum(increase(microblog_federation_deliveries_total{result=~"sent|refused"}[1h])) > 0.2
+          and sum(increase(microblog_federation_deliveries_total{result="refused"}[1h])) >= 10
+        for: 10m
+        labels: { severity: ticket }
+        annotations:
+          summary: "other servers refuse {{ $value | humanizePercentage }} of the deliveries"
+          runbook: docs/runbooks.md#deliveriesrefused
+
+      - alert: InboxRefusesSignatures
+        expr: |
+          sum(increase(microblog_federation_refusals_total{reason=~"bad_signature|key_unavailable"}[1h])) >= 20
+          unless sum(increase(microblog_federation_activities_total{result="applied"}[1h])) > 0
+        for: 30m
+        labels: { severity: ticket }
+        annotations:
+          summary: "the inbox refuses signatures, and no activity was applied for an hour"
+          runbook: docs/runbooks.md#inboxrefusessignatures

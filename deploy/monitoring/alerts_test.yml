@@ -499,3 +499,83 @@ tests:
       - alertname: PushesLate
         eval_time: 75m
         exp_alerts: []
+
+  - name: federation stays paused after a restore
+    interval: 1m
+    input_series:
+      - { series: 'microblog_federation_wait_seconds{kind="send"}', values: "600x90" }
+      - { series: 'microblog_federation_wait_seconds{kind="receive"}', values: "10x90" }
+    alert_rule_test:
+      - alertname: FederationStuck
+        eval_time: 70m
+        exp_alerts:
+          - exp_labels: { severity: ticket, kind: send }
+            exp_annotations:
+              summary: federation's job send has waited 10m 0s
+              runbook: docs/runbooks.md#federationstuck
+
+  - name: the same backlog is long for the inbox and normal for deliveries
+    interval: 1m
+    input_series:
+      - { series: 'microblog_federation_backlog{kind="incoming"}', values: "6000x90" }
+      - { series: 'microblog_federation_backlog{kind="outgoing"}', values: "6000x90" }
+    alert_rule_test:
+      - alertname: FederationBacklog
+        eval_time: 70m
+        exp_alerts:
+          - exp_labels: { severity: ticket, kind: incoming }
+            exp_annotations:
+              summary: 6000 incoming activities are waiting
+              runbook: docs/runbooks.md#federationbacklog
+
+  - name: a firewall keeps the worker from most servers
+    interval: 1m
+    input_series:
+      - { series: 'microblog_federation_hosts{state="reachable"}', values: "2x90" }
+      - { series: 'microblog_federation_hosts{state="failing"}', values: "4x90" }
+      - { series: 'microblog_federation_hosts{state="dead"}', values: "2x90" }
+    alert_rule_test:
+      - alertname: FederationHostsFail
+        eval_time: 70m
+        exp_alerts:
+          - exp_labels: { severity: ticket }
+            exp_annotations:
+              summary: 75% of the other servers are failing or dead
+              runbook: docs/runbooks.md#federationhostsfail
+
+  - name: other servers cannot fetch our keys
+    interval: 1m
+    input_series:
+      - { series: 'microblog_federation_deliveries_total{result="refused"}', values: "0+3x90" }
+      - { series: 'microblog_federation_deliveries_total{result="sent"}', values: "0+1x90" }
+    alert_rule_test:
+      - alertname: DeliveriesRefused
+        eval_time: 70m
+        exp_alerts:
+          - exp_labels: { severity: ticket }
+            exp_annotations:
+              summary: other servers refuse 75% of the deliveries
+              runbook: docs/runbooks.md#deliveriesrefused
+
+  - name: a wrong clock makes the inbox refuse every signature
+    interval: 1m
+    input_series:
+      - { series: 'microblog_federation_refusals_total{reason="bad_signature"}', values: "0+3x90" }
+    alert_rule_test:
+      - alertname: InboxRefusesSignatures
+        eval_time: 70m
+        exp_alerts:
+          - exp_labels: { severity: ticket }
+            exp_annotations:
+              summary: the inbox refuses signatures, and no activity was applied for an hour
+              runbook: docs/runbooks.md#inboxrefusessignatures
+
+  - name: forged requests and two dead servers do not disturb a small site
+    interval: 1m
+    input_series:
+      - { series: 'microblog_federation_refusals_total{reason="bad_signature"}', values: "0+900x90" }
+      - { series: 'microblog_federation_activities_total{result="applied"}', values: "0+1x90" }
+      - { series: 'microblog_federation_hosts{state="dead"}', values: "2x90" }
+    alert_rule_test:
+      - { alertname: InboxRefusesSignatures, eval_time: 70m, exp_alerts: [] }
+      - { alertname: FederationHostsFail, eval_time: 70m, exp_alerts: [] }
