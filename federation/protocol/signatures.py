@@ -199,7 +199,8 @@ def _read_rfc9421(request: Request) -> Signature:
         raise BadSignature(str(error)) from None
     names = {name.strip('"') for name in result.covered_components}
     _require(names, "@method")
-    if not {"@authority", "@path"} <= names:
+    has_whole_query = "?" not in request.target or "@query" in names
+    if not ({"@authority", "@path"} <= names and has_whole_query):
         _require(names, "@target-uri")
     return collector.signatures[0]
 
