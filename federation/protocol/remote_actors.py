@@ -96,7 +96,11 @@ def _read_fields(document: Json) -> Iterator[ProfileField]:
 
 
 def _as_text(html: str) -> str:
-    return storable(html_text.as_text(html[:_MAX_HTML_LENGTH], {}))
+    if len(html) > _MAX_HTML_LENGTH:
+        html = html[:_MAX_HTML_LENGTH]
+        if html.rfind("<") > html.rfind(">"):  # half a tag would become text
+            html = html[: html.rfind("<")]
+    return storable(html_text.as_text(html, {}))
 
 
 def _as_line(text: str, max_length: int) -> str:
