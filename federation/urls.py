@@ -6,16 +6,17 @@ from common.ids import ID_PATTERN
 from federation.views import collections, documents, inbox, webfinger
 
 _ACTOR = f"^(?:site|users/(?P<user_id>{ID_PATTERN}))"
+_USER = f"^users/(?P<user_id>{ID_PATTERN})"
 _TWEET = f"^tweets/(?P<tweet_id>{ID_PATTERN})"
 
 _patterns = [
     path("inbox", inbox.receive),
     path("site", documents.site_actor),
-    re_path(f"^users/(?P<user_id>{ID_PATTERN})$", documents.user),
+    re_path(f"{_USER}$", documents.user),
     re_path(f"{_ACTOR}/inbox$", inbox.receive),
     re_path(f"{_ACTOR}/outbox$", collections.outbox),
     re_path(f"{_ACTOR}/featured$", collections.featured),
-    re_path(f"{_ACTOR}/(?P<side>followers|following)$", collections.follows),
+    re_path(f"{_USER}/(?P<side>followers|following)$", collections.follows),
     re_path(f"{_TWEET}$", documents.note),
     re_path(f"{_TWEET}/activity$", documents.activity),
     re_path(f"{_TWEET}/replies$", collections.replies),

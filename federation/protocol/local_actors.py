@@ -51,7 +51,9 @@ def serialize_user(profile: LocalProfile, pem: str) -> Json:
 
 def _serialize_actor(user_id: int, username: str, pem: str) -> Json:
     uri = uris.of_actor(user_id)
-    collections = ("inbox", "outbox", "followers", "following", "featured")
+    collections = ["inbox", "outbox", "featured"]
+    if user_id != SITE_ID:  # GoToSocial recognizes a server's own actor by the lack of these
+        collections += ["followers", "following"]
     return {
         "id": uri,
         "type": "Person",

@@ -60,7 +60,7 @@ def serialize_note(entry: SharedEntry) -> Json:
             *(_serialize_mention(id, entry.usernames[id]) for id in mentioned_ids),
             *map(_serialize_hashtag, dict.fromkeys(tag.tag for tag in tweet.entities.hashtags)),
         ],
-        "replies": f"{uri}/replies",
+        "replies": _serialize_replies(f"{uri}/replies"),
     }
     if tweet.language:
         note["contentMap"] = {tweet.language: content}
@@ -81,6 +81,15 @@ def serialize_audience(entry: SharedEntry, user_ids: Iterable[int]) -> Json:
 def serialize_image(path: str) -> Json:
     media_type = _MEDIA_TYPES[path.rpartition(".")[2]]
     return {"type": "Image", "mediaType": media_type, "url": settings.SITE_URL + path}
+
+
+def _serialize_replies(uri: str) -> Json:
+    """Embeds an empty page that leads to the real ones.
+
+    GoToSocial ignores a bare link, and every Mastodon server would request it for each new tweet.
+    """
+    page = {"type": "OrderedCollectionPage", "partOf": uri, "orderedItems": []}
+    return {"id": uri, "type": "OrderedCollection", "first": page | {"next": uris.of_page(uri)}}
 
 
 def _as_summary(warning: str) -> str:

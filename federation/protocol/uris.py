@@ -37,6 +37,10 @@ def of_followers(user_id: int) -> str:
     return f"{of_actor(user_id)}/followers"
 
 
+def of_page(collection_uri: str, cursor: int | None = None) -> str:
+    return f"{collection_uri}?page={cursor or 'first'}"
+
+
 def own_host() -> str:
     return urlsplit(settings.SITE_URL).netloc
 

@@ -9,7 +9,7 @@ from common.activitypub import tweet_uri
 from common.errors import no_such
 from common.ids import parse_id, require_id
 from federation import permissions
-from federation.protocol import activities, notes
+from federation.protocol import activities, notes, uris
 from federation.protocol.notes import SharedEntry
 from federation.selectors import entries
 from federation.views.serving import Reader, for_servers, respond
@@ -19,9 +19,9 @@ from hydration.shapes import Json
 
 
 @for_servers("GET", "HEAD")
-def follows(request: HttpRequest, side: str, user_id: str = "") -> HttpResponse:
+def follows(request: HttpRequest, side: str, user_id: str) -> HttpResponse:
     Reader(request)
-    total = getattr(_get_profile(user_id).user, f"num_{side}") if user_id else 0
+    total = getattr(_get_profile(user_id).user, f"num_{side}")
     return _respond_with_collection(request, totalItems=total)
 
 
@@ -41,20 +41,27 @@ def outbox(request: HttpRequest, user_id: str = "") -> HttpResponse:
     profile = _get_profile(user_id)
     if "page" not in request.GET:
         return _respond_with_collection(
-            request, totalItems=profile.user.num_tweets, first=_page_uri(request, None)
+            request, totalItems=profile.user.num_tweets, first=uris.of_page(_uri_of(request))
         )
     ids = sharing.list_collection("public", profile.user.id, _read_cursor(request))
     ids = [id for id in ids if id > profile.federates_from]
     items = [*map(activities.serialize_entry, _read_own(reader, ids))]
-    return respond(_serialize_page(request, ids, items))
+    return respond(_serialize_page(_uri_of(request), _read_cursor(request), ids, items))
 
 
 @for_servers("GET", "HEAD")
 def replies(request: HttpRequest, tweet_id: str) -> HttpResponse:
     tweet = Reader(request).get_entry(tweet_id).tweet
-    ids = sharing.list_collection("replies", tweet.entry_id, _read_cursor(request))
-    page = _serialize_page(request, ids, [*map(tweet_uri, entries.get_entries(ids))])
-    return respond(page) if "page" in request.GET else _respond_with_collection(request, first=page)
+    collection = serialize_replies(tweet.entry_id, _read_cursor(request))
+    return respond(collection["first"] if "page" in request.GET else collection)
+
+
+def serialize_replies(tweet_id: int, cursor: int | None = None) -> Json:
+    """Returns the collection with one embedded page."""
+    uri = f"{tweet_uri(tweet_id)}/replies"
+    ids = sharing.list_collection("replies", tweet_id, cursor)
+    page = _serialize_page(uri, cursor, ids, [*map(tweet_uri, entries.get_entries(ids))])
+    return {"id": uri, "type": "OrderedCollection", "first": page}
 
 
 def _get_profile(user_id: str) -> LocalProfile:
@@ -74,24 +81,24 @@ def _read_own(reader: Reader, ids: Collection[int]) -> list[SharedEntry]:
 
 
 def _respond_with_collection(request: HttpRequest, **properties: object) -> HttpResponse:
-    return respond(
-        {"id": settings.SITE_URL + request.path, "type": "OrderedCollection", **properties}
-    )
+    return respond({"id": _uri_of(request), "type": "OrderedCollection", **properties})
 
 
-def _serialize_page(request: HttpRequest, ids: Sequence[int], items: Sequence[object]) -> Json:
+def _serialize_page(
+    uri: str, cursor: int | None, ids: Sequence[int], items: Sequence[object]
+) -> Json:
     page = {
-        "id": _page_uri(request, _read_cursor(request)),
+        "id": uris.of_page(uri, cursor),
         "type": "OrderedCollectionPage",
-        "partOf": settings.SITE_URL + request.path,
+        "partOf": uri,
         "orderedItems": items,
     }
-    return page | {"next": _page_uri(request, ids[-1])} if len(ids) == sharing.PAGE_SIZE else page
+    return page | {"next": uris.of_page(uri, ids[-1])} if len(ids) == sharing.PAGE_SIZE else page
 
 
 def _read_cursor(request: HttpRequest) -> int | None:
     return parse_id(request.GET.get("page", ""))
 
 
-def _page_uri(request: HttpRequest, cursor: int | None) -> str:
-    return f"{settings.SITE_URL}{request.path}?page={cursor or 'first'}"
+def _uri_of(request: HttpRequest) -> str:
+    return f"{settings.SITE_URL}{request.path}"

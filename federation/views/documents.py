@@ -9,6 +9,7 @@ from federation.errors import Refused
 from federation.models import SITE_ID, Key
 from federation.protocol import activities, local_actors, notes
 from federation.services import keys
+from federation.views.collections import serialize_replies
 from federation.views.serving import Reader, for_servers, respond
 from grpc_services.clients import sharing
 
@@ -44,7 +45,8 @@ def note(request: HttpRequest, tweet_id: str) -> HttpResponse:
     if entry.tweet.reposted_by_id:
         raise no_such("tweet")
     reader.record(entry.sender_id, [entry])
-    return respond(notes.serialize_note(entry))
+    # Mastodon completes a thread from the embedded page.
+    return respond(notes.serialize_note(entry) | {"replies": serialize_replies(entry.tweet.id)})
 
 
 @for_servers("GET", "HEAD")
