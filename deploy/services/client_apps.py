@@ -1,4 +1,4 @@
-"""Downloads the third-party clients of Mastodon's API that `make test-clients` runs."""
+"""Downloads the third-party clients and the ActivityPub peer that `make test-clients` runs."""
 
 from __future__ import annotations
 

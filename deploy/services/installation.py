@@ -53,6 +53,7 @@ _MEGABYTES = {
     "mastodon_py": 50,
     "megalodon": 30,
     "http_ece": 1,
+    "fedify": 110,
 }
 
 

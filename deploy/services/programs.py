@@ -52,11 +52,12 @@ DOWNLOADS = {
     "mastodon_py": ("mastodon_py",),
     "megalodon": ("megalodon",),
     "http_ece": ("http_ece",),
+    "fedify": ("fedify",),
 }
 # `chromium` may be the headless shell, which cannot show notifications. `whole-chromium` is always
 # the full browser.
 BROWSERS = ("chromium", "whole-chromium")
-FROM_NPM = ("megalodon", "http_ece")
+FROM_NPM = ("megalodon", "http_ece", "fedify")
 FROM_PYPI = ("toot", "mastodon_py")
 CLIENTS = (*FROM_PYPI, *FROM_NPM)
 FROM_CONDA = ("seaweedfs", "rabbitmq4", "new-caddy")

@@ -7,7 +7,7 @@ contacted.
 import socket
 import sys
 
-_LOOPBACK = (None, "", "localhost", "127.0.0.1", "::1")
+_LOOPBACK = (None, "", "localhost", "127.0.0.1", "::1", "127.0.0.21")  # Fedify has the last one
 
 
 def _refuse_other_hosts(event: str, arguments: tuple) -> None:

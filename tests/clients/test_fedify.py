@@ -1,0 +1,243 @@
+"""Fedify, an independent implementation of ActivityPub, follows the users of a real server.
+
+The documents here are those that Fedify has verified, parsed as JSON-LD, and written again.
+"""
+
+import pytest
+
+from deploy.local.conditions import wait_until
+from tests.clients.fedify import TIMEOUT_SECONDS, Account, serving_fedify, serving_site
+from tests.support.certificates import Authority
+from tests.support.factories import PASSWORD
+from tests.support.programs import require_program
+
+pytestmark = [pytest.mark.long, pytest.mark.demo]
+
+PUBLIC_NAMES = ("as:Public", "https://www.w3.org/ns/activitystreams#Public")
+
+
+@pytest.fixture(scope="module")
+def authority(tmp_path_factory):
+    return Authority(tmp_path_factory.mktemp("certificates"))
+
+
+@pytest.fixture(scope="module")
+def site(tmp_path_factory, authority):
+    require_program("fedify")
+    with serving_site(tmp_path_factory.mktemp("site"), authority) as client:
+        yield client
+
+
+@pytest.fixture(scope="module")
+def fedify(site, authority):
+    with serving_fedify(str(site.base_url), authority) as peer:
+        yield peer
+
+
+@pytest.fixture(autouse=True)
+def _check_traffic(fedify):
+    """Fails if a side has refused a request. Fedify would hide that by trying draft-cavage."""
+    fedify.call("sign_by", format="rfc9421")
+    yield
+    traffic = fedify.call("take_traffic")
+    posts = [request for request in traffic["sent"] if request["method"] == "POST"]
+    assert [post for post in posts if post["status"] != 202 or not post["signature_input"]] == []
+    assert [request for request in traffic["served"] if request["status"] not in (200, 202)] == []
+    assert traffic["forbidden"] == []
+
+
+@pytest.fixture
+def alice(site):
+    return Account(site)
+
+
+@pytest.fixture
+def dora(fedify):
+    return f"dora@{fedify.host}"
+
+
+def count_followers(account):
+    return account.call("GET", f"/users/{account.username}")["user"]["num_followers"]
+
+
+def assert_downloads(site, image):
+    response = site.get(image["url"])
+    assert (response.status_code, response.headers["Content-Type"]) == (200, image["mediaType"])
+
+
+def test_it_finds_a_profile_with_its_avatar_by_webfinger(fedify, site, alice):
+    avatar_id, field = alice.upload(purpose="avatar"), {"name": "Pet", "value": "cat"}
+    alice.call("PATCH", "/users/me", bio="Tea & cake", avatar_id=avatar_id, fields=[field])
+
+    actor = fedify.look_up(f"acct:{alice.handle}")
+
+    assert (actor["type"], actor["id"]) == ("Person", alice.uri)
+    assert actor["preferredUsername"] == alice.username
+    assert actor["summary"] == "<p>Tea &amp; cake</p>"
+    assert actor["attachment"] == {"type": "PropertyValue", **field}
+    assert_downloads(site, actor["icon"])
+
+
+def test_it_follows_and_unfollows(fedify, alice, dora):
+    follow_uri = fedify.follow(alice)
+
+    follower = alice.call("GET", f"/users/{dora}")["user"]
+    assert (follower["display_name"], follower["bio"]) == ("Dora", "Made of Fedify")
+    assert count_followers(alice) == 1
+
+    fedify.send("Undo", follow_uri, to=alice)
+    wait_until(lambda: count_followers(alice) == 0, TIMEOUT_SECONDS)
+
+
+@pytest.mark.parametrize("format", ["rfc9421", "draft-cavage-http-signatures-12"])
+def test_its_signatures_are_accepted_at_the_first_try(fedify, alice, format):
+    fedify.call("sign_by", format=format)
+    fedify.follow(alice)
+    _, uri = alice.post(visibility="followers")
+    fedify.look_up(uri, signer="dora")
+
+    requests = fedify.call("take_traffic")["sent"]
+    post, get = (request for request in requests if request["url"] in (f"{alice.uri}/inbox", uri))
+    assert (post["status"], get["status"]) == (202, 200)
+    assert bool(post["signature_input"]) == bool(get["signature_input"]) == (format == "rfc9421")
+
+
+def test_it_refuses_an_activity_without_our_signature(fedify, site, alice):
+    like = {"@context": "https://www.w3.org/ns/activitystreams", "type": "Like", "actor": alice.uri}
+
+    site.post(f"{fedify.url}/inbox", json=like | {"id": f"{alice.uri}#like"})
+
+    assert fedify.call("take_traffic")["served"][-1]["status"] == 401
+    assert fedify.call("read_inbox", actor=alice.uri) == []
+
+
+@pytest.mark.parametrize(("method", "response"), [("POST", "Accept"), ("DELETE", "Reject")])
+def test_it_asks_a_locked_account(fedify, alice, dora, method, response):
+    alice.call("PATCH", "/users/me", locked=True)
+    assert fedify.look_up(alice.uri)["manuallyApprovesFollowers"] is True
+
+    follow_uri = fedify.send("Follow", alice.uri, to=alice)
+    wait_until(lambda: alice.call("GET", "/users/me/follow-requests")["users"], TIMEOUT_SECONDS)
+    assert count_followers(alice) == 0
+    alice.call(method, f"/users/me/follow-requests/{dora}")
+
+    # The lock's own event may be handled so late that it causes an `Update`.
+    assert fedify.receive(response, alice, skip="Update")["object"]["id"] == follow_uri
+
+
+def test_it_gets_a_tweet_with_an_image_and_then_its_edit_and_deletion(fedify, site, alice):
+    fedify.follow(alice)
+
+    media_ids = [alice.upload(alt="A test card")]
+    path, uri = alice.post("Grüße #tea", media_ids=media_ids, content_warning="Colours")
+    note = fedify.receive("Create", alice)["object"]
+    assert (note["type"], note["id"], note["attributedTo"]) == ("Note", uri, alice.uri)
+    assert note["to"] in PUBLIC_NAMES
+    assert note["content"].startswith("<p>Grüße <a ")
+    assert (note["summary"], note["sensitive"], note["tag"]["name"]) == ("Colours", True, "#tea")
+    assert note["attachment"]["name"] == "A test card"
+    assert_downloads(site, note["attachment"])
+
+    alice.call("PATCH", path, content="Greetings")
+    note = fedify.receive("Update", alice)["object"]
+    assert (note["id"], note["content"], "updated" in note) == (uri, "<p>Greetings</p>", True)
+
+    alice.call("DELETE", path)
+    assert fedify.receive("Delete", alice)["object"] == {"type": "Tombstone", "id": uri}
+    assert fedify.look_up(uri, signer="dora") is None
+
+
+def test_it_gets_a_repost_and_its_undo(fedify, site, alice):
+    bob = Account(site)
+    fedify.follow(bob)
+    path, uri = alice.post()
+
+    bob.call("POST", f"{path}/repost")
+    announce = fedify.receive("Announce", bob)
+    assert announce["object"] == uri
+    assert fedify.look_up(uri)["attributedTo"] == alice.uri
+
+    bob.call("DELETE", f"{path}/repost")
+    assert fedify.receive("Undo", bob)["object"]["id"] == announce["id"]
+
+
+def test_only_a_follower_reads_a_tweet_for_followers(fedify, site, alice):
+    fedify.follow(alice)
+    fedify.follow(Account(site), sender="emil")  # the site now holds his key, too
+
+    _, uri = alice.post(visibility="followers")
+
+    note = fedify.receive("Create", alice)["object"]
+    assert (note["to"], note.get("cc")) == (f"{alice.uri}/followers", None)
+    assert fedify.look_up(uri, signer="dora")["content"] == "<p>hello</p>"
+    assert fedify.look_up(uri, signer="emil") is None
+    assert fedify.look_up(uri) is None
+
+
+def test_it_reads_the_collections(fedify, alice):
+    path, uri = alice.post()
+    _, reply_uri = alice.post("and more", f"{path}/reply")
+    alice.call("POST", f"{path}/pin")
+    actor = fedify.look_up(alice.uri)
+
+    outbox = fedify.call("list", uri=actor["outbox"], signer="dora")
+    [pinned] = fedify.call("list", uri=actor["featured"], signer="dora")
+    [reply] = fedify.call("list", uri=uri, signer="dora")
+
+    assert [create["object"]["id"] for create in outbox] == [reply_uri, uri]
+    assert (pinned["id"], reply["id"], reply["inReplyTo"]) == (uri, reply_uri, uri)
+
+
+@pytest.mark.parametrize(("type", "counter"), [("Like", "num_likes"), ("Announce", "num_reposts")])
+def test_its_reaction_counts_until_it_is_undone(fedify, alice, type, counter):
+    path, uri = alice.post()
+
+    reaction_uri = fedify.send(type, uri, to=alice)
+    wait_until(lambda: alice.call("GET", path)["tweet"][counter] == 1, TIMEOUT_SECONDS)
+    wait_until(
+        lambda: alice.call("GET", "/users/me/notifications")["notifications"], TIMEOUT_SECONDS
+    )
+
+    fedify.send("Undo", reaction_uri, to=alice)
+    wait_until(lambda: alice.call("GET", path)["tweet"][counter] == 0, TIMEOUT_SECONDS)
+
+
+def test_it_gets_a_changed_profile(fedify, alice):
+    fedify.follow(alice)
+
+    alice.call("PATCH", "/users/me", display_name="Alice L.")
+
+    actor = fedify.receive("Update", alice)["object"]
+    assert (actor["id"], actor["name"]) == (alice.uri, "Alice L.")
+
+
+def test_it_learns_that_its_follower_was_removed(fedify, alice, dora):
+    follow_uri = fedify.follow(alice)
+
+    alice.call("DELETE", f"/users/me/followers/{dora}")
+
+    assert fedify.receive("Reject", alice)["object"]["id"] == follow_uri
+    block = fedify.receive("Block", alice)
+    assert fedify.receive("Undo", alice)["object"]["id"] == block["id"]
+
+
+def test_it_is_blocked_and_unblocked(fedify, alice, dora):
+    fedify.follow(alice)
+
+    alice.call("POST", f"/users/{dora}/block")
+    fedify.receive("Reject", alice)
+    block = fedify.receive("Block", alice)
+    assert block["object"] == f"{fedify.url}/users/dora"
+
+    alice.call("DELETE", f"/users/{dora}/block")
+    assert fedify.receive("Undo", alice)["object"]["id"] == block["id"]
+    fedify.follow(alice)
+
+
+def test_it_verifies_the_deletion_of_an_account(fedify, alice):
+    fedify.follow(alice)
+
+    alice.call("DELETE", "/users/me", password=PASSWORD)
+
+    assert fedify.receive("Delete", alice)["object"] == alice.uri
+    assert fedify.look_up(alice.uri, signer="dora") is None
