@@ -81,7 +81,10 @@ def _read_lines(text: str) -> Iterator[tuple[int, dict[str, str]]]:
     delimiter = max(",;\t|", key=lines[start or 0].count) if lines else ","
     reader = csv.reader(lines[start:], delimiter=delimiter, skipinitialspace=True, strict=True)
     try:
-        names = [name.strip("# ").lower() for name in (_COLUMNS if start is None else next(reader))]
+        names = [
+            re.sub("[ -]", "_", name.strip("# ").lower())
+            for name in (_COLUMNS if start is None else next(reader))
+        ]
         for row in reader:
             cells = dict(zip(names, map(str.strip, row), strict=False))
             if any(cells.values()) and not row[0].startswith("#"):

@@ -41,5 +41,6 @@ def examine(visitor: Visitor, shot: Path, themes: Iterable[Theme] = RULES) -> No
             page.set_viewport_size({"width": width, "height": 740})
             page.screenshot(path=f"{shot}-{theme}-{width}.png")
             assert page.evaluate("document.documentElement.scrollWidth") <= width
-        assert violations(page, RULES[theme]) == []
+        problems = violations(page, RULES[theme])
+        assert not problems, problems
     visitor.problems[:] = errors  # ignore CSP errors from the styles that this check injects

@@ -221,3 +221,9 @@ def test_the_admin_finds_a_remote_person_and_cannot_make_them_staff(fediverse, d
     assert path in client.get("/admin/accounts/user/", {"q": f"@{dora.handle}"}).text
     assert client.get(path).status_code == 200
     assert client.post(path, {"is_staff": "on"}).status_code == 403
+
+
+def test_a_header_may_have_spaces_in_place_of_underscores():
+    [rule], _ = domain_lists.read(b"Domain,Reject Media\na.example,TRUE")
+
+    assert rule.reject_media
