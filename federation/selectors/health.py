@@ -36,3 +36,16 @@ def count_hosts() -> dict[str, int]:
     return Host.objects.aggregate(
         **{state: Count("id", filter=condition) for state, condition in host_conditions().items()}
     )
+
+
+def list_dead_hosts() -> list[str]:
+    return _list_names(host_conditions()["dead"])
+
+
+def list_refusing_hosts() -> list[str]:
+    """Returns the hosts whose last response refused our signature."""
+    return _list_names(Q(last_error="status 401"))
+
+
+def _list_names(condition: Q) -> list[str]:
+    return list(Host.objects.filter(condition).order_by("name").values_list("name", flat=True))

@@ -14,6 +14,7 @@ from upkeep.doctor.backups import check_backups
 from upkeep.doctor.configuration import check_restore, check_secrets, check_settings
 from upkeep.doctor.databases import check_database
 from upkeep.doctor.demo import check_demo_accounts
+from upkeep.doctor.federation import check_federation
 from upkeep.doctor.findings import Finding
 from upkeep.doctor.hosts import check_processes, check_queue_members
 from upkeep.doctor.live import check_live
@@ -49,6 +50,7 @@ def run_checks() -> Iterator[Finding]:
         "mail": check_mail,
         "push": check_push,
         "link previews": check_link_previews,
+        "federation": check_federation,
         "backup": check_backups,
         "restore": check_restore,
         "demo": check_demo_accounts,
