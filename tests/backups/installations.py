@@ -6,6 +6,7 @@ import subprocess
 import sys
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
+from copy import copy
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
@@ -23,6 +24,17 @@ from tests.support.programs import environment_with
 from tests.support.serving import EMBEDDED_BACKENDS_ENV, Server
 
 CommandResult = subprocess.CompletedProcess[str]
+
+# Runs manage.py, and kills it when it is about to open or rename a file whose path has the text.
+KILLING = """
+import os, runpy, sys
+event, text = sys.argv.pop(1), sys.argv.pop(1)
+def kill(name, arguments):
+    if name == event and text in str(arguments):
+        os.kill(os.getpid(), 9)
+sys.addaudithook(kill)
+runpy.run_path("manage.py", run_name="__main__")
+"""
 
 
 class Installation:
@@ -125,6 +137,13 @@ def owned_database(purpose: str) -> Iterator[str]:
             yield parts._replace(netloc=netloc).geturl()
     finally:
         postgresql.query(admin, f"DROP ROLE IF EXISTS {role}")
+
+
+def kill_at(installation: Installation, event: str, text: str, *command: object) -> None:
+    killed = copy(installation)
+    killed.program = (sys.executable, "-c", KILLING, event, text)
+    ended = killed.run(*command)
+    assert ended.returncode == -9, ended.stdout + ended.stderr
 
 
 def list_backups(folder: Path) -> list[Path]:

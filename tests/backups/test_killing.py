@@ -1,29 +1,17 @@
 """Both commands are killed midway, and run again."""
 
-import sys
 from collections.abc import Iterator
 from contextlib import ExitStack
-from copy import copy
 from pathlib import Path
 
 import pytest
 
-from tests.backups.installations import Installation, list_backups, owned_database
+from tests.backups.installations import Installation, kill_at, list_backups, owned_database
 
 pytestmark = [pytest.mark.slow, pytest.mark.long]
 
 NAMES = "SELECT username FROM accounts_user"
 RENAME = "UPDATE accounts_user SET username = 'later' WHERE username = 'alice'"
-# Runs manage.py, and kills it when it is about to open or rename a file whose path has the text.
-KILLING = """
-import os, runpy, sys
-event, text = sys.argv.pop(1), sys.argv.pop(1)
-def kill(name, arguments):
-    if name == event and text in str(arguments):
-        os.kill(os.getpid(), 9)
-sys.addaudithook(kill)
-runpy.run_path("manage.py", run_name="__main__")
-"""
 
 
 @pytest.fixture(
@@ -39,13 +27,6 @@ def installation(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Ins
             installation.variables["DATABASE_URL"] = stack.enter_context(owned_database("killed"))
         installation.unpack()
         yield installation
-
-
-def kill_at(installation: Installation, event: str, text: str, *command: object) -> None:
-    killed = copy(installation)
-    killed.program = (sys.executable, "-c", KILLING, event, text)
-    ended = killed.run(*command)
-    assert ended.returncode == -9, ended.stdout + ended.stderr
 
 
 @pytest.mark.demo

@@ -4,6 +4,8 @@ import time
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 
+from django.conf import settings
+
 from common.batches import batched
 from messaging.draining import wait_until_drained
 from messaging.worker import workers
@@ -15,6 +17,7 @@ from upkeep.auditing import (
     dead_letters,
     deletions,
     derived,
+    federation,
     index,
     link_previews,
     media,
@@ -29,9 +32,10 @@ from upkeep.auditing.checks import Check, Finding
 from upkeep.auditing.losses import DeletionGuard
 
 # The outbox comes first: a lost event causes other differences, and publishing it repairs them.
-CHECKS: tuple[Check, ...] = (
+_CHECKS: tuple[Check, ...] = (
     outbox.CHECK,
     dead_letters.CHECK,
+    federation.CHECK,  # its repair may delete accounts and follows
     deletions.CHECK,
     moderation.CHECK,
     counters.CHECK,
@@ -61,6 +65,11 @@ class Result:
     damage: Sequence[Finding]
     remaining: Sequence[Finding]  # the damage that was not repaired
     uncertain: Sequence[Finding]  # differences that pending events may explain
+
+
+def list_checks() -> list[Check]:
+    is_off = settings.FEDERATION == "off"
+    return [check for check in _CHECKS if not (is_off and check is federation.CHECK)]
 
 
 def run(

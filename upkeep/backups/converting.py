@@ -19,7 +19,7 @@ from psycopg2.extras import execute_values
 
 from common.errors import one_line
 from upkeep.backups import sqlite
-from upkeep.backups.databases import Commit
+from upkeep.backups.databases import FEDERATION_TABLE, PAUSE_SQL, Commit
 from upkeep.backups.postgresql import OBJECTS_SQL, STAGING_SCHEMA, Postgresql
 from upkeep.backups.reporting import ProgressCallback
 
@@ -107,6 +107,8 @@ def _copy_tables(
                         f"PostgreSQL refuses a row of {table} ({one_line(error)[:300]}): "
                         "correct it on the SQLite site, and back up again"
                     ) from None
+        if FEDERATION_TABLE in tables:
+            cursor.execute(PAUSE_SQL)
         cursor.execute("COMMIT")
 
 

@@ -19,6 +19,10 @@ from upkeep.backups.writing import Writer
 Row = tuple[Any, ...]
 
 _SITE_TABLE = "messaging_siteid"
+# A restore pauses federation in the staged data. The marker of an unfinished restore is not enough,
+# because workers and other machines do not read it.
+FEDERATION_TABLE = "federation_sitestate"
+PAUSE_SQL = "UPDATE federation_sitestate SET is_paused = true"
 
 
 class Unreadable(Exception):
@@ -57,7 +61,7 @@ class Database(Protocol):
         """Raises `CommandError` if the database is in use, or can't load a `vendor` backup."""
 
     def load(self, file: Path, report_progress: ProgressCallback) -> AbstractContextManager[Commit]:
-        """Stages a backup. The old data is replaced only when the yielded function is called."""
+        """Stages a backup with federation paused. The yielded function replaces the old data."""
 
 
 def list_databases() -> dict[str, Database]:
@@ -83,9 +87,13 @@ def _make(alias: str) -> Database:
 
 
 def count_accounts(snapshot: Snapshot) -> int:
+    """Counts the local accounts. Older formats have neither remote people nor `handle`."""
     if "accounts_user" not in snapshot.tables:
         return 0
-    return int(snapshot.query("SELECT count(*) FROM accounts_user")[0][0])
+    statement = "SELECT count(*) FROM accounts_user"
+    if "accounts.0027_remote_people" in list_migrations(snapshot):
+        statement += " WHERE handle IS NULL"
+    return int(snapshot.query(statement)[0][0])
 
 
 def list_migrations(snapshot: Snapshot) -> list[str]:

@@ -13,7 +13,7 @@ from psycopg2.extensions import make_dsn
 
 from upkeep.backups import postgresql_programs as programs
 from upkeep.backups.copying import BLOCK_BYTES
-from upkeep.backups.databases import Commit, Row
+from upkeep.backups.databases import FEDERATION_TABLE, PAUSE_SQL, Commit, Row
 from upkeep.backups.reporting import ProgressCallback
 from upkeep.backups.writing import Writer
 
@@ -26,6 +26,11 @@ _LOADED_MARKER = b"the backup is loaded"
 _NO_TIMEOUTS_SQL = (
     "SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 0"
 )
+# The dump has cleared the session's search_path.
+_PAUSE_FEDERATION_SQL = f"""
+    RESET search_path;
+    DO $$ BEGIN IF to_regclass('{FEDERATION_TABLE}') IS NOT NULL THEN {PAUSE_SQL}; END IF; END $$;
+"""
 _TABLES_SQL = "SELECT tablename FROM pg_tables WHERE schemaname = current_schema()"
 # Counts the site's other sessions. It ignores unrelated roles, such as a monitoring tool's.
 _OTHER_SESSIONS_SQL = """
@@ -175,6 +180,7 @@ class Postgresql:
                 )
                 session.input.write(begin.encode())
                 _send_dump(file, schema, session.input)
+                session.input.write(_PAUSE_FEDERATION_SQL.encode())
                 session.input.write(b"\nSELECT '%s';\n" % _LOADED_MARKER)
                 session.input.flush()
             if not any(line.strip() == _LOADED_MARKER for line in session.output):

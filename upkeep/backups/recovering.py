@@ -13,6 +13,7 @@ from accounts.services.revocations import (
     end_sessions_of_users,
     restore_revocations,
 )
+from federation.services import site
 from messaging.backends.in_process import InProcessBroker
 from messaging.broker import broker, dead_queue
 from messaging.models import OutboxEvent
@@ -41,6 +42,7 @@ def recover(manifest: Manifest, report: Report, *, keep_sessions: bool) -> None:
         call_command("migrate_databases", verbosity=0, skip_checks=True)
         databases.adopt()
         storage.adopt()
+    has_federated = site.pause()
     if not keep_sessions:
         with report.step("Signing everybody out"):
             end_sessions_of_everybody()
@@ -69,6 +71,20 @@ def recover(manifest: Manifest, report: Report, *, keep_sessions: bool) -> None:
         _collect_static_files(report)
     for finding in check_demo_accounts():
         report.warn(f"Warning: {finding.text}. Remedy: {finding.remedy}.")
+    if has_federated:
+        _report_pause(report)
+
+
+def _report_pause(report: Report) -> None:
+    report.warn(
+        "Federation is paused, so that a copy cannot speak for the site. If this is the real site, "
+        f"and no other copy runs, run: {PROGRAM} resume_federation"
+    )
+    if settings.FEDERATION == "off":
+        report.warn(
+            "FEDERATION is off, so the backup's last events were not queued for other servers. "
+            "Unless this is a trial, set it and restore again."
+        )
 
 
 def _analyze(report: Report) -> None:
@@ -100,7 +116,7 @@ def _publish_again(since: datetime) -> None:
 def _repair(*, with_files: bool) -> None:
     """Works like `audit --repair` without its waits and limits, because nothing else runs."""
     _handle_events()
-    for check in runner.CHECKS:
+    for check in runner.list_checks():
         if with_files or check.paired_with != "storage":
             for page in check.find():
                 if page.findings:

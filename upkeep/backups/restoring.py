@@ -166,7 +166,9 @@ def _load(
                 request.backup, report_progress, lacks_files=manifest.lost_files > 0
             )
             commits.append(stack.enter_context(loading))
-    for database in databases.values():
+    # Federation's database commits first, so that it is paused before any other data changes.
+    federation_alias = settings.SERVICE_DATABASES["federation"]
+    for database in sorted(databases.values(), key=lambda other: other.alias == federation_alias):
         with report.step(f"Loading {database.display_name}") as report_progress:
             commits.append(stack.enter_context(_load_database(request, database, report_progress)))
     return commits[::-1]  # databases first, as PostgreSQL's commit is the likeliest to fail

@@ -9,7 +9,7 @@ from typing import Any
 from django.core.management.base import CommandError
 
 from upkeep.backups import copying
-from upkeep.backups.databases import Commit, Row, Unreadable
+from upkeep.backups.databases import FEDERATION_TABLE, PAUSE_SQL, Commit, Row, Unreadable
 from upkeep.backups.reporting import ProgressCallback
 from upkeep.backups.writing import Writer
 
@@ -113,6 +113,7 @@ class Sqlite:
         try:
             with file.open("rb") as source:
                 copying.write(source, staging_file)
+            _pause_federation(staging_file)
             report_progress(file.stat().st_size)
             yield commit
         finally:
@@ -123,6 +124,13 @@ class Sqlite:
             file = Path(f"{self._file}{suffix}")
             if file.exists():
                 file.rename(find_old_folder(file.parent) / file.name)
+
+
+def _pause_federation(file: Path) -> None:
+    with closing(connect(file, "mode=rw")) as connection:
+        connection.execute("PRAGMA journal_mode = MEMORY")  # a kill must leave no journal behind
+        if connection.execute(f"PRAGMA table_info({FEDERATION_TABLE})").fetchall():
+            connection.execute(PAUSE_SQL)
 
 
 def _is_damage(error: sqlite3.Error) -> bool:

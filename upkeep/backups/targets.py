@@ -30,6 +30,7 @@ _CONTENT_TABLES = (
     "media_media",
     "notifications_notification",
     "moderation_logentry",
+    "federation_key",
 )
 
 

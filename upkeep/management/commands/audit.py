@@ -48,10 +48,10 @@ class Command(BaseCommand):
             "--only",
             action="append",
             type=lambda name: "timelines" if name == "pulling" else name,  # its former name
-            choices=[check.name for check in runner.CHECKS],
+            choices=[check.name for check in runner.list_checks()],
             metavar="PART",
             help="check this part alone; may be repeated. One of: "
-            + ", ".join(check.name for check in runner.CHECKS),
+            + ", ".join(check.name for check in runner.list_checks()),
         )
         parser.add_argument(
             "--wait",
@@ -63,7 +63,9 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         checks = [
-            check for check in runner.CHECKS if not options["only"] or check.name in options["only"]
+            check
+            for check in runner.list_checks()
+            if not options["only"] or check.name in options["only"]
         ]
         data_lock.refuse_unfinished_restore()
         self.damage = self.remaining = self.uncertain = 0
