@@ -27,6 +27,7 @@ x-app: &app
     SITE_URL: ${SITE_URL:-http://127.0.0.1:8000}
     REGISTRATION:
     MEMBERS_ONLY:
+    FEDERATION:
     TWEET_LENGTH:
     REQUIRE_CONFIRMED_EMAIL:
     OAUTH_PASSWORD_GRANT:
@@ -65,6 +66,7 @@ x-app: &app
     READ_RATE:
     WRITE_RATE:
     SEARCH_RATE:
+    LOOKUP_RATE:
     TWEET_RATE:
     LOGIN_RATE:
     REGISTER_RATE:
@@ -114,7 +116,11 @@ services:
     volumes:
       - ./deploy/stack:/etc/microblog:ro
       - ${TLS_CERTIFICATE:-/dev/null}:/certificate.pem:ro
-    environment: { PROXY_ADMIN: "8404", PROXY_USER: "99", TLS_CERTIFICATE: "${TLS_CERTIFICATE:-}" }
+    environment:
+      PROXY_ADMIN: "8404"
+      PROXY_USER: "99"
+      TLS_CERTIFICATE: ${TLS_CERTIFICATE:-}
+      FEDERATION: ${FEDERATION:-off}
     ports: ["${HTTP_LISTEN:-127.0.0.1:8000}:8000", "${HTTPS_LISTEN:-127.0.0.1:8443}:8443"]
     depends_on:
       web: { condition: service_healthy }

@@ -32,6 +32,7 @@ spec:
           image: haproxy:2.6-bookworm
           command: [haproxy, -db, -f, /etc/microblog/haproxy.cfg, -f, /etc/microblog/kubernetes.cfg]
           env:
+            - {name: FEDERATION, valueFrom: {configMapKeyRef: {name: microblog, key: FEDERATION, optional: true}}}
             - {name: LISTEN, value: ":8000"}
             - {name: WEB, value: "web:80"}
             - {name: LIVE, value: "live:80"}

@@ -20,6 +20,7 @@ data:
   ALLOWED_HOSTS: microblog.example.com
   EMAIL_FROM: microblog@microblog.example.com
   MEMBERS_ONLY: "off" # see docs/operations/private-site.md
+  FEDERATION: "off" # see docs/operations/federation.md; turn it on only when no old pod is left
   TWEET_LENGTH: "280"
   NUM_PROXIES: "1"
   MONITOR_LISTEN: 0.0.0.0:9100

@@ -249,7 +249,7 @@ def test_haproxy_sends_each_route_to_its_service(service: str, layout: str) -> N
         for backend, condition in rules:
             for kind, values in re.findall(r"\{ (\w+) (.+?) \}", condition):
                 if any(fits[kind](path, value) for value in values.split()):
-                    return str(backend)
+                    return "pages" if backend == "web" else str(backend)
         return "pages"
 
     patterns = import_string(f"{service}.urls.urlpatterns")

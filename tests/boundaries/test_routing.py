@@ -91,6 +91,13 @@ def test_haproxy_routes_large_bodies_as_the_table_says(file: str) -> None:
     assert f"a body over {int(size) // 1024} kB | {BACKENDS[backend]} |" in SECTION
 
 
+@pytest.mark.parametrize("file", [file for file in HAPROXY_FILES if "one_server" not in file])
+def test_haproxy_keeps_large_activities_from_the_media_server(file: str) -> None:
+    earlier_rules = (ROOT / file).read_text().partition("req.hdr_val(content-length)")[0]
+
+    assert re.search(r"use_backend web(_notifications)? if \{ path_beg /ap/ \}", earlier_rules)
+
+
 def test_nginx_does_not_buffer_the_live_paths(paths: list[str]) -> None:
     """nginx and Caddy have one process behind them, so they only tell streams from the rest."""
     manual = (ROOT / "docs/operations/proxies.md").read_text()

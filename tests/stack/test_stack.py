@@ -33,6 +33,7 @@ SERVICES = (
     "media",
     "moderation",
     "archives",
+    "federation",
 )
 CLIENTS = 2
 FEW_KINDS = ("web_1", "web_2", "web_tweets")  # the servers that take the posts

@@ -19,7 +19,8 @@ def test_a_guest_follows_its_hosts_variables() -> None:
             "MEDIA_GRPC": "127.0.0.1:1",
         }
     )
-    assert found["SERVICES"] == ["notifications", "moderation"]
+    assert found["SERVICES"] == ["notifications", "moderation", "federation"]
+    assert found["SERVICE_DATABASES"]["federation"] == "notifications"
     assert found["SERVICE_DATABASES"]["moderation"] == "notifications"
     assert found["GRPC_CHANNELS"]["archives"]["TARGET"] == "127.0.0.1:1"
 
