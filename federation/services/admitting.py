@@ -1,16 +1,16 @@
 """Checks and stores the requests of other servers. Nothing here waits for the network."""
 
+from collections.abc import Sequence
 from contextlib import suppress
-from typing import Any
 
 from django.db import IntegrityError
-from django.db.models import QuerySet
 from django.utils import timezone
 
+from common.database.queries import fetch
 from common.database.transactions import atomic, lock
 from common.observability.metrics import FEDERATION_ACTIVITIES
 from federation.errors import Dropped, Refused
-from federation.models import Actor, ActorKey, Holder, Incoming, Job, KeyFetch, Lane, Unverified
+from federation.models import Actor, Holder, Incoming, Job, KeyFetch, Lane, Unverified
 from federation.protocol import uris
 from federation.protocol.incoming import read_activity
 from federation.protocol.signatures import Signature
@@ -21,6 +21,16 @@ from hydration.shapes import Json
 MAX_POOL_SIZE = 10_000
 MAX_POOLED_PER_HOST = 100
 MAX_INCOMING_PER_HOST = 10_000
+_NUM_POOL_LOCKS = 8  # this many requests can add to the pool at once
+
+# Each request of a flood runs these queries. The ORM would take several times as long.
+_KEY_SQL = "SELECT actor_id, pem FROM federation_actorkey WHERE uri = %(uri)s"
+_KEY_FETCH_SQL = "SELECT expires_at, has_failed FROM federation_keyfetch WHERE url = %(url)s"
+_POOL_ROOM_SQL = """
+SELECT CASE WHEN count(*) >= %(host_limit)s THEN 0
+    ELSE %(limit)s - (SELECT count(*) FROM federation_unverified) END
+FROM federation_unverified WHERE lane_id = %(lane_id)s
+"""
 
 
 def admit_activity(signature: Signature, document: Json) -> None:
@@ -44,7 +54,7 @@ def admit_activity(signature: Signature, document: Json) -> None:
 
     if signer:
         lane = lanes.lane_of(Job.RECEIVE, signer.host)
-        _require_room(Incoming.objects.filter(lane_id=lane.id), MAX_INCOMING_PER_HOST)
+        _require_room(MAX_INCOMING_PER_HOST - Incoming.objects.filter(lane_id=lane.id).count())
         with suppress(IntegrityError):  # the signer was deleted meanwhile
             lanes.add(
                 Incoming(
@@ -74,14 +84,18 @@ def record_fetch(signature: Signature, user_id: int) -> None:
 
 def find_signer(signature: Signature) -> Actor | None:
     """Returns the key's owner, or None if the key is unknown or did not make the signature."""
-    key = ActorKey.objects.select_related("actor").filter(uri=signature.key_uri).first()
-    return key.actor if key and signature.is_by(key.pem) else None
+    for actor_id, pem in fetch("federation", _KEY_SQL, uri=signature.key_uri):
+        if signature.is_by(pem):
+            return Actor.objects.filter(id=actor_id).first()
+    return None
 
 
 def find_key_fetch(key_uri: str) -> KeyFetch | None:
-    return KeyFetch.objects.filter(
-        url=uris.find_url(key_uri) or "", expires_at__gt=timezone.now()
-    ).first()
+    url = uris.find_url(key_uri) or ""
+    for expires_at, has_failed in fetch("federation", _KEY_FETCH_SQL, url=url):
+        if expires_at > timezone.now():
+            return KeyFetch(url=url, expires_at=expires_at, has_failed=has_failed)
+    return None
 
 
 def require_hosts(*names: str) -> None:
@@ -93,18 +107,28 @@ def _add_to_pool(signature: Signature, row: Unverified) -> None:
     lane = lanes.lane_of(Job.VERIFY, uris.host_of(signature.key_uri))
     row.key_uri, row.signed_text, row.signature = signature
     row.fingerprint = signature.fingerprint
-    _require_pool_room(lane)  # a flood is refused without the lock
+    if not _try_to_add(row, lane, [lane.id % _NUM_POOL_LOCKS]):
+        _try_to_add(row, lane, range(_NUM_POOL_LOCKS))
+
+
+def _try_to_add(row: Unverified, lane: Lane, lock_numbers: Sequence[int]) -> bool:
+    """Adds the row if that leaves room for one request under each of the other locks.
+
+    So only the pool's last places need all locks. With a single lock, each request of a flood would
+    wait for the commits of all others, and occupy a web thread meanwhile.
+    """
+    limits = {"limit": MAX_POOL_SIZE, "host_limit": MAX_POOLED_PER_HOST}
     with atomic("federation"):
-        lock("federation", "pool")
-        _require_pool_room(lane)
-        lanes.add(row, lane)
+        for number in lock_numbers:
+            lock("federation", f"pool {number}")
+        [(room,)] = fetch("federation", _POOL_ROOM_SQL, lane_id=lane.id, **limits)
+        _require_room(room)
+        if room <= _NUM_POOL_LOCKS - len(lock_numbers):
+            return False
+        lanes.add_in_transaction(row, lane)
+    return True
 
 
-def _require_pool_room(lane: Lane) -> None:
-    _require_room(Unverified.objects.filter(lane_id=lane.id), MAX_POOLED_PER_HOST)
-    _require_room(Unverified.objects.all(), MAX_POOL_SIZE)
-
-
-def _require_room(rows: QuerySet[Any], limit: int) -> None:
-    if rows.count() >= limit:
+def _require_room(room: int) -> None:
+    if room <= 0:
         raise Refused(429, "backlog", "too many activities are waiting: try again later")

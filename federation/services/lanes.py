@@ -10,12 +10,13 @@ from collections.abc import Collection, Iterable
 from datetime import datetime, timedelta
 from typing import Any
 
+from django.db import connections
 from django.db.models import OuterRef, QuerySet, Subquery, Value
 from django.db.models.expressions import Combinable
 from django.db.models.functions import Coalesce, Greatest
 from django.utils import timezone
 
-from common.database.transactions import atomic
+from common.database.transactions import alias, atomic, execute
 from common.ids import new_id
 from federation.models import Job, Lane, Waiting
 from messaging.watches import Now
@@ -24,6 +25,13 @@ LEASE_DURATION = timedelta(seconds=20)
 _RENEWAL_SECONDS = 5.0
 # After this time a worker gives a busy lane back, so that other lanes get their turn.
 TURN_SECONDS = 10.0
+
+# This locks an existing lane also if its condition is false.
+_MAKE_DUE_SQL = """
+INSERT INTO federation_lane (id, job, host, due_at) VALUES (%s, %s, %s, %s)
+ON CONFLICT (id) DO UPDATE SET due_at = excluded.due_at
+WHERE federation_lane.due_at > excluded.due_at
+"""
 
 
 def lane_of(job: Job, host: str, number: int = 0) -> Lane:
@@ -42,11 +50,16 @@ def open_lanes(lanes: Iterable[Lane]) -> None:
 
 def add(row: Waiting, lane: Lane) -> None:
     """Stores the row in the lane, unless it repeats a unique value of another row."""
-    row.id, row.lane_id = row.id or new_id(), lane.id
     with atomic("federation"):
-        open_lanes([lane])
-        Lane.objects.filter(id=lane.id, due_at__gt=row.due_at).update(due_at=row.due_at)
-        type(row)._default_manager.bulk_create([row], ignore_conflicts=True)
+        add_in_transaction(row, lane)
+
+
+def add_in_transaction(row: Waiting, lane: Lane) -> None:
+    """Works like `add` in the caller's transaction, and saves the round trips of a savepoint."""
+    row.id, row.lane_id = row.id or new_id(), lane.id
+    due_at = connections[alias("federation")].ops.adapt_datetimefield_value(row.due_at)
+    execute("federation", _MAKE_DUE_SQL, [lane.id, str(lane.job), lane.host, due_at])
+    type(row)._default_manager.bulk_create([row], ignore_conflicts=True)
 
 
 def lock_lanes(lanes: QuerySet[Lane]) -> QuerySet[Lane]:
