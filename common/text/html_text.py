@@ -25,6 +25,8 @@ _MARKUP_PATTERN = re.compile(
 )
 _ATTRIBUTE_PATTERN = re.compile(r"""([^\s/=]++)(?:\s*+=\s*+(?:"([^"]*+)"|'([^']*+)'|(\S*+)))?""")
 _NUMBER_PATTERN = re.compile(r"-?[0-9]{1,9}")
+# No character has such a number, and `unescape` raises an error for one with thousands of digits.
+_HUGE_REFERENCE_PATTERN = re.compile(r"&#[0-9]{20,};?")
 _BLOCK_TAGS = {"p", "blockquote", "pre", "ul", "ol", "div", *(f"h{level}" for level in range(1, 7))}
 _SYNONYMS = {"s": "del", "strike": "del"}
 # Elements that are nested deeper than this are not formatted, because each level copies the text
@@ -38,6 +40,7 @@ def as_text(html: str, names: Mapping[str, str]) -> str:
 
     `names` maps the URL of each mentioned account to its handle, such as `@bob@example.org`.
     """
+    html = _HUGE_REFERENCE_PATTERN.sub("\ufffd", html)
     writer = _Writer(names)
     position = 0
     for markup in _MARKUP_PATTERN.finditer(html):

@@ -68,3 +68,7 @@ def test_the_links_after_the_cut_of_a_long_tweet_take_linear_time():
         records_of(zipped({"tweets.js": tweets, "note-tweet.js": notes}))
 
     assert_linear(read, lambda count: "http://a " * count)
+
+
+def test_a_huge_character_reference_becomes_the_replacement_character() -> None:
+    assert as_text(f"a&#{'9' * 5000};b", {}) == "a\ufffdb"
