@@ -255,3 +255,20 @@ def test_old_and_new_pages_have_their_files_after_an_upgrade(site: Site) -> None
     assert any(file.text.endswith("// new\n") for file in new.values())
     assert {file.headers["Cache-Control"] for file in new.values()} == {A_YEAR}
     assert [url for url in old if site.client.get(url).content != old[url].content] == []
+
+
+@LONG
+def test_a_script_installs_a_site_that_federates() -> None:
+    """Caddy is not started, because it would ask for a certificate for this domain."""
+    flags = "--domain our.example --site-name Tea --email-url none --federation listed"
+    with one_server() as server:
+        server.run_all(INSTALL[:6])
+        server.inputs = [DORA["password"], DORA["password"]]
+
+        output = server.run(f"{INIT} {flags} --admin-username dora --admin-email {DORA['email']}")
+        server.run("systemctl start microblog")
+
+        headers = {"Host": "our.example", "Forwarded": "for=127.0.0.1;proto=https"}
+        actor = httpx.get(f"http://127.0.0.1:{server.port}/ap/site", headers=headers, timeout=30)
+    assert "federates with the servers that you allow" in output
+    assert actor.json()["id"] == "https://our.example/ap/site"
