@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from federation.models import Actor, Lane
+from federation.models import Actor, Lane, SentBlock
 from federation.services import hosts, publishing, queueing, relations, restricting
 from federation.services.queueing import Broadcast
 from grpc_services.clients import accounts
@@ -34,8 +34,12 @@ def publish_undone_reposts(batch: Sequence[events.TweetUnreposted]) -> None:
 def publish_profiles(
     batch: Sequence[events.UserUpdated | events.UserSuspended | events.UserRestored],
 ) -> None:
-    for user_id in publishing.find_held({event.id for event in batch}):
-        relations.remove_unshared_followers(user_id)
+    user_ids = {event.id for event in batch}
+    held_ids = publishing.find_held(user_ids)
+    blocks = SentBlock.objects.filter(user_id__in=user_ids, is_withheld=True)
+    for user_id in held_ids.union(blocks.values_list("user_id", flat=True).distinct()):
+        relations.apply_consent(user_id)
+    for user_id in held_ids:
         publishing.publish_profile(user_id)
 
 
@@ -69,9 +73,9 @@ def queue_next_slices(batch: Sequence[events.DeliverySliced]) -> None:
         queueing.queue_broadcast(broadcast, event.after_inbox)
 
 
-def remove_next_followers(batch: Sequence[events.UnsharingSliced]) -> None:
+def apply_consent(batch: Sequence[events.ConsentSliced]) -> None:
     for user_id in {event.user_id for event in batch}:
-        relations.remove_unshared_followers(user_id)
+        relations.apply_consent(user_id)
 
 
 def apply_rules(batch: Sequence[events.RulesSliced]) -> None:
@@ -100,7 +104,7 @@ HANDLERS: dict[str, Handler] = {
     "user.blocked": sync_blocks,
     "user.unblocked": sync_blocks,
     "federation.delivery_sliced": queue_next_slices,
-    "federation.unsharing_sliced": remove_next_followers,
+    "federation.consent_sliced": apply_consent,
     "federation.rules_sliced": apply_rules,
 }
 

@@ -40,11 +40,16 @@ def block(*, user_id: int, target_id: int) -> None:
 def unblock(*, user_id: int, target_id: int) -> None:
     """Removes the block. It does not restore the follows that the block ended."""
     with locked_pair(user_id, target_id, is_protective=True):
-        if Block.objects.filter(user_id=user_id, target_id=target_id).delete()[0]:
-            outbox.publish(
-                UserUnblocked(user_id=user_id, blocked_id=target_id, at=timezone.now()),
-                service="accounts",
-            )
+        end_block(user_id, target_id)
+
+
+def end_block(user_id: int, target_id: int) -> None:
+    """Deletes the block if it exists. The caller must lock both users."""
+    if Block.objects.filter(user_id=user_id, target_id=target_id).delete()[0]:
+        outbox.publish(
+            UserUnblocked(user_id=user_id, blocked_id=target_id, at=timezone.now()),
+            service="accounts",
+        )
 
 
 def mute(

@@ -6,7 +6,7 @@ from accounts.models import EmailState, User
 from accounts.models.users import REMOTE_PREFIX
 from accounts.profiles import dump_fields
 from accounts.services.follows import end_follow, end_request, follow
-from accounts.services.relations import block, unblock
+from accounts.services.relations import block, end_block
 from accounts.services.users import delete_user, update_profile
 from accounts.usernames import placeholder_email
 from common.database.transactions import atomic, lock
@@ -64,20 +64,23 @@ def set_avatar(*, user_id: int, media_id: int | None) -> None:
 
 def set_relation(kind: str, *, user_id: int, target_id: int, is_undone: bool) -> None:
     _require_remote(user_id)
-    if kind == "block":
-        (unblock if is_undone else block)(user_id=user_id, target_id=target_id)
-    elif is_undone:
-        _unfollow(user_id, target_id)
+    if is_undone:
+        _end_relation(kind, user_id, target_id)
+    elif kind == "block":
+        block(user_id=user_id, target_id=target_id)
     else:
         follow(follower_id=user_id, following_id=target_id)
 
 
-def _unfollow(follower_id: int, following_id: int) -> None:
-    """Ends a follow or a request, even if the follower is suspended."""
+def _end_relation(kind: str, user_id: int, target_id: int) -> None:
+    """Works even while the person is suspended, because their server does not ask again."""
     with atomic("accounts"):
-        User.objects.lock(follower_id, following_id)
-        if end_follow(follower_id, following_id) or end_request(follower_id, following_id):
-            drop_after_commit("accounts", Change(relations=[(follower_id, following_id)]))
+        User.objects.lock(user_id, target_id)
+        if kind == "block":
+            end_block(user_id, target_id)
+        elif not end_follow(user_id, target_id):
+            end_request(user_id, target_id)
+        drop_after_commit("accounts", Change(relations=[(user_id, target_id)]))
 
 
 def delete(*, user_id: int) -> None:

@@ -131,8 +131,8 @@ class _RuleForm(forms.ModelForm):  # type: ignore[type-arg]
         fields = ("domain", "severity", "is_allowed", "reject_media", "public_comment")
         help_texts: ClassVar = {
             "domain": "The rule also covers the subdomains that have no rule of their own.",
-            "severity": "Silencing limits the domain's people, as you can limit a member. "
-            "Suspending hides them, and stops all exchange. Deleting the rule restores them.",
+            "severity": "Silencing hides the domain's people from search, trends and public lists. "
+            "Suspending stops all exchange with it. Deleting the rule undoes either.",
             "is_allowed": "With FEDERATION=listed, the site talks only to allowed domains.",
             "reject_media": "Removes the avatars of its people.",
             "public_comment": "Appears in exported lists.",

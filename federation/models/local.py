@@ -27,6 +27,8 @@ class Key(models.Model):
     # accounts' id, or SITE_ID; no foreign key crosses services
     user_id = models.BigIntegerField(primary_key=True)
     private_pem = models.TextField()
+    # the user has stopped sharing, and the empty profile was queued for all holders
+    is_profile_withdrawn = models.BooleanField(default=False, db_default=False)
     # when the account's deletion was queued for all holders
     deleted_at = models.DateTimeField(null=True, db_index=True)
 

@@ -147,6 +147,8 @@ class SentBlock(models.Model):
     id = models.BigIntegerField(primary_key=True)
     user_id = models.BigIntegerField()
     actor = models.ForeignKey(Actor, models.CASCADE, related_name="+")
+    # it is not sent yet, because the user does not share with other servers
+    is_withheld = models.BooleanField(default=False, db_default=False)
 
     class Meta:
         constraints = (

@@ -49,15 +49,8 @@ class Kind(models.TextChoices):
     UNDO_BLOCK = "undo_block"
 
 
-# These activities take something back. They also wait for a host that is dead or suspended.
-DURABLE_KINDS = (
-    Kind.DELETE,
-    Kind.UNDO_ANNOUNCE,
-    Kind.DELETE_ACTOR,
-    Kind.REJECT,
-    Kind.BLOCK,
-    Kind.UNDO_BLOCK,
-)
+# Without these activities a host keeps a wrong state, so they wait even if it is dead or suspended.
+DURABLE_KINDS = frozenset(Kind) - {Kind.CREATE, Kind.ANNOUNCE}
 
 
 class Delivery(models.Model):

@@ -3,12 +3,13 @@
 from datetime import timedelta
 from typing import Any
 
+from django.db.models import Exists, OuterRef
 from django.utils import timezone
 
 from common.database.transactions import atomic
 from common.ids import new_id
 from federation.errors import Dropped, Missing, Postponed
-from federation.models import Actor, ActorKey, Refresh
+from federation.models import Actor, ActorKey, Follower, Holder, Refresh
 from federation.protocol import uris
 from federation.protocol.remote_actors import ActorDocument, read_actor
 from federation.services import queueing, refreshes, restricting
@@ -79,10 +80,18 @@ def _update(actor: Actor, document: ActorDocument) -> None:
             raise Dropped("unknown_actor")
         store_keys(actor, document)
         moved_follows = actor.follows.exclude(inbox=document.inbox)
-        for user_id in moved_follows.values_list("user_id", flat=True):
-            queueing.add_holders(user_id, [document.inbox])
+        user_ids = list(moved_follows.values_list("user_id", flat=True))
         moved_follows.update(inbox=document.inbox)
+        for user_id in user_ids:
+            add_inbox(user_id, document.inbox)
         actor.refresh_from_db()
+
+
+def add_inbox(user_id: int, inbox: str) -> None:
+    """Makes a follower's inbox a holder. It replaces its host's holders that have no follower."""
+    queueing.add_holders(user_id, [inbox])
+    has_follower = Exists(Follower.objects.filter(user_id=user_id, inbox=OuterRef("inbox")))
+    Holder.objects.filter(~has_follower, user_id=user_id, host=uris.host_of(inbox)).delete()
 
 
 def delete(actor: Actor) -> None:

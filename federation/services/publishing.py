@@ -7,11 +7,11 @@ from common.database.single_rows import execute_prepared
 from common.database.transactions import atomic
 from common.ids import new_id
 from common.times import to_ms
-from federation.models import Holder, Kind, ReceivedActivity, SharedTweet
+from federation.models import Holder, Key, Kind, ReceivedActivity, SentBlock, SharedTweet
 from federation.selectors import entries
 from federation.services import keys, queueing
 from federation.services.queueing import Broadcast
-from grpc_services.clients import accounts
+from grpc_services.clients import accounts, sharing
 
 # Every batch of new tweets runs this query. The ORM would take longer to build it than to run it.
 _FOLLOWED_SQL = """
@@ -76,13 +76,21 @@ def find_held(user_ids: Collection[int]) -> set[int]:
 
 
 def publish_profile(user_id: int) -> None:
-    queueing.queue_broadcast(
-        Broadcast(Kind.UPDATE_ACTOR, user_id, user_id, new_id(), is_for_holders=True)
-    )
+    """Queues an `Update`. After the user has stopped sharing, it does so only once."""
+    profile = sharing.find_profile(user_id)
+    is_withdrawn = not (profile and profile.federates_from)
+    with atomic("federation"):
+        key = Key.objects.filter(user_id=user_id, is_profile_withdrawn=not is_withdrawn)
+        has_changed = key.update(is_profile_withdrawn=is_withdrawn)
+        if has_changed or not is_withdrawn:
+            queueing.queue_broadcast(
+                Broadcast(Kind.UPDATE_ACTOR, user_id, user_id, new_id(), is_for_holders=True)
+            )
 
 
 def publish_account_deletion(user_id: int) -> None:
     """Queues the `Delete`. Once it is delivered, `pruning` erases the user's rows."""
-    if find_held([user_id]):
+    SentBlock.objects.filter(user_id=user_id, is_withheld=True).delete()
+    if find_held([user_id]) or SharedTweet.objects.filter(user_id=user_id).exists():
         keys.get_key(user_id)  # the key's row records the deletion
     queueing.queue_broadcast(Broadcast(Kind.DELETE_ACTOR, user_id, user_id, is_for_holders=True))

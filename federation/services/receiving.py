@@ -12,7 +12,7 @@ from common.ids import new_id
 from common.observability.metrics import FEDERATION_ACTIVITIES
 from federation import permissions
 from federation.errors import Dropped
-from federation.models import Actor, Delivery, Incoming, Job, Kind, ReceivedActivity
+from federation.models import Actor, Delivery, Incoming, Job, Key, Kind, ReceivedActivity
 from federation.protocol.incoming import Activity
 from federation.selectors import entries, policies
 from federation.services import actors, queueing, refreshes, relations
@@ -22,6 +22,8 @@ from grpc_services.clients import remote_people, sharing, tweets
 from grpc_services.clients.remote_people import RelationKind
 from grpc_services.clients.sharing import LocalProfile
 
+# Beyond this many remembered activities of a host, an `Undo` of an unknown one is forgotten.
+MAX_UNDONE_PER_HOST = 10_000
 _RELATIONS: dict[str, RelationKind] = {"Follow": "follow", "Block": "block"}
 _REACTIONS: dict[str, tweets.ReactionKind] = {"Like": "like", "Announce": "repost"}
 _REFUSALS = (Forbidden, Invalid, Malformed, NotFound, Unauthenticated)
@@ -43,7 +45,7 @@ def receive(row: Incoming, fetcher: Fetcher) -> Task[None]:
     elif activity.type == "Delete":
         actors.delete(actor)
     elif activity.type == "Update":
-        yield from actors.refresh(actor, fetcher)
+        refreshes.queue_profile(actor)
     else:
         yield from _apply(actor, activity, fetcher)
     row.delete()
@@ -56,7 +58,7 @@ def _apply(actor: Actor, activity: Activity, fetcher: Fetcher) -> Task[None]:
             raise Dropped("undone")
         if (stored.type, stored.target_id) != (activity.type, activity.target_id):
             raise Dropped("reused_id")
-    profile = _get_concerned_user(activity)
+    profile = _get_concerned_user(actor, activity)
     yield from actors.prepare(actor, fetcher)
     try:
         _call_service(actor, activity)
@@ -75,7 +77,7 @@ def _apply(actor: Actor, activity: Activity, fetcher: Fetcher) -> Task[None]:
         actor.follows.filter(user_id=activity.target_id).delete()
 
 
-def _get_concerned_user(activity: Activity) -> LocalProfile:
+def _get_concerned_user(actor: Actor, activity: Activity) -> LocalProfile:
     """Returns the target, or its author. A user or tweet that is not shared counts as unknown."""
     user_id = activity.target_id
     if activity.type in _REACTIONS:
@@ -85,6 +87,9 @@ def _get_concerned_user(activity: Activity) -> LocalProfile:
         user_id = entry.sender_id
     profile = sharing.find_profile(user_id)
     if profile is None or not permissions.share_profile.allows(profile):
+        # Only a user with a key has ever shared, so a `Reject` reveals nobody else.
+        if profile and activity.type == "Follow" and Key.objects.filter(user_id=user_id).exists():
+            _reject(actor, activity)
         raise Dropped("unknown_object")
     return profile
 
@@ -95,12 +100,12 @@ def _add_follower(actor: Actor, follow: Activity, profile: LocalProfile) -> None
     with atomic("federation"):
         actor.follows.filter(user_id=user_id).delete()
         actor.follows.create(id=id, user_id=user_id, inbox=actor.inbox, follow_uri=follow.uri)
-        queueing.add_holders(user_id, [actor.inbox])
+        actors.add_inbox(user_id, actor.inbox)
         _discard_waiting(Kind.ACCEPT, actor, user_id)
     relations.sync_follows({(actor.id, user_id)})
     # The user may have stopped sharing before the row existed.
     if not permissions.share_profile.allows(sharing.find_profile(user_id)):
-        relations.remove_unshared_followers(user_id)
+        relations.apply_consent(user_id)
 
 
 def _reject(actor: Actor, follow: Activity) -> None:
@@ -124,7 +129,11 @@ def _undo(actor: Actor, activity: Activity) -> None:
         actor.activities.filter(id=stored.id, undone_at=None).update(undone_at=now)
         activity = activity._replace(type=stored.type, target_id=stored.target_id)
     elif not _select_current(actor, activity).update(undone_at=now) and activity.uri:
-        _store(actor, activity, undone_at=now)
+        remembered = ReceivedActivity.objects.filter(
+            actor__host=actor.host, undone_at__isnull=False
+        )
+        if remembered[:MAX_UNDONE_PER_HOST].count() < MAX_UNDONE_PER_HOST:
+            _store(actor, activity, undone_at=now)
     if not activity.type or not actor.handle or _select_current(actor, activity).exists():
         return
     # The row goes first, or the event of the unfollow would look like the follower's removal.

@@ -10,7 +10,7 @@ from federation.models import Actor, ActorKey, Job, KeyFetch, Refresh, SiteState
 from federation.protocol.incoming import Activity
 from federation.services import lanes
 
-# Strangers can make the site read an actor's document only this often.
+# Unless an actor sends an `Update` itself, its document is read only this often.
 CHECK_INTERVAL = timedelta(hours=1)
 _BATCH_SIZE = 500
 _SUBJECTS = {"Update": Refresh.Subject.PROFILE, "Delete": Refresh.Subject.DELETION}
@@ -31,6 +31,13 @@ def queue_check(actor: Actor, subject: Refresh.Subject) -> None:
     lanes.add(
         Refresh(actor=actor, subject=subject, due_at=due_at), lanes.lane_of(Job.REFRESH, actor.host)
     )
+
+
+def queue_profile(actor: Actor) -> None:
+    """Replaces a waiting request, whose fetch may have begun before the profile changed."""
+    row = Refresh(actor=actor, subject=Refresh.Subject.PROFILE)
+    lanes.add(row, lanes.lane_of(Job.REFRESH, actor.host))
+    actor.refreshes.filter(subject=row.subject).exclude(id=row.id).delete()
 
 
 def queue_avatar(actor: Actor) -> None:

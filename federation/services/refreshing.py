@@ -36,4 +36,4 @@ def _store_avatar(actor: Actor, url: str, fetcher: Fetcher) -> Task[None]:
 
 
 # Each lane may hold an avatar of 8 MB in memory.
-WORK = Work(job=Job.REFRESH, model=Refresh, handle=refresh, max_lanes=16, max_retries=3)
+WORK = Work(job=Job.REFRESH, model=Refresh, handle=refresh, max_lanes=16, max_retries=8)

@@ -12,7 +12,6 @@ from django.utils import timezone
 from common.database.transactions import atomic
 from common.errors import NotFound
 from common.ids import MAX_ID, new_id
-from federation import permissions
 from federation.models import Actor, Follower, Kind, SentBlock
 from federation.services import queueing
 from grpc_services.clients import accounts, remote_people, sharing
@@ -20,9 +19,9 @@ from grpc_services.clients.accounts import Pair, Relation
 from grpc_services.clients.sharing import LocalProfile
 from hydration.visibility import NO_RELATION
 from messaging import outbox
-from messaging.events import UnsharingSliced
+from messaging.events import ConsentSliced
 
-_REMOVALS_PER_SLICE = 100
+_SLICE_SIZE = 100
 
 
 def sync_follows(pairs: Collection[Pair]) -> None:
@@ -71,41 +70,57 @@ def sync_blocks(pairs: Collection[Pair]) -> None:
 
 
 def _send_block(actor: Actor, profile: LocalProfile | None) -> bool:
-    """Returns whether the block is new. The block of a user who does not share stays here."""
-    if profile is None or not permissions.share_profile.allows(profile):
+    """Returns whether something has changed. The block waits here until its user shares."""
+    if profile is None:
         return False
     user_id = profile.user.id
     with atomic("federation"):
-        block, is_new = SentBlock.objects.get_or_create(
-            user_id=user_id, actor=actor, defaults={"id": new_id()}
+        block, is_new = SentBlock.objects.select_for_update().get_or_create(
+            user_id=user_id, actor=actor, defaults={"id": new_id(), "is_withheld": True}
         )
-        if is_new:
-            queueing.add_holding_host(user_id, actor)
-            queueing.queue_for_actor(actor, Kind.BLOCK, sender_id=user_id, subject_id=block.id)
-    return is_new
+        if not block.is_withheld or not profile.federates_from:
+            return is_new
+        SentBlock.objects.filter(id=block.id).update(is_withheld=False)
+        queueing.add_holding_host(user_id, actor)
+        queueing.queue_for_actor(actor, Kind.BLOCK, sender_id=user_id, subject_id=block.id)
+    return True
 
 
 def _undo_block(actor: Actor, user_id: int) -> bool:
     with atomic("federation"):
         block = SentBlock.objects.select_for_update().filter(user_id=user_id, actor=actor).first()
-        if block:
+        if block is None:
+            return False
+        if not block.is_withheld:
             queueing.queue_for_actor(actor, Kind.UNDO_BLOCK, sender_id=user_id, subject_id=block.id)
-            block.delete()
-    return block is not None
+        block.delete()
+    return True
 
 
-def remove_unshared_followers(user_id: int) -> None:
-    """Ends a slice of the remote follows that began before the user last stopped sharing."""
+def apply_consent(user_id: int) -> None:
+    """Handles a slice of the relations that the user's switch for sharing affects.
+
+    It ends the follows from before the user last switched off, and sends the blocks from before the
+    user switched on.
+    """
     profile = sharing.find_profile(user_id)
     if profile is None:
         return
-    rows = Follower.objects.filter(user_id=user_id, id__lt=profile.federates_from or MAX_ID)
-    actor_ids = list(rows.values_list("actor_id", flat=True)[:_REMOVALS_PER_SLICE])
-    for id in actor_ids:
+    follows = Follower.objects.filter(user_id=user_id, id__lt=profile.federates_from or MAX_ID)
+    follow_pairs = set(follows.values_list("actor_id", "user_id")[:_SLICE_SIZE])
+    for actor_id, _ in follow_pairs:
         with suppress(NotFound):
-            remote_people.set_relation("follow", user_id=id, target_id=user_id, is_undone=True)
-    sync_follows({(id, user_id) for id in actor_ids})
-    if len(actor_ids) == _REMOVALS_PER_SLICE:
+            remote_people.set_relation(
+                "follow", user_id=actor_id, target_id=user_id, is_undone=True
+            )
+    sync_follows(follow_pairs)
+
+    blocks = SentBlock.objects.filter(user_id=user_id, is_withheld=True)
+    block_pairs = set(
+        blocks.values_list("actor_id", "user_id")[:_SLICE_SIZE] if profile.federates_from else ()
+    )
+    sync_blocks(block_pairs)
+    if _SLICE_SIZE in (len(follow_pairs), len(block_pairs)):
         outbox.publish_alone(
-            UnsharingSliced(user_id=user_id, at=timezone.now()), service="federation"
+            ConsentSliced(user_id=user_id, at=timezone.now()), service="federation"
         )

@@ -7,10 +7,10 @@ needs the current state queries it. `messaging.codec` writes and reads them.
 
 from messaging.events.base import Event
 from messaging.events.federation import (
+    ConsentSliced,
     DeliverySliced,
     DomainsModerated,
     RulesSliced,
-    UnsharingSliced,
 )
 from messaging.events.slices import (
     AuthorCheckDeferred,

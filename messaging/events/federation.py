@@ -47,9 +47,9 @@ class DeliverySliced(Event):
 
 
 @dataclass(frozen=True, kw_only=True)
-class UnsharingSliced(Event):
-    """Tells federation to remove more remote followers of a user who has stopped sharing."""
+class ConsentSliced(Event):
+    """Tells federation to handle more relations of a user who has begun or stopped sharing."""
 
-    routing_key = "federation.unsharing_sliced"
+    routing_key = "federation.consent_sliced"
     user_id: int
     at: datetime

@@ -58,6 +58,7 @@ def test_lifting_a_suspension_restores_follows_and_sends_missed_deletions(
     fediverse.set_rule(peer)
     assert not Like.objects.exists()
     post("meanwhile")
+    as_alice.patch("/users/me", {"bio": "new"})
     as_alice.delete(f"/tweet/{id}")
     fediverse.run()
     assert (api.get("/users/alice/followers").json()["users"], peer.take()) == ([], [])
@@ -66,7 +67,7 @@ def test_lifting_a_suspension_restores_follows_and_sends_missed_deletions(
     post("afterwards")
     fediverse.run()
 
-    assert peer.take_types() == ["Delete", "Create"]
+    assert peer.take_types() == ["Update", "Delete", "Create"]
     followers = {user["username"] for user in api.get("/users/alice/followers").json()["users"]}
     assert followers == {person.handle for person in people[1:]}
 

@@ -5,11 +5,12 @@ import pytest
 from accounts import services as accounts
 from accounts.models import Block, Follow, FollowRequest
 from common.activitypub import tweet_uri, user_uri
-from federation.models import Follower
+from federation.models import Follower, Holder, Refresh
 from federation.services import relations
 from notifications.models import Notification
-from tests.support.federating import account_of
+from tests.support.federating import account_of, share
 from tests.support.follows import assert_counters_equal_rows
+from tests.support.loopback_sites import respond
 from tests.support.peers import Person, verify
 
 
@@ -111,13 +112,16 @@ def test_a_blocked_person_cannot_follow_like_or_fetch(fediverse, peer, dora, ali
     assert fediverse.get(tweet_uri(tweet_id), dora).status_code == 404
 
 
-def test_the_block_of_a_user_who_does_not_share_stays_here(fediverse, peer, dora, alice, bob):
+def test_a_block_stays_here_until_its_user_shares(fediverse, peer, dora, alice, bob):
     fediverse.follow(dora, alice)
 
     accounts.block(user_id=bob.id, target_id=account_of(dora).id)
     fediverse.run()
-
     assert peer.take() == []
+
+    share(bob)
+    fediverse.run()
+    assert peer.take_types() == ["Block"]
 
 
 def test_a_remote_block_ends_the_follow_until_it_is_undone(fediverse, peer, dora, alice):
@@ -126,6 +130,7 @@ def test_a_remote_block_ends_the_follow_until_it_is_undone(fediverse, peer, dora
     block = fediverse.send(dora, "Block", user_uri(alice.id))
     assert (Block.objects.count(), Follow.objects.count(), peer.take()) == (1, 0, [])
 
+    accounts.suspend(user_id=account_of(dora).id)
     fediverse.send(dora, "Undo", block)
     assert not Block.objects.exists()
 
@@ -134,7 +139,7 @@ def test_a_remote_block_ends_the_follow_until_it_is_undone(fediverse, peer, dora
 def test_switching_off_ends_all_remote_follows(
     fediverse, peer, alice, as_alice, monkeypatch, switches
 ):
-    monkeypatch.setattr(relations, "_REMOVALS_PER_SLICE", 2)
+    monkeypatch.setattr(relations, "_SLICE_SIZE", 2)
     for name in ("dora", "emil", "fay"):
         fediverse.follow(Person(peer, name), alice)
 
@@ -147,3 +152,38 @@ def test_switching_off_ends_all_remote_follows(
 
     assert peer.take_types().count("Reject") == 3
     assert not Follow.objects.exists()
+
+
+def test_after_switching_off_a_user_sends_only_rejections(
+    fediverse, peer, dora, alice, bob, as_alice
+):
+    fediverse.follow(dora, alice)
+    as_alice.patch("/users/me", {"federates": False})
+    fediverse.run()
+    assert peer.take_types()[-1] == "Update"
+
+    as_alice.patch("/users/me", {"bio": "new"})
+    fediverse.send(dora, "Follow", user_uri(alice.id))
+    fediverse.send(dora, "Follow", user_uri(bob.id))  # bob has never shared
+
+    assert peer.take_types() == ["Reject"]
+
+
+def test_a_profile_that_cannot_be_read_does_not_delay_an_undo(fediverse, peer, dora, alice):
+    follow = fediverse.follow(dora, alice)
+    peer.routes[dora.path] = respond(503)
+
+    fediverse.send(dora, "Update", dora.uri)
+    fediverse.send(dora, "Update", dora.uri)
+    fediverse.send(dora, "Undo", follow)
+
+    assert (Follow.objects.count(), Refresh.objects.count()) == (0, 1)
+
+
+def test_a_new_inbox_replaces_the_old_one(fediverse, dora, alice):
+    fediverse.follow(dora, alice)
+
+    dora.document["endpoints"] = None
+    fediverse.send(dora, "Update", dora.uri)
+
+    assert Holder.objects.get().inbox == Follower.objects.get().inbox == f"{dora.uri}/inbox"

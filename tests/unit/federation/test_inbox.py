@@ -15,7 +15,7 @@ from federation.models import (
     ReceivedActivity,
     Unverified,
 )
-from federation.services import actors, admitting, fetching
+from federation.services import actors, admitting, fetching, receiving
 from federation.services.pruning import prune_federation
 from notifications.models import Notification
 from tests.support.channels import outage_of
@@ -297,3 +297,11 @@ def test_an_activity_outlasts_an_outage_of_another_service(fediverse, dora, foll
     fediverse.run()
 
     assert Follow.objects.count() == 1
+
+
+def test_the_early_undos_of_a_host_are_limited(fediverse, peer, dora, monkeypatch):
+    monkeypatch.setattr(receiving, "MAX_UNDONE_PER_HOST", 2)
+    for number in range(3):
+        fediverse.send(dora, "Undo", f"{peer.url}/{number}")
+
+    assert ReceivedActivity.objects.count() == 2
