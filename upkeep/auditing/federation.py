@@ -89,7 +89,7 @@ def _repair_follow(problem: str, actor_id: int, user_id: int) -> None:
         _copy_follow(actor_id, user_id)
     elif problem == _WRONG_STATE:
         Follower.objects.filter(actor_id=actor_id, user_id=user_id).update(is_accepted=False)
-    relations.remove_unshared_followers(user_id)
+    relations.apply_consent(user_id)
     relations.sync_follows({(actor_id, user_id)})
 
 
