@@ -131,7 +131,9 @@ def _find_stale_relations(viewer_id: int) -> list[int]:
         if (relation := decode_relation(code))
     }
     actual = accounts.get_relations(viewer_id=viewer_id, user_ids=cached)
-    return [id for id in cached if encode_relation(cached[id]) != encode_relation(actual[id])]
+    ids = {id for id in cached if encode_relation(cached[id]) != encode_relation(actual[id])}
+    # Nothing invalidates the relation to a deleted account, whose tweets are hidden anyway.
+    return sorted(ids - accounts.find_deleted(ids))
 
 
 def _without_ended_mute(relation: Relation) -> Relation:

@@ -166,7 +166,8 @@ def _load(
                 request.backup, report_progress, lacks_files=manifest.lost_files > 0
             )
             commits.append(stack.enter_context(loading))
-    # Federation's database commits first, so that it is paused before any other data changes.
+    # Federation's database is loaded last and so commits first. It is then paused before any other
+    # data changes.
     federation_alias = settings.SERVICE_DATABASES["federation"]
     for database in sorted(databases.values(), key=lambda other: other.alias == federation_alias):
         with report.step(f"Loading {database.display_name}") as report_progress:

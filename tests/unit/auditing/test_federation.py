@@ -23,7 +23,6 @@ from tweets.models import Like, Tweet
 @pytest.fixture
 def follow(fediverse, scenario, dora, alice):
     storage.adopt()
-    scenario.bob.unfollow(scenario.alice)  # his cached relation would outlive her deletion
     return fediverse.follow(dora, share(alice))
 
 
