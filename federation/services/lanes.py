@@ -26,12 +26,12 @@ _RENEWAL_SECONDS = 5.0
 # After this time a worker gives a busy lane back, so that other lanes get their turn.
 TURN_SECONDS = 10.0
 
-# This locks an existing lane also if its condition is false.
-_MAKE_DUE_SQL = """
-INSERT INTO federation_lane (id, job, host, due_at) VALUES (%s, %s, %s, %s)
+# Makes an existing lane due earlier. It locks the lane also if the condition is false.
+ON_CONFLICT_SQL = """
 ON CONFLICT (id) DO UPDATE SET due_at = excluded.due_at
 WHERE federation_lane.due_at > excluded.due_at
 """
+_INSERT_SQL = "INSERT INTO federation_lane (id, job, host, due_at) VALUES (%s, %s, %s, %s)"
 
 
 def lane_of(job: Job, host: str, number: int = 0) -> Lane:
@@ -50,16 +50,11 @@ def open_lanes(lanes: Iterable[Lane]) -> None:
 
 def add(row: Waiting, lane: Lane) -> None:
     """Stores the row in the lane, unless it repeats a unique value of another row."""
-    with atomic("federation"):
-        add_in_transaction(row, lane)
-
-
-def add_in_transaction(row: Waiting, lane: Lane) -> None:
-    """Works like `add` in the caller's transaction, and saves the round trips of a savepoint."""
     row.id, row.lane_id = row.id or new_id(), lane.id
     due_at = connections[alias("federation")].ops.adapt_datetimefield_value(row.due_at)
-    execute("federation", _MAKE_DUE_SQL, [lane.id, str(lane.job), lane.host, due_at])
-    type(row)._default_manager.bulk_create([row], ignore_conflicts=True)
+    with atomic("federation"):
+        execute("federation", _INSERT_SQL + ON_CONFLICT_SQL, [lane.id, lane.job, lane.host, due_at])
+        type(row)._default_manager.bulk_create([row], ignore_conflicts=True)
 
 
 def lock_lanes(lanes: QuerySet[Lane]) -> QuerySet[Lane]:
