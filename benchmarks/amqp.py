@@ -11,6 +11,7 @@ from django.conf import settings
 from pika.spec import Basic, BasicProperties
 
 from benchmarks.samples import CheckFailed
+from messaging.broker import aside_queue, dead_queue
 
 BATCH_SIZE = 500
 PREFETCH = 1000
@@ -34,6 +35,13 @@ def properties(message_id: str, routing_key: str) -> BasicProperties:
 def open_channel() -> Iterator[Any]:
     with pika.BlockingConnection(pika.URLParameters(str(settings.RABBITMQ_URL))) as connection:
         yield connection.channel()
+
+
+def delete_queues(queue: str) -> None:
+    """Deletes a worker's queue, its delay queue and its dead letters, if they exist."""
+    with open_channel() as channel:
+        for name in (queue, aside_queue(queue), dead_queue(queue)):
+            channel.queue_delete(name)
 
 
 def publish(exchange: str, routing_key: str, messages: Sequence[Message]) -> None:

@@ -1,4 +1,4 @@
-"""Simulates a push service and linked sites, on the loopback interface and with little CPU.
+"""Simulates push services, inboxes and linked sites on the loopback interface, with little CPU.
 
 `python -m benchmarks.push_server PEM_FILE COUNT` listens on COUNT ports, and prints them. It
 responds to each line on stdin with its `Counts` as JSON, and exits when stdin is closed.
@@ -50,6 +50,8 @@ class PushServer:
         self.pid, self.pem_file = process.pid, pem_file
         self.ports: list[int] = json.loads(self._output.readline())
         self.urls = [f"https://{HOST}:{port}" for port in self.ports]
+        # These variables let a process of the site connect to the server.
+        self.environment = {"OUTGOING_ALLOW": HOST, "SSL_CERT_FILE": str(pem_file)}
 
     def is_at(self, ip: str, port: int) -> bool:
         return ip == HOST and port in self.ports
@@ -60,10 +62,11 @@ class PushServer:
 
 
 @contextmanager
-def serving(num_ports: int = 1) -> Iterator[PushServer]:
+def serving(num_ports: int = 1, *, pem: bytes = b"") -> Iterator[PushServer]:
+    """Runs a server. With the `pem` of another server, that server's clients trust it too."""
     with TemporaryDirectory(prefix="bench-push-") as folder:
         pem_file = Path(folder, "server.pem")
-        pem_file.write_bytes(_make_pem())
+        pem_file.write_bytes(pem or _make_pem())
         command = [sys.executable, "-m", __name__, str(pem_file), str(num_ports)]
         pipe = subprocess.PIPE
         with subprocess.Popen(command, stdin=pipe, stdout=pipe, text=True) as process:

@@ -16,7 +16,7 @@ from django.conf import settings
 from django.core.management import call_command
 from django.db import connections
 
-from benchmarks import server_pids
+from benchmarks import amqp, server_pids
 from benchmarks.cpu import Meter
 from benchmarks.datasets import (
     MillionFollowers,
@@ -75,6 +75,7 @@ class Testbed:
         self._resources.callback(connections.close_all)
         _check_fsync()
         call_command("migrate", verbosity=0, interactive=False)
+        amqp.delete_queues("federation")  # a run that was killed may have left them
         broker().declare(list(workers().values()))
         broker().close()  # an idle connection would miss heartbeats; the next call reconnects
         self._resources.callback(broker().close)
@@ -182,7 +183,7 @@ class Testbed:
     ) -> tuple[str, Process]:
         """Starts `manage.py serve`, and returns its URL and process."""
         options = {"port": ports.find_free(), "workers": workers, "threads": threads}
-        process = self._start_in_scope(
+        process = self.start_in_scope(
             "serve",
             *(f"--{name}={value}" for name, value in options.items()),
             DJANGO_SETTINGS_MODULE=module,
@@ -193,23 +194,23 @@ class Testbed:
     def live(self) -> tuple[str, Process]:
         """Starts `manage.py run_live_server`, and returns its URL and process."""
         port = f"--port={ports.find_free()}"
-        process = self._start_in_scope("run_live_server", port, **self.grpc_environment)
+        process = self.start_in_scope("run_live_server", port, **self.grpc_environment)
         return web_url(process), process
 
     def relay(self) -> Process:
-        process = self._start_in_scope("run_outbox_relay")
+        process = self.start_in_scope("run_outbox_relay")
         wait_for_relay(process)
         return process
 
     def worker(self, service: str, **environment: str) -> Process:
         """Starts a worker that calls the services over gRPC."""
-        process = self._start_in_scope(
+        process = self.start_in_scope(
             f"run_{service}_worker", **self.grpc_environment, **environment
         )
         wait_for_worker(process, service)
         return process
 
-    def _start_in_scope(self, *arguments: str, **environment: str) -> Process:
+    def start_in_scope(self, *arguments: str, **environment: str) -> Process:
         process = self._start(*arguments, **environment)
         self.defer(self._processes.stop, process)
         return process

@@ -23,11 +23,11 @@ _LONG_TEXT = ("#rowing #river " + 40 * "We rowed up to the old bridge, and turne
 ]
 
 
-def prepare_feed(testbed: Testbed) -> Comparison:
+def prepare_feed(testbed: Testbed, **environment: str) -> Comparison:
     """Compares our feed with a bare view that reads the same response bytes from Redis."""
     readers = testbed.social_graph.readers(READER_COUNT)
-    base_url, process = testbed.web(threads=4)
     bare_url, _ = testbed.web(module=BASELINE_SETTINGS, threads=4)
+    base_url, process = testbed.web(environment, threads=4)
     requests, bodies = read_feeds(testbed, base_url, readers)
     for user, body in zip(readers, bodies, strict=True):
         baseline_urls.store_page(user.id, body)

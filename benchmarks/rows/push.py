@@ -1,30 +1,22 @@
 """Pushes per second, from the queue to a push service on the loopback interface."""
 
 import asyncio
-import os
 import secrets
-import ssl
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import closing
-from dataclasses import replace
 from typing import NamedTuple
-from unittest.mock import patch
 
 import aiohttp
 import http_ece
 from cryptography.hazmat.primitives.asymmetric import ec
 from yarl import URL
 
-from benchmarks import push_server
-from benchmarks.cpu import read_trees
+from benchmarks import push_server, sending
 from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.push_server import PushServer
-from benchmarks.samples import CheckFailed, Sample, wait_until
-from benchmarks.server_pids import POSTGRES, REDIS
+from benchmarks.samples import wait_until
 from benchmarks.subscribers import Subscribers
 from benchmarks.testbed import Testbed
 from common.database.transactions import atomic, execute
-from common.outgoing import Client
 from notifications.models import Push, Subscription
 from notifications.push.encryption import PushEncryptor
 from notifications.push.keys import from_text, to_point, to_text
@@ -35,7 +27,6 @@ from notifications.services.push_sender import Sender
 DEVICE_COUNT = 2000
 _BASELINE_CONCURRENCY = 100
 _PAYLOAD = b"x" * 290  # the mean size of our payloads
-_SIZE_TOLERANCE = 0.1
 
 
 class _Target(NamedTuple):
@@ -52,9 +43,7 @@ def prepare(testbed: Testbed) -> Comparison:
     subscribers = Subscribers.make("pushed", [f"{server.urls[0]}/{n}" for n in range(DEVICE_COUNT)])
     testbed.defer(subscribers.unsubscribe)
     execute("notifications", "ANALYZE", [])  # otherwise autovacuum would run during the measurement
-    with patch.dict(os.environ, SSL_CERT_FILE=str(server.pem_file)):  # noqa: TID251 OpenSSL reads it
-        sender = Sender(testbed.enter(closing(Client(may_connect=server.is_at))))
-    sizes: dict[Callable[[], None], int] = {}
+    sender = Sender(sending.open_client(testbed, server))
 
     def send() -> None:
         notification_ids = subscribers.notification_ids
@@ -67,30 +56,8 @@ def prepare(testbed: Testbed) -> Comparison:
         sender.run()
         return not Push.objects.exists()
 
-    def rate(work: Callable[[], None]) -> Sample:
-        """Measures one round, without the push server's CPU time, which would dilute the ratio."""
-        before, server_seconds = server.count(), _read_cpu(server)
-        watch = testbed.start_stopwatch(POSTGRES, REDIS, include_self=True)
-        work()
-        sample = watch.stop(DEVICE_COUNT)
-        server_micros = (_read_cpu(server) - server_seconds) / DEVICE_COUNT * 1e6
-        after = server.count()
-        if after.pushes - before.pushes != DEVICE_COUNT:
-            raise CheckFailed("the server did not get one push for each device")
-        sizes[work] = after.body_bytes - before.body_bytes
-        cost = sample.cost and replace(sample.cost, micros=sample.cost.micros - server_micros)
-        return replace(sample, cost=cost)
-
-    def check() -> None:
-        if abs(sizes[send_bare] / sizes[send] - 1) > _SIZE_TOLERANCE:
-            raise CheckFailed(f"the baseline sent {sizes[send_bare]} bytes, and we {sizes[send]}")
-
     send_bare = _prepare_baseline(testbed, server, subscribers.subscriptions)
-    return Comparison(ours=lambda: rate(send), baseline=lambda: rate(send_bare), check=check)
-
-
-def _read_cpu(server: PushServer) -> float:
-    return read_trees({"server": server.pid})["server"]
+    return sending.compare(testbed, server, send, send_bare, count=DEVICE_COUNT)
 
 
 def _prepare_baseline(
@@ -108,20 +75,13 @@ def _prepare_baseline(
         for subscription in subscriptions
     ]
 
-    async def open_session() -> aiohttp.ClientSession:
-        tls = ssl.create_default_context(cafile=server.pem_file)
-        connector = aiohttp.TCPConnector(ssl=tls, limit=0)
-        return aiohttp.ClientSession(connector=connector, cookie_jar=aiohttp.DummyCookieJar())
-
     async def send_all() -> None:
         remaining_targets = iter(targets)
         await asyncio.gather(
             *(_send_each(session, remaining_targets) for _ in range(_BASELINE_CONCURRENCY))
         )
 
-    loop = testbed.enter(closing(asyncio.new_event_loop()))
-    session = loop.run_until_complete(open_session())
-    testbed.defer(lambda: loop.run_until_complete(session.close()))
+    loop, session = sending.open_session(testbed, server)
     return lambda: loop.run_until_complete(send_all())
 
 

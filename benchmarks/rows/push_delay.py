@@ -51,7 +51,7 @@ def prepare_hanging(testbed: Testbed) -> Comparison:
     reply = _start_replying(testbed, server, "bystanding")
     # Only this worker has link previews turned on, so links in other benchmarks' tweets are never
     # fetched.
-    testbed.worker("media", LINK_PREVIEWS="on", **_environment_for(server))
+    testbed.worker("media", LINK_PREVIEWS="on", **server.environment)
 
     def all_hang() -> bool:
         _replace_ended_requests(server, subscribers)
@@ -79,7 +79,7 @@ def _start_replying(testbed: Testbed, server: PushServer, name: str) -> Callable
     base_url, _ = testbed.web(testbed.grpc_environment)
     testbed.relay()
     _drop_earlier_events()
-    testbed.worker("notifications", **_environment_for(server))
+    testbed.worker("notifications", **server.environment)
     connection = testbed.connect(base_url)
 
     def reply() -> float:
@@ -106,10 +106,6 @@ def _drop_earlier_events() -> None:
     for worker in (notifications.WORKER, media.WORKER):
         broker().purge(worker.queue)
     broker().close()  # an idle connection misses heartbeats
-
-
-def _environment_for(server: PushServer) -> dict[str, str]:
-    return {"OUTGOING_ALLOW": HOST, "SSL_CERT_FILE": str(server.pem_file)}
 
 
 def _replace_ended_requests(server: PushServer, subscribers: Subscribers) -> None:

@@ -15,13 +15,14 @@ import json
 import statistics
 import time
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping, Sequence
+from typing import NamedTuple
 
 from accounts.models import User
 from benchmarks import bare_tweets, cpu, server_pids
 from benchmarks.datasets import token, write_users
 from benchmarks.harness import Comparison, Criterion, Row
-from benchmarks.http_load import Response, expect_ok, post_request
+from benchmarks.http_load import Load, Response, expect_ok, post_request
 from benchmarks.rows.feed import read_feeds
 from benchmarks.rows.post import (
     AUTHOR_COUNT,
@@ -52,46 +53,76 @@ TweetIdsByAuthor = Mapping[int, list[int]]
 CpuByProcess = defaultdict[str, list[float]]
 
 
-def prepare(testbed: Testbed) -> Comparison:
-    authors = write_users("unfollowed", AUTHOR_COUNT)
-    index().clear()
-    testbed.defer(index().clear)
-    delete_posts_afterwards(testbed)
-    bare_tweets.make_tables(testbed, authors)
-    bare_tweets.make_queues()
-    our_cpu, baseline_cpu = CpuByProcess(list), CpuByProcess(list)
-    base_url, web = testbed.web(testbed.grpc_environment, workers=WORKERS, threads=THREADS)
-    processes = {"web": web} | {f"{n} gRPC": p for n, p in testbed.grpc_servers.items()}
-    processes["relay"] = testbed.relay()
-    for service in ("feed", "tweets", "search"):
-        processes[f"{service} worker"] = testbed.worker(service)
-    servers = _find_servers()
-    pids = {name: process.pid for name, process in processes.items()} | servers
-    bare_url, bare_web = testbed.web(module=BASELINE_SETTINGS, workers=WORKERS, threads=THREADS)
-    read_feeds(testbed, base_url, authors)  # builds the timelines, so that fan-out pushes onto them
-    load, bare_load = (
-        testbed.load(target, connections=CLIENT_COUNT) for target in (base_url, bare_url)
-    )
-    posts = [post_request(token(author), _CONTENT) for author in authors]
-    sql = testbed.sql()
+class Web(NamedTuple):
+    pid: int
+    load: Load
 
-    def ours() -> Sample:
-        posted_ids: dict[int, list[int]] = {author.id: [] for author in authors}
+
+class Posting:
+    """The processes that handle the authors' tweets."""
+
+    def __init__(self, testbed: Testbed, authors: Sequence[User]) -> None:
+        self._testbed, self._authors = testbed, authors
+        self.requests = [post_request(token(author), _CONTENT) for author in authors]
+        index().clear()
+        testbed.defer(index().clear)
+        delete_posts_afterwards(testbed)
+        processes = {f"{name} gRPC": process for name, process in testbed.grpc_servers.items()}
+        processes["relay"] = testbed.relay()
+        for service in ("feed", "tweets", "search"):
+            processes[f"{service} worker"] = testbed.worker(service)
+        self._pids = {name: process.pid for name, process in processes.items()} | _find_servers()
+
+    def start_web(self, **environment: str) -> Web:
+        testbed = self._testbed
+        base_url, process = testbed.web(
+            testbed.grpc_environment | environment, workers=WORKERS, threads=THREADS
+        )
+        read_feeds(testbed, base_url, self._authors)  # builds the timelines for fan-out
+        return Web(process.pid, testbed.load(base_url, connections=CLIENT_COUNT))
+
+    def measure(
+        self,
+        web: Web,
+        cpu_by_process: CpuByProcess,
+        *,
+        pids: Mapping[str, int] | None = None,
+        finish: Callable[[], None] = lambda: None,
+    ) -> Sample:
+        """Runs one round. `pids` are further processes, and `finish` waits for their work."""
+        posted_ids: dict[int, list[int]] = {author.id: [] for author in self._authors}
 
         def note_id(number: int, response: Response) -> None:
             expect_ok(number, response)
             tweet_id = int(json.loads(response.body)["tweet"]["id"])
-            posted_ids[authors[number].id].append(tweet_id)
+            posted_ids[self._authors[number].id].append(tweet_id)
 
-        before = cpu.read_trees(pids)
-        tweets = load.run(posts, _ROUND_SECONDS, note_id)
-        _wait_for_all(testbed, posted_ids)
-        return _sample(before, cpu.read_trees(pids), tweets, our_cpu)
+        all_pids = {"web": web.pid, **self._pids, **(pids or {})}
+        before = cpu.read_trees(all_pids)
+        tweets = web.load.run(self.requests, _ROUND_SECONDS, note_id)
+        _wait_for_all(self._testbed, posted_ids)
+        finish()
+        return _sample(before, cpu.read_trees(all_pids), tweets, cpu_by_process)
+
+
+def prepare(testbed: Testbed) -> Comparison:
+    authors = write_users("unfollowed", AUTHOR_COUNT)
+    bare_tweets.make_tables(testbed, authors)
+    bare_tweets.make_queues()
+    our_cpu, baseline_cpu = CpuByProcess(list), CpuByProcess(list)
+    posting, servers = Posting(testbed, authors), _find_servers()
+    bare_url, bare_web = testbed.web(module=BASELINE_SETTINGS, workers=WORKERS, threads=THREADS)
+    web = posting.start_web()
+    bare_load = testbed.load(bare_url, connections=CLIENT_COUNT)
+    sql = testbed.sql()
+
+    def ours() -> Sample:
+        return posting.measure(web, our_cpu)
 
     def baseline() -> Sample:
         bare_pids = {"web": bare_web.pid} | servers
         before = cpu.read_trees(bare_pids)
-        tweets = bare_load.run(posts, _ROUND_SECONDS, expect_ok)
+        tweets = bare_load.run(posting.requests, _ROUND_SECONDS, expect_ok)
         before["workers"] = time.process_time()
         if (
             bare_tweets.handle_events(sql, testbed.redis, batch_size=tweets // _BATCH_COUNT + 1)
@@ -102,7 +133,7 @@ def prepare(testbed: Testbed) -> Comparison:
         return _sample(before, after, tweets, baseline_cpu)
 
     def describe() -> str:
-        return f"{_describe(our_cpu)}; baseline: {_describe(baseline_cpu)}"
+        return f"{format_cpu(our_cpu)}; baseline: {format_cpu(baseline_cpu)}"
 
     return Comparison(ours=ours, baseline=baseline, pid=web.pid, describe=describe)
 
@@ -148,7 +179,7 @@ def _wait_for_all(testbed: Testbed, posted_ids: TweetIdsByAuthor) -> None:
         wait_until(is_done, problem="the tweets were not handled", poll_seconds=0.02)
 
 
-def _describe(cpu_by_process: CpuByProcess) -> str:
+def format_cpu(cpu_by_process: CpuByProcess) -> str:
     """Formats the medians of the rounds, the warm-up included, the largest first."""
     medians = {name: statistics.median(values) for name, values in cpu_by_process.items()}
     ordered = sorted(medians.items(), key=lambda pair: -pair[1])
