@@ -19,6 +19,7 @@ from tests.chaos.outside import Outside
 from tests.support.certificates import Authority
 from tests.support.components import server_component
 from tests.support.own_postgres import postgres_url
+from tests.support.peers import Peer
 from tests.support.programs import require_program
 from tests.support.proxy import Proxy
 from tests.support.redis_cluster import make_cluster
@@ -48,7 +49,16 @@ def outside(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Outside]:
 
 
 @pytest.fixture(scope="session")
-def deployment(request: pytest.FixtureRequest, outside: Outside) -> Iterator[Deployment]:
+def remote_host(outside: Outside) -> Iterator[Peer]:
+    with Peer(outside.authority, "127.0.0.1") as peer:
+        yield peer
+
+
+@pytest.fixture(scope="session")
+def deployment(
+    request: pytest.FixtureRequest, outside: Outside, remote_host: Peer
+) -> Iterator[Deployment]:
+    """Depends on `remote_host`, so that the peer outlives the workers that deliver to it."""
     for name in ("postgres", "redis-server", "rabbitmq-server", "epmd", "java", "elasticsearch"):
         require_program(name)
     with ExitStack() as stack:
@@ -96,6 +106,8 @@ def deployment(request: pytest.FixtureRequest, outside: Outside) -> Iterator[Dep
             "TWEETS_GRPC_LISTEN": f"127.0.0.1:{tweets}",
             "DATA_DIR": str(folder),
             "MEDIA_DIR": str(folder / "test_media"),
+            "FEDERATION": "open",
+            "SITE_URL": f"https://127.0.0.1:{first}",
             **outside.environment,
         }
         web_urls = [f"http://127.0.0.1:{port}" for port in (first, second)]

@@ -89,6 +89,11 @@ class Person(threading.Thread):
         response = self._client.get(f"{self._webs[0]}/users/{name}")
         self._acquaintances.append((response.raise_for_status().json()["user"]["id"], name))
 
+    def share(self) -> int:
+        """Agrees to share later tweets with other servers. Returns the user's id."""
+        response = self._client.patch(f"{self._webs[0]}/users/me", json={"federates": True})
+        return int(response.raise_for_status().json()["user"]["id"])
+
     def end_sessions(self) -> list[str]:
         """Ends all sessions by changing the password twice. Returns the revoked auth headers."""
         revoked_headers = []

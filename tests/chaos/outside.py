@@ -17,6 +17,7 @@ _TITLE = "A page outside"
 class Outside(loopback_sites.Site):
     def __init__(self, authority: Authority) -> None:
         super().__init__(authority)
+        self.authority = authority
         self.otherwise = _respond_slowly
         self.environment = {
             "LINK_PREVIEWS": "on",

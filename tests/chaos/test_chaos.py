@@ -25,6 +25,7 @@ from tests.chaos.load import Person
 from tests.chaos.newcomers import Newcomers
 from tests.chaos.outside import Outside
 from tests.chaos.people import SHORT_NODES, in_flight, seed_people
+from tests.chaos.remote import RemotePeople
 from tests.chaos.site import START_SECONDS
 from tests.chaos.verdict import (
     STORED_WRITES_SQL,
@@ -33,6 +34,7 @@ from tests.chaos.verdict import (
     wait_until_idle,
 )
 from tests.support.components import Supervisor
+from tests.support.peers import Peer
 
 pytestmark = pytest.mark.chaos
 
@@ -48,6 +50,7 @@ QUIET_SECONDS = 30.0
 def test_no_acknowledged_write_is_lost_or_doubled(
     deployment: Deployment,
     outside: Outside,
+    remote_host: Peer,
     chaos: Chaos,
     capsys: pytest.CaptureFixture[str],
     request: pytest.FixtureRequest,
@@ -70,6 +73,10 @@ def test_no_acknowledged_write_is_lost_or_doubled(
         ended += person.end_sessions()
         person.sign_in()
         outside.subscribe(deployment.webs[0], person.name)
+    shared_ids = [person.share() for person in people]
+    remote = RemotePeople(deployment, remote_host, shared_ids, stop, seed=chaos.seed)
+    remote.follow_all()
+    remote.start()
     for person in people:
         person.start()
     newcomers = [Newcomers(deployment, stop, seed=chaos.seed + n) for n in range(NEWCOMERS)]
@@ -82,7 +89,7 @@ def test_no_acknowledged_write_is_lost_or_doubled(
     ledgers = [person.ledger for person in people]
     with counting_losses_after_failure(
         deployment,
-        [*people, *newcomers],
+        [*people, *newcomers, remote],
         stop,
         lambda: ledgers,
         partial(print_line, capsys),
@@ -95,16 +102,17 @@ def test_no_acknowledged_write_is_lost_or_doubled(
             print_line(capsys, f"  {chaos.seconds - ends_at + time.monotonic():5.1f} s: {fault}")
             fault.inject()
             happened[fault.kind] += 1
-        assert all(person.is_alive() for person in people)
+        assert all(thread.is_alive() for thread in (*people, remote))
         assert all(load.is_alive() or load.unexpected for load in newcomers)
         stop.set()
-        for thread in (*people, *newcomers):
+        for thread in (*people, *newcomers, remote):
             thread.join(60)
         wait_until(lambda: all(map(is_ready, deployment.webs)), START_SECONDS)
 
         quiet_since = time.monotonic()
         wait_until(lambda: not in_flight(deployment), START_SECONDS)
         drained_after = time.monotonic() - quiet_since
+        remote.wait_until_idle()
         wait_until_idle(deployment)
     supervisor.stop()
     lost, twice, checked = compare_tweets(deployment, ledgers)
@@ -118,6 +126,7 @@ def test_no_acknowledged_write_is_lost_or_doubled(
         for load in newcomers
         for line in find_wrong_writes(deployment, load, load.acknowledged)
     ]
+    wrong_activities = list(remote.find_problems("Chaos"))
     written = Counter(kind for load in newcomers for kind, _ in load.acknowledged)
     audit = deployment.manage("audit", "--wait", "5")
     answers = sum((one.responses for one in (*ledgers, *newcomers)), Counter())
@@ -131,6 +140,7 @@ def test_no_acknowledged_write_is_lost_or_doubled(
     print_line(
         capsys, f"chaos: also checked {pushes} pushes, {previews} link previews and {dict(written)}"
     )
+    print_line(capsys, f"chaos: checked these activities of federation: {dict(remote.checked)}")
     accepted = [
         web
         for web in deployment.webs
@@ -146,6 +156,7 @@ def test_no_acknowledged_write_is_lost_or_doubled(
     assert wrong_previews == []
     assert wrong_switches == []
     assert wrong_writes == []
+    assert wrong_activities == []
     assert unexpected == []
     assert accepted == []
     # a process survives the failure of its dependencies
@@ -163,6 +174,7 @@ def test_no_acknowledged_write_is_lost_or_doubled(
     assert mentions > 5
     assert min(pictures, pushes, previews) > 0
     assert switches > 5
+    assert min(remote.checked["Follow"], remote.checked["Like"]) > 5
     assert written.keys() == STORED_WRITES_SQL.keys()
     assert answers["200"] > 100
     assert happened.total() >= 5
