@@ -10,6 +10,7 @@ import re
 import socket
 import ssl
 import threading
+from asyncio.sslproto import SSLProtocol
 from collections.abc import Callable, Coroutine, Iterable, Mapping, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
 from fnmatch import fnmatchcase
@@ -42,6 +43,10 @@ _LOOKUP_THREADS = 128
 # Besides the characters that RFC 3986 allows, browsers send brackets and bars unescaped.
 _SAFE_CHARACTERS = "%/?:@!$&'()*+,;=[]|"
 _LONE_PERCENT = re.compile("%(?![0-9a-fA-F]{2})")
+
+# asyncio gives each TLS connection a buffer of this size. Its default of 256 kB would take 50 MB
+# for 200 hosts. A TLS record has 16 kB at most.
+SSLProtocol.max_size = 16_384
 
 
 class Refused(Exception):
@@ -229,6 +234,9 @@ class Client:
     async def _resolve_future(self, future: Future[T], exchange: Coroutine[Any, Any, T]) -> None:
         try:
             future.set_result(await self._run_with_timeout(exchange))
+        except (Refused, Failed) as error:
+            # The copy has no traceback, whose cycle would keep the connection's buffers alive.
+            future.set_exception(type(error)(*error.args))
         except Exception as error:
             future.set_exception(error)
 

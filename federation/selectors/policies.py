@@ -8,9 +8,16 @@ from django.conf import settings
 from django.db.models import Count, Value
 from django.db.models.functions import StrIndex, Substr
 
+from common.database.transactions import execute_with_values
 from federation import permissions
 from federation.models import DomainRule, Follower, Severity
 from federation.protocol import uris
+
+# Each request of a flood runs this query. The ORM would take several times as long.
+_RULES_SQL = """
+SELECT domain, severity, is_allowed, reject_media FROM federation_domainrule
+WHERE domain IN ({rows})
+"""
 
 
 class Policy(NamedTuple):
@@ -21,7 +28,12 @@ class Policy(NamedTuple):
 
 def get_policies(hosts: Iterable[str]) -> dict[str, Policy]:
     domains_by_host = {host: uris.list_domains(host) for host in hosts}
-    rules = DomainRule.objects.in_bulk(set().union(*domains_by_host.values()), field_name="domain")
+    all_domains = {(domain,) for domains in domains_by_host.values() for domain in domains}
+    rows = execute_with_values("federation", _RULES_SQL, all_domains)
+    rules = {
+        domain: DomainRule(severity=severity, is_allowed=is_allowed, reject_media=reject_media)
+        for domain, severity, is_allowed, reject_media in rows
+    }
     return {
         host: _combine([rules[domain] for domain in domains if domain in rules])
         for host, domains in domains_by_host.items()

@@ -7,6 +7,7 @@ from django.conf import settings
 from django.core.management.base import CommandError
 from django.db import connections
 
+from common.database.queries import find_row
 from common.database.transactions import alias
 from common.errors import OUTAGES
 from federation.models import DomainRule, SiteState
@@ -56,7 +57,7 @@ def is_active() -> bool:
     """Returns whether this process may speak for the site."""
     if not settings.FEDERATES or not _SITE_URL.fullmatch(settings.SITE_URL):
         return False
-    state = _get_state()
+    state = find_row(SiteState, SiteState.ID) or _get_state()
     return not state.is_paused and state.url == settings.SITE_URL
 
 
