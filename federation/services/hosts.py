@@ -31,9 +31,17 @@ def record_failure(name: str, error: str, *, retry_after: timedelta = timedelta(
 
 def record_success(names: Collection[str]) -> None:
     """Ends the hosts' failures. A pause that another lane has just begun stays."""
-    failing_hosts = Host.objects.filter(name__in=names, failing_since__isnull=False)
-    recovered_hosts = failing_hosts.exclude(paused_until__gt=timezone.now())
-    recovered_hosts.update(failing_since=None, num_failures=0, paused_until=None, last_error="")
+    failed_hosts = Host.objects.filter(name__in=names).exclude(failing_since=None, last_error="")
+    if failed_hosts.update(failing_since=None, num_failures=0, last_error=""):
+        Host.objects.filter(name__in=names, paused_until__lt=timezone.now()).update(
+            paused_until=None
+        )
+
+
+def record_refusal(name: str, error: str) -> None:
+    """Ends the host's failures, because it has responded. The admin still shows the error."""
+    record_success([name])
+    Host.objects.filter(name=name).update(last_error=error)
 
 
 def record_request(name: str) -> None:

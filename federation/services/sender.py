@@ -1,16 +1,13 @@
 """Sends deliveries. Each lane has one request in flight, so a host that hangs delays no other."""
 
-import logging
 import time
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 from concurrent.futures import Future, wait
-from datetime import timedelta
 from typing import NamedTuple
 
 from django.db.models import OuterRef, Subquery, Value
 from django.utils import timezone
-from django.utils.http import parse_http_date_safe
 
 from common import outgoing
 from common.batches import batched
@@ -18,10 +15,8 @@ from common.observability.metrics import FEDERATION_DELIVERIES
 from federation.models import Delivery, Host, Job, Lane
 from federation.protocol import signatures, uris
 from federation.selectors import policies
-from federation.services import composing, hosts, keys, lanes
+from federation.services import composing, hosts, keys, lanes, responses
 from federation.services.lanes import Leases
-
-log = logging.getLogger(__name__)
 
 MAX_LANES = 500
 # Deliveries are signed in batches of this size, so that the first need not wait for the last.
@@ -29,8 +24,6 @@ _BATCH_SIZE = 200
 _RUN_SECONDS = 5.0  # a busy sender returns after this time, so that its process can stop
 _WAIT_SECONDS = 0.05  # how long it waits for responses before it looks for new work
 _WAIT_SECONDS_PER_REQUEST = 0.001  # larger batches cost less for each delivery
-_TEMPORARY_STATUSES = (408, 429)
-_MAX_REFUSALS = 2  # a host that could not fetch our key responds with 401
 
 
 class _Request(NamedTuple):
@@ -116,12 +109,12 @@ class Sender:
         done = [request for request in self._requests.values() if request.future.done()]
         if not done:
             return
-        results = {request.delivery.id: _store_result(request) for request in done}
+        results = {request.delivery.id: responses.record(*request) for request in done}
         final_results = {id: result for id, result in results.items() if result != "retried"}
         _delete(final_results)
         FEDERATION_DELIVERIES.labels("retried").inc(len(results) - len(final_results))
         hosts.record_success(
-            {request.host for request in done if request.delivery.id in final_results}
+            {request.host for request in done if results[request.delivery.id] == "sent"}
         )
         for request in done:
             del self._requests[request.delivery.lane_id]
@@ -132,28 +125,3 @@ def _delete(results: Mapping[int, str]) -> None:
         Delivery.objects.filter(id__in=results).delete()
     for result, count in Counter(results.values()).items():
         FEDERATION_DELIVERIES.labels(result).inc(count)
-
-
-def _store_result(request: _Request) -> str:
-    """Pauses a host that fails. Returns the result's label for the metric."""
-    delivery, host, future = request
-    if error := future.exception():
-        hosts.record_failure(host, str(error))
-        return "retried"
-    status, headers = future.result()
-    if 200 <= status < 300:
-        return "sent"
-    if status == 401 and delivery.num_refusals < _MAX_REFUSALS:
-        Delivery.objects.filter(id=delivery.id).update(num_refusals=delivery.num_refusals + 1)
-    elif status < 500 and status not in _TEMPORARY_STATUSES:
-        log.info("%s refused an activity with status %s", host, status)
-        return "refused"
-    retry_after = _read_retry_after(headers.get("Retry-After", ""))
-    hosts.record_failure(host, f"status {status}", retry_after=retry_after)
-    return "retried"
-
-
-def _read_retry_after(header: str) -> timedelta:
-    if header.isdecimal() and len(header) < 10:
-        return timedelta(seconds=int(header))
-    return timedelta(seconds=(parse_http_date_safe(header) or 0) - time.time())

@@ -6,6 +6,7 @@ import pytest
 from django.db.models import F
 from django.utils import timezone
 
+from accounts import services as accounts
 from common.activitypub import tweet_uri
 from federation.models import (
     Delivery,
@@ -14,6 +15,7 @@ from federation.models import (
 )
 from federation.services.pruning import prune_federation
 from tests.support.draining import drain
+from tests.support.federating import account_of
 from tests.support.loopback_sites import hang, respond
 from tests.support.peers import Person
 
@@ -73,6 +75,7 @@ def test_a_refused_delivery_is_dropped(fediverse, peer, post, status, attempts):
         fediverse.end_pauses()
 
     assert (len(peer.received), Delivery.objects.count()) == (attempts, 0)
+    assert Host.objects.get().last_error == f"status {status}"
 
 
 def test_a_dead_host_gets_its_deletions_when_it_returns(fediverse, peer, dora, as_alice, post):
@@ -111,3 +114,30 @@ def test_a_hanging_host_delays_no_other_and_survives_a_killed_worker(fediverse, 
     fediverse.run()
 
     assert peer.take_types() == ["Create", "Create"]
+
+
+def test_an_activity_that_always_causes_a_500_does_not_block_its_lane(fediverse, peer, post):
+    peer.routes["/inbox"] = lambda exchange: (
+        respond(500) if b"poison" in exchange.body else peer.accept
+    )(exchange)
+    post("poison")
+    id = post()
+    for _ in range(6):
+        fediverse.run()
+        fediverse.end_pauses()
+
+    assert [create["object"]["id"] for create in peer.take()] == [tweet_uri(id)]
+    assert (Delivery.objects.count(), Host.objects.get().failing_since) == (0, None)
+
+
+def test_a_host_that_responds_to_everything_with_500_loses_nothing(fediverse, peer, dora, alice):
+    peer.routes["/inbox"] = respond(500)
+    accounts.remove_follower(user_id=alice.id, target_id=account_of(dora).id)
+    for _ in range(8):
+        fediverse.run()
+        fediverse.end_pauses()
+
+    peer.routes["/inbox"] = peer.accept
+    fediverse.run()
+
+    assert peer.take_types() == ["Reject", "Block", "Undo"]
