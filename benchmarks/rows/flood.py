@@ -29,7 +29,7 @@ from common.activitypub import tweet_uri
 from federation.models import Unverified
 from federation.protocol import signatures
 from federation.protocol.remote_actors import read_actor
-from federation.services.admitting import MAX_POOL_SIZE
+from federation.services.pool import MAX_POOL_SIZE
 from grpc_services.clients import remote_people
 from tweets.models import Like
 

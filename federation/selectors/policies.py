@@ -8,11 +8,13 @@ from django.conf import settings
 from django.db.models import Count, Value
 from django.db.models.functions import StrIndex, Substr
 
+from common.batches import batched
 from common.database.transactions import execute_with_values
 from federation import permissions
 from federation.models import DomainRule, Follower, Severity
 from federation.protocol import uris
 
+_BATCH_SIZE = 5000  # SQLite limits the values in a statement
 # Each request of a flood runs this query. The ORM would take several times as long.
 _RULES_SQL = """
 SELECT domain, severity, is_allowed, reject_media FROM federation_domainrule
@@ -29,10 +31,12 @@ class Policy(NamedTuple):
 def get_policies(hosts: Iterable[str]) -> dict[str, Policy]:
     domains_by_host = {host: uris.list_domains(host) for host in hosts}
     all_domains = {(domain,) for domains in domains_by_host.values() for domain in domains}
-    rows = execute_with_values("federation", _RULES_SQL, all_domains)
     rules = {
         domain: DomainRule(severity=severity, is_allowed=is_allowed, reject_media=reject_media)
-        for domain, severity, is_allowed, reject_media in rows
+        for batch in batched(all_domains, _BATCH_SIZE)
+        for domain, severity, is_allowed, reject_media in execute_with_values(
+            "federation", _RULES_SQL, batch
+        )
     }
     return {
         host: _combine([rules[domain] for domain in domains if domain in rules])

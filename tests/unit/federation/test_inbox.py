@@ -15,7 +15,7 @@ from federation.models import (
     ReceivedActivity,
     Unverified,
 )
-from federation.services import actors, admitting, fetching, receiving
+from federation.services import actors, admitting, fetching, pool, receiving
 from federation.services.pruning import prune_federation
 from notifications.models import Notification
 from tests.support.channels import outage_of
@@ -87,8 +87,8 @@ def test_the_pool_is_bounded_and_known_keys_bypass_it(
     fediverse, peer, dora, alice, follow, monkeypatch
 ):
     fediverse.follow(dora, alice)
-    monkeypatch.setattr(admitting, "MAX_POOLED_PER_HOST", 2)
-    monkeypatch.setattr(admitting, "MAX_POOL_SIZE", 3)
+    monkeypatch.setattr(pool, "MAX_POOLED_PER_HOST", 2)
+    monkeypatch.setattr(pool, "MAX_POOL_SIZE", 3)
     monkeypatch.setattr(admitting, "MAX_INCOMING_PER_HOST", 1)
     emil, fay = Person(peer, "emil"), Person(fediverse.add_peer(), "fay")
 

@@ -1,0 +1,107 @@
+"""Adds to the pool of requests that wait for their keys. Its limits also hold during a flood."""
+
+import json
+from collections.abc import Sequence
+
+from django.db import connections
+
+from common.database.transactions import alias, atomic
+from common.ids import new_id
+from federation.errors import Refused
+from federation.models import Job, Lane, Unverified
+from federation.protocol import uris
+from federation.protocol.signatures import Signature
+from federation.services import lanes
+
+MAX_POOL_SIZE = 10_000
+MAX_POOLED_PER_HOST = 100
+_NUM_POOL_LOCKS = 8  # this many requests can add to the pool at once
+
+# PostgreSQL runs both statements as one transaction, in one round trip instead of six. The second
+# takes its snapshot after the first has got the locks.
+#
+# Counting a large pool costs more than the rest of the request. Each transaction adds one row at
+# most, so an earlier size plus the number of transactions since then is an upper bound. The rows
+# are counted only if that bound comes close to the limit.
+_ADD_TO_POOL_SQL = f"""
+SELECT pg_advisory_xact_lock(hashtextextended('pool', number)) FROM unnest(%(locks)s) number;
+WITH pool (room) AS (
+    SELECT CASE
+        WHEN (SELECT count(*) FROM federation_unverified WHERE lane_id = %(lane_id)s)
+            >= %(host_limit)s THEN 0
+        WHEN max_size BETWEEN 0 AND %(limit)s - {_NUM_POOL_LOCKS} THEN %(limit)s - max_size
+        ELSE %(limit)s - (SELECT count(*) FROM federation_unverified)
+    END
+    FROM (SELECT %(size_offset)s + txid_snapshot_xmax(txid_current_snapshot())) AS bound (max_size)
+), lane AS (
+    INSERT INTO federation_lane (id, job, host, due_at)
+    SELECT %(lane_id)s, '{Job.VERIFY}', %(host)s, %(due_at)s FROM pool WHERE room > %(reserve)s
+    {lanes.ON_CONFLICT_SQL}
+), request AS (
+    INSERT INTO federation_unverified (
+        id, lane_id, due_at, num_failures, fingerprint, key_uri, signed_text, signature, activity,
+        fetched_user_id
+    )
+    SELECT %(id)s, %(lane_id)s, %(due_at)s, 0, %(fingerprint)s, %(key_uri)s, %(signed_text)s,
+        %(signature)s, %(activity)s, %(fetched_user_id)s
+    FROM pool WHERE room > %(reserve)s ON CONFLICT DO NOTHING
+)
+SELECT room, txid_snapshot_xmin(txid_current_snapshot()) FROM pool
+"""  # noqa: S608 only constants
+
+# The pool's last known size, minus the id of the oldest transaction that was open at that time.
+_size_offset: int | None = None
+
+
+def add(signature: Signature, row: Unverified) -> None:
+    lane = lanes.lane_of(Job.VERIFY, uris.host_of(signature.key_uri))
+    row.key_uri, row.signed_text, row.signature = signature
+    row.fingerprint = signature.fingerprint
+    row.id, row.lane_id = new_id(), lane.id
+    if connections[alias("federation")].vendor != "postgresql":
+        _add_on_sqlite(row, lane)
+    elif not _try_to_add(row, lane, [lane.id % _NUM_POOL_LOCKS]):
+        _try_to_add(row, lane, range(_NUM_POOL_LOCKS))
+
+
+def _try_to_add(row: Unverified, lane: Lane, lock_numbers: Sequence[int]) -> bool:
+    """Adds the row if that leaves room for one request under each of the other locks.
+
+    So only the pool's last places need all locks. With a single lock, each request of a flood would
+    wait for the commits of all others, and occupy a web thread meanwhile.
+    """
+    global _size_offset
+    reserve = _NUM_POOL_LOCKS - len(lock_numbers)
+    values = {
+        **vars(row),
+        "limit": MAX_POOL_SIZE,
+        "host_limit": MAX_POOLED_PER_HOST,
+        "size_offset": _size_offset,
+        "activity": row.activity and json.dumps(row.activity),
+        "host": lane.host,
+        "locks": list(lock_numbers),
+        "reserve": reserve,
+    }
+    with connections[alias("federation")].cursor() as cursor:
+        cursor.execute(_ADD_TO_POOL_SQL, values)
+        room, transaction_id = map(int, cursor.fetchone())
+    require_room(room)
+    _size_offset = MAX_POOL_SIZE - room - transaction_id
+    return room > reserve
+
+
+def _add_on_sqlite(row: Unverified, lane: Lane) -> None:
+    _require_pool_room(lane)  # a flood is refused without blocking other writers
+    with atomic("federation"):
+        _require_pool_room(lane)
+        lanes.add(row, lane)
+
+
+def _require_pool_room(lane: Lane) -> None:
+    require_room(MAX_POOLED_PER_HOST - Unverified.objects.filter(lane_id=lane.id).count())
+    require_room(MAX_POOL_SIZE - Unverified.objects.count())
+
+
+def require_room(room: int) -> None:
+    if room <= 0:
+        raise Refused(429, "backlog", "too many activities are waiting: try again later")
