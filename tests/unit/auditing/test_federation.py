@@ -39,6 +39,17 @@ def repair(follow, audit, fediverse, scenario):
     return repair
 
 
+@pytest.fixture
+def delete(django_capture_on_commit_callbacks):
+    """Deletes an account, and stores its revocation in Redis as a commit would."""
+
+    def delete(user):
+        with django_capture_on_commit_callbacks(execute=True):
+            accounts.delete_user(user_id=user.id)
+
+    return delete
+
+
 def lose_events():
     """Lets all workers but federation's handle the pending events."""
     while relay_all(broker()):
@@ -53,7 +64,9 @@ def test_the_check_is_absent_while_federation_is_off(scenario, capsys):
     assert "federation" not in capsys.readouterr().out
 
 
-def test_remote_people_cause_no_differences(follow, fediverse, scenario, peer, alice, carol):
+def test_remote_people_cause_no_differences(
+    follow, fediverse, scenario, peer, alice, carol, delete
+):
     peer.routes["/avatar"] = respond(200, photo(), {"Content-Type": "image/jpeg"})
     emil = Person(peer, "emil", icon={"type": "Image", "url": f"{peer.url}/avatar"})
     accounts.update_profile(user_id=share(carol).id, locked=True)
@@ -73,15 +86,17 @@ def test_remote_people_cause_no_differences(follow, fediverse, scenario, peer, a
     scenario.expect_no_differences()
     fediverse.send(emil, "Delete", emil.uri)
     scenario.expect_no_differences()
-    accounts.delete_user(user_id=alice.id)
+    delete(alice)
     scenario.expect_no_differences()
 
 
-def test_a_deleted_user_without_holders_causes_no_differences(follow, fediverse, scenario, carol):
+def test_a_deleted_user_without_holders_causes_no_differences(
+    follow, fediverse, scenario, carol, delete
+):
     share(carol)
     assert fediverse.get(tweet_uri(scenario.carol.post("hello"))).status_code == 200
 
-    accounts.delete_user(user_id=carol.id)
+    delete(carol)
 
     scenario.expect_no_differences()
 
@@ -159,8 +174,8 @@ def test_an_actor_without_an_account_is_deleted(repair, dora):
     assert not Actor.objects.exists()
 
 
-def test_a_lost_deletion_is_sent_and_then_erased(repair, peer, alice):
-    accounts.delete_user(user_id=alice.id)
+def test_a_lost_deletion_is_sent_and_then_erased(repair, peer, alice, delete):
+    delete(alice)
     lose_events()
 
     assert "is deleted, but not for other servers" in repair()

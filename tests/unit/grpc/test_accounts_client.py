@@ -48,11 +48,10 @@ def test_find_user_by_id(alice: UserRow) -> None:
 
 def test_find_user_returns_every_field(alice: UserRow) -> None:
     columns: dict[str, Any] = {
-        "display_name": "Alice", "bio": "Writes.", "num_tweets": 3, "url": "",
-        "num_followers": 2,
+        "display_name": "Alice", "bio": "Writes.", "num_tweets": 3, "num_followers": 2,
         "num_following": 1, "created_at": datetime(2026, 11, 20, tzinfo=UTC), "locked": True,
         "bot": True, "limited": True, "website": "https://example.com", "location": "Reykjavik",
-        "hides_follows": True, "last_tweeted_on": date(2026, 11, 23),
+        "hides_follows": True, "last_tweeted_on": date(2026, 11, 23), "url": "https://a.example/",
     }  # fmt: skip
     avatar = Attachment(id=7, kind="image", url="/a.jpg", preview_url="/b.jpg", width=4, height=3)
     header = replace(avatar, id=8)
