@@ -1,6 +1,7 @@
 """Example responses for the OpenAPI schema."""
 
-from hydration.shapes import RELATION, USER_EXAMPLE, Json, example
+from hydration.fields import example
+from hydration.shapes import RELATION, USER_EXAMPLE, Json
 
 ACCOUNT = USER_EXAMPLE | {"email": "alice@example.com"}
 

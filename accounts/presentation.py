@@ -8,7 +8,8 @@ from accounts.serializers import FOLLOW
 from accounts.tokens import TokenPair
 from common.http.pagination import Page, format_cursor
 from grpc_services.clients.accounts import Follow
-from hydration.shapes import Json, serialize_author, serialize_shape, serialize_user
+from hydration.fields import serialize_shape
+from hydration.shapes import Json, serialize_author, serialize_user
 
 _MAX_NAMED_FRIENDS = 3  # per suggestion
 

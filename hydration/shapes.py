@@ -4,89 +4,39 @@ Each list defines a shape's JSON, its serializer for the OpenAPI schema, and an 
 value is the attribute of the same name in the gRPC client's dataclass. Nothing here does I/O.
 """
 
-from collections.abc import Callable, Iterable
-from dataclasses import dataclass
-from datetime import date
 from functools import partial
-from typing import Any, ClassVar, NamedTuple, TypeAlias, get_args
+from typing import Any, ClassVar, TypeAlias, get_args
 
 from rest_framework import serializers
 
-from common.times import format_time
 from grpc_services.attributes import ATTRIBUTES
 from grpc_services.clients.accounts import Relation, User
 from grpc_services.clients.tweets import PUBLIC, Tweet, Visibility
 from grpc_services.link_previews import as_card
+from hydration.fields import (
+    COUNT,
+    DAY,
+    FLAG,
+    ID,
+    NUMBER,
+    TEXT,
+    TEXT_OR_EMPTY,
+    TEXTS,
+    TIME,
+    Field,
+    Kind,
+    ShapeSerializer,
+    example,
+    list_of,
+    serialize_shape,
+)
 
 Json: TypeAlias = dict[str, Any]
 
 
-class Kind(NamedTuple):
-    to_json: Callable[[Any], object] | None  # None for values that are JSON already
-    schema: Callable[..., Any]  # a field or serializer of DRF
-
-
-_NO_EXAMPLE = object()
-
-
-@dataclass(frozen=True, slots=True)
-class Field:
-    name: str
-    kind: Kind
-    example: object = _NO_EXAMPLE
-    help_text: str | None = None
-    is_nullable: bool = False
-    is_optional: bool = False  # some responses leave it out
-
-    def schema(self) -> Any:
-        return self.kind.schema(
-            help_text=self.help_text, allow_null=self.is_nullable, required=not self.is_optional
-        )
-
-
-class ShapeSerializer(serializers.Serializer[Any]):
-    # Do not add a docstring: it would become every shape's description in the OpenAPI schema.
-    shape: ClassVar[tuple[Field, ...]] = ()
-
-    def get_fields(self) -> dict[str, Any]:
-        return {field.name: field.schema() for field in self.shape} | super().get_fields()
-
-
-def serialize_shape(shape: Iterable[Field], source: object) -> Json:
-    data = {}
-    for field in shape:
-        value, to_json = getattr(source, field.name), field.kind.to_json
-        data[field.name] = value if to_json is None or value is None else to_json(value)
-    return data
-
-
-def example(shape: Iterable[Field]) -> Json:
-    return {field.name: field.example for field in shape if field.example is not _NO_EXAMPLE}
-
-
-ID = Kind(str, serializers.CharField)
-TEXT = Kind(None, serializers.CharField)
-TEXT_OR_EMPTY = Kind(None, partial(serializers.CharField, allow_blank=True))
-TEXTS = Kind(
-    list, lambda **options: serializers.ListField(child=serializers.CharField(), **options)
-)
-COUNT = Kind(None, serializers.IntegerField)
-NUMBER = Kind(None, serializers.FloatField)
-FLAG = Kind(None, serializers.BooleanField)
-TIME = Kind(format_time, serializers.DateTimeField)
-DAY = Kind(date.isoformat, serializers.DateField)
-
 _PATH_HELP = "a path on this site; it may change"
 _MESSAGE_HELP = "only with the visibility `mentioned`"
 _SIGNED_IN_HELP = "only for a signed-in viewer"
-
-
-def list_of(shape: tuple[Field, ...], serializer: type[ShapeSerializer]) -> Kind:
-    """Returns the kind for a list of objects of this shape, which `serializer` describes."""
-    return Kind(
-        lambda items: [serialize_shape(shape, item) for item in items],
-        partial(serializer, many=True),
-    )
 
 
 # Users
@@ -136,6 +86,7 @@ RELATION = (
 
 AUTHOR_EXAMPLE = example(AUTHOR)
 USER_EXAMPLE = example(USER)
+RELATION_EXAMPLE = example(RELATION)
 
 
 class AuthorSerializer(ShapeSerializer):

@@ -6,7 +6,8 @@ from common.ids import require_id
 from grpc_services.clients.media import Attachment
 from grpc_services.confirmed_email import check_may_post
 from grpc_services.link_previews import LinkPreview, as_card
-from hydration.shapes import LINK_PREVIEW, serialize_shape
+from hydration.fields import serialize_shape
+from hydration.shapes import LINK_PREVIEW
 from media import selectors, serializers
 from media.models import Media, State
 from media.services import changes, links, uploading

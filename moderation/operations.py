@@ -6,7 +6,8 @@ from common.http.pagination import DEFAULT_LIMIT, PageQuery, format_cursor, read
 from common.idempotency import key_header
 from common.ids import require_id
 from common.suspension import read_token
-from hydration.shapes import AUTHOR_EXAMPLE, TWEET_EXAMPLE, Json, example, serialize_shape
+from hydration.fields import example, serialize_shape
+from hydration.shapes import AUTHOR_EXAMPLE, TWEET_EXAMPLE, Json
 from moderation import selectors, serializers
 from moderation.models import Reason
 from moderation.services import deciding, reporting

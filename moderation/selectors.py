@@ -11,7 +11,7 @@ from common.http.pagination import Page, cut_page
 from common.ids import MAX_ID, created_at
 from grpc_services.clients.own_data import Row
 from grpc_services.own_data import Source, per_row
-from hydration.shapes import serialize_shape
+from hydration.fields import serialize_shape
 from moderation.models import Action, Case, Kind, Report, ReportedMedia, Snapshot
 from moderation.serializers import ACTION, REPORT
 

@@ -7,7 +7,7 @@ from rest_framework import serializers
 
 from common.handles import MAX_HANDLE_LENGTH
 from common.http.serializers import IdField, ListField, OptionField, StrictSerializer, TextField
-from hydration.shapes import ID, TEXT, TEXT_OR_EMPTY, TIME, Field, Kind, ShapeSerializer
+from hydration.fields import ID, TEXT, TEXT_OR_EMPTY, TIME, Field, Kind, ShapeSerializer
 from moderation.models import MAX_TEXT_LENGTH, Reason
 
 MAX_REPORTED_TWEETS = 20

@@ -8,8 +8,8 @@ import orjson
 from common.errors import no_such
 from common.http.pagination import Page, format_cursor, serialize_cursors
 from grpc_services.clients.tweets import Tweet
-from hydration import shapes
 from hydration.assembly import HydratedTweet
+from hydration.fields import serialize_shape
 from hydration.filters import apply_filters
 from hydration.mentions import without_gone_mentions
 from hydration.read import hydrate_tweets, load_people
@@ -93,7 +93,7 @@ def serialize_versions(page: Page[Version]) -> Json:
     }
     people = load_people(mentioned_ids, viewer_id=None)
     versions = [
-        shapes.serialize_shape(
+        serialize_shape(
             VERSION, replace(version, entities=without_gone_mentions(version.entities, people))
         )
         for version in page.items

@@ -9,7 +9,8 @@ from accounts.models import App, Grant
 from accounts.selectors.apps import digest_of
 from common.ids import created_at, require_id
 from common.scopes import DEFAULT
-from hydration.shapes import Json, example, serialize_shape
+from hydration.fields import example, serialize_shape
+from hydration.shapes import Json
 from operations.declaring import NoToken, SignedIn, operation
 
 

@@ -9,7 +9,8 @@ from common.http.pagination import DEFAULT_LIMIT, PageQuery, format_cursor, read
 from common.idempotency import key_header
 from common.ids import require_id
 from common.times import format_time
-from hydration.shapes import Json, example, serialize_shape
+from hydration.fields import example, serialize_shape
+from hydration.shapes import Json
 from operations.declaring import SignedIn, operation
 
 _FILTER_EXAMPLE = example(serializers.FILTER)

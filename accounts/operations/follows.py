@@ -9,7 +9,8 @@ from accounts.presentation import serialize_follow, serialize_follows, serialize
 from common.errors import NotFound
 from common.http.pagination import DEFAULT_LIMIT, Page, read_cursor
 from common.ids import require_id
-from hydration.shapes import USER_EXAMPLE, Json, example
+from hydration.fields import example
+from hydration.shapes import USER_EXAMPLE, Json
 from operations import responses
 from operations.declaring import OptionalAuth, SignedIn, operation
 

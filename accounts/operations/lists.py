@@ -10,7 +10,8 @@ from accounts.presentation import serialize_people
 from common.http.pagination import DEFAULT_LIMIT, format_cursor, read_cursor
 from common.idempotency import key_header
 from common.ids import parse_id, require_id
-from hydration.shapes import Json, example
+from hydration.fields import example
+from hydration.shapes import Json
 from operations.declaring import SignedIn, operation
 
 _LIST_EXAMPLE = example(serializers.LIST)

@@ -14,14 +14,7 @@ from common.http.serializers import (
     StrictSerializer,
     TextField,
 )
-from hydration.shapes import (
-    ID,
-    TEXT,
-    TEXTS,
-    TIME,
-    Field,
-    ShapeSerializer,
-)
+from hydration.fields import ID, TEXT, TEXTS, TIME, Field, ShapeSerializer
 
 ALLOWED_APP = (
     Field("id", ID, "956789012345678901"),

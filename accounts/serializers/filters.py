@@ -17,15 +17,7 @@ from common.http.serializers import (
     TextField,
 )
 from grpc_services.clients.filters import CONTEXTS, MAX_FILTERS, Action
-from hydration.shapes import (
-    FLAG,
-    ID,
-    TEXT,
-    TIME,
-    Field,
-    Kind,
-    ShapeSerializer,
-)
+from hydration.fields import FLAG, ID, TEXT, TIME, Field, Kind, ShapeSerializer
 
 _CONTEXTS = Kind(
     list,

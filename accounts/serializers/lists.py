@@ -12,13 +12,7 @@ from common.http.serializers import (
     StrictSerializer,
 )
 from common.ids import ID_PATTERN
-from hydration.shapes import (
-    COUNT,
-    ID,
-    TEXT,
-    Field,
-    ShapeSerializer,
-)
+from hydration.fields import COUNT, ID, TEXT, Field, ShapeSerializer
 
 LIST = (
     Field("id", ID, "945678901234567890"),

@@ -10,14 +10,8 @@ from common.http.serializers import (
     StrictSerializer,
     TextField,
 )
-from hydration.shapes import (
-    ID,
-    TIME,
-    USER_EXAMPLE,
-    Field,
-    ShapeSerializer,
-    UserSerializer,
-)
+from hydration.fields import ID, TIME, Field, ShapeSerializer
+from hydration.shapes import USER_EXAMPLE, UserSerializer
 
 MAX_MUTE_SECONDS = 10 * 365 * 24 * 3600
 

@@ -13,9 +13,10 @@ from common.http.pagination import (
     serialize_cursors,
 )
 from common.ids import require_id
+from hydration.fields import example
 from hydration.people import serialize_people
 from hydration.read import load_people
-from hydration.shapes import Json, example
+from hydration.shapes import Json
 from operations import responses
 from operations.declaring import OptionalAuth, operation
 from tweets import examples, selectors, serializers

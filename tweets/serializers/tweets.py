@@ -22,16 +22,12 @@ from common.media_limits import MAX_PER_TWEET
 from grpc_services.clients import polls
 from grpc_services.clients.tweets import Visibility
 from grpc_services.constants import MAX_POLL_OPTIONS, MAX_RECIPIENTS, MIN_POLL_OPTIONS
+from hydration.fields import TEXT_OR_EMPTY, TEXTS, TIME, Field, ShapeSerializer
 from hydration.shapes import (
     ATTACHMENTS,
     ATTRIBUTE_FIELDS,
     ENTITIES_KIND,
-    TEXT_OR_EMPTY,
-    TEXTS,
-    TIME,
     TWEET_EXAMPLE,
-    Field,
-    ShapeSerializer,
     TweetSerializer,
     UserSerializer,
 )

@@ -9,7 +9,7 @@ from django.contrib.staticfiles import finders
 from django.http import HttpResponse
 
 from common.errors import NotFound
-from hydration.shapes import AUTHOR_EXAMPLE, RELATION, TWEET_EXAMPLE, USER_EXAMPLE, Json, example
+from hydration.shapes import AUTHOR_EXAMPLE, RELATION_EXAMPLE, TWEET_EXAMPLE, USER_EXAMPLE, Json
 from operations.json_types import Tweet
 from web.avatars import drawn_avatar_of
 from web.cards import render_cards
@@ -18,7 +18,7 @@ from web.pages import page, render_page
 from web.visitors import Request, Visitor
 
 _SAMPLE_VISITOR = Visitor(1, "you")
-_SAMPLE_USER = USER_EXAMPLE | {"relation": example(RELATION)}
+_SAMPLE_USER = USER_EXAMPLE | {"relation": RELATION_EXAMPLE}
 _TEXT_WITH_HASHTAG = "Snow, at last. #winter"
 
 

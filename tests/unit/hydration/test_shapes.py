@@ -20,18 +20,17 @@ from hydration.codec import (
     mark_of,
     original_of,
 )
+from hydration.fields import ShapeSerializer, serialize_shape
 from hydration.shapes import (
     AUTHOR_EXAMPLE,
     MARKS,
     TWEET_EXAMPLE,
     USER_EXAMPLE,
     AuthorSerializer,
-    ShapeSerializer,
     TweetSerializer,
     UserSerializer,
     serialize_author,
     serialize_facts,
-    serialize_shape,
 )
 from tests.support.shown_tweets import WHEN, shown_tweet
 
