@@ -25,3 +25,13 @@ def defer_collection() -> None:
     gc.set_threshold(_STARTUP_GC_THRESHOLD)
     gc.callbacks.append(resume)
     atexit.register(gc.freeze)
+
+
+def freeze() -> None:
+    """Exempts the objects that are alive now from garbage collection.
+
+    The collector writes to each object that it visits. In a forked worker, that would copy most of
+    the memory that the worker shares with its parent.
+    """
+    gc.collect()
+    gc.freeze()

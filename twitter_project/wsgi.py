@@ -41,9 +41,7 @@ logging.logThreads = logging.logProcesses = logging.logMultiprocessing = False
 _ = get_resolver().url_patterns  # imports the views, so that the first request need not
 if "search" in settings.SERVICES:
     import_string(settings.SEARCH_INDEX["BACKEND"])  # speeds up the first search
-# Objects loaded here live as long as the process: exempt them from garbage collection.
-gc.collect()
-gc.freeze()
+gc_tuning.freeze()  # the objects loaded here live as long as the process
 gc.set_threshold(gc_tuning.GC_THRESHOLD)
 
 startup.start()

@@ -32,6 +32,7 @@ from common.addresses import is_loopback
 from common.database.newer_databases import check_databases
 from common.members_only import check_mark_at_start
 from common.observability import monitor
+from twitter_project import gc_tuning
 from upkeep import data_lock, embedded_database
 from upkeep.program import PROGRAM
 
@@ -126,6 +127,7 @@ class Command(BaseCommand):
             from twitter_project.server import asgi_server  # only this mode needs uvicorn
 
             spawn = asgi_server.serve
+        gc_tuning.freeze()
         server.serve(spawn, target_loader=load, wrap_loader=False)
 
     def _announce(self, greeting: str) -> None:
