@@ -10,9 +10,11 @@ import re
 import socket
 import ssl
 import threading
+import time
 from asyncio.sslproto import SSLProtocol
 from collections.abc import Callable, Coroutine, Iterable, Mapping, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
+from datetime import timedelta
 from fnmatch import fnmatchcase
 from functools import lru_cache
 from io import BytesIO
@@ -23,6 +25,7 @@ from urllib.parse import quote
 import aiohttp
 from aiohttp.connector import Connection
 from aiohttp.http import HttpProcessingError
+from django.utils.http import parse_http_date_safe
 from yarl import URL
 
 from common import public_addresses
@@ -73,6 +76,14 @@ class Post(NamedTuple):
 class Response(NamedTuple):
     status: int
     headers: Mapping[str, str]  # the names are case-insensitive
+
+    @property
+    def retry_after(self) -> timedelta:
+        """The wait that the server asks for; zero if its header is missing or invalid."""
+        header = self.headers.get("Retry-After", "")
+        if header.isdecimal() and len(header) < 10:
+            return timedelta(seconds=int(header))
+        return timedelta(seconds=max((parse_http_date_safe(header) or 0) - time.time(), 0))
 
 
 class Document(NamedTuple):

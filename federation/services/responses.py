@@ -1,12 +1,9 @@
 """Decides from an inbox's response whether a delivery is done, dropped or tried again."""
 
 import logging
-import time
 from concurrent.futures import Future
-from datetime import timedelta
 
 from django.db.models import Q
-from django.utils.http import parse_http_date_safe
 
 from common import outgoing
 from common.database.transactions import atomic
@@ -25,7 +22,8 @@ def record(delivery: Delivery, host: str, future: Future[outgoing.Response]) -> 
     if error := future.exception():
         hosts.record_failure(host, str(error))
         return "retried"
-    status, headers = future.result()
+    response = future.result()
+    status = response.status
     if 200 <= status < 300:
         return "sent"
     if _is_final(delivery, host, status):
@@ -37,8 +35,7 @@ def record(delivery: Delivery, host: str, future: Future[outgoing.Response]) -> 
         Delivery.objects.filter(id=delivery.id).update(num_refusals=delivery.num_refusals + 1)
     if status == 500 and delivery.num_refusals >= _MAX_500_RETRIES:
         _move_to_end(delivery)
-    retry_after = _read_retry_after(headers.get("Retry-After", ""))
-    hosts.record_failure(host, f"status {status}", retry_after=retry_after)
+    hosts.record_failure(host, f"status {status}", retry_after=response.retry_after)
     return "retried"
 
 
@@ -66,9 +63,3 @@ def _move_to_end(delivery: Delivery) -> None:
         for row in rows:
             row.pk = None
         Delivery.objects.bulk_create(rows)
-
-
-def _read_retry_after(header: str) -> timedelta:
-    if header.isdecimal() and len(header) < 10:
-        return timedelta(seconds=int(header))
-    return timedelta(seconds=(parse_http_date_safe(header) or 0) - time.time())

@@ -190,18 +190,19 @@ def _store_result(request: _Request, future: Future[outgoing.Response]) -> str:
     """Stores the effects of the response. Returns the result's label for the `PUSHES` metric."""
     push, subscription = request
     try:
-        status, headers = future.result()
+        response = future.result()
     except outgoing.Refused as error:
         log.warning("a push to %s was not sent: %s", subscription.host, error)
         return "blocked"
     except outgoing.Failed as error:
         return _retry(push, str(error))
 
+    status = response.status
     if status in _GONE_STATUSES:
         _unchanged(subscription).delete()
         return "gone"
     if status in _TEMPORARY_STATUSES or status >= 500:
-        return _retry(push, f"status {status}", headers.get("Retry-After", ""))
+        return _retry(push, f"status {status}", response.retry_after)
     refusal = 0 if 200 <= status < 300 else status
     if refusal != subscription.refusal:
         _unchanged(subscription).update(refusal=refusal)
@@ -212,9 +213,8 @@ def _store_result(request: _Request, future: Future[outgoing.Response]) -> str:
     return "sent"
 
 
-def _retry(push: Push, reason: str, retry_after: str = "") -> str:
-    seconds = int(retry_after) if retry_after.isdecimal() and len(retry_after) < 10 else 0
-    if retry_push(push, not_before=timedelta(seconds=seconds)):
+def _retry(push: Push, reason: str, retry_after: timedelta = timedelta()) -> str:
+    if retry_push(push, not_before=retry_after):
         return "retried"
     log.warning("a push to %s failed at each attempt: %s", push.host, reason)
     return "failed"
