@@ -42,7 +42,8 @@ def prepare(testbed: Testbed) -> Comparison:
         wait_until(is_sent, problem="the tweet was not delivered")
 
     def is_sent() -> bool:
-        sender.run()
+        while sender.step():
+            pass
         return not Delivery.objects.exists()
 
     send_bare = _prepare_baseline(testbed, server, author.id, inboxes_by_host)

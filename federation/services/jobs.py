@@ -1,5 +1,6 @@
 """The worker's periodic jobs. Each has its own thread and HTTP client, so none delays another."""
 
+import time
 from functools import cache, partial
 from typing import TYPE_CHECKING, Any
 
@@ -14,6 +15,8 @@ from messaging import periodic
 if TYPE_CHECKING:
     from federation.services.runner import Runner
     from federation.services.sender import Sender
+
+_RUN_SECONDS = 5.0  # a busy job returns after this time, so that its process can stop
 
 
 @periodic.high_frequency
@@ -59,8 +62,12 @@ def measure_federation() -> None:
 
 
 def _run(job: Job) -> None:
-    if lanes.select_due(job, timezone.now()).exists() and site.is_active():
-        _get_runner(job).run()
+    """Works until nothing is due, or time runs out."""
+    if not lanes.select_due(job, timezone.now()).exists() or not site.is_active():
+        return
+    runner, until = _get_runner(job), time.monotonic() + _RUN_SECONDS
+    while runner.step() and time.monotonic() < until:
+        pass
 
 
 @cache

@@ -1,7 +1,6 @@
 """Handles the waiting rows of one job: each lane in order, and different lanes concurrently."""
 
 import logging
-import time
 from collections.abc import Callable
 from concurrent.futures import FIRST_COMPLETED, Future, wait
 from contextlib import suppress
@@ -25,7 +24,6 @@ log = logging.getLogger(__name__)
 
 Row = TypeVar("Row", bound=Waiting)
 
-_RUN_SECONDS = 5.0  # a busy runner returns after this time, so that its process can stop
 _WAIT_SECONDS = 0.1  # how long it waits for a response before it looks for new work
 _OUTAGE_PAUSE = timedelta(seconds=5)
 
@@ -43,19 +41,13 @@ class Work(Generic[Row]):
 
 
 class Runner(Generic[Row]):
-    """One thread calls `run` repeatedly, and requests continue between the calls."""
+    """One thread calls `step` repeatedly, and requests continue between the calls."""
 
     def __init__(self, work: Work[Row], client: outgoing.Client) -> None:
         self._work, self._client = work, client
         self._rows = work.model._default_manager.all()
         self._leases = Leases(work.job, work.max_lanes)
         self._tasks: dict[int, tuple[Task[None], Future[Any] | None]] = {}  # by lane
-
-    def run(self) -> None:
-        """Works until nothing is due, or time runs out."""
-        until = time.monotonic() + _RUN_SECONDS
-        while self.step() and time.monotonic() < until:
-            pass
 
     def step(self) -> bool:
         """Resumes each lane that does not wait for a response. Returns False when idle."""

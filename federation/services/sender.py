@@ -1,6 +1,5 @@
 """Sends deliveries. Each lane has one request in flight, so a host that hangs delays no other."""
 
-import time
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 from concurrent.futures import Future, wait
@@ -21,7 +20,6 @@ from federation.services.lanes import Leases
 MAX_LANES = 500
 # Deliveries are signed in batches of this size, so that the first need not wait for the last.
 _BATCH_SIZE = 200
-_RUN_SECONDS = 5.0  # a busy sender returns after this time, so that its process can stop
 _WAIT_SECONDS = 0.05  # how long it waits for responses before it looks for new work
 _WAIT_SECONDS_PER_REQUEST = 0.001  # larger batches cost less for each delivery
 
@@ -33,18 +31,12 @@ class _Request(NamedTuple):
 
 
 class Sender:
-    """One thread calls `run` repeatedly, and requests continue between the calls."""
+    """One thread calls `step` repeatedly, and requests continue between the calls."""
 
     def __init__(self, client: outgoing.Client) -> None:
         self._client = client
         self._leases = Leases(Job.SEND, MAX_LANES)
         self._requests: dict[int, _Request] = {}  # by lane
-
-    def run(self) -> None:
-        """Sends until nothing is due, or time runs out."""
-        until = time.monotonic() + _RUN_SECONDS
-        while self.step() and time.monotonic() < until:
-            pass
 
     def step(self) -> bool:
         """Starts a request in each free lane, and stores responses. Returns False when idle."""

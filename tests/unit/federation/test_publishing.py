@@ -143,7 +143,8 @@ def test_a_waiting_restricted_tweet_stays_here_without_a_reader(
         accounts.suspend(user_id=account_of(dora).id)
     else:
         accounts.update_profile(user_id=alice.id, federates=False)
-    fediverse.sender.run()  # before the worker has seen the event
+    while fediverse.sender.step():  # before the worker has seen the event
+        pass
 
     assert (peer.take(), Delivery.objects.count()) == ([], 0)
 
