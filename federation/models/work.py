@@ -69,8 +69,9 @@ class Delivery(models.Model):
     # the remote person whom a response or a block concerns, and the id of their `Follow`
     actor_uri = models.TextField(default="")
     follow_uri = models.TextField(default="")
-    # how often the inbox has responded with 401 or 500
+    # how often the inbox has responded with 401, and with 500
     num_refusals = models.SmallIntegerField(default=0)
+    num_errors = models.SmallIntegerField(default=0, db_default=0)
     expires_at = models.DateTimeField(db_index=True)
 
     class Meta:

@@ -31,10 +31,13 @@ def record(delivery: Delivery, host: str, future: Future[outgoing.Response]) -> 
         hosts.record_refusal(host, f"status {status}")
         return "refused"
 
-    if status in (401, 500):
-        Delivery.objects.filter(id=delivery.id).update(num_refusals=delivery.num_refusals + 1)
-    if status == 500 and delivery.num_refusals >= _MAX_500_RETRIES:
-        _move_to_end(delivery)
+    stored_row = Delivery.objects.filter(id=delivery.id)
+    if status == 401:
+        stored_row.update(num_refusals=delivery.num_refusals + 1)
+    elif status == 500:
+        stored_row.update(num_errors=delivery.num_errors + 1)
+        if delivery.num_errors >= _MAX_500_RETRIES:
+            _move_to_end(delivery)
     hosts.record_failure(host, f"status {status}", retry_after=response.retry_after)
     return "retried"
 
@@ -44,7 +47,7 @@ def _is_final(delivery: Delivery, host: str, status: int) -> bool:
         return delivery.num_refusals >= _MAX_401_RETRIES
     if status == 500:  # final only if the host has taken another activity since the last attempt
         healthy_host = Host.objects.filter(name=host, failing_since=None)
-        return delivery.num_refusals > _MAX_500_RETRIES and healthy_host.exists()
+        return delivery.num_errors > _MAX_500_RETRIES and healthy_host.exists()
     return status == 501 or (status < 500 and status not in (408, 429))
 
 

@@ -78,6 +78,16 @@ def test_a_refused_delivery_is_dropped(fediverse, peer, post, status, attempts):
     assert Host.objects.get().last_error == f"status {status}"
 
 
+def test_a_401_is_retried_even_after_several_500s(fediverse, peer, post):
+    post()
+    for route in (*map(respond, (500, 500, 401, 401)), peer.accept):
+        peer.routes["/inbox"] = route
+        fediverse.run()
+        fediverse.end_pauses()
+
+    assert peer.take_types() == ["Create"]
+
+
 def test_a_dead_host_gets_its_deletions_when_it_returns(fediverse, peer, dora, as_alice, post):
     peer.routes["/inbox"] = respond(502)
     id = post()
