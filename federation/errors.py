@@ -21,6 +21,10 @@ class Postponed(Exception):
     """The work may succeed later, for example when the host responds again."""
 
 
+class UrlFailed(Postponed):
+    """The host responded with 401 or 500, which may concern only this URL."""
+
+
 class Refused(Exception):
     """A request of another server gets this status. `reason` labels a metric."""
 

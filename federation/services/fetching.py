@@ -12,7 +12,7 @@ from django.conf import settings
 
 from common import outgoing
 from common.activitypub import MEDIA_TYPE, MEDIA_TYPES
-from federation.errors import Dropped, Missing, Postponed
+from federation.errors import Dropped, Missing, Postponed, UrlFailed
 from federation.models import SITE_ID
 from federation.protocol import properties, signatures, uris
 from federation.protocol.properties import get_text
@@ -99,6 +99,8 @@ def _read_response(future: Future[outgoing.Document]) -> outgoing.Document:
         return response
     if response.status in (404, 410):
         raise Missing(is_gone=response.status == 410)
-    if response.status in (401, 408, 429) or response.status >= 500:
+    if response.status in (401, 500):
+        raise UrlFailed(f"status {response.status}")
+    if response.status in (408, 429) or response.status >= 500:
         raise Postponed(f"status {response.status}")
     raise Dropped("fetch_refused")

@@ -102,6 +102,11 @@ def _require_pool_room(lane: Lane) -> None:
     require_room(MAX_POOL_SIZE - Unverified.objects.count())
 
 
+def is_half_empty(lane_id: int) -> bool:
+    """Returns whether at least half of the places of this lane's host are free."""
+    return Unverified.objects.filter(lane_id=lane_id).count() <= MAX_POOLED_PER_HOST // 2
+
+
 def require_room(room: int) -> None:
     if room <= 0:
         raise Refused(429, "backlog", "too many activities are waiting: try again later")

@@ -5,14 +5,14 @@ from datetime import timedelta
 from django.utils import timezone
 
 from common.database.transactions import atomic
-from federation.errors import Dropped, Missing, Postponed
+from federation.errors import Dropped, Missing, Postponed, UrlFailed
 from federation.models import Incoming, Job, KeyFetch, Unverified
 from federation.protocol import uris
 from federation.protocol.incoming import Activity
 from federation.protocol.properties import get_text, get_type, get_uri
 from federation.protocol.remote_actors import ACTOR_TYPES, ActorDocument, read_actor, read_pem
 from federation.protocol.signatures import Signature
-from federation.services import actors, admitting, hosts, lanes, queueing, refreshes
+from federation.services import actors, admitting, hosts, lanes, pool, queueing, refreshes
 from federation.services.fetching import Fetcher, Task
 from federation.services.runner import Work
 
@@ -26,6 +26,14 @@ def verify(row: Unverified, fetcher: Fetcher) -> Task[None]:
         raise Postponed if key_fetch.has_failed else Dropped("bad_signature")
     try:
         owner = yield from _fetch_owner(row.key_uri, fetcher)
+    except UrlFailed:
+        # Anybody can name such a URL as a key. These requests must not occupy all of the host's
+        # places for hours.
+        may_wait = pool.is_half_empty(row.lane_id)
+        _record_fetch(row.key_uri, has_failed=may_wait)
+        if may_wait:
+            raise
+        raise Dropped("fetch_refused") from None
     except (Dropped, Postponed) as error:
         _record_fetch(row.key_uri, has_failed=isinstance(error, Postponed))
         if isinstance(error, Missing) and row.activity:  # a deleted actor has no key

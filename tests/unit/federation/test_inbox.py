@@ -113,8 +113,9 @@ def test_a_key_is_fetched_once_an_hour(fediverse, peer, dora, follow, results):
     assert follow(dora) == 401
 
 
-def test_a_request_waits_while_the_host_of_its_key_is_down(fediverse, peer, dora, follow):
-    peer.routes[dora.path] = respond(503)
+@pytest.mark.parametrize("status", [401, 500, 503])
+def test_a_request_waits_while_its_key_is_unavailable(fediverse, peer, dora, follow, status):
+    peer.routes[dora.path] = respond(status)
     follow(dora)
     fediverse.run()
     assert follow(dora) == 503
@@ -124,6 +125,23 @@ def test_a_request_waits_while_the_host_of_its_key_is_down(fediverse, peer, dora
     fediverse.run()
 
     assert Follow.objects.count() == 1
+
+
+@pytest.mark.parametrize(
+    ("status", "num_waiting", "next_status"), [(401, 2, 202), (500, 2, 202), (503, 4, 429)]
+)
+def test_unavailable_keys_fill_the_places_of_a_host_only_while_it_is_down(
+    fediverse, peer, dora, follow, monkeypatch, status, num_waiting, next_status
+):
+    monkeypatch.setattr(pool, "MAX_POOLED_PER_HOST", 4)
+    for number in range(4):
+        forger = Person(peer, f"forger{number}")
+        peer.routes[forger.path] = respond(status)
+        follow(forger)
+
+    fediverse.run()
+
+    assert (Unverified.objects.count(), follow(dora)) == (num_waiting, next_status)
 
 
 def test_a_delete_by_an_unknown_actor_causes_no_request(fediverse, peer, dora, results):
