@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from federation.models import Actor, Lane, SentBlock
+from federation.models import Actor, Lane, Lookup, SentBlock
 from federation.services import hosts, publishing, queueing, relations, restricting
 from federation.services.queueing import Broadcast
 from grpc_services.clients import accounts
@@ -52,9 +52,11 @@ def publish_profile_images(batch: Sequence[events.MediaChanged]) -> None:
 
 
 def forget_users(batch: Sequence[events.UserDeleted]) -> None:
-    Actor.objects.filter(id__in=[event.id for event in batch]).delete()
-    for event in batch:
-        publishing.publish_account_deletion(event.id)
+    user_ids = [event.id for event in batch]
+    Actor.objects.filter(id__in=user_ids).delete()
+    Lookup.objects.filter(user_id__in=user_ids).delete()
+    for user_id in user_ids:
+        publishing.publish_account_deletion(user_id)
 
 
 def sync_follows(

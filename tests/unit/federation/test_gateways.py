@@ -152,3 +152,14 @@ def test_look_ups_obey_rules_and_rates_and_are_private(fediverse, peer, dora, al
             operations.start_lookup(query=dora.handle)
 
     assert peer.num_connections == 0
+
+
+def test_the_look_ups_of_a_deleted_account_are_erased(fediverse, dora, alice, bob):
+    for user in (alice, bob):
+        with acting(token=tokens.issue(user).token, address=""):
+            operations.start_lookup(query=dora.handle)
+
+    accounts.delete_user(user_id=alice.id)
+    fediverse.run()
+
+    assert [lookup.user_id for lookup in Lookup.objects.all()] == [bob.id]

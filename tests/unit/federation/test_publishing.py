@@ -16,6 +16,7 @@ from federation.models import (
     Holder,
     Key,
     ReceivedActivity,
+    SentBlock,
     SharedTweet,
 )
 from federation.services import queueing
@@ -221,6 +222,24 @@ def test_a_deleted_account_sends_one_delete_and_is_then_erased(fediverse, peer, 
     assert [
         model.objects.count() for model in (Holder, Follower, SharedTweet, ReceivedActivity)
     ] == [0] * 4
+
+
+@pytest.mark.parametrize("is_sharing", [True, False])
+def test_the_blocks_of_a_deleted_account_are_erased_and_not_undone(
+    fediverse, peer, dora, bob, is_sharing
+):
+    accounts.update_profile(user_id=bob.id, federates=is_sharing)
+    accounts.block(user_id=bob.id, target_id=account_of(dora).id)
+    fediverse.run()
+    assert SentBlock.objects.count() == 1
+
+    accounts.delete_user(user_id=bob.id)
+    fediverse.run()
+    while prune_federation():
+        pass
+
+    assert peer.take_types() == (["Block", "Delete"] if is_sharing else [])
+    assert SentBlock.objects.count() == 0
 
 
 def test_each_inbox_gets_a_tweet_once_also_in_slices(fediverse, peer, alice, post, monkeypatch):
