@@ -1,4 +1,4 @@
-"""What each kind of server may read and do. Every route for servers has a row."""
+"""The permissions of each kind of server. Every route for servers has a row."""
 
 import re
 
