@@ -50,10 +50,11 @@ def test_the_status_decides_what_remains(
     assert (Subscription.objects.count(), Push.objects.count()) == (num_subscriptions, num_pushes)
 
 
+@pytest.mark.parametrize("retry_after", ["200", "Fri, 01 Jan 9999 00:00:00 GMT"])
 def test_a_push_is_retried_five_times_under_one_topic(
-    bobs: AppClient, device: Device, push_service: PushService
+    bobs: AppClient, device: Device, push_service: PushService, retry_after: str
 ) -> None:
-    push_service.site.otherwise = respond(429, headers={"retry-after": "200"})
+    push_service.site.otherwise = respond(429, headers={"retry-after": retry_after})
     bobs.post("statuses", status="@alice Tea?")
     push_service.send()
     assert Push.objects.get().due_at > timezone.now() + timedelta(seconds=100)
