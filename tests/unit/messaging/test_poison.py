@@ -31,8 +31,6 @@ from messaging.events import (
     FanOutSliced,
     LinkPreviewed,
     NotificationsSliced,
-    StaffActed,
-    TrendModerated,
     TweetDeleted,
     TweetImported,
 )
@@ -188,7 +186,7 @@ def readable(draw: Callable[..., Any]) -> Event:
     }
     event = EVENTS[draw(st.sampled_from(sorted(EVENTS)))]
     values = {field.name: draw(within[field.type]) for field in fields(event)}
-    if event in (StaffActed, TrendModerated):  # a text that is too long for the log is poison
+    if "moderator" in values:  # a text that is too long for the moderation log is poison
         values["moderator"] = draw(st.from_regex(r"[a-z_]{1,30}", fullmatch=True))
         values["kind"] = draw(st.sampled_from(["suspend", "restore", "remove", "remove_media"]))
     if event is LinkPreviewed:  # any other text is poison
