@@ -165,14 +165,8 @@ def follow(*, blocking: bool) -> Decision:
 
 
 @Rule
-def follow_across_servers(
-    *, is_remote: bool, target_is_remote: bool, target_federates: bool
-) -> Decision:
+def follow_across_servers(*, is_remote: bool, target_federates: bool) -> Decision:
     """Lets remote people follow the users who share with other servers."""
-    if target_is_remote:
-        return Invalid.of_field(
-            "following_id", "is on another server, and cannot be followed from here"
-        )
     return not is_remote or target_federates or no_such("user")
 
 

@@ -1,6 +1,6 @@
 """The rules that several services check."""
 
-from common.errors import Forbidden
+from common.errors import Forbidden, Invalid
 from common.permissions import Decision, Rule
 
 
@@ -16,3 +16,10 @@ def post(*, is_confirmed: bool) -> Decision:
 def act_for_remote(*, is_remote: bool) -> Decision:
     """Keeps other servers from acting in the name of a local user."""
     return is_remote or Forbidden("this is not a person on another server")
+
+
+@Rule
+def reach_other_servers(*, federates: bool) -> Decision:
+    """Requires a user's consent for an action that another server would learn of."""
+    problem = 'this person is on another server; turn on "Share with other servers" in the settings'
+    return federates or Invalid(problem)

@@ -248,7 +248,7 @@ class PollSerializer(ShapeSerializer):  # describes `hydration.polls.serialize_p
 
 
 _FOREIGN_PARENT_HELP = (
-    "only in an imported reply to a tweet of another site: its {}, or empty if unknown"
+    "only in a reply to a tweet that is not on this site: its {}, or empty if unknown"
 )
 # The fields that are the same for every viewer, and do not depend on the author's account.
 FACTS = (
@@ -270,7 +270,7 @@ FACTS = (
     ),
     Field("quote_of", ID, None, "the quoted tweet", is_nullable=True),
     Field("num_quotes", COUNT, 0),
-    Field("imported", FLAG, False, "from an archive, with the date that the archive gave"),
+    Field("imported", FLAG, False, "from an archive, or an old post from another server"),
     Field("edited_at", TIME, None, is_nullable=True),
     Field("content_warning", TEXT_OR_EMPTY, ""),
     Field("sensitive", FLAG, False),
@@ -286,6 +286,11 @@ FACTS = (
         is_nullable=True,
     ),
 )
+_REMOTE_HELP = "only in a post from another server: its {} there"
+ORIGIN = (
+    Field("url", TEXT, help_text=_REMOTE_HELP.format("page"), is_optional=True),
+    Field("uri", TEXT, help_text=_REMOTE_HELP.format("id"), is_optional=True),
+)
 # The facts that an author sets and can edit, by name.
 ATTRIBUTE_FIELDS = {fact.name: fact for fact in FACTS if fact.name in ATTRIBUTES}
 MARKS = tuple(
@@ -295,6 +300,7 @@ MARKS = tuple(
 _AUTHOR = Kind(serialize_author, AuthorSerializer)
 QUOTED = (
     *FACTS,
+    *ORIGIN,
     Field("poll", Kind(None, PollSerializer), None, is_nullable=True),
     Field("author", _AUTHOR, AUTHOR_EXAMPLE, "null while accounts is down", is_nullable=True),
     *MARKS,
@@ -346,7 +352,7 @@ class TweetSerializer(ShapeSerializer):
 
 
 def serialize_facts(tweet: Tweet) -> Json:
-    return serialize_shape(FACTS, tweet)
+    return serialize_shape((*FACTS, *ORIGIN) if tweet.url else FACTS, tweet)
 
 
 def serialize_recipients(message: Tweet) -> Json:

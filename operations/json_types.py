@@ -199,6 +199,9 @@ class Tweet(TweetContent):
     link_preview: LinkPreview | None
     poll: Poll | None
     quoted: NotRequired["Tweet | None"]
+    # Only a post from another server has these.
+    url: NotRequired[str]
+    uri: NotRequired[str]
     # Only a logged-in viewer gets these.
     liked: NotRequired[bool]
     reposted: NotRequired[bool]

@@ -55,6 +55,10 @@ class TweetData(Protocol):
     def link_preview(self) -> str | link_previews.LinkPreview | None: ...
     @property
     def addressed_ids(self) -> tuple[int, ...] | None: ...
+    @property
+    def url(self) -> str: ...
+    @property
+    def parent_url(self) -> str | None: ...
 
 
 def tweet_created(tweet: TweetData, mentions: Iterable[Mention]) -> TweetCreated:
@@ -68,7 +72,7 @@ def tweet_created(tweet: TweetData, mentions: Iterable[Mention]) -> TweetCreated
         user_id=tweet.user_id,
         content=tweet.content,
         parent_id=tweet.parent_id,
-        created_at=tweet.created_at,
+        created_at=created_at(tweet.id) if tweet.url else tweet.created_at,
         parent_user_id=tweet.parent_user_id,
         quote_of=tweet.quote_of,
         quote_user_id=tweet.quote_user_id,
@@ -81,6 +85,8 @@ def tweet_created(tweet: TweetData, mentions: Iterable[Mention]) -> TweetCreated
         ),
         is_sensitive=tweet.sensitive or bool(tweet.content_warning),
         other_texts=_other_texts(tweet, attachments) if tweet.visibility != MENTIONED else (),
+        is_remote=bool(tweet.url),
+        has_missing_parent=tweet.parent_url is not None,
     )
 
 

@@ -4,15 +4,18 @@ from typing import get_args
 
 import grpc
 
-from common.ids import parse_id, require_id
+from common.errors import Malformed
+from common.ids import MAX_ID, parse_id, require_id
+from grpc_services.clients import remote_tweets
 from grpc_services.clients.remote_people import require_remote
 from grpc_services.clients.sharing import PAGE_SIZE, CollectionKind
 from grpc_services.clients.tweets import ReactionKind
-from grpc_services.constants import PUBLIC
+from grpc_services.constants import MAX_RECIPIENTS, PUBLIC, VISIBILITIES
 from grpc_services.generated import tweet_service_pb2 as pb
-from grpc_services.requests import read_cursor, read_option
+from grpc_services.requests import check_no_nul, check_size, read_cursor, read_ids, read_option
 from tweets import services
-from tweets.selectors import listings, profiles
+from tweets.selectors import listings, profiles, remote
+from tweets.services import remote_posts
 
 
 class FederationServicer:
@@ -27,6 +30,31 @@ class FederationServicer:
         require_remote(user_id, with_suspended=request.is_undone)
         write(tweet_id=require_id(request.tweet_id, "tweet"), user_id=user_id)
         return pb.SetRemoteReactionRes()
+
+    def SaveRemoteTweet(
+        self, request: pb.RemotePostStruct, context: grpc.ServicerContext
+    ) -> pb.KnownPostStruct:
+        post = remote_tweets.POST.from_proto(request)
+        _check_post(post)
+        return pb.KnownPostStruct(id=str(remote_posts.save_post(post)))
+
+    def DeleteRemoteTweet(
+        self, request: pb.DeleteRemoteTweetReq, context: grpc.ServicerContext
+    ) -> pb.DeleteRemoteTweetRes:
+        check_no_nul("uri", [request.uri])
+        remote_posts.delete_post(request.uri, user_id=parse_id(request.user_id) or 0)
+        return pb.DeleteRemoteTweetRes()
+
+    def FindRemoteTweets(
+        self, request: pb.FindRemoteTweetsReq, context: grpc.ServicerContext
+    ) -> pb.FindRemoteTweetsRes:
+        check_size("uris", request.uris)
+        check_no_nul("uris", request.uris)
+        posts = [
+            *remote.find_by_uris(request.uris),
+            *remote.find_by_ids(read_ids("ids", request.ids)),
+        ]
+        return pb.FindRemoteTweetsRes(posts=map(remote_tweets.KNOWN_POST.to_proto, posts))
 
     def ListCollection(
         self, request: pb.ListCollectionReq, context: grpc.ServicerContext
@@ -43,3 +71,20 @@ class FederationServicer:
             )
             ids = list(replies.values_list("id", flat=True)[:PAGE_SIZE])
         return pb.AmongIds(ids=map(str, ids))
+
+
+def _check_post(post: remote_tweets.RemotePost) -> None:
+    read_option("visibility", post.visibility, VISIBILITIES)
+    check_size("text", post.text, remote_tweets.MAX_TEXT_LENGTH)
+    check_size("content_warning", post.content_warning, remote_tweets.MAX_WARNING_LENGTH)
+    check_size("language", post.language, 3)
+    check_size("mentions", post.mentions, MAX_RECIPIENTS)
+    check_size("files", post.files, remote_tweets.MAX_FILES)
+    check_size("uri", post.uri, remote_tweets.MAX_URL_LENGTH)
+    check_size("url", post.url, remote_tweets.MAX_URL_LENGTH)
+    urls = [post.uri, post.url, post.parent_url or post.uri, *(file.url for file in post.files)]
+    if not all(url.startswith("https://") for url in urls):
+        raise Malformed("URLs must begin with https://")
+    check_no_nul("texts", (post.text, post.content_warning, post.language, *urls))
+    if max(post.user_id, post.parent_id, *(mention.user_id for mention in post.mentions)) > MAX_ID:
+        raise Malformed(f"ids must be at most {MAX_ID}")

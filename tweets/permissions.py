@@ -10,6 +10,7 @@ from common.errors import Forbidden, Invalid, no_such
 from common.permissions import Decision, Rule
 from grpc_services.clients.contacts import Contact
 from grpc_services.clients.tweets import FOLLOWERS, PUBLIC, UNLISTED, Visibility
+from grpc_services.constants import MENTIONED, narrowest
 
 # Actions that the admin offers to staff, by model. Each also requires the Django permission.
 STAFF_MAY: Mapping[str, Container[str]] = {
@@ -99,3 +100,26 @@ def share_tweet(*, user_id: int, author_id: int, visibility: Visibility) -> Deci
     if user_id == author_id and visibility == FOLLOWERS:
         return True
     return Forbidden("this tweet is not for everyone, so it can be neither reposted nor quoted")
+
+
+@Rule
+def store_remote_post(*, is_wanted: bool, reaches_member: bool, visibility: Visibility) -> Decision:
+    """Keeps other servers from filling the site with posts that nobody here would read."""
+    return reaches_member or (is_wanted and visibility != MENTIONED)
+
+
+@Rule
+def join_remote_reply(*, visibility: Visibility, mentions_parent_author: bool) -> Decision:
+    """Decides whether a reply from another server joins its parent.
+
+    Here the parent's author reads every reply. Elsewhere a restricted reply can leave them out.
+    """
+    return visibility in (PUBLIC, UNLISTED) or mentions_parent_author
+
+
+@Rule
+def edit_remote_post(*, visibility: Visibility, new_visibility: Visibility) -> Decision:
+    """Refuses a version that is meant for fewer readers, because a post keeps its visibility."""
+    return (
+        new_visibility in (PUBLIC, UNLISTED) or narrowest(visibility, new_visibility) == visibility
+    )

@@ -15,6 +15,7 @@ from accounts.services.pairs import locked_pair
 from common.database.transactions import atomic, with_new_id
 from common.errors import NotFound
 from common.ids import created_at, new_ids
+from grpc_services.permissions import reach_other_servers
 from hydration.invalidate import Change, drop_after_commit
 from messaging import outbox
 from messaging.events import (
@@ -27,7 +28,7 @@ from messaging.events import (
 
 
 def follow(*, follower_id: int, following_id: int) -> Follow | None:
-    """Follows the user, or sends a request to a locked account and returns None. Idempotent.
+    """Follows the user, or asks a locked or remote account and returns None. Idempotent.
 
     Raises `Invalid` if the follow would exceed `settings.MAX_FOLLOWING`.
     """
@@ -42,13 +43,16 @@ def _follow(id: int, follower_id: int, following_id: int) -> Follow | None:
         permissions.follow.check(blocking=pair.relation.blocking)
         permissions.follow_across_servers.check(
             is_remote=pair.user.is_remote,
-            target_is_remote=pair.target.is_remote,
             target_federates=bool(pair.target.federates_from),
         )
+        if pair.target.is_remote:
+            reach_other_servers.check(federates=bool(pair.user.federates_from))
+        # Only a remote person's own server accepts a request, whatever their profile says.
+        needs_approval = pair.target.locked or pair.target.is_remote
         if pair.relation.following:
             return Follow.objects.get(follower_id=follower_id, following_id=following_id)
         if pair.relation.requested:
-            if pair.target.locked:
+            if needs_approval:
                 return None
             return accept(id, [follower_id], following_id)[0]  # unlocked since the request
 
@@ -57,7 +61,7 @@ def _follow(id: int, follower_id: int, following_id: int) -> Follow | None:
         permissions.follow_one_more.check(
             num_following=pair.user.num_following + num_requests, limit=settings.MAX_FOLLOWING
         )
-        if not pair.target.locked:
+        if not needs_approval:
             return _create_follows(id, [follower_id], following_id)[0]
         FollowRequest(id=id, user_id=follower_id, target_id=following_id).save(force_insert=True)
         outbox.publish(

@@ -2,14 +2,14 @@
 
 from django.contrib.auth.hashers import make_password
 
-from accounts.models import EmailState, User
+from accounts.models import EmailState, Follow, FollowRequest, User
 from accounts.models.users import REMOTE_PREFIX
 from accounts.profiles import dump_fields
-from accounts.services.follows import end_follow, end_request, follow
+from accounts.services.follows import accept, end_follow, end_request, follow
 from accounts.services.relations import block, end_block
 from accounts.services.users import delete_user, update_profile
 from accounts.usernames import placeholder_email
-from common.database.transactions import atomic, lock
+from common.database.transactions import atomic, lock, with_new_id
 from common.errors import no_such
 from grpc_services import permissions
 from grpc_services.clients.remote_people import RemoteProfile
@@ -65,11 +65,24 @@ def set_avatar(*, user_id: int, media_id: int | None) -> None:
 def set_relation(kind: str, *, user_id: int, target_id: int, is_undone: bool) -> None:
     _require_remote(user_id)
     if is_undone:
-        _end_relation(kind, user_id, target_id)
+        pair = (target_id, user_id) if kind == "follower" else (user_id, target_id)
+        _end_relation(kind, *pair)
+    elif kind == "follower":
+        with_new_id(lambda id: _accept_follower(id, user_id, target_id), model=Follow)
     elif kind == "block":
         block(user_id=user_id, target_id=target_id)
     else:
         follow(follower_id=user_id, following_id=target_id)
+
+
+def _accept_follower(id: int, user_id: int, follower_id: int) -> None:
+    """Works even while one of the two is suspended, because the server does not accept again."""
+    with atomic("accounts"):
+        users = User.objects.lock(user_id, follower_id)
+        request = FollowRequest.objects.filter(user_id=follower_id, target_id=user_id)
+        if len(users) == 2 and request.exists():
+            accept(id, [follower_id], user_id)
+            drop_after_commit("accounts", Change(relations=[(follower_id, user_id)]))
 
 
 def _end_relation(kind: str, user_id: int, target_id: int) -> None:
@@ -80,7 +93,7 @@ def _end_relation(kind: str, user_id: int, target_id: int) -> None:
             end_block(user_id, target_id)
         elif not end_follow(user_id, target_id):
             end_request(user_id, target_id)
-        drop_after_commit("accounts", Change(relations=[(user_id, target_id)]))
+        drop_after_commit("accounts", Change(relations=[(user_id, target_id)]), is_required=True)
 
 
 def delete(*, user_id: int) -> None:

@@ -6,8 +6,8 @@ from typing import NamedTuple
 
 from common.activitypub import MEDIA_TYPES
 from common.text import html_text
+from common.text.cutting import cut
 from common.text.invisible import to_line
-from common.text.links import find_links_and_private_urls
 from common.text.storable import storable
 from federation.errors import Dropped
 from federation.protocol import signatures, uris
@@ -80,7 +80,7 @@ def _read_profile(document: Json, uri: str, *, is_bot: bool) -> RemoteProfile:
     return RemoteProfile(
         url=uris.find_url(url if uris.host_of(url) == uris.host_of(uri) else uri) or uri,
         display_name=_as_line(get_prose(document, "name"), constants.MAX_DISPLAY_NAME_LENGTH),
-        bio=_cut("\n".join(lines).strip(), constants.MAX_BIO_LENGTH),
+        bio=cut("\n".join(lines).strip(), constants.MAX_BIO_LENGTH),
         fields=tuple(islice(_read_fields(document), constants.MAX_PROFILE_FIELDS)),
         locked=get_flag(document, "manuallyApprovesFollowers"),
         bot=is_bot,
@@ -104,17 +104,7 @@ def _as_text(html: str) -> str:
 
 
 def _as_line(text: str, max_length: int) -> str:
-    return _cut(to_line(storable(text[:_MAX_HTML_LENGTH])), max_length)
-
-
-def _cut(text: str, max_length: int) -> str:
-    """Shortens the text. A link is never cut in two, because the rest would lead elsewhere."""
-    if len(text) <= max_length:
-        return text
-    end = max_length - 1
-    links = find_links_and_private_urls(text)
-    end = next((start for start, stop in links if start < end < stop), end)
-    return f"{text[:end]}…"
+    return cut(to_line(storable(text[:_MAX_HTML_LENGTH])), max_length)
 
 
 def read_webfinger(document: Json) -> tuple[str | None, list[str]]:

@@ -13,7 +13,8 @@ from grpc_services.mapping import Mapper
 
 MAX_AVATAR_BYTES = 8 * media_limits.MEGABYTE
 
-RelationKind = Literal["follow", "block"]
+# `follower` accepts the target's request to follow the person. Undoing it ends that follow.
+RelationKind = Literal["follow", "block", "follower"]
 
 
 class RemoteProfile(NamedTuple):

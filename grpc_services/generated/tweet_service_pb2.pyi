@@ -58,6 +58,8 @@ class TweetStruct(_message.Message):
     PARENT_NAME_FIELD_NUMBER: _builtins.int
     LINK_PREVIEW_FIELD_NUMBER: _builtins.int
     IS_PREVIEW_REMOVED_FIELD_NUMBER: _builtins.int
+    URL_FIELD_NUMBER: _builtins.int
+    URI_FIELD_NUMBER: _builtins.int
     id: _builtins.str
     user_id: _builtins.str
     content: _builtins.str
@@ -115,6 +117,9 @@ class TweetStruct(_message.Message):
     """JSON, or empty: see grpc_services/link_previews.py"""
     is_preview_removed: _builtins.bool
     """it gets no link preview"""
+    url: _builtins.str
+    """A remote post's page and id on its own server. Both are empty in a local tweet."""
+    uri: _builtins.str
     @_builtins.property
     def entities(self) -> Global___EntitiesStruct: ...
     @_builtins.property
@@ -160,10 +165,12 @@ class TweetStruct(_message.Message):
         parent_name: _builtins.str | None = ...,
         link_preview: _builtins.str = ...,
         is_preview_removed: _builtins.bool = ...,
+        url: _builtins.str = ...,
+        uri: _builtins.str = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids", "_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_parent_name", b"_parent_name", "_parent_url", b"_parent_url", "_pinned", b"_pinned", "_reposted", b"_reposted", "addressed_ids", b"addressed_ids", "bookmarked", b"bookmarked", "entities", b"entities", "liked", b"liked", "muted", b"muted", "parent_name", b"parent_name", "parent_url", b"parent_url", "pinned", b"pinned", "reposted", b"reposted"]  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids", "_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_parent_name", b"_parent_name", "_parent_url", b"_parent_url", "_pinned", b"_pinned", "_reposted", b"_reposted", "addressed_ids", b"addressed_ids", "bookmarked", b"bookmarked", "choices", b"choices", "content", b"content", "content_warning", b"content_warning", "created_at_ms", b"created_at_ms", "edited_at_ms", b"edited_at_ms", "entities", b"entities", "entry_id", b"entry_id", "id", b"id", "imported", b"imported", "is_preview_removed", b"is_preview_removed", "language", b"language", "liked", b"liked", "link_preview", b"link_preview", "media", b"media", "muted", b"muted", "num_likes", b"num_likes", "num_quotes", b"num_quotes", "num_replies", b"num_replies", "num_reposts", b"num_reposts", "parent_deleted", b"parent_deleted", "parent_id", b"parent_id", "parent_name", b"parent_name", "parent_url", b"parent_url", "parent_user_id", b"parent_user_id", "pinned", b"pinned", "poll", b"poll", "quote_of", b"quote_of", "quote_user_id", b"quote_user_id", "reposted", b"reposted", "reposted_by_id", b"reposted_by_id", "root_id", b"root_id", "sensitive", b"sensitive", "user_id", b"user_id", "visibility", b"visibility"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids", "_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_parent_name", b"_parent_name", "_parent_url", b"_parent_url", "_pinned", b"_pinned", "_reposted", b"_reposted", "addressed_ids", b"addressed_ids", "bookmarked", b"bookmarked", "choices", b"choices", "content", b"content", "content_warning", b"content_warning", "created_at_ms", b"created_at_ms", "edited_at_ms", b"edited_at_ms", "entities", b"entities", "entry_id", b"entry_id", "id", b"id", "imported", b"imported", "is_preview_removed", b"is_preview_removed", "language", b"language", "liked", b"liked", "link_preview", b"link_preview", "media", b"media", "muted", b"muted", "num_likes", b"num_likes", "num_quotes", b"num_quotes", "num_replies", b"num_replies", "num_reposts", b"num_reposts", "parent_deleted", b"parent_deleted", "parent_id", b"parent_id", "parent_name", b"parent_name", "parent_url", b"parent_url", "parent_user_id", b"parent_user_id", "pinned", b"pinned", "poll", b"poll", "quote_of", b"quote_of", "quote_user_id", b"quote_user_id", "reposted", b"reposted", "reposted_by_id", b"reposted_by_id", "root_id", b"root_id", "sensitive", b"sensitive", "uri", b"uri", "url", b"url", "user_id", b"user_id", "visibility", b"visibility"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     _WhichOneofReturnType__addressed_ids: _TypeAlias = _typing.Literal["addressed_ids"]  # noqa: Y015
     _WhichOneofArgType__addressed_ids: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids"]  # noqa: Y015
@@ -1602,3 +1609,224 @@ class ListCollectionReq(_message.Message):
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
 Global___ListCollectionReq: _TypeAlias = ListCollectionReq  # noqa: Y015
+
+@_typing.final
+class RemotePostStruct(_message.Message):
+    """grpc_services/clients/remote_tweets.py explains the fields of the next three messages."""
+
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_ID_FIELD_NUMBER: _builtins.int
+    URI_FIELD_NUMBER: _builtins.int
+    URL_FIELD_NUMBER: _builtins.int
+    TEXT_FIELD_NUMBER: _builtins.int
+    VISIBILITY_FIELD_NUMBER: _builtins.int
+    PUBLISHED_MS_FIELD_NUMBER: _builtins.int
+    VERSION_FIELD_NUMBER: _builtins.int
+    MENTIONS_FIELD_NUMBER: _builtins.int
+    FILES_FIELD_NUMBER: _builtins.int
+    PARENT_ID_FIELD_NUMBER: _builtins.int
+    PARENT_URL_FIELD_NUMBER: _builtins.int
+    IS_WANTED_FIELD_NUMBER: _builtins.int
+    CONTENT_WARNING_FIELD_NUMBER: _builtins.int
+    SENSITIVE_FIELD_NUMBER: _builtins.int
+    LANGUAGE_FIELD_NUMBER: _builtins.int
+    user_id: _builtins.int
+    uri: _builtins.str
+    url: _builtins.str
+    text: _builtins.str
+    visibility: _builtins.str
+    published_ms: _builtins.int
+    version: _builtins.int
+    parent_id: _builtins.int
+    parent_url: _builtins.str
+    is_wanted: _builtins.bool
+    content_warning: _builtins.str
+    sensitive: _builtins.bool
+    language: _builtins.str
+    @_builtins.property
+    def mentions(self) -> _containers.RepeatedCompositeFieldContainer[Global___RemoteMentionStruct]: ...
+    @_builtins.property
+    def files(self) -> _containers.RepeatedCompositeFieldContainer[Global___RemoteFileStruct]: ...
+    def __init__(
+        self,
+        *,
+        user_id: _builtins.int = ...,
+        uri: _builtins.str = ...,
+        url: _builtins.str = ...,
+        text: _builtins.str = ...,
+        visibility: _builtins.str = ...,
+        published_ms: _builtins.int = ...,
+        version: _builtins.int = ...,
+        mentions: _abc.Iterable[Global___RemoteMentionStruct] | None = ...,
+        files: _abc.Iterable[Global___RemoteFileStruct] | None = ...,
+        parent_id: _builtins.int = ...,
+        parent_url: _builtins.str = ...,
+        is_wanted: _builtins.bool = ...,
+        content_warning: _builtins.str = ...,
+        sensitive: _builtins.bool = ...,
+        language: _builtins.str = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["content_warning", b"content_warning", "files", b"files", "is_wanted", b"is_wanted", "language", b"language", "mentions", b"mentions", "parent_id", b"parent_id", "parent_url", b"parent_url", "published_ms", b"published_ms", "sensitive", b"sensitive", "text", b"text", "uri", b"uri", "url", b"url", "user_id", b"user_id", "version", b"version", "visibility", b"visibility"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___RemotePostStruct: _TypeAlias = RemotePostStruct  # noqa: Y015
+
+@_typing.final
+class RemoteMentionStruct(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_ID_FIELD_NUMBER: _builtins.int
+    NAME_FIELD_NUMBER: _builtins.int
+    user_id: _builtins.int
+    name: _builtins.str
+    def __init__(
+        self,
+        *,
+        user_id: _builtins.int = ...,
+        name: _builtins.str = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["name", b"name", "user_id", b"user_id"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___RemoteMentionStruct: _TypeAlias = RemoteMentionStruct  # noqa: Y015
+
+@_typing.final
+class RemoteFileStruct(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    URL_FIELD_NUMBER: _builtins.int
+    ALT_FIELD_NUMBER: _builtins.int
+    IS_IMAGE_FIELD_NUMBER: _builtins.int
+    url: _builtins.str
+    alt: _builtins.str
+    is_image: _builtins.bool
+    def __init__(
+        self,
+        *,
+        url: _builtins.str = ...,
+        alt: _builtins.str = ...,
+        is_image: _builtins.bool = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["alt", b"alt", "is_image", b"is_image", "url", b"url"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___RemoteFileStruct: _TypeAlias = RemoteFileStruct  # noqa: Y015
+
+@_typing.final
+class KnownPostStruct(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    ID_FIELD_NUMBER: _builtins.int
+    URI_FIELD_NUMBER: _builtins.int
+    USER_ID_FIELD_NUMBER: _builtins.int
+    VERSION_FIELD_NUMBER: _builtins.int
+    id: _builtins.str
+    uri: _builtins.str
+    user_id: _builtins.str
+    version: _builtins.int
+    def __init__(
+        self,
+        *,
+        id: _builtins.str = ...,
+        uri: _builtins.str = ...,
+        user_id: _builtins.str = ...,
+        version: _builtins.int = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["id", b"id", "uri", b"uri", "user_id", b"user_id", "version", b"version"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___KnownPostStruct: _TypeAlias = KnownPostStruct  # noqa: Y015
+
+@_typing.final
+class DeleteRemoteTweetReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_ID_FIELD_NUMBER: _builtins.int
+    URI_FIELD_NUMBER: _builtins.int
+    user_id: _builtins.str
+    uri: _builtins.str
+    def __init__(
+        self,
+        *,
+        user_id: _builtins.str = ...,
+        uri: _builtins.str = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["uri", b"uri", "user_id", b"user_id"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___DeleteRemoteTweetReq: _TypeAlias = DeleteRemoteTweetReq  # noqa: Y015
+
+@_typing.final
+class DeleteRemoteTweetRes(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    def __init__(
+        self,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___DeleteRemoteTweetRes: _TypeAlias = DeleteRemoteTweetRes  # noqa: Y015
+
+@_typing.final
+class FindRemoteTweetsReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    URIS_FIELD_NUMBER: _builtins.int
+    IDS_FIELD_NUMBER: _builtins.int
+    @_builtins.property
+    def uris(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
+    @_builtins.property
+    def ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
+    def __init__(
+        self,
+        *,
+        uris: _abc.Iterable[_builtins.str] | None = ...,
+        ids: _abc.Iterable[_builtins.str] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["ids", b"ids", "uris", b"uris"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___FindRemoteTweetsReq: _TypeAlias = FindRemoteTweetsReq  # noqa: Y015
+
+@_typing.final
+class FindRemoteTweetsRes(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    POSTS_FIELD_NUMBER: _builtins.int
+    @_builtins.property
+    def posts(self) -> _containers.RepeatedCompositeFieldContainer[Global___KnownPostStruct]: ...
+    def __init__(
+        self,
+        *,
+        posts: _abc.Iterable[Global___KnownPostStruct] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["posts", b"posts"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___FindRemoteTweetsRes: _TypeAlias = FindRemoteTweetsRes  # noqa: Y015

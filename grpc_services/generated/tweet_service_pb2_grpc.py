@@ -161,6 +161,21 @@ class TweetStub:
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.SetRemoteReactionReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.SetRemoteReactionRes.FromString,
                 _registered_method=True)
+        self.SaveRemoteTweet = channel.unary_unary(
+                '/tweet_service.Tweet/SaveRemoteTweet',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.RemotePostStruct.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.KnownPostStruct.FromString,
+                _registered_method=True)
+        self.DeleteRemoteTweet = channel.unary_unary(
+                '/tweet_service.Tweet/DeleteRemoteTweet',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.DeleteRemoteTweetReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.DeleteRemoteTweetRes.FromString,
+                _registered_method=True)
+        self.FindRemoteTweets = channel.unary_unary(
+                '/tweet_service.Tweet/FindRemoteTweets',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindRemoteTweetsReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindRemoteTweetsRes.FromString,
+                _registered_method=True)
         self.ListCollection = channel.unary_unary(
                 '/tweet_service.Tweet/ListCollection',
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.ListCollectionReq.SerializeToString,
@@ -355,6 +370,27 @@ class TweetServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def SaveRemoteTweet(self, request, context):
+        """Stores or edits a post from another server. It refuses a local author.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def DeleteRemoteTweet(self, request, context):
+        """Deletes such a post, if this person is its author.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def FindRemoteTweets(self, request, context):
+        """Finds such posts, also deleted ones, by their ids on other servers or by their ids here.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
     def ListCollection(self, request, context):
         """Returns a page of 20 tweet ids. The caller checks who may see them.
         """
@@ -489,6 +525,21 @@ def add_TweetServicer_to_server(servicer, server):
                     servicer.SetRemoteReaction,
                     request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.SetRemoteReactionReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.SetRemoteReactionRes.SerializeToString,
+            ),
+            'SaveRemoteTweet': grpc.unary_unary_rpc_method_handler(
+                    servicer.SaveRemoteTweet,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.RemotePostStruct.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.KnownPostStruct.SerializeToString,
+            ),
+            'DeleteRemoteTweet': grpc.unary_unary_rpc_method_handler(
+                    servicer.DeleteRemoteTweet,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.DeleteRemoteTweetReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.DeleteRemoteTweetRes.SerializeToString,
+            ),
+            'FindRemoteTweets': grpc.unary_unary_rpc_method_handler(
+                    servicer.FindRemoteTweets,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindRemoteTweetsReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindRemoteTweetsRes.SerializeToString,
             ),
             'ListCollection': grpc.unary_unary_rpc_method_handler(
                     servicer.ListCollection,
@@ -1172,6 +1223,87 @@ class Tweet:
             '/tweet_service.Tweet/SetRemoteReaction',
             grpc__services_dot_generated_dot_tweet__service__pb2.SetRemoteReactionReq.SerializeToString,
             grpc__services_dot_generated_dot_tweet__service__pb2.SetRemoteReactionRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def SaveRemoteTweet(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/SaveRemoteTweet',
+            grpc__services_dot_generated_dot_tweet__service__pb2.RemotePostStruct.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.KnownPostStruct.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def DeleteRemoteTweet(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/DeleteRemoteTweet',
+            grpc__services_dot_generated_dot_tweet__service__pb2.DeleteRemoteTweetReq.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.DeleteRemoteTweetRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def FindRemoteTweets(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/FindRemoteTweets',
+            grpc__services_dot_generated_dot_tweet__service__pb2.FindRemoteTweetsReq.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.FindRemoteTweetsRes.FromString,
             options,
             channel_credentials,
             insecure,

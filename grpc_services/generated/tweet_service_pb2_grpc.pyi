@@ -99,6 +99,12 @@ class TweetStub:
     """Returns the uploads that the earlier versions of these tweets have; 1,000 ids at most."""
     SetRemoteReaction: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.SetRemoteReactionReq, _tweet_service_pb2.SetRemoteReactionRes]
     """Likes or reposts for a person on another server, or undoes that. It refuses a local user."""
+    SaveRemoteTweet: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.RemotePostStruct, _tweet_service_pb2.KnownPostStruct]
+    """Stores or edits a post from another server. It refuses a local author."""
+    DeleteRemoteTweet: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.DeleteRemoteTweetReq, _tweet_service_pb2.DeleteRemoteTweetRes]
+    """Deletes such a post, if this person is its author."""
+    FindRemoteTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.FindRemoteTweetsReq, _tweet_service_pb2.FindRemoteTweetsRes]
+    """Finds such posts, also deleted ones, by their ids on other servers or by their ids here."""
     ListCollection: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.ListCollectionReq, _tweet_service_pb2.AmongIds]
     """Returns a page of 20 tweet ids. The caller checks who may see them."""
 
@@ -172,6 +178,12 @@ class TweetAsyncStub(TweetStub):
     """Returns the uploads that the earlier versions of these tweets have; 1,000 ids at most."""
     SetRemoteReaction: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.SetRemoteReactionReq, _tweet_service_pb2.SetRemoteReactionRes]  # type: ignore[assignment]
     """Likes or reposts for a person on another server, or undoes that. It refuses a local user."""
+    SaveRemoteTweet: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.RemotePostStruct, _tweet_service_pb2.KnownPostStruct]  # type: ignore[assignment]
+    """Stores or edits a post from another server. It refuses a local author."""
+    DeleteRemoteTweet: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.DeleteRemoteTweetReq, _tweet_service_pb2.DeleteRemoteTweetRes]  # type: ignore[assignment]
+    """Deletes such a post, if this person is its author."""
+    FindRemoteTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.FindRemoteTweetsReq, _tweet_service_pb2.FindRemoteTweetsRes]  # type: ignore[assignment]
+    """Finds such posts, also deleted ones, by their ids on other servers or by their ids here."""
     ListCollection: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.ListCollectionReq, _tweet_service_pb2.AmongIds]  # type: ignore[assignment]
     """Returns a page of 20 tweet ids. The caller checks who may see them."""
 
@@ -392,6 +404,30 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.SetRemoteReactionRes, _abc.Awaitable[_tweet_service_pb2.SetRemoteReactionRes]]:
         """Likes or reposts for a person on another server, or undoes that. It refuses a local user."""
+
+    @_abc_1.abstractmethod
+    def SaveRemoteTweet(
+        self,
+        request: _tweet_service_pb2.RemotePostStruct,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.KnownPostStruct, _abc.Awaitable[_tweet_service_pb2.KnownPostStruct]]:
+        """Stores or edits a post from another server. It refuses a local author."""
+
+    @_abc_1.abstractmethod
+    def DeleteRemoteTweet(
+        self,
+        request: _tweet_service_pb2.DeleteRemoteTweetReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.DeleteRemoteTweetRes, _abc.Awaitable[_tweet_service_pb2.DeleteRemoteTweetRes]]:
+        """Deletes such a post, if this person is its author."""
+
+    @_abc_1.abstractmethod
+    def FindRemoteTweets(
+        self,
+        request: _tweet_service_pb2.FindRemoteTweetsReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.FindRemoteTweetsRes, _abc.Awaitable[_tweet_service_pb2.FindRemoteTweetsRes]]:
+        """Finds such posts, also deleted ones, by their ids on other servers or by their ids here."""
 
     @_abc_1.abstractmethod
     def ListCollection(

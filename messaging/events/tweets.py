@@ -24,6 +24,8 @@ class TweetCreated(Event):
     is_sensitive: bool = False  # it is marked as sensitive, or has a content warning
     # its warning, alt texts and poll options; empty for a direct message
     other_texts: tuple[str, ...] = ()
+    is_remote: bool = False  # it comes from another server, and `created_at` is its arrival
+    has_missing_parent: bool = False  # it replies to a post that it could not join
 
 
 @dataclass(frozen=True, kw_only=True)

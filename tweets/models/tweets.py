@@ -81,7 +81,7 @@ class Tweet(models.Model):
     parent_id = models.BigIntegerField(null=True, blank=True)
     # the parent's author
     parent_user_id = models.BigIntegerField(null=True, blank=True)
-    # Both are set in an imported reply whose parent is not on this site. Empty means unknown.
+    # Both are set in a reply whose parent is not on this site. Empty means unknown.
     parent_url = models.TextField(null=True, blank=True)  # noqa: DJ001 null in all other tweets
     parent_name = models.TextField(null=True, blank=True)  # noqa: DJ001 as above
     # the first tweet of a reply's thread
@@ -108,9 +108,13 @@ class Tweet(models.Model):
     num_quotes = models.BigIntegerField(default=0, db_default=0)
     # the greatest id of any reply, deleted or not; the next reply gets a greater id
     last_reply_id = models.BigIntegerField(null=True, blank=True)
-    # true if the tweet comes from an archive: see `tweets.services.importing`
+    # true if the tweet comes from an archive (`tweets.services.importing`), or was over a day old
+    # when it came from another server
     imported = models.BooleanField(default=False, db_default=False)
-    # the timestamp in the id, except for imported tweets that predate the range of ids
+    # a remote post's page and id on its own server; both are empty in a local tweet
+    url = models.TextField(blank=True, default="", db_default="")
+    uri = models.TextField(blank=True, default="", db_default="")
+    # the timestamp in the id, except for remote posts and for imports that predate the range of ids
     created_at = models.DateTimeField()
 
     objects = TweetQuerySet.as_manager()
@@ -139,11 +143,16 @@ class Tweet(models.Model):
         ]
         indexes: ClassVar = [
             models.Index(fields=["user_id", "-id"], name="tweets_tweet_by_author"),
-            # With these two indexes, timelines and `/public` do not have to scan imported tweets.
+            # With these indexes, timelines skip imported tweets, and `/public` also remote posts.
             models.Index(
                 fields=["user_id", "-id"], condition=_POSTED, name="tweets_tweet_posted_by"
             ),
             models.Index(fields=["-id"], condition=_POSTED, name="tweets_tweet_posted"),
+            models.Index(
+                fields=["-id"],
+                condition=_POSTED & Q(url="", repost_of=None),
+                name="tweets_tweet_local",
+            ),
             models.Index(
                 fields=["parent_id", "id"],
                 condition=Q(parent_id__isnull=False),
@@ -272,6 +281,8 @@ class TweetTag(models.Model):
     # with case and accents folded: see `common.text.folding`
     tag = models.TextField()
     tweet_id = models.BigIntegerField()
+    # true for a post from another server
+    is_remote = models.BooleanField(default=False, db_default=False)
     # a copy of `Tweet.imported`
     imported = models.BooleanField(default=False, db_default=False)
 
@@ -298,61 +309,6 @@ class TweetMedia(models.Model):
 
     def __str__(self) -> str:
         return f"{self.media_id} in {self.tweet_id}"
-
-
-class Marked(models.Model):
-    """Base of a user's own mark on a tweet. The id encodes when the mark was set.
-
-    There is no foreign key constraint, because the worker deletes marks after their tweet.
-    """
-
-    id = models.BigIntegerField(primary_key=True)
-    # the user's id in the accounts service
-    user_id = models.BigIntegerField()
-    tweet_id = models.BigIntegerField()
-
-    class Meta:
-        abstract = True
-        constraints: ClassVar = [
-            models.UniqueConstraint(
-                fields=["user_id", "tweet_id"], name="%(app_label)s_%(class)s_once"
-            ),
-        ]
-        indexes: ClassVar = [
-            models.Index(fields=["user_id", "-id"], name="%(app_label)s_%(class)s_of_user"),
-            models.Index(fields=["tweet_id"], name="%(app_label)s_%(class)s_of_tweet"),
-        ]
-
-    def __str__(self) -> str:
-        return f"{self.user_id}: {self.tweet_id}"
-
-
-class Bookmark(Marked):
-    """A bookmark, which only its owner can see."""
-
-    # the owner's name for a group of bookmarks, or empty
-    folder = models.CharField(max_length=50, blank=True)
-
-    class Meta(Marked.Meta):
-        indexes: ClassVar = [
-            *Marked.Meta.indexes,
-            models.Index(
-                fields=["user_id", "folder", "-id"],
-                condition=~Q(folder=""),
-                name="tweets_bookmark_of_folder",
-            ),
-        ]
-
-
-class Pin(Marked):
-    """A tweet that its author has pinned to the top of their profile."""
-
-
-class ThreadMute(Marked):
-    """Turns off a user's notifications from a thread. `tweet_id` is the thread's first tweet.
-
-    The row outlives that tweet, as the thread does, and is deleted with the user's account.
-    """
 
 
 class IdempotencyKey(models.Model):

@@ -57,7 +57,7 @@ def pinned_by(author_id: int) -> list[int]:
 def public(
     key: int | None, limit: int, *, with_threads: bool = False, only_media: bool = False
 ) -> list[ListedEntry]:
-    """Lists all public tweets, without replies, reposts and imported tweets.
+    """Lists all public tweets, without replies, reposts, imported tweets and remote posts.
 
     `with_threads` adds the replies of authors to their own tweets. With `only_media`, a tweet
     without media is returned with the entry id 0. Filtering such tweets out in SQL would make the
@@ -69,7 +69,7 @@ def public(
 
 @cache
 def _select_public(with_threads: bool) -> str:
-    tweets = Tweet.objects.tweets().filter(visibility=PUBLIC, imported=False, id__lt=KEY)
+    tweets = Tweet.objects.tweets().filter(visibility=PUBLIC, imported=False, url="", id__lt=KEY)
     condition = Q(parent_id=None) | IN_OWN_THREAD if with_threads else Q(parent_id=None)
     return select_page(
         tweets.filter(condition).annotate(has_media=WITH_MEDIA).order_by("-id"), "id", "has_media"

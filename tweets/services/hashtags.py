@@ -17,10 +17,12 @@ def replace_tags(tags: Mapping[int, Collection[str]]) -> set[str]:
     rows.filter(id__in=[id for use, id in stored_uses.items() if use not in expected_uses]).delete()
     new_uses = expected_uses - stored_uses.keys()
     tweets = Tweet.objects.filter(id__in={tweet_id for _, tweet_id in new_uses})
-    imported_ids = set(tweets.filter(imported=True).values_list("id", flat=True))
+    facts = list(tweets.values_list("id", "imported", "url"))
+    imported_ids = {id for id, imported, _ in facts if imported}
+    remote_ids = {id for id, _, url in facts if url}
     untagged_ids = find_untagged(imported_ids)
     TweetTag.objects.bulk_create(
-        TweetTag(tag=tag, tweet_id=id, imported=id in imported_ids)
+        TweetTag(tag=tag, tweet_id=id, imported=id in imported_ids, is_remote=id in remote_ids)
         for tag, id in new_uses
         if id not in untagged_ids
     )

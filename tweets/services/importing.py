@@ -128,7 +128,7 @@ def _write(
         if refusal := _find_refusal(tweet, copies, number, is_deleted=tweet.key in ids_by_key):
             result.refusals[tweet.key] = refusal
             continue
-        id = _draw_id(tweet.created_at, [previous, parent], spread)
+        id = draw_id(tweet.created_at, [previous, parent], spread)
         rows[tweet.key] = previous = row = _row(tweet, id, user_id, copies or "")
         if tweet.alias:
             rows[tweet.alias] = row
@@ -209,13 +209,17 @@ def _find_refusal(
     return ""
 
 
-def _draw_id(moment: datetime, predecessors: Iterable[Tweet | None], spread: int) -> int:
+def draw_id(
+    moment: datetime, predecessors: Iterable[Tweet | None], spread: int, *, after: int = 0
+) -> int:
     """Returns a random id that sorts by date. Tweets with equal dates keep their import order."""
     if moment >= EPOCH:
         first = first_id_at(moment)
     else:
         first = (moment - EARLIEST_DATE) // timedelta(milliseconds=1) * _IDS_PER_OLD_MS
-    first = max([first, *(row.id for row in predecessors if row and row.created_at <= moment)])
+    first = max(
+        [first, after, *(row.id for row in predecessors if row and row.created_at <= moment)]
+    )
     return first + random.randint(1, spread)  # noqa: S311 ids are not secret
 
 

@@ -63,7 +63,10 @@ def build_unsaved_tweet(
 
 
 def with_id(tweet: Tweet, id: int) -> Tweet:
-    return replace(tweet, id=id, entry_id=id, created_at=created_at(id))
+    """Gives the tweet its id, and the time in that id. A remote post keeps its own time."""
+    return replace(
+        tweet, id=id, entry_id=id, created_at=tweet.created_at if tweet.url else created_at(id)
+    )
 
 
 def fill_dependent_fields(

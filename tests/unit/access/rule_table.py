@@ -56,10 +56,20 @@ federation.share_entry       entry=new_tweet profiles=its_author      allowed
 federation.share_entry       entry=old_tweet profiles=its_author      forbidden
 grpc_services.act_for_remote is_remote=yes                            allowed
 grpc_services.act_for_remote is_remote=no                             forbidden
-accounts.follow_across_servers is_remote=no target_is_remote=no target_federates=no   allowed
-accounts.follow_across_servers is_remote=yes target_is_remote=no target_federates=yes allowed
-accounts.follow_across_servers is_remote=yes target_is_remote=no target_federates=no  not_found
-accounts.follow_across_servers is_remote=no target_is_remote=yes target_federates=no  invalid
+grpc_services.reach_other_servers federates=yes                       allowed
+grpc_services.reach_other_servers federates=no                        invalid
+accounts.follow_across_servers is_remote=no target_federates=no       allowed
+accounts.follow_across_servers is_remote=yes target_federates=yes     allowed
+accounts.follow_across_servers is_remote=yes target_federates=no      not_found
+tweets.store_remote_post is_wanted=yes reaches_member=no visibility=followers  allowed
+tweets.store_remote_post is_wanted=no reaches_member=yes visibility=mentioned  allowed
+tweets.store_remote_post is_wanted=yes reaches_member=no visibility=mentioned  forbidden
+tweets.store_remote_post is_wanted=no reaches_member=no visibility=public      forbidden
+tweets.join_remote_reply visibility=public mentions_parent_author=no           allowed
+tweets.join_remote_reply visibility=followers mentions_parent_author=yes       allowed
+tweets.join_remote_reply visibility=followers mentions_parent_author=no        forbidden
+tweets.edit_remote_post  visibility=followers new_visibility=public            allowed
+tweets.edit_remote_post  visibility=public new_visibility=followers            forbidden
 
 accounts.follow_another      follower_id=1 following_id=2             allowed
 accounts.follow_another      follower_id=1 following_id=1             bad_request

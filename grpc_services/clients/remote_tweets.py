@@ -1,0 +1,86 @@
+"""The idempotent calls by which federation stores the posts of people on other servers."""
+
+from collections.abc import Collection
+from typing import NamedTuple
+
+from grpc_services.clients import tweets
+from grpc_services.clients.calls import call, call_batches
+from grpc_services.constants import Visibility
+from grpc_services.generated import tweet_service_pb2 as pb
+from grpc_services.mapping import Mapper
+
+# A stored post has at most this many characters. Longer ones would overflow the batches of gRPC.
+MAX_CONTENT_LENGTH = 2000
+MAX_TEXT_LENGTH = 2 * MAX_CONTENT_LENGTH  # before the tweets service cuts it
+MAX_WARNING_LENGTH = 100
+MAX_URL_LENGTH = 500  # of a post
+MAX_FILES = 16
+
+
+class RemoteMention(NamedTuple):
+    user_id: int
+    name: str = ""  # the handle that the text uses for this user, if it is not their own
+
+
+class RemoteFile(NamedTuple):
+    url: str
+    alt: str = ""
+    is_image: bool = False
+
+
+class RemotePost(NamedTuple):
+    user_id: int
+    uri: str  # its id on its own server
+    url: str  # its page there
+    text: str
+    visibility: Visibility
+    published_ms: int
+    version: int = 0  # the time of its last edit in milliseconds, or 0
+    mentions: tuple[RemoteMention, ...] = ()  # in a direct message, its recipients
+    files: tuple[RemoteFile, ...] = ()
+    parent_id: int = 0
+    parent_url: str = ""  # set in every reply, and kept if the post cannot join its parent
+    is_wanted: bool = False  # otherwise a new post is stored only if it reaches a local user
+    content_warning: str = ""
+    sensitive: bool = False
+    language: str = ""
+
+
+class KnownPost(NamedTuple):
+    """A remote post that the site has stored. It may be deleted."""
+
+    id: int
+    uri: str
+    user_id: int
+    version: int
+
+
+POST = Mapper(RemotePost, pb.RemotePostStruct)
+KNOWN_POST = Mapper(KnownPost, pb.KnownPostStruct)
+
+
+def save_tweet(post: RemotePost) -> int:
+    """Stores or edits the post, and returns its id. Raises `Forbidden` if nobody here wants it."""
+    return int(call(tweets.stub().SaveRemoteTweet, POST.to_proto(post), tweets.SERVICE).id)
+
+
+def delete_tweet(uri: str, *, user_id: int) -> None:
+    request = pb.DeleteRemoteTweetReq(user_id=str(user_id), uri=uri)
+    call(tweets.stub().DeleteRemoteTweet, request, tweets.SERVICE)
+
+
+def find_post(uri: str) -> KnownPost | None:
+    request = pb.FindRemoteTweetsReq(uris=[uri])
+    response = call(tweets.stub().FindRemoteTweets, request, tweets.SERVICE)
+    return next(map(KNOWN_POST.from_proto, response.posts), None)
+
+
+def get_uris(tweet_ids: Collection[int]) -> dict[int, str]:
+    """Maps the remote posts among the ids, also deleted ones, to their ids on their own servers."""
+    responses = call_batches(
+        tweets.stub().FindRemoteTweets,
+        lambda ids: pb.FindRemoteTweetsReq(ids=map(str, ids)),
+        tweet_ids,
+        tweets.SERVICE,
+    )
+    return {int(post.id): post.uri for response in responses for post in response.posts}
