@@ -1,8 +1,44 @@
 """The ways in which the work on another server's input can end early."""
 
+from common.errors import Forbidden, Invalid, Malformed, NotFound, Unauthenticated
+
+# The errors by which another service refuses to act for a remote person.
+REFUSALS = (Forbidden, Invalid, Malformed, NotFound, Unauthenticated)
+
+# The reasons for dropping an activity, as the admin explains them.
+REASONS = {
+    "bad_actor": "Its actor is invalid, or has no inbox on its own host.",
+    "bad_handle": "WebFinger does not confirm its actor's handle.",
+    "bad_signature": "Its signature does not match the key.",
+    "bad_url": "It names a URL that this site does not request.",
+    "barred_host": "It involves a host that is suspended, or not allowed.",
+    "empty": "The post has neither text nor attachments.",
+    "failed": "It still failed after all retries.",
+    "fetch_refused": "A host refused to serve a document.",
+    "malformed": "It lacks a valid id, or a document is not a JSON object.",
+    "not_found": "A document does not exist on its host.",
+    "not_permitted": "A block, a suspension or a setting forbids it.",
+    "not_public": "The repost is not public.",
+    "reports_rejected": "The rule for its domain rejects reports.",
+    "reused_id": "An earlier activity had the same id.",
+    "too_large": "A document is too large.",
+    "too_many_redirects": "A URL redirects more than three times.",
+    "too_many_reports": "Its host has reached the daily limit of reports.",
+    "too_many_requests": "It needs too many requests.",
+    "undone": "Its actor had already undone or deleted it.",
+    "unknown_actor": "It changes or deletes something of an actor whom this site does not know.",
+    "unknown_object": "Its user, tweet or follow does not exist here, or is not shared.",
+    "unreachable": "The host of its post did not respond.",
+    "unsupported": "This site does not support its type.",
+    "unwanted": "Nobody here follows its actor, or is addressed.",
+    "wrong_media_type": "A document was not served as ActivityPub.",
+    "wrong_origin": "It claims something that belongs to another host or actor.",
+    "wrong_signer": "Somebody other than its actor signed it.",
+}
+
 
 class Dropped(Exception):
-    """The input is invalid or unwanted. `reason` is a constant, because it labels a metric."""
+    """The input is invalid or unwanted. `reason` is a key of `REASONS`, and labels a metric."""
 
     def __init__(self, reason: str) -> None:
         super().__init__(reason)

@@ -3,18 +3,47 @@
 from collections.abc import Sequence
 
 from federation.models import Actor, Lane, Lookup, SentBlock
-from federation.services import hosts, publishing, queueing, relations, restricting
+from federation.services import (
+    following,
+    hosts,
+    likes,
+    publishing,
+    queueing,
+    relations,
+    restricting,
+)
+from federation.services.publishing import NewEntry
 from federation.services.queueing import Broadcast
 from grpc_services.clients import accounts
 from messaging import events
 from messaging.worker import Handler, Worker
 
 
-def publish_tweets(batch: Sequence[events.TweetCreated | events.TweetReposted]) -> None:
-    publishing.publish_entries({event.id: event.user_id for event in batch})
+def publish_tweets(batch: Sequence[events.TweetCreated]) -> None:
+    publishing.publish_entries(
+        {
+            event.id: NewEntry(
+                event.user_id, [*filter(None, (*event.mentioned_ids, event.parent_user_id))]
+            )
+            for event in batch
+            if not event.is_remote
+        }
+    )
+
+
+def publish_reposts(batch: Sequence[events.TweetReposted]) -> None:
+    publishing.publish_entries(
+        {event.id: NewEntry(event.user_id, [event.author_id]) for event in batch}
+    )
+
+
+def sync_likes(batch: Sequence[events.TweetLiked | events.TweetUnliked]) -> None:
+    likes.sync({(event.tweet_id, event.user_id): event.author_id for event in batch})
 
 
 def publish_edits(batch: Sequence[events.TweetEdited]) -> None:
+    for event in batch:
+        publishing.change_recipients(event.id, (*event.mentioned_ids, *event.unmentioned_ids))
     publishing.publish_edits({event.id: event.edited_at for event in batch})
 
 
@@ -62,7 +91,13 @@ def forget_users(batch: Sequence[events.UserDeleted]) -> None:
 def sync_follows(
     batch: Sequence[events.FollowAccepted | events.FollowRefused | events.UserUnfollowed],
 ) -> None:
-    relations.sync_follows({(event.follower_id, event.following_id) for event in batch})
+    pairs = {(event.follower_id, event.following_id) for event in batch}
+    relations.sync_follows(pairs)
+    following.sync(pairs)
+
+
+def send_follows(batch: Sequence[events.FollowRequested]) -> None:
+    following.sync({(event.follower_id, event.following_id) for event in batch})
 
 
 def sync_blocks(batch: Sequence[events.UserBlocked | events.UserUnblocked]) -> None:
@@ -90,7 +125,9 @@ def apply_rules(batch: Sequence[events.RulesSliced]) -> None:
 
 HANDLERS: dict[str, Handler] = {
     "tweet.created": publish_tweets,
-    "tweet.reposted": publish_tweets,
+    "tweet.reposted": publish_reposts,
+    "tweet.liked": sync_likes,
+    "tweet.unliked": sync_likes,
     "tweet.edited": publish_edits,
     "tweet.amended": publish_amendments,
     "tweet.deleted": publish_deletions,
@@ -100,6 +137,7 @@ HANDLERS: dict[str, Handler] = {
     "user.restored": publish_profiles,
     "media.changed": publish_profile_images,
     "user.deleted": forget_users,
+    "follow.requested": send_follows,
     "follow.accepted": sync_follows,
     "follow.refused": sync_follows,
     "user.unfollowed": sync_follows,

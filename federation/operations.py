@@ -1,42 +1,91 @@
-"""The operations by which the gateways search for a person on another server."""
+"""The operations that search for a person or a post on another server."""
 
 import time
+from collections.abc import Iterable
 from contextlib import suppress
+from typing import NamedTuple
 
 from django.conf import settings
 
-from common.errors import NotFound, Unavailable, no_such
+from common.errors import Invalid, NotFound, TooMany, Unavailable
 from common.http import waiting
+from common.ids import require_id
 from federation.models import Job, Lookup
 from federation.protocol import uris
 from federation.selectors import policies
-from federation.serializers import LookupBody, LookupQuery
+from federation.serializers import LookupBody, LookupQuery, LookupResponse
 from federation.services import lanes, site
+from grpc_services.clients import tweets
 from hydration.shapes import Json
 from operations.declaring import SignedIn, operation
 
 MAX_WAIT_SECONDS = 8.0
 _POLL_SECONDS = 0.2
+_EXAMPLE = {"lookup_id": "905226700000000011", "user_id": None, "tweet_id": None}
 
 
-@operation("POST", internal=True, scope="read", rate="lookup", body=LookupBody)
+class LookupResult(NamedTuple):
+    user_id: str | None = None
+    tweet_id: str | None = None
+
+
+@operation(
+    "POST /lookups",
+    scope="read",
+    rate="lookup",
+    body=LookupBody,
+    response=LookupResponse,
+    errors=[404],
+    request_example={"query": "@dora@example.org"},
+    response_example=_EXAMPLE,
+)
 def start_lookup(caller: SignedIn, query: str) -> Json:
-    """Asks the worker to fetch the person with this handle or URL."""
+    """Look up a person or a post on another server.
+
+    A worker fetches it. Ask for the look-up until it has a `user_id`.
+    """
     query, host = _parse(query)
-    if not host or not site.is_active() or not policies.may_talk_to(host):
-        raise no_such("user")
+    if not host:
+        raise Invalid.of_field("query", "must be a handle or an https URL of another server")
+    if not site.is_active() or not policies.may_talk_to(host):
+        raise NotFound("this site does not federate with that server")
     row = Lookup(user_id=caller.viewer_id, query=query)
     lanes.add(row, lanes.lane_of(Job.LOOK_UP, host))
-    return {"lookup_id": str(row.id)}
+    return _serialize(row)
+
+
+@operation(
+    "GET /lookups/{lookup_id}",
+    scope="read",
+    response=LookupResponse,
+    response_example=_EXAMPLE | {"user_id": "912345678901234567"},
+)
+def get_lookup(caller: SignedIn, lookup_id: str) -> Json:
+    """Read the result of my look-up.
+
+    A look-up that has found nothing, or is older than ten minutes, is a 404.
+    """
+    return _read(caller, lookup_id)
 
 
 @operation("GET", internal=True, scope="read", is_counted=False, query=LookupQuery)
-def get_lookup(caller: SignedIn, lookup_id: str) -> Json:
-    """Returns the person's id, which is None while the worker is busy. A failure is a 404."""
-    row = Lookup.objects.filter(id=int(lookup_id), user_id=caller.viewer_id).first()
-    if row is None:
-        raise no_such("user")
-    return {"user_id": row.result_id and str(row.result_id)}
+def poll_lookup(caller: SignedIn, lookup_id: str) -> Json:
+    """Works like `get_lookup` for a gateway that waits, without using up the user's rate limit."""
+    return _read(caller, lookup_id)
+
+
+def _read(caller: SignedIn, lookup_id: str) -> Json:
+    row = Lookup.objects.filter(
+        id=require_id(lookup_id, "look-up"), user_id=caller.viewer_id
+    ).first()
+    if not row or (row.tweet_id and not tweets.get_readable([row.tweet_id], viewer_id=row.user_id)):
+        raise NotFound("the look-up has found nothing")
+    return _serialize(row)
+
+
+def _serialize(row: Lookup) -> Json:
+    ids = {"lookup_id": row.id, "user_id": row.result_id, "tweet_id": row.tweet_id}
+    return {name: id and str(id) for name, id in ids.items()}
 
 
 def find_remote_query(text: str) -> str | None:
@@ -45,19 +94,37 @@ def find_remote_query(text: str) -> str | None:
     return query if host else None
 
 
-def find_remote_user_id(query: str) -> str | None:
-    """Looks a person up for a gateway, and waits for the worker if a thread can be spared.
+def find_remote(query: str) -> LookupResult:
+    """Looks a handle or a URL up for a gateway. The worker continues after the wait has ended."""
+    with suppress(Invalid, NotFound, Unavailable):
+        for result in _wait_for([start_lookup(query=query)["lookup_id"]]):
+            return result
+    return LookupResult()
 
-    The worker continues after the wait has ended, so a later search finds the handle at once.
-    """
-    deadline = time.monotonic() + MAX_WAIT_SECONDS - _POLL_SECONDS
-    with suppress(NotFound, Unavailable), waiting.reserve_thread() as may_wait:
-        lookup_id = start_lookup(query=query)["lookup_id"]
-        while may_wait and time.monotonic() < deadline:
-            time.sleep(_POLL_SECONDS)
-            if user_id := get_lookup(lookup_id=lookup_id)["user_id"]:
-                return str(user_id)
-    return None
+
+def look_up_handles(handles: Iterable[str]) -> None:
+    """Makes these people known, as far as the user's rate limit and the time allow."""
+    lookup_ids = []
+    with suppress(TooMany, Unavailable):
+        for handle in filter(None, map(find_remote_query, handles)):
+            with suppress(NotFound):
+                lookup_ids.append(start_lookup(query=handle)["lookup_id"])
+    _wait_for(lookup_ids)
+
+
+def _wait_for(lookup_ids: Iterable[str]) -> list[LookupResult]:
+    """Returns the results that come in time. It does not wait unless a thread can be spared."""
+    deadline, results = time.monotonic() + MAX_WAIT_SECONDS - _POLL_SECONDS, []
+    with waiting.reserve_thread() as may_wait:
+        for lookup_id in lookup_ids:
+            with suppress(NotFound, Unavailable):
+                while may_wait and time.monotonic() < deadline:
+                    lookup = poll_lookup(lookup_id=lookup_id)
+                    if lookup["user_id"]:
+                        results.append(LookupResult(lookup["user_id"], lookup["tweet_id"]))
+                        break
+                    time.sleep(_POLL_SECONDS)
+    return results
 
 
 def _parse(query: str) -> tuple[str, str]:

@@ -5,12 +5,12 @@ from collections.abc import Container, Mapping
 from common.permissions import Decision, Rule
 from grpc_services.clients.sharing import LocalProfile
 from grpc_services.clients.tweets import Tweet
-from grpc_services.constants import MENTIONED
 
 # Actions that the admin offers to staff, by model.
 STAFF_MAY: Mapping[str, Container[str]] = {
     "domainrule": {"view", "add", "change", "delete"},
     "host": {"view"},
+    "refusal": {"view"},
 }
 # The admin's pages need this Django permission, which existing groups of moderators already have.
 MODERATE_PERMISSION = "moderation.change_case"
@@ -28,10 +28,15 @@ def share_profile(profile: LocalProfile | None) -> Decision:
 
 @Rule
 def share_entry(entry: Tweet, profiles: Mapping[int, LocalProfile]) -> Decision:
-    """Decides whether a tweet or a repost may leave the site. A repost needs two consents."""
-    owner_ids = {entry.id: entry.user_id, entry.entry_id: entry.reposted_by_id or entry.user_id}
+    """Decides whether a tweet or a repost may leave the site.
+
+    The repost of a local tweet needs the consent of both users.
+    """
+    owner_ids = {entry.entry_id: entry.reposted_by_id or entry.user_id}
+    if not entry.url:
+        owner_ids[entry.id] = entry.user_id
     has_consent = all(
         share_profile.allows(profiles.get(user_id)) and id > profiles[user_id].federates_from
         for id, user_id in owner_ids.items()
     )
-    return has_consent and not entry.imported and entry.visibility != MENTIONED
+    return has_consent and (bool(entry.url) or not entry.imported)

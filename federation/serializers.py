@@ -7,7 +7,17 @@ from federation.protocol import uris
 
 
 class LookupBody(StrictSerializer):
-    query = TextField(max_length=uris.MAX_URL_BYTES)
+    query = TextField(
+        max_length=uris.MAX_URL_BYTES, help_text="a handle, or the URL of a profile or a post"
+    )
+
+
+class LookupResponse(serializers.Serializer[Any]):
+    lookup_id = serializers.CharField()
+    user_id = serializers.CharField(
+        allow_null=True, help_text="the person, or the post's author; null until it is done"
+    )
+    tweet_id = serializers.CharField(allow_null=True, help_text="only for a post")
 
 
 class LookupQuery(serializers.Serializer[Any]):

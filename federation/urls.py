@@ -1,9 +1,10 @@
-"""The routes for other servers. They exist only if the site federates."""
+"""The routes for other servers, and for look-ups. They exist only if the site federates."""
 
 from django.urls import include, path, re_path
 
 from common.ids import ID_PATTERN
 from federation.views import collections, documents, inbox, webfinger
+from operations.http import routes
 
 _ACTOR = f"^(?:site|users/(?P<user_id>{ID_PATTERN}))"
 _USER = f"^users/(?P<user_id>{ID_PATTERN})"
@@ -21,4 +22,8 @@ _patterns = [
     re_path(f"{_TWEET}/activity$", documents.activity),
     re_path(f"{_TWEET}/replies$", collections.replies),
 ]
-urlpatterns = [path("ap/", include(_patterns)), path(".well-known/webfinger", webfinger.find)]
+urlpatterns = [
+    path("ap/", include(_patterns)),
+    path(".well-known/webfinger", webfinger.find),
+    *routes("federation"),
+]

@@ -40,9 +40,9 @@ def remember_decided(response: HttpResponse) -> None:
     response.set_cookie(DECIDED_COOKIE, "1", max_age=COOKIE_LIFETIME, httponly=True, samesite="Lax")
 
 
-def find_remote_people(query: str) -> list[User]:
-    """Returns the person with this handle or URL. An unknown one is fetched from their server."""
+def find_remote(query: str) -> tuple[list[User], str | None]:
+    """Returns the person, or the id of the post, with this handle or URL on another server."""
     with suppress(NotFound):
-        return [accounts.get_user(query)["user"]]
-    user_id = federation.find_remote_user_id(query)
-    return accounts.look_up_profiles([user_id])["users"] if user_id else []
+        return [accounts.get_user(query)["user"]], None
+    user_id, tweet_id = federation.find_remote(query)
+    return accounts.look_up_profiles([user_id])["users"] if user_id else [], tweet_id

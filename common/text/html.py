@@ -5,7 +5,7 @@ Both find mentions and hashtags in it by their classes.
 
 import re
 from collections.abc import Callable, Iterable, Mapping
-from functools import lru_cache
+from functools import lru_cache, partial
 from html import escape
 from typing import Any, TypeAlias
 from urllib.parse import quote
@@ -35,15 +35,17 @@ def render_content(text: str, entities: Mapping[str, Any], site: str) -> str:
 def _render_with_entities(text: str, dumped_entities: bytes, site: str) -> str:
     """Renders a text with its links. It is memoized, because many readers get the same tweets."""
     entities = orjson.loads(dumped_entities)
-    kinds = (("urls", _render_url), ("mentions", _render_mention), ("hashtags", _render_hashtag))
-    links = [
+    kinds = (("urls", _render_url), ("hashtags", _render_hashtag))
+    links: list[_Link] = [
         (entity["start"], entity["end"], render)
         for kind, render in kinds
         for entity in entities[kind]
     ]
-    names = {entity["start"]: entity["username"] for entity in entities["mentions"]}
-    # Apps match a mention by its URL, which has the username as its owner spells it.
-    return _in_paragraphs(_with_links(text, links, site, names))
+    links += [
+        (mention["start"], mention["end"], partial(_render_mention, mention))
+        for mention in entities["mentions"]
+    ]
+    return _in_paragraphs(_with_links(text, links, site))
 
 
 def render_paragraphs(text: str, site: str) -> str:
@@ -54,7 +56,7 @@ def render_line(text: str, site: str) -> str:
     """Renders a text without stored entities. Its mentions are not linked."""
     kinds = ((find_links_and_private_urls, _render_url), (find_hashtags, _render_hashtag))
     links = [(start, end, render) for find, render in kinds for start, end in find(text)]
-    return _with_links(text, links, site, {})
+    return _with_links(text, links, site)
 
 
 def profile_url(username: str, site: str) -> str:
@@ -66,13 +68,12 @@ def tag_url(name: str, site: str) -> str:
     return f"{site}/tags/{quote(name, safe='')}"
 
 
-def _with_links(text: str, links: Iterable[_Link], site: str, names: dict[int, str]) -> str:
+def _with_links(text: str, links: Iterable[_Link], site: str) -> str:
     parts: list[str] = []
     position = 0
     for start, end, render in sorted(links, key=lambda link: link[0]):
         if start >= position:  # skips a link that lies inside a URL
-            link_text = f"@{names[start]}" if render is _render_mention else text[start:end]
-            parts += escape(text[position:start]), render(link_text, site)
+            parts += escape(text[position:start]), render(text[start:end], site)
             position = end
     return "".join(parts) + escape(text[position:])
 
@@ -83,8 +84,10 @@ def _in_paragraphs(html: str) -> str:
     return html and f"<p>{html}</p>"
 
 
-def _render_mention(text: str, site: str) -> str:
-    url, name = escape(profile_url(text[1:], site)), escape(text[1:])
+def _render_mention(mention: Mapping[str, Any], text: str, site: str) -> str:
+    """Ignores the typed text, because apps match a mention by the username in its URL."""
+    name = escape(mention["username"])
+    url = escape(mention.get("url") or profile_url(mention["username"], site))
     link = f'<a href="{url}" class="u-url mention">@<span>{name}</span></a>'
     return f'<span class="h-card" translate="no">{link}</span>'
 

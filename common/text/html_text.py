@@ -58,6 +58,23 @@ def as_text(html: str, names: Mapping[str, str]) -> str:
     return writer.finish()
 
 
+def truncate(html: str, *, max_length: int, max_tags: int) -> str:
+    """Returns the beginning of long HTML. It never ends in half a tag, which would become text."""
+    for index, markup in enumerate(_MARKUP_PATTERN.finditer(html, 0, max_length)):
+        if index == max_tags or (markup["unclosed"] is not None and len(html) > max_length):
+            return html[: markup.start()]
+    return html[:max_length]
+
+
+def list_images(html: str) -> list[dict[str, str]]:
+    """Returns the attributes of each `img` tag."""
+    return [
+        _read_attributes(_HUGE_REFERENCE_PATTERN.sub("\ufffd", markup["attributes"]))
+        for markup in _MARKUP_PATTERN.finditer(html)
+        if (markup["tag"] or "").lower() == "img"
+    ]
+
+
 @dataclass(slots=True)
 class _Span:
     """An open element whose text is rewritten at its end."""

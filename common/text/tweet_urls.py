@@ -6,11 +6,11 @@ from typing import NamedTuple
 from common.ids import parse_id
 
 _TWEET_URL = re.compile(
-    r"(?:https?://)?(?P<host>[^/\s\"]+)/(?:@[\w.-]+|t|ap/tweets)/(?P<id>[0-9]{10,19})/?(?:[?#]\S*)?",
+    r"(?:https?://)?(?P<host>[^/\s\"]+)/(?:@[\w.:@-]+|t|ap/tweets)/(?P<id>[0-9]{10,19})/?(?:[?#]\S*)?",
     re.IGNORECASE | re.ASCII,
 )
 _PROFILE_URL = re.compile(
-    r"(?:https?://)?(?P<host>[^/\s\"]+)/@(?P<name>[\w.-]+)(?:/[a-z]+)?/?(?:[?#]\S*)?",
+    r"(?:https?://)?(?P<host>[^/\s\"]+)/@(?P<name>[\w.-]+(?:@[\w.:-]+)?)(?:/[a-z]+)?/?(?:[?#]\S*)?",
     re.IGNORECASE | re.ASCII,
 )
 

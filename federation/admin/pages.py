@@ -1,4 +1,4 @@
-"""The lists of hosts and of the rules for their domains."""
+"""The lists of hosts, of their refused activities, and of the rules for their domains."""
 
 from typing import Any, ClassVar
 
@@ -15,7 +15,18 @@ from common.admin import LargeTableAdmin, format_admin_time, receive_upload
 from common.errors import Invalid
 from federation import domain_lists, permissions
 from federation.admin import importing
-from federation.models import Delivery, DomainRule, Follower, Host, Incoming, Lane, Severity
+from federation.errors import REASONS
+from federation.models import (
+    Delivery,
+    DomainRule,
+    Follower,
+    Host,
+    Incoming,
+    Lane,
+    Refusal,
+    SentFollow,
+    Severity,
+)
 from federation.selectors import health, policies
 from federation.services import hosts, rules
 
@@ -23,6 +34,7 @@ from federation.services import hosts, rules
 def register(site: admin.AdminSite) -> None:
     site.register(Host, HostAdmin)
     site.register(DomainRule, DomainRuleAdmin)
+    site.register(Refusal, RefusalAdmin)
 
 
 class _ModeratorsAdmin(LargeTableAdmin):
@@ -82,7 +94,8 @@ class HostAdmin(_ModeratorsAdmin):
         lane_ids = Lane.objects.filter(host=OuterRef(OuterRef("name"))).values("id")
         counts = Host.objects.filter(name__in=by_name).values(
             "name",
-            num_follows=_count(Follower.objects.filter(actor__host=OuterRef("name"))),
+            num_follows=_count(Follower.objects.filter(actor__host=OuterRef("name")))
+            + _count(SentFollow.objects.filter(actor__host=OuterRef("name"))),
             num_outgoing=_count(Delivery.objects.filter(lane_id__in=lane_ids)),
             num_incoming=_count(Incoming.objects.filter(lane_id__in=lane_ids)),
         )
@@ -122,19 +135,48 @@ class HostAdmin(_ModeratorsAdmin):
         self.message_user(request, "Their deliveries are due again.")
 
 
+class RefusalAdmin(_ModeratorsAdmin):
+    staff_may = permissions.STAFF_MAY["refusal"]
+    list_display = ("sender", "reason", "explanation", "count", "latest")
+    list_display_links = None
+    ordering = ("-last_at",)
+    search_fields = ("host", "reason")
+    search_help_text = "a part of a host's name, or a reason"
+
+    @admin.display(description="host")
+    def sender(self, refusal: Refusal) -> str:
+        return refusal.host or "(unknown hosts)"
+
+    @admin.display
+    def explanation(self, refusal: Refusal) -> str:
+        return REASONS.get(refusal.reason, "")
+
+    @admin.display
+    def latest(self, refusal: Refusal) -> str:
+        return format_admin_time(refusal.last_at)
+
+
 class _RuleForm(forms.ModelForm):  # type: ignore[type-arg]
     # Holds the domain once the moderator has seen how many follows its suspension affects.
     confirmed_domain = forms.CharField(required=False, widget=forms.HiddenInput)
 
     class Meta:
         model = DomainRule
-        fields = ("domain", "severity", "is_allowed", "reject_media", "public_comment")
+        fields = (
+            "domain",
+            "severity",
+            "is_allowed",
+            "reject_media",
+            "reject_reports",
+            "public_comment",
+        )
         help_texts: ClassVar = {
             "domain": "The rule also covers the subdomains that have no rule of their own.",
             "severity": "Silencing hides the domain's people from search, trends and public lists. "
             "Suspending stops all exchange with it. Deleting the rule undoes either.",
             "is_allowed": "With FEDERATION=listed, the site talks only to allowed domains.",
             "reject_media": "Removes the avatars of its people.",
+            "reject_reports": "Ignores the reports that its moderators and people send.",
             "public_comment": "Appears in exported lists.",
         }
 

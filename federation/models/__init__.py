@@ -1,5 +1,5 @@
-from federation.models.hosts import DEAD_AFTER, DomainRule, Host, RuleImport, Severity
-from federation.models.local import SITE_ID, Holder, Key, SharedTweet, SiteState
+from federation.models.hosts import DEAD_AFTER, DomainRule, Host, Refusal, RuleImport, Severity
+from federation.models.local import SITE_ID, Addressee, Holder, Key, SharedTweet, SiteState
 from federation.models.remote import (
     Actor,
     ActorKey,
@@ -8,6 +8,9 @@ from federation.models.remote import (
     KeyFetch,
     ReceivedActivity,
     SentBlock,
+    SentFollow,
+    SentLike,
+    Withdrawal,
 )
 from federation.models.work import (
     DURABLE_KINDS,

@@ -55,8 +55,8 @@ class DomainRule(models.Model):
     # with FEDERATION=listed, the site talks only to such domains and their subdomains
     is_allowed = models.BooleanField("allowed", default=False)
     reject_media = models.BooleanField(default=False)
-    # The next three fields are kept for exported lists.
     reject_reports = models.BooleanField(default=False)
+    # The next two fields are kept for exported lists.
     public_comment = models.TextField(blank=True, default="", max_length=1000)
     obfuscate = models.BooleanField(default=False)
     # null if a moderator has written or changed the rule by hand
@@ -64,3 +64,23 @@ class DomainRule(models.Model):
 
     def __str__(self) -> str:
         return self.domain
+
+
+class Refusal(models.Model):
+    """Counts the activities of a host that got a 202, and were then dropped for one reason."""
+
+    # empty for the hosts of which the site knows no actor, because anybody can make such names up
+    host = models.TextField()
+    # a key of `federation.errors.REASONS`
+    reason = models.TextField()
+    count = models.BigIntegerField()
+    last_at = models.DateTimeField(db_index=True)
+
+    class Meta:
+        verbose_name, verbose_name_plural = "refused activity", "refused activities"
+        constraints = (
+            models.UniqueConstraint(fields=("host", "reason"), name="federation_refusal_once"),
+        )
+
+    def __str__(self) -> str:
+        return f"{self.host}: {self.reason}"

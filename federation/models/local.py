@@ -58,10 +58,29 @@ class SharedTweet(models.Model):
 
     id = models.BigIntegerField(primary_key=True)
     user_id = models.BigIntegerField(db_index=True)
-    # it went only to the servers of followers
+    # it went only to the servers of followers and recipients
     is_restricted = models.BooleanField()
+    # it went only to the servers of its recipients
+    is_direct = models.BooleanField(default=False, db_default=False)
     # when it last changed without an edit, for example because a moderator removed an image
     amended_at = models.DateTimeField(null=True)
 
     def __str__(self) -> str:
         return f"tweet {self.id}"
+
+
+class Addressee(models.Model):
+    """An inbox that got an entry because of a recipient there, or of the reposted post's author."""
+
+    entry_id = models.BigIntegerField()
+    # the entry's author or reposter
+    user_id = models.BigIntegerField(db_index=True)
+    inbox = models.TextField()
+
+    class Meta:
+        constraints = (
+            models.UniqueConstraint(fields=("entry_id", "inbox"), name="federation_addressee_once"),
+        )
+
+    def __str__(self) -> str:
+        return f"{self.inbox} got {self.entry_id}"

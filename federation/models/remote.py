@@ -14,6 +14,8 @@ class Actor(models.Model):
     host = models.TextField(db_index=True)
     # the host's shared inbox if it has one, and else the actor's own
     inbox = models.TextField()
+    # the collection to which it addresses its posts for followers
+    followers_uri = models.TextField(default="", db_default="")
     # its `preferredUsername`
     name = models.TextField()
     # the fields of `grpc_services.clients.remote_people.RemoteProfile`, as plain text
@@ -101,7 +103,7 @@ class ReceivedActivity(models.Model):
     uri = models.TextField()
     # The type is empty, and the target 0, if only an `Undo` with its id has arrived.
     type = models.CharField(max_length=8)
-    # a local user or tweet
+    # a local user, or a tweet
     target_id = models.BigIntegerField()
     # An undone activity keeps its row for a week, so that a late copy has no effect.
     undone_at = models.DateTimeField(null=True, db_index=True)
@@ -111,6 +113,24 @@ class ReceivedActivity(models.Model):
             models.UniqueConstraint(fields=("actor", "uri"), name="federation_activity_once"),
         )
         indexes = (models.Index(fields=("target_id", "actor"), name="federation_activity_target"),)
+
+    def __str__(self) -> str:
+        return self.uri
+
+
+class Withdrawal(models.Model):
+    """Keeps a late copy of a post from being stored, after its deletion or an unwanted edit."""
+
+    actor = models.ForeignKey(Actor, models.CASCADE, related_name="withdrawals", db_index=False)
+    uri = models.TextField()
+    # copies with a lower version are dropped
+    version = models.BigIntegerField()
+    created_at = models.DateTimeField(default=timezone.now, db_index=True)
+
+    class Meta:
+        constraints = (
+            models.UniqueConstraint(fields=("actor", "uri"), name="federation_withdrawal_once"),
+        )
 
     def __str__(self) -> str:
         return self.uri
@@ -157,3 +177,36 @@ class SentBlock(models.Model):
 
     def __str__(self) -> str:
         return f"{self.user_id} blocks {self.actor_id}"
+
+
+class SentFollow(models.Model):
+    """A local user's `Follow`, whose `Accept`, `Reject` and `Undo` repeat its id."""
+
+    id = models.BigIntegerField(primary_key=True)
+    user_id = models.BigIntegerField()
+    actor = models.ForeignKey(Actor, models.CASCADE, related_name="followers")
+    is_accepted = models.BooleanField(default=False)
+
+    class Meta:
+        constraints = (
+            models.UniqueConstraint(fields=("user_id", "actor"), name="federation_follow_once"),
+        )
+
+    def __str__(self) -> str:
+        return f"{self.user_id} follows {self.actor_id}"
+
+
+class SentLike(models.Model):
+    """A local user's `Like`, whose `Undo` repeats its id."""
+
+    id = models.BigIntegerField(primary_key=True)
+    user_id = models.BigIntegerField(db_index=True)
+    tweet_id = models.BigIntegerField()
+
+    class Meta:
+        constraints = (
+            models.UniqueConstraint(fields=("tweet_id", "user_id"), name="federation_like_once"),
+        )
+
+    def __str__(self) -> str:
+        return f"{self.user_id} likes {self.tweet_id}"

@@ -47,10 +47,15 @@ class Kind(models.TextChoices):
     REJECT = "reject"
     BLOCK = "block"
     UNDO_BLOCK = "undo_block"
+    FOLLOW = "follow"
+    UNDO_FOLLOW = "undo_follow"
+    LIKE = "like"
+    UNDO_LIKE = "undo_like"
+    FLAG = "flag"
 
 
 # Without these activities a host keeps a wrong state, so they wait even if it is dead or suspended.
-DURABLE_KINDS = frozenset(Kind) - {Kind.CREATE, Kind.ANNOUNCE}
+DURABLE_KINDS = frozenset(Kind) - {Kind.CREATE, Kind.ANNOUNCE, Kind.LIKE, Kind.FLAG}
 
 
 class Delivery(models.Model):
@@ -60,13 +65,13 @@ class Delivery(models.Model):
     inbox = models.TextField()
     kind = models.CharField(max_length=13, choices=Kind)
     sender_id = models.BigIntegerField(db_index=True)
-    # the id of a tweet, a repost, the sender, a block, or a response to a `Follow`
+    # the id of a tweet, a repost, the sender, a follow, a like, a block, a report or a response
     subject_id = models.BigIntegerField()
     # distinguishes the updates of one subject
     version = models.BigIntegerField(default=0)
-    # the tweet of an undone repost
+    # the tweet of a like, or of an undone repost
     object_id = models.BigIntegerField(default=0)
-    # the remote person whom a response or a block concerns, and the id of their `Follow`
+    # the remote person whom the activity concerns, and the id of their `Follow`
     actor_uri = models.TextField(default="")
     follow_uri = models.TextField(default="")
     # how often the inbox has responded with 401, and with 500
@@ -123,6 +128,8 @@ class Incoming(Waiting):
     signer = models.ForeignKey(Actor, models.CASCADE, related_name="incoming")
     # the fields of `federation.protocol.incoming.Activity`; the rest of the body is not stored
     activity = models.JSONField()
+    # a post for which the activity waits; the signer's later activities pass it meanwhile
+    awaited_uri = models.TextField(default="", db_default="")
 
 
 class Refresh(Waiting):
@@ -138,11 +145,13 @@ class Refresh(Waiting):
 
 
 class Lookup(Waiting):
-    """A user's search for a remote person. When it succeeds, it leaves its lane."""
+    """A user's search for a remote person or post. When it succeeds, it leaves its lane."""
 
     NO_LANE = 0
 
     user_id = models.BigIntegerField()
     # a handle or a URL
     query = models.TextField()
+    # the person, or the post's author
     result_id = models.BigIntegerField(null=True)
+    tweet_id = models.BigIntegerField(null=True)

@@ -1,11 +1,13 @@
 """Writes the activities that the site sends."""
 
+from collections.abc import Iterable
+
 import orjson
 
 from common.activitypub import tweet_uri, user_uri
 from common.ids import created_at
 from common.times import format_time
-from federation.models import Delivery, Kind
+from federation.models import SITE_ID, Delivery, Kind
 from federation.protocol import notes, uris
 from federation.protocol.notes import SharedEntry
 from hydration.shapes import Json
@@ -34,7 +36,7 @@ def serialize_entry(entry: SharedEntry) -> Json:
     tweet = entry.tweet
     if tweet.reposted_by_id:
         audience = notes.serialize_audience(entry, [tweet.user_id])
-        return _announce(entry.sender_id, tweet.entry_id, tweet.id) | audience
+        return _announce(entry.sender_id, tweet.entry_id, entry.uri_of_tweet(tweet.id)) | audience
     note = notes.serialize_note(entry)
     activity = _activity("Create", f"{note['id']}/activity", entry.sender_id, note)
     return activity | {name: note[name] for name in ("published", "to", "cc")}
@@ -50,8 +52,15 @@ def serialize_profile_update(user_id: int, actor: Json, version: int) -> Json:
     return _activity("Update", f"{actor['id']}#updates/{version}", user_id, actor, uris.EVERYONE)
 
 
-def serialize_from_ids(delivery: Delivery) -> Json:
-    """Returns an activity that has no text of a user."""
+def serialize_flag(delivery: Delivery, post_uris: Iterable[str], comment: str) -> Json:
+    """Returns a report by the site's actor, which does not name the reporter."""
+    site = uris.of_actor(SITE_ID)
+    flag = {"id": f"{site}#flags/{delivery.subject_id}", "type": "Flag", "actor": site}
+    return flag | {"object": [delivery.actor_uri, *post_uris], "content": comment}
+
+
+def serialize_from_ids(delivery: Delivery, object_uri: str) -> Json:
+    """Returns an activity that has no text of a user. `object_uri` stands for its `object_id`."""
     sender_id, subject_id = delivery.sender_id, delivery.subject_id
     sender, person = user_uri(sender_id), delivery.actor_uri
     match delivery.kind:
@@ -62,7 +71,14 @@ def serialize_from_ids(delivery: Delivery) -> Json:
         case Kind.DELETE_ACTOR:
             return _activity("Delete", f"{sender}#delete", sender_id, sender, uris.EVERYONE)
         case Kind.UNDO_ANNOUNCE:
-            return _undo(_announce(sender_id, subject_id, delivery.object_id), sender_id)
+            return _undo(_announce(sender_id, subject_id, object_uri), sender_id)
+        case Kind.LIKE | Kind.UNDO_LIKE:
+            like = _activity("Like", f"{sender}#likes/{subject_id}", sender_id, object_uri, person)
+            return like if delivery.kind == Kind.LIKE else _undo(like, sender_id)
+        case Kind.FOLLOW | Kind.UNDO_FOLLOW:
+            uri = uris.of_follow(sender_id, subject_id)
+            follow = _activity("Follow", uri, sender_id, person, person)
+            return follow if delivery.kind == Kind.FOLLOW else _undo(follow, sender_id)
         case Kind.BLOCK | Kind.UNDO_BLOCK:
             block = _activity("Block", f"{sender}#blocks/{subject_id}", sender_id, person, person)
             return block if delivery.kind == Kind.BLOCK else _undo(block, sender_id)
@@ -78,9 +94,9 @@ def serialize_from_ids(delivery: Delivery) -> Json:
     raise ValueError(f"{delivery.kind} needs more than ids")
 
 
-def _announce(user_id: int, entry_id: int, tweet_id: int) -> Json:
+def _announce(user_id: int, entry_id: int, object_uri: str) -> Json:
     uri, followers = f"{tweet_uri(entry_id)}/activity", uris.of_followers(user_id)
-    activity = _activity("Announce", uri, user_id, tweet_uri(tweet_id), followers)
+    activity = _activity("Announce", uri, user_id, object_uri, followers)
     return activity | {"published": format_time(created_at(entry_id))}
 
 

@@ -1,27 +1,46 @@
 """Reads the activities that other servers send."""
 
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from federation.errors import Dropped
-from federation.protocol import uris
-from federation.protocol.properties import get_object, get_text, get_type, get_uri, list_objects
+from federation.protocol import texts, uris
+from federation.protocol.posts import PUBLIC_NAMES, read_post
+from federation.protocol.properties import (
+    get_object,
+    get_prose,
+    get_text,
+    get_type,
+    get_uri,
+    list_objects,
+)
 from hydration.shapes import Json
 
 # The object of these activities is a user. That of the other undoable ones is a tweet.
 _RELATION_TYPES = ("Follow", "Block")
 _UNDOABLE_TYPES = (*_RELATION_TYPES, "Like", "Announce")
-_PUBLIC_NAMES = (uris.EVERYONE, "as:Public", "Public")
+_TYPES = (*_UNDOABLE_TYPES, "Undo", "Create", "Update", "Delete", "Accept", "Reject", "Flag")
+# These two types are ours. `Update` and `Delete` concern the actor itself.
+SAVE_POST, DELETE_POST = "SavePost", "DeletePost"
+_MAX_REPORTED_TWEETS = 20
+_MAX_COMMENT_LENGTH = 5000
 
 
 class Activity(NamedTuple):
     """The parts of an activity that the site uses. A new field needs a default for stored rows."""
 
-    type: str  # `Update` and `Delete` concern the actor itself
+    type: str
     actor_uri: str
     uri: str = ""
     target_id: int = 0  # a local user or tweet
     # For an `Undo`, the other fields describe the undone activity, as far as they are known.
     is_undone: bool = False
+    post_uri: str = ""  # a post on another server
+    post: Json | None = None  # the fields of `Post`, if the activity contains it
+    follow_id: int = 0  # the `SentFollow` that an `Accept` or a `Reject` names, if any
+    # Only a `Flag` has these.
+    tweet_ids: Sequence[int] = ()
+    comment: str = ""
 
 
 def read_activity(document: Json) -> Activity:
@@ -29,30 +48,68 @@ def read_activity(document: Json) -> Activity:
     actor_uri = get_uri(document, "actor")
     if not uris.is_foreign(uris.host_of(actor_uri)):
         raise Dropped("bad_actor")
-    type = get_type(document, (*_UNDOABLE_TYPES, "Undo", "Update", "Delete"))
-    uri = _read_id(document, actor_uri)
-    if type == "Undo":
-        return _read_undo(get_object(document, "object"), actor_uri)
-    if type in ("Update", "Delete") and get_uri(document, "object") == actor_uri:
-        return Activity(type, actor_uri)
-    if type not in _UNDOABLE_TYPES:
-        raise Dropped("unsupported")
+    type, uri = get_type(document, _TYPES), _read_id(document, actor_uri)
+    match type:
+        case "":
+            raise Dropped("unsupported")
+        case "Undo":
+            return _read_undo(get_object(document, "object"), actor_uri)
+        case "Update" | "Delete" if get_uri(document, "object") == actor_uri:
+            return Activity(type, actor_uri)
+        case "Create" | "Update" | "Delete":
+            return _read_post_change(document, type, actor_uri)
+        case "Accept" | "Reject":
+            return _read_response(get_object(document, "object"), type, actor_uri)
+        case "Flag":
+            return _read_flag(document, Activity(type, actor_uri, uri))
     if not uri:
         raise Dropped("malformed")
     if type == "Announce" and not _is_public(document):
         raise Dropped("not_public")
-    return Activity(type, actor_uri, uri, _read_target(document, type))
+    return _add_target(document, Activity(type, actor_uri, uri))
 
 
 def _read_undo(undone: Json, actor_uri: str) -> Activity:
     if get_uri(undone, "actor") not in ("", actor_uri):
         raise Dropped("wrong_origin")
+    if get_type(undone, ["Accept"]):
+        return _read_response(get_object(undone, "object"), "Reject", actor_uri)
     uri, type = _read_id(undone, actor_uri), get_type(undone, _UNDOABLE_TYPES)
     if type and undone.get("object"):
-        return Activity(type, actor_uri, uri, _read_target(undone, type), is_undone=True)
+        return _add_target(undone, Activity(type, actor_uri, uri, is_undone=True))
     if not uri or (undone.get("type") and not type):
         raise Dropped("unsupported")
     return Activity("", actor_uri, uri, is_undone=True)
+
+
+def _read_post_change(document: Json, type: str, actor_uri: str) -> Activity:
+    object = get_object(document, "object")
+    if not (post_uri := _read_id(object, actor_uri)):
+        raise Dropped("malformed")
+    if type == "Delete":
+        return Activity(DELETE_POST, actor_uri, post_uri=post_uri)
+    post = read_post(object, document)._asdict() if object.keys() - {"id", "type"} else None
+    return Activity(SAVE_POST, actor_uri, post_uri=post_uri, post=post)
+
+
+def _read_response(follow: Json, type: str, actor_uri: str) -> Activity:
+    """Finds the `Follow` by its id, or else by its sender, since some servers make up a new id."""
+    user_id, follow_id = uris.find_follow(get_text(follow, "id"))
+    if not follow_id:
+        is_follow = get_type(follow, ["Follow"]) and get_uri(follow, "object") == actor_uri
+        user_id = uris.find_user_id(get_uri(follow, "actor")) if is_follow else None
+    if user_id is None:
+        raise Dropped("unknown_object")
+    return Activity(type, actor_uri, target_id=user_id, follow_id=follow_id or 0)
+
+
+def _read_flag(document: Json, flag: Activity) -> Activity:
+    object_uris = [get_text(object, "id") for object in list_objects(document, "object")]
+    return flag._replace(
+        target_id=next(filter(None, map(uris.find_user_id, object_uris)), 0),
+        tweet_ids=[*filter(None, map(uris.find_tweet_id, object_uris))][:_MAX_REPORTED_TWEETS],
+        comment=texts.clean(get_prose(document, "content")[:_MAX_COMMENT_LENGTH]),
+    )
 
 
 def _read_id(document: Json, actor_uri: str) -> str:
@@ -62,14 +119,21 @@ def _read_id(document: Json, actor_uri: str) -> str:
     return uri
 
 
-def _read_target(document: Json, type: str) -> int:
-    find_id = uris.find_user_id if type in _RELATION_TYPES else uris.find_tweet_id
-    target_id = find_id(get_uri(document, "object"))
-    if target_id is None:
-        raise Dropped("unknown_object")
-    return target_id
+def _add_target(document: Json, activity: Activity) -> Activity:
+    if activity.type == "Announce":  # a group announces the activities of its members
+        inner_type = get_type(inner := get_object(document, "object"), (*_TYPES, "Dislike"))
+        if inner_type not in ("", "Create"):
+            raise Dropped("unsupported")
+        document = inner if inner_type else document
+    uri = get_uri(document, "object")
+    find_id = uris.find_user_id if activity.type in _RELATION_TYPES else uris.find_tweet_id
+    if target_id := find_id(uri):
+        return activity._replace(target_id=target_id)
+    if activity.type == "Announce" and uris.is_foreign(uris.host_of(uri)):
+        return activity._replace(post_uri=uri)
+    raise Dropped("unknown_object")
 
 
 def _is_public(document: Json) -> bool:
     addressees = [*list_objects(document, "to"), *list_objects(document, "cc")]
-    return any(addressee.get("id") in _PUBLIC_NAMES for addressee in addressees)
+    return any(addressee.get("id") in PUBLIC_NAMES for addressee in addressees)

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterable, Mapping
-from dataclasses import asdict, replace
+from dataclasses import asdict
 from datetime import datetime
 from html import escape
 from typing import NamedTuple
@@ -12,10 +12,11 @@ from django.conf import settings
 from common.activitypub import tweet_uri, user_uri
 from common.text import html
 from common.times import format_time
+from federation.models import Actor
 from federation.protocol import uris
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.tweets import Tweet
-from grpc_services.constants import PUBLIC, UNLISTED
+from grpc_services.constants import MENTIONED, PUBLIC, UNLISTED
 from hydration.shapes import Json
 
 _MEDIA_TYPES = {"jpg": "image/jpeg", "png": "image/png", "webp": "image/webp", "mp4": "video/mp4"}
@@ -30,6 +31,10 @@ class SharedEntry(NamedTuple):
     # the tweet's own, or `followers` for the repost of a locked account
     visibility: str
     updated_at: datetime | None
+    # by id: the remote recipients, or the remote author of a reposted post
+    actors: Mapping[int, Actor]
+    # by id: the remote posts that it reposts, quotes or replies to
+    remote_uris: Mapping[int, str]
 
     @property
     def sender_id(self) -> int:
@@ -39,11 +44,28 @@ class SharedEntry(NamedTuple):
     def is_restricted(self) -> bool:
         return self.visibility not in (PUBLIC, UNLISTED)
 
+    @property
+    def is_direct(self) -> bool:
+        return self.visibility == MENTIONED
+
+    @property
+    def inboxes(self) -> set[str]:
+        """The inboxes that get it besides those of followers."""
+        return {actor.inbox for actor in self.actors.values()}
+
+    def uri_of_user(self, user_id: int) -> str:
+        return self.actors[user_id].uri if user_id in self.actors else user_uri(user_id)
+
+    def uri_of_tweet(self, tweet_id: int) -> str:
+        return self.remote_uris.get(tweet_id) or tweet_uri(tweet_id)
+
 
 def serialize_note(entry: SharedEntry) -> Json:
     tweet, site = entry.tweet, settings.SITE_URL
     uri, content = tweet_uri(tweet.id), _render_content(entry)
-    mentioned_ids = [id for id in tweet.recipient_ids if id in entry.usernames]
+    mentioned_ids = [
+        id for id in tweet.recipient_ids if id in entry.usernames or id in entry.actors
+    ]
     note = {
         "id": uri,
         "type": "Note",
@@ -51,13 +73,13 @@ def serialize_note(entry: SharedEntry) -> Json:
         "url": f"{html.profile_url(entry.usernames[tweet.user_id], site)}/{tweet.id}",
         "published": format_time(tweet.created_at),
         **serialize_audience(entry, mentioned_ids),
-        "inReplyTo": tweet_uri(tweet.parent_id) if tweet.parent_id else None,
+        "inReplyTo": entry.uri_of_tweet(tweet.parent_id) if tweet.parent_id else None,
         "summary": _as_summary(tweet.content_warning) or None,
         "sensitive": tweet.sensitive or bool(tweet.content_warning),
         "content": content,
         "attachment": [*map(_serialize_attachment, tweet.media)],
         "tag": [
-            *(_serialize_mention(id, entry.usernames[id]) for id in mentioned_ids),
+            *(_serialize_mention(entry, id) for id in mentioned_ids),
             *map(_serialize_hashtag, dict.fromkeys(tag.tag for tag in tweet.entities.hashtags)),
         ],
         "replies": _serialize_replies(f"{uri}/replies"),
@@ -70,7 +92,9 @@ def serialize_note(entry: SharedEntry) -> Json:
 
 
 def serialize_audience(entry: SharedEntry, user_ids: Iterable[int]) -> Json:
-    followers, users = uris.of_followers(entry.sender_id), map(user_uri, user_ids)
+    followers, users = uris.of_followers(entry.sender_id), map(entry.uri_of_user, user_ids)
+    if entry.is_direct:
+        return {"to": [*users], "cc": []}
     if entry.visibility == PUBLIC:
         return {"to": [uris.EVERYONE], "cc": [followers, *users]}
     if entry.visibility == UNLISTED:
@@ -100,21 +124,23 @@ def _as_summary(warning: str) -> str:
 def _render_content(entry: SharedEntry) -> str:
     """Renders the text. A poll and a quote follow it, as text and a link."""
     tweet, site = entry.tweet, settings.SITE_URL
-    mentions = (
-        mention for mention in tweet.entities.mentions if mention.user_id in entry.usernames
-    )
-    entities = asdict(replace(tweet.entities, mentions=tuple(mentions)))
+    entities = asdict(tweet.entities)
+    entities["mentions"] = [
+        mention | ({"url": actor.profile["url"]} if actor else {})
+        for mention in entities["mentions"]
+        if (actor := entry.actors.get(mention["user_id"])) or mention["user_id"] in entry.usernames
+    ]
     content = html.render_content(tweet.content, entities, site)
     if tweet.poll:
         options = "".join(f"<br />- {escape(option)}" for option in tweet.poll.options)
-        content += f"<p>Poll: {_render_link(tweet.id)}{options}</p>"
+        content += f"<p>Poll: {_render_link(entry, tweet.id)}{options}</p>"
     if tweet.quote_of:
-        content += f"<p>RE: {_render_link(tweet.quote_of)}</p>"
+        content += f"<p>RE: {_render_link(entry, tweet.quote_of)}</p>"
     return content
 
 
-def _render_link(tweet_id: int) -> str:
-    url = escape(f"{settings.SITE_URL}/t/{tweet_id}")
+def _render_link(entry: SharedEntry, tweet_id: int) -> str:
+    url = escape(entry.remote_uris.get(tweet_id) or f"{settings.SITE_URL}/t/{tweet_id}")
     return f'<a href="{url}">{url}</a>'
 
 
@@ -132,8 +158,10 @@ def _serialize_attachment(attachment: Attachment) -> Json:
     return document
 
 
-def _serialize_mention(user_id: int, username: str) -> Json:
-    return {"type": "Mention", "href": user_uri(user_id), "name": f"@{username}@{uris.own_host()}"}
+def _serialize_mention(entry: SharedEntry, user_id: int) -> Json:
+    actor = entry.actors.get(user_id)
+    handle = actor.handle if actor else f"{entry.usernames[user_id]}@{uris.own_host()}"
+    return {"type": "Mention", "href": entry.uri_of_user(user_id), "name": f"@{handle}"}
 
 
 def _serialize_hashtag(tag: str) -> Json:

@@ -5,7 +5,6 @@ from itertools import islice
 from typing import NamedTuple
 
 from common.activitypub import MEDIA_TYPES
-from common.text import html_text
 from common.text.cutting import cut
 from common.text.invisible import to_line
 from common.text.storable import storable
@@ -20,13 +19,13 @@ from federation.protocol.properties import (
     get_uri,
     list_objects,
 )
+from federation.protocol.texts import as_line, from_short_html
 from grpc_services import constants
 from grpc_services.clients.accounts import ProfileField
 from grpc_services.clients.remote_people import RemoteProfile
 from hydration.shapes import Json
 
 ACTOR_TYPES = ("Person", "Service", "Application", "Group", "Organization")
-_MAX_HTML_LENGTH = 4000  # many times the texts that a profile keeps
 _MAX_PEM_LENGTH = 2000
 _MAX_KEYS = 10
 _MAX_NAME_LENGTH = 255  # a server's own actor is often named after its host
@@ -35,6 +34,7 @@ _MAX_NAME_LENGTH = 255  # a server's own actor is often named after its host
 class ActorDocument(NamedTuple):
     uri: str
     inbox: str
+    followers_uri: str
     name: str
     profile: RemoteProfile
     avatar_url: str
@@ -56,7 +56,8 @@ def read_actor(document: Json) -> ActorDocument:
     return ActorDocument(
         uri=uri,
         inbox=inbox,
-        name=_as_line(get_text(document, "preferredUsername"), _MAX_NAME_LENGTH),
+        followers_uri=get_uri(document, "followers"),
+        name=as_line(get_text(document, "preferredUsername"), _MAX_NAME_LENGTH),
         profile=_read_profile(document, uri, is_bot=type in ("Service", "Application")),
         avatar_url=get_uri(get_object(document, "icon"), "url") or get_uri(document, "icon"),
         is_suspended=get_flag(document, "suspended"),
@@ -76,10 +77,10 @@ def read_pem(key: Json) -> str:
 
 def _read_profile(document: Json, uri: str, *, is_bot: bool) -> RemoteProfile:
     url = get_uri(document, "url")
-    lines = map(to_line, _as_text(get_prose(document, "summary")).splitlines())
+    lines = map(to_line, from_short_html(get_prose(document, "summary")).splitlines())
     return RemoteProfile(
         url=uris.find_url(url if uris.host_of(url) == uris.host_of(uri) else uri) or uri,
-        display_name=_as_line(get_prose(document, "name"), constants.MAX_DISPLAY_NAME_LENGTH),
+        display_name=as_line(get_prose(document, "name"), constants.MAX_DISPLAY_NAME_LENGTH),
         bio=cut("\n".join(lines).strip(), constants.MAX_BIO_LENGTH),
         fields=tuple(islice(_read_fields(document), constants.MAX_PROFILE_FIELDS)),
         locked=get_flag(document, "manuallyApprovesFollowers"),
@@ -89,22 +90,10 @@ def _read_profile(document: Json, uri: str, *, is_bot: bool) -> RemoteProfile:
 
 def _read_fields(document: Json) -> Iterator[ProfileField]:
     for field in list_objects(document, "attachment"):
-        name = _as_line(get_prose(field, "name"), constants.MAX_FIELD_NAME_LENGTH)
+        name = as_line(get_prose(field, "name"), constants.MAX_FIELD_NAME_LENGTH)
         if name and get_type(field, ["PropertyValue"]):
-            value = _as_text(get_text(field, "value"))
-            yield ProfileField(name, _as_line(value, constants.MAX_FIELD_VALUE_LENGTH))
-
-
-def _as_text(html: str) -> str:
-    if len(html) > _MAX_HTML_LENGTH:
-        html = html[:_MAX_HTML_LENGTH]
-        if html.rfind("<") > html.rfind(">"):  # half a tag would become text
-            html = html[: html.rfind("<")]
-    return storable(html_text.as_text(html, {}))
-
-
-def _as_line(text: str, max_length: int) -> str:
-    return cut(to_line(storable(text[:_MAX_HTML_LENGTH])), max_length)
+            value = from_short_html(get_text(field, "value"))
+            yield ProfileField(name, as_line(value, constants.MAX_FIELD_VALUE_LENGTH))
 
 
 def read_webfinger(document: Json) -> tuple[str | None, list[str]]:

@@ -37,6 +37,10 @@ def of_followers(user_id: int) -> str:
     return f"{of_actor(user_id)}/followers"
 
 
+def of_follow(user_id: int, follow_id: int) -> str:
+    return f"{of_actor(user_id)}#follows/{follow_id}"
+
+
 def of_page(collection_uri: str, cursor: int | None = None) -> str:
     return f"{collection_uri}?page={cursor or 'first'}"
 
@@ -51,6 +55,13 @@ def find_user_id(uri: str) -> int | None:
 
 def find_tweet_id(uri: str) -> int | None:
     return _find_id(uri, tweet_uri(""))
+
+
+def find_follow(uri: str) -> tuple[int | None, int | None]:
+    """Returns the arguments of `of_follow`."""
+    actor_uri, _, id = uri.partition("#follows/")
+    user_id = find_user_id(actor_uri)
+    return user_id, parse_id(id) if user_id else None
 
 
 def _find_id(uri: str, prefix: str) -> int | None:

@@ -2,11 +2,12 @@
 
 from collections.abc import Collection, Mapping
 
+from common.activitypub import tweet_uri
 from federation import permissions
 from federation.models import Actor, Follower, SharedTweet
 from federation.protocol.notes import SharedEntry
 from federation.selectors import policies
-from grpc_services.clients import accounts, sharing, tweets
+from grpc_services.clients import accounts, remote_tweets, sharing, tweets
 from grpc_services.clients.sharing import LocalProfile
 from grpc_services.clients.tweets import Tweet
 from grpc_services.constants import FOLLOWERS
@@ -27,17 +28,38 @@ def get_entries(entry_ids: Collection[int]) -> dict[int, SharedEntry]:
         for id, profile in profiles.items()
         if permissions.share_profile.allows(profile)
     }
+    rows = [row for row in rows if permissions.share_entry.allows(row, profiles)]
     amended_at = dict(SharedTweet.objects.filter(id__in=entry_ids).values_list("id", "amended_at"))
+    actors = Actor.objects.in_bulk(
+        {id for row in rows for id in _list_concerned(row)} - profiles.keys()
+    )
+    remote_uris = {row.id: row.uri for row in rows if row.uri} | remote_tweets.get_uris(
+        {id for row in rows for id in (row.parent_id, row.quote_of) if id}
+    )
     return {
         row.entry_id: SharedEntry(
             row,
             usernames,
             visibility=_visibility_of(row, profiles),
             updated_at=max(filter(None, (row.edited_at, amended_at.get(row.id))), default=None),
+            actors={id: actors[id] for id in _list_concerned(row) if id in actors},
+            remote_uris=remote_uris,
         )
         for row in rows
-        if permissions.share_entry.allows(row, profiles)
     }
+
+
+def _list_concerned(row: Tweet) -> tuple[int, ...]:
+    return (row.user_id,) if row.reposted_by_id else row.recipient_ids
+
+
+def list_reply_uris(reply_ids: Collection[int]) -> list[str]:
+    """Returns the ids for other servers of these public replies, which may be remote posts."""
+    remote_rows = [row for row in tweets.get_tweets(reply_ids) if row.uri]
+    hidden_ids = accounts.find_hidden({row.user_id for row in remote_rows}).user_ids
+    by_id = {id: tweet_uri(id) for id in get_entries(reply_ids)}
+    by_id |= {row.id: row.uri for row in remote_rows if row.user_id not in hidden_ids}
+    return [by_id[id] for id in reply_ids if id in by_id]
 
 
 def find_entry(entry_id: int) -> SharedEntry | None:
@@ -56,7 +78,7 @@ def find_readers(entry: SharedEntry, actors: Collection[Actor]) -> list[Actor]:
     host_policies = policies.get_policies({host for actor in actors for host in actor.hosts})
     audience = audience_of(entry.tweet)
     if entry.tweet.reposted_by_id and entry.is_restricted:
-        audience = Audience(includes_followers=True, recipient_ids=())
+        audience = Audience(includes_followers=True, recipient_ids=entry.actors)
 
     def may_read(actor: Actor) -> bool:
         relation = relations.get((actor.id, entry.sender_id), NO_RELATION)
@@ -72,7 +94,9 @@ def find_readers(entry: SharedEntry, actors: Collection[Actor]) -> list[Actor]:
 
 def find_inboxes_with_readers(entry: SharedEntry, inboxes: Collection[str]) -> set[str]:
     remaining_inboxes, after_id = set(inboxes), 0
-    while remaining_inboxes:
+    if recipients := [actor for actor in entry.actors.values() if actor.inbox in inboxes]:
+        remaining_inboxes -= {reader.inbox for reader in find_readers(entry, recipients)}
+    while remaining_inboxes and not entry.is_direct:
         follows = Follower.objects.filter(
             user_id=entry.sender_id, inbox__in=remaining_inboxes, actor_id__gt=after_id
         )

@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Sequence
+from itertools import chain
 from typing import NamedTuple
 
 from django.conf import settings
@@ -11,13 +12,13 @@ from django.db.models.functions import StrIndex, Substr
 from common.batches import batched
 from common.database.transactions import execute_with_values
 from federation import permissions
-from federation.models import DomainRule, Follower, Severity
+from federation.models import DomainRule, Follower, SentFollow, Severity
 from federation.protocol import uris
 
 _BATCH_SIZE = 5000  # SQLite limits the values in a statement
 # Each request of a flood runs this query. The ORM would take several times as long.
 _RULES_SQL = """
-SELECT domain, severity, is_allowed, reject_media FROM federation_domainrule
+SELECT domain, severity, is_allowed, reject_media, reject_reports FROM federation_domainrule
 WHERE domain IN ({rows})
 """
 
@@ -26,17 +27,23 @@ class Policy(NamedTuple):
     may_talk: bool
     severity: str
     rejects_media: bool
+    rejects_reports: bool
+
+
+class _Rule(NamedTuple):
+    severity: str = Severity.NONE
+    is_allowed: bool = False
+    reject_media: bool = False
+    reject_reports: bool = False
 
 
 def get_policies(hosts: Iterable[str]) -> dict[str, Policy]:
     domains_by_host = {host: uris.list_domains(host) for host in hosts}
     all_domains = {(domain,) for domains in domains_by_host.values() for domain in domains}
     rules = {
-        domain: DomainRule(severity=severity, is_allowed=is_allowed, reject_media=reject_media)
+        domain: _Rule(*columns)
         for batch in batched(all_domains, _BATCH_SIZE)
-        for domain, severity, is_allowed, reject_media in execute_with_values(
-            "federation", _RULES_SQL, batch
-        )
+        for domain, *columns in execute_with_values("federation", _RULES_SQL, batch)
     }
     return {
         host: _combine([rules[domain] for domain in domains if domain in rules])
@@ -48,22 +55,25 @@ def may_talk_to(*hosts: str) -> bool:
     return all(policy.may_talk for policy in get_policies(hosts).values())
 
 
-def _combine(rules: Sequence[DomainRule]) -> Policy:
+def _combine(rules: Sequence[_Rule]) -> Policy:
     """Lets the most specific rule decide, which is the first. Any rule can allow the host."""
-    severity = rules[0].severity if rules else Severity.NONE
+    severity, _, reject_media, reject_reports = rules[0] if rules else _Rule()
     may_talk = permissions.talk_to_host.allows(
         mode=settings.FEDERATION if settings.FEDERATES else "off",
         is_allowed=any(rule.is_allowed for rule in rules),
         is_suspended=severity == Severity.SUSPEND,
     )
-    return Policy(may_talk, severity, rejects_media=bool(rules) and rules[0].reject_media)
+    return Policy(may_talk, severity, bool(reject_media), bool(reject_reports))
 
 
 def count_follows(domains: Collection[str]) -> dict[str, int]:
     """Counts the follows and requests that new rules for these domains would affect, by domain."""
     ruled_domains = {*domains, *DomainRule.objects.values_list("domain", flat=True)}
     handle_host = Substr("actor__handle", StrIndex("actor__handle", Value("@")) + 1)
-    rows = Follower.objects.values_list("actor__host", handle_host).annotate(count=Count("id"))
+    rows = chain.from_iterable(
+        model.objects.values_list("actor__host", handle_host).annotate(count=Count("id"))
+        for model in (Follower, SentFollow)
+    )
     counts: Counter[str] = Counter()
     for *hosts, count in rows:
         nearest_domains = {

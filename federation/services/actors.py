@@ -12,6 +12,7 @@ from federation.errors import Dropped, Missing, Postponed
 from federation.models import Actor, ActorKey, Follower, Holder, Refresh
 from federation.protocol import uris
 from federation.protocol.remote_actors import ActorDocument, read_actor
+from federation.selectors import policies
 from federation.services import queueing, refreshes, restricting
 from federation.services.fetching import Fetcher, Task
 from grpc_services.clients import remote_people
@@ -29,7 +30,7 @@ def get_or_create(document: ActorDocument) -> Actor:
 
 
 def _columns_of(document: ActorDocument) -> dict[str, Any]:
-    names = ("inbox", "name", "avatar_url", "is_suspended")
+    names = ("inbox", "followers_uri", "name", "avatar_url", "is_suspended")
     columns = {name: getattr(document, name) for name in names}
     return columns | {"profile": document.profile._asdict(), "fetched_at": timezone.now()}
 
@@ -41,6 +42,16 @@ def store_keys(actor: Actor, document: ActorDocument) -> None:
         actor.keys.exclude(uri__in=document.pems.keys() - pems).delete()
         rows = [ActorKey(actor=actor, uri=uri, pem=pem) for uri, pem in pems.items()]
         ActorKey.objects.bulk_create(rows, ignore_conflicts=True)
+
+
+def resolve(uri: str, fetcher: Fetcher) -> Task[Actor]:
+    """Returns the actor with this id, who then has an account. An unknown one is fetched."""
+    actor = Actor.objects.filter(uri=uri).first()
+    actor = actor or get_or_create(read_actor((yield from fetcher.get_document(uri))))
+    if not policies.may_talk_to(*actor.hosts):
+        raise Dropped("barred_host")
+    yield from prepare(actor, fetcher)
+    return actor
 
 
 def prepare(actor: Actor, fetcher: Fetcher) -> Task[None]:

@@ -6,17 +6,18 @@ from django.db import IntegrityError
 from django.utils import timezone
 
 from common.database.queries import fetch
-from common.observability.metrics import FEDERATION_ACTIVITIES
 from federation.errors import Dropped, Refused
 from federation.models import Actor, Holder, Incoming, Job, KeyFetch, Unverified
 from federation.protocol import uris
 from federation.protocol.incoming import read_activity
 from federation.protocol.signatures import Signature
 from federation.selectors import policies
-from federation.services import hosts, lanes, pool, queueing
+from federation.services import hosts, lanes, pool, queueing, refusals
 from hydration.shapes import Json
 
 MAX_INCOMING_PER_HOST = 10_000
+# A post may wait for a third host. That delays only the actors who share its lane.
+LANES_PER_HOST = 8
 
 # Each request of a flood runs these queries. The ORM would take several times as long.
 _KEY_SQL = "SELECT actor_id, pem FROM federation_actorkey WHERE uri = %(uri)s"
@@ -39,18 +40,19 @@ def admit_activity(signature: Signature, document: Json) -> None:
         ):
             raise Dropped("unknown_actor")
     except Dropped as error:
-        FEDERATION_ACTIVITIES.labels(error.reason).inc()
+        refusals.count(uris.host_of(signature.key_uri), error.reason)
         return
 
     if signer:
-        lane = lanes.lane_of(Job.RECEIVE, signer.host)
-        pool.require_room(MAX_INCOMING_PER_HOST - Incoming.objects.filter(lane_id=lane.id).count())
+        lane_ids = [lanes.lane_of(Job.RECEIVE, signer.host, n).id for n in range(LANES_PER_HOST)]
+        pool.require_room(
+            MAX_INCOMING_PER_HOST - Incoming.objects.filter(lane_id__in=lane_ids).count()
+        )
         with suppress(IntegrityError):  # the signer was deleted meanwhile
-            lanes.add(
+            add_verified(
                 Incoming(
                     fingerprint=signature.fingerprint, signer=signer, activity=activity._asdict()
-                ),
-                lane,
+                )
             )
     elif key_fetch is None:
         pool.add(signature, Unverified(activity=activity._asdict()))
@@ -58,6 +60,10 @@ def admit_activity(signature: Signature, document: Json) -> None:
         raise Refused(503, "key_unavailable", "the key could not be fetched: try again in an hour")
     else:
         raise Refused(401, "bad_signature", "the signature does not match the key")
+
+
+def add_verified(row: Incoming) -> None:
+    lanes.add(row, lanes.lane_of(Job.RECEIVE, row.signer.host, row.signer.id % LANES_PER_HOST))
 
 
 def record_fetch(signature: Signature, user_id: int) -> None:

@@ -2,15 +2,16 @@
 
 import logging
 from collections import defaultdict
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 
-from common.errors import OUTAGES
+from common.activitypub import tweet_uri
+from common.errors import OUTAGES, Unavailable
 from federation.models import Delivery, Kind
 from federation.protocol import activities, local_actors
 from federation.protocol.notes import SharedEntry
 from federation.selectors import entries
 from federation.services import keys
-from grpc_services.clients import sharing
+from grpc_services.clients import moderation, remote_tweets, sharing
 from grpc_services.clients.sharing import LocalProfile
 from hydration.shapes import Json
 
@@ -27,6 +28,7 @@ def compose(deliveries: Collection[Delivery]) -> dict[int, bytes]:
     profiles = sharing.get_profiles(
         {row.sender_id for row in deliveries if row.kind == Kind.UPDATE_ACTOR}
     )
+    remote_uris = remote_tweets.get_uris({row.object_id for row in deliveries if row.object_id})
     by_activity = defaultdict(list)
     for row in deliveries:
         by_activity[row.kind, row.subject_id, row.version].append(row)
@@ -38,9 +40,11 @@ def compose(deliveries: Collection[Delivery]) -> dict[int, bytes]:
             inboxes = entries.find_inboxes_with_readers(entry, {row.inbox for row in rows})
             rows = [row for row in rows if row.inbox in inboxes]
         try:
-            if rows and (activity := _serialize(rows[0], entry, profiles.get(subject_id))):
+            if rows and (
+                activity := _serialize(rows[0], entry, profiles.get(subject_id), remote_uris)
+            ):
                 bodies |= dict.fromkeys((row.id for row in rows), activities.dump(activity))
-        except OUTAGES:
+        except (Unavailable, *OUTAGES):
             raise
         except Exception:  # one activity must not stop all lanes
             log.exception("the activity %s %s could not be written", kind, subject_id)
@@ -48,15 +52,29 @@ def compose(deliveries: Collection[Delivery]) -> dict[int, bytes]:
 
 
 def _serialize(
-    row: Delivery, entry: SharedEntry | None, profile: LocalProfile | None
+    row: Delivery,
+    entry: SharedEntry | None,
+    profile: LocalProfile | None,
+    remote_uris: Mapping[int, str],
 ) -> Json | None:
     if row.kind == Kind.UPDATE:
         return activities.serialize_edit(entry, row.version) if entry else None
     if row.kind in _ENTRY_KINDS:
         return activities.serialize_entry(entry) if entry else None
+    if row.kind == Kind.FLAG:
+        return _serialize_flag(row)
     if row.kind != Kind.UPDATE_ACTOR:
-        return activities.serialize_from_ids(row)
+        object_uri = remote_uris.get(row.object_id) or tweet_uri(row.object_id)
+        return activities.serialize_from_ids(row, object_uri)
     if profile is None:
         return None
     actor = local_actors.serialize_user(profile, keys.get_public_pem(row.sender_id))
     return activities.serialize_profile_update(row.sender_id, actor, row.version)
+
+
+def _serialize_flag(row: Delivery) -> Json | None:
+    report = moderation.get_forwarded_reports([row.subject_id]).get(row.subject_id)
+    if report is None:
+        return None
+    post_uris = remote_tweets.get_uris(report.tweet_ids).values()
+    return activities.serialize_flag(row, sorted(post_uris), report.comment)

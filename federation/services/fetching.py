@@ -4,6 +4,7 @@ The methods are generators that yield the future of each request. `runner` resum
 response has arrived, so one thread and one database connection serve many hosts at once.
 """
 
+import time
 from collections.abc import Generator
 from concurrent.futures import Future
 from typing import Any, TypeAlias, TypeVar
@@ -27,6 +28,7 @@ Task: TypeAlias = Generator[Future[Any] | None, None, T]
 
 MAX_REQUESTS = 50
 MAX_REDIRECTS = 3
+MAX_SECONDS = 60.0  # for all requests of one row
 _ACCEPT = f'{MEDIA_TYPE}, application/ld+json; profile="https://www.w3.org/ns/activitystreams"'
 
 
@@ -36,6 +38,8 @@ class Fetcher:
     def __init__(self, client: outgoing.Client) -> None:
         self._client = client
         self._num_requests = 0
+        self._last_start = time.monotonic() + MAX_SECONDS - outgoing.TIMEOUT_SECONDS
+        self._silent_hosts: set[str] = set()
 
     def get_document(self, uri: str) -> Task[Json]:
         """Returns the document with exactly this id."""
@@ -68,6 +72,10 @@ class Fetcher:
             headers = signatures.sign(keys.get_key(SITE_ID), uris.of_key(SITE_ID), url)
             future = self._client.get(url, headers | {"accept": accept}, max_bytes=max_bytes)
             yield future
+            if (error := future.exception()) and not isinstance(
+                error, outgoing.TooLarge | outgoing.Refused
+            ):
+                self._silent_hosts.add(uris.host_of(url))
             response = _read_response(future)
             if not response.location:
                 return url, response
@@ -80,6 +88,8 @@ class Fetcher:
             raise Dropped("bad_url")
         if not policies.may_talk_to(host):
             raise Dropped("barred_host")
+        if host in self._silent_hosts or time.monotonic() > self._last_start:
+            raise Postponed("a host does not respond in time")
         self._num_requests += 1
         if self._num_requests > MAX_REQUESTS:
             raise Dropped("too_many_requests")

@@ -10,6 +10,7 @@ from common.ids import first_id_at
 from common.observability.metrics import FEDERATION_DELIVERIES
 from federation.models import (
     Actor,
+    Addressee,
     Delivery,
     Follower,
     Holder,
@@ -17,19 +18,27 @@ from federation.models import (
     KeyFetch,
     Lookup,
     ReceivedActivity,
+    Refusal,
     SentBlock,
+    SentFollow,
+    SentLike,
     SharedTweet,
+    Withdrawal,
 )
 
 UNDO_MEMORY = timedelta(days=7)
 _UNUSED_ACTOR_LIFETIME = timedelta(days=7)
 _LOOKUP_LIFETIME = timedelta(minutes=10)
+_REFUSAL_LIFETIME = timedelta(days=30)  # since its latest activity
 _USERS_PER_CALL = 20
 # The tables that refer to a local user, with the column that does so.
 _USER_TABLES: tuple[tuple[type[Model], str], ...] = (
     (Follower, "user_id"),
     (Holder, "user_id"),
     (SentBlock, "user_id"),
+    (SentLike, "user_id"),
+    (SentFollow, "user_id"),
+    (Addressee, "user_id"),
     (SharedTweet, "user_id"),
     (ReceivedActivity, "target_id"),
 )
@@ -45,10 +54,13 @@ def prune_federation() -> int:
         id__lt=first_id_at(now - _UNUSED_ACTOR_LIFETIME),
         incoming=None,
         activities=None,
+        withdrawals=None,
     )
     return (
         num_expired
         + prune(KeyFetch.objects.filter(expires_at__lt=now), by="expires_at")
+        + prune(Withdrawal.objects.filter(created_at__lt=now - UNDO_MEMORY), by="created_at")
+        + prune(Refusal.objects.filter(last_at__lt=now - _REFUSAL_LIFETIME), by="last_at")
         + prune(ReceivedActivity.objects.filter(undone_at__lt=now - UNDO_MEMORY), by="undone_at")
         + prune(Lookup.objects.filter(id__lt=first_id_at(now - _LOOKUP_LIFETIME)), by="id")
         + prune(unused_actors, by="id")

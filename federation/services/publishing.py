@@ -1,40 +1,117 @@
 """Decides which activities a change of a local tweet or profile causes, and who gets them."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from datetime import datetime
+from typing import NamedTuple
 
+from common.database.queries import fetch
 from common.database.single_rows import execute_prepared
 from common.database.transactions import atomic
 from common.ids import new_id
 from common.times import to_ms
-from federation.models import Holder, Key, Kind, ReceivedActivity, SentBlock, SharedTweet
+from federation.models import (
+    Addressee,
+    Holder,
+    Key,
+    Kind,
+    ReceivedActivity,
+    SentBlock,
+    SentFollow,
+    SentLike,
+    SharedTweet,
+)
+from federation.protocol.notes import SharedEntry
 from federation.selectors import entries
 from federation.services import keys, queueing
 from federation.services.queueing import Broadcast
 from grpc_services.clients import accounts, sharing
 
-# Every batch of new tweets runs this query. The ORM would take longer to build it than to run it.
+# Every batch of new tweets runs these queries. The ORM would take several times as long.
 _FOLLOWED_SQL = """
 WITH author (id) AS ({rows}) SELECT id FROM author
 WHERE (SELECT 1 FROM federation_follower WHERE user_id = author.id LIMIT 1) IS NOT NULL
 """
+_REMOTE_SQL = "SELECT id FROM federation_actor WHERE id = ANY(%(ids)s)"
 
 
-def publish_entries(sender_ids: Mapping[int, int]) -> None:
-    """Queues new tweets and reposts. `sender_ids` maps each to its author or reposter."""
-    rows = execute_prepared("federation", _FOLLOWED_SQL, {(id,) for id in sender_ids.values()})
-    if not (followed_ids := {id for (id,) in rows}):
+class NewEntry(NamedTuple):
+    sender_id: int  # its author or reposter
+    concerned_ids: Collection[int]  # its recipients, or the author of the reposted tweet
+
+
+def publish_entries(new_entries: Mapping[int, NewEntry]) -> None:
+    """Queues the new tweets and reposts that have a remote follower or concern a remote person."""
+    if not new_entries:
         return
-    shared_entries = entries.get_entries(
-        [id for id in sender_ids if sender_ids[id] in followed_ids]
-    )
-    queueing.mark_shared(shared_entries.values())
-    for id, entry in shared_entries.items():
-        if entry.tweet.reposted_by_id:
-            broadcast = Broadcast(Kind.ANNOUNCE, entry.sender_id, id, author_id=entry.tweet.user_id)
-        else:
-            broadcast = Broadcast(Kind.CREATE, entry.sender_id, id)
-        queueing.queue_broadcast(broadcast)
+    sender_ids = {(entry.sender_id,) for entry in new_entries.values()}
+    followed_ids = {id for (id,) in execute_prepared("federation", _FOLLOWED_SQL, sender_ids)}
+    remote_ids = _find_remote(id for entry in new_entries.values() for id in entry.concerned_ids)
+    ids = [
+        id
+        for id, entry in new_entries.items()
+        if entry.sender_id in followed_ids or not remote_ids.isdisjoint(entry.concerned_ids)
+    ]
+    if not ids:
+        return
+    shared_entries = [
+        entry for entry in entries.get_entries(ids).values() if entry.actors or not entry.is_direct
+    ]
+    queueing.mark_shared(shared_entries)
+    for entry in shared_entries:
+        tweet = entry.tweet
+        broadcast = Broadcast(Kind.CREATE, entry.sender_id, tweet.entry_id)
+        if tweet.reposted_by_id:
+            broadcast = broadcast._replace(
+                kind=Kind.ANNOUNCE, author_id=0 if tweet.url else tweet.user_id
+            )
+        _add_addressees(entry)
+        _queue(broadcast, entry.inboxes, is_direct=entry.is_direct)
+
+
+def _find_remote(user_ids: Iterable[int]) -> set[int]:
+    ids = list(set(user_ids))
+    return {id for (id,) in fetch("federation", _REMOTE_SQL, ids=ids)} if ids else set()
+
+
+def _add_addressees(entry: SharedEntry) -> None:
+    for actor in {actor.host: actor for actor in entry.actors.values()}.values():
+        queueing.add_holding_host(entry.sender_id, actor)
+    columns = {"entry_id": entry.tweet.entry_id, "user_id": entry.sender_id}
+    rows = [Addressee(inbox=inbox, **columns) for inbox in sorted(entry.inboxes)]
+    Addressee.objects.bulk_create(rows, ignore_conflicts=True)
+
+
+def _list_addressees(entry_id: int) -> set[str]:
+    return set(Addressee.objects.filter(entry_id=entry_id).values_list("inbox", flat=True))
+
+
+def _queue(broadcast: Broadcast, addressees: Collection[str], *, is_direct: bool) -> None:
+    if is_direct:
+        with atomic("federation"):
+            queueing.queue_for_inboxes(broadcast, sorted(addressees))
+    else:
+        queueing.queue_broadcast(broadcast, also_to=addressees)
+
+
+def change_recipients(tweet_id: int, changed_ids: Collection[int]) -> None:
+    """Sends an edited tweet to its new recipients, and deletes it where it has lost all readers."""
+    if not _find_remote(changed_ids):
+        return
+    entry = entries.find_entry(tweet_id)
+    if entry is None:
+        return
+    queueing.mark_shared([entry])
+    former_inboxes = _list_addressees(tweet_id)
+    lost_inboxes = former_inboxes - entry.inboxes if entry.is_restricted else set()
+    lost_inboxes -= entries.find_inboxes_with_readers(entry, lost_inboxes)
+    with atomic("federation"):
+        _add_addressees(entry)
+        Addressee.objects.filter(entry_id=tweet_id, inbox__in=lost_inboxes).delete()
+        for kind, inboxes in (
+            (Kind.CREATE, entry.inboxes - former_inboxes),
+            (Kind.DELETE, lost_inboxes),
+        ):
+            queueing.queue_for_inboxes(Broadcast(kind, entry.sender_id, tweet_id), sorted(inboxes))
 
 
 def publish_edits(times: Mapping[int, datetime], *, is_amendment: bool = False) -> None:
@@ -43,11 +120,10 @@ def publish_edits(times: Mapping[int, datetime], *, is_amendment: bool = False) 
         at = times[row.id]
         if is_amendment:
             SharedTweet.objects.filter(id=row.id).exclude(amended_at__gt=at).update(amended_at=at)
-        queueing.queue_broadcast(
-            Broadcast(
-                Kind.UPDATE, row.user_id, row.id, to_ms(at), is_for_holders=not row.is_restricted
-            )
+        broadcast = Broadcast(
+            Kind.UPDATE, row.user_id, row.id, to_ms(at), is_for_holders=not row.is_restricted
         )
+        _queue(broadcast, _list_addressees(row.id), is_direct=row.is_direct)
 
 
 def publish_deletions(tweet_ids: Mapping[int, int]) -> None:
@@ -65,7 +141,9 @@ def publish_deletions(tweet_ids: Mapping[int, int]) -> None:
             )
         with atomic("federation"):
             if row.delete()[0] and row.user_id not in deleted_user_ids:
-                queueing.queue_broadcast(broadcast)
+                _queue(broadcast, _list_addressees(broadcast.subject_id), is_direct=row.is_direct)
+            Addressee.objects.filter(entry_id=broadcast.subject_id).delete()
+    SentLike.objects.filter(tweet_id__in=tweet_ids).delete()
     ReceivedActivity.objects.filter(target_id__in=tweet_ids).delete()
 
 
@@ -91,6 +169,7 @@ def publish_profile(user_id: int) -> None:
 def publish_account_deletion(user_id: int) -> None:
     """Queues the `Delete`. Once it is delivered, `pruning` erases the user's rows."""
     SentBlock.objects.filter(user_id=user_id, is_withheld=True).delete()
+    SentFollow.objects.filter(user_id=user_id).delete()
     if find_held([user_id]) or SharedTweet.objects.filter(user_id=user_id).exists():
         keys.get_key(user_id)  # the key's row records the deletion
     queueing.queue_broadcast(Broadcast(Kind.DELETE_ACTOR, user_id, user_id, is_for_holders=True))

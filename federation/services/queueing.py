@@ -46,8 +46,10 @@ class Broadcast(NamedTuple):
     is_for_holders: bool = False  # otherwise it goes only to the inboxes of followers
 
 
-def queue_broadcast(broadcast: Broadcast, after_inbox: str = "") -> None:
-    """Queues one slice of inboxes, and publishes an event for the next."""
+def queue_broadcast(
+    broadcast: Broadcast, after_inbox: str = "", *, also_to: Collection[str] = ()
+) -> None:
+    """Queues one slice of inboxes and those in `also_to`, and publishes an event for the next."""
     rows: QuerySet[Any] = (
         Holder.objects.all()
         if broadcast.is_for_holders
@@ -55,13 +57,11 @@ def queue_broadcast(broadcast: Broadcast, after_inbox: str = "") -> None:
     )
     rows = rows.filter(user_id=broadcast.sender_id, inbox__gt=after_inbox).order_by("inbox")
     inboxes = list(rows.values_list("inbox", flat=True).distinct()[:SLICE_SIZE])
-    columns = broadcast._asdict()
-    del columns["author_id"], columns["is_for_holders"]
     now = timezone.now()
     with atomic("federation"):
         if broadcast.author_id:
             add_holders(broadcast.author_id, inboxes)
-        queue([Delivery(inbox=inbox, **columns) for inbox in inboxes])
+        queue_for_inboxes(broadcast, sorted({*inboxes, *also_to}))
         if len(inboxes) == SLICE_SIZE:
             next_slice = DeliverySliced(**broadcast._asdict(), after_inbox=inboxes[-1], at=now)
             outbox.publish(next_slice, service="federation")
@@ -69,10 +69,15 @@ def queue_broadcast(broadcast: Broadcast, after_inbox: str = "") -> None:
             Key.objects.filter(user_id=broadcast.sender_id).update(deleted_at=now)
 
 
-def queue_for_actor(
-    actor: Actor, *kinds: Kind, sender_id: int, subject_id: int, follow_uri: str = ""
-) -> None:
-    columns = {"sender_id": sender_id, "subject_id": subject_id, "follow_uri": follow_uri}
+def queue_for_inboxes(broadcast: Broadcast, inboxes: Iterable[str]) -> None:
+    """Queues the activity for exactly these inboxes, in the caller's transaction."""
+    columns = broadcast._asdict()
+    del columns["author_id"], columns["is_for_holders"]
+    queue([Delivery(inbox=inbox, **columns) for inbox in inboxes])
+
+
+def queue_for_actor(actor: Actor, *kinds: Kind, **columns: int | str) -> None:
+    """Queues activities about one person. `columns` are those of `Delivery`."""
     with atomic("federation"):
         queue(
             [
@@ -124,7 +129,12 @@ def mark_shared(entries: Iterable[SharedEntry]) -> None:
     by_id = {entry.tweet.entry_id: entry for entry in entries}
     known_ids = set(SharedTweet.objects.filter(id__in=by_id).values_list("id", flat=True))
     rows = [
-        SharedTweet(id=id, user_id=entry.sender_id, is_restricted=entry.is_restricted)
+        SharedTweet(
+            id=id,
+            user_id=entry.sender_id,
+            is_restricted=entry.is_restricted,
+            is_direct=entry.is_direct,
+        )
         for id, entry in sorted(by_id.items())
         if id not in known_ids
     ]

@@ -12,8 +12,8 @@ from django.utils import timezone
 from common.database.transactions import atomic
 from common.errors import NotFound
 from common.ids import MAX_ID, new_id
-from federation.models import Actor, Follower, Kind, SentBlock
-from federation.services import queueing
+from federation.models import Actor, Follower, Kind, SentBlock, SentFollow
+from federation.services import following, queueing
 from grpc_services.clients import accounts, remote_people, sharing
 from grpc_services.clients.accounts import Pair, Relation
 from grpc_services.clients.sharing import LocalProfile
@@ -115,12 +115,18 @@ def apply_consent(user_id: int) -> None:
             )
     sync_follows(follow_pairs)
 
+    own_follows = SentFollow.objects.filter(
+        user_id=user_id, id__lt=profile.federates_from or MAX_ID
+    )
+    own_pairs = set(own_follows.values_list("user_id", "actor_id")[:_SLICE_SIZE])
+    following.sync(own_pairs)
+
     blocks = SentBlock.objects.filter(user_id=user_id, is_withheld=True)
     block_pairs = set(
         blocks.values_list("actor_id", "user_id")[:_SLICE_SIZE] if profile.federates_from else ()
     )
     sync_blocks(block_pairs)
-    if _SLICE_SIZE in (len(follow_pairs), len(block_pairs)):
+    if _SLICE_SIZE in (len(follow_pairs), len(own_pairs), len(block_pairs)):
         outbox.publish_alone(
             ConsentSliced(user_id=user_id, at=timezone.now()), service="federation"
         )

@@ -17,6 +17,7 @@ from common.errors import OUTAGES, Unavailable
 from common.observability.metrics import FEDERATION_ACTIVITIES
 from federation.errors import Dropped, Postponed
 from federation.models import Job, Waiting
+from federation.services import refusals
 from federation.services.fetching import Fetcher, Task
 from federation.services.lanes import Leases
 
@@ -37,7 +38,7 @@ class Work(Generic[Row]):
     max_lanes: int
     max_retries: int
     first_pause: timedelta = timedelta(seconds=30)  # it doubles with each retry
-    is_counted: bool = False  # the metric of activities counts its failures
+    is_counted: bool = False  # the admin and the metric of activities count its failures
 
 
 class Runner(Generic[Row]):
@@ -100,6 +101,9 @@ class Runner(Generic[Row]):
             stored_row.update(due_at=timezone.now() + pause, num_failures=row.num_failures + 1)
         else:
             stored_row.delete()
-        log.info("%s: %s", self._leases.lanes[row.lane_id], result)
-        if self._work.is_counted:
+        lane = self._leases.lanes[row.lane_id]
+        log.info("%s: %s", lane, result)
+        if self._work.is_counted and result == "retried":
             FEDERATION_ACTIVITIES.labels(result).inc()
+        elif self._work.is_counted:
+            refusals.count(lane.host, result)

@@ -6,13 +6,13 @@ from django.utils import timezone
 
 from common.database.transactions import atomic
 from federation.errors import Dropped, Missing, Postponed, UrlFailed
-from federation.models import Incoming, Job, KeyFetch, Unverified
+from federation.models import Actor, Incoming, Job, KeyFetch, Unverified
 from federation.protocol import uris
-from federation.protocol.incoming import Activity
+from federation.protocol.incoming import DELETE_POST, Activity
 from federation.protocol.properties import get_text, get_type, get_uri
 from federation.protocol.remote_actors import ACTOR_TYPES, ActorDocument, read_actor, read_pem
 from federation.protocol.signatures import Signature
-from federation.services import actors, admitting, hosts, lanes, pool, queueing, refreshes
+from federation.services import actors, admitting, hosts, pool, queueing, refreshes
 from federation.services.fetching import Fetcher, Task
 from federation.services.runner import Work
 
@@ -24,6 +24,10 @@ def verify(row: Unverified, fetcher: Fetcher) -> Task[None]:
         return
     if key_fetch := admitting.find_key_fetch(row.key_uri):
         raise Postponed if key_fetch.has_failed else Dropped("bad_signature")
+    if _is_strangers_deletion(row):
+        # It causes no request. It waits once, because the post may still arrive, and bring the key.
+        may_wait = not row.num_failures and pool.is_half_empty(row.lane_id)
+        raise Postponed if may_wait else Dropped("unknown_actor")
     try:
         owner = yield from _fetch_owner(row.key_uri, fetcher)
     except UrlFailed:
@@ -46,6 +50,12 @@ def verify(row: Unverified, fetcher: Fetcher) -> Task[None]:
         actors.store_keys(actors.get_or_create(owner), owner)
         for pooled_row in Unverified.objects.filter(lane_id=row.lane_id, key_uri=row.key_uri):
             _promote(pooled_row)
+
+
+def _is_strangers_deletion(row: Unverified) -> bool:
+    if not row.activity or row.activity["type"] != DELETE_POST:
+        return False
+    return not Actor.objects.filter(uri=row.activity["actor_uri"]).exists()
 
 
 def _fetch_owner(key_uri: str, fetcher: Fetcher) -> Task[ActorDocument]:
@@ -85,7 +95,7 @@ def _promote(row: Unverified) -> bool:
             verified_row = Incoming(
                 id=row.id, fingerprint=row.fingerprint, signer=signer, activity=row.activity
             )
-            lanes.add(verified_row, lanes.lane_of(Job.RECEIVE, signer.host))
+            admitting.add_verified(verified_row)
         row.delete()
     return True
 

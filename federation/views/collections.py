@@ -60,7 +60,7 @@ def serialize_replies(tweet_id: int, cursor: int | None = None) -> Json:
     """Returns the collection with one embedded page."""
     uri = f"{tweet_uri(tweet_id)}/replies"
     ids = sharing.list_collection("replies", tweet_id, cursor)
-    page = _serialize_page(uri, cursor, ids, [*map(tweet_uri, entries.get_entries(ids))])
+    page = _serialize_page(uri, cursor, ids, entries.list_reply_uris(ids))
     return {"id": uri, "type": "OrderedCollection", "first": page}
 
 

@@ -224,8 +224,8 @@ def _serialize_tweet(tweet: Tweet, context: StatusContext) -> Status:
         "spoiler_text": spoiler_text_of(tweet),
         "visibility": VISIBILITIES[visibility],
         "language": tweet["language"] or None,
-        "uri": tweet_uri(tweet["id"]) if settings.FEDERATES else url,
-        "url": url,
+        "uri": tweet.get("uri") or (tweet_uri(tweet["id"]) if settings.FEDERATES else url),
+        "url": tweet.get("url", url),
         "replies_count": tweet["num_replies"],
         "reblogs_count": tweet["num_reposts"],
         "favourites_count": tweet["num_likes"],
@@ -273,7 +273,7 @@ def _serialize_mentions(tweet: Tweet, site: str) -> list[Mention]:
     names = {mention["user_id"]: mention["username"] for mention in tweet["entities"]["mentions"]}
     names |= {user["id"]: user["username"] for user in tweet.get("recipients", ())}
     return [
-        Mention(id=id, username=name, acct=name, url=html.profile_url(name, site))
+        Mention(id=id, username=name.partition("@")[0], acct=name, url=html.profile_url(name, site))
         for id, name in names.items()
     ]
 

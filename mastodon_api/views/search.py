@@ -47,6 +47,14 @@ def find(call: Call) -> Results:
         "hashtags" if re.fullmatch(r"#\S+", text) else None
     )
     results: Results = {"accounts": [], "hashtags": [], "statuses": []}
+    if query := federation.find_remote_query(text):
+        people, posts = _find_remote(call, query)
+        window = _read_window(call, STATUS_PAGE_SIZES)
+        if type in (None, "accounts"):
+            results["accounts"] = [serialize_account(user, call.site) for user in people[window]]
+        if type in (None, "statuses"):
+            results["statuses"] = serialize_tweets(call, posts[window])
+        return results
     if type in (None, "accounts"):
         results["accounts"] = _find_accounts(call, text, STATUS_PAGE_SIZES)
     if type in (None, "hashtags") and call.viewer_id and 0 < len(text) <= _MAX_TAG_LENGTH:
@@ -72,8 +80,8 @@ def _read_window(call: Call, limits: PageSizes) -> slice:
 
 def _find_accounts(call: Call, text: str, limits: PageSizes) -> list[Account]:
     if query := federation.find_remote_query(text):
-        people = _find_remote_people(call, query)[_read_window(call, limits)]
-        return [serialize_account(user, call.site) for user in people]
+        people, _ = _find_remote(call, query)
+        return [serialize_account(user, call.site) for user in people[_read_window(call, limits)]]
     if (profile := parse_profile_url(text)) and is_own_host(profile.host, call.site):
         text = f"@{profile.username}"
     elif _URL_PATTERN.fullmatch(text):
@@ -101,27 +109,28 @@ def _find_accounts(call: Call, text: str, limits: PageSizes) -> list[Account]:
     return [serialize_account(user, call.site) for user in users[window]]
 
 
-def _find_remote_people(call: Call, query: str) -> list[User]:
-    """Asks the person's server only with `resolve`, and only for a user who is logged in."""
-    if call.params.flag("following"):
-        return []
+def _find_remote(call: Call, query: str) -> tuple[list[User], list[Tweet]]:
+    """Asks the other server only with `resolve`, and only for a user who is logged in."""
+    only_followed = call.params.flag("following")
     with suppress(NotFound):
-        return [accounts.get_user(query)["user"]]
-    user_id = (
-        call.viewer_id and call.params.flag("resolve") and federation.find_remote_user_id(query)
-    )
-    return accounts.look_up_profiles([user_id])["users"] if user_id else []
+        user = accounts.get_user(query)["user"]
+        return [user] if user.get("following") or not only_followed else [], []
+    may_resolve = call.viewer_id and call.params.flag("resolve") and not only_followed
+    user_id, tweet_id = federation.find_remote(query) if may_resolve else (None, None)
+    if tweet_id:
+        return [], _keep_in_scope(call, [get_tweet(tweet_id)], {PUBLIC, UNLISTED})
+    return accounts.look_up_profiles([user_id])["users"] if user_id else [], []
 
 
 def _find_tweets(call: Call, text: str) -> list[Tweet]:
-    """Finds tweets by a URL or by words.
-
-    Without the scope `read:statuses`, an app gets only the tweets that anybody can find.
-    """
+    """Finds tweets by a URL or by words."""
     if _URL_PATTERN.fullmatch(text):
-        matches, open_visibilities = _find_by_url(call, text), {PUBLIC, UNLISTED}
-    else:
-        matches, open_visibilities = _find_by_words(call, text) if call.viewer_id else [], {PUBLIC}
+        return _keep_in_scope(call, _find_by_url(call, text), {PUBLIC, UNLISTED})
+    return _keep_in_scope(call, _find_by_words(call, text), {PUBLIC}) if call.viewer_id else []
+
+
+def _keep_in_scope(call: Call, matches: list[Tweet], open_visibilities: set[str]) -> list[Tweet]:
+    """Gives an app without the scope `read:statuses` only the tweets that anybody can find."""
     if call.session and scopes.covers(call.session.scopes, "read:statuses"):
         return matches
     return [tweet for tweet in matches if tweet["visibility"] in open_visibilities]

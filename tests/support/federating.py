@@ -21,8 +21,18 @@ from accounts.models import User
 from common import outgoing
 from common.activitypub import user_uri
 from federation.handlers import WORKER
-from federation.models import DomainRule, Host, Incoming, KeyFetch, Lane, Refresh, Unverified
-from federation.services import looking_up, receiving, refreshing, rules, verifying
+from federation.models import (
+    DomainRule,
+    Host,
+    Incoming,
+    Job,
+    KeyFetch,
+    Lane,
+    Lookup,
+    Refresh,
+    Unverified,
+)
+from federation.services import lanes, looking_up, receiving, refreshing, rules, verifying
 from federation.services.runner import Runner
 from federation.services.sender import Sender
 from messaging.broker import aside_queue, broker, dead_queue
@@ -30,6 +40,7 @@ from messaging.worker import workers
 from tests.support.certificates import Authority
 from tests.support.draining import drain
 from tests.support.peers import ACTIVITY_JSON, Peer, Person
+from tweets.models import Tweet
 
 HOST = "our.example"
 SITE_URL = f"https://{HOST}"
@@ -93,6 +104,24 @@ class Network:
         assert person.peer.take_types() == ["Accept"]
         return follow
 
+    def follow_remote(self, user: User, person: Person) -> dict[str, Any]:
+        """Makes the user follow the person, whose server accepts. Returns the `Follow`."""
+        accounts.follow(follower_id=user.id, following_id=self.look_up(person.uri).result_id)
+        self.run()
+        [follow] = [activity for activity in person.peer.take() if activity["type"] == "Follow"]
+        self.send(person, "Accept", follow)
+        return follow
+
+    def look_up(self, query: str) -> Lookup | None:
+        row = Lookup(user_id=1, query=query)
+        lanes.add(row, lanes.lane_of(Job.LOOK_UP, "any"))
+        self.run()
+        return Lookup.objects.filter(id=row.id).first()
+
+    def publish(self, person: Person, *content: str, **properties: Any) -> dict[str, Any]:
+        """Delivers a new post of the person, and returns it."""
+        return self.send(person, "Create", person.note(*content, **properties))["object"]
+
     def get(self, uri: str, person: Person | None = None) -> Any:
         return Client().get(uri.removeprefix(SITE_URL), headers=person.sign(uri) if person else {})
 
@@ -112,6 +141,10 @@ def share(user: User) -> User:
 
 def account_of(person: Person) -> User:
     return User.objects.get(handle=person.handle)
+
+
+def tweet_of(note: dict[str, Any]) -> Tweet:
+    return Tweet.objects.get(uri=note["id"])
 
 
 @cache

@@ -3,6 +3,8 @@
 import json
 import re
 from base64 import b64decode, b64encode
+from collections.abc import Iterable
+from datetime import UTC, datetime, timedelta
 from email.utils import formatdate
 from functools import cache
 from hashlib import sha256
@@ -39,6 +41,12 @@ def serve_json(document: Any, media_type: str = ACTIVITY_JSON) -> Route:
     return lambda exchange: respond(
         200, json.dumps(document).encode(), {"Content-Type": media_type}
     )(exchange)
+
+
+def edit_of(note: dict[str, Any], **changes: Any) -> dict[str, Any]:
+    """Returns the post's next version."""
+    updated = datetime.fromisoformat(note.get("updated", note["published"])) + timedelta(seconds=1)
+    return note | {"updated": updated.isoformat(), **changes}
 
 
 def verify(request: Received, pem: str) -> None:
@@ -92,6 +100,7 @@ class Person:
     def __init__(self, peer: Peer, username: str, **properties: Any) -> None:
         self.peer, self.handle, self.path = peer, f"{username}@{peer.host}", f"/users/{uuid4().hex}"
         self.uri = peer.url + self.path
+        self.followers = f"{self.uri}/followers"
         self.key, self.key_uri = rsa_key(), f"{self.uri}#main-key"
         self.document = {
             "id": self.uri,
@@ -99,6 +108,7 @@ class Person:
             "preferredUsername": username,
             "url": f"{peer.url}/@{username}",
             "inbox": f"{self.uri}/inbox",
+            "followers": self.followers,
             "endpoints": {"sharedInbox": f"{peer.url}/inbox"},
             "publicKey": {"id": self.key_uri, "owner": self.uri, "publicKeyPem": pem_of(self.key)},
             **properties,
@@ -116,6 +126,28 @@ class Person:
             "to": EVERYONE,
             **properties,
         }
+
+    def note(
+        self, content: str = "hello", *, mentions: Iterable[str] = (), **properties: Any
+    ) -> dict[str, Any]:
+        """Returns a post that mentions these actors' ids. The peer serves it unless it is
+        restricted.
+        """
+        path = f"/notes/{uuid4().hex}"
+        note = {
+            "id": self.peer.url + path,
+            "type": "Note",
+            "attributedTo": self.uri,
+            "content": content,
+            "published": datetime.now(UTC).isoformat(),
+            "to": EVERYONE,
+            "cc": [*mentions],
+            "tag": [{"type": "Mention", "href": uri} for uri in mentions],
+            **properties,
+        }
+        if EVERYONE in (note["to"], note["cc"]):
+            self.peer.routes[path] = serve_json(note)
+        return note
 
     def sign_text(self, text: str) -> str:
         return b64encode(self.key.sign(text.encode(), padding.PKCS1v15(), hashes.SHA256())).decode()

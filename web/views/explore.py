@@ -79,10 +79,18 @@ def _render_results(request: Request, query: str) -> HttpResponse:
         "zone": _find_zone(request),
         "recent": recent_searches.read(request),
     }
-    if tab == "people":
-        return render_page(
-            request, "search.html", people=_find_people(query, _NUM_PEOPLE_IN_TAB), **context
-        )
+    people: list[User] = []
+    if (
+        tab in ("top", "people")
+        and not cursor
+        and (remote_query := federation.find_remote_query(query))
+    ):
+        people, tweet_id = federating.find_remote(remote_query)
+        if tweet_id:
+            return redirect(f"/t/{tweet_id}")
+    if people or tab == "people":
+        context |= {"tab": "people", "people": people or _find_people(query, _NUM_PEOPLE_IN_TAB)}
+        return render_page(request, "search.html", **context)
     try:
         results = search.search(
             query, cursor=cursor, sort=tab, partial="true", time_zone=context["zone"]
@@ -111,8 +119,6 @@ def _find_people(query: str, limit: int) -> list[User]:
     Hashtags and excluded words are skipped, because fuzzy search would treat them as misspelt
     names.
     """
-    if remote_query := federation.find_remote_query(query):
-        return federating.find_remote_people(remote_query)
     if settings.FEDERATES:
         query = drop_own_host(query)
     if len(query) > _MAX_NAME_LENGTH or query.startswith(("#", "-")):

@@ -119,6 +119,9 @@ def _ask(
             "kind": "block",
             "target_id": "1",
         }
+    if method.name == "SaveRemoteTweet":
+        url = "https://a.example/1"
+        ids |= {"user_id": int(ids["user_id"]), "uri": url, "url": url, "visibility": "public"}
     if method.name == "ListCollection":
         ids["kind"] = "public"
     asked = method.input_type

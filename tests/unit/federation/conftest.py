@@ -7,6 +7,7 @@ from django.test import Client
 from common.observability.metrics import FEDERATION_ACTIVITIES
 from tests.support.federating import share
 from tests.support.moderation import make_moderator
+from tests.support.peers import Person
 from tests.unit.mastodon_api.conftest import alices  # noqa: F401 fixture
 from tests.unit.web.conftest import visit  # noqa: F401 fixture
 
@@ -60,3 +61,21 @@ def moderator(fediverse):
     client = Client()
     client.force_login(make_moderator("mona"))
     return client
+
+
+@pytest.fixture
+def follow(fediverse, alice, dora):
+    """The accepted `Follow` by which alice follows dora."""
+    return fediverse.follow_remote(alice, dora)
+
+
+@pytest.fixture
+def emil(fediverse):
+    """A person on a third server."""
+    return Person(fediverse.add_peer(), "emil")
+
+
+@pytest.fixture
+def feed(as_alice):
+    """Returns the texts in alice's feed."""
+    return lambda: [tweet["content"] for tweet in as_alice.get("/feed").json()["feed"]]

@@ -145,9 +145,9 @@ def test_look_ups_obey_rules_and_rates_and_are_private(fediverse, peer, dora, al
     with acting(token=tokens.issue(alice).token, address=""):
         lookup = operations.start_lookup(query=dora.handle)
         with acting(token=tokens.issue(bob).token, address=""), pytest.raises(NotFound):
-            operations.get_lookup(**lookup)
+            operations.get_lookup(lookup["lookup_id"])
         fediverse.set_rule(peer)
-        assert operations.find_remote_user_id(dora.handle) is None
+        assert operations.find_remote(dora.handle) == (None, None)
         with pytest.raises(TooMany):
             operations.start_lookup(query=dora.handle)
 

@@ -1,0 +1,242 @@
+"""Reads the posts of other servers. Their HTML becomes plain text here."""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import UTC, datetime
+from html import escape
+from itertools import islice
+from typing import NamedTuple
+
+from django.utils import timezone
+
+from common.activitypub import MEDIA_TYPES
+from common.media_limits import MAX_ALT_LENGTH
+from common.text import html_text
+from common.text.cutting import cut
+from common.text.invisible import is_invisible
+from common.times import to_ms
+from federation.errors import Dropped
+from federation.protocol import texts, uris
+from federation.protocol.properties import (
+    get_flag,
+    get_object,
+    get_prose,
+    get_text,
+    get_type,
+    get_uri,
+    list_objects,
+)
+from grpc_services.clients.remote_tweets import (
+    MAX_FILES,
+    MAX_TEXT_LENGTH,
+    MAX_URL_LENGTH,
+    MAX_WARNING_LENGTH,
+    RemoteFile,
+)
+from grpc_services.constants import (
+    FOLLOWERS,
+    MAX_RECIPIENTS,
+    MENTIONED,
+    PUBLIC,
+    UNLISTED,
+    Visibility,
+)
+from hydration.shapes import Json
+
+# These types become a title and a link.
+_LINKED_TYPES = ("Article", "Page", "Video", "Audio", "Image", "Event")
+POST_TYPES = ("Note", "Question", *_LINKED_TYPES)
+PUBLIC_NAMES = (uris.EVERYONE, "as:Public", "Public")
+_QUOTE_PROPERTIES = ("quote", "quoteUrl", "quoteUri", "_misskey_quote")
+_MAX_HTML_LENGTH = 40_000
+_MAX_TITLE_LENGTH = 300
+_LANGUAGE = re.compile("(?!und)[a-z]{2,3}(?![a-z])")
+
+
+class Post(NamedTuple):
+    """A post whose people and parent are not resolved yet. It waits in `Incoming` as JSON."""
+
+    uri: str
+    author_uri: str
+    url: str
+    text: str
+    content_warning: str
+    sensitive: bool
+    language: str
+    published_ms: int
+    version: int  # the time of its last edit in milliseconds, or 0
+    to: Sequence[str]
+    cc: Sequence[str]
+    mentions: Sequence[tuple[str, str]]  # an actor's id, and the handle that the text has for it
+    files: Sequence[tuple[str, str, bool]]  # the fields of `RemoteFile`
+    parent_uri: str
+
+    @property
+    def is_restricted(self) -> bool:
+        return uris.EVERYONE not in (*self.to, *self.cc)
+
+    def find_visibility(self, followers_uri: str) -> Visibility:
+        if not self.is_restricted:
+            return PUBLIC if uris.EVERYONE in self.to else UNLISTED
+        return FOLLOWERS if followers_uri in (*self.to, *self.cc) else MENTIONED
+
+
+def read_post(document: Json, activity: Json | None = None) -> Post:
+    """Raises `Dropped` unless the document is a post whose author is on its own host."""
+    if not (type := get_type(document, POST_TYPES)):
+        raise Dropped("unsupported")
+    if not _is_valid(uri := get_text(document, "id")):
+        raise Dropped("malformed")
+    author_uri, url = _read_author(document, activity), _read_page(document, uri)
+    mentions = dict(islice(_read_mentions(document), MAX_RECIPIENTS))
+    files = [*map(_read_attachment, list_objects(document, "attachment"))]
+    if type in _LINKED_TYPES:
+        text, warning = f"{_read_title(document)}\n{url}".strip(), ""
+    else:
+        text, images = _read_text(document, mentions, url)
+        warning = texts.from_short_html(get_prose(document, "summary"))
+        files += [image for image in images if image.url not in {file.url for file in files}]
+    files = [*{file.url: file for file in files if file.url}.values()][:MAX_FILES]
+    if not text and not files:
+        text, warning = warning, ""
+        if not text:
+            raise Dropped("empty")
+
+    addressing = document if document.get("to") or document.get("cc") else activity or {}
+    published_ms, updated_ms = _read_time(document, "published"), _read_time(document, "updated")
+    return Post(
+        uri=uri,
+        author_uri=author_uri,
+        url=url,
+        text=text[:MAX_TEXT_LENGTH],
+        content_warning=texts.as_line(warning, MAX_WARNING_LENGTH),
+        sensitive=bool(files) and get_flag(document, "sensitive"),
+        language=_read_language(document),
+        published_ms=published_ms or to_ms(timezone.now()),
+        version=max(updated_ms, 0) if updated_ms > published_ms else 0,
+        to=_read_addressees(addressing, "to"),
+        cc=_read_addressees(addressing, "cc"),
+        mentions=[*mentions.items()],
+        files=files,
+        parent_uri=get_uri(document, "inReplyTo"),
+    )
+
+
+def _is_valid(uri: str) -> bool:
+    url = uris.find_url(uri)
+    return url is not None and max(len(uri), len(url)) <= MAX_URL_LENGTH
+
+
+def _read_author(document: Json, activity: Json | None) -> str:
+    """Returns the activity's actor, or the first author of a post that was fetched."""
+    author_uris = [get_uri(author, "id") for author in list_objects(document, "attributedTo")]
+    author_uri = get_uri(activity, "actor") if activity else next(iter(author_uris), "")
+    host = uris.host_of(get_text(document, "id"))
+    if author_uri not in author_uris or uris.host_of(author_uri) != host:
+        raise Dropped("wrong_origin")
+    return author_uri
+
+
+def _read_page(document: Json, uri: str) -> str:
+    """Returns the URL for browsers. It is on the post's own host, which readers see."""
+    links = (
+        get_uri({"url": link}, "url")
+        for link in list_objects(document, "url")
+        if get_text(link, "mediaType") in ("", "text/html")
+    )
+    pages = (url for url in links if _is_valid(url) and uris.host_of(url) == uris.host_of(uri))
+    return uris.find_url(next(pages, uri)) or uri
+
+
+def _read_addressees(document: Json, name: str) -> list[str]:
+    ids = (get_text(addressee, "id") for addressee in list_objects(document, name))
+    return [*filter(_is_valid, (uris.EVERYONE if id in PUBLIC_NAMES else id for id in ids))]
+
+
+def _read_mentions(document: Json) -> Iterator[tuple[str, str]]:
+    for tag in list_objects(document, "tag"):
+        if get_type(tag, ["Mention"]) and _is_valid(uri := get_uri(tag, "href")):
+            name = get_text(tag, "name")
+            handle = uris.find_handle(name) or uris.find_handle(f"{name}@{uris.host_of(uri)}")
+            yield uri, handle or ""
+
+
+def _read_title(document: Json) -> str:
+    html = get_prose(document, "summary") or get_prose(document, "content")
+    title = get_prose(document, "name") or texts.from_short_html(html)
+    return texts.as_line(title, _MAX_TITLE_LENGTH)
+
+
+def _read_text(
+    document: Json, mentions: Mapping[str, str], url: str
+) -> tuple[str, list[RemoteFile]]:
+    """Returns the text with any poll and quote, and the images that stand in the text."""
+    content = get_prose(document, "content")
+    if get_text(document, "mediaType") == "text/plain":
+        content = escape(content)
+    html = texts.truncate(content, _MAX_HTML_LENGTH)
+    text = texts.from_html(html, {uri: f"@{handle}" for uri, handle in mentions.items() if handle})
+    if len(html) < len(content):
+        text += f"…\n{url}"
+    paragraphs = (
+        texts.as_line(get_prose(document, "name"), _MAX_TITLE_LENGTH),
+        "" if is_invisible(text) else text,
+        _read_poll(document, url),
+        _read_quote(document, text),
+    )
+    images = [
+        _build_file(image.get("src", ""), image.get("alt", ""), is_image=True)
+        for image in html_text.list_images(html)[:MAX_FILES]
+        if "emoji" not in image.get("class", "")
+    ]
+    return "\n\n".join(filter(None, paragraphs)), images
+
+
+def _read_poll(document: Json, url: str) -> str:
+    options = list_objects(document, "oneOf") or list_objects(document, "anyOf")
+    names = (texts.as_line(get_prose(option, "name"), _MAX_TITLE_LENGTH) for option in options)
+    lines = "".join(f"\n- {name}" for name in names if name)
+    return lines and f"Poll: {url}{lines}"
+
+
+def _read_quote(document: Json, text: str) -> str:
+    """Returns a link to the quoted post. Most servers have already put one into the text."""
+    links = [get_uri(document, name) for name in _QUOTE_PROPERTIES] + [
+        get_uri(tag, "href")
+        for tag in list_objects(document, "tag")
+        if get_type(tag, ["Link"]) and get_text(tag, "mediaType").startswith(MEDIA_TYPES)
+    ]
+    url = next(filter(None, map(uris.find_url, links)), "")
+    return "" if url in text or "RE: https://" in text else f"RE: {url}"
+
+
+def _read_attachment(attachment: Json) -> RemoteFile:
+    media_type = get_text(attachment, "mediaType") or get_text(
+        get_object(attachment, "url"), "mediaType"
+    )
+    may_be_image = not media_type and bool(get_type(attachment, ["Image", "Document"]))
+    return _build_file(
+        get_uri(attachment, "url") or get_uri(attachment, "href") or get_uri(attachment, "id"),
+        get_prose(attachment, "summary") or get_prose(attachment, "name"),
+        is_image=may_be_image or media_type.startswith("image/"),
+    )
+
+
+def _build_file(url: str, alt: str, *, is_image: bool) -> RemoteFile:
+    alt = cut(texts.clean(alt[:MAX_TEXT_LENGTH]), MAX_ALT_LENGTH)
+    return RemoteFile(uris.find_url(url) or "", alt, is_image)
+
+
+def _read_language(document: Json) -> str:
+    translations = document.get("contentMap")
+    code = next(iter(translations), "") if isinstance(translations, dict) else ""
+    match = _LANGUAGE.match(code.lower())
+    return match[0] if match else ""
+
+
+def _read_time(document: Json, name: str) -> int:
+    try:
+        moment = datetime.fromisoformat(get_text(document, name))
+        return to_ms(moment if moment.tzinfo else moment.replace(tzinfo=UTC))
+    except (ValueError, OverflowError):
+        return 0

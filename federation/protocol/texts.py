@@ -1,0 +1,34 @@
+"""Turns the texts of other servers into bounded plain text."""
+
+import re
+from collections.abc import Mapping
+
+from common.text import html_text
+from common.text.cutting import cut
+from common.text.invisible import to_line
+from common.text.storable import storable
+
+_MAX_SHORT_LENGTH = 4000  # many times the texts that a profile or a title keeps
+_MAX_TAGS = 2000
+# Control characters, and the characters that change the direction of the text after them.
+_CONTROLS = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]")
+
+
+def truncate(html: str, max_length: int = _MAX_SHORT_LENGTH) -> str:
+    return html_text.truncate(html, max_length=max_length, max_tags=_MAX_TAGS)
+
+
+def from_html(html: str, names: Mapping[str, str]) -> str:
+    return clean(html_text.as_text(html, names))
+
+
+def from_short_html(html: str) -> str:
+    return from_html(truncate(html), {})
+
+
+def clean(text: str) -> str:
+    return _CONTROLS.sub("", storable(text)).strip()
+
+
+def as_line(text: str, max_length: int) -> str:
+    return cut(to_line(storable(text[:_MAX_SHORT_LENGTH])), max_length)

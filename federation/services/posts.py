@@ -1,0 +1,160 @@
+"""Resolves the people and the ancestors of a remote post, and has the tweets service store it."""
+
+from collections.abc import Sequence
+from contextlib import suppress
+from typing import NamedTuple
+
+from federation import permissions
+from federation.errors import REFUSALS, Dropped, Postponed
+from federation.models import Actor, Withdrawal
+from federation.protocol import uris
+from federation.protocol.posts import Post, read_post
+from federation.selectors import entries
+from federation.services import actors
+from federation.services.fetching import Fetcher, Task
+from grpc_services.clients import accounts, remote_tweets, sharing
+from grpc_services.clients.remote_tweets import RemoteFile, RemoteMention, RemotePost
+from grpc_services.constants import MAX_RECIPIENTS, MENTIONED
+
+MAX_ANCESTORS = 20
+MAX_WITHDRAWALS_PER_HOST = 10_000
+_DELETED_VERSION = 2**63 - 1
+
+
+class _Ancestor(NamedTuple):
+    post: Post
+    author: Actor
+
+
+class ParentMissing(Exception):
+    """A reply's parent is neither stored nor available."""
+
+
+def find_or_fetch(uri: str, fetcher: Fetcher) -> Task[int]:
+    """Returns the id of the post, which may be deleted. An unknown one is fetched and stored."""
+    if known_post := remote_tweets.find_post(uri):
+        return known_post.id
+    post = read_post((yield from fetcher.get_document(uri)))
+    author = yield from actors.resolve(post.author_uri, fetcher)
+    return (yield from store(post, author, fetcher, is_wanted=True))
+
+
+def concerns_member(post: Post) -> bool:
+    """Returns whether the post addresses or answers a local user who shares with other servers."""
+    addressees = (*post.to, *post.cc) if post.is_restricted else ()
+    return bool(_find_members([*dict(post.mentions), *addressees]) or _find_local_parent(post))
+
+
+def store(
+    post: Post, author: Actor, fetcher: Fetcher, *, is_wanted: bool, needs_parent: bool = False
+) -> Task[int]:
+    """Stores the post after its ancestors, and returns its id.
+
+    An ancestor or a mention that cannot be fetched is left out. With `needs_parent`, a missing
+    parent raises `ParentMissing` instead.
+    """
+    ancestors, parent_id = yield from _fetch_ancestors(post, author, fetcher)
+    mentions = yield from _resolve_mentions(post, author, fetcher)
+    for ancestor in reversed(ancestors):
+        their_mentions = yield from _resolve_mentions(*ancestor, fetcher)
+        try:
+            parent_id = _save(*ancestor, their_mentions, parent_id, is_wanted=True)
+        except Dropped:
+            parent_id = 0
+    if needs_parent and not parent_id:
+        raise ParentMissing
+    return _save(post, author, mentions, parent_id, is_wanted=is_wanted)
+
+
+def delete(uri: str, author: Actor) -> None:
+    withdraw(uri, author, _DELETED_VERSION)
+    try:
+        remote_tweets.delete_tweet(uri, user_id=author.id)
+    except REFUSALS:
+        raise Dropped("wrong_origin") from None
+
+
+def withdraw(uri: str, author: Actor, version: int) -> None:
+    """Makes the site drop the earlier versions of a post, should they still arrive."""
+    rows_of_host = Withdrawal.objects.filter(actor__host=author.host)
+    if rows_of_host[:MAX_WITHDRAWALS_PER_HOST].count() < MAX_WITHDRAWALS_PER_HOST:
+        author.withdrawals.get_or_create(uri=uri, defaults={"version": version})
+    author.withdrawals.filter(uri=uri, version__lt=version).update(version=version)
+
+
+def _fetch_ancestors(
+    post: Post, author: Actor, fetcher: Fetcher
+) -> Task[tuple[list[_Ancestor], int]]:
+    """Returns the unknown ancestors, the nearest first, and the id of the tweet above them or 0."""
+    ancestors: list[_Ancestor] = []
+    seen_uris = {post.uri}
+    with suppress(Dropped, Postponed):
+        while (uri := post.parent_uri) and uri not in seen_uris:
+            if uris.host_of(uri) == uris.own_host():
+                return ancestors, _find_local_parent(post)
+            if known_post := remote_tweets.find_post(uri):
+                return ancestors, known_post.id
+            if len(ancestors) == MAX_ANCESTORS or accounts.find_hidden([author.id]).user_ids:
+                break
+            post = read_post((yield from fetcher.get_document(uri)))
+            author = yield from actors.resolve(post.author_uri, fetcher)
+            ancestors.append(_Ancestor(post, author))
+            seen_uris.add(uri)
+    return ancestors, 0
+
+
+def _find_local_parent(post: Post) -> int:
+    id = uris.find_tweet_id(post.parent_uri)
+    entry = entries.find_entry(id) if id else None
+    return entry.tweet.id if entry and not entry.tweet.reposted_by_id else 0
+
+
+def _resolve_mentions(post: Post, author: Actor, fetcher: Fetcher) -> Task[list[RemoteMention]]:
+    names, addressees = dict(post.mentions), (*post.to, *post.cc)
+    if addressees and post.find_visibility(author.followers_uri) == MENTIONED:
+        # A message may name somebody who is not meant to read it, and need not name its readers.
+        names = {
+            uri: names.get(uri, "") for uri in addressees if uri in names or uris.find_user_id(uri)
+        }
+    mentions = [RemoteMention(id, names[uri]) for uri, id in _find_members([*names]).items()]
+    for uri, name in names.items():
+        if uri != author.uri and uris.is_foreign(uris.host_of(uri)):
+            with suppress(Dropped, Postponed):
+                mentions.append(RemoteMention((yield from actors.resolve(uri, fetcher)).id, name))
+    return mentions[:MAX_RECIPIENTS]
+
+
+def _find_members(actor_uris: Sequence[str]) -> dict[str, int]:
+    ids = {uri: id for uri in actor_uris if (id := uris.find_user_id(uri))}
+    profiles = sharing.get_profiles(ids.values())
+    return {
+        uri: id for uri, id in ids.items() if permissions.share_profile.allows(profiles.get(id))
+    }
+
+
+def _save(
+    post: Post, author: Actor, mentions: Sequence[RemoteMention], parent_id: int, *, is_wanted: bool
+) -> int:
+    if author.withdrawals.filter(uri=post.uri, version__gt=post.version).exists():
+        raise Dropped("undone")
+    resolved_post = RemotePost(
+        user_id=author.id,
+        uri=post.uri,
+        url=post.url,
+        text=post.text,
+        visibility=post.find_visibility(author.followers_uri),
+        published_ms=post.published_ms,
+        version=post.version,
+        mentions=tuple(mentions),
+        files=tuple(map(RemoteFile._make, post.files)),
+        parent_id=parent_id,
+        parent_url=uris.find_url(post.parent_uri) or "",
+        is_wanted=is_wanted,
+        content_warning=post.content_warning,
+        sensitive=post.sensitive,
+        language=post.language,
+    )
+    try:
+        return remote_tweets.save_tweet(resolved_post)
+    except REFUSALS:
+        raise Dropped("not_permitted") from None

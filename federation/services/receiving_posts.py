@@ -1,0 +1,109 @@
+"""Applies the activities that create, edit and delete posts.
+
+Their order does not matter, so one that waits for another post lets later activities pass.
+"""
+
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from datetime import timedelta
+
+from django.utils import timezone
+
+from federation.errors import Dropped, Missing, Postponed
+from federation.models import Actor, Incoming
+from federation.protocol import uris
+from federation.protocol.incoming import DELETE_POST, Activity
+from federation.protocol.posts import Post, read_post
+from federation.protocol.properties import get_type
+from federation.services import actors, posts
+from federation.services.fetching import Fetcher, Task
+from grpc_services.clients import remote_tweets, tweets
+from grpc_services.constants import PUBLIC, UNLISTED
+
+# A restricted parent cannot be fetched. It may still be on its way, so its reply waits this long.
+PARENT_WAIT = timedelta(minutes=1)
+_MAX_FETCH_RETRIES = 5  # the last one comes after a quarter of an hour
+
+
+def apply(row: Incoming, activity: Activity, fetcher: Fetcher) -> Task[bool]:
+    """Returns False if the activity waits. One that its actor has not signed is only a hint."""
+    is_signed = activity.actor_uri == row.signer.uri
+    if activity.type == DELETE_POST and is_signed:
+        posts.delete(activity.post_uri, row.signer)
+    elif activity.post and is_signed:
+        return (yield from _save_signed(row, Post(**activity.post), fetcher))
+    else:
+        with stepping_aside(row, activity.post_uri):
+            check = _check_deletion if activity.type == DELETE_POST else _save_from_origin
+            yield from check(activity, fetcher)
+    return True
+
+
+@contextmanager
+def stepping_aside(row: Incoming, post_uri: str) -> Iterator[None]:
+    """Keeps a post whose host does not respond from holding up the signer's other activities."""
+    try:
+        yield
+    except Postponed:
+        if row.num_failures >= _MAX_FETCH_RETRIES:
+            raise Dropped("unreachable") from None
+        Incoming.objects.filter(id=row.id).update(awaited_uri=post_uri)
+        raise
+
+
+def _save_signed(row: Incoming, post: Post, fetcher: Fetcher) -> Task[bool]:
+    author = row.signer
+    may_wait = (
+        post.is_restricted and not row.awaited_uri and uris.host_of(post.parent_uri) == author.host
+    )
+    try:
+        is_followed = _require_wanted(post, author)
+        yield from actors.prepare(author, fetcher)
+        yield from posts.store(post, author, fetcher, is_wanted=is_followed, needs_parent=may_wait)
+    except posts.ParentMissing:
+        due_at = timezone.now() + PARENT_WAIT
+        Incoming.objects.filter(id=row.id).update(awaited_uri=post.parent_uri, due_at=due_at)
+        return False
+    except Dropped:
+        if post.version:  # an earlier version may name a reader whom this one has removed
+            posts.withdraw(post.uri, author, post.version)
+        raise
+    if post.is_restricted:
+        author.incoming.filter(awaited_uri=post.uri).update(due_at=timezone.now())
+    return True
+
+
+def _save_from_origin(activity: Activity, fetcher: Fetcher) -> Task[None]:
+    known_author = Actor.objects.filter(uri=activity.actor_uri).first()
+    if activity.post:
+        _require_wanted(Post(**activity.post), known_author)
+    post = read_post((yield from fetcher.get_document(activity.post_uri)))
+    if post.author_uri != activity.actor_uri:
+        raise Dropped("wrong_origin")
+    is_followed = _require_wanted(post, known_author)
+    author = yield from actors.resolve(post.author_uri, fetcher)
+    yield from posts.store(post, author, fetcher, is_wanted=is_followed)
+
+
+def _require_wanted(post: Post, author: Actor | None) -> bool:
+    """Drops a post before it causes requests and accounts. Returns whether its author is followed.
+
+    A request to follow counts, because the first post may overtake the `Accept`.
+    """
+    if author and author.followers.exists():
+        return True
+    if not posts.concerns_member(post) and not remote_tweets.find_post(post.uri):
+        raise Dropped("unwanted")
+    return False
+
+
+def _check_deletion(activity: Activity, fetcher: Fetcher) -> Task[None]:
+    """Asks the origin. That proves nothing for a restricted post, which it never serves to us."""
+    known_post = remote_tweets.find_post(activity.post_uri)
+    rows = tweets.get_tweets([known_post.id]) if known_post else []
+    if not rows or rows[0].visibility not in (PUBLIC, UNLISTED):
+        raise Dropped("wrong_signer")
+    with suppress(Missing):
+        if not get_type((yield from fetcher.get_document(activity.post_uri)), ["Tombstone"]):
+            raise Dropped("wrong_signer")
+    remote_tweets.delete_tweet(activity.post_uri, user_id=rows[0].user_id)

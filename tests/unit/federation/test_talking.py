@@ -1,0 +1,114 @@
+"""Replies, likes, reposts and messages go to the people whom they concern."""
+
+import pytest
+
+from accounts import services as accounts
+from common.activitypub import tweet_uri
+from federation.models import Addressee, SentLike
+from tests.support.federating import account_of, tweet_of
+from tests.support.peers import Person
+
+
+@pytest.fixture
+def note(fediverse, dora, follow):
+    return fediverse.publish(dora)
+
+
+def test_a_reply_reaches_the_answered_person_and_so_do_its_changes(
+    fediverse, peer, dora, note, as_alice
+):
+    body = {"content": "yes", "visibility": "followers"}
+    id = as_alice.post(f"/tweet/{tweet_of(note).id}/reply", body).json()["tweet"]["id"]
+    fediverse.run()
+    as_alice.patch(f"/tweet/{id}", {"content": "no"})
+    fediverse.run()
+    as_alice.delete(f"/tweet/{id}")
+    fediverse.run()
+
+    reply = peer.activities[0]["object"]
+    assert (reply["inReplyTo"], reply["cc"]) == (note["id"], [dora.uri])
+    assert reply["tag"] == [{"type": "Mention", "href": dora.uri, "name": f"@{dora.handle}"}]
+    assert (peer.take_types(), Addressee.objects.count()) == (["Create", "Update", "Delete"], 0)
+
+
+@pytest.mark.parametrize(("action", "type"), [("like", "Like"), ("repost", "Announce")])
+def test_each_reaction_has_its_own_id_which_its_undo_repeats(
+    fediverse, peer, note, as_alice, action, type
+):
+    for request in (as_alice.post, as_alice.delete, as_alice.post):
+        request(f"/tweet/{tweet_of(note).id}/{action}")
+        fediverse.run()
+
+    first, undo, second = peer.take()
+    assert (first["type"], first["object"], undo["object"]["object"]) == (
+        type,
+        note["id"],
+        note["id"],
+    )
+    assert undo["object"]["id"] == first["id"] != second["id"]
+
+
+def test_followers_learn_that_a_reposted_post_is_gone(fediverse, dora, emil, alice, note, as_alice):
+    fediverse.follow(emil, alice)
+    for action in ("like", "repost"):
+        as_alice.post(f"/tweet/{tweet_of(note).id}/{action}")
+    fediverse.run()
+
+    fediverse.send(dora, "Delete", note["id"])
+
+    assert (emil.peer.take_types(), SentLike.objects.count()) == (["Announce", "Undo"], 0)
+
+
+def test_mentions_and_quotes_link_to_their_origin(fediverse, peer, dora, note, post):
+    post(f"@{dora.handle} look", quote_of=str(tweet_of(note).id))
+    fediverse.run()
+
+    content = peer.take()[0]["object"]["content"]
+    assert f'href="{peer.url}/@dora" class="u-url mention"' in content
+    assert f'RE: <a href="{note["id"]}"' in content
+
+
+def test_a_message_and_its_deletion_go_to_its_recipients_alone(
+    fediverse, peer, dora, emil, alice, follow, post, as_alice
+):
+    fediverse.follow(emil, alice)
+    fediverse.follow(neighbour := Person(peer, "fred"), alice)
+    id = post("secret", recipient_ids=[str(account_of(dora).id)])
+    fediverse.run()
+    statuses = [
+        fediverse.get(tweet_uri(id), reader).status_code for reader in (dora, emil, neighbour, None)
+    ]
+    as_alice.patch(f"/tweet/{id}", {"content": "top secret"})
+    fediverse.run()
+    as_alice.delete(f"/tweet/{id}")
+    fediverse.run()
+
+    assert statuses == [200, 404, 404, 404]
+    assert (peer.activities[0]["to"], peer.activities[0]["cc"]) == ([dora.uri], [])
+    assert (peer.take_types(), emil.peer.take()) == (["Create", "Update", "Delete"], [])
+
+
+@pytest.mark.parametrize("visibility", ["followers", "mentioned"])
+def test_an_edit_moves_a_tweet_to_its_new_reader(
+    fediverse, peer, dora, emil, follow, post, as_alice, visibility
+):
+    fediverse.look_up(emil.uri)
+    id = post(f"@{dora.handle} hello", visibility=visibility)
+    fediverse.run()
+
+    as_alice.patch(f"/tweet/{id}", {"content": f"@{emil.handle} about dora"})
+    fediverse.run()
+
+    assert (peer.take_types(), emil.peer.take_types()) == (
+        ["Create", "Delete"],
+        ["Create", "Update"],
+    )
+
+
+def test_a_waiting_message_does_not_pass_a_block(fediverse, peer, dora, alice, follow, post):
+    post(recipient_ids=[str(account_of(dora).id)])
+    accounts.block(user_id=alice.id, target_id=account_of(dora).id)
+
+    fediverse.run()
+
+    assert sorted(peer.take_types()) == ["Block", "Undo"]
