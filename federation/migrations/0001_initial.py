@@ -113,7 +113,7 @@ class Migration(migrations.Migration):
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('lane_id', models.BigIntegerField()),
                 ('inbox', models.TextField()),
-                ('kind', models.CharField(choices=[('create', 'Create'), ('update', 'Update'), ('delete', 'Delete'), ('announce', 'Announce'), ('undo_announce', 'Undo Announce'), ('update_actor', 'Update Actor'), ('delete_actor', 'Delete Actor'), ('accept', 'Accept'), ('reject', 'Reject'), ('block', 'Block'), ('undo_block', 'Undo Block')], max_length=13)),
+                ('kind', models.CharField(choices=[('create', 'Create'), ('update', 'Update'), ('delete', 'Delete'), ('announce', 'Announce'), ('undo_announce', 'Undo Announce'), ('update_actor', 'Update Actor'), ('delete_actor', 'Delete Actor'), ('accept', 'Accept'), ('reject', 'Reject'), ('block', 'Block'), ('undo_block', 'Undo Block'), ('follow', 'Follow'), ('undo_follow', 'Undo Follow'), ('like', 'Like'), ('undo_like', 'Undo Like'), ('flag', 'Flag')], max_length=13)),
                 ('sender_id', models.BigIntegerField(db_index=True)),
                 ('subject_id', models.BigIntegerField()),
                 ('version', models.BigIntegerField(default=0)),

@@ -32,11 +32,6 @@ class Migration(migrations.Migration):
             name='is_direct',
             field=models.BooleanField(db_default=False, default=False),
         ),
-        migrations.AlterField(
-            model_name='delivery',
-            name='kind',
-            field=models.CharField(choices=[('create', 'Create'), ('update', 'Update'), ('delete', 'Delete'), ('announce', 'Announce'), ('undo_announce', 'Undo Announce'), ('update_actor', 'Update Actor'), ('delete_actor', 'Delete Actor'), ('accept', 'Accept'), ('reject', 'Reject'), ('block', 'Block'), ('undo_block', 'Undo Block'), ('follow', 'Follow'), ('undo_follow', 'Undo Follow'), ('like', 'Like'), ('undo_like', 'Undo Like'), ('flag', 'Flag')], max_length=13),
-        ),
         migrations.CreateModel(
             name='Addressee',
             fields=[

@@ -78,4 +78,4 @@ def emil(fediverse):
 @pytest.fixture
 def feed(as_alice):
     """Returns the texts in alice's feed."""
-    return lambda: [tweet["content"] for tweet in as_alice.get("/feed").json()["feed"]]
+    return lambda: [tweet["content"] for tweet in as_alice.get("/feed").json()["tweets"]]
