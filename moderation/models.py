@@ -42,6 +42,7 @@ REMOVAL_KINDS = (Kind.REMOVE, Kind.REMOVE_MEDIA)
 ACCOUNT_KINDS = (Kind.LIMIT, Kind.SUSPEND)  # these can be temporary
 # The actions whose appeal waits for a moderator.
 OPEN_APPEAL = Q(answered_at__isnull=False, upheld_at=None, undone_at=None)
+_BY_HOST = Q(reporter_host__isnull=False)
 
 
 class Case(models.Model):
@@ -145,6 +146,10 @@ class Report(Dated):
     case = models.ForeignKey(Case, models.CASCADE, related_name="reports")
     # the reporter's id in the accounts service; null after the deletion of that account
     reporter_id = models.BigIntegerField(null=True)
+    # the other server that sent the report, which then has no `reporter_id`
+    reporter_host = models.TextField(null=True)  # noqa: DJ001 the indexes leave out null
+    # the reporter asked to send a copy to the server of the reported person
+    forwarded = models.BooleanField(default=False, db_default=False)
     reason = models.CharField(max_length=16, choices=Reason)
     text = models.TextField(default="")
     closed_at = models.DateTimeField(null=True, db_index=True)
@@ -154,7 +159,17 @@ class Report(Dated):
     request_hash = models.TextField(default="")
 
     class Meta:
-        indexes = (models.Index(fields=("reporter_id", "id"), name="moderation_of_reporter"),)
+        indexes = (
+            models.Index(fields=("reporter_id", "id"), name="moderation_of_reporter"),
+            models.Index(
+                fields=("reporter_host", "id"), condition=_BY_HOST, name="moderation_of_host"
+            ),
+            models.Index(
+                fields=("reporter_host", "idempotency_key"),
+                condition=_BY_HOST,
+                name="moderation_key_of_host",
+            ),
+        )
         constraints = (
             models.UniqueConstraint(
                 fields=("reporter_id", "idempotency_key"),
@@ -188,6 +203,9 @@ class Snapshot(models.Model):
     context = models.JSONField(null=True)
     # the tweet's preview, as JSON: see `grpc_services.link_previews`
     link_preview = models.TextField(default="", db_default="")
+
+    class Meta:
+        indexes = (models.Index(fields=("tweet_id",), name="moderation_reported_tweet"),)
 
     def __str__(self) -> str:
         return self.text[:50]

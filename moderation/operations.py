@@ -47,6 +47,7 @@ def report(
     tweet_ids: Sequence[str] = (),
     text: str = "",
     idempotency_key: str | None = None,
+    forward: bool = False,
 ) -> Json:
     """Report a user to the moderators.
 
@@ -60,9 +61,10 @@ def report(
         reason=reason,
         tweet_ids=list(map(int, tweet_ids)),
         text=text,
+        forward=forward,
         idempotency_key=idempotency_key,
     )
-    return {"report": serialize_shape(serializers.REPORT, row)}
+    return {"report": serializers.serialize_report(serializers.REPORT, row)}
 
 
 @operation(
@@ -78,7 +80,7 @@ def list_reports(caller: SignedIn, cursor: str | None = None, limit: int = DEFAU
     The newest comes first. A report is deleted 30 days after moderators have handled it.
     """
     page = selectors.list_reports(caller.viewer_id, cursor=read_cursor(cursor), limit=limit)
-    reports = [serialize_shape(serializers.OWN_REPORT, row) for row in page.items]
+    reports = [serializers.serialize_report(serializers.OWN_REPORT, row) for row in page.items]
     return {"reports": reports, "next": format_cursor(page.next)}
 
 

@@ -5,15 +5,16 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from django.db.models import Count, F, Max, Q, QuerySet
+from django.db.models import Count, F, Max, Prefetch, Q, QuerySet
 
 from common.http.pagination import Page, cut_page
 from common.ids import MAX_ID, created_at
+from grpc_services.clients.moderation import ForwardedReport
 from grpc_services.clients.own_data import Row
 from grpc_services.own_data import Source, per_row
 from hydration.fields import serialize_shape
 from moderation.models import Action, Case, Kind, Report, ReportedMedia, Snapshot
-from moderation.serializers import ACTION, REPORT
+from moderation.serializers import ACTION, REPORT, serialize_report
 
 # The maximum number of tweets that one action concerns.
 MAX_TWEETS = 1000
@@ -86,10 +87,31 @@ def find_reported_media(media_ids: Collection[int]) -> set[int]:
     return set(rows.values_list("media_id", flat=True).distinct())
 
 
+def find_reported_tweets(tweet_ids: Collection[int]) -> set[int]:
+    rows = Snapshot.objects.filter(tweet_id__in=tweet_ids)
+    return {id for (id,) in rows.values_list("tweet_id").distinct() if id}
+
+
+def find_reported_users(user_ids: Collection[int]) -> set[int]:
+    return set(Case.objects.filter(id__in=user_ids).values_list("id", flat=True))
+
+
+def find_forwarded_reports(ids: Collection[int]) -> dict[int, ForwardedReport]:
+    snapshots = Prefetch("snapshots", Snapshot.objects.only("report", "tweet_id").order_by("id"))
+    return {
+        report.id: ForwardedReport(
+            user_id=report.case_id,
+            tweet_ids=tuple(copy.tweet_id for copy in report.snapshots.all() if copy.tweet_id),
+            comment=report.text,
+        )
+        for report in Report.objects.filter(id__in=ids, forwarded=True).prefetch_related(snapshots)
+    }
+
+
 def _serialize_report(report: Report) -> Row:
     """Returns a report's export row, without the outcome and snapshots, which are for staff."""
     tweet_ids = [snapshot.tweet_id for snapshot in report.snapshots.all()]
-    return serialize_shape(REPORT, report) | {
+    return serialize_report(REPORT, report) | {
         "user_id": str(report.case_id),
         "tweet_ids": [str(id) for id in tweet_ids if id],
     }

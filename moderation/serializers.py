@@ -1,14 +1,32 @@
 """The bodies of requests, and the shapes of responses."""
 
+from collections.abc import Iterable
 from functools import partial
 from typing import Any
 
 from rest_framework import serializers
 
 from common.handles import MAX_HANDLE_LENGTH
-from common.http.serializers import IdField, ListField, OptionField, StrictSerializer, TextField
-from hydration.fields import ID, TEXT, TEXT_OR_EMPTY, TIME, Field, Kind, ShapeSerializer
-from moderation.models import MAX_TEXT_LENGTH, Reason
+from common.http.serializers import (
+    FlagField,
+    IdField,
+    ListField,
+    OptionField,
+    StrictSerializer,
+    TextField,
+)
+from hydration.fields import (
+    FLAG,
+    ID,
+    TEXT,
+    TEXT_OR_EMPTY,
+    TIME,
+    Field,
+    Kind,
+    ShapeSerializer,
+    serialize_shape,
+)
+from moderation.models import MAX_TEXT_LENGTH, Reason, Report
 
 MAX_REPORTED_TWEETS = 20
 
@@ -21,12 +39,25 @@ REPORT = (
     Field("reason", TEXT, "spam"),
     Field("text", TEXT_OR_EMPTY, ""),
     Field("created_at", TIME, "2026-11-23T07:31:00.000Z"),
+    Field(
+        "forwarded",
+        FLAG,
+        help_text="only in a report that goes to another server, too",
+        is_optional=True,
+    ),
 )
 OWN_REPORT = (
     *REPORT,
     Field("username", TEXT, "bob", "of the reported user"),
     Field("closed_at", TIME, None, "when moderators handled it", is_nullable=True),
 )
+
+
+def serialize_report(shape: Iterable[Field], report: Report) -> dict[str, Any]:
+    data = serialize_shape(shape, report)
+    if not report.forwarded:
+        del data["forwarded"]
+    return data
 
 
 class RemovedTweetSerializer(ShapeSerializer):
@@ -77,6 +108,10 @@ class ReportBody(StrictSerializer):
         allow_blank=True,
         required=False,
         help_text="for moderators only",
+    )
+    forward = FlagField(
+        required=False,
+        help_text="also sends `text` and `tweet_ids` to a remote person's server, without your name",
     )
 
 

@@ -27,7 +27,7 @@ if _version_not_supported:
 
 
 class ModerationStub:
-    """Provides information about reports. Ids are decimal strings.
+    """Provides information about reports, and takes those of other servers. Ids are decimal strings.
     """
 
     def __init__(self, channel):
@@ -40,6 +40,26 @@ class ModerationStub:
                 '/moderation_service.Moderation/FindReportedMedia',
                 request_serializer=grpc__services_dot_generated_dot_moderation__service__pb2.FindReportedMediaReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_moderation__service__pb2.FindReportedMediaRes.FromString,
+                _registered_method=True)
+        self.FindReportedTweets = channel.unary_unary(
+                '/moderation_service.Moderation/FindReportedTweets',
+                request_serializer=grpc__services_dot_generated_dot_moderation__service__pb2.FindReportedReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_moderation__service__pb2.FindReportedRes.FromString,
+                _registered_method=True)
+        self.FindReportedUsers = channel.unary_unary(
+                '/moderation_service.Moderation/FindReportedUsers',
+                request_serializer=grpc__services_dot_generated_dot_moderation__service__pb2.FindReportedReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_moderation__service__pb2.FindReportedRes.FromString,
+                _registered_method=True)
+        self.ReceiveReport = channel.unary_unary(
+                '/moderation_service.Moderation/ReceiveReport',
+                request_serializer=grpc__services_dot_generated_dot_moderation__service__pb2.ReceiveReportReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_moderation__service__pb2.ReceiveReportRes.FromString,
+                _registered_method=True)
+        self.GetForwardedReports = channel.unary_unary(
+                '/moderation_service.Moderation/GetForwardedReports',
+                request_serializer=grpc__services_dot_generated_dot_moderation__service__pb2.GetForwardedReportsReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_moderation__service__pb2.GetForwardedReportsRes.FromString,
                 _registered_method=True)
         self.CountWaiting = channel.unary_unary(
                 '/moderation_service.Moderation/CountWaiting',
@@ -54,11 +74,39 @@ class ModerationStub:
 
 
 class ModerationServicer:
-    """Provides information about reports. Ids are decimal strings.
+    """Provides information about reports, and takes those of other servers. Ids are decimal strings.
     """
 
     def FindReportedMedia(self, request, context):
         """Returns the given uploads that appear in a report; 1,000 ids at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def FindReportedTweets(self, request, context):
+        """Returns the given tweets that appear in a report; 1,000 ids at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def FindReportedUsers(self, request, context):
+        """Returns the given users who were reported or moderated; 1,000 ids at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def ReceiveReport(self, request, context):
+        """Files another server's report about a local user, once for each host and key.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def GetForwardedReports(self, request, context):
+        """Returns the given reports that their reporters asked to forward; 500 ids at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -86,6 +134,26 @@ def add_ModerationServicer_to_server(servicer, server):
                     request_deserializer=grpc__services_dot_generated_dot_moderation__service__pb2.FindReportedMediaReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_moderation__service__pb2.FindReportedMediaRes.SerializeToString,
             ),
+            'FindReportedTweets': grpc.unary_unary_rpc_method_handler(
+                    servicer.FindReportedTweets,
+                    request_deserializer=grpc__services_dot_generated_dot_moderation__service__pb2.FindReportedReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_moderation__service__pb2.FindReportedRes.SerializeToString,
+            ),
+            'FindReportedUsers': grpc.unary_unary_rpc_method_handler(
+                    servicer.FindReportedUsers,
+                    request_deserializer=grpc__services_dot_generated_dot_moderation__service__pb2.FindReportedReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_moderation__service__pb2.FindReportedRes.SerializeToString,
+            ),
+            'ReceiveReport': grpc.unary_unary_rpc_method_handler(
+                    servicer.ReceiveReport,
+                    request_deserializer=grpc__services_dot_generated_dot_moderation__service__pb2.ReceiveReportReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_moderation__service__pb2.ReceiveReportRes.SerializeToString,
+            ),
+            'GetForwardedReports': grpc.unary_unary_rpc_method_handler(
+                    servicer.GetForwardedReports,
+                    request_deserializer=grpc__services_dot_generated_dot_moderation__service__pb2.GetForwardedReportsReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_moderation__service__pb2.GetForwardedReportsRes.SerializeToString,
+            ),
             'CountWaiting': grpc.unary_unary_rpc_method_handler(
                     servicer.CountWaiting,
                     request_deserializer=grpc__services_dot_generated_dot_moderation__service__pb2.CountWaitingReq.FromString,
@@ -105,7 +173,7 @@ def add_ModerationServicer_to_server(servicer, server):
 
  # This class is part of an EXPERIMENTAL API.
 class Moderation:
-    """Provides information about reports. Ids are decimal strings.
+    """Provides information about reports, and takes those of other servers. Ids are decimal strings.
     """
 
     @staticmethod
@@ -125,6 +193,114 @@ class Moderation:
             '/moderation_service.Moderation/FindReportedMedia',
             grpc__services_dot_generated_dot_moderation__service__pb2.FindReportedMediaReq.SerializeToString,
             grpc__services_dot_generated_dot_moderation__service__pb2.FindReportedMediaRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def FindReportedTweets(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/moderation_service.Moderation/FindReportedTweets',
+            grpc__services_dot_generated_dot_moderation__service__pb2.FindReportedReq.SerializeToString,
+            grpc__services_dot_generated_dot_moderation__service__pb2.FindReportedRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def FindReportedUsers(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/moderation_service.Moderation/FindReportedUsers',
+            grpc__services_dot_generated_dot_moderation__service__pb2.FindReportedReq.SerializeToString,
+            grpc__services_dot_generated_dot_moderation__service__pb2.FindReportedRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def ReceiveReport(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/moderation_service.Moderation/ReceiveReport',
+            grpc__services_dot_generated_dot_moderation__service__pb2.ReceiveReportReq.SerializeToString,
+            grpc__services_dot_generated_dot_moderation__service__pb2.ReceiveReportRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def GetForwardedReports(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/moderation_service.Moderation/GetForwardedReports',
+            grpc__services_dot_generated_dot_moderation__service__pb2.GetForwardedReportsReq.SerializeToString,
+            grpc__services_dot_generated_dot_moderation__service__pb2.GetForwardedReportsRes.FromString,
             options,
             channel_credentials,
             insecure,

@@ -28,7 +28,7 @@ GRPC_GENERATED_VERSION: str
 GRPC_VERSION: str
 
 class ModerationStub:
-    """Provides information about reports. Ids are decimal strings."""
+    """Provides information about reports, and takes those of other servers. Ids are decimal strings."""
 
     @_typing.overload
     def __new__(cls, channel: _grpc.Channel) -> _Self: ...
@@ -36,6 +36,14 @@ class ModerationStub:
     def __new__(cls, channel: _aio.Channel) -> ModerationAsyncStub: ...
     FindReportedMedia: _grpc.UnaryUnaryMultiCallable[_moderation_service_pb2.FindReportedMediaReq, _moderation_service_pb2.FindReportedMediaRes]
     """Returns the given uploads that appear in a report; 1,000 ids at most."""
+    FindReportedTweets: _grpc.UnaryUnaryMultiCallable[_moderation_service_pb2.FindReportedReq, _moderation_service_pb2.FindReportedRes]
+    """Returns the given tweets that appear in a report; 1,000 ids at most."""
+    FindReportedUsers: _grpc.UnaryUnaryMultiCallable[_moderation_service_pb2.FindReportedReq, _moderation_service_pb2.FindReportedRes]
+    """Returns the given users who were reported or moderated; 1,000 ids at most."""
+    ReceiveReport: _grpc.UnaryUnaryMultiCallable[_moderation_service_pb2.ReceiveReportReq, _moderation_service_pb2.ReceiveReportRes]
+    """Files another server's report about a local user, once for each host and key."""
+    GetForwardedReports: _grpc.UnaryUnaryMultiCallable[_moderation_service_pb2.GetForwardedReportsReq, _moderation_service_pb2.GetForwardedReportsRes]
+    """Returns the given reports that their reporters asked to forward; 500 ids at most."""
     CountWaiting: _grpc.UnaryUnaryMultiCallable[_moderation_service_pb2.CountWaitingReq, _moderation_service_pb2.CountWaitingRes]
     """Returns the size of the queue. It counts up to 1,000 accounts."""
     GetOwnData: _grpc.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]
@@ -43,18 +51,26 @@ class ModerationStub:
 
 @_typing.type_check_only
 class ModerationAsyncStub(ModerationStub):
-    """Provides information about reports. Ids are decimal strings."""
+    """Provides information about reports, and takes those of other servers. Ids are decimal strings."""
 
     def __init__(self, channel: _aio.Channel) -> None: ...
     FindReportedMedia: _aio.UnaryUnaryMultiCallable[_moderation_service_pb2.FindReportedMediaReq, _moderation_service_pb2.FindReportedMediaRes]  # type: ignore[assignment]
     """Returns the given uploads that appear in a report; 1,000 ids at most."""
+    FindReportedTweets: _aio.UnaryUnaryMultiCallable[_moderation_service_pb2.FindReportedReq, _moderation_service_pb2.FindReportedRes]  # type: ignore[assignment]
+    """Returns the given tweets that appear in a report; 1,000 ids at most."""
+    FindReportedUsers: _aio.UnaryUnaryMultiCallable[_moderation_service_pb2.FindReportedReq, _moderation_service_pb2.FindReportedRes]  # type: ignore[assignment]
+    """Returns the given users who were reported or moderated; 1,000 ids at most."""
+    ReceiveReport: _aio.UnaryUnaryMultiCallable[_moderation_service_pb2.ReceiveReportReq, _moderation_service_pb2.ReceiveReportRes]  # type: ignore[assignment]
+    """Files another server's report about a local user, once for each host and key."""
+    GetForwardedReports: _aio.UnaryUnaryMultiCallable[_moderation_service_pb2.GetForwardedReportsReq, _moderation_service_pb2.GetForwardedReportsRes]  # type: ignore[assignment]
+    """Returns the given reports that their reporters asked to forward; 500 ids at most."""
     CountWaiting: _aio.UnaryUnaryMultiCallable[_moderation_service_pb2.CountWaitingReq, _moderation_service_pb2.CountWaitingRes]  # type: ignore[assignment]
     """Returns the size of the queue. It counts up to 1,000 accounts."""
     GetOwnData: _aio.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]  # type: ignore[assignment]
     """Returns a page of a section of a user's export."""
 
 class ModerationServicer(metaclass=_abc_1.ABCMeta):
-    """Provides information about reports. Ids are decimal strings."""
+    """Provides information about reports, and takes those of other servers. Ids are decimal strings."""
 
     @_abc_1.abstractmethod
     def FindReportedMedia(
@@ -63,6 +79,38 @@ class ModerationServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_moderation_service_pb2.FindReportedMediaRes, _abc.Awaitable[_moderation_service_pb2.FindReportedMediaRes]]:
         """Returns the given uploads that appear in a report; 1,000 ids at most."""
+
+    @_abc_1.abstractmethod
+    def FindReportedTweets(
+        self,
+        request: _moderation_service_pb2.FindReportedReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_moderation_service_pb2.FindReportedRes, _abc.Awaitable[_moderation_service_pb2.FindReportedRes]]:
+        """Returns the given tweets that appear in a report; 1,000 ids at most."""
+
+    @_abc_1.abstractmethod
+    def FindReportedUsers(
+        self,
+        request: _moderation_service_pb2.FindReportedReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_moderation_service_pb2.FindReportedRes, _abc.Awaitable[_moderation_service_pb2.FindReportedRes]]:
+        """Returns the given users who were reported or moderated; 1,000 ids at most."""
+
+    @_abc_1.abstractmethod
+    def ReceiveReport(
+        self,
+        request: _moderation_service_pb2.ReceiveReportReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_moderation_service_pb2.ReceiveReportRes, _abc.Awaitable[_moderation_service_pb2.ReceiveReportRes]]:
+        """Files another server's report about a local user, once for each host and key."""
+
+    @_abc_1.abstractmethod
+    def GetForwardedReports(
+        self,
+        request: _moderation_service_pb2.GetForwardedReportsReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_moderation_service_pb2.GetForwardedReportsRes, _abc.Awaitable[_moderation_service_pb2.GetForwardedReportsRes]]:
+        """Returns the given reports that their reporters asked to forward; 500 ids at most."""
 
     @_abc_1.abstractmethod
     def CountWaiting(

@@ -47,6 +47,7 @@ def report(call: Call) -> Report:
         user_id,
         tweet_ids=tweet_ids,
         text=text,
+        forward=bool(params.flag("forward")),
         idempotency_key=call.idempotency_key,
     )["report"]
     return {
@@ -55,7 +56,7 @@ def report(call: Call) -> Report:
         "action_taken_at": None,
         "category": category if category in _REASONS else "other",
         "comment": stored_report["text"],
-        "forwarded": False,
+        "forwarded": stored_report.get("forwarded", False),
         "created_at": stored_report["created_at"],
         "status_ids": list(map(status_id, tweet_ids)),
         "rule_ids": [],

@@ -59,6 +59,7 @@ from messaging.events.users import (
     FollowsRemoved,
     ModerationDecided,
     ModerationRequested,
+    ReportForwarded,
     ReportsClosed,
     StaffActed,
     TagFollowed,

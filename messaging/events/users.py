@@ -81,6 +81,16 @@ class ModerationRequested(Event):
 
 
 @dataclass(frozen=True, kw_only=True)
+class ReportForwarded(Event):
+    """A member asked to send a copy of their report to the reported person's server."""
+
+    routing_key = "report.forwarded"
+    id: int  # the report's id
+    user_id: int  # the reported person
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
 class ReportsClosed(Event):
     """A moderator closed reports that these users filed. The event omits whom they reported."""
 

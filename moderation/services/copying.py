@@ -42,11 +42,30 @@ def copy_reported(ids: Collection[int], *, author_id: int, reporter_id: int) -> 
     earlier_media = get_earlier_media(list_edited(readable), viewer_id=reporter_id)
     earlier_media |= get_earlier_media(list_edited(blocked), viewer_id=None)
     snapshots = copy_tweets(reported, versions=versions, reporter_id=reporter_id)
+    _add_earlier_media(snapshots, reported, earlier_media)
+    return snapshots
+
+
+def copy_reported_by_host(ids: Collection[int], *, author_id: int, limit: int) -> list[Snapshot]:
+    """Returns snapshots of the author's tweets among `ids`, and ignores the other ids.
+
+    Earlier versions of direct messages are left out, because they may have had other recipients.
+    """
+    reported = [tweet for tweet in tweets.get_tweets(set(ids)) if is_by(tweet, author_id)][:limit]
+    edited_ids = list_edited(tweet for tweet in reported if tweet.visibility != MENTIONED)
+    snapshots = copy_tweets(reported, versions=get_earlier_versions(edited_ids, viewer_id=None))
+    _add_earlier_media(snapshots, reported, get_earlier_media(edited_ids, viewer_id=None))
+    return snapshots
+
+
+def _add_earlier_media(
+    snapshots: Iterable[Snapshot], reported: Iterable[Tweet], earlier_media: Mapping[int, int]
+) -> None:
+    """Adds the attachments that edits removed. `earlier_media` maps uploads to their tweets."""
     current_media_ids = {attachment.id for tweet in reported for attachment in tweet.media}
     by_tweet = {snapshot.tweet_id: snapshot for snapshot in snapshots}
     for id, kind in _find_kinds(sorted(earlier_media.keys() - current_media_ids)).items():
         by_tweet[earlier_media[id]].pictures.append({"id": id, "kind": kind, "alt": _REMOVED_ALT})
-    return snapshots
 
 
 def _find_kinds(media_ids: Sequence[int]) -> dict[int, str]:

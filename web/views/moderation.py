@@ -96,6 +96,7 @@ def report(request: Request, name: str) -> HttpResponse:
             reason=form.get("reason", ""),
             tweet_ids=[*form.getlist("tweet_ids"), *_read_link(form.get("link", ""))],
             text=form.get("text", ""),
+            forward="forward" in form,
             idempotency_key=form.get("key"),
         )
         if is_partial(request):
@@ -113,6 +114,8 @@ def report(request: Request, name: str) -> HttpResponse:
         reason=form.get("reason"),
         text=form.get("text", ""),
         link=form.get("link", ""),
+        remote_host=user["username"].partition("@")[2] if settings.FEDERATES else "",
+        forward="forward" in form and form is not request.GET,  # a link cannot tick the box
         key=form.get("key") or secrets.token_urlsafe(),
         **context,
     )

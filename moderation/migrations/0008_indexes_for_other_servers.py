@@ -1,0 +1,32 @@
+from django.db import migrations, models
+
+from common.indexes import AddIndexOnline
+
+
+class Migration(migrations.Migration):
+    atomic = False
+
+    dependencies = [("moderation", "0007_other_servers")]
+
+    operations = [
+        AddIndexOnline(
+            model_name="report",
+            index=models.Index(
+                condition=models.Q(("reporter_host__isnull", False)),
+                fields=["reporter_host", "id"],
+                name="moderation_of_host",
+            ),
+        ),
+        AddIndexOnline(
+            model_name="report",
+            index=models.Index(
+                condition=models.Q(("reporter_host__isnull", False)),
+                fields=["reporter_host", "idempotency_key"],
+                name="moderation_key_of_host",
+            ),
+        ),
+        AddIndexOnline(
+            model_name="snapshot",
+            index=models.Index(fields=["tweet_id"], name="moderation_reported_tweet"),
+        ),
+    ]
