@@ -287,6 +287,10 @@ moderation_service.Moderation/FindReportedMedia UNAUTHENTICATED  none   none   n
 media_service.Media/Claim              UNAUTHENTICATED  found  invalid invalid   invalid
 media_service.Media/ImportUpload       UNAUTHENTICATED  invalid invalid invalid  invalid
 moderation_service.Moderation/CountWaiting UNAUTHENTICATED  none   none   none       none
+moderation_service.Moderation/FindReportedTweets UNAUTHENTICATED  none   none   none       none
+moderation_service.Moderation/FindReportedUsers UNAUTHENTICATED  none   none   none       none
+moderation_service.Moderation/GetForwardedReports UNAUTHENTICATED  none   none   none       none
+moderation_service.Moderation/ReceiveReport UNAUTHENTICATED  invalid invalid invalid  invalid
 media_service.Media/BanLinks           UNAUTHENTICATED  none   none   none       none
 media_service.Media/RenderLogo         UNAUTHENTICATED  invalid invalid invalid  invalid
 media_service.Media/UploadRemoteAvatar UNAUTHENTICATED  denied denied NOT_FOUND  denied
