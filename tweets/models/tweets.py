@@ -294,6 +294,18 @@ class TweetTag(models.Model):
         indexes: ClassVar = [
             models.Index(fields=["tweet_id"], name="tweets_tag_of_tweet"),
             models.Index(fields=["tag", "tweet_id"], condition=_POSTED, name="tweets_tag_posted"),
+            # With these indexes, a tag's page and the trends skip the tweets of the other origin.
+            models.Index(
+                fields=["tag", "tweet_id"], condition=Q(is_remote=False), name="tweets_tag_local"
+            ),
+            models.Index(
+                fields=["tag", "tweet_id"], condition=Q(is_remote=True), name="tweets_tag_remote"
+            ),
+            models.Index(
+                fields=["tweet_id"],
+                condition=_POSTED & Q(is_remote=False),
+                name="tweets_tag_trending",
+            ),
         ]
 
     def __str__(self) -> str:
