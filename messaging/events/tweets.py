@@ -80,6 +80,7 @@ class TweetDeleted(Event):
     # The uploads of all versions of the tweet. None if an older release (format 3) sent the event.
     media_ids: tuple[int, ...] | None = None
     discarded_media_ids: tuple[int, ...] = ()  # uploads that the author will not post again
+    is_remote: bool = False  # it came from another server
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -274,6 +274,7 @@ def _event(
         quote_user_id=tweet.quote_user_id,
         deleted_by="moderator" if by_moderator else "author",
         media_ids=tuple(media_ids),
+        is_remote=bool(tweet.url),
     )
 
 
