@@ -16,8 +16,8 @@ def find_undiscoverable(user_ids: Collection[int]) -> set[int]:
 
 
 def find_trend_eligible(user_ids: Collection[int]) -> set[int]:
-    """Returns the users whose tweets may trend: discoverable, active, unlocked and not limited."""
-    users = User.objects.active().filter(id__in=user_ids, locked=False, limited=False)
+    """Returns the members whose tweets may trend: discoverable, active, unlocked, not limited."""
+    users = User.objects.active().local().filter(id__in=user_ids, locked=False, limited=False)
     return set(users.values_list("id", flat=True)) - find_undiscoverable(user_ids)
 
 
