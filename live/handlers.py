@@ -156,18 +156,23 @@ def _note_replied_and_quoted(events: Sequence[TweetCreated] | Sequence[TweetDele
     )
 
 
-def _list_topics(tweet: Any, tags: Collection[str]) -> list[str]:
-    """Returns the topics of the lists that show the tweet. `tweet` may also be an event."""
+def _list_topics(
+    tweet: tweets.Tweet | TweetCreated | TweetDeleted, tags: Collection[str]
+) -> list[str]:
+    """Returns the topics of the lists that show the tweet."""
+    is_remote = bool(tweet.url) if isinstance(tweet, tweets.Tweet) else tweet.is_remote
+    is_orphan = isinstance(tweet, TweetCreated) and tweet.has_missing_parent
     topics = []
     if tweet.visibility == tweets.PUBLIC:
         topics = [f"tag:{tag}" for tag in tags]
+    if tweet.visibility == tweets.PUBLIC and not is_remote:
         if tweet.parent_id is None:
             topics.append(PUBLIC)
         elif tweet.parent_user_id == tweet.user_id:
             topics.append(THREADS)
     if tweet.parent_id is not None:
         topics.append(f"tweet:{tweet.parent_id}")
-    if tweet.visibility != tweets.MENTIONED:
+    if tweet.visibility != tweets.MENTIONED and not is_orphan:
         topics.append(f"author:{tweet.user_id}")
     return topics
 

@@ -40,6 +40,8 @@ class Stream:
         return ["read:statuses", "read:lists"] if self.name == "list" else ["read:statuses"]
 
     def includes(self, tweet: Tweet) -> bool:
+        if "url" in tweet and self.name == "hashtag:local":
+            return False
         return bool(tweet["media"]) or not self.name.endswith(":media")
 
 
