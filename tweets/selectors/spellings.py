@@ -16,7 +16,7 @@ _MAX_USES = 30
 _USES_OF_TAG_SQL = """
 SELECT * FROM (
     SELECT tag, tweet_id FROM tweets_tweettag
-    WHERE tag = (SELECT %s) ORDER BY tweet_id DESC LIMIT (SELECT %s)
+    WHERE tag = (SELECT %s) {condition} ORDER BY tweet_id DESC LIMIT (SELECT %s)
 ) newest
 """
 _CONTENTS_SQL = """
@@ -29,11 +29,11 @@ def find_spellings(tags: Collection[str], *, viewer_id: int | None) -> dict[str,
     """Returns the most common recent spelling of each of up to 100 hashtags, in one query.
 
     Each author whom the viewer may see counts once, and the earlier author wins a tie. A hashtag
-    without such an author is left out.
+    without such an author is left out. Remote posts count only for a signed-in viewer.
     """
     if not tags:
         return {}
-    contents = _find_contents(tags)
+    contents = _find_contents(tags, with_remote=viewer_id is not None)
     people = load_people({author_id for _, author_id in contents}, viewer_id=viewer_id)
     votes: defaultdict[str, Counter[str]] = defaultdict(Counter)
     for (tag, author_id), content in contents.items():
@@ -43,10 +43,11 @@ def find_spellings(tags: Collection[str], *, viewer_id: int | None) -> dict[str,
     return {tag: counts.most_common(1)[0][0] for tag, counts in votes.items()}
 
 
-def _find_contents(tags: Collection[str]) -> dict[tuple[str, int], str]:
+def _find_contents(tags: Collection[str], *, with_remote: bool) -> dict[tuple[str, int], str]:
     """Returns the newest content by hashtag and author."""
     limit = min(_MAX_USES, MAX_IDS // len(tags))
-    statement = _CONTENTS_SQL.format(uses="UNION ALL".join([_USES_OF_TAG_SQL] * len(tags)))
+    uses = _USES_OF_TAG_SQL.format(condition="" if with_remote else "AND NOT is_remote")
+    statement = _CONTENTS_SQL.format(uses="UNION ALL".join([uses] * len(tags)))
     with connections[alias("tweets")].cursor() as cursor:
         cursor.execute(statement, [value for tag in tags for value in (tag, limit)])
         return {(tag, author_id): content for tag, author_id, content in cursor.fetchall()}

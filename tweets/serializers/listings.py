@@ -40,6 +40,9 @@ class HashtagQuery(TimelineQuery):
     any_of = TagsField("further hashtags, between commas: a tweet may have one of them instead")
     all_of = TagsField("a tweet must also have all of these hashtags")
     none_of = TagsField("a tweet must have none of these hashtags")
+    origin = OptionField(
+        ["local", "remote"], required=False, help_text="only from this site, or from other servers"
+    )
 
 
 class ProfileQuery(BoundedQuery):
