@@ -11,14 +11,21 @@ from django.db.models.functions import Coalesce
 from common.batches import batched
 from common.database.transactions import alias, aliases, atomic
 from common.ids import first_id_at
-from grpc_services.clients import accounts, participants
+from grpc_services.clients import participants
 from grpc_services.clients.accounts import Pair
 from messaging import events
 from messaging.codec import decode
 from messaging.models import OutboxEvent
 from notifications import selectors
 from notifications.announcing import announce_unread
-from notifications.expected import BATCH_SIZE, NO_SUBJECT, Key, find_expected, keys_of
+from notifications.expected import (
+    BATCH_SIZE,
+    NO_SUBJECT,
+    Key,
+    find_expected,
+    find_unreachable,
+    keys_of,
+)
 from notifications.models import (
     AcceptedSender,
     Group,
@@ -71,8 +78,8 @@ def find_wrong(keys: Collection[Key]) -> dict[Key, str]:
     expected, chat_ids = find_expected(keys)
     stored = selectors.find_rows(keys, selectors.find_groups(keys))
     missing = expected.keys() - stored.keys()
-    deleted_ids = accounts.find_deleted({key.user_id for key in missing})
-    problems = {key: "no" for key in missing if key.user_id not in deleted_ids}
+    unreachable_ids = find_unreachable({key.user_id for key in missing})
+    problems = {key: "no" for key in missing if key.user_id not in unreachable_ids}
     unmarked = selectors.select_already_read_in_chat().filter(
         id__in=[row.id for row in stored.values()]
     )
@@ -134,12 +141,12 @@ def find_miscounted(user_ids: Collection[int]) -> dict[int, list[str]]:
 
 
 def find_orphaned(user_ids: Collection[int]) -> set[int]:
-    """Returns the users who have an inbox or a row in `_USER_COLUMNS`, but no account."""
+    """Returns the users who have an inbox or a row in `_USER_COLUMNS`, but are no members."""
     owners = (
         rows.filter(**{f"{column}__in": user_ids}).values_list(column, flat=True).distinct()
         for rows, column in ((Inbox.objects.all(), "user_id"), *_USER_COLUMNS)
     )
-    return accounts.find_deleted(set().union(*owners))
+    return find_unreachable(set().union(*owners))
 
 
 def recount(user_id: int) -> None:

@@ -4,9 +4,6 @@ from collections.abc import Collection, Iterator, Mapping
 from itertools import chain
 from typing import NamedTuple
 
-from django.conf import settings
-
-from common.handles import is_handle
 from common.ids import first_id_at
 from grpc_services.clients import accounts, drafts, enforcement, participants, tweets
 from grpc_services.clients.accounts import Pair, Relation
@@ -25,8 +22,6 @@ REACTION_KINDS: tuple[ReactionKind, ...] = ("like", "repost")
 TWEET_KINDS: tuple[Kind, ...] = (*REACTION_KINDS, *POST_KINDS)
 # The kinds whose actor may be the recipient.
 _SELF_KINDS: tuple[Kind, ...] = ("poll", "draft_failed", "moderation", "report")
-# These kinds could have a person on another server as their recipient, who would never read them.
-_REMOTE_KINDS: tuple[Kind, ...] = ("follow_accepted", "edited", "moderation")
 NO_SUBJECT = 0
 
 # Facts that may hide an actor from the recipient. "deleted" is not needed for reactions, because
@@ -86,18 +81,13 @@ def find_muted(keys: Collection[Key]) -> list[Key]:
 
 def find_expected(keys: Collection[Key]) -> Expected:
     tweets_by_id = _find_tweets(keys)
-    states = _find_states(_without_remote_recipients(keys), tweets_by_id)
+    states = _find_states(keys, tweets_by_id)
     return Expected(states, _chat_ids_of(keys, tweets_by_id))
 
 
-def _without_remote_recipients(keys: Collection[Key]) -> Collection[Key]:
-    if not settings.FEDERATES:
-        return keys
-    standings = enforcement.get_standings(
-        {key.user_id for key in keys if key.kind in _REMOTE_KINDS}
-    )
-    remote_ids = {id for id, standing in standings.items() if is_handle(standing.username)}
-    return [key for key in keys if key.user_id not in remote_ids]
+def find_unreachable(user_ids: Collection[int]) -> set[int]:
+    """Returns the deleted accounts and the remote people. They get no inbox, so no notification."""
+    return accounts.find_deleted(user_ids) | enforcement.find_remote_ids(user_ids)
 
 
 def find_chat_ids(keys: Collection[Key]) -> dict[Key, int]:

@@ -8,8 +8,11 @@ matter whether an event comes late, twice or out of order.
 import time
 from collections.abc import Sequence
 
+from django.conf import settings
+
 from common.ids import first_id_at
 from common.observability.metrics import NOTIFICATION_LAG
+from grpc_services.clients import accounts
 from messaging.events import (
     ChatRead,
     DraftFailed,
@@ -168,8 +171,17 @@ def notify_of_acceptances(events: Sequence[FollowAccepted]) -> None:
         for event in events
     ]
     follows = [Key(event.following_id, "follow", NO_SUBJECT, event.follower_id) for event in events]
-    services.refresh([*acceptances, *follows], dropped=follows)
+    services.refresh([*acceptances, *follows], dropped=[*follows, *_find_automatic(acceptances)])
     refresh_follows(events)
+
+
+def _find_automatic(acceptances: Sequence[Key]) -> list[Key]:
+    """Returns the acceptances by unlocked remote accounts, whose servers accept everybody."""
+    if not settings.FEDERATES:
+        return []
+    users = accounts.get_users({key.actor_id for key in acceptances})
+    unlocked_ids = {id for id, user in users.items() if user.url and not user.locked}
+    return [key for key in acceptances if key.actor_id in unlocked_ids]
 
 
 def notify_of_decisions(events: Sequence[ModerationDecided]) -> None:

@@ -59,7 +59,7 @@ def keep_followed(tags: Mapping[int, Collection[str]]) -> dict[int, set[str]]:
 
 def tags_of(tweet: TweetCreated | Tweet) -> list[str]:
     """Returns the hashtags whose followers get the tweet."""
-    if isinstance(tweet, Tweet) and tweet.imported:
+    if isinstance(tweet, Tweet) and (tweet.imported or tweet.parent_url is not None):
         return []
     return hashtags(tweet.content)[:MAX_TAGS] if tweet.visibility == PUBLIC else []
 

@@ -7,7 +7,10 @@ therefore be repeated or arrive out of order, and lifting one action does not af
 from collections.abc import Collection
 from dataclasses import dataclass
 
+from django.conf import settings
+
 from common.batches import batched
+from common.handles import is_handle
 from grpc_services.clients import accounts, media, tweets
 from grpc_services.clients.calls import MAX_IDS, call, call_batches
 from grpc_services.generated import media_service_pb2, tweet_service_pb2, user_service_pb2
@@ -41,6 +44,13 @@ def get_standings(user_ids: Collection[int]) -> dict[int, Standing]:
         for response in responses
         for standing in response.standings
     }
+
+
+def find_remote_ids(user_ids: Collection[int]) -> set[int]:
+    """Returns the people on other servers, even suspended ones. With federation off, it is free."""
+    if settings.FEDERATION == "off":
+        return set()
+    return {id for id, standing in get_standings(user_ids).items() if is_handle(standing.username)}
 
 
 def find_user_id(username: str) -> int | None:

@@ -9,10 +9,16 @@ from common.batches import batched
 from common.database.single_rows import execute_prepared
 from common.database.transactions import atomic, execute_with_values
 from common.ids import new_id, new_ids
-from grpc_services.clients import accounts
 from grpc_services.clients.accounts import Pair
 from notifications.announcing import announce
-from notifications.expected import BATCH_SIZE, GroupKey, Key, find_expected, find_muted
+from notifications.expected import (
+    BATCH_SIZE,
+    GroupKey,
+    Key,
+    find_expected,
+    find_muted,
+    find_unreachable,
+)
 from notifications.models import Group, Inbox, Notification, State, Verdict
 from notifications.policy import apply_policies
 from notifications.selectors import (
@@ -148,14 +154,14 @@ def update_requests(pairs: Collection[Pair]) -> None:
 
 
 def create_inboxes(user_ids: Collection[int]) -> None:
-    """Creates the missing inboxes of existing accounts. Notifications require an inbox.
+    """Creates the missing inboxes of members. Notifications require an inbox.
 
     It runs in its own transaction, so that a writer does not hold an uncommitted inbox row while it
     waits for locks.
     """
     existing = Inbox.objects.filter(user_id__in=user_ids).values_list("user_id", flat=True)
     missing = set(user_ids).difference(existing)
-    if new_user_ids := sorted(missing - accounts.find_deleted(missing)):
+    if new_user_ids := sorted(missing - find_unreachable(missing)):
         Inbox.objects.bulk_create([Inbox(user_id=id) for id in new_user_ids], ignore_conflicts=True)
 
 

@@ -4,8 +4,9 @@ from collections.abc import Collection, Iterable
 from typing import Any
 
 from django.db import connections
-from django.db.models import Q, QuerySet
+from django.db.models import OuterRef, Q, QuerySet, Subquery
 from django.db.models.expressions import RawSQL
+from django.db.models.lookups import IsNull
 
 from common.database.transactions import alias, execute
 from common.ids import MAX_ID
@@ -48,10 +49,14 @@ def list_entries(
 ) -> list[Entry]:
     """Lists the authors' tweets and reposts and the hashtags' public tweets, except imports.
 
-    Direct messages are left out, unless the viewer wrote or received them.
+    Direct messages are left out, unless the viewer wrote or received them. Any other remote
+    reply is left out if its parent is missing.
     """
     entries = Tweet.objects.filter(imported=False).order_by("-id")
-    visible_entries = entries.filter(~Q(visibility=MENTIONED) | involves_user(viewer_id))
+    is_message = Q(visibility=MENTIONED)
+    visible_entries = entries.filter(
+        ~is_message | involves_user(viewer_id), is_message | Q(parent_url=None)
+    )
     rows = (
         _of_authors(visible_entries, set(author_ids), before_id or MAX_ID, limit)
         if author_ids
@@ -92,7 +97,10 @@ def _of_authors(
 def _tagged(tags: Iterable[FollowedTag], before_id: int | None, limit: int) -> list[int]:
     """Returns the ids of the newest tweets with these hashtags.
 
-    It runs one query, which reads at most `limit` rows per hashtag.
+    It runs one query, which stops after `limit` tweets per hashtag.
     """
-    querysets = (select_tagged(tag, before_id).filter(imported=False) for tag in tags)
+    # The subquery looks up each remote post by its id. With a join, PostgreSQL may read all tweets.
+    parent_url = Subquery(Tweet.objects.filter(id=OuterRef("tweet_id")).values("parent_url"))
+    is_listed = Q(imported=False) & (Q(is_remote=False) | Q(IsNull(parent_url, True)))
+    querysets = (select_tagged(tag, before_id).filter(is_listed) for tag in tags)
     return [id for (id,) in execute("tweets", *select_newest(querysets, "tweet_id", limit))]
