@@ -111,7 +111,7 @@ class ReportBody(StrictSerializer):
     )
     forward = FlagField(
         required=False,
-        help_text="also sends `text` and `tweet_ids` to a remote person's server, without your name",
+        help_text="also sends the report to a remote person's server, without your name",
     )
 
 

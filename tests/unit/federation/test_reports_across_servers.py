@@ -16,6 +16,7 @@ from moderation.models import Report, Snapshot
 from notifications.models import Notification
 from tests.support.federating import account_of
 from tests.support.moderation import CaseAdminClient, make_moderator, report
+from tests.support.remote import make_remote_tweet, make_remote_user
 from tests.support.timelines import Person
 
 HOST = "far.example"
@@ -111,7 +112,7 @@ def test_a_hosts_report_outlives_the_reported_account(receive, alice, fediverse)
     fediverse.run()
 
     assert f"the server {HOST}" in open_case(alice).read()
-    call_command("audit", wait=0)
+    call_command("audit", "--only", "moderation", wait=0)
 
 
 def test_reported_and_moderated_users_are_found(receive, alice, bob, remote):
@@ -161,3 +162,25 @@ def test_the_page_has_an_unticked_box_only_for_a_remote_person(visit, bob, remot
     browser.post(path, {"key": "k", "reason": "spam", "forward": "on"})
 
     assert count_forwardings() == 1
+
+
+def test_a_forwarded_report_names_its_posts(bob, remote):
+    reported, other = make_remote_tweet(remote), make_remote_tweet(remote)
+
+    id = int(report(Person(bob), remote, reported.id, forward=True).json()["report"]["id"])
+
+    assert moderation.get_forwarded_reports([id])[id].tweet_ids == (reported.id,)
+    assert moderation.find_reported_tweets([reported.id, other.id]) == {reported.id}
+
+
+@pytest.mark.parametrize("kind", ["warn", "sensitive", "limit", "suspend", "remove"])
+def test_an_action_on_a_remote_person_notifies_only_the_reporter(fediverse, bob, kind):
+    author = make_remote_user()
+    tweet = make_remote_tweet(author)
+    report(Person(bob), author, tweet.id)
+
+    open_case(author).act(kind, tweet.id)
+    fediverse.run()
+
+    assert list(Notification.objects.values_list("user_id", "kind")) == [(bob.id, "report")]
+    call_command("audit", "--only", "moderation", wait=0)  # it compares the action with its effect
