@@ -57,11 +57,14 @@ def rewrite(ids: Sequence[int]) -> None:
 
 
 def _find_surplus(ids: Collection[int], *, is_restricted: bool) -> dict[int, str]:
-    """Returns the ids without a tweet that belongs in this index. Reposts are never indexed."""
+    """Returns the ids without a tweet that belongs in this index.
+
+    Reposts and remote posts are never indexed.
+    """
     visibilities = routing.RESTRICTED_VISIBILITIES if is_restricted else (PUBLIC,)
     existing = {
         tweet.id
         for tweet in tweets.get_tweets(ids)
-        if tweet.reposted_by_id is None and tweet.visibility in visibilities
+        if tweet.reposted_by_id is None and tweet.visibility in visibilities and not tweet.url
     }
     return {id: SURPLUS for id in ids if id not in existing}

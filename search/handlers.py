@@ -46,7 +46,8 @@ log = logging.getLogger(__name__)
 
 
 def add(events: Sequence[TweetCreated]) -> None:
-    """Indexes new tweets, except direct messages."""
+    """Indexes new tweets, except direct messages and remote posts."""
+    events = [event for event in events if not event.is_remote]
     documents = [
         Document(
             id=event.id,
@@ -100,6 +101,7 @@ def add_imported(events: Sequence[TweetImported]) -> None:
 
 
 def write_tombstones(events: Sequence[TweetDeleted]) -> None:
+    events = [event for event in events if not event.is_remote]
     index().write(Tombstone(id=event.id, deleted_at=event.deleted_at) for event in events)
     index().restricted.write(
         Tombstone(id=event.id, deleted_at=event.deleted_at)

@@ -87,7 +87,7 @@ def _abandon(index_rebuild: Rebuild) -> None:
 
 
 def documents_of(page: Sequence[Tweet], *, version: int | None = None) -> list[Document]:
-    """Returns the tweets' documents. A public tweet is hidden if its author is hidden."""
+    """Returns the local tweets' documents. A public tweet is hidden if its author is hidden."""
     hidden = accounts.find_hidden({tweet.user_id for tweet in page}, with_limited=True)
     return _documents(page, hidden, hidden.as_of_us if version is None else version)
 
@@ -121,4 +121,5 @@ def _documents(page: Sequence[Tweet], hidden: HiddenUsers, version: int) -> list
         for tweet in page
         if tweet.visibility in (PUBLIC, *routing.RESTRICTED_VISIBILITIES)
         and tweet.reposted_by_id is None
+        and not tweet.url
     ]

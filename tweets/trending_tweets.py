@@ -1,8 +1,8 @@
 """The public tweets of the last two days that most people have liked or reposted.
 
 Each user is counted once per tweet, and the tweet's author is not counted. Replies, imported
-tweets, sensitive tweets and tweets with a content warning do not trend. Neither do tweets that
-moderators have excluded, or tweets by authors who are not discoverable
+tweets, sensitive tweets and tweets with a content warning do not trend. Neither do remote posts,
+tweets that moderators have excluded, or tweets by authors who are not discoverable
 (`accounts.find_trend_eligible`).
 """
 
@@ -12,6 +12,7 @@ from datetime import timedelta
 from typing import NamedTuple
 
 import orjson
+from django.conf import settings
 from django.db import connections
 from django.utils import timezone
 
@@ -39,15 +40,32 @@ _MAX_CANDIDATES = 5000
 _MAX_CHECKED_USERS = 50
 _CACHE_KEY = "trending-tweets"
 
-# The subquery looks up each candidate by its id. With a join, PostgreSQL may read all tweets.
-_CANDIDATES_SQL = """
-WITH
+_REACTIONS_SQL = """
 likes AS (SELECT tweet_id, user_id FROM tweets_like ORDER BY id DESC LIMIT %s),
 entries AS (SELECT repost_of_id, user_id FROM tweets_tweet WHERE id > %s ORDER BY id DESC LIMIT %s),
 reactions AS (
     SELECT tweet_id, user_id FROM likes WHERE tweet_id > %s
     UNION SELECT repost_of_id, user_id FROM entries WHERE repost_of_id > %s
+)
+"""
+# On a site that federates, most of the newest rows may concern remote posts. So this statement
+# takes the reactions to the newest local tweets, and skips at most two days of other reactions.
+_LOCAL_REACTIONS_SQL = """
+likes AS (
+    SELECT tweet_id, user_id FROM tweets_like
+    WHERE tweet_id > %s AND (SELECT url = '' FROM tweets_tweet WHERE id = tweet_id)
+    ORDER BY tweet_id DESC LIMIT %s
 ),
+reposts AS (
+    SELECT repost_of_id, user_id FROM tweets_tweet repost
+    WHERE repost_of_id > %s AND (SELECT url = '' FROM tweets_tweet WHERE id = repost.repost_of_id)
+    ORDER BY repost_of_id DESC LIMIT %s
+),
+reactions AS (SELECT * FROM likes UNION SELECT * FROM reposts)
+"""
+# The subquery looks up each candidate by its id. With a join, PostgreSQL may read all tweets.
+_CANDIDATES_SQL = """
+WITH {reactions},
 candidates AS (
     SELECT tweet_id, {join}(CAST(user_id AS text), ',') AS people FROM reactions
     GROUP BY tweet_id ORDER BY count(*) DESC, tweet_id DESC LIMIT %s
@@ -107,11 +125,15 @@ def calculate() -> list[int]:
 def _find_candidates() -> list[_Candidate]:
     since = first_id_at(timezone.now() - MAX_AGE)
     join = "string_agg" if connections[alias("tweets")].vendor == "postgresql" else "group_concat"
-    values = [_MAX_ROWS, since, _MAX_ROWS, since, since, _MAX_CANDIDATES, PUBLIC]
+    if settings.FEDERATES:
+        reactions, values = _LOCAL_REACTIONS_SQL, [since, _MAX_ROWS, since, _MAX_ROWS]
+    else:
+        reactions, values = _REACTIONS_SQL, [_MAX_ROWS, since, _MAX_ROWS, since, since]
+    statement = _CANDIDATES_SQL.format(reactions=reactions, join=join)
     return [
         _Candidate(tweet_id, author_id, set(orjson.loads(f"[{people}]")) - {author_id})
         for tweet_id, people, author_id in execute(
-            "tweets", _CANDIDATES_SQL.format(join=join), values
+            "tweets", statement, [*values, _MAX_CANDIDATES, PUBLIC]
         )
         if author_id is not None
     ]

@@ -2,7 +2,7 @@
 
 A hashtag's score is the number of its authors, each weighted by the age of their newest use. The
 weight halves every six hours. One or two authors cannot make a trend, however often they post.
-Imported tweets don't count, and neither do the hashtags that moderators hide.
+Imported tweets and remote posts don't count, and neither do the hashtags that moderators hide.
 """
 
 import logging
@@ -42,7 +42,7 @@ _TRENDS_SQL = """
 WITH
 newest AS (
     SELECT tag, tweet_id FROM tweets_tweettag
-    WHERE tweet_id > %s AND NOT imported
+    WHERE tweet_id > %s AND NOT imported AND NOT is_remote
     ORDER BY tweet_id DESC LIMIT %s
 ),
 uses AS (

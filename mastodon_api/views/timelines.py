@@ -1,5 +1,7 @@
 """Lists of statuses."""
 
+from django.conf import settings
+
 from common.errors import NotFound
 from feed import operations as feed
 from grpc_services.constants import MENTIONED
@@ -30,14 +32,20 @@ def public(call: Call) -> list[Status]:
 
 @endpoint("GET /api/v1/timelines/tag/<str:name>", scope="read:statuses")
 def hashtag_timeline(call: Call, name: str) -> list[Status]:
-    if call.params.flag("remote"):
+    origin = _read_origin(call)
+    if origin == "remote" and not settings.FEDERATES:
         return []
     tag_filters = {
         f"{mode}_of": ",".join(call.params.texts(mode)) or None for mode in ("any", "all", "none")
     }
     try:
         return read_statuses(
-            call, tweets.list_of_hashtag, tag=name, only=_read_media_filter(call), **tag_filters
+            call,
+            tweets.list_of_hashtag,
+            tag=name,
+            origin=origin,
+            only=_read_media_filter(call),
+            **tag_filters,
         )
     except NotFound:  # no tweet can have this hashtag
         return []
@@ -79,6 +87,12 @@ def bookmarks(call: Call) -> list[Status]:
 @endpoint("GET /api/v1/favourites", scope="read:favourites")
 def favourites(call: Call) -> list[Status]:
     return read_statuses(call, tweets.list_liked)
+
+
+def _read_origin(call: Call) -> str | None:
+    if call.params.flag("remote"):
+        return "remote"
+    return "local" if settings.FEDERATES and call.params.flag("local") else None
 
 
 def _read_media_filter(call: Call) -> str | None:

@@ -186,16 +186,22 @@ def list_of_hashtag(
     any_of: str = "",
     all_of: str = "",
     none_of: str = "",
+    origin: str = "",
     **lower: Unpack[LowerBoundsQuery],
 ) -> bytes:
     """The tweets with a hashtag.
 
-    The newest comes first. Case and accents do not matter.
+    The newest comes first. Case and accents do not matter. Posts from other servers are listed only
+    if you are signed in.
     """
     folded_tag = require_hashtag(tag)
-    find: Find = partial(listings.tagged, folded_tag)
+    if caller.viewer_id is None:
+        if origin == "remote":
+            return serialize_page(Page([], None))
+        origin = "local"
+    find: Find = partial(listings.tagged, folded_tag, origin=origin)
     if any_of:
-        find = partial(listings.tagged_with_any, {folded_tag, *_fold_tags(any_of)})
+        find = partial(listings.tagged_with_any, {folded_tag, *_fold_tags(any_of)}, origin=origin)
     condition = conditions.of_tags(all_of=_fold_tags(all_of), none_of=_fold_tags(none_of))
     return _serialize_timeline(find, caller, limit, only, condition, cursor=cursor, **lower)
 

@@ -27,6 +27,8 @@ MAX_FOLDERS = 100
 MAX_RANKED_REPLIES = 10_000
 KEY = Param("key")
 
+# Each of these conditions has an index.
+_TAGS_BY_ORIGIN = {"": Q(), "local": Q(is_remote=False), "remote": Q(is_remote=True)}
 _PINNED_SQL = "SELECT tweet_id FROM tweets_pin WHERE user_id = %(author_id)s ORDER BY id DESC"
 # The subquery hides the limit from the planner, which would otherwise sort all replies.
 _RANKED_SQL = """
@@ -76,18 +78,24 @@ def _select_public(with_threads: bool) -> str:
     )
 
 
-def tagged(tag: str, key: int | None, limit: int) -> list[ListedEntry]:
-    return fetch_below(_select_of_tag(), key, limit, tag=tag)
+def tagged(tag: str, key: int | None, limit: int, *, origin: str = "") -> list[ListedEntry]:
+    """Lists a hashtag's tweets. `origin` is `local`, `remote`, or empty for both."""
+    return fetch_below(_select_of_tag(origin), key, limit, tag=tag)
 
 
 @cache
-def _select_of_tag() -> str:
-    rows = TweetTag.objects.filter(tweet_id__lt=KEY)
+def _select_of_tag(origin: str) -> str:
+    rows = TweetTag.objects.filter(_TAGS_BY_ORIGIN[origin], tweet_id__lt=KEY)
     return select_page(by_index(rows, "tag", Param("tag"), ("-tag", "-tweet_id")), "tweet_id")
 
 
-def tagged_with_any(tags: Collection[str], key: int | None, limit: int) -> list[ListedEntry]:
-    querysets = (select_tagged(FollowedTag(tag=tag, after_id=0), key) for tag in tags)
+def tagged_with_any(
+    tags: Collection[str], key: int | None, limit: int, *, origin: str = ""
+) -> list[ListedEntry]:
+    querysets = (
+        select_tagged(FollowedTag(tag=tag, after_id=0), key).filter(_TAGS_BY_ORIGIN[origin])
+        for tag in tags
+    )
     return [
         ListedEntry(id, id)
         for (id,) in execute("tweets", *select_newest(querysets, "tweet_id", limit))
