@@ -10,6 +10,7 @@ from federation.services import (
     publishing,
     queueing,
     relations,
+    reports,
     restricting,
 )
 from federation.services.publishing import NewEntry
@@ -104,6 +105,10 @@ def sync_blocks(batch: Sequence[events.UserBlocked | events.UserUnblocked]) -> N
     relations.sync_blocks({(event.blocked_id, event.user_id) for event in batch})
 
 
+def forward_reports(batch: Sequence[events.ReportForwarded]) -> None:
+    reports.forward({event.id: event.user_id for event in batch})
+
+
 def queue_next_slices(batch: Sequence[events.DeliverySliced]) -> None:
     for event in batch:
         broadcast = Broadcast(*(getattr(event, name) for name in Broadcast._fields))
@@ -143,6 +148,7 @@ HANDLERS: dict[str, Handler] = {
     "user.unfollowed": sync_follows,
     "user.blocked": sync_blocks,
     "user.unblocked": sync_blocks,
+    "report.forwarded": forward_reports,
     "federation.delivery_sliced": queue_next_slices,
     "federation.consent_sliced": apply_consent,
     "federation.rules_sliced": apply_rules,
@@ -158,5 +164,6 @@ WORKER = Worker(
         "federation.services.jobs.look_up_people",
         "federation.services.jobs.refresh_people",
         "federation.services.jobs.measure_federation",
+        "federation.services.unused_people.prune_people",
     ),
 )

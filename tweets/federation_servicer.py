@@ -56,6 +56,13 @@ class FederationServicer:
         ]
         return pb.FindRemoteTweetsRes(posts=map(remote_tweets.KNOWN_POST.to_proto, posts))
 
+    def FindUsersWithContent(
+        self, request: pb.FindUsersWithContentReq, context: grpc.ServicerContext
+    ) -> pb.AmongIds:
+        return pb.AmongIds(
+            ids=map(str, remote.find_users_with_content(read_ids("user_ids", request.user_ids)))
+        )
+
     def ListCollection(
         self, request: pb.ListCollectionReq, context: grpc.ServicerContext
     ) -> pb.AmongIds:

@@ -2,6 +2,7 @@
 
 from django.db import models
 from django.db.models import Q
+from django.db.models.functions import Now
 from django.utils import timezone
 
 
@@ -35,6 +36,10 @@ class Actor(models.Model):
     # The next two fields limit the accounts that one domain creates.
     registered_domain = models.TextField()
     admitted_at = models.DateTimeField(null=True)
+    # when pruning last found a reason to keep its account
+    kept_at = models.DateTimeField(db_default=Now(), default=timezone.now)
+    # a local tweet has mentioned or answered it
+    is_addressed = models.BooleanField(default=False, db_default=False)
 
     class Meta:
         indexes = (
@@ -44,6 +49,7 @@ class Actor(models.Model):
             models.Index(
                 fields=("id",), condition=Q(admitted_at=None), name="federation_actor_unadmitted"
             ),
+            models.Index(fields=("kept_at",), name="federation_actor_kept"),
         )
 
     def __str__(self) -> str:

@@ -53,6 +53,8 @@ def _sync(profile: LocalProfile, actor: Actor, row: SentFollow | None, relation:
                     actor, Kind.UNDO_FOLLOW, sender_id=user_id, subject_id=row.id
                 )
             return True
+        if row and relation.following and not row.is_accepted:
+            SentFollow.objects.filter(id=row.id).update(is_accepted=True)
         if row or not exists:
             return False
         columns = {"id": new_id(after=profile.federates_from), "is_accepted": relation.following}

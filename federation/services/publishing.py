@@ -10,6 +10,7 @@ from common.database.transactions import atomic
 from common.ids import new_id
 from common.times import to_ms
 from federation.models import (
+    Actor,
     Addressee,
     Holder,
     Key,
@@ -74,8 +75,11 @@ def _find_remote(user_ids: Iterable[int]) -> set[int]:
 
 
 def _add_addressees(entry: SharedEntry) -> None:
+    if not entry.actors:
+        return
     for actor in {actor.host: actor for actor in entry.actors.values()}.values():
         queueing.add_holding_host(entry.sender_id, actor)
+    Actor.objects.filter(id__in=entry.actors, is_addressed=False).update(is_addressed=True)
     columns = {"entry_id": entry.tweet.entry_id, "user_id": entry.sender_id}
     rows = [Addressee(inbox=inbox, **columns) for inbox in sorted(entry.inboxes)]
     Addressee.objects.bulk_create(rows, ignore_conflicts=True)

@@ -84,3 +84,14 @@ def get_uris(tweet_ids: Collection[int]) -> dict[int, str]:
         tweets.SERVICE,
     )
     return {int(post.id): post.uri for response in responses for post in response.posts}
+
+
+def find_users_with_content(user_ids: Collection[int]) -> set[int]:
+    """Returns the users who have a tweet, a repost, a like or a chat."""
+    responses = call_batches(
+        tweets.stub().FindUsersWithContent,
+        lambda ids: pb.FindUsersWithContentReq(user_ids=map(str, ids)),
+        user_ids,
+        tweets.SERVICE,
+    )
+    return {int(id) for response in responses for id in response.ids}

@@ -176,6 +176,11 @@ class TweetStub:
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindRemoteTweetsReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindRemoteTweetsRes.FromString,
                 _registered_method=True)
+        self.FindUsersWithContent = channel.unary_unary(
+                '/tweet_service.Tweet/FindUsersWithContent',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindUsersWithContentReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.AmongIds.FromString,
+                _registered_method=True)
         self.ListCollection = channel.unary_unary(
                 '/tweet_service.Tweet/ListCollection',
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.ListCollectionReq.SerializeToString,
@@ -391,6 +396,13 @@ class TweetServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def FindUsersWithContent(self, request, context):
+        """Returns the users who have a tweet, a repost, a like or a chat.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
     def ListCollection(self, request, context):
         """Returns a page of 20 tweet ids. The caller checks who may see them.
         """
@@ -540,6 +552,11 @@ def add_TweetServicer_to_server(servicer, server):
                     servicer.FindRemoteTweets,
                     request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindRemoteTweetsReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindRemoteTweetsRes.SerializeToString,
+            ),
+            'FindUsersWithContent': grpc.unary_unary_rpc_method_handler(
+                    servicer.FindUsersWithContent,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindUsersWithContentReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.AmongIds.SerializeToString,
             ),
             'ListCollection': grpc.unary_unary_rpc_method_handler(
                     servicer.ListCollection,
@@ -1304,6 +1321,33 @@ class Tweet:
             '/tweet_service.Tweet/FindRemoteTweets',
             grpc__services_dot_generated_dot_tweet__service__pb2.FindRemoteTweetsReq.SerializeToString,
             grpc__services_dot_generated_dot_tweet__service__pb2.FindRemoteTweetsRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def FindUsersWithContent(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/FindUsersWithContent',
+            grpc__services_dot_generated_dot_tweet__service__pb2.FindUsersWithContentReq.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.AmongIds.FromString,
             options,
             channel_credentials,
             insecure,

@@ -105,6 +105,8 @@ class TweetStub:
     """Deletes such a post, if this person is its author."""
     FindRemoteTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.FindRemoteTweetsReq, _tweet_service_pb2.FindRemoteTweetsRes]
     """Finds such posts, also deleted ones, by their ids on other servers or by their ids here."""
+    FindUsersWithContent: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.FindUsersWithContentReq, _tweet_service_pb2.AmongIds]
+    """Returns the users who have a tweet, a repost, a like or a chat."""
     ListCollection: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.ListCollectionReq, _tweet_service_pb2.AmongIds]
     """Returns a page of 20 tweet ids. The caller checks who may see them."""
 
@@ -184,6 +186,8 @@ class TweetAsyncStub(TweetStub):
     """Deletes such a post, if this person is its author."""
     FindRemoteTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.FindRemoteTweetsReq, _tweet_service_pb2.FindRemoteTweetsRes]  # type: ignore[assignment]
     """Finds such posts, also deleted ones, by their ids on other servers or by their ids here."""
+    FindUsersWithContent: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.FindUsersWithContentReq, _tweet_service_pb2.AmongIds]  # type: ignore[assignment]
+    """Returns the users who have a tweet, a repost, a like or a chat."""
     ListCollection: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.ListCollectionReq, _tweet_service_pb2.AmongIds]  # type: ignore[assignment]
     """Returns a page of 20 tweet ids. The caller checks who may see them."""
 
@@ -428,6 +432,14 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.FindRemoteTweetsRes, _abc.Awaitable[_tweet_service_pb2.FindRemoteTweetsRes]]:
         """Finds such posts, also deleted ones, by their ids on other servers or by their ids here."""
+
+    @_abc_1.abstractmethod
+    def FindUsersWithContent(
+        self,
+        request: _tweet_service_pb2.FindUsersWithContentReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.AmongIds, _abc.Awaitable[_tweet_service_pb2.AmongIds]]:
+        """Returns the users who have a tweet, a repost, a like or a chat."""
 
     @_abc_1.abstractmethod
     def ListCollection(

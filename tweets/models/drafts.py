@@ -40,6 +40,7 @@ class Draft(models.Model):
     class Meta:
         indexes: ClassVar = [
             models.Index(fields=["user_id", "position"], name="tweets_draft_of_user"),
+            models.Index(fields=["reply_to"], name="tweets_draft_replies"),
             models.Index(
                 fields=["due_at", "position"],
                 condition=Q(due_at__isnull=False),

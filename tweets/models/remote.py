@@ -1,10 +1,14 @@
+from datetime import timedelta
+
 from django.db import models
+
+DELETION_MEMORY = timedelta(days=90)
 
 
 class RemoteTweet(models.Model):
     """Records a post from another server.
 
-    The row outlives the post's deletion, so that a late copy does not restore the post.
+    The row outlives the post's deletion by `DELETION_MEMORY`, so a late copy restores nothing.
     """
 
     # the tweet's id

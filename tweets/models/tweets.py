@@ -9,6 +9,7 @@ from grpc_services.constants import FOLLOWERS, MENTIONED, PUBLIC
 from grpc_services.recipients import load as load_recipients
 
 _POSTED = Q(imported=False)
+LOCAL_REPLY = Q(root_id__isnull=False, url="")
 
 # The condition of each profile tab and its partial index: see `tweets.selectors.profiles`.
 TABS = {
@@ -167,6 +168,9 @@ class Tweet(models.Model):
                 fields=["quote_of", "-id"],
                 condition=Q(quote_of__isnull=False),
                 name="tweets_tweet_quotes",
+            ),
+            models.Index(
+                fields=["root_id"], condition=LOCAL_REPLY, name="tweets_tweet_local_replies"
             ),
             models.Index(
                 fields=["root_id", "user_id", "id"],

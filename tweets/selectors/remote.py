@@ -8,6 +8,13 @@ from tweets.models import RemoteTweet
 
 # Each arriving post runs this query. The ORM would take several times as long.
 _BY_URIS_SQL = "SELECT id, uri, user_id, version FROM tweets_remotetweet WHERE uri IN ({rows})"
+_WITH_CONTENT_SQL = """
+WITH person (id) AS ({rows}) SELECT id FROM person WHERE COALESCE(
+    (SELECT 1 FROM tweets_tweet WHERE user_id = person.id LIMIT 1),
+    (SELECT 1 FROM tweets_like WHERE user_id = person.id LIMIT 1),
+    (SELECT 1 FROM tweets_chatmember WHERE user_id = person.id LIMIT 1)
+) IS NOT NULL
+"""
 
 
 def find_by_uris(uris: Collection[str]) -> list[KnownPost]:
@@ -18,3 +25,8 @@ def find_by_uris(uris: Collection[str]) -> list[KnownPost]:
 def find_by_ids(ids: Collection[int]) -> list[KnownPost]:
     rows = RemoteTweet.objects.filter(id__in=ids).values_list(*KnownPost._fields) if ids else ()
     return list(map(KnownPost._make, rows))
+
+
+def find_users_with_content(user_ids: Collection[int]) -> list[int]:
+    rows = execute_with_values("tweets", _WITH_CONTENT_SQL, [(id,) for id in user_ids])
+    return [id for (id,) in rows]

@@ -44,6 +44,7 @@ from tweets.models import (
     TweetVersion,
     Vote,
 )
+from tweets.models.remote import DELETION_MEMORY, RemoteTweet
 from tweets.recipients import recipients_of
 from tweets.selectors.versions import list_media_ids
 from tweets.services.chats import file_in_chats
@@ -218,6 +219,9 @@ def _remove(tweet_ids: Collection[int], by_moderator: bool, deletes_media: bool 
         OpenPoll.objects.filter(tweet_id__in=[tweet.id for tweet in tweets if tweet.poll]).delete()
         TweetTag.objects.filter(tweet_id__in=removed_ids).delete()
         TweetVersion.objects.filter(tweet_id__in=removed_ids).delete()
+        if remote_ids := [tweet.id for tweet in tweets if tweet.url]:
+            sources = RemoteTweet.objects.filter(id__in=remote_ids)
+            sources.update(files="", check_at=timezone.now() + DELETION_MEMORY)
         _decrement_counters([tweet.parent_id for tweet in tweets], "num_replies")
         _decrement_counters([tweet.quote_of for tweet in tweets], "num_quotes")
         _delete_reaction_batch({tweet.id: tweet.user_id for tweet in tweets})

@@ -88,3 +88,4 @@ PERIODIC: dict[str, list[str]] = {
 if FEDERATION != "off":
     WORKERS["federation"] = "federation.handlers.WORKER"
     PRUNES["federation"] = ["federation.services.pruning.prune_federation"]
+    PERIODIC["tweets"].append("tweets.services.remote_pruning.prune_remote_posts")

@@ -1,4 +1,4 @@
-"""Compares federation's actors and followers with the accounts service, which is the authority.
+"""Compares federation's actors and follows with the accounts service, which is the authority.
 
 It also finds deleted users whose deletion was never queued for other servers.
 """
@@ -21,9 +21,10 @@ from federation.models import (
     Key,
     ReceivedActivity,
     SentBlock,
+    SentFollow,
     SharedTweet,
 )
-from federation.services import keys, publishing, queueing, relations
+from federation.services import following, keys, publishing, queueing, relations
 from grpc_services.clients.accounts import Pair
 from upkeep.auditing.checks import Check, CheckedPage, Finding, pages
 
@@ -36,6 +37,7 @@ _NO_COPY = "is missing among the remote followers of"
 _NO_ACTIVITY = "has no Follow activity for"
 _ENDED = "no longer follows"
 _WRONG_STATE = "has the wrong state as a follower of"
+_NOT_SENT = "has the wrong state as somebody followed by"
 _DELETED = "is deleted, but not for other servers"
 # These repairs cannot be undone.
 _LOSSES = {
@@ -75,6 +77,8 @@ def repair(findings: Sequence[Finding]) -> None:
             remote_people.delete(user_id=finding.id)
         elif finding.problem == _NO_ACCOUNT:
             Actor.objects.filter(id=finding.id).delete()
+        elif finding.problem == _NOT_SENT:
+            following.sync({(finding.item, finding.id)})
         else:
             _repair_follow(finding.problem, finding.id, finding.item)
 
@@ -122,6 +126,7 @@ def _compare_people(ids: set[int]) -> list[Finding]:
         *(Finding(f"person {id}", _NO_ACTOR, id) for id in account_ids - actor_ids),
         *(Finding(f"person {id}", _NO_ACCOUNT, id) for id in actor_ids - account_ids),
         *_compare_follows(account_ids & actor_ids),
+        *_compare_sent_follows(account_ids & actor_ids),
     ]
 
 
@@ -145,6 +150,21 @@ def _compare_follows(ids: Collection[int]) -> Iterator[Finding]:
         else:
             problem = _NO_COPY if _find_activity(actor_id, user_id) else _NO_ACTIVITY
         yield Finding(f"person {actor_id}", problem, actor_id, user_id)
+
+
+def _compare_sent_follows(ids: Collection[int]) -> Iterator[Finding]:
+    requests = FollowRequest.objects.filter(target_id__in=ids).values_list("user_id", "target_id")
+    follows = Follow.objects.filter(following_id__in=ids).values_list("follower_id", "following_id")
+    originals: dict[Pair, bool] = dict.fromkeys(requests, False) | dict.fromkeys(follows, True)
+    copies = {
+        (row.user_id, row.actor_id): row.is_accepted
+        for row in SentFollow.objects.filter(actor_id__in=ids)
+    }
+    pairs = {pair for pair, _ in originals.items() ^ copies.items()}
+    deleted_ids = find_deleted_user_ids({user_id for user_id, _ in pairs})
+    for user_id, actor_id in pairs:
+        if user_id not in deleted_ids:
+            yield Finding(f"person {actor_id}", _NOT_SENT, actor_id, user_id)
 
 
 def _next_user_ids(after_id: int) -> list[int]:

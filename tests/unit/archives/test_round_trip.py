@@ -92,7 +92,7 @@ LEFT_OUT = {
         *(model._meta.label for model in apps.get_app_config("federation").get_models()),
         *("accounts.Invitation", "accounts.RefusedDomain", "messaging.SiteId"),
         *("accounts.App", "notifications.PushKey", "media.LinkBan", "tweets.HiddenTrend"),
-        "tweets.HiddenTrendingTweet",
+        *("tweets.HiddenTrendingTweet", "tweets.RemoteTweet"),
     ],
 }
 IMPORTED = {

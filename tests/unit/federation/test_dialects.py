@@ -14,9 +14,9 @@ from django.test import Client
 from accounts.models import Block, Follow, User
 from common.activitypub import tweet_uri, user_uri
 from federation.models import Holder
-from tests.support.federating import HOST, SITE_URL, account_of
+from tests.support.federating import HOST, SITE_URL, account_of, tweet_of
 from tests.support.loopback_sites import respond
-from tests.support.peers import ACTIVITY_JSON, EVERYONE, Person, digest_of, serve_json
+from tests.support.peers import ACTIVITY_JSON, EVERYONE, Person, digest_of, edit_of, serve_json
 from tweets.models import Tweet
 
 STREAMS = "https://www.w3.org/ns/activitystreams"
@@ -177,15 +177,15 @@ def test_a_delete_works_although_the_actor_is_gone(peer, dora, follow):
     assert not User.objects.filter(handle=dora.handle).exists()
 
 
-def test_a_reply_with_its_edit_and_deletion_is_dropped_without_a_refusal(dora, follow, post):
-    note = {"id": f"{dora.uri}/statuses/1", "type": "Note", "inReplyTo": tweet_uri(post())}
+def test_a_reply_is_stored_edited_and_deleted(dora, follow, post):
+    note = dora.note("hi", inReplyTo=tweet_uri(post()))
 
-    dora.send("Create", note | {"attributedTo": dora.uri, "content": "hi"})
-    dora.send("Update", note | {"attributedTo": dora.uri, "content": "hello"})
-    assert Tweet.objects.count() == 1
+    dora.send("Create", note)
+    dora.send("Update", edit_of(note, content="hello"))
+    assert tweet_of(note).content == "hello"
 
     dora.send("Delete", {"id": note["id"], "type": "Tombstone"})
-    assert Follow.objects.count() == 1
+    assert (Tweet.objects.get().num_replies, Follow.objects.count()) == (0, 1)
 
 
 @pytest.mark.parametrize("suffix", ["", "/replies?page=first", "/replies?page=true&a=b%2Fc:d"])

@@ -3,8 +3,8 @@
 import pytest
 
 from common.activitypub import user_uri
-from federation.views.serving import respond
 from tests.support.federating import HOST, account_of, share, tweet_of
+from tests.support.loopback_sites import respond
 from tests.support.peers import serve_json
 from tweets.models import Tweet
 
@@ -78,7 +78,7 @@ def test_a_post_is_stored_without_what_cannot_be_fetched(fediverse, dora, emil, 
     note = fediverse.publish(dora, inReplyTo=f"{emil.peer.url}/post", mentions=unknown_people)
 
     assert (tweet_of(note).parent_url, feed()) == (f"{emil.peer.url}/post", [])
-    assert len(emil.peer.requests) == 50
+    assert len(emil.peer.received) == 50
 
 
 def test_a_restricted_reply_waits_only_a_while_for_its_parent(fediverse, peer, dora, follow):

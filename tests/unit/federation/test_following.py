@@ -10,6 +10,7 @@ from federation.models import SentFollow
 from tests.support.federating import account_of, share, tweet_of
 from tests.support.peers import Person
 from tweets.models import Tweet
+from upkeep.auditing import federation as audit
 
 
 @pytest.fixture
@@ -149,3 +150,13 @@ def test_a_deleted_person_takes_their_posts_along(fediverse, dora, follow, alice
 
     alice.refresh_from_db()
     assert (Tweet.objects.count(), SentFollow.objects.count(), alice.num_following) == (0, 0, 0)
+
+
+def test_the_audit_sends_a_lost_follow_again(fediverse, peer, follow):
+    SentFollow.objects.all().delete()
+
+    audit.repair([finding for page in audit.find() for finding in page.findings])
+    fediverse.run()
+
+    assert peer.take_types() == ["Follow"]
+    assert not any(page.findings for page in audit.find())

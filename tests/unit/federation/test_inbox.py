@@ -15,7 +15,7 @@ from federation.models import (
     ReceivedActivity,
     Unverified,
 )
-from federation.services import actors, admitting, fetching, pool, receiving
+from federation.services import actors, admitting, fetching, pool, undoable
 from federation.services.pruning import prune_federation
 from notifications.models import Notification
 from tests.support.channels import outage_of
@@ -43,13 +43,15 @@ def test_a_reaction_counts_once_notifies_and_can_be_undone(
     fediverse, peer, dora, post, type, counter, kind
 ):
     id = post()
-    fediverse.send(dora, type, tweet_uri(id))
+    earlier_activity = fediverse.send(dora, type, tweet_uri(id))
     activity = fediverse.send(dora, type, tweet_uri(id))
     assert (getattr(Tweet.objects.get(id=id), counter), Notification.objects.get().kind) == (
         1,
         kind,
     )
 
+    fediverse.send(dora, "Undo", earlier_activity["id"])
+    assert getattr(Tweet.objects.get(id=id), counter) == 1
     fediverse.send(dora, "Undo", activity["id"])
 
     assert (
@@ -163,10 +165,9 @@ def test_nobody_acts_for_another_person(fediverse, peer, dora, alice, post, resu
 
     assert (Follow.objects.get().follower, Like.objects.count()) == (account_of(dora), 0)
     assert results() == {
-        "applied": 2,
+        "applied": 3,
         "wrong_signer": 2,
         "wrong_origin": 1,
-        "unsupported": 1,
         "bad_actor": 1,
     }
 
@@ -318,7 +319,7 @@ def test_an_activity_outlasts_an_outage_of_another_service(fediverse, dora, foll
 
 
 def test_the_early_undos_of_a_host_are_limited(fediverse, peer, dora, monkeypatch):
-    monkeypatch.setattr(receiving, "MAX_UNDONE_PER_HOST", 2)
+    monkeypatch.setattr(undoable, "MAX_UNDONE_PER_HOST", 2)
     for number in range(3):
         fediverse.send(dora, "Undo", f"{peer.url}/{number}")
 

@@ -69,7 +69,8 @@ def test_the_addressees_decide_the_visibility(properties, visibility):
 
 
 def test_odd_values_are_read_or_dropped_for_a_reason():
-    names = "url name summary content contentMap tag attachment to cc published updated oneOf quote inReplyTo"
+    names = "url name summary content contentMap tag attachment to cc "
+    names += "published updated oneOf quote inReplyTo"
     values = [
         None,
         1,

@@ -18,7 +18,7 @@ from tweets.services import remove_tweets
 
 
 def kinds_of(client):
-    return [item["kind"] for item in client.get("/notifications").json()["notifications"]]
+    return [item["kind"] for item in client.get("/users/me/notifications").json()["notifications"]]
 
 
 def test_a_post_reaches_the_feed_but_not_the_public_list(fediverse, dora, follow, as_alice):
@@ -72,7 +72,8 @@ def test_only_tags_mention_and_they_show_the_real_name(fediverse, dora, emil, al
         {"type": "Mention", "href": user_uri(alice.id), "name": f"@alice@{HOST}"},
         {"type": "Mention", "href": emil.uri, "name": f"@carol@{HOST}"},
     ]
-    text = f'<a href="{SITE_URL}/@alice">@alice</a>, @bob, @bob@{HOST}, <a href="{emil.uri}">@carol</a>.'
+    text = f'<a href="{SITE_URL}/@alice">@alice</a>, @bob, @bob@{HOST}, '
+    text += f'<a href="{emil.uri}">@carol</a>.'
 
     tweet = tweet_of(fediverse.publish(dora, text, tag=tags))
 
@@ -150,7 +151,7 @@ def test_a_message_reaches_its_addressees_and_nobody_whom_it_only_names(
         (alice.id,),
         f"is @bob@{HOST} ill?",
     )
-    assert len(as_alice.get("/conversations").json()["conversations"]) == 1
+    assert len(as_alice.get("/users/me/conversations").json()["conversations"]) == 1
 
 
 def test_another_collection_is_not_the_authors_followers(fediverse, dora, emil, follow):
