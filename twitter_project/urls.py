@@ -1,3 +1,4 @@
+from importlib import import_module
 from typing import Any
 
 from django.conf import settings
@@ -27,8 +28,15 @@ admin_urls = decorate_routes(
     route_middleware(SessionMiddleware, AuthenticationMiddleware, OTPMiddleware, MessageMiddleware),
 )
 
+
+def _list_routes(service: str) -> list[Any]:
+    module = import_module(f"{service}.urls")
+    federating_patterns = getattr(module, "federating_patterns", []) if settings.FEDERATES else []
+    return [*module.urlpatterns, *federating_patterns]
+
+
 web_urls, _, _ = decorate_routes(
-    include("web.urls" if "web" in settings.SERVICES else []),
+    include(_list_routes("web") if "web" in settings.SERVICES else []),
     route_headers(WEB_HEADERS),
     route_middleware(Sessions, ModernCsrfViewMiddleware, MessageMiddleware),
 )
@@ -61,9 +69,7 @@ urlpatterns = [
         pattern
         for service in _SERVICES_BY_TRAFFIC
         if service in settings.SERVICES
-        for pattern in (
-            web_urls if service == "web" else import_string(f"{service}.urls.urlpatterns")
-        )
+        for pattern in (web_urls if service == "web" else _list_routes(service))
     ),
     *(import_string("mastodon_api.urls.other_patterns") if "web" in settings.SERVICES else ()),
     path("docs", views.docs, name="docs"),
