@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
+from common.domains import find_domain
 from common.errors import Invalid
 from common.media_limits import MEGABYTE
 from common.text.invisible import to_line
@@ -45,7 +46,7 @@ def parse_domain(text: str) -> str:
     name = text.strip().split("://", 1)[-1].partition("/")[0].rpartition("@")[2].partition(":")[0]
     if "*" in name:
         raise Invalid("must not contain *; a rule covers the subdomains anyway")
-    domain = uris.find_domain(name.strip("."))
+    domain = find_domain(name.strip("."))
     if domain is None:
         raise Invalid("must be a domain, such as example.org")
     if domain == uris.own_host():

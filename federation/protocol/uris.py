@@ -4,11 +4,11 @@ import re
 from ipaddress import IPv4Address
 from urllib.parse import urlsplit
 
-import idna
 from django.conf import settings
 from django.utils.encoding import iri_to_uri
 
 from common.activitypub import tweet_uri, user_uri
+from common.domains import DOMAIN_PATTERN, find_domain
 from common.handles import is_handle
 from common.ids import parse_id
 from federation.models import SITE_ID
@@ -20,7 +20,6 @@ MAX_URL_BYTES = 2000  # an entry of a PostgreSQL index holds 2,700
 
 _URL = re.compile(r"https://(?P<host>[^/?#]+)(?P<target>[^#]*)(?:#.*)?")
 _HOST = re.compile(r"(?P<name>[^:]{1,253})(?::(?P<port>[1-9][0-9]{0,4}))?")
-_DOMAIN = re.compile(r"(?:[a-z0-9-]{1,63}\.)+[a-z][a-z0-9-]{1,62}")
 # Under a country's domain, these labels are usually public suffixes, as in co.uk.
 _SECOND_LEVELS = {"ac", "co", "com", "edu", "gov", "me", "ne", "net", "or", "org"}
 
@@ -68,17 +67,6 @@ def _find_id(uri: str, prefix: str) -> int | None:
     return parse_id(uri[len(prefix) :]) if uri.startswith(prefix) else None
 
 
-def find_domain(text: str) -> str | None:
-    """Returns a domain in lower case and punycode, or an IPv4 address. Returns None for others."""
-    if len(text) > 253:
-        return None
-    try:
-        name = text.lower() if text.isascii() else idna.encode(text, uts46=True).decode()
-        return name if _DOMAIN.fullmatch(name) else str(IPv4Address(name))
-    except ValueError:
-        return None
-
-
 def find_host(text: str) -> str | None:
     """Returns a host in its only stored form, or None if it is invalid."""
     match = _HOST.fullmatch(text)
@@ -109,7 +97,7 @@ def is_foreign(host: str) -> bool:
     if not host or host == own_host():
         return False
     domain, _, port = host.partition(":")
-    if _DOMAIN.fullmatch(domain):
+    if DOMAIN_PATTERN.fullmatch(domain):
         return not port or bool(settings.OUTGOING_ALLOW)
     return any(IPv4Address(domain) in network for network in settings.OUTGOING_ALLOW)
 
