@@ -148,6 +148,20 @@ def act_on(
     return (target is not None and (target.is_active or is_protective)) or no_such("user")
 
 
+@Rule
+def act_across_domains(*, domain_blocking: bool, domain_blocked_by: bool) -> Decision:
+    """Keeps follows and list memberships from crossing a user's block of a domain."""
+    if domain_blocking:
+        return Forbidden("you block this person's server; unblock it first")
+    return see_user.decide(blocked_by=domain_blocked_by)
+
+
+@Rule
+def block_one_more_domain(*, num_blocked: int, limit: int) -> Decision:
+    message = f"exceeds the limit of {limit:,} blocked domains; unblock one first"
+    return num_blocked < limit or Invalid.of_field("domain", message)
+
+
 # Follows
 
 

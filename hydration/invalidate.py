@@ -30,6 +30,7 @@ class Change:
     viewer: int | None = None  # the user whose marks of the entries changed
     marks_of: int | None = None  # the user whose marks of any tweets changed
     filters_of: Collection[int] = ()  # users whose muted words changed
+    relations_of: Collection[int] = ()  # users whose relations to any number of others changed
     # pairs of users between whom a follow, block or mute began or ended
     relations: Collection[tuple[int, int]] = ()
 
@@ -47,6 +48,7 @@ def drop(change: Change) -> None:
         commands.append(("UNLINK", marks_key(change.marks_of)))
     for user_id in change.filters_of:  # each cached relation has a "has filters" flag, too
         commands += [("UNLINK", filters_key(user_id)), ("UNLINK", relations_key(user_id))]
+    commands += [("UNLINK", relations_key(id)) for id in change.relations_of]
     for first, second in change.relations:
         commands += [("HDEL", relations_key(first), second), ("HDEL", relations_key(second), first)]
     run_all(commands)

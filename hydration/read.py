@@ -294,6 +294,8 @@ class _Reader:
                 raise
             return  # `hydration.visibility` explains the rules for unknown relations
         self.page.people.relations.update(relations)
+        if relations[missing_ids[0]].has_remote_viewer:
+            return  # a block of a domain concerns too many such viewers to invalidate them at once
         fill(
             lease,
             {},

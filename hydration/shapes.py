@@ -101,6 +101,9 @@ class RelationSerializer(ShapeSerializer):
     note = serializers.CharField(
         required=False, allow_blank=True, help_text="only in a profile: your private note"
     )
+    domain_blocking = serializers.BooleanField(
+        required=False, help_text="only for a person on another server: you block their domain"
+    )
     hides_notifications = serializers.BooleanField(
         required=False, help_text="only in the profile of a user whom you mute"
     )
@@ -139,11 +142,10 @@ def serialize_user(user: User, *, relation: Relation | None = None) -> Json:
         data["url"] = user.url
     if relation is None:
         return data
-    return (
-        data
-        | serialize_shape(FOLLOWS, relation)
-        | {"relation": serialize_shape(RELATION, relation)}
-    )
+    facts = serialize_shape(RELATION, relation)
+    if "@" in user.username:
+        facts["domain_blocking"] = relation.domain_blocking
+    return data | serialize_shape(FOLLOWS, relation) | {"relation": facts}
 
 
 # Tweets

@@ -38,6 +38,7 @@ class Relation(TypedDict):
     muting: bool
     muted_until: str | None
     note: NotRequired[str]
+    domain_blocking: NotRequired[bool]
     hides_notifications: NotRequired[bool]
 
 

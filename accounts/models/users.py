@@ -71,6 +71,14 @@ class UserQuerySet(models.QuerySet["User"]):
             handle__isnull=False, lower_handle__in=[handle.lower() for handle in handles]
         )
 
+    def with_handle_prefix(self, prefix: str) -> "UserQuerySet":
+        """Matches the start of a remote person's handle, ignoring case."""
+        return self.alias(lower_handle=Bytewise(Lower("handle"))).filter(
+            handle__isnull=False,
+            lower_handle__gte=prefix.lower(),
+            lower_handle__lt=prefix.lower() + _LAST_CHARACTER,
+        )
+
     def staff_with(self, permission: str) -> "UserQuerySet":
         """Selects the active staff who have the permission. A user can appear more than once."""
         app, _, name = permission.partition(".")
@@ -258,6 +266,12 @@ class User(AbstractBaseUser, PermissionsMixin):
                 Lower("handle"),
                 condition=Q(handle__isnull=False),
                 name="accounts_user_handle_unique",
+            ),
+            # This index serves `with_handle_prefix`
+            models.Index(
+                Bytewise(Lower("handle")),
+                condition=Q(handle__isnull=False),
+                name="accounts_user_handle_prefix",
             ),
             # This index serves `with_display_name_prefix`
             models.Index(Bytewise(Lower("display_name")), name="accounts_user_display_name"),

@@ -20,6 +20,7 @@ from accounts.operations.discovery import (
     suggest,
     unfollow_tag,
 )
+from accounts.operations.domain_blocks import block_domain, list_domain_blocks, unblock_domain
 from accounts.operations.emails import (
     ALREADY_CONFIRMED,
     cancel_email_change,

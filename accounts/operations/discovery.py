@@ -60,7 +60,7 @@ def search_people(
     """Find users by their names.
 
     Use this for autocompletion. Users whom you follow come first. Names with one letter wrong
-    come after exact matches.
+    come after exact matches. Known people on other servers are found by the start of their handle.
     """
     people = selectors.find_people(
         q, viewer_id=caller.viewer_id, limit=limit, only_followed=following == "true"

@@ -3,6 +3,7 @@
 from accounts.selectors.announcements import list_announcements
 from accounts.selectors.apps import get_grant, select_grants
 from accounts.selectors.counters import find_follow_drift, follow_drift, list_num_tweets
+from accounts.selectors.domain_blocks import list_domain_blocks
 from accounts.selectors.filters import (
     Group,
     as_filter,

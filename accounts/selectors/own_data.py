@@ -15,6 +15,7 @@ from django.db.models.functions import Coalesce
 
 from accounts.models import (
     Block,
+    DomainBlock,
     FeaturedTag,
     Filter,
     FilterGroup,
@@ -30,6 +31,7 @@ from accounts.models import (
     User,
 )
 from accounts.selectors.apps import select_grants
+from common.database.index_order import oldest_of
 from common.ids import created_at
 from grpc_services.clients import media
 from grpc_services.clients.own_data import Row, serialize_attachment
@@ -139,6 +141,10 @@ OWN_DATA = {
     "followers": _relation_source(Follow, own_side="following", other_side="follower"),
     "follow_requests": _relation_source(FollowRequest),
     "blocks": _relation_source(Block),
+    "domain_blocks": Source(
+        lambda id: oldest_of(DomainBlock.objects.all(), "user_id", id),
+        per_row(lambda block: {"domain": block.domain, "created_at": created_at(block.id)}),
+    ),
     "mutes": _relation_source(Mute, "until", "hides_notifications"),
     "notes": _relation_source(Note, "text"),
     "lists": Source(

@@ -8,11 +8,13 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, Literal, TypeVar
 
-from django.db.models import Exists, Model, OuterRef, Q, QuerySet
+from django.db.models import BigIntegerField, Exists, Model, OuterRef, Q, QuerySet, Subquery
+from django.db.models.functions import Coalesce
 from django.utils import timezone
 
 from accounts import permissions
-from accounts.models import Block, FollowRequest, Mute, Note
+from accounts.models import Block, DomainBlock, FollowRequest, Mute, Note, PersonDomain
+from accounts.selectors.domain_blocks import has_remote_people
 from accounts.selectors.relations import get_relations
 from accounts.selectors.users import (
     find_hidden_users,
@@ -162,6 +164,14 @@ def without_blocked(rows: QuerySet[Row], *, side: str, viewer_id: int | None) ->
         return rows
     blocking = Block.objects.filter(user_id=viewer_id, target_id=OuterRef(side))
     blocked = Block.objects.filter(user_id=OuterRef(side), target_id=viewer_id)
+    if has_remote_people():
+        block = DomainBlock.objects.filter(user_id=viewer_id, domain=OuterRef("domain"))
+        domains = PersonDomain.objects.filter(user_id=OuterRef(side)).alias(
+            block_id=Subquery(block.values("id"))
+        )
+        # With NOT EXISTS, PostgreSQL expects to drop every remote person, and ignores the limit.
+        blocked_id = Subquery(domains.filter(block_id__isnull=False).values("user_id")[:1])
+        rows = rows.exclude(**{side: Coalesce(blocked_id, 0, output_field=BigIntegerField())})
     return rows.filter(~Exists(blocking), ~Exists(blocked))
 
 

@@ -2,12 +2,18 @@
 
 from collections.abc import Collection
 from datetime import UTC, datetime, timedelta
-from functools import lru_cache
+from functools import cache, lru_cache
 from itertools import compress
 from typing import Any
 
 from django.utils import timezone
 
+from accounts.selectors.domain_blocks import (
+    BLOCKED_BY_SQL,
+    BLOCKING_SQL,
+    block_id_sql,
+    has_remote_people,
+)
 from common.database.queries import fetch
 from common.database.single_rows import execute_prepared
 from common.database.transactions import execute_with_values
@@ -49,6 +55,14 @@ _PAIR_SQL_BY_FACT = {
     "filtering": "SELECT 'filtering', viewer_id, person_id, NULL, NULL FROM pair "
     "WHERE (SELECT max(id) FROM accounts_filter WHERE user_id = viewer_id) IS NOT NULL",
 }
+_PAIR_SQL_BY_DOMAIN_FACT = {
+    fact: f"SELECT '{fact}', viewer_id, person_id, NULL, NULL FROM pair "  # noqa: S608 no user input
+    f"WHERE {block_id_sql(blocker=blocker, person=person)} IS NOT NULL"
+    for fact, blocker, person in (
+        ("domain_blocking", "viewer_id", "person_id"),
+        ("domain_blocked_by", "person_id", "viewer_id"),
+    )
+}
 # If `find_relations` is asked for `long_followed_by`, it finds follows of at least this age, and
 # reports them in `Relation.followed_by`.
 LONG_FOLLOW_AGE = timedelta(days=3)
@@ -68,22 +82,27 @@ def _lookup_sql(fact: str, column: str) -> str:
     )"""  # noqa: S608 no user input
 
 
-_MUTES, _FLAGS = tuple(_TABLES)[:2], tuple(_TABLES)[2:]
-_VIEWER_RELATIONS_SQL = (
-    "WITH person (id) AS (SELECT unnest(%(ids)s)) SELECT id, {} FROM person".format(  # noqa: S608 no user input
-        ", ".join(
-            [
-                *(
-                    _lookup_sql(fact, name)
-                    for fact in _MUTES
-                    for name in ("until", "hides_notifications")
-                ),
-                *(_lookup_sql(fact, "1") for fact in _FLAGS),
-                "(SELECT count(*) FROM accounts_filter WHERE user_id = %(viewer_id)s)",
-            ]
-        )
-    )
-)
+_MUTES = tuple(_TABLES)[:2]
+_SQL_BY_FLAG = {fact: _lookup_sql(fact, "1") for fact in tuple(_TABLES)[2:]} | {
+    "filtering": "(SELECT count(*) FROM accounts_filter WHERE user_id = %(viewer_id)s)"
+}
+_SQL_BY_DOMAIN_FLAG = {
+    "domain_blocking": BLOCKING_SQL,
+    "domain_blocked_by": BLOCKED_BY_SQL,
+    "has_remote_viewer": "(SELECT count(handle) FROM accounts_user WHERE id = %(viewer_id)s)",
+}
+_FLAGS = (*_SQL_BY_FLAG, *_SQL_BY_DOMAIN_FLAG)
+
+
+@cache
+def _viewer_relations_sql(with_domains: bool) -> str:
+    columns = [
+        *(_lookup_sql(fact, name) for fact in _MUTES for name in ("until", "hides_notifications")),
+        *_SQL_BY_FLAG.values(),
+        *(_SQL_BY_DOMAIN_FLAG.values() if with_domains else ()),
+    ]
+    with_clause = "WITH person (id) AS (SELECT unnest(%(ids)s))"
+    return f"{with_clause} SELECT id, {', '.join(columns)} FROM person"  # noqa: S608 no user input
 
 
 def get_relations(viewer_id: int, user_ids: Collection[int]) -> dict[int, Relation]:
@@ -91,9 +110,10 @@ def get_relations(viewer_id: int, user_ids: Collection[int]) -> dict[int, Relati
     if not user_ids:
         return {}
     relations = {}
-    rows = fetch("accounts", _VIEWER_RELATIONS_SQL, viewer_id=viewer_id, ids=list(user_ids))
+    statement = _viewer_relations_sql(has_remote_people())
+    rows = fetch("accounts", statement, viewer_id=viewer_id, ids=list(user_ids))
     for id, until, hides_notifications, their_until, they_hide_notifications, *flags in rows:
-        fields: dict[str, Any] = dict.fromkeys(compress((*_FLAGS, "filtering"), flags), True)
+        fields: dict[str, Any] = dict.fromkeys(compress(_FLAGS, flags), True)
         if hides_notifications is not None:
             fields |= _fields("muting", until, hides_notifications)
         if they_hide_notifications is not None:
@@ -109,6 +129,13 @@ def find_relations(pairs: Collection[Pair], *, facts: Collection[str] = ()) -> d
         for fact in _PAIR_SQL_BY_FACT
         if fact in (facts or _PAIR_SQL_BY_FACT)
     ]
+    if has_remote_people():
+        needs_all_blocks = not facts or ("blocking" in facts and "blocked_by" in facts)
+        selects += [
+            select
+            for fact, select in _PAIR_SQL_BY_DOMAIN_FACT.items()
+            if needs_all_blocks or fact in facts
+        ]
     if "long_followed_by" in facts:
         before_id = first_id_at(timezone.now() - LONG_FOLLOW_AGE)
         selects.append(f"{_PAIR_SQL_BY_FACT['followed_by']} AND accounts_follow.id < {before_id}")

@@ -23,7 +23,8 @@ def find_people(
     Followed users come first, then an exact username, then the users with the most followers. Next
     come followed users who have the text inside a word. This takes nine queries. If there are fewer
     than `limit` results, five more queries add names that differ by one letter. Users who block the
-    viewer or are blocked are left out. A remote person is found only by the whole handle.
+    viewer or are blocked are left out. Remote people are found by the start of their handle, in two
+    more queries, and come after the local users of the same rank.
     """
     text = text.removeprefix("@")
     if (
@@ -37,8 +38,9 @@ def find_people(
     active = User.objects.active().local()
     by_username = active.with_username_prefix(text).order_by("lower_username")
     by_display_name = active.with_display_name_prefix(text).order_by("lower_display_name")
+    by_handle = User.objects.active().with_handle_prefix(text).order_by("lower_handle")
     followed = Follow.objects.filter(follower_id=viewer_id).values("following_id")
-    ranks: dict[int, tuple[bool, bool, int]] = {}
+    ranks: dict[int, tuple[bool, bool, bool, int]] = {}
     # The query for followed users avoids the word index. With it, PostgreSQL would find all
     # matching users first and check each against the follows.
     by_words = (active.with_words(text), active.with_words(text, uses_index=False))
@@ -46,6 +48,7 @@ def find_people(
         (by_username, by_username),
         (by_display_name, by_display_name),
         by_words,
+        *([(by_handle, by_handle)] if settings.FEDERATES else []),
     ):
         for is_followed, matches in (
             (True, query_for_followed.filter(id__in=followed).order_by()),
@@ -55,7 +58,13 @@ def find_people(
                 continue
             rows = matches.values_list("id", "username", "num_followers")[:_MAX_CANDIDATES]
             for id, username, num_followers in rows:
-                rank = (not is_followed, username.lower() != text.lower(), -num_followers)
+                is_remote = query_for_everyone is by_handle
+                rank = (
+                    not is_followed,
+                    username.lower() != text.lower(),
+                    is_remote,
+                    -num_followers,
+                )
                 ranks[id] = min(rank, ranks.get(id, rank))
     best_ids = sorted(ranks, key=lambda id: (ranks[id], id))[: limit + _EXTRA_CANDIDATES]
     infix_matches = active.filter(id__in=followed).containing(text).exclude(id__in=best_ids)

@@ -10,11 +10,13 @@ from django.db import connections
 from django.utils import timezone
 
 from accounts.models import Follow
+from accounts.selectors.domain_blocks import has_remote_people
 from accounts.selectors.people import Person
 from accounts.selectors.preferences import find_undiscoverable, get_preferences
 from accounts.selectors.relations import get_relations
 from accounts.selectors.users import get_users
 from common.caching import once_a_minute
+from common.database.queries import fetch
 from common.database.transactions import alias, execute
 from common.ids import first_id_at
 from grpc_services.clients.accounts import Relation, User
@@ -53,7 +55,12 @@ _POPULAR_SQL = """
 SELECT following_id FROM (
     SELECT following_id FROM accounts_follow WHERE id > %s ORDER BY id DESC LIMIT %s
 ) AS newest
-GROUP BY following_id ORDER BY count(*) DESC, following_id LIMIT %s
+GROUP BY following_id {having} ORDER BY count(*) DESC, following_id LIMIT %s
+"""
+_ONLY_LOCAL_SQL = "HAVING (SELECT handle FROM accounts_user WHERE id = following_id) IS NULL"
+_REMOTE_IDS_SQL = """
+WITH candidate (user_id) AS (SELECT unnest(%(ids)s)) SELECT user_id FROM candidate
+WHERE (SELECT handle FROM accounts_user WHERE id = user_id) IS NOT NULL
 """
 
 
@@ -67,7 +74,7 @@ def suggest(viewer_id: int, *, limit: int) -> list[Suggestion]:
     """Returns the users whom the most friends follow, then the users with the most new followers.
 
     Runs seven queries. Leaves out users whom the viewer blocks, mutes, follows, has asked to
-    follow or has dismissed.
+    follow or has dismissed. One more query leaves out remote people.
     """
     key = f"candidates:{viewer_id}:{limit}"
     excluded_ids = {viewer_id, *get_preferences(viewer_id).dismissed}
@@ -125,7 +132,8 @@ def _may_suggest(relation: Relation) -> bool:
 def _find_popular() -> list[int]:
     """Returns the users with the most new followers. A follower counts once."""
     since = first_id_at(timezone.now() - _POPULARITY_WINDOW)
-    rows = execute("accounts", _POPULAR_SQL, [since, _MAX_RECENT_FOLLOWS, _MAX_POPULAR_USERS])
+    statement = _POPULAR_SQL.format(having=_ONLY_LOCAL_SQL if has_remote_people() else "")
+    rows = execute("accounts", statement, [since, _MAX_RECENT_FOLLOWS, _MAX_POPULAR_USERS])
     return [id for (id,) in rows]
 
 
@@ -148,5 +156,7 @@ def _find_candidates(
         "following_id", flat=True
     )
     new_ids = friends_by_user.keys() - {*excluded_ids, *followed_ids}
+    if new_ids and has_remote_people():
+        new_ids -= {id for (id,) in fetch("accounts", _REMOTE_IDS_SQL, ids=list(new_ids))}
     ranked_ids = sorted(new_ids, key=lambda id: (len(friends_by_user[id]), id), reverse=True)
     return {id: friends_by_user[id] for id in ranked_ids[:limit]}

@@ -19,6 +19,12 @@ from accounts.services.counters import (
     repair_follow_counters,
     repair_num_tweets,
 )
+from accounts.services.domain_blocks import (
+    apply_domain_changes,
+    begin_domain_change,
+    block_domain,
+    unblock_domain,
+)
 from accounts.services.emails import (
     cancel_email_change,
     change_email,

@@ -7,6 +7,7 @@ from rest_framework.exceptions import ValidationError
 from accounts import selectors
 from accounts.models import Note, PeopleList
 from accounts.serializers import MAX_MUTE_SECONDS, FilterBody, ListBody, NoteBody
+from accounts.services.domain_blocks import block_domain
 from accounts.services.filters import create_filter
 from accounts.services.follows import follow
 from accounts.services.lists import add_member, create_list
@@ -19,7 +20,7 @@ from common.text.tags import require_hashtag
 from grpc_services.clients.imports import ImportedPreference, ImportedRelation
 
 RELATION_KINDS = ("follows", "blocks", "mutes", "members", "notes")
-PREFERENCE_KINDS = ("lists", "muted_words", "hashtags")
+PREFERENCE_KINDS = ("lists", "muted_words", "hashtags", "domains")
 
 
 def import_relations(relations: Sequence[ImportedRelation], *, user_id: int) -> list[str]:
@@ -75,12 +76,14 @@ def _add_note(note: str, user_id: int, target_id: int) -> None:
 
 
 def import_preference(preference: ImportedPreference, *, user_id: int) -> str:
-    """Imports a list, muted word or hashtag. Returns an error message, empty on success."""
+    """Imports a list, muted word, hashtag or blocked domain. Returns an error message, if any."""
     fields = preference._asdict()
     kind, text = fields.pop("kind"), fields.pop("text")
     try:
         if kind == "hashtags":
             follow_tag(user_id=user_id, tag=require_hashtag(text), name=text)
+        elif kind == "domains":
+            block_domain(user_id=user_id, domain=text)
         elif kind == "lists":
             create_list(user_id=user_id, **validate(ListBody, {"name": text}))
         else:

@@ -40,6 +40,11 @@ def locked_pair(
         assert target is not None
         relation = selectors.get_relations(user_id, [target_id])[target_id]
         permissions.see_user.check(blocked_by=relation.blocked_by and not is_protective)
+        if not is_protective:
+            permissions.act_across_domains.check(
+                domain_blocking=relation.domain_blocking,
+                domain_blocked_by=relation.domain_blocked_by,
+            )
         yield LockedPair(user, target, relation)
         drop_after_commit(
             "accounts", Change(relations=[(user_id, target_id)]), is_required=revokes_access

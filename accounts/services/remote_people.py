@@ -5,6 +5,7 @@ from django.contrib.auth.hashers import make_password
 from accounts.models import EmailState, Follow, FollowRequest, User
 from accounts.models.users import REMOTE_PREFIX
 from accounts.profiles import dump_fields
+from accounts.services.domain_blocks import save_domains
 from accounts.services.follows import accept, end_follow, end_request, follow
 from accounts.services.relations import block, end_block
 from accounts.services.users import delete_user, update_profile
@@ -30,7 +31,9 @@ def save_user(profile: RemoteProfile, *, user_id: int, handle: str) -> None:
         permissions.act_for_remote.check(is_remote=user.is_remote)
         for former_owner in users.values():
             _update(former_owner, {"handle": f"{former_owner.id}@{_NO_HOST}"})
+            save_domains(former_owner)
         _update(user, profile._asdict() | {"handle": handle, "fields": dump_fields(profile.fields)})
+        save_domains(user)
 
 
 def _create_user(user_id: int) -> User:

@@ -8,6 +8,8 @@ from accounts.models import (
     AnnouncementRead,
     AppCode,
     Block,
+    DomainBlock,
+    DomainChange,
     FeaturedTag,
     Filter,
     FilterGroup,
@@ -18,11 +20,13 @@ from accounts.models import (
     Mute,
     Note,
     PeopleList,
+    PersonDomain,
     Preferences,
     Restriction,
     TagFollow,
     User,
 )
+from accounts.selectors.domain_blocks import has_remote_people
 from common.database.transactions import atomic, prune
 from messaging import outbox
 from messaging.events import Event, FollowersRemoved, FollowsRemoved
@@ -43,6 +47,10 @@ UNCOUNTED_TABLES: list[tuple[type[Model], str, str]] = [
     (AppCode, "user_id", "expires_at"),  # this table is small, as codes expire within minutes
     (ListMember, "target_id", "user_id"),
 ]
+DOMAIN_TABLES: list[tuple[type[Model], str, str]] = [
+    (DomainBlock, "user_id", "id"),
+    *((model, "user_id", "domain") for model in (PersonDomain, DomainChange)),
+]
 
 
 def remove_relations(*, user_id: int) -> bool:
@@ -53,12 +61,13 @@ def remove_relations(*, user_id: int) -> bool:
     """
     if User.objects.filter(id=user_id).exists():
         return False
+    tables = UNCOUNTED_TABLES + (DOMAIN_TABLES if has_remote_people() else [])
     return (
         _remove_follows(user_id, "following_id", "follower_id", "num_following")
         or _remove_follows(user_id, "follower_id", "following_id", "num_followers")
         or any(
             prune(model._base_manager.filter(**{column: user_id}), by=order)
-            for model, column, order in UNCOUNTED_TABLES
+            for model, column, order in tables
         )
     )
 

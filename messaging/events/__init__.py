@@ -51,6 +51,7 @@ from messaging.events.tweets import (
     TweetUnreposted,
 )
 from messaging.events.users import (
+    DomainBlockChanged,
     FiltersChanged,
     FollowAccepted,
     FollowersRemoved,

@@ -190,6 +190,17 @@ class UserUnblocked(Event):
 
 
 @dataclass(frozen=True, kw_only=True)
+class DomainBlockChanged(Event):
+    """A block of a domain may have begun or ended between these users and these remote people."""
+
+    routing_key = "user.domain_block_changed"
+    user_ids: tuple[int, ...]
+    person_ids: tuple[int, ...]
+    is_continued: bool  # an earlier event about the same change has named these users
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
 class UserMuted(Event):
     routing_key = "user.muted"
     user_id: int

@@ -89,3 +89,4 @@ if FEDERATION != "off":
     WORKERS["federation"] = "federation.handlers.WORKER"
     PRUNES["federation"] = ["federation.services.pruning.prune_federation"]
     PERIODIC["tweets"].append("tweets.services.remote_pruning.prune_remote_posts")
+    PERIODIC["accounts"].append("accounts.services.apply_domain_changes")
