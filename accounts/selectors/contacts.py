@@ -6,13 +6,14 @@ from datetime import datetime
 from django.db.models import Q
 
 from accounts.models import Block, User
+from accounts.selectors.domain_blocks import get_domain_block_times
 from accounts.selectors.relations import get_relations
 from common.ids import created_at
 from grpc_services.clients.contacts import Contact
 
 
 def get_contacts(viewer_id: int, user_ids: Collection[int]) -> dict[int, Contact]:
-    """Returns one contact per id, unknown ids included, in three queries at most."""
+    """Returns one contact per id, unknown ids included, in four queries at most."""
     # Messages do not reach other servers, so a remote person counts as gone.
     rows = (
         User.objects.local()
@@ -40,7 +41,10 @@ def _get_block_times(viewer_id: int, user_ids: Collection[int]) -> dict[int, dat
     blocks = Block.objects.filter(
         Q(user_id=viewer_id, target_id__in=user_ids) | Q(user_id__in=user_ids, target_id=viewer_id)
     )
-    return {
+    times = {
         target_id if user_id == viewer_id else user_id: created_at(id)
         for id, user_id, target_id in blocks.order_by("-id").values_list("id", "user", "target")
     }
+    for id, blocked_at in get_domain_block_times(viewer_id, user_ids).items():
+        times[id] = min(blocked_at, times.get(id, blocked_at))
+    return times
