@@ -32,6 +32,7 @@ from common.live.log import (
 from common.text.tags import hashtags
 from grpc_services.clients import accounts, tag_follows, tweets
 from messaging.events import (
+    DomainBlockChanged,
     FiltersChanged,
     FollowAccepted,
     FollowRefused,
@@ -306,6 +307,13 @@ def reapply_filters(events: Sequence[FiltersChanged]) -> Iterator[Record]:
     yield _reset_record(sorted({event.user_id for event in events}))
 
 
+@_appends_records
+@_only_connected
+def apply_domain_blocks(events: Sequence[DomainBlockChanged]) -> Iterator[Record]:
+    if user_ids := {id for event in events if not event.is_continued for id in event.user_ids}:
+        yield _reset_record(sorted(user_ids))
+
+
 def _reset_record(user_ids: Sequence[int], topic: str = EVERYTHING) -> Record:
     return Record(event=RESET, subject_id=NOTHING_LOST, topics=(topic,), user_ids=user_ids)
 
@@ -332,6 +340,7 @@ HANDLERS: dict[str, Handler] = {
     "follow.refused": announce_follow_requests,
     "user.blocked": hide_people,
     "user.unblocked": unhide_people,
+    "user.domain_block_changed": apply_domain_blocks,
     "user.muted": hide_people,
     "user.unmuted": unhide_people,
     "user.filters_changed": reapply_filters,

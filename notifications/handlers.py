@@ -15,6 +15,7 @@ from common.observability.metrics import NOTIFICATION_LAG
 from grpc_services.clients import accounts
 from messaging.events import (
     ChatRead,
+    DomainBlockChanged,
     DraftFailed,
     DraftFailureCleared,
     EditSliced,
@@ -210,6 +211,11 @@ def apply_blocks(events: Sequence[UserBlocked]) -> None:
     refresh_between(events)
 
 
+def apply_domain_blocks(events: Sequence[DomainBlockChanged]) -> None:
+    for event in events:
+        services.refresh_among(user_ids=event.user_ids, actor_ids=event.person_ids)
+
+
 def refresh_muted(events: Sequence[UserMuted] | Sequence[UserUnmuted]) -> None:
     for event in events:
         services.refresh_caused_by_actor(event.muted_id, user_id=event.user_id)
@@ -279,6 +285,7 @@ HANDLERS: dict[str, Handler] = {
     "follow.accepted": notify_of_acceptances,
     "user.blocked": apply_blocks,
     "user.unblocked": refresh_between,
+    "user.domain_block_changed": apply_domain_blocks,
     "user.muted": refresh_muted,
     "user.unmuted": refresh_muted,
     "user.filters_changed": refresh_filtered,

@@ -159,6 +159,12 @@ def find_about(tweet_ids: Collection[int], *, limit: int) -> list[Key]:
     ]
 
 
+def find_among(user_ids: Collection[int], actor_ids: Collection[int], *, limit: int) -> list[Key]:
+    """Returns some of the notifications that the actors caused for the users."""
+    rows = Notification.objects.filter(user_id__in=user_ids, actor_id__in=actor_ids)
+    return [Key(*row) for row in rows.order_by("actor_id").values_list(*_KEY_COLUMNS)[:limit]]
+
+
 def find_addressed(tweet_ids: Collection[int]) -> list[Key]:
     """Returns the notifications of the users whom the tweets mention, reply to or quote."""
     groups = Q(group__subject_id__in=tweet_ids, group__kind__in=ADDRESSED_KINDS)

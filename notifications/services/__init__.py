@@ -17,6 +17,7 @@ from notifications.services.slicing import (
     notify_of_edit,
     notify_of_poll,
     refresh_about,
+    refresh_among,
     refresh_caused_by_actor,
     refresh_filtered,
 )

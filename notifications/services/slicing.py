@@ -61,6 +61,20 @@ def refresh_caused_by_actor(
         publish_alone(next_slice, service="notifications")
 
 
+def refresh_among(*, user_ids: Collection[int], actor_ids: Collection[int]) -> None:
+    """Refreshes the notifications that any of the actors caused for any of the users."""
+    keys = selectors.find_among(user_ids, actor_ids, limit=SLICE_SIZE)
+    if len(keys) < SLICE_SIZE:
+        refresh(keys)
+        return
+    rows = Notification.objects.filter(user_id__in=user_ids, actor_id__in=actor_ids)
+    slices = [
+        NotificationsSliced(user_id=user_id, actor_id=actor_id, at=timezone.now())
+        for user_id, actor_id in rows.values_list("user_id", "actor_id").distinct()
+    ]
+    publish_alone(*slices, service="notifications")
+
+
 def refresh_filtered(user_id: int, *, before_id: int = MAX_ID) -> None:
     """Hides or shows the user's notifications according to the current muted words."""
     batch = selectors.find_posts_to(user_id, before_id=before_id, limit=BATCH_SIZE)
