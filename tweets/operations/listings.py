@@ -169,11 +169,12 @@ def count_tag_uses(caller: OptionalAuth, user_id: str, tags: str) -> Json:
 
 
 def _is_blocking(viewer_id: int, user_id: int) -> bool:
-    """Returns whether the viewer blocks the user.
+    """Returns whether the viewer blocks the user, or the user's domain.
 
     This calls the accounts service, because the cached relation does not say who blocks whom.
     """
-    return accounts.get_relations(viewer_id=viewer_id, user_ids=[user_id])[user_id].blocking
+    relation = accounts.get_relations(viewer_id=viewer_id, user_ids=[user_id])[user_id]
+    return relation.blocking or relation.domain_blocking
 
 
 @lists_tweets("GET /tags/{tag}/tweets", id="list_tweets_of_hashtag", query=serializers.HashtagQuery)

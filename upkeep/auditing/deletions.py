@@ -11,7 +11,7 @@ import accounts.selectors
 import accounts.services
 import tweets.services
 from accounts.models import Follow, User
-from accounts.services.removal import UNCOUNTED_TABLES
+from accounts.services.removal import DOMAIN_TABLES, UNCOUNTED_TABLES
 from common.database.transactions import alias
 from common.ids import first_id_at
 from messaging.codec import decode
@@ -43,7 +43,7 @@ _KINDS: dict[str, tuple[Callable[[], QuerySet[Any]], str]] = {
     "followers": (Follow.objects.all, "following_id"),
     **{
         f"{model.__name__}.{column}": (model._base_manager.all, column)
-        for model, column, _ in UNCOUNTED_TABLES
+        for model, column, _ in UNCOUNTED_TABLES + DOMAIN_TABLES
     },
     **{model.__name__: (model._base_manager.all, "user_id") for model in MARK_MODELS},
 }
