@@ -1,4 +1,4 @@
-"""Imports lists of people, muted words and followed hashtags."""
+"""Imports lists of people, muted words, followed hashtags and blocked domains."""
 
 from collections.abc import Sequence
 from datetime import datetime

@@ -10,6 +10,8 @@ from dataclasses import dataclass
 from itertools import chain, islice
 from typing import IO, NamedTuple
 
+from django.conf import settings
+
 from archives.reading.decoding import as_text, as_windows_1252
 from archives.reading.records import (
     MAX_LINE_LENGTH,
@@ -62,6 +64,7 @@ _KIND_BY_NAME: dict[str, Kind] = {
     r"(?<![a-z])lists(?![a-z])": "lists",
     r"(?<![a-z])bookmarks": "bookmarks",
 }
+_DOMAIN_LIST_PATTERN = re.compile("blocked.domains|domain.blocks|#domain", re.IGNORECASE)
 # Spreadsheets save truth values in their user's language.
 _TRUE_PATTERN = re.compile(
     r"|true|t|yes|y|on|x|1|ja|oui|s[ií]|wahr|vrai|vero|verdade(i?)ro|waar|prawda|sant"
@@ -87,12 +90,16 @@ def recognise(file: IO[bytes], *, name: str, kind: Kind | None) -> Kind:
     head = list(islice(read_rows(file), _HEAD_LINES))
     if not head:
         raise Unreadable("is empty")
+    if settings.FEDERATES and _lists_domains(head, name, kind):
+        return "domains"
+    if kind == "domains":
+        raise Unreadable("is domains, but this site talks to no other server", field="kind")
     header = _find_header(head)
-    rows = [_split(line.text) for line in head if line.number > header.number]
+    rows = [split_cells(line.text) for line in head if line.number > header.number]
     has_tweets = any(_TWEET_URL_PATTERN.fullmatch(cell) for row in rows for cell in row)
     if not (header.titles or has_tweets or _has_accounts(rows)):
         raise Unreadable(UNKNOWN_FORMAT_MESSAGE)
-    if re.search("blocked.domains|domain.blocks|#domain", f"{name} {head[0].text}".lower()):
+    if _DOMAIN_LIST_PATTERN.search(f"{name} {head[0].text}"):
         raise Unreadable("lists servers; this site talks to no other server")
 
     detected_kinds = {_KIND_BY_TITLE[title] for title in header.titles if title in _KIND_BY_TITLE}
@@ -105,6 +112,15 @@ def recognise(file: IO[bytes], *, name: str, kind: Kind | None) -> Kind:
     if not all(len([*filter(None, row)]) == 2 for row in rows if _find_handles_or_urls(row)):
         detected_kinds.discard("lists")  # each line of lists.csv has a list's name and a member
     return _choose_kind(kind, detected_kinds)
+
+
+def _lists_domains(head: Sequence[_Line], name: str, kind: Kind | None) -> bool:
+    """Returns whether the file or the user says so. Refuses a choice that contradicts the file."""
+    if not _DOMAIN_LIST_PATTERN.search(f"{name} {head[0].text}"):
+        return kind == "domains"
+    if kind not in (None, "domains"):
+        raise Unreadable(f"is {kind}, but the file's name or columns say domains", field="kind")
+    return True
 
 
 def _has_accounts(rows: Sequence[Sequence[str]]) -> bool:
@@ -120,8 +136,9 @@ def _choose_kind(chosen_kind: Kind | None, detected_kinds: set[Kind]) -> Kind:
     if chosen_kind is None and len(detected_kinds) == 1:
         return detected_kinds.pop()
     if chosen_kind is None or chosen_kind == "tweets":
+        domains = "domains, " if settings.FEDERATES else ""
         raise Unreadable(
-            "is needed for this list: choose follows, blocks, mutes, bookmarks or lists",
+            f"is needed for this list: choose follows, blocks, {domains}mutes, bookmarks or lists",
             field="kind",
         )
     # Refuse a choice that contradicts the file. As an exception, the user may block or mute the
@@ -147,7 +164,7 @@ def read(file: IO[bytes], kind: Kind, name: str = "") -> Iterator[ListEntry | Pr
     first = header.number or _find_first_data_line(head)
     possible_title = None if header.titles else _find_possible_title(head)
     for number, text, _ in chain(head, lines):
-        cells = _split(text)
+        cells = split_cells(text)
         is_title = number < first and not _find_handles_or_urls(cells, kind)
         if not (is_title or text.startswith("#") or _titles(cells) == header.titles):
             where = f"{name}, line {number}" if name else f"line {number}"
@@ -201,7 +218,7 @@ def _find_hide_notifications(cells: Sequence[str], header: _Header) -> str:
 
 def find_account(cell: str) -> re.Match[str] | None:
     """Parses a cell as a handle or profile URL. The match has the groups `name` and `host`."""
-    return _match(_split(_normalised(cell))[0], "follows")
+    return _match(split_cells(_normalised(cell))[0], "follows")
 
 
 def _normalised(text: str) -> str:
@@ -221,7 +238,7 @@ def _find_handles_or_urls(cells: Sequence[str], kind: Kind = "follows") -> list[
 def _find_header(head: Sequence[_Line]) -> _Header:
     for known_titles, lines in ((_ADDRESS_TITLES, head), (_AMBIGUOUS_TITLES, head[:1])):
         for number, text, _ in lines:
-            titles = _titles(_split(text))
+            titles = _titles(split_cells(text))
             for title in known_titles:
                 if title in titles:
                     return _Header(number=number, titles=titles, column=titles.index(title))
@@ -231,7 +248,7 @@ def _find_header(head: Sequence[_Line]) -> _Header:
 def _find_first_data_line(head: Sequence[_Line]) -> int:
     """Returns the number of the first line that is not a heading, in a list without a header."""
     for number, text, _ in head:
-        first = _split(text)[0]
+        first = split_cells(text)[0]
         is_heading = " " in first or any(
             re.fullmatch(f"{pattern}:?", first) for pattern in _KIND_BY_NAME
         )
@@ -243,7 +260,9 @@ def _find_first_data_line(head: Sequence[_Line]) -> int:
 def _find_possible_title(head: Sequence[_Line]) -> int | None:
     """Returns the first line's number if it is a bare word and all others are `name@host`."""
     have_hosts = [re.search(r"\w@\w", line.text) for line in head[1:]]
-    is_bare = have_hosts and all(have_hosts) and not _find_handles_or_urls(_split(head[0].text))
+    is_bare = (
+        have_hosts and all(have_hosts) and not _find_handles_or_urls(split_cells(head[0].text))
+    )
     return head[0].number if is_bare else None
 
 
@@ -251,7 +270,7 @@ def _titles(cells: Sequence[str]) -> list[str]:
     return [re.sub(r"[\s_:*.-]", "", cell) for cell in cells]
 
 
-def _split(text: str) -> list[str]:
+def split_cells(text: str) -> list[str]:
     """Returns the line's cells in lower case. There is always at least one."""
     cells = _split_once(_BULLET_PATTERN.sub("", text.lower()))
     if not any(cells[1:]) and len(inner := _split_once(cells[0])) > 1:

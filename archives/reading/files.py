@@ -7,6 +7,7 @@ from typing import IO, NamedTuple
 
 from archives.reading import (
     csv_files,
+    domain_files,
     list_files,
     mastodon_archives,
     own_archives,
@@ -66,6 +67,8 @@ def read(file: IO[bytes], kind: Kind) -> Iterator[Record]:
     archive = _find_archive(file)
     if archive:
         return archive.records
+    if kind == "domains":
+        return domain_files.read(file)
     return list_files.read(file) if kind == "lists" else csv_files.read(file, kind)
 
 

@@ -6,7 +6,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from itertools import islice
 
-from archives.reading import csv_files, own_preferences
+from archives.reading import csv_files, domain_files, own_preferences
 from archives.reading.decoding import has_undecoded_bytes
 from archives.reading.json_records import (
     SHAPE_ERRORS,
@@ -43,6 +43,7 @@ from grpc_services.clients.imports import TWEET_KEY_PATTERN
 _FORMAT = "microblog-archive"
 _VERSION = 1
 _MANIFEST_PATTERN = r"manifest\.json"
+_DOMAINS_FILE = "blocked_domains.csv"
 # Blocks come first, so that blocked users never see the tweets.
 _LISTS: dict[str, Kind] = {
     "blocked_accounts.csv": "blocks",
@@ -119,6 +120,9 @@ def is_tweet(entry: Json) -> bool:
 
 
 def read_zip(zip: Zip, folder: str) -> Iterator[Record]:
+    for path in zip.find(_DOMAINS_FILE, folder):
+        with zip.open_text(path) as file:
+            yield from domain_files.read(file, _DOMAINS_FILE)
     for name, kind in _LISTS.items():
         for path in zip.find(name, folder):
             with zip.open_text(path) as file:

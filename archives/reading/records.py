@@ -8,12 +8,12 @@ from typing import IO, Literal, TypeAlias, get_args
 from common.media_limits import MAX_ARCHIVE_BYTES, MEGABYTE
 from grpc_services.attributes import Attributes
 
-Kind: TypeAlias = Literal["follows", "blocks", "mutes", "bookmarks", "tweets", "lists"]
+Kind: TypeAlias = Literal["follows", "blocks", "mutes", "bookmarks", "tweets", "lists", "domains"]
 KINDS: tuple[Kind, ...] = get_args(Kind)
 
 # Increase this whenever a change to a reader makes the same file yield different records, because a
 # job resumes by record number.
-VERSION = 3
+VERSION = 4
 
 MAX_ENTRIES = 50_000  # files in a ZIP
 MAX_UNPACKED_BYTES = 2 * MAX_ARCHIVE_BYTES
@@ -80,11 +80,11 @@ class ListEntry:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Preference:
-    """A list of people without its members, a muted word, or a followed hashtag."""
+    """A list without its members, a muted word, a followed hashtag or a blocked domain."""
 
     where: str
-    text: str  # the name, the phrase or the hashtag
-    kind: str  # the section of our archive
+    text: str  # the name, the phrase, the hashtag or the domain
+    kind: str  # the section of our archive, or "domains"
     # The remaining fields apply only to muted words.
     whole_word: bool = True
     contexts: tuple[str, ...] = ()

@@ -7,7 +7,7 @@ from archives import files
 from archives.models import Job
 from archives.services import leases
 from archives.writing.archive import Archive
-from archives.writing.sections import SECTIONS
+from archives.writing.sections import list_sections
 from grpc_services.clients import own_data
 
 _PROGRESS_INTERVAL_SECONDS = 0.5
@@ -21,7 +21,7 @@ def export_steps(job: Job) -> leases.Steps:
         yield None
 
     total = 0
-    for section in SECTIONS:
+    for section in list_sections():
         total += own_data.count(section.service, section.name, user_id=job.user_id)
         yield None
 

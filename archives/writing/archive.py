@@ -16,7 +16,7 @@ from jinja2 import ChainableUndefined, Environment, FileSystemLoader
 
 from archives import files
 from archives.writing import tables
-from archives.writing.sections import SECTIONS, Section
+from archives.writing.sections import Section, list_sections
 from common.errors import Unavailable, no_such
 from common.media_limits import MEGABYTE
 from common.storage.stored_files import open_seekable
@@ -55,14 +55,14 @@ class Archive:
         """Writes the archive. After each short step, yields the number of rows that it wrote."""
         with self._zip:
             profile = self._write_profile()
-            for section in SECTIONS:
+            for section in list_sections():
                 yield from self._write_section(section)
             self._add("pages/style.css", (_TEMPLATE_DIR / "style.css").read_bytes())
             self._add_page(
                 "index.html",
                 "index.html",
                 profile=profile,
-                parts=SECTIONS,
+                parts=list_sections(),
                 written=self._written,
                 tables=tables.TABLES,
                 now=format_time(self._now),

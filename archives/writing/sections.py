@@ -2,11 +2,14 @@
 
 from typing import NamedTuple
 
+from django.conf import settings
+
 
 class Section(NamedTuple):
     service: str
     name: str  # a key of that service's `OWN_DATA`
     title: str
+    needs_federation: bool = False
 
 
 SECTIONS = (
@@ -28,6 +31,7 @@ SECTIONS = (
     Section("accounts", "lists", "Lists"),
     Section("accounts", "notes", "Notes about people"),
     Section("accounts", "blocks", "Blocked accounts"),
+    Section("accounts", "domain_blocks", "Blocked servers", needs_federation=True),
     Section("accounts", "mutes", "Muted accounts"),
     Section("accounts", "muted_words", "Muted words"),
     Section("accounts", "muted_word_groups", "Groups of muted words"),
@@ -42,3 +46,9 @@ SECTIONS = (
     Section("moderation", "moderation", "Moderators' actions and your appeals"),
     Section("media", "media", "Pictures and videos"),
 )
+
+
+def list_sections() -> list[Section]:
+    """Returns the sections that this site exports."""
+    has_federation = settings.FEDERATION != "off"
+    return [section for section in SECTIONS if has_federation or not section.needs_federation]

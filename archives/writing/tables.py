@@ -45,6 +45,7 @@ TABLES = {
         ("Account address", "Show boosts", "Notify on new posts", "Languages"),
     ),
     "blocks": Table("blocked_accounts.csv", lambda row: [(_handle(row),)]),
+    "domain_blocks": Table("blocked_domains.csv", lambda row: [(row["domain"],)]),
     "mutes": Table(
         "muted_accounts.csv",
         lambda row: [(_handle(row), str(row["hides_notifications"]).lower())],

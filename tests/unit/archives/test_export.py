@@ -20,7 +20,7 @@ from accounts.selectors import own_data as of_accounts
 from archives import files
 from archives.models import Job
 from archives.services import pruning
-from archives.writing.sections import SECTIONS
+from archives.writing.sections import SECTIONS, list_sections
 from archives.writing.tables import format_lines
 from common.chat_ids import chat_id_of
 from common.media_limits import MEGABYTE
@@ -101,7 +101,7 @@ def test_it_has_everything_as_text_and_nothing_of_others(
 
     archive = export(owner)
 
-    assert [part.name for part in SECTIONS if not lines(archive, part.name)] == []
+    assert [part.name for part in list_sections() if not lines(archive, part.name)] == []
     edited, asking = lines(archive, "tweets")
     assert (edited["content"], edited["versions"][0]["content"]) == (MARKUP, "look")
     assert archive.read(edited["media"][0]["path"]) == tiny_image()
@@ -118,7 +118,7 @@ def test_it_has_everything_as_text_and_nothing_of_others(
         for link in re.findall(r'(?:href|src)="(?!https:)(.*?)"', page):
             assert normpath(join(dirname(name), link)) in archive.namelist()
     of_carol = export(sign_in(carol))
-    assert [part.name for part in SECTIONS if lines(of_carol, part.name)] == []
+    assert [part.name for part in list_sections() if lines(of_carol, part.name)] == []
 
 
 def test_it_asks_for_every_part_that_a_service_has() -> None:

@@ -27,6 +27,7 @@ EXPORTED = {
     "accounts.Follow": ["following", "followers"],
     "accounts.FollowRequest": ["follow_requests"],
     "accounts.Block": ["blocks"],
+    "accounts.DomainBlock": ["domain_blocks"],
     "accounts.Mute": ["mutes"],
     "accounts.Note": ["notes"],
     "accounts.TagFollow": ["hashtags"],
@@ -77,6 +78,7 @@ LEFT_OUT = {
         ),
     ],
     "is work in progress": [
+        "accounts.DomainChange",
         *("accounts.QueuedMail", "tweets.IdempotencyKey", "tweets.Recount", "tweets.Completion"),
         *("accounts.Alert", "archives.Job", "archives.Problem", "notifications.Push"),
         *("messaging.OutboxEvent", "messaging.QueuedMessage", "messaging.RefusedMessage"),
@@ -86,6 +88,7 @@ LEFT_OUT = {
         *("moderation.Note", "moderation.LogEntry", "media.Ban"),
     ],
     "belongs to no account": [
+        "accounts.PersonDomain",
         *("accounts.Application", "accounts.FormerUsername", "accounts.SitePage"),
         *("accounts.SiteProfile", "accounts.SiteImage", "accounts.Announcement"),
         # These rows record deliveries and other servers. The export has the relations themselves.
@@ -96,7 +99,7 @@ LEFT_OUT = {
     ],
 }
 IMPORTED = {
-    *("tweets", "messages", "media", "pins", "bookmarks"),
+    *("tweets", "messages", "media", "pins", "bookmarks", "domain_blocks"),
     *("following", "blocks", "mutes", "notes", "lists", "muted_words", "hashtags"),
 }
 
