@@ -68,6 +68,8 @@ def _get_user_ids(names: Sequence[str]) -> set[str]:
         user = accounts.get_user(name)["user"]
         if user["relation"]["blocking"]:
             raise Invalid(f"You block @{user['username']}. Unblock them to write a message.")
+        if user["relation"].get("domain_blocking"):
+            raise Invalid(f"You block the server of @{user['username']}. Unblock it to write.")
         user_ids.add(user["id"])
     return user_ids
 

@@ -11,6 +11,7 @@ from django.shortcuts import redirect
 
 from accounts import operations as accounts
 from common.errors import ServiceError, Unavailable
+from common.handles import is_handle
 from common.http.throttling import client_address
 from common.suspension import SUSPENDED_MESSAGE
 from grpc_services.constants import USERNAME_PATTERN
@@ -157,7 +158,8 @@ def _is_new_applicant(user: User) -> bool:
 def _read_intent(request: Request) -> dict[str, str]:
     """Returns what to do after the log-in: the `next` URL and the user to `follow`, if given."""
     values = {name: request.POST.get(name) or request.GET.get(name) for name in ("next", "follow")}
-    if not re.fullmatch(USERNAME_PATTERN, values["follow"] or ""):
+    name = values["follow"] or ""
+    if not (re.fullmatch(USERNAME_PATTERN, name) or (settings.FEDERATES and is_handle(name))):
         del values["follow"]
     return {name: value for name, value in values.items() if value}
 
