@@ -36,6 +36,13 @@ def find_is_undecided(request: Request) -> bool | None:
     return None
 
 
+def must_share_to_follow(request: Request, user: User) -> bool:
+    """Returns whether the user is on another server, and the visitor does not share."""
+    if not (settings.FEDERATES and request.visitor and "@" in user["username"]):
+        return False
+    return not accounts.get_account()["user"].get("federates")
+
+
 def remember_decided(response: HttpResponse) -> None:
     response.set_cookie(DECIDED_COOKIE, "1", max_age=COOKIE_LIFETIME, httponly=True, samesite="Lax")
 

@@ -17,6 +17,7 @@ from web.views import (
     chats,
     composing,
     design,
+    domain_blocks,
     drafting,
     drafts,
     emails,
@@ -175,6 +176,11 @@ FORMS = {
     f"{_TWEET}/edit": tweets.edit,
     f"{_TWEET}/delete": tweets.delete,
 }
+# These forms exist only on a site that federates.
+FEDERATING_FORMS = {
+    "settings/servers": domain_blocks.overview,
+    "settings/servers/of/<int:user_id>": domain_blocks.of_person,
+}
 ACTIONS = {
     "announcements/<int:announcement_id>/dismiss": announcements.dismiss,
     "setup/dismiss": setup.dismiss,
@@ -229,3 +235,4 @@ urlpatterns = [
     *_routes(require_http_methods(["GET", "HEAD", "POST"]), FORMS),
     *_routes(_require_form_post, ACTIONS),
 ]
+federating_patterns = _routes(require_http_methods(["GET", "HEAD", "POST"]), FEDERATING_FORMS)

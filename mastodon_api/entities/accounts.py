@@ -200,7 +200,7 @@ def serialize_relationship(user: User) -> Relationship:
         "muting_expires_at": relation["muted_until"],
         "requested": relation["requested"],
         "requested_by": relation["requested_by"],
-        "domain_blocking": False,
+        "domain_blocking": relation.get("domain_blocking", False),
         "endorsed": False,
         "note": relation["note"],
     }

@@ -3,7 +3,11 @@
 from collections.abc import Callable
 from functools import partial
 
+from django.conf import settings
+
 from accounts import operations as accounts
+from common.errors import Invalid
+from common.http.pagination import MAX_LIMIT
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import (
     Account,
@@ -13,10 +17,11 @@ from mastodon_api.entities.accounts import (
     serialize_relationship,
 )
 from mastodon_api.names import require_account_id
-from mastodon_api.paging import OTHER_PAGE_SIZES, read_accounts, read_older_page
+from mastodon_api.paging import OTHER_PAGE_SIZES, PageSizes, read_accounts, read_older_page
 from mastodon_api.views.people import look_up_profiles
 from operations.responses import UserResponse
 
+_DOMAIN_PAGE_SIZES = PageSizes(MAX_LIMIT, MAX_LIMIT)
 # A follow ignores `notify`, `reblogs` and `languages`, and its response has fixed values for them.
 _ACTIONS: dict[str, tuple[Callable[[str], UserResponse], str]] = {
     "accounts/<id:id>/follow": (accounts.follow_user, "write:follows"),
@@ -81,3 +86,28 @@ def list_blocks(call: Call) -> list[Account]:
 def list_mutes(call: Call) -> list[MutedAccount]:
     users = read_older_page(call, accounts.list_mutes, OTHER_PAGE_SIZES)["users"]
     return [serialize_muted_account(user, call.site) for user in users]
+
+
+@endpoint("GET /api/v1/domain_blocks", scope="read:blocks")
+def list_domain_blocks(call: Call) -> list[str]:
+    call.require_user()
+    if not settings.FEDERATES:
+        return []
+    return list(read_older_page(call, accounts.list_domain_blocks, _DOMAIN_PAGE_SIZES)["domains"])
+
+
+@endpoint("POST /api/v1/domain_blocks", scope="write:blocks")
+def block_domain(call: Call) -> None:
+    accounts.block_domain(_read_domain(call))
+
+
+@endpoint("DELETE /api/v1/domain_blocks", scope="write:blocks")
+def unblock_domain(call: Call) -> None:
+    accounts.unblock_domain(_read_domain(call))
+
+
+def _read_domain(call: Call) -> str:
+    call.require_user()
+    if not settings.FEDERATES:
+        raise Invalid("this server does not offer that: there are no other servers to block")
+    return call.params.text("domain") or ""

@@ -6,8 +6,6 @@ All other endpoints that it lacks respond with 404, which apps interpret as "not
 from functools import partial
 from typing import TypedDict
 
-from django.conf import settings
-
 from common.errors import Invalid
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import EmptyList
@@ -19,7 +17,6 @@ _EMPTY_LISTS = {
     "v1/trends/links": None,
     "v1/instance/peers": None,
     "v1/accounts/<id:id>/endorsements": None,
-    "v1/domain_blocks": "read:blocks",
     "v1/endorsements": "read:accounts",
     "v2/filters/<id:id>/statuses": "read:filters",
 }
@@ -30,12 +27,6 @@ _REFUSED_WRITES = {
             for method in ("PUT", "DELETE")
         ),
         ("write:favourites", "announcements have no reactions"),
-    ),
-    "POST /api/v1/domain_blocks": (
-        "write:blocks",
-        "only moderators block servers"
-        if settings.FEDERATES
-        else "there are no other servers to block",
     ),
     "POST /api/v1/accounts/<id:id>/endorse": (
         "write:accounts",

@@ -81,7 +81,7 @@ def test_a_remote_profile_links_to_its_origin_and_not_to_our_users(
 
     assert f'href="{dora.document["url"]}"' in page
     assert 'content="noindex"' in page
-    assert not re.search('class="mention"|<i>|Follow back|/messages/@', page)
+    assert not re.search('class="mention"|<i>', page)
     assert client.get(f"/@{dora.handle}/rss").status_code == 404
     assert f"(@{dora.handle})" in browser.get("/notifications").text
     assert "their server learns of the block" in browser.get(f"/@{dora.handle}/block").text
