@@ -18,6 +18,9 @@ CORRECTIONS: dict[str, dict[str, str]] = {
         "NodeInfo in responses > protocols > items: type was null, is string": (
             "The list was always empty, and still is on a site that does not federate."
         ),
+        "GET /api/v1/domain_blocks > response 200 > items: type was null, is string": (
+            "The list was always empty, and still is on a site that does not federate."
+        ),
         "GET /api/v1/announcements > response 200 > items: type was null, is object": (
             "The list was always empty, and Mastodon's has announcements."
         ),

@@ -73,6 +73,11 @@ tweets.edit_remote_post  visibility=public new_visibility=followers            f
 
 accounts.follow_another      follower_id=1 following_id=2             allowed
 accounts.follow_another      follower_id=1 following_id=1             bad_request
+accounts.act_across_domains  domain_blocking=no domain_blocked_by=no  allowed
+accounts.act_across_domains  domain_blocking=yes domain_blocked_by=no forbidden
+accounts.act_across_domains  domain_blocking=no domain_blocked_by=yes not_found
+accounts.block_one_more_domain num_blocked=1 limit=2                  allowed
+accounts.block_one_more_domain num_blocked=2 limit=2                  invalid
 accounts.follow              blocking=no                              allowed
 accounts.follow              blocking=yes                             forbidden
 accounts.follow_one_more     num_following=2 limit=3                  allowed

@@ -203,6 +203,7 @@ guest  app    owner  other
 
 # This server does not support these features.
 401    401    422    422
+    DELETE /api/v1/domain_blocks                                   write:blocks
     POST   /api/v1/domain_blocks                                   write:blocks
     PUT    /api/v1/announcements/<id>/reactions/<name>             write:favourites
     DELETE /api/v1/announcements/<id>/reactions/<name>             write:favourites

@@ -18,7 +18,10 @@ import pytest
 from django.conf import settings
 from drf_spectacular.generators import SchemaGenerator
 
+from accounts.urls import federating_patterns
 from operations.declaring import Json, Operation, operations_of
+from operations.http import routes
+from twitter_project.urls import urlpatterns
 
 pytestmark = pytest.mark.embedded
 
@@ -28,7 +31,9 @@ JSON_TYPES = {str: "string", int: "integer", float: "number", bool: "boolean", l
 
 @pytest.fixture(scope="module")
 def schema() -> Json:
-    return SchemaGenerator().get_schema(public=True)
+    """The schema, including the routes that only a federating site has."""
+    patterns = [*urlpatterns, *federating_patterns, *routes("federation")]
+    return SchemaGenerator(patterns=patterns).get_schema(public=True)
 
 
 def list_responses(schema: Json) -> Iterator[tuple[Operation, Json]]:
