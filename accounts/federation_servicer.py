@@ -83,3 +83,9 @@ class FederationServicer:
     ) -> pb.RemoteUserRes:
         remote_people.delete(user_id=parse_id(request.user_id) or 0)
         return pb.RemoteUserRes()
+
+    def PruneRemoteUser(
+        self, request: pb.DeleteRemoteUserReq, context: grpc.ServicerContext
+    ) -> pb.PruneRemoteUserRes:
+        is_deleted = remote_people.delete_if_unrelated(user_id=parse_id(request.user_id) or 0)
+        return pb.PruneRemoteUserRes(is_deleted=is_deleted)

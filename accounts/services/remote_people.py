@@ -2,7 +2,7 @@
 
 from django.contrib.auth.hashers import make_password
 
-from accounts.models import EmailState, Follow, FollowRequest, User
+from accounts.models import Block, EmailState, Follow, FollowRequest, ListMember, Mute, Note, User
 from accounts.models.users import REMOTE_PREFIX
 from accounts.profiles import dump_fields
 from accounts.services.domain_blocks import save_domains
@@ -103,6 +103,25 @@ def delete(*, user_id: int) -> None:
     if User.objects.filter(id=user_id).exists():
         _require_remote(user_id)
         delete_user(user_id=user_id)
+
+
+def delete_if_unrelated(*, user_id: int) -> bool:
+    """Returns whether the account is gone. Its lock keeps new relations out meanwhile."""
+    relations = (
+        *(model.objects.filter(user_id=user_id) for model in (FollowRequest, Block)),
+        *(
+            model.objects.filter(target_id=user_id)
+            for model in (FollowRequest, Block, Mute, Note, ListMember)
+        ),
+    )
+    with atomic("accounts"):
+        if user := User.objects.lock(user_id).get(user_id):
+            permissions.act_for_remote.check(is_remote=user.is_remote)
+            has_follows = user.num_followers or user.num_following
+            if has_follows or not user.is_active or any(rows.exists() for rows in relations):
+                return False
+            delete_user(user_id=user_id)
+    return True
 
 
 def _require_remote(user_id: int) -> None:

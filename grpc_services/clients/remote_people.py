@@ -39,6 +39,11 @@ def delete_user(*, user_id: int) -> None:
     call(accounts.stub().DeleteRemoteUser, request, accounts.SERVICE)
 
 
+def delete_if_unrelated(*, user_id: int) -> bool:
+    request = user_service_pb2.DeleteRemoteUserReq(user_id=str(user_id))
+    return call(accounts.stub().PruneRemoteUser, request, accounts.SERVICE).is_deleted
+
+
 def set_avatar(image: bytes, *, user_id: int) -> None:
     """Replaces the avatar, or removes it if `image` is empty. Raises `Invalid` for a bad file."""
     media_id = _upload_avatar(image, user_id) if image else ""

@@ -1931,6 +1931,25 @@ class DeleteRemoteUserReq(_message.Message):
 Global___DeleteRemoteUserReq: _TypeAlias = DeleteRemoteUserReq  # noqa: Y015
 
 @_typing.final
+class PruneRemoteUserRes(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    IS_DELETED_FIELD_NUMBER: _builtins.int
+    is_deleted: _builtins.bool
+    def __init__(
+        self,
+        *,
+        is_deleted: _builtins.bool = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["is_deleted", b"is_deleted"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___PruneRemoteUserRes: _TypeAlias = PruneRemoteUserRes  # noqa: Y015
+
+@_typing.final
 class RemoteUserRes(_message.Message):
     DESCRIPTOR: _descriptor.Descriptor
 

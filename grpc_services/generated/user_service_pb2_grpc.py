@@ -217,6 +217,11 @@ class UserStub:
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.DeleteRemoteUserReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.RemoteUserRes.FromString,
                 _registered_method=True)
+        self.PruneRemoteUser = channel.unary_unary(
+                '/user_service.User/PruneRemoteUser',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.DeleteRemoteUserReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.PruneRemoteUserRes.FromString,
+                _registered_method=True)
 
 
 class UserServicer:
@@ -478,6 +483,13 @@ class UserServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def PruneRemoteUser(self, request, context):
+        """Deletes the person, unless they are suspended or have any relation to a user.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
 
 def add_UserServicer_to_server(servicer, server):
     rpc_method_handlers = {
@@ -660,6 +672,11 @@ def add_UserServicer_to_server(servicer, server):
                     servicer.DeleteRemoteUser,
                     request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.DeleteRemoteUserReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_user__service__pb2.RemoteUserRes.SerializeToString,
+            ),
+            'PruneRemoteUser': grpc.unary_unary_rpc_method_handler(
+                    servicer.PruneRemoteUser,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.DeleteRemoteUserReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.PruneRemoteUserRes.SerializeToString,
             ),
     }
     generic_handler = grpc.method_handlers_generic_handler(
@@ -1636,6 +1653,33 @@ class User:
             '/user_service.User/DeleteRemoteUser',
             grpc__services_dot_generated_dot_user__service__pb2.DeleteRemoteUserReq.SerializeToString,
             grpc__services_dot_generated_dot_user__service__pb2.RemoteUserRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def PruneRemoteUser(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/PruneRemoteUser',
+            grpc__services_dot_generated_dot_user__service__pb2.DeleteRemoteUserReq.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.PruneRemoteUserRes.FromString,
             options,
             channel_credentials,
             insecure,

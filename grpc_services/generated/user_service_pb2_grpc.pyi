@@ -117,6 +117,8 @@ class UserStub:
     SetRemoteAvatar: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.SetRemoteAvatarReq, _user_service_pb2.RemoteUserRes]
     SetRemoteRelation: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.SetRemoteRelationReq, _user_service_pb2.RemoteUserRes]
     DeleteRemoteUser: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.DeleteRemoteUserReq, _user_service_pb2.RemoteUserRes]
+    PruneRemoteUser: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.DeleteRemoteUserReq, _user_service_pb2.PruneRemoteUserRes]
+    """Deletes the person, unless they are suspended or have any relation to a user."""
 
 @_typing.type_check_only
 class UserAsyncStub(UserStub):
@@ -206,6 +208,8 @@ class UserAsyncStub(UserStub):
     SetRemoteAvatar: _aio.UnaryUnaryMultiCallable[_user_service_pb2.SetRemoteAvatarReq, _user_service_pb2.RemoteUserRes]  # type: ignore[assignment]
     SetRemoteRelation: _aio.UnaryUnaryMultiCallable[_user_service_pb2.SetRemoteRelationReq, _user_service_pb2.RemoteUserRes]  # type: ignore[assignment]
     DeleteRemoteUser: _aio.UnaryUnaryMultiCallable[_user_service_pb2.DeleteRemoteUserReq, _user_service_pb2.RemoteUserRes]  # type: ignore[assignment]
+    PruneRemoteUser: _aio.UnaryUnaryMultiCallable[_user_service_pb2.DeleteRemoteUserReq, _user_service_pb2.PruneRemoteUserRes]  # type: ignore[assignment]
+    """Deletes the person, unless they are suspended or have any relation to a user."""
 
 class UserServicer(metaclass=_abc_1.ABCMeta):
     """Reads and counts users. Ids are decimal strings. Responses omit unknown, suspended and deleted
@@ -508,5 +512,13 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _user_service_pb2.DeleteRemoteUserReq,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.RemoteUserRes, _abc.Awaitable[_user_service_pb2.RemoteUserRes]]: ...
+
+    @_abc_1.abstractmethod
+    def PruneRemoteUser(
+        self,
+        request: _user_service_pb2.DeleteRemoteUserReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.PruneRemoteUserRes, _abc.Awaitable[_user_service_pb2.PruneRemoteUserRes]]:
+        """Deletes the person, unless they are suspended or have any relation to a user."""
 
 def add_UserServicer_to_server(servicer: UserServicer, server: _typing.Union[_grpc.Server, _aio.Server]) -> None: ...

@@ -305,6 +305,7 @@ user_service.User/SaveRemoteUser       UNAUTHENTICATED  denied denied denied    
 user_service.User/SetRemoteAvatar      UNAUTHENTICATED  denied denied denied     denied
 user_service.User/SetRemoteRelation    UNAUTHENTICATED  denied denied denied     denied
 user_service.User/DeleteRemoteUser     UNAUTHENTICATED  denied denied denied     denied
+user_service.User/PruneRemoteUser      UNAUTHENTICATED  denied denied denied     denied
 media_service.Media/KeepForHistory     UNAUTHENTICATED  none   none   none       none
 media_service.Media/RemoveMedia        UNAUTHENTICATED  none   none   none       none
 media_service.Media/GetFileKeys        UNAUTHENTICATED  found  found  found      found
