@@ -35,7 +35,6 @@ class LookupResult(NamedTuple):
     rate="lookup",
     body=LookupBody,
     response=LookupResponse,
-    needs_federation=True,
     errors=[404],
     request_example={"query": "@dora@example.org"},
     response_example=_EXAMPLE,
@@ -59,7 +58,6 @@ def start_lookup(caller: SignedIn, query: str) -> Json:
     "GET /lookups/{lookup_id}",
     scope="read",
     response=LookupResponse,
-    needs_federation=True,
     response_example=_EXAMPLE | {"user_id": "912345678901234567"},
 )
 def get_lookup(caller: SignedIn, lookup_id: str) -> Json:

@@ -25,5 +25,5 @@ _patterns = [
 urlpatterns = [
     path("ap/", include(_patterns)),
     path(".well-known/webfinger", webfinger.find),
-    *routes("federation", needs_federation=True),
+    *routes("federation"),
 ]

@@ -38,7 +38,7 @@ def prepare(testbed: Testbed) -> Comparison:
 
     def send() -> None:
         [tweet] = write_tweets([author.id])
-        publishing.publish_entries({tweet.id: author.id})
+        publishing.publish_entries({tweet.id: publishing.NewEntry(author.id, ())})
         wait_until(is_sent, problem="the tweet was not delivered")
 
     def is_sent() -> bool:

@@ -5,13 +5,13 @@ again.
 from datetime import datetime, timedelta
 
 from django.db.models import Exists, OuterRef, QuerySet
-from django.db.models.functions import Now
 from django.utils import timezone
 
 from common.observability.metrics import ROWS_PRUNED
 from federation.models import Actor, Incoming, Refresh, Withdrawal
 from grpc_services.clients import moderation, remote_people, remote_tweets
 from messaging import periodic
+from messaging.watches import Now
 
 RETENTION = timedelta(days=30)
 _BATCH_SIZE = 100

@@ -5,7 +5,7 @@ from datetime import datetime
 from typing import Any
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
-from django.db.models.functions import Coalesce, Now
+from django.db.models.functions import Coalesce
 from django.utils import timezone
 
 from common.database.transactions import atomic
@@ -15,6 +15,7 @@ from common.observability.metrics import ROWS_PRUNED
 from grpc_services.clients import enforcement, moderation
 from grpc_services.constants import MENTIONED
 from messaging import periodic
+from messaging.watches import Now
 from tweets.entities import load_mentions
 from tweets.models import (
     Bookmark,
@@ -102,7 +103,7 @@ def _has(model: Any, column: str, **conditions: int) -> Exists:
 def _find_reposted_here(ids: Collection[int]) -> set[int]:
     reposts = list(Tweet.objects.filter(repost_of__in=ids).values_list("repost_of", "user_id"))
     remote_ids = enforcement.find_remote_ids({user_id for _, user_id in reposts})
-    return {id for id, user_id in reposts if user_id not in remote_ids}
+    return {id for id, user_id in reposts if id and user_id not in remote_ids}
 
 
 def _delete_gaps(ids: Collection[int]) -> set[int]:
