@@ -14,23 +14,22 @@ from grpc_services.clients.contacts import Contact
 
 def get_contacts(viewer_id: int, user_ids: Collection[int]) -> dict[int, Contact]:
     """Returns one contact per id, unknown ids included, in four queries at most."""
-    # Messages do not reach other servers, so a remote person counts as gone.
-    rows = (
-        User.objects.local()
-        .filter(id__in=user_ids)
-        .values_list("id", "suspended_at", "messages_from")
-    )
-    users = list(rows)
+    rows = User.objects.filter(id__in=user_ids)
+    users = list(rows.values_list("id", "suspended_at", "messages_from", "handle"))
+    remote_ids = {id for id, *_, handle in users if handle}
     relations = get_relations(viewer_id, user_ids)
     # A deleted account's blocks are removed in the background, and are ignored until then.
     blocked_at = _get_block_times(viewer_id, [id for id, *_ in users if relations[id].is_blocked])
-    allowed_senders = {id: senders for id, suspended_at, senders in users if suspended_at is None}
+    allowed_senders = {
+        id: senders for id, suspended_at, senders, _ in users if suspended_at is None
+    }
     return {
         id: Contact(
             is_gone=id not in allowed_senders,
             blocked_at=blocked_at.get(id),
             refuses_new_chats=allowed_senders.get(id) == "following" and not relation.followed_by,
             following=relation.following,
+            is_remote=id in remote_ids,
         )
         for id, relation in relations.items()
     }

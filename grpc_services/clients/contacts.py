@@ -19,6 +19,7 @@ class Contact:
     # The user accepts new chats only from people they follow, and does not follow the viewer.
     refuses_new_chats: bool
     following: bool  # the viewer follows the user
+    is_remote: bool = False  # the user is on another server
 
 
 CONTACT = Mapper(Contact, pb.ContactStruct)

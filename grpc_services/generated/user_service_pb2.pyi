@@ -560,6 +560,7 @@ class ContactStruct(_message.Message):
     BLOCKED_AT_MS_FIELD_NUMBER: _builtins.int
     REFUSES_NEW_CHATS_FIELD_NUMBER: _builtins.int
     FOLLOWING_FIELD_NUMBER: _builtins.int
+    IS_REMOTE_FIELD_NUMBER: _builtins.int
     user_id: _builtins.str
     is_gone: _builtins.bool
     """the user is suspended or has no account"""
@@ -569,6 +570,8 @@ class ContactStruct(_message.Message):
     """only followed users may start a chat, and the viewer is not one"""
     following: _builtins.bool
     """the viewer follows the user"""
+    is_remote: _builtins.bool
+    """the user is on another server"""
     def __init__(
         self,
         *,
@@ -577,10 +580,11 @@ class ContactStruct(_message.Message):
         blocked_at_ms: _builtins.int = ...,
         refuses_new_chats: _builtins.bool = ...,
         following: _builtins.bool = ...,
+        is_remote: _builtins.bool = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["blocked_at_ms", b"blocked_at_ms", "following", b"following", "is_gone", b"is_gone", "refuses_new_chats", b"refuses_new_chats", "user_id", b"user_id"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["blocked_at_ms", b"blocked_at_ms", "following", b"following", "is_gone", b"is_gone", "is_remote", b"is_remote", "refuses_new_chats", b"refuses_new_chats", "user_id", b"user_id"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
