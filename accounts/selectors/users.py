@@ -4,6 +4,8 @@ from collections.abc import Collection, Iterable
 from dataclasses import fields
 from typing import Any
 
+from django.conf import settings
+
 from accounts import models, permissions
 from accounts.models import FormerUsername
 from accounts.profiles import load_fields
@@ -113,7 +115,7 @@ def get_users(user_ids: Collection[int]) -> dict[int, User]:
 
 
 def get_users_named(usernames: Collection[str]) -> list[User]:
-    """Returns the existing users with these usernames, ignoring case, in one query."""
+    """Returns the existing users with these usernames or handles, ignoring case, in one query."""
     return _read_named(_valid_names(usernames))[0]
 
 
@@ -131,14 +133,21 @@ def find_username_owners(usernames: Collection[str]) -> tuple[list[User], set[st
 
 
 def _valid_names(usernames: Collection[str]) -> set[str]:
-    return {name.lower() for name in usernames if is_username(name)}
+    return {
+        name.lower()
+        for name in usernames
+        if is_username(name) or (settings.FEDERATES and is_handle(name))
+    }
 
 
 def _read_named(names: Collection[str]) -> tuple[list[User], set[str]]:
     """Returns the active users, and the names of the suspended ones."""
     if not names:
         return [], set()
-    rows = models.User.objects.named_any(names).values_list("suspended_at", *_PUBLIC_COLUMNS)
+    named_users = models.User.objects.named_any(names)
+    if handles := list(filter(is_handle, names)):
+        named_users |= models.User.objects.with_handles(handles)
+    rows = named_users.values_list("suspended_at", *_PUBLIC_COLUMNS)
     users = [(suspended_at, _user_from_row(row)) for suspended_at, *row in rows]
     active = [user for suspended_at, user in users if suspended_at is None]
     return active, {user.username.lower() for suspended_at, user in users if suspended_at}

@@ -2,8 +2,10 @@
 
 from typing import Any, get_args
 
+from django.conf import settings
 from rest_framework import serializers
 
+from common.handles import HANDLE_PATTERN
 from common.http.lookups import CommaListField, IdsField
 from common.http.pagination import PageQuery
 from common.http.serializers import (
@@ -112,11 +114,16 @@ class UsersAnswer(serializers.Serializer[Any]):
 class UserLookupQuery(serializers.Serializer[Any]):
     ids = IdsField(required=False, help_text="up to 100, separated by commas")
     usernames = CommaListField(
-        USERNAME_PATTERN,
+        f"({USERNAME_PATTERN}|{HANDLE_PATTERN})",
         "usernames",
         required=False,
-        help_text="up to 100 in any case, between commas",
+        help_text="up to 100 in any case, between commas; also handles, if the site federates",
     )
+
+    def validate_usernames(self, usernames: str) -> str:
+        if "@" in usernames and not settings.FEDERATES:
+            raise serializers.ValidationError("must be 1 to 100 usernames, separated by commas")
+        return usernames
 
 
 class UserLookupAnswer(serializers.Serializer[Any]):
