@@ -3,13 +3,15 @@
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
+from django.conf import settings
+
 from common.chat_ids import chat_id_of
 from common.errors import Invalid
 from common.handles import is_foreign
 from common.text.mentions import find_at_words
 from grpc_services.clients.contacts import Contact, get_contacts
 from grpc_services.clients.tweets import MENTIONED, Tweet
-from tweets import permissions
+from tweets import consent, permissions
 from tweets.selectors.chats import find_writers
 
 # The error is the same whatever the reason, so that the sender does not learn of a block or a
@@ -34,12 +36,14 @@ def check_addressed(message: Tweet, recipient_ids: Sequence[int]) -> None:
     """Checks a direct message with explicit recipients. The error lists all unreachable users."""
     if (message.parent_user_id or message.user_id) not in (message.user_id, *recipient_ids):
         raise Invalid.of_field("recipient_ids", "must include the author of the answered tweet")
-    if unreachable_ids := _find_unreachable_recipients(message):
+    contacts = get_contacts(message.recipient_ids, viewer_id=message.user_id)
+    if unreachable_ids := _find_unreachable_recipients(message, contacts):
         names = [
             f"recipient_ids[{i}]" for i, id in enumerate(recipient_ids) if id in unreachable_ids
         ]
         fields = {name: [_UNREACHABLE_MESSAGE] for name in names}
         raise Invalid(f"{names[0]}: {_UNREACHABLE_MESSAGE}", fields=fields)
+    check_sharing(message, contacts)
 
 
 def check_mentioned(message: Tweet, *, known_ids: Collection[int] = ()) -> None:
@@ -47,8 +51,9 @@ def check_mentioned(message: Tweet, *, known_ids: Collection[int] = ()) -> None:
 
     `known_ids` are the users who could read it before an edit.
     """
-    check_hosts(message.content)
-    if unreachable_ids := _find_unreachable_recipients(message, known_ids):
+    check_hosts(message)
+    contacts = get_contacts(message.recipient_ids, viewer_id=message.user_id)
+    if unreachable_ids := _find_unreachable_recipients(message, contacts, known_ids):
         handles = (
             f"@{mention.username}"
             for mention in message.entities.mentions
@@ -56,16 +61,26 @@ def check_mentioned(message: Tweet, *, known_ids: Collection[int] = ()) -> None:
         )
         subject = next(handles, "the author of the answered tweet")
         raise Invalid.of_field("content", f"{subject} {_UNREACHABLE_MESSAGE}")
+    check_sharing(message, contacts)
 
 
-def check_hosts(content: str) -> None:
-    """Refuses a text that addresses somebody on another site, who would never get the message."""
-    words = find_at_words(content, is_restricted=True, with_attached=True)
-    if word := next(filter(is_foreign, words), None):
-        handle = content[word.start : word.end]
-        raise Invalid.of_field(
-            "content", f"{handle} is on another site, and {_UNREACHABLE_MESSAGE}"
-        )
+def check_hosts(message: Tweet) -> None:
+    """Refuses a handle of another site that is no mention, because it would get no message."""
+    mention_starts = {mention.start for mention in message.entities.mentions}
+    for word in find_at_words(message.content, is_restricted=True, with_attached=True):
+        if not is_foreign(word) or word.start in mention_starts:
+            continue
+        problem = f"is on another site, and {_UNREACHABLE_MESSAGE}"
+        if settings.FEDERATES:
+            consent.check_message(message)
+            problem = f"{_UNREACHABLE_MESSAGE}; check the handle, and look it up first"
+        raise Invalid.of_field("content", f"{message.content[word.start : word.end]} {problem}")
+
+
+def check_sharing(message: Tweet, contacts: Mapping[int, Contact]) -> None:
+    """Checks everybody's consent if one of the recipients, who are the `contacts`, is remote."""
+    if any(contact.is_remote for contact in contacts.values()):
+        consent.check_message(message, contacts.keys())
 
 
 def find_unreachable(contacts: Mapping[int, Contact], chat_id: int) -> set[int]:
@@ -82,8 +97,9 @@ def find_unreachable(contacts: Mapping[int, Contact], chat_id: int) -> set[int]:
     }
 
 
-def _find_unreachable_recipients(message: Tweet, known_ids: Collection[int] = ()) -> set[int]:
-    current_contacts = get_contacts(message.recipient_ids, viewer_id=message.user_id)
+def _find_unreachable_recipients(
+    message: Tweet, current_contacts: Mapping[int, Contact], known_ids: Collection[int] = ()
+) -> set[int]:
     # An edit may keep an existing recipient who has since been suspended. It still must not start a
     # chat with a user who refuses new chats.
     contacts = {

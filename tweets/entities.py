@@ -11,10 +11,11 @@ from typing import TypeAlias
 
 import orjson
 
-from common.handles import is_foreign
+from common.handles import find_handles, find_words, handle_of, is_foreign, is_handle
 from common.text.hashtags import find_hashtags
 from common.text.links import find_links_and_private_urls
-from common.text.mentions import AtWord, find_at_words
+from common.text.mentions import AtWord
+from common.text.spans import drop_starting_in
 from common.text.tags import hashtags
 from grpc_services.clients import accounts
 from grpc_services.clients.tweets import (
@@ -26,7 +27,9 @@ from grpc_services.clients.tweets import (
     Mention,
     Url,
 )
+from grpc_services.clients.tweets import Tweet as TweetRecord
 from hydration.read import load_people
+from tweets import consent
 from tweets.models import Tweet
 
 MAX_MENTIONS = 50
@@ -44,6 +47,8 @@ _Candidate: TypeAlias = tuple[AtWord, list[str]]
 def entities_of(content: str, mentions: tuple[Mention, ...]) -> Entities:
     if not mentions and not _ENTITY_HINT_PATTERN.search(content):
         return NO_ENTITIES
+    # The end of an international host looks like a link, as "cher.de" does in "@bob@bücher.de".
+    handle_spans = ((mention.start, mention.end) for mention in mentions if "@" in mention.username)
     return Entities(
         mentions=mentions,
         hashtags=tuple(
@@ -52,7 +57,7 @@ def entities_of(content: str, mentions: tuple[Mention, ...]) -> Entities:
         ),
         urls=tuple(
             Url(url=content[start:end], start=start, end=end)
-            for start, end in find_links_and_private_urls(content)
+            for start, end in drop_starting_in(find_links_and_private_urls(content), handle_spans)
         ),
     )
 
@@ -67,27 +72,35 @@ def find_tags(content: str, visibility: str) -> list[str]:
 
 
 def resolve_mentions(
-    content: str, *, author_id: int, visibility: str = PUBLIC, earlier: Sequence[Mention] = ()
+    content: str, *, author_id: int, visibility: str = PUBLIC, original: TweetRecord | None = None
 ) -> tuple[Mention, ...]:
     """Returns the mentions of accounts that exist and neither block the author nor are blocked.
 
     In a public or unlisted tweet, `@dr.no` mentions `dr` if no account has ever been named `dr.no`.
     In other tweets a mention grants access, so only the whole word is matched. A handle on another
-    site mentions nobody.
+    site mentions a known remote person, but only if the tweet may leave the site.
 
-    `earlier` contains the mentions from before an edit. Those names keep referring to the same
-    accounts, even if these were renamed, blocked or deleted. Otherwise a user who took over such a
-    name would gain access to the tweet.
+    `original` is the tweet before an edit. Its mentions keep referring to the same accounts, even
+    if these were renamed, blocked or deleted. Otherwise a user who took over such a name would gain
+    access to the tweet. For the same reason, a restricted tweet's other handles stay text.
     """
-    candidates = _find_candidates(content, is_restricted=visibility not in (PUBLIC, UNLISTED))
+    is_restricted = visibility not in (PUBLIC, UNLISTED)
+    candidates = _find_candidates(content, is_restricted=is_restricted)
     if not candidates:
         return ()
-    owners = accounts.find_username_owners(_names_in(candidates))
+    names, tweet_id = _names_in(candidates), original.id if original else 0
+    if original and is_restricted:
+        names.difference_update(find_handles(original.content))
+    handles = set(filter(is_handle, names))
+    if handles and not consent.may_leave_site(author_id=author_id, tweet_id=tweet_id):
+        names -= handles
+    owners = accounts.find_username_owners(names)
     people = load_people({user.id for user in owners.values() if user}, viewer_id=author_id)
     targets: dict[str, _MentionTarget] = {
         name: (user.id, user.username) if user and people.may_see(None, author_id=user.id) else None
         for name, user in owners.items()
     }
+    earlier = original.entities.mentions if original else ()
     targets |= {
         mention.username.lower(): (mention.user_id, mention.username) for mention in earlier
     }
@@ -98,13 +111,16 @@ def resolve_old_mentions(tweets: Collection[Tweet]) -> dict[int, tuple[Mention, 
     """Resolves the mentions of tweets that were stored without them. Returns them by tweet id.
 
     It works like `resolve_mentions`, but batches its calls. It matches only accounts that are older
-    than the tweet, because the author cannot have meant a user who took the name later. Tweets
-    without mentions are left out.
+    than the tweet, because the author cannot have meant a user who took the name later. It never
+    matches remote people. Tweets without mentions are left out.
     """
     candidates = {
         tweet.id: _find_candidates(tweet.content, is_restricted=False) for tweet in tweets
     }
-    names = {tweet.id: _names_in(candidates[tweet.id]) for tweet in tweets}
+    names = {
+        tweet.id: {name for name in _names_in(candidates[tweet.id]) if not is_handle(name)}
+        for tweet in tweets
+    }
     owners = accounts.find_username_owners(set().union(*names.values()))
     named_users = {
         tweet: [user for name in names[tweet.id] if (user := owners.get(name))] for tweet in tweets
@@ -127,9 +143,11 @@ def resolve_old_mentions(tweets: Collection[Tweet]) -> dict[int, tuple[Mention, 
 def _find_candidates(content: str, *, is_restricted: bool) -> list[_Candidate]:
     """Returns the first `MAX_MENTIONS` words that may mention a user. Later words are ignored."""
     candidates = []
-    for word in find_at_words(content, is_restricted=is_restricted):
+    for word in find_words(content, is_restricted=is_restricted):
         if word.host is None and not is_restricted:
             names = word.usernames
+        elif handle := handle_of(word):
+            names = [handle]
         else:
             names = [word.name] if word.is_username and not is_foreign(word) else []
         if names:

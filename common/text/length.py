@@ -1,10 +1,12 @@
 """The length of a tweet by twitter-text's weights.
 
-A link counts 23, an emoji 2, a character of most scripts 1 and a CJK character 2.
+A link counts 23, an emoji 2, a character of most scripts 1 and a CJK character 2. On a site that
+federates, the host of a remote handle counts nothing.
 """
 
 import re
 
+from common.handles import drop_remote_hosts
 from common.text import emoji
 from common.text.lines import with_lf
 from common.text.links import find_links
@@ -30,7 +32,7 @@ _MAY_BE_LINK = re.compile(r"\.\w")
 
 def measure(content: str) -> int:
     """Returns the sum of the weights, in linear time."""
-    content = with_lf(content)
+    content = drop_remote_hosts(with_lf(content))
     if content.isascii() and not _MAY_BE_LINK.search(content):
         return len(content)
     content = to_normal_form("NFC", content)

@@ -151,7 +151,8 @@ def _backfill(tweets: Sequence[Tweet]) -> None:
             [
                 tweet
                 for tweet in tweets
-                if tweet.visibility == PUBLIC and not (tweet.mentions or tweet.imported)
+                if tweet.visibility == PUBLIC
+                and not (tweet.mentions or tweet.imported or tweet.url)
             ]
         ),
         root_ids=selectors.thread_drift(tweets),

@@ -19,7 +19,7 @@ from messaging.outbox import publish
 from tweets import addressing
 from tweets.models import AddressedDraft, Draft, DraftMedia, TweetMedia
 from tweets.selectors.drafts import get_own_draft
-from tweets.services import threads
+from tweets.services import draft_handles, threads
 from tweets.services.draft_audience import set_audience
 from tweets.services.idempotency import RecordIds, create_once
 from tweets.services.posting import upload_in_use_error
@@ -83,10 +83,11 @@ def change_draft(*, draft_id: int, user_id: int, **changes: Unpack[DraftFields])
     """Changes the draft, and clears its failure."""
     draft = get_own_draft(draft_id, user_id=user_id)
     num_counted = len(draft.parts) if draft.scheduled_at else 0
-    if not draft.scheduled_at:
-        draft.meanings = None  # the @names are resolved afresh when the draft is scheduled again
+    was_scheduled = bool(draft.scheduled_at)
     _check_time(changes.get("scheduled_at"))
     _apply(draft, changes)
+    if not was_scheduled:  # local @names are resolved afresh when the draft is scheduled again
+        draft.meanings = draft_handles.get_owners(draft) or None
     # Unscheduling skips the checks, so that it does not depend on other services.
     if draft.scheduled_at or "parts" in changes:
         _check_posts(draft)
@@ -124,7 +125,8 @@ def post_draft(*, draft_id: int, user_id: int, idempotency_key: str | None = Non
 def prepare(draft: Draft, author: People | None = None) -> list[Tweet]:
     """Builds the draft's unsaved tweets.
 
-    Refuses a scheduled private draft if one of its @names now belongs to another account.
+    Refuses a scheduled private draft if one of its @names now belongs to another account, and
+    any draft if a remote handle does.
     """
     audience = ThreadAudience(
         reply_to=draft.reply_to,
@@ -133,6 +135,7 @@ def prepare(draft: Draft, author: People | None = None) -> list[Tweet]:
         recipient_ids=draft.recipient_ids or (),
     )
     tweets = threads.prepare(draft.user_id, draft.parts, audience, author)
+    draft_handles.check_owners(draft, tweets)
     if draft.scheduled_at and draft.meanings and tweets[0].visibility in (FOLLOWERS, MENTIONED):
         for name, user_id in _find_name_owners(tweets).items():
             if draft.meanings.get(name, user_id) != user_id:
@@ -195,8 +198,9 @@ def _check_posts(draft: Draft) -> None:
     In both cases it claims the new uploads, so that the media service does not prune them before
     the draft is stored.
     """
+    draft_handles.record_owners(draft)
     if draft.scheduled_at:
-        draft.meanings = _find_name_owners(prepare(draft))
+        draft.meanings = _find_name_owners(prepare(draft)) | draft_handles.get_owners(draft)
         return
     claimed_ids = set(
         DraftMedia.objects.filter(draft_id=draft.id or 0).values_list("pk", flat=True)

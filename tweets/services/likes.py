@@ -11,7 +11,7 @@ from common.postgresql.statements import Row
 from grpc_services.clients.tweets import Tweet as TweetRecord
 from messaging.events import TweetLiked, TweetUnliked
 from messaging.outbox import publish
-from tweets import selectors
+from tweets import consent, selectors
 from tweets.models import Like, Tweet
 from tweets.services.counters import decrement_counter, write_and_count
 
@@ -24,6 +24,7 @@ def like(*, tweet_id: int, user_id: int) -> TweetRecord:
     tweet = selectors.get_visible_tweet(tweet_id, viewer_id=user_id)
     if tweet.liked:
         return tweet
+    consent.check_reaction(user_id, tweet)
     now = timezone.now()
     try:
         num_likes = write_and_count(

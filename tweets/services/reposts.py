@@ -14,7 +14,7 @@ from grpc_services.clients.tweets import Tweet as TweetRecord
 from hydration.invalidate import Change, drop_after_commit
 from messaging.events import TweetUnreposted
 from messaging.outbox import publish
-from tweets import permissions, selectors
+from tweets import consent, permissions, selectors
 from tweets.events import tweet_reposted
 from tweets.models import Tweet
 from tweets.services.counters import decrement_counter, write_and_count
@@ -28,6 +28,7 @@ def repost(*, tweet_id: int, user_id: int) -> TweetRecord:
     permissions.share_tweet.check(
         user_id=user_id, author_id=tweet.user_id, visibility=tweet.visibility
     )
+    consent.check_reaction(user_id, tweet)
 
     def write(id: int) -> int:
         values: dict[str, Any] = {

@@ -11,7 +11,7 @@ from grpc_services.clients import media
 from grpc_services.clients.tweets import MENTIONED, PUBLIC, Tweet, Visibility
 from grpc_services.constants import narrowest
 from hydration.visibility import People
-from tweets import permissions, selectors
+from tweets import consent, permissions, selectors
 from tweets.audience import default_visibility
 from tweets.entities import entities_of, resolve_mentions
 from tweets.polls import PollRequest, start_poll
@@ -79,6 +79,7 @@ def fill_dependent_fields(
     user_id, parent = tweet.user_id, None
     if tweet.parent_id is not None:
         parent = selectors.get_visible_tweet(tweet.parent_id, viewer_id=user_id)
+        consent.check_reaction(user_id, parent)
         tweet = replace(
             tweet,
             parent_id=parent.id,
