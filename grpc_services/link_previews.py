@@ -14,6 +14,7 @@ from urllib.parse import urlsplit
 import orjson
 from django.conf import settings
 
+from common.handles import drop_remote_hosts
 from common.ids import parse_id
 from common.text.links import find_links_and_private_urls
 
@@ -89,6 +90,7 @@ def key_of(url: str) -> str:
 
 def list_links(text: str) -> tuple[str, ...]:
     """Returns the text's first `MAX_LINKS` distinct links to other sites, each with a scheme."""
+    text = drop_remote_hosts(text)  # the end of "@bob@bücher.de" looks like a link
     urls = dict.fromkeys(
         _with_scheme(text[start:end]) for start, end in find_links_and_private_urls(text)
     )
