@@ -4,11 +4,16 @@ Apps write a user as `@name` or as `@name@host`.
 """
 
 import re
+from collections.abc import Collection
+from contextlib import suppress
 
-from common.errors import no_such
-from common.handles import is_own_host
+from accounts import operations as accounts
+from common.errors import TooMany, Unavailable, no_such
+from common.handles import find_handles, is_own_host, normalize_handle
 from common.ids import parse_id_unless_username
-from grpc_services.constants import USERNAME_PATTERN
+from common.text.length import MAX_CHARACTERS
+from federation import operations as federation
+from grpc_services.constants import MAX_RECIPIENTS, USERNAME_PATTERN
 
 
 def find_username(handle: str, site: str) -> str | None:
@@ -22,6 +27,25 @@ def find_username(handle: str, site: str) -> str | None:
         and parse_id_unless_username(name) is None
         else None
     )
+
+
+def find_unknown(names: Collection[str]) -> set[str]:
+    """Returns the lower-case usernames and handles that belong to nobody whom the user may see."""
+    valid_names = ",".join(
+        name
+        for name in names
+        if re.fullmatch(USERNAME_PATTERN, name) or normalize_handle(name) == name
+    )
+    users = accounts.look_up_users(usernames=valid_names)["users"] if valid_names else []
+    return set(names) - {user["username"].lower() for user in users}
+
+
+def fetch_mentioned(text: str) -> None:
+    """Has the unknown remote people in a status fetched. After a failure, they stay unknown."""
+    handles = find_handles(text)[:MAX_RECIPIENTS] if len(text) <= MAX_CHARACTERS else []
+    with suppress(Unavailable, TooMany):
+        if unknown_handles := find_unknown(handles):
+            federation.look_up_handles(sorted(unknown_handles))
 
 
 def is_own_url(url: str, site: str) -> bool:

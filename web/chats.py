@@ -8,6 +8,7 @@ from zlib import crc32
 
 import orjson
 
+from common.handles import is_handle
 from common.times import parse_time
 from hydration.shapes import Json
 from operations.json_types import Attachment, Chat, Entities, Tweet
@@ -42,6 +43,7 @@ def present_chat(chat: Chat) -> Json:
     return chat | {
         "member_ids": member_ids,
         "num_gone": len(member_ids) - len(users),
+        "has_remote_member": any(is_handle(user["username"]) for user in users),
         "reachable": [user for user in users if user["id"] not in unreachable_ids],
         "unreachable": [user for user in users if user["id"] in unreachable_ids],
     }

@@ -167,7 +167,9 @@ def _to_line_context(request: Request, form: QueryDict) -> Json:
     to, typed_names = recipients.read_ticked(form), form.get(recipients.NAMES_FIELD, "")
     if form.get("visibility") == "mentioned" and not (to or typed_names.strip()):
         with suppress(ServiceError, *OUTAGES):
-            to, content = recipients.split_leading_names(form.get("content", ""), request.viewer_id)
+            to, content = recipients.split_leading_names(
+                form.get("content", ""), request.viewer_id, may_fetch=False
+            )
             return {"to": to, "content": content, "initial_mentions": ""}
     return {"to": to, "to_names": typed_names}
 

@@ -96,6 +96,8 @@ def _render_pieces(
 
 
 def _render_mention(link: Json, text: str) -> str:
+    if "@" in link["username"]:  # the stored handle always has its host, and no look-alike letters
+        text = f"@{link['username']}"
     return format_html('<a href="/@{}" class="mention" dir="auto">{}</a>', link["username"], text)
 
 

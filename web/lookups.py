@@ -1,13 +1,17 @@
 """Looks up users and tweets for a page, in batches of 100."""
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
 
 from accounts import operations as accounts
 from common.batches import batched
 from common.errors import TooMany, Unauthenticated, Unavailable
+from common.handles import find_handles, normalize_handle
 from common.http.pagination import MAX_LIMIT
-from grpc_services.constants import USERNAME_PATTERN
+from common.text.length import MAX_CHARACTERS
+from federation import operations as federation
+from grpc_services.constants import MAX_RECIPIENTS, USERNAME_PATTERN
 from operations.json_types import Author, Tweet
 from tweets import operations as tweets
 
@@ -25,12 +29,35 @@ def find_users(ids: Iterable[str]) -> dict[str, Author]:
 
 
 def get_users_named(names: Iterable[str]) -> dict[str, Author]:
-    """Returns the users that the visitor may see, by lower-case username."""
-    valid_names = (name for name in names if re.fullmatch(USERNAME_PATTERN, name))
+    """Returns the users that the visitor may see, by lower-case username or normalized handle."""
+    valid_names = filter(
+        None,
+        (
+            name if re.fullmatch(USERNAME_PATTERN, name) else normalize_handle(name)
+            for name in names
+        ),
+    )
     responses = [
         accounts.look_up_users(usernames=batch) for batch in _comma_separated_batches(valid_names)
     ]
     return {user["username"].lower(): user for response in responses for user in response["users"]}
+
+
+def fetch_remote_people(names: Sequence[str]) -> None:
+    """Has the unknown remote people among the names fetched, which may take some seconds.
+
+    It ignores failures, after which the handles are still unknown.
+    """
+    handles = list(filter(None, map(normalize_handle, names[:MAX_RECIPIENTS])))
+    with suppress(Unavailable, TooMany):
+        known_users = get_users_named(handles)
+        if unknown_handles := [handle for handle in handles if handle not in known_users]:
+            federation.look_up_handles(unknown_handles)
+
+
+def fetch_mentioned(*texts: str) -> None:
+    """Calls `fetch_remote_people` for the handles in the texts of tweets."""
+    fetch_remote_people(find_handles(*(text for text in texts if len(text) <= MAX_CHARACTERS)))
 
 
 def get_tweets(ids: Iterable[str]) -> list[Tweet]:

@@ -13,10 +13,10 @@ from typing import NamedTuple
 from django.http import QueryDict
 
 from common.errors import Invalid
-from common.handles import drop_own_host, find_mentioned_names
+from common.handles import drop_own_host, find_mentioned_names, normalize_handle
 from grpc_services.constants import MAX_RECIPIENTS
 from operations.json_types import Tweet, UserSummary
-from web.lookups import get_users_named
+from web.lookups import fetch_remote_people, get_users_named
 
 CHECKBOX_FIELD = "to"  # a checkbox for each recipient
 NAMES_FIELD = "to_names"  # a text field for additional usernames
@@ -94,12 +94,19 @@ def read_to_line(form: QueryDict, viewer_id: int | None) -> list[Recipient]:
     return people
 
 
-def resolve_usernames(text: str, viewer_id: int | None) -> list[Recipient]:
-    """Resolves a list of usernames. Raises the same `Invalid` for hidden and unknown users."""
+def resolve_usernames(
+    text: str, viewer_id: int | None, *, may_fetch: bool = True
+) -> list[Recipient]:
+    """Resolves a list of usernames. Raises the same `Invalid` for hidden and unknown users.
+
+    `may_fetch` looks up unknown handles on their servers.
+    """
     names = [word.lstrip(_AT_SIGNS).rstrip(".:;!?") for word in text.replace(",", " ").split()]
     names = list(dict.fromkeys(filter(None, names)))
     _check_recipient_count(len(names))
-    names = [drop_own_host(f"@{name}")[1:] for name in names]
+    names = [normalize_handle(name) or drop_own_host(f"@{name}")[1:] for name in names]
+    if may_fetch:
+        fetch_remote_people(names)
     users = get_users_named(names)
     if unknown := [f"@{name}" for name in names if name.lower() not in users]:
         raise Invalid.of_field(
@@ -113,14 +120,16 @@ def resolve_usernames(text: str, viewer_id: int | None) -> list[Recipient]:
     return people
 
 
-def split_leading_names(content: str, viewer_id: int | None) -> tuple[list[Recipient], str]:
+def split_leading_names(
+    content: str, viewer_id: int | None, *, may_fetch: bool = True
+) -> tuple[list[Recipient], str]:
     """Returns the users who are mentioned at the start of the text, and the remaining text.
 
     Raises `Invalid` if the text does not start with a valid recipient.
     """
     leading = _LEADING_NAMES_PATTERN.match(content)
     assert leading  # the pattern also matches the empty string
-    if not (people := resolve_usernames(leading[0], viewer_id)):
+    if not (people := resolve_usernames(leading[0], viewer_id, may_fetch=may_fetch)):
         raise Invalid.of_field(CHECKBOX_FIELD, "add a name to the To line")
     return people, content[leading.end() :]
 

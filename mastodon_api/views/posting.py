@@ -14,13 +14,13 @@ from grpc_services.constants import (
     MAX_RECIPIENTS,
     MENTIONED,
     PUBLIC,
-    USERNAME_PATTERN,
     narrowest,
 )
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, InvalidWithDetails, endpoint
 from mastodon_api.entities.accounts import OUR_VISIBILITIES
 from mastodon_api.entities.statuses import Status, spoiler_text_of
+from mastodon_api.names import fetch_mentioned, find_unknown
 from mastodon_api.params import Params, without_none
 from mastodon_api.presentation import get_accounts, get_tweet, serialize_tweet
 from mastodon_api.views.media import find_purpose, read_description, save_description
@@ -54,6 +54,7 @@ def post(call: Call) -> Status | ScheduledStatus:
     fields["sensitive"] = is_sensitive and "media_ids" in fields
     _check_quote_policy(params, visibility)
     _check_parent_author_mentioned(call, fields["content"], visibility, parent and parent["author"])
+    fetch_mentioned(fields["content"])
     if visibility == MENTIONED:
         _check_reachable(_find_names(fields["content"]))
     _check_allowed_mentions(call, fields["content"], visibility)
@@ -103,6 +104,7 @@ def edit(call: Call, id: str) -> Status:
     _check_parent_author_mentioned(
         call, text, tweet["visibility"], _find_parent_author(tweet, text)
     )
+    fetch_mentioned(text)
     if tweet["visibility"] == MENTIONED:
         _check_reachable(_find_names(text) - _find_names(tweet["content"]))
 
@@ -281,9 +283,7 @@ def _check_reachable(names: set[str]) -> None:
     """
     if len(names) > MAX_RECIPIENTS + 1:
         raise Invalid.of_field("status", f"must mention {MAX_RECIPIENTS} users at most")
-    valid_names = ",".join(name for name in names if re.fullmatch(USERNAME_PATTERN, name))
-    users = accounts.look_up_users(usernames=valid_names)["users"] if valid_names else []
-    if unknown := names - {user["username"].lower() for user in users}:
+    if unknown := find_unknown(names):
         raise Invalid.of_field("status", f"@{min(unknown)} cannot get a message from you")
 
 

@@ -1,22 +1,26 @@
 """The visitor's list of chats, and the page for choosing the members of a new chat."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
+from django.conf import settings
 from django.contrib import messages
 from django.http import HttpResponse, JsonResponse
 from django.shortcuts import redirect
 
 from accounts import operations as accounts
 from common.errors import NotFound
+from common.handles import MAX_HANDLE_LENGTH, normalize_handle
 from common.ids import parse_id
 from grpc_services.constants import MAX_RECIPIENTS
 from hydration.shapes import Json
-from operations.responses import UserPage
+from operations.json_types import UserSummary
 from tweets import operations as tweets
 from web.chats import present_row
+from web.lookups import get_users_named
 from web.pages import is_partial, redirect_back, render_list, render_page, signed_in
 from web.visitors import Request, remember_unread_chats
 
+_MAX_NAME_QUERY_LENGTH = 50
 _CHANGES: Mapping[str, Json] = {
     "mute": {"muted": True},
     "unmute": {"muted": False},
@@ -75,32 +79,43 @@ def change(request: Request, chat_id: int, action: str) -> HttpResponse:
 def choose_members(request: Request) -> HttpResponse:
     """Shows the member picker of a new chat, with followed users or search results.
 
-    The query parameter `with` lists the usernames that have been chosen so far.
+    The query parameter `with` lists the usernames that have been chosen so far. An unknown handle
+    is fetched only when its chat is opened, because a half-typed one may name the wrong server.
     """
-    query = request.GET.get("q", "").strip().removeprefix("@")[:50]
-    page: UserPage = (
-        {**accounts.search_people(query), "next": None}
-        if query
-        else accounts.list_following_of(str(request.viewer_id), cursor=request.GET.get("cursor"))
-    )
+    query = request.GET.get("q", "").strip().removeprefix("@")
+    handle = normalize_handle(query)
+    query = handle or query[:_MAX_NAME_QUERY_LENGTH]
+    users, cursor = _list_candidates(request, query)
     names = request.GET.get("with", "").replace(",", " ").split()
     chosen_names = list(dict.fromkeys(names))[:MAX_RECIPIENTS]
     people = [
         user
-        for user in page["users"]
+        for user in users
         if user["username"] not in chosen_names and user["id"] != str(request.viewer_id)
     ]
     return render_list(
         request,
         "chat_new.html",
         "chat_new.html",
-        cursor=page["next"],
+        cursor=cursor,
         people=people,
+        unknown_handle=None if users else handle,
+        max_query_length=MAX_HANDLE_LENGTH if settings.FEDERATES else _MAX_NAME_QUERY_LENGTH,
         query=query,
         chosen=chosen_names,
         tweet_id=find_shared_tweet_id(request),
         is_full=len(chosen_names) == MAX_RECIPIENTS,
     )
+
+
+def _list_candidates(request: Request, query: str) -> tuple[Sequence[UserSummary], str | None]:
+    """Returns the people for the member picker, and the cursor of their next page."""
+    if normalize_handle(query):
+        return list(get_users_named([query]).values()), None
+    if query:
+        return accounts.search_people(query)["users"], None
+    page = accounts.list_following_of(str(request.viewer_id), cursor=request.GET.get("cursor"))
+    return page["users"], page["next"]
 
 
 def find_shared_tweet_id(request: Request) -> int | None:

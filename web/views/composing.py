@@ -30,6 +30,7 @@ from web.composer_form import (
 )
 from web.emoji_names import search_emoji
 from web.linked_tweets import add_linked_tweets
+from web.lookups import fetch_mentioned
 from web.pages import errors_by_field, is_partial, render_page, signed_in
 from web.templating import chat_or_tweet_url
 from web.unsent import LOST_FILES_FIELD, form_page
@@ -126,6 +127,8 @@ def _post(request: Request) -> HttpResponse:
     try:
         fields = read_post(request, attachments)
         destination = read_destination(request)
+        if not destination.to:
+            fetch_mentioned(fields["content"])
         with recipients.explaining_rejected_recipients(destination.to):
             response = (drafting.start_draft if form.get("do") else _post_now)(
                 request, fields, destination

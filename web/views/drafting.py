@@ -31,7 +31,7 @@ from web.composer_form import (
     resubmission_context,
 )
 from web.drafts import draft_list_url, draft_url, explaining_errors, present
-from web.lookups import find_users
+from web.lookups import fetch_mentioned, find_users
 from web.pages import errors_by_field, is_partial, render_page
 from web.unsent import LOST_FILES_FIELD, form_page
 from web.views.drafts import publish
@@ -67,6 +67,8 @@ def edit(request: Request, draft_id: str) -> HttpResponse:
         is_removed = form.get("do") == "remove"
         post = {"content": ""} if is_removed else read_post(request, attachments)
         destination = read_destination(request)
+        if not destination.to:
+            fetch_mentioned(post["content"])
         if draft is None:
             return _handle_missing_draft(request, draft_id, post, destination)
         return _save(request, draft, post, destination)

@@ -24,6 +24,7 @@ from web.drafts import (
     present,
     present_all,
 )
+from web.lookups import fetch_mentioned
 from web.pages import handle_form, render_list, signed_in
 from web.recipients import Recipient, explain_refusal, explaining_rejected_recipients
 from web.templating import chat_or_tweet_url
@@ -53,6 +54,7 @@ def schedule(request: Request, draft_id: str) -> HttpResponse:
         if lacks_recipients(draft):
             return _ask_for_recipients(request, draft)
         moment = zones.read_time(form.get("time", ""), form.get("zone", ""))
+        _fetch_mentioned(draft)
         with (
             explaining_errors(is_thread=len(draft["parts"]) > 1),
             explaining_rejected_recipients(draft["to"]),
@@ -95,6 +97,7 @@ def post_now(request: Request, draft_id: str) -> HttpResponse:
     with suppress(NotFound):  # an earlier submission of this form may have posted the draft
         if lacks_recipients(draft := tweets.get_draft(draft_id)["draft"]):
             return _ask_for_recipients(request, draft)
+        _fetch_mentioned(draft)
     try:
         return publish(request, draft_id, key=f"post draft {draft_id}")
     except NotFound:
@@ -125,6 +128,11 @@ def publish(
         return redirect(f"/drafts/{draft_id}?part={find_post_index(error)}")
     # On a repeated request, the list is empty if the tweets have been deleted in the meantime.
     return redirect(chat_or_tweet_url(new_tweets[0]) if new_tweets else "/home")
+
+
+def _fetch_mentioned(draft: Json) -> None:
+    if not draft["recipient_ids"]:
+        fetch_mentioned(*(post["content"] for post in draft["parts"]))
 
 
 def _ask_for_recipients(request: Request, draft: Json) -> HttpResponse:

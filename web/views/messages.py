@@ -10,6 +10,7 @@ from django.shortcuts import redirect
 
 from accounts import operations as accounts
 from common.errors import Invalid, NotFound, ServiceError, Unauthenticated
+from common.handles import normalize_handle
 from common.http.multipart import takes_files
 from grpc_services.constants import MAX_MESSAGE_LENGTH, MAX_RECIPIENTS
 from hydration.shapes import Json
@@ -19,7 +20,7 @@ from tweets import operations as tweets
 from web import uploading
 from web.chats import checksum, present_chat, present_messages
 from web.linked_tweets import add_linked_tweets
-from web.lookups import get_users_named
+from web.lookups import fetch_remote_people, get_users_named
 from web.pages import errors_by_field, is_partial, render_page, signed_in
 from web.unsent import form_page
 from web.views.chats import chat_list_context, find_shared_tweet_id
@@ -62,10 +63,17 @@ def send(request: Request) -> HttpResponse:
 def _get_user_ids(names: Sequence[str]) -> set[str]:
     if len(names) > MAX_RECIPIENTS:
         raise Invalid(f"Choose at most {MAX_RECIPIENTS} people.")
+    names = [normalize_handle(name) or name for name in names]
+    fetch_remote_people(names)
     visible_users = get_users_named(names)
     user_ids = {user["id"] for user in visible_users.values()}
     for name in {name.lower() for name in names} - visible_users.keys():
-        user = accounts.get_user(name)["user"]
+        try:
+            user = accounts.get_user(name)["user"]
+        except NotFound:
+            if not normalize_handle(name):
+                raise
+            raise Invalid(f"@{name} was not found. Check the handle, or try again later.") from None
         if user["relation"]["blocking"]:
             raise Invalid(f"You block @{user['username']}. Unblock them to write a message.")
         if user["relation"].get("domain_blocking"):

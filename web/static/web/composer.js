@@ -151,7 +151,7 @@ function offerPreview(form) {
   if (!choice) return;
   let moduleLoad;
   function update() {
-    choice.hidden = !/:\/\/|[^\s.]\.\p{L}{2}/u.test(form.elements.content.value) && !form.elements.without_preview.checked;
+    choice.hidden = !/:\/\/|[^\s.]\.\p{L}{2}/u.test(form.elements.content.value.replace(/@[\w.-]+@\S+/g, "")) && !form.elements.without_preview.checked;
     if (!choice.hidden) moduleLoad ||= import("./link_choice.js").then(({ startLinkChoice }) => startLinkChoice(form), () => {});
   }
   form.addEventListener("input", update);

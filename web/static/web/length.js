@@ -1,7 +1,7 @@
-// The server measures words that may hold a link or an emoji, so its rules are not repeated here.
+// The server measures words that may hold a link, a handle or an emoji, so its rules are not repeated here.
 const SINGLE_WEIGHT_PATTERN = /[\0-\u10ff\u2000-\u200d\u2010-\u201f\u2032-\u2037]/u;
 const EMOJI_PATTERN = /\p{Extended_Pictographic}|\p{Regional_Indicator}|\u20e3/u;
-const POSSIBLE_LINK_PATTERN = /[^.]\.\p{L}|:\/\//u;
+const POSSIBLE_LINK_PATTERN = /[^.]\.\p{L}|:\/\/|.@\d/u;
 const LINK_PATTERN = /(?:https?:\/\/|[\w-]+\.[a-z]{2,}\/)[!-~]+/gi;
 const LINK_LENGTH = 23;
 const MAX_REQUEST_LENGTH = 4000; // characters; the server refuses longer texts
