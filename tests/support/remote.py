@@ -17,7 +17,7 @@ from tweets.models import Tweet
 
 def make_remote_user(handle: str = "dora@far.example", *, locked: bool = False) -> User:
     id, (name, host) = new_id(), handle.split("@")
-    profile = RemoteProfile(f"https://{host}/@{name}", name.title(), "", (), locked, bot=False)
+    profile = RemoteProfile(f"https://{host}/@{name}", name.title()[:50], "", (), locked, bot=False)
     remote_people.save_user(profile, user_id=id, handle=handle)
     return User.objects.get(id=id)
 
