@@ -60,6 +60,21 @@ def find_user_id(username: str) -> int | None:
     return next((int(standing.user_id) for standing in response.standings), None)
 
 
+def find_user_ids(usernames: Collection[str]) -> dict[str, int]:
+    """Works like `find_user_id` for several names. The keys are in lower case."""
+    responses = call_batches(
+        accounts.stub().GetStandings,
+        lambda names: user_service_pb2.GetStandingsReq(usernames=names),
+        usernames,
+        accounts.SERVICE,
+    )
+    return {
+        standing.username.lower(): int(standing.user_id)
+        for response in responses
+        for standing in response.standings
+    }
+
+
 def restrict(*, action_id: int, user_id: int, kind: str, is_lifted: bool) -> None:
     """Applies or lifts a restriction, whose `kind` is limit or suspend. Ignores a deleted user."""
     request = user_service_pb2.RestrictReq(

@@ -9,7 +9,7 @@ from contextlib import suppress
 
 from common.errors import Invalid, Unavailable
 from common.handles import find_handles
-from grpc_services.clients import accounts
+from grpc_services.clients.enforcement import find_user_ids
 from grpc_services.clients.tweets import Tweet
 from tweets.entities import MAX_MENTIONS
 from tweets.models import Draft
@@ -26,12 +26,11 @@ def get_owners(draft: Draft) -> dict[str, int]:
 
 
 def record_owners(draft: Draft) -> None:
-    """Adds the owners of new handles to `meanings`."""
+    """Adds the owners of new handles to `meanings`, even if they are suspended."""
     if not (handles := _find_handles(draft)):
         return
     with suppress(Unavailable):  # saving a draft must work while the accounts service is down
-        users = accounts.get_users_named(handles)
-        owners = {_KEY_PREFIX + handle: user.id for handle, user in users.items()}
+        owners = {_KEY_PREFIX + handle: id for handle, id in find_user_ids(handles).items()}
         draft.meanings = owners | (draft.meanings or {})
 
 
@@ -40,9 +39,9 @@ def check_owners(draft: Draft, tweets: Sequence[Tweet]) -> None:
     if not (owners := get_owners(draft)):
         return
     recipient_ids = {id for tweet in tweets for id in tweet.recipient_ids}
-    users = accounts.get_users_named([key.removeprefix(_KEY_PREFIX) for key in owners])
-    for handle, user in users.items():
-        if user.id in recipient_ids and user.id != owners[_KEY_PREFIX + handle]:
+    current_ids = find_user_ids([key.removeprefix(_KEY_PREFIX) for key in owners])
+    for handle, id in current_ids.items():
+        if id in recipient_ids and id != owners[_KEY_PREFIX + handle]:
             raise Invalid(
                 f"@{handle} has passed to another account since you wrote this; "
                 "remove the handle, or write a new tweet"
