@@ -31,6 +31,21 @@ class World:
     follows: set[tuple[int, int]] = field(default_factory=set)
     selective: set[int] = field(default_factory=set)  # users who refuse messages from strangers
     gone: set[int] = field(default_factory=set)  # suspended or deleted
+    remote: set[int] = field(default_factory=set)  # people on another server
+    successors: dict[int, int] = field(default_factory=dict)  # who has taken over whose handle
+
+    @property
+    def absent(self) -> set[int]:
+        """The people who cannot sign in."""
+        return self.gone | self.remote
+
+    def owners(self, named: Iterable[int]) -> frozenset[int]:
+        """Returns the present owners of the names that these people had at first."""
+        return frozenset(self.successors.get(x, x) for x in named)
+
+    def misses_handle(self, author: int, named: Iterable[int]) -> bool:
+        remote = self.owners(named) & self.remote
+        return self.resolve(author, remote) != remote
 
     def is_blocked(self, user: int, other: int) -> bool:
         return bool({(user, other), (other, user)} & self.blocks)
@@ -48,16 +63,21 @@ class World:
         """Returns whether the message may be sent. For an edit, pass its `old_members`."""
         if message.parent_author not in {None, *message.members}:
             return False
+        if message.members == old_members:
+            return True
+        added = message.members - {message.author} - old_members
+        return self.resolve(message.author, added) == added and not self.find_refusing(message)
+
+    def find_refusing(self, message: Message) -> set[int]:
+        """Returns the recipients who take no message from this author in this chat."""
         writers = {
             sent_message.author
             for sent_message in self.messages.values()
             if sent_message.members == message.members
         }
-        others = set() if message.members == old_members else message.members - {message.author}
+        others = message.members - {message.author}
         strangers = {x for x in others - writers if (x, message.author) not in self.follows}
-        added = others - old_members
-        refusing = strangers & (self.selective - self.gone)
-        return self.resolve(message.author, added) == added and not refusing
+        return strangers & (self.selective - self.gone)
 
     def may_edit(self, message: Message) -> bool:
         return not any(self.is_blocked(message.author, other) for other in message.members)

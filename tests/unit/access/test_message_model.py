@@ -54,6 +54,7 @@ class Request:
     texts: Sequence[str]
     recipients: frozenset[int] | None
     parent_id: str | None
+    known: frozenset[int] = frozenset()  # the people who had their first name at that time
 
 
 class Messaging(RuleBasedStateMachine):
@@ -63,12 +64,13 @@ class Messaging(RuleBasedStateMachine):
         super().__init__()
         self.drain, self.world = drain, World()
         prefix = f"n{next(_numbers)}"
-        users = [UserFactory.create(username=prefix + name) for name in NAMES]
+        users = self._create_users([prefix + name for name in NAMES])
         for one, other in permutations(EVERYONE, 2):
-            if (one + other) % 2 or one == 0:
+            if ((one + other) % 2 or one == 0) and one not in self.world.remote:
                 FollowFactory.create(follower=users[one], following=users[other])
                 self.world.follows.add((one, other))
         self.people = list(map(Person, users))
+        self.names = [user.public_name for user in users]
         self.deleted: set[int] = set()
         self.drafts: list[tuple[str, Request, list[Message] | None]] = []  # a scheduled one's parts
         self.notified: set[tuple[int, str]] = set()  # readers who must have a notification
@@ -98,13 +100,14 @@ class Messaging(RuleBasedStateMachine):
         parent: int | None,
         when: str,
     ) -> None:
-        if author in self.world.gone:
+        if author in self.world.absent:
             return
         parent_id = (
             None if parent is None else self._pick(parent, lambda one: author in one.members)
         )
         recipients = (recipients or frozenset()) - {author} or None
-        request = Request(author, named, list(map(self._text, named)), recipients, parent_id)
+        known = frozenset(EVERYONE).difference(self.world.successors)
+        request = Request(author, named, list(map(self._text, named)), recipients, parent_id, known)
         fields: dict[str, Any] = {"visibility": "mentioned"}
         if recipients:
             fields = {"recipient_ids": [str(self.people[x].id) for x in recipients]}
@@ -140,19 +143,22 @@ class Messaging(RuleBasedStateMachine):
 
     @rule(number=which, named=some, keeps=st.booleans())
     def edit(self, number: int, named: frozenset[int], keeps: bool) -> None:
-        if not (id := self._pick(number, lambda one: one.author not in self.world.gone)):
+        if not (id := self._pick(number, lambda one: one.author not in self.world.absent)):
             return
         old, text = self.world.messages[id], self._text(named)
         new = replace(old, text=text, earlier=[*old.earlier, (old.text, old.members)])
+        meant = (named & old.mentions) | self.world.owners(named - old.mentions)
+        added = meant - old.mentions
         if keeps or (old.stored is not None and not (old.inherits and named)):
             new.stored, new.mentions = old.members, frozenset()
             new.inherits = old.inherits and not keeps
         else:
             new.stored, new.inherits = None, False
-            new.mentions = self.world.resolve(old.author, named) | (named & old.mentions)
+            new.mentions = self.world.resolve(old.author, added) | (meant & old.mentions)
         body = {"content": text, "keep_recipients": keeps}
         response = self.people[old.author].client.patch(f"/tweet/{id}", body)
         is_allowed = self.world.may_edit(old) and self.world.may_send(new, old_members=old.members)
+        is_allowed &= new.stored is not None or not self.world.misses_handle(old.author, added)
         assert (response.status_code == 200) == is_allowed, response.content
         if is_allowed:
             self.world.messages[id] = new
@@ -160,13 +166,17 @@ class Messaging(RuleBasedStateMachine):
 
     @rule(number=which)
     def delete(self, number: int) -> None:
-        if id := self._pick(number, lambda one: one.author not in self.world.gone):
+        if id := self._pick(number, lambda one: one.author not in self.world.absent):
             self.people[self.world.messages.pop(id).author].delete(int(id))
 
     @rule(one=person, other=person)
     def block_or_unblock(self, one: int, other: int) -> None:
         world = self.world
-        if one == other or {one, other} & world.gone or (other, one) in world.blocks:
+        if (
+            one in {other, *world.remote}
+            or {one, other} & world.gone
+            or (other, one) in world.blocks
+        ):
             return
         client = self.people[one].client
         send = client.delete if (one, other) in world.blocks else client.post
@@ -178,7 +188,7 @@ class Messaging(RuleBasedStateMachine):
 
     @rule(who=person, is_locked=st.booleans(), is_selective=st.booleans())
     def change_settings(self, who: int, is_locked: bool, is_selective: bool) -> None:
-        if who not in self.world.gone:
+        if who not in self.world.absent:
             body = {
                 "locked": is_locked,
                 "messages_from": "following" if is_selective else "everyone",
@@ -189,11 +199,11 @@ class Messaging(RuleBasedStateMachine):
     @rule(who=person, leaves=st.sampled_from([False, False, True]))
     def suspend_restore_or_leave(self, who: int, leaves: bool) -> None:
         world, user_id = self.world, self.people[who].id
-        if who in world.gone - self.deleted:
+        if who in world.gone - self.deleted - world.remote:
             accounts.restore(user_id=user_id)
             world.gone.remove(who)
             self.people[who] = Person(User.objects.get(id=user_id))
-        elif who not in world.gone and len(world.gone) < 2:
+        elif who not in world.absent and len(world.gone) < 2:
             (accounts.delete_user if leaves else accounts.suspend)(user_id=user_id)
             world.gone.add(who)
             if leaves:
@@ -209,7 +219,7 @@ class Messaging(RuleBasedStateMachine):
     def every_surface_agrees(self) -> None:
         self.drain()
         tick()
-        for viewer in set(EVERYONE) - self.world.gone:
+        for viewer in set(EVERYONE) - self.world.absent:
             messages = self.world.messages.items()
             readable = {id: one for id, one in messages if self.world.may_read(viewer, one)}
             self._check_by_id(viewer, readable)
@@ -271,8 +281,11 @@ class Messaging(RuleBasedStateMachine):
 
     # Helpers
 
+    def _create_users(self, names: Sequence[str]) -> list[User]:
+        return [UserFactory.create(username=name) for name in names]
+
     def _text(self, named: frozenset[int]) -> str:
-        names = "".join(f"@{self.people[x].username}. " for x in sorted(named))
+        names = "".join(f"@{self.names[x]}. " for x in sorted(named))
         return f"{names}hush secret{next(_numbers)}"
 
     def _pick(self, number: int, is_fit: Callable[[Message], bool]) -> str | None:
@@ -290,7 +303,11 @@ class Messaging(RuleBasedStateMachine):
             stored = request.recipients
             if stored is None and parts and not named and len(parts[-1].members) > 1:
                 stored = parts[-1].members
-            mentions = world.resolve(author, named) if stored is None else frozenset()
+            if stored is None and (
+                world.misses_handle(author, named) or named & request.known & set(world.successors)
+            ):
+                return []
+            mentions = world.resolve(author, world.owners(named)) if stored is None else frozenset()
             parent_author = author if parts else parent.author if parent else None
             parts.append(
                 Message(author, text, mentions, stored, parent_author, stored != request.recipients)
