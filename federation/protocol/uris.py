@@ -8,7 +8,7 @@ from django.conf import settings
 from django.utils.encoding import iri_to_uri
 
 from common.activitypub import tweet_uri, user_uri
-from common.domains import DOMAIN_PATTERN, find_domain
+from common.domains import DOMAIN_PATTERN, find_host
 from common.handles import is_handle
 from common.ids import parse_id
 from federation.models import SITE_ID
@@ -19,7 +19,6 @@ SITE_ACTOR_NAME = "the.server.itself.and.not.a.person"
 MAX_URL_BYTES = 2000  # an entry of a PostgreSQL index holds 2,700
 
 _URL = re.compile(r"https://(?P<host>[^/?#]+)(?P<target>[^#]*)(?:#.*)?")
-_HOST = re.compile(r"(?P<name>[^:]{1,253})(?::(?P<port>[1-9][0-9]{0,4}))?")
 # Under a country's domain, these labels are usually public suffixes, as in co.uk.
 _SECOND_LEVELS = {"ac", "co", "com", "edu", "gov", "me", "ne", "net", "or", "org"}
 
@@ -65,14 +64,6 @@ def find_follow(uri: str) -> tuple[int | None, int | None]:
 
 def _find_id(uri: str, prefix: str) -> int | None:
     return parse_id(uri[len(prefix) :]) if uri.startswith(prefix) else None
-
-
-def find_host(text: str) -> str | None:
-    """Returns a host in its only stored form, or None if it is invalid."""
-    match = _HOST.fullmatch(text)
-    if not match or not (domain := find_domain(match["name"])) or int(match["port"] or 0) > 65535:
-        return None
-    return domain if match["port"] in (None, "443") else f"{domain}:{match['port']}"
 
 
 def find_url(text: str) -> str | None:
