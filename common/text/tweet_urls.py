@@ -3,10 +3,13 @@
 import re
 from typing import NamedTuple
 
+from django.conf import settings
+
 from common.ids import parse_id
 
 _TWEET_URL = re.compile(
-    r"(?:https?://)?(?P<host>[^/\s\"]+)/(?:@[\w.:@-]+|t|ap/tweets)/(?P<id>[0-9]{10,19})/?(?:[?#]\S*)?",
+    r"(?:https?://)?(?P<host>[^/\s\"]+)/(?:@[\w.-]+(?P<remote>@[\w.:-]+)?|t|ap/tweets)"
+    r"/(?P<id>[0-9]{10,19})/?(?:[?#]\S*)?",
     re.IGNORECASE | re.ASCII,
 )
 _PROFILE_URL = re.compile(
@@ -29,6 +32,8 @@ def parse_tweet_url(text: str) -> TweetUrl | None:
     """Parses a tweet's URL on any host, because a site may have several hostnames."""
     match = _TWEET_URL.fullmatch(text)
     if match is None or (tweet_id := parse_id(match["id"].lstrip("0"))) is None:
+        return None
+    if match["remote"] and not settings.FEDERATES:
         return None
     return TweetUrl(match["host"].lower(), tweet_id)
 
