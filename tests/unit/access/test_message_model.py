@@ -234,7 +234,7 @@ class Messaging(RuleBasedStateMachine):
             found = client.get(f"/tweet/{id}?limit=1").json()
             assert {one["content"] for one in [found.get("tweet")] if one} == expected
             if message.earlier:
-                versions = client.get(f"/tweet/{id}/history").json().get("versions", [])
+                versions = client.get(f"/tweet/{id}/history?limit=100").json().get("versions", [])
                 texts = message.history(viewer) if id in readable else []
                 assert [one["content"] for one in versions] == texts
 
