@@ -8,7 +8,6 @@ from zlib import crc32
 
 import orjson
 
-from common.handles import is_handle
 from common.times import parse_time
 from hydration.shapes import Json
 from operations.json_types import Attachment, Chat, Entities, Tweet
@@ -16,6 +15,7 @@ from web.page_tweets import PageTweet
 
 # After a pause of this length, the next message shows its time. chat_log.js has the same value.
 _TIMESTAMP_GAP = timedelta(minutes=15)
+_MAX_NAMED_HOSTS = 3
 _CONTENT_FIELDS = (
     "content",
     "content_warning",
@@ -33,7 +33,11 @@ def present_row(chat: Chat) -> Json:
     last_tweet = chat["last_tweet"]
     assert last_tweet  # the list leaves out empty chats
     num_gone = len(last_tweet["recipient_ids"]) - len(chat["users"])
-    return chat | {"last_tweet": strip_leading_mentions(last_tweet), "num_gone": num_gone}
+    return chat | {
+        "last_tweet": strip_leading_mentions(last_tweet),
+        "num_gone": num_gone,
+        "hosts": _name_hosts(chat),
+    }
 
 
 def present_chat(chat: Chat) -> Json:
@@ -43,10 +47,17 @@ def present_chat(chat: Chat) -> Json:
     return chat | {
         "member_ids": member_ids,
         "num_gone": len(member_ids) - len(users),
-        "has_remote_member": any(is_handle(user["username"]) for user in users),
+        "hosts": _name_hosts(chat),
         "reachable": [user for user in users if user["id"] not in unreachable_ids],
         "unreachable": [user for user in users if user["id"] in unreachable_ids],
     }
+
+
+def _name_hosts(chat: Chat) -> str:
+    """Lists the servers of the chat's remote members, whose handles may not fit on the screen."""
+    hosts = sorted({user["username"].partition("@")[2] for user in chat["users"]} - {""})
+    rest = " and others" if len(hosts) > _MAX_NAMED_HOSTS else ""
+    return ", ".join(hosts[:_MAX_NAMED_HOSTS]) + rest
 
 
 def present_messages(

@@ -36,7 +36,7 @@ def ways(alice, alices, as_alice, post, visit):
         "to_line": lambda text: browser.post("/compose/recipients", {"names": text}),
         "edit": lambda text: browser.post(f"/@alice/{post()}/edit", {"content": text}),
         "draft": lambda text: browser.post(draft(), {"content": text}),
-        "post_draft": lambda text: browser.post(f"{draft(text)}/post"),
+        "post_draft": lambda text: browser.post(f"{draft(text)}/publish"),
         "schedule": lambda text: browser.post(
             f"{draft(text)}/schedule", {"time": later(days=1)[:16], "zone": "UTC"}
         ),
@@ -73,7 +73,7 @@ def test_neither_typing_nor_the_text_of_a_message_causes_a_lookup(alice, bob, do
     browser = visit(alice)
     message = {"content": f"@{dora.handle}", "visibility": "mentioned", "to_names": "bob"}
 
-    assert "Look up on their server" in browser.get("/messages/new", {"q": dora.handle}).text
+    assert "Look them up" in browser.get("/messages/new", {"q": dora.handle}).text
     assert browser.post("/compose", message).status_code == 302
     assert not Lookup.objects.exists()
 
@@ -111,3 +111,12 @@ def test_a_name_in_a_remote_bio_is_no_link(emil, client):
     User.objects.filter(id=emil.id).update(bio="I like @alice")
 
     assert "I like <bdi>@alice</bdi>" in client.get(f"/@{HANDLE}").text
+
+
+def test_a_remote_message_shows_its_host(alice, emil, visit):
+    make_remote_tweet(emil, to=[alice], visibility="mentioned")
+
+    page = visit(alice).get(f"/messages/@{HANDLE}", follow=True).text
+
+    assert f'class="hosts">@{HANDLE}<' in page
+    assert 'class="hosts">on far.example<' in page
