@@ -139,7 +139,7 @@ def test_a_remote_person_is_no_member(fediverse, dora, alice, as_alice, api):
     assert count_totals()["num_users"] == 1
     assert as_alice.get("/search/users", {"q": account.username}).json()["users"] == []
     assert as_alice.post("/follow", {"following_id": str(account.id)}).json()["follow"] is None
-    assert as_alice.post("/tweet", message).status_code == 422
+    assert as_alice.post("/tweet", message).status_code == 200
 
 
 def test_a_remote_person_gets_no_notifications(fediverse, dora, alice, as_alice, post):
