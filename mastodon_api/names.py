@@ -31,12 +31,10 @@ def find_username(handle: str, site: str) -> str | None:
 
 def find_unknown(names: Collection[str]) -> set[str]:
     """Returns the lower-case usernames and handles that belong to nobody whom the user may see."""
-    valid_names = ",".join(
-        name
-        for name in names
-        if re.fullmatch(USERNAME_PATTERN, name) or normalize_handle(name) == name
-    )
+    valid_names = ",".join(name for name in names if re.fullmatch(USERNAME_PATTERN, name))
     users = accounts.look_up_users(usernames=valid_names)["users"] if valid_names else []
+    if handles := ",".join(filter(None, map(normalize_handle, names))):
+        users += accounts.look_up_users(handles=handles)["users"]
     return set(names) - {user["username"].lower() for user in users}
 
 

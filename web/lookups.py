@@ -1,7 +1,7 @@
 """Looks up users and tweets for a page, in batches of 100."""
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 
 from accounts import operations as accounts
@@ -28,17 +28,15 @@ def find_users(ids: Iterable[str]) -> dict[str, Author]:
     return {user["id"]: user for response in responses for user in response["users"]}
 
 
-def get_users_named(names: Iterable[str]) -> dict[str, Author]:
+def get_users_named(names: Collection[str]) -> dict[str, Author]:
     """Returns the users that the visitor may see, by lower-case username or normalized handle."""
-    valid_names = filter(
-        None,
-        (
-            name if re.fullmatch(USERNAME_PATTERN, name) else normalize_handle(name)
-            for name in names
-        ),
-    )
+    valid_names = (name for name in names if re.fullmatch(USERNAME_PATTERN, name))
+    handles = filter(None, map(normalize_handle, names))
     responses = [
         accounts.look_up_users(usernames=batch) for batch in _comma_separated_batches(valid_names)
+    ]
+    responses += [
+        accounts.look_up_users(handles=batch) for batch in _comma_separated_batches(handles)
     ]
     return {user["username"].lower(): user for response in responses for user in response["users"]}
 

@@ -92,14 +92,16 @@ def get_user(caller: OptionalAuth, name: str, with_suspended: str = "false") -> 
     returns=responses.AuthorList,
     response_example={"users": [AUTHOR_EXAMPLE]},
 )
-def look_up_users(caller: OptionalAuth, ids: str = "", usernames: str = "") -> bytes:
+def look_up_users(
+    caller: OptionalAuth, ids: str = "", usernames: str = "", handles: str = ""
+) -> bytes:
     """Look up several users.
 
     Returns each user once, in the short form of a tweet's author: first the users in `ids`, then
-    the users in `usernames`, in the order given. Leaves out unknown and suspended users, users whom
-    you block, and users who block you.
+    the users in `usernames` and `handles`, in the order given. Leaves out unknown and suspended
+    users, users whom you block, and users who block you.
     """
-    user_ids = list(dict.fromkeys([*read_ids(ids), *_find_ids(usernames)]))
+    user_ids = list(dict.fromkeys([*read_ids(ids), *_find_ids(usernames), *_find_ids(handles)]))
     people = load_people(user_ids, viewer_id=caller.viewer_id, needs_all=True)
     fragments = (people.json_of(id) for id in user_ids if people.may_see(None, author_id=id))
     return b'{"users":[%b]}' % b",".join(fragments)

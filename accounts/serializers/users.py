@@ -2,7 +2,6 @@
 
 from typing import Any, get_args
 
-from django.conf import settings
 from rest_framework import serializers
 
 from common.handles import HANDLE_PATTERN
@@ -114,16 +113,17 @@ class UsersAnswer(serializers.Serializer[Any]):
 class UserLookupQuery(serializers.Serializer[Any]):
     ids = IdsField(required=False, help_text="up to 100, separated by commas")
     usernames = CommaListField(
-        f"({USERNAME_PATTERN}|{HANDLE_PATTERN})",
+        USERNAME_PATTERN,
         "usernames",
         required=False,
-        help_text="up to 100 in any case, between commas; also handles, if the site federates",
+        help_text="up to 100 in any case, between commas",
     )
-
-    def validate_usernames(self, usernames: str) -> str:
-        if "@" in usernames and not settings.FEDERATES:
-            raise serializers.ValidationError("must be 1 to 100 usernames, separated by commas")
-        return usernames
+    handles = CommaListField(
+        HANDLE_PATTERN,
+        "handles",
+        required=False,
+        help_text="up to 100 known people on other servers, as `name@host`, between commas",
+    )
 
 
 class UserLookupAnswer(serializers.Serializer[Any]):

@@ -85,7 +85,7 @@ def test_free_hosts_do_not_lift_the_limit_on_characters(as_alice):
 
 def test_a_site_without_federation_knows_no_handles(api):
     assert measure(f"@{HANDLE}") == len(f"@{HANDLE}")
-    assert api.get("/users", {"usernames": HANDLE}).json() == api.get("/users?usernames=!").json()
+    assert api.get("/users", {"handles": HANDLE}).json() == {"users": []}
     assert parse_tweet_url(f"https://our.example/@{HANDLE}/1234567890") is None
 
 
