@@ -20,7 +20,13 @@ from common.observability.logs import REQUEST_ID_HEADER, request_id
 from common.observability.metrics import rpc_calls
 from grpc_services import credentials
 from grpc_services.errors import DOWN_CODES, Status, find_code, to_status
-from grpc_services.servers import MAX_MESSAGE_BYTES, RETRIED_METHODS, add_servicers, split_path
+from grpc_services.servers import (
+    MAX_MEDIA_REQUEST_BYTES,
+    MAX_MESSAGE_BYTES,
+    RETRIED_METHODS,
+    add_servicers,
+    split_path,
+)
 
 _SERVICE_CONFIG = {
     # If a target has several addresses, calls survive the loss of a server.
@@ -43,7 +49,7 @@ _SERVICE_CONFIG = {
 _OPTIONS = [
     ("grpc.service_config", json.dumps(_SERVICE_CONFIG)),
     ("grpc.max_receive_message_length", MAX_MESSAGE_BYTES),
-    ("grpc.max_send_message_length", MAX_MESSAGE_BYTES),
+    ("grpc.max_send_message_length", MAX_MEDIA_REQUEST_BYTES),
     ("grpc.max_reconnect_backoff_ms", 2_000),
     ("grpc.dns_min_time_between_resolutions_ms", 5_000),  # 30,000 by default; pods come and go
 ]
