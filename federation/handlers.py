@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from federation.models import Actor, Lane, Lookup, SentBlock
 from federation.services import (
+    downloads,
     following,
     hosts,
     likes,
@@ -109,6 +110,10 @@ def forward_reports(batch: Sequence[events.ReportForwarded]) -> None:
     reports.forward({event.id: event.user_id for event in batch})
 
 
+def queue_downloads(batch: Sequence[events.ImagesRequested]) -> None:
+    downloads.queue_posts({event.tweet_id: event.user_id for event in batch})
+
+
 def queue_next_slices(batch: Sequence[events.DeliverySliced]) -> None:
     for event in batch:
         broadcast = Broadcast(*(getattr(event, name) for name in Broadcast._fields))
@@ -137,6 +142,7 @@ HANDLERS: dict[str, Handler] = {
     "tweet.amended": publish_amendments,
     "tweet.deleted": publish_deletions,
     "tweet.unreposted": publish_undone_reposts,
+    "tweet.images_requested": queue_downloads,
     "user.updated": publish_profiles,
     "user.suspended": publish_profiles,
     "user.restored": publish_profiles,
@@ -163,6 +169,7 @@ WORKER = Worker(
         "federation.services.jobs.receive_activities",
         "federation.services.jobs.look_up_people",
         "federation.services.jobs.refresh_people",
+        "federation.services.jobs.fetch_images",
         "federation.services.jobs.measure_federation",
         "federation.services.unused_people.prune_people",
     ),

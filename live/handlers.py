@@ -37,6 +37,7 @@ from messaging.events import (
     FollowAccepted,
     FollowRefused,
     FollowRequested,
+    ImagesChanged,
     PollEnded,
     PollVoted,
     PreviewChanged,
@@ -100,6 +101,19 @@ def edit_tweets(events: Sequence[TweetEdited]) -> Iterator[Record]:
     for event in events:
         changed_tags[event.id].update(event.changed_tags)
         unmentioned_ids[event.id].update(event.unmentioned_ids)
+    yield from _list_edits(changed_tags, unmentioned_ids)
+
+
+@_appends_records
+def change_images(events: Sequence[ImagesChanged]) -> Iterator[Record]:
+    """Makes clients show the posts anew, as they do after an edit."""
+    no_changes: dict[int, set[Any]] = {event.tweet_id: set() for event in events}
+    yield from _list_edits(no_changes, no_changes)
+
+
+def _list_edits(
+    changed_tags: dict[int, set[str]], unmentioned_ids: dict[int, set[int]]
+) -> Iterator[Record]:
     edited_tweets = tweets.get_tweets(changed_tags)
     tags_by_id = {
         tweet.id: changed_tags[tweet.id].union(hashtags(tweet.content)) for tweet in edited_tweets
@@ -327,6 +341,7 @@ def hide_accounts(events: Sequence[UserSuspended] | Sequence[UserDeleted]) -> It
 HANDLERS: dict[str, Handler] = {
     "tweet.created": add_tweets,
     "tweet.edited": edit_tweets,
+    "tweet.images_changed": change_images,
     "tweet.deleted": delete_tweets,
     "tweet.liked": note_count_changes,
     "tweet.unliked": note_count_changes,

@@ -8,9 +8,10 @@ from collections import defaultdict
 from collections.abc import Sequence
 
 from django.db.models import Q
+from django.utils import timezone
 
 from grpc_services.clients import accounts
-from media.models import Ban, Media, held_by
+from media.models import Ban, Media, State, held_by
 from media.services import bans, changes, claims, link_images, links, url_rotation
 from messaging import events
 from messaging.worker import Handler, Worker
@@ -31,6 +32,8 @@ def release_from_tweets(batch: Sequence[events.TweetDeleted]) -> None:
             # Skip the uploads that have meanwhile been attached to another tweet.
             is_free = held_by([event.id]) | Q(holder_id=None, former_holder_id=None)
             changes.remove(Media.objects.filter(is_free, id__in=event.discarded_media_ids))
+    remote_ids = [id for event in batch if event.is_remote for id in event.media_ids or ()]
+    changes.remove(Media.objects.filter(id__in=remote_ids))
     url_rotation.release_deleted(tweet_ids)
     if authors := {event.id: event.user_id for event in batch if event.media_ids is None}:
         url_rotation.release_from_tweets(authors, moderated_ids=moderated_ids)
@@ -63,6 +66,15 @@ def apply_edits(batch: Sequence[events.TweetEdited]) -> None:
     url_rotation.rename_in_tweets(
         {event.id: event.user_id for event in batch if event.unmentioned_ids}
     )
+
+
+def apply_image_changes(batch: Sequence[events.ImagesChanged]) -> None:
+    discarded_ids = [id for event in batch for id in event.discarded_media_ids]
+    changes.remove(Media.objects.filter(id__in=discarded_ids))
+    ids = [id for event in batch for id in event.media_ids]
+    rows = Media.objects.filter(id__in=ids, state=State.READY)
+    if rows.update(claimed_at=timezone.now()):  # invalidates concurrent reconciliations
+        claims.reconcile(rows)
 
 
 def rename_after_unfollows(batch: Sequence[events.UserUnfollowed]) -> None:
@@ -114,6 +126,7 @@ def remove_users_media(batch: Sequence[events.UserDeleted]) -> None:
 HANDLERS: dict[str, Handler] = {
     events.TweetDeleted.routing_key: release_from_tweets,
     events.TweetEdited.routing_key: apply_edits,
+    events.ImagesChanged.routing_key: apply_image_changes,
     events.LinkChanged.routing_key: refresh_links,
     events.UserUnfollowed.routing_key: rename_after_unfollows,
     events.FollowsRemoved.routing_key: rename_after_deletions,

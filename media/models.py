@@ -42,6 +42,8 @@ class Media(models.Model):
     state = models.CharField(max_length=16, choices=State)
     error = models.TextField(default="")  # why processing failed; shown to the owner
     is_hidden = models.BooleanField("owner is suspended", default=False)
+    # It came with a remote post or its link, and counts towards `FEDERATION_MEDIA_GB`.
+    is_remote = models.BooleanField(default=False, db_default=False)
 
     # Tweets and profiles keep a copy of these fields (`Attachment`). Each change increments the
     # version.
@@ -116,6 +118,7 @@ class Media(models.Model):
             ),
             # finds uploads that were reused in a newer tweet: see `release_from_tweets`
             models.Index(fields=("user_id", "holder_id", "id"), name="media_by_use"),
+            models.Index(fields=("id",), condition=Q(is_remote=True), name="media_remote"),
         )
 
     def __str__(self) -> str:
@@ -175,6 +178,7 @@ class LinkPreview(models.Model):
     class Meta:
         indexes = (
             models.Index(fields=("user_id", "asked_at"), name="media_link_of_user"),
+            models.Index(fields=("picture_id",), name="media_link_of_image"),
             models.Index(
                 fields=("due_at",), condition=Q(due_at__isnull=False), name="media_link_due"
             ),

@@ -4,14 +4,14 @@ import re
 from typing import get_args
 
 import grpc
-from django.core.files.base import ContentFile
 
 from common.errors import Invalid
 from common.ids import parse_id, require_id
-from common.media_limits import MAX_ALT_LENGTH
+from common.media_limits import MAX_ALT_LENGTH, MAX_IMAGE_BYTES
 from common.storage import uploads
 from grpc_services.clients.imports import FILE, UPLOAD, Upload
 from grpc_services.clients.media import dump
+from grpc_services.clients.remote_images import RESULT
 from grpc_services.clients.remote_people import MAX_AVATAR_BYTES, require_remote
 from grpc_services.constants import Visibility
 from grpc_services.generated import media_service_pb2 as pb
@@ -22,7 +22,7 @@ from grpc_services.requests import check_size, read_ids, read_option
 from media import selectors
 from media.models import State
 from media.selectors import OWN_DATA
-from media.services import bans, claims, importing, logos, uploading
+from media.services import bans, claims, evicting, importing, logos, remote_uploads
 
 
 class MediaServicer(Base):
@@ -98,6 +98,30 @@ class MediaServicer(Base):
         check_size("image", request.image, MAX_AVATAR_BYTES)
         user_id = require_id(request.owner_id, "user")
         require_remote(user_id)
-        with uploads.stored(ContentFile(request.image)) as key:
-            media = uploading.upload(key, user_id=user_id, purpose="avatar")
+        media = remote_uploads.upload_avatar(request.image, user_id=user_id)
         return UPLOAD.to_proto(Upload(media.id, is_image=True, is_ready=True))
+
+    def UploadRemoteImage(
+        self, request: pb.UploadRemoteImageReq, context: grpc.ServicerContext
+    ) -> pb.UploadRemoteImageRes:
+        check_size("image", request.image, MAX_IMAGE_BYTES)
+        user_id = require_id(request.owner_id, "user")
+        require_remote(user_id)
+        result = remote_uploads.upload_image(
+            request.image,
+            user_id=user_id,
+            key=str(request.key),
+            may_be_animated=request.may_be_animated,
+        )
+        return RESULT.to_proto(result)
+
+    def EvictRemoteImages(
+        self, request: pb.EvictRemoteImagesReq, context: grpc.ServicerContext
+    ) -> pb.MediaIds:
+        ids = evicting.evict_of_users(read_ids("user_ids", request.user_ids))
+        return pb.MediaIds(ids=map(str, ids))
+
+    def FindBannedMedia(
+        self, request: pb.GetAttachmentsReq, context: grpc.ServicerContext
+    ) -> pb.MediaIds:
+        return pb.MediaIds(ids=map(str, bans.find_banned(read_ids("ids", request.ids))))

@@ -1,12 +1,13 @@
 """The RPCs of `tweet_service.proto` that federation calls."""
 
-from typing import get_args
+from typing import cast, get_args
 
 import grpc
 
 from common.errors import Malformed
 from common.ids import MAX_ID, parse_id, require_id
 from grpc_services.clients import remote_tweets
+from grpc_services.clients.remote_images import WANTED, Outcome
 from grpc_services.clients.remote_people import require_remote
 from grpc_services.clients.sharing import PAGE_SIZE, CollectionKind
 from grpc_services.clients.tweets import ReactionKind
@@ -15,7 +16,7 @@ from grpc_services.generated import tweet_service_pb2 as pb
 from grpc_services.requests import check_no_nul, check_size, read_cursor, read_ids, read_option
 from tweets import services
 from tweets.selectors import listings, profiles, remote
-from tweets.services import remote_posts
+from tweets.services import remote_images, remote_posts
 
 
 class FederationServicer:
@@ -55,6 +56,23 @@ class FederationServicer:
             *remote.find_by_ids(read_ids("ids", request.ids)),
         ]
         return pb.FindRemoteTweetsRes(posts=map(remote_tweets.KNOWN_POST.to_proto, posts))
+
+    def ListWantedImages(
+        self, request: pb.ListWantedImagesReq, context: grpc.ServicerContext
+    ) -> pb.ListWantedImagesRes:
+        images = remote_images.list_wanted(parse_id(request.tweet_id) or 0)
+        return pb.ListWantedImagesRes(images=map(WANTED.to_proto, images))
+
+    def AttachRemoteImage(
+        self, request: pb.AttachRemoteImageReq, context: grpc.ServicerContext
+    ) -> pb.AttachRemoteImageRes:
+        remote_images.attach(
+            parse_id(request.tweet_id) or 0,
+            key=request.key,
+            outcome=cast(Outcome, read_option("outcome", request.outcome, get_args(Outcome))),
+            media_id=parse_id(request.media_id) or 0,
+        )
+        return pb.AttachRemoteImageRes()
 
     def FindUsersWithContent(
         self, request: pb.FindUsersWithContentReq, context: grpc.ServicerContext

@@ -12,6 +12,7 @@ from grpc_services.clients import accounts
 from grpc_services.clients.tweets import MENTIONED
 from hydration.invalidate import Change, drop
 from messaging.events import (
+    ImagesChanged,
     LinkPreviewed,
     MarksChanged,
     MediaChanged,
@@ -135,6 +136,12 @@ def refresh_media(events: Sequence[MediaChanged]) -> None:
     accounts.refresh_profile_images({event.user_id for event in events if event.purpose != "tweet"})
 
 
+def check_images(events: Sequence[ImagesChanged]) -> None:
+    """Catches up with the uploads that changed between their claim and the post's commit."""
+    drop(Change(entries=[event.tweet_id for event in events]))
+    services.refresh_media({id for event in events for id in event.media_ids})
+
+
 def _remove_user_rows(user_ids: Sequence[int]) -> None:
     """Deletes up to `MAX_BATCHES` batches of the deleted accounts' rows, and queues the rest.
 
@@ -193,6 +200,7 @@ HANDLERS: dict[str, Handler] = {
     "tweet.reposted": check_reposted,
     "tweet.unreposted": drop_reposted,
     "user.deleted": remove_users,
+    "tweet.images_changed": check_images,
     "media.changed": refresh_media,
     "tweets.marks_changed": drop_marks,
     "tweets.removal_sliced": continue_user_removal,

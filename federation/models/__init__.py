@@ -15,6 +15,7 @@ from federation.models.remote import (
 from federation.models.work import (
     DURABLE_KINDS,
     Delivery,
+    Download,
     Incoming,
     Job,
     Kind,

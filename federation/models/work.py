@@ -12,6 +12,7 @@ class Job(models.TextChoices):
     RECEIVE = "receive"
     REFRESH = "refresh"
     LOOK_UP = "look_up"
+    IMAGE = "image"
 
 
 class Lane(models.Model):
@@ -142,6 +143,13 @@ class Refresh(Waiting):
 
     actor = models.ForeignKey(Actor, models.CASCADE, related_name="refreshes")
     subject = models.CharField(max_length=8, choices=Subject)
+
+
+class Download(Waiting):
+    """A request to fetch the missing images of an actor's post."""
+
+    actor = models.ForeignKey(Actor, models.CASCADE, related_name="downloads")
+    tweet_id = models.BigIntegerField(db_index=True)
 
 
 class Lookup(Waiting):

@@ -55,6 +55,12 @@ def may_talk_to(*hosts: str) -> bool:
     return all(policy.may_talk for policy in get_policies(hosts).values())
 
 
+def accepts_media(*hosts: str) -> bool:
+    return all(
+        policy.may_talk and not policy.rejects_media for policy in get_policies(hosts).values()
+    )
+
+
 def _combine(rules: Sequence[_Rule]) -> Policy:
     """Lets the most specific rule decide, which is the first. Any rule can allow the host."""
     severity, _, reject_media, reject_reports = rules[0] if rules else _Rule()

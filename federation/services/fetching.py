@@ -29,6 +29,7 @@ Task: TypeAlias = Generator[Future[Any] | None, None, T]
 MAX_REQUESTS = 50
 MAX_REDIRECTS = 3
 MAX_SECONDS = 60.0  # for all requests of one row
+_ACCEPT_IMAGE = "image/*"
 _ACCEPT = f'{MEDIA_TYPE}, application/ld+json; profile="https://www.w3.org/ns/activitystreams"'
 
 
@@ -62,13 +63,13 @@ class Fetcher:
         _, response = yield from self._get(url, accept, settings.MAX_ACTIVITY_BYTES)
         return read_webfinger(properties.parse(response.body))
 
-    def get_image(self, url: str) -> Task[bytes]:
-        _, response = yield from self._get(url, "image/*", MAX_AVATAR_BYTES)
+    def get_image(self, url: str, max_bytes: int = MAX_AVATAR_BYTES) -> Task[bytes]:
+        _, response = yield from self._get(url, _ACCEPT_IMAGE, max_bytes)
         return response.body
 
     def _get(self, target: str, accept: str, max_bytes: int) -> Task[tuple[str, outgoing.Document]]:
         for _ in range(1 + MAX_REDIRECTS):
-            url = self._admit(target)
+            url = self._admit(target, is_image=accept == _ACCEPT_IMAGE)
             headers = signatures.sign(keys.get_key(SITE_ID), uris.of_key(SITE_ID), url)
             future = self._client.get(url, headers | {"accept": accept}, max_bytes=max_bytes)
             yield future
@@ -82,11 +83,11 @@ class Fetcher:
             target = response.location
         raise Dropped("too_many_redirects")
 
-    def _admit(self, target: str) -> str:
+    def _admit(self, target: str, *, is_image: bool) -> str:
         url, host = uris.find_url(target), uris.host_of(target)
         if not url or not uris.is_foreign(host):
             raise Dropped("bad_url")
-        if not policies.may_talk_to(host):
+        if not (policies.accepts_media(host) if is_image else policies.may_talk_to(host)):
             raise Dropped("barred_host")
         if host in self._silent_hosts or time.monotonic() > self._last_start:
             raise Postponed("a host does not respond in time")

@@ -48,6 +48,12 @@ def refresh_people() -> None:
     _run(Job.REFRESH)
 
 
+@periodic.high_frequency
+@periodic.when(partial(lanes.select_due, Job.IMAGE))
+def fetch_images() -> None:
+    _run(Job.IMAGE)
+
+
 @periodic.when(lambda now: SiteState.objects.exclude(id=SiteState.ID).order_by("id"))
 def measure_federation() -> None:
     """Sets the gauges. Its query never has a row, so it runs once in `periodic.IDLE_SECONDS`."""
@@ -74,11 +80,17 @@ def _run(job: Job) -> None:
 def _get_runner(job: Job) -> "Runner[Any] | Sender":
     """Returns the job's runner. The imports are lazy, so a site without peers loads no aiohttp."""
     from common.outgoing import Client
-    from federation.services import looking_up, receiving, refreshing, verifying
+    from federation.services import downloading, looking_up, receiving, refreshing, verifying
     from federation.services.runner import Runner, Work
     from federation.services.sender import Sender
 
     if job == Job.SEND:
         return Sender(Client())
-    works: list[Work[Any]] = [verifying.WORK, receiving.WORK, looking_up.WORK, refreshing.WORK]
+    works: list[Work[Any]] = [
+        verifying.WORK,
+        receiving.WORK,
+        looking_up.WORK,
+        refreshing.WORK,
+        downloading.WORK,
+    ]
     return Runner(next(work for work in works if work.job == job), Client())

@@ -11,7 +11,7 @@ from federation.models import Actor, ActorRestriction, Severity
 from federation.selectors import policies
 from federation.selectors.policies import Policy
 from federation.services import refreshes
-from grpc_services.clients import enforcement
+from grpc_services.clients import enforcement, remote_images
 from messaging import outbox
 from messaging.events import RulesSliced
 
@@ -41,12 +41,15 @@ def apply_rules(actors: Collection[Actor]) -> None:
             _enforce(actor)
         if kind != "suspend" and choose_avatar(actor, host_policies) != actor.stored_avatar_url:
             refreshes.queue_avatar(actor)
+    remote_images.evict([actor.id for actor in actors if _rejects_media(actor, host_policies)])
 
 
 def choose_avatar(actor: Actor, host_policies: Mapping[str, Policy]) -> str:
-    return (
-        "" if any(host_policies[host].rejects_media for host in actor.hosts) else actor.avatar_url
-    )
+    return "" if _rejects_media(actor, host_policies) else actor.avatar_url
+
+
+def _rejects_media(actor: Actor, host_policies: Mapping[str, Policy]) -> bool:
+    return any(host_policies[host].rejects_media for host in actor.hosts)
 
 
 def _choose_restriction(actor: Actor, host_policies: Mapping[str, Policy]) -> str:

@@ -53,7 +53,7 @@ def set_avatar(image: bytes, *, user_id: int) -> None:
 
 def _upload_avatar(image: bytes, user_id: int) -> str:
     request = media_service_pb2.UploadRemoteAvatarReq(owner_id=str(user_id), image=image)
-    seconds = media_limits.DECODER_WAIT_SECONDS + media_limits.DECODER_IMAGE_SECONDS
+    seconds = 2 * media_limits.DECODER_WAIT_SECONDS + media_limits.DECODER_IMAGE_SECONDS
     return call(media.stub().UploadRemoteAvatar, request, media.SERVICE, extra_seconds=seconds).id
 
 

@@ -86,6 +86,21 @@ class MediaStub:
                 request_serializer=grpc__services_dot_generated_dot_media__service__pb2.UploadRemoteAvatarReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_media__service__pb2.ImportUploadRes.FromString,
                 _registered_method=True)
+        self.UploadRemoteImage = channel.unary_unary(
+                '/media_service.Media/UploadRemoteImage',
+                request_serializer=grpc__services_dot_generated_dot_media__service__pb2.UploadRemoteImageReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_media__service__pb2.UploadRemoteImageRes.FromString,
+                _registered_method=True)
+        self.EvictRemoteImages = channel.unary_unary(
+                '/media_service.Media/EvictRemoteImages',
+                request_serializer=grpc__services_dot_generated_dot_media__service__pb2.EvictRemoteImagesReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_media__service__pb2.MediaIds.FromString,
+                _registered_method=True)
+        self.FindBannedMedia = channel.unary_unary(
+                '/media_service.Media/FindBannedMedia',
+                request_serializer=grpc__services_dot_generated_dot_media__service__pb2.GetAttachmentsReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_media__service__pb2.MediaIds.FromString,
+                _registered_method=True)
 
 
 class MediaServicer:
@@ -163,6 +178,27 @@ class MediaServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def UploadRemoteImage(self, request, context):
+        """Uploads an image of such a person's post. It refuses a local user.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def EvictRemoteImages(self, request, context):
+        """Removes a batch of the images in these people's posts, and returns it. It skips local users.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def FindBannedMedia(self, request, context):
+        """Returns the uploads that moderators have removed.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
 
 def add_MediaServicer_to_server(servicer, server):
     rpc_method_handlers = {
@@ -215,6 +251,21 @@ def add_MediaServicer_to_server(servicer, server):
                     servicer.UploadRemoteAvatar,
                     request_deserializer=grpc__services_dot_generated_dot_media__service__pb2.UploadRemoteAvatarReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_media__service__pb2.ImportUploadRes.SerializeToString,
+            ),
+            'UploadRemoteImage': grpc.unary_unary_rpc_method_handler(
+                    servicer.UploadRemoteImage,
+                    request_deserializer=grpc__services_dot_generated_dot_media__service__pb2.UploadRemoteImageReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_media__service__pb2.UploadRemoteImageRes.SerializeToString,
+            ),
+            'EvictRemoteImages': grpc.unary_unary_rpc_method_handler(
+                    servicer.EvictRemoteImages,
+                    request_deserializer=grpc__services_dot_generated_dot_media__service__pb2.EvictRemoteImagesReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_media__service__pb2.MediaIds.SerializeToString,
+            ),
+            'FindBannedMedia': grpc.unary_unary_rpc_method_handler(
+                    servicer.FindBannedMedia,
+                    request_deserializer=grpc__services_dot_generated_dot_media__service__pb2.GetAttachmentsReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_media__service__pb2.MediaIds.SerializeToString,
             ),
     }
     generic_handler = grpc.method_handlers_generic_handler(
@@ -488,6 +539,87 @@ class Media:
             '/media_service.Media/UploadRemoteAvatar',
             grpc__services_dot_generated_dot_media__service__pb2.UploadRemoteAvatarReq.SerializeToString,
             grpc__services_dot_generated_dot_media__service__pb2.ImportUploadRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def UploadRemoteImage(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/media_service.Media/UploadRemoteImage',
+            grpc__services_dot_generated_dot_media__service__pb2.UploadRemoteImageReq.SerializeToString,
+            grpc__services_dot_generated_dot_media__service__pb2.UploadRemoteImageRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def EvictRemoteImages(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/media_service.Media/EvictRemoteImages',
+            grpc__services_dot_generated_dot_media__service__pb2.EvictRemoteImagesReq.SerializeToString,
+            grpc__services_dot_generated_dot_media__service__pb2.MediaIds.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def FindBannedMedia(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/media_service.Media/FindBannedMedia',
+            grpc__services_dot_generated_dot_media__service__pb2.GetAttachmentsReq.SerializeToString,
+            grpc__services_dot_generated_dot_media__service__pb2.MediaIds.FromString,
             options,
             channel_credentials,
             insecure,

@@ -56,6 +56,12 @@ class MediaStub:
     """Converts the site's logo into icons and a card. It stores nothing."""
     UploadRemoteAvatar: _grpc.UnaryUnaryMultiCallable[_media_service_pb2.UploadRemoteAvatarReq, _media_service_pb2.ImportUploadRes]
     """Uploads the avatar of a person on another server. It refuses a local user."""
+    UploadRemoteImage: _grpc.UnaryUnaryMultiCallable[_media_service_pb2.UploadRemoteImageReq, _media_service_pb2.UploadRemoteImageRes]
+    """Uploads an image of such a person's post. It refuses a local user."""
+    EvictRemoteImages: _grpc.UnaryUnaryMultiCallable[_media_service_pb2.EvictRemoteImagesReq, _media_service_pb2.MediaIds]
+    """Removes a batch of the images in these people's posts, and returns it. It skips local users."""
+    FindBannedMedia: _grpc.UnaryUnaryMultiCallable[_media_service_pb2.GetAttachmentsReq, _media_service_pb2.MediaIds]
+    """Returns the uploads that moderators have removed."""
 
 @_typing.type_check_only
 class MediaAsyncStub(MediaStub):
@@ -84,6 +90,12 @@ class MediaAsyncStub(MediaStub):
     """Converts the site's logo into icons and a card. It stores nothing."""
     UploadRemoteAvatar: _aio.UnaryUnaryMultiCallable[_media_service_pb2.UploadRemoteAvatarReq, _media_service_pb2.ImportUploadRes]  # type: ignore[assignment]
     """Uploads the avatar of a person on another server. It refuses a local user."""
+    UploadRemoteImage: _aio.UnaryUnaryMultiCallable[_media_service_pb2.UploadRemoteImageReq, _media_service_pb2.UploadRemoteImageRes]  # type: ignore[assignment]
+    """Uploads an image of such a person's post. It refuses a local user."""
+    EvictRemoteImages: _aio.UnaryUnaryMultiCallable[_media_service_pb2.EvictRemoteImagesReq, _media_service_pb2.MediaIds]  # type: ignore[assignment]
+    """Removes a batch of the images in these people's posts, and returns it. It skips local users."""
+    FindBannedMedia: _aio.UnaryUnaryMultiCallable[_media_service_pb2.GetAttachmentsReq, _media_service_pb2.MediaIds]  # type: ignore[assignment]
+    """Returns the uploads that moderators have removed."""
 
 class MediaServicer(metaclass=_abc_1.ABCMeta):
     """Provides the media of tweets and profiles. Ids are decimal strings."""
@@ -169,5 +181,29 @@ class MediaServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_media_service_pb2.ImportUploadRes, _abc.Awaitable[_media_service_pb2.ImportUploadRes]]:
         """Uploads the avatar of a person on another server. It refuses a local user."""
+
+    @_abc_1.abstractmethod
+    def UploadRemoteImage(
+        self,
+        request: _media_service_pb2.UploadRemoteImageReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_media_service_pb2.UploadRemoteImageRes, _abc.Awaitable[_media_service_pb2.UploadRemoteImageRes]]:
+        """Uploads an image of such a person's post. It refuses a local user."""
+
+    @_abc_1.abstractmethod
+    def EvictRemoteImages(
+        self,
+        request: _media_service_pb2.EvictRemoteImagesReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_media_service_pb2.MediaIds, _abc.Awaitable[_media_service_pb2.MediaIds]]:
+        """Removes a batch of the images in these people's posts, and returns it. It skips local users."""
+
+    @_abc_1.abstractmethod
+    def FindBannedMedia(
+        self,
+        request: _media_service_pb2.GetAttachmentsReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_media_service_pb2.MediaIds, _abc.Awaitable[_media_service_pb2.MediaIds]]:
+        """Returns the uploads that moderators have removed."""
 
 def add_MediaServicer_to_server(servicer: MediaServicer, server: _typing.Union[_grpc.Server, _aio.Server]) -> None: ...

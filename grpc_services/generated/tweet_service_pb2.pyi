@@ -1850,3 +1850,112 @@ class FindUsersWithContentReq(_message.Message):
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
 Global___FindUsersWithContentReq: _TypeAlias = FindUsersWithContentReq  # noqa: Y015
+
+@_typing.final
+class ListWantedImagesReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    TWEET_ID_FIELD_NUMBER: _builtins.int
+    tweet_id: _builtins.str
+    def __init__(
+        self,
+        *,
+        tweet_id: _builtins.str = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["tweet_id", b"tweet_id"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___ListWantedImagesReq: _TypeAlias = ListWantedImagesReq  # noqa: Y015
+
+@_typing.final
+class ListWantedImagesRes(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    IMAGES_FIELD_NUMBER: _builtins.int
+    @_builtins.property
+    def images(self) -> _containers.RepeatedCompositeFieldContainer[Global___WantedImageStruct]: ...
+    def __init__(
+        self,
+        *,
+        images: _abc.Iterable[Global___WantedImageStruct] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["images", b"images"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___ListWantedImagesRes: _TypeAlias = ListWantedImagesRes  # noqa: Y015
+
+@_typing.final
+class WantedImageStruct(_message.Message):
+    """grpc_services/clients/remote_images.py explains the fields of the next two messages."""
+
+    DESCRIPTOR: _descriptor.Descriptor
+
+    KEY_FIELD_NUMBER: _builtins.int
+    URL_FIELD_NUMBER: _builtins.int
+    MAY_BE_ANIMATED_FIELD_NUMBER: _builtins.int
+    key: _builtins.int
+    url: _builtins.str
+    may_be_animated: _builtins.bool
+    def __init__(
+        self,
+        *,
+        key: _builtins.int = ...,
+        url: _builtins.str = ...,
+        may_be_animated: _builtins.bool = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["key", b"key", "may_be_animated", b"may_be_animated", "url", b"url"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___WantedImageStruct: _TypeAlias = WantedImageStruct  # noqa: Y015
+
+@_typing.final
+class AttachRemoteImageReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    TWEET_ID_FIELD_NUMBER: _builtins.int
+    KEY_FIELD_NUMBER: _builtins.int
+    OUTCOME_FIELD_NUMBER: _builtins.int
+    MEDIA_ID_FIELD_NUMBER: _builtins.int
+    tweet_id: _builtins.str
+    key: _builtins.int
+    outcome: _builtins.str
+    media_id: _builtins.str
+    def __init__(
+        self,
+        *,
+        tweet_id: _builtins.str = ...,
+        key: _builtins.int = ...,
+        outcome: _builtins.str = ...,
+        media_id: _builtins.str = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["key", b"key", "media_id", b"media_id", "outcome", b"outcome", "tweet_id", b"tweet_id"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___AttachRemoteImageReq: _TypeAlias = AttachRemoteImageReq  # noqa: Y015
+
+@_typing.final
+class AttachRemoteImageRes(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    def __init__(
+        self,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___AttachRemoteImageRes: _TypeAlias = AttachRemoteImageRes  # noqa: Y015

@@ -176,6 +176,16 @@ class TweetStub:
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindRemoteTweetsReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindRemoteTweetsRes.FromString,
                 _registered_method=True)
+        self.ListWantedImages = channel.unary_unary(
+                '/tweet_service.Tweet/ListWantedImages',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.ListWantedImagesReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.ListWantedImagesRes.FromString,
+                _registered_method=True)
+        self.AttachRemoteImage = channel.unary_unary(
+                '/tweet_service.Tweet/AttachRemoteImage',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.AttachRemoteImageReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.AttachRemoteImageRes.FromString,
+                _registered_method=True)
         self.FindUsersWithContent = channel.unary_unary(
                 '/tweet_service.Tweet/FindUsersWithContent',
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindUsersWithContentReq.SerializeToString,
@@ -396,6 +406,20 @@ class TweetServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def ListWantedImages(self, request, context):
+        """Lists the images of such a post that federation should fetch.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def AttachRemoteImage(self, request, context):
+        """Records the outcome of such a fetch. It ignores a local tweet.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
     def FindUsersWithContent(self, request, context):
         """Returns the users who have a tweet, a repost, a like or a chat.
         """
@@ -552,6 +576,16 @@ def add_TweetServicer_to_server(servicer, server):
                     servicer.FindRemoteTweets,
                     request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindRemoteTweetsReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindRemoteTweetsRes.SerializeToString,
+            ),
+            'ListWantedImages': grpc.unary_unary_rpc_method_handler(
+                    servicer.ListWantedImages,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.ListWantedImagesReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.ListWantedImagesRes.SerializeToString,
+            ),
+            'AttachRemoteImage': grpc.unary_unary_rpc_method_handler(
+                    servicer.AttachRemoteImage,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.AttachRemoteImageReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.AttachRemoteImageRes.SerializeToString,
             ),
             'FindUsersWithContent': grpc.unary_unary_rpc_method_handler(
                     servicer.FindUsersWithContent,
@@ -1321,6 +1355,60 @@ class Tweet:
             '/tweet_service.Tweet/FindRemoteTweets',
             grpc__services_dot_generated_dot_tweet__service__pb2.FindRemoteTweetsReq.SerializeToString,
             grpc__services_dot_generated_dot_tweet__service__pb2.FindRemoteTweetsRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def ListWantedImages(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/ListWantedImages',
+            grpc__services_dot_generated_dot_tweet__service__pb2.ListWantedImagesReq.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.ListWantedImagesRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def AttachRemoteImage(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/AttachRemoteImage',
+            grpc__services_dot_generated_dot_tweet__service__pb2.AttachRemoteImageReq.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.AttachRemoteImageRes.FromString,
             options,
             channel_credentials,
             insecure,

@@ -105,6 +105,10 @@ class TweetStub:
     """Deletes such a post, if this person is its author."""
     FindRemoteTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.FindRemoteTweetsReq, _tweet_service_pb2.FindRemoteTweetsRes]
     """Finds such posts, also deleted ones, by their ids on other servers or by their ids here."""
+    ListWantedImages: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.ListWantedImagesReq, _tweet_service_pb2.ListWantedImagesRes]
+    """Lists the images of such a post that federation should fetch."""
+    AttachRemoteImage: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.AttachRemoteImageReq, _tweet_service_pb2.AttachRemoteImageRes]
+    """Records the outcome of such a fetch. It ignores a local tweet."""
     FindUsersWithContent: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.FindUsersWithContentReq, _tweet_service_pb2.AmongIds]
     """Returns the users who have a tweet, a repost, a like or a chat."""
     ListCollection: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.ListCollectionReq, _tweet_service_pb2.AmongIds]
@@ -186,6 +190,10 @@ class TweetAsyncStub(TweetStub):
     """Deletes such a post, if this person is its author."""
     FindRemoteTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.FindRemoteTweetsReq, _tweet_service_pb2.FindRemoteTweetsRes]  # type: ignore[assignment]
     """Finds such posts, also deleted ones, by their ids on other servers or by their ids here."""
+    ListWantedImages: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.ListWantedImagesReq, _tweet_service_pb2.ListWantedImagesRes]  # type: ignore[assignment]
+    """Lists the images of such a post that federation should fetch."""
+    AttachRemoteImage: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.AttachRemoteImageReq, _tweet_service_pb2.AttachRemoteImageRes]  # type: ignore[assignment]
+    """Records the outcome of such a fetch. It ignores a local tweet."""
     FindUsersWithContent: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.FindUsersWithContentReq, _tweet_service_pb2.AmongIds]  # type: ignore[assignment]
     """Returns the users who have a tweet, a repost, a like or a chat."""
     ListCollection: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.ListCollectionReq, _tweet_service_pb2.AmongIds]  # type: ignore[assignment]
@@ -432,6 +440,22 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.FindRemoteTweetsRes, _abc.Awaitable[_tweet_service_pb2.FindRemoteTweetsRes]]:
         """Finds such posts, also deleted ones, by their ids on other servers or by their ids here."""
+
+    @_abc_1.abstractmethod
+    def ListWantedImages(
+        self,
+        request: _tweet_service_pb2.ListWantedImagesReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.ListWantedImagesRes, _abc.Awaitable[_tweet_service_pb2.ListWantedImagesRes]]:
+        """Lists the images of such a post that federation should fetch."""
+
+    @_abc_1.abstractmethod
+    def AttachRemoteImage(
+        self,
+        request: _tweet_service_pb2.AttachRemoteImageReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.AttachRemoteImageRes, _abc.Awaitable[_tweet_service_pb2.AttachRemoteImageRes]]:
+        """Records the outcome of such a fetch. It ignores a local tweet."""
 
     @_abc_1.abstractmethod
     def FindUsersWithContent(

@@ -56,10 +56,12 @@ def process(
     return Pending(**response) if response.keys() == {"kind"} else _result(response, folder)
 
 
-def encode_video(source: Path, folder: Path) -> Processed:
+def encode_video(source: Path, folder: Path, seconds: float | None = None) -> Processed:
     """Makes an MP4 and its poster in `folder`. This may take minutes. Raises Refused or Busy."""
     with closing(_Decoder()) as decoder:
-        response = decoder.run({"task": "encode"}, source, folder, limits.DECODER_VIDEO_SECONDS)
+        response = decoder.run(
+            {"task": "encode"}, source, folder, seconds or limits.DECODER_VIDEO_SECONDS
+        )
     return _result(response, folder)
 
 

@@ -39,7 +39,18 @@ def remove_and_ban(media_ids: Collection[int]) -> None:
         for upload in uploads:
             if upload.upload_digest and upload.id not in lifted_ids:
                 is_same_file |= Q(user_id=upload.user_id, upload_digest=upload.upload_digest)
-        remove(Media.objects.filter(is_same_file))
+        copies = Media.objects.filter(is_same_file)
+        if any(upload.is_remote for upload in uploads):  # their posts ask `find_banned`
+            rows = copies.filter(is_remote=True).values_list("id", "user_id")
+            Ban.objects.bulk_create(
+                (Ban(id=id, user_id=user_id) for id, user_id in rows), ignore_conflicts=True
+            )
+        remove(copies)
+
+
+def find_banned(media_ids: Collection[int]) -> list[int]:
+    """Includes lifted bans, because their uploads stay removed."""
+    return list(Ban.objects.filter(id__in=media_ids).values_list("id", flat=True))
 
 
 def remove_as_staff(rows: QuerySet[Media], *, moderator: str) -> None:
@@ -73,8 +84,12 @@ def without_banned(urls: Sequence[str]) -> list[str]:
 
 
 def check_file(digest: str, *, user_id: int) -> None:
+    permissions.upload_file.check(is_banned=is_banned(digest, user_id=user_id))
+
+
+def is_banned(digest: str, *, user_id: int) -> bool:
     bans = Ban.objects.filter(Q(upload_digest=digest) | Q(file_digest=digest), user_id=user_id)
-    permissions.upload_file.check(is_banned=bans.filter(is_lifted=False).exists())
+    return bans.filter(is_lifted=False).exists()
 
 
 def add_file_digests(media_ids: Collection[int]) -> None:

@@ -116,6 +116,9 @@ def _record(media: Media, use: selectors.Use) -> None:
         ):
             return
         row = Media.objects.filter(id=media.id)
+        if media.is_remote and use.copy:  # the post decides the alt text
+            media.alt = use.copy.alt
+            row.update(alt=media.alt)
         if media.any_holder_id not in (None, holder_id):
             rename(row)
         elif use.copy and use.copy != selectors.attachment_of(media):

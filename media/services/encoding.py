@@ -26,6 +26,8 @@ log = logging.getLogger(__name__)
 LEASE_DURATION = timedelta(seconds=30)
 # A video fails after this many attempts, in case it keeps crashing its worker.
 MAX_ATTEMPTS = 5
+# The time limit for the animation of a remote post, for which a member's video may have to wait.
+_REMOTE_SECONDS = 30
 
 _LOST_MESSAGE = "the file could not be processed; upload it again"
 
@@ -66,10 +68,10 @@ def encode_videos() -> None:
 
 
 def take_next() -> Media | None:
-    """Leases the video that has waited longest."""
+    """Leases the video that has waited longest. Those of members go first."""
     now = timezone.now()
     due_videos = Media.objects.filter(state=State.PROCESSING, due_at__lte=now)
-    while media := due_videos.order_by("due_at").first():
+    while media := due_videos.order_by("is_remote", "due_at").first():
         if due_videos.filter(id=media.id).update(
             due_at=now + LEASE_DURATION, attempts=media.attempts + 1
         ):
@@ -96,6 +98,7 @@ def encode(media: Media) -> None:
 
 
 def _convert(media: Media) -> dict[str, Any]:
+    seconds = _REMOTE_SECONDS if media.is_remote else None
     with files.work_folder() as folder:
         try:
             source = files.fetch(media.upload_key, folder)
@@ -105,7 +108,7 @@ def _convert(media: Media) -> dict[str, Any]:
             log.error("%s is missing: all processes must share one storage", media.upload_key)
             return _failure_values(media, _LOST_MESSAGE)
         try:
-            return store(media, processing.encode_video(source, folder))
+            return store(media, processing.encode_video(source, folder, seconds))
         except processing.Refused as error:
             return _failure_values(media, f"the file {error}")
 
@@ -113,8 +116,9 @@ def _convert(media: Media) -> dict[str, Any]:
 def _failure_values(media: Media, error: str) -> dict[str, Any]:
     """Returns a failed row's values. They free the idempotency key, so a retry is a new attempt.
 
-    An imported upload keeps its key. The import polls for the result by repeating the upload, so
+    An imported or remote upload keeps its key. Its caller polls for the result by that key, so
     without the key it would start new attempts forever.
     """
-    key = media.idempotency_key if media.idempotency_key.startswith(UPLOAD_KEY_PREFIX) else ""
+    is_polled = media.is_remote or media.idempotency_key.startswith(UPLOAD_KEY_PREFIX)
+    key = media.idempotency_key if is_polled else ""
     return {"state": State.FAILED, "error": error, "idempotency_key": key}

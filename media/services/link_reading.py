@@ -14,6 +14,7 @@ from django.utils import timezone
 
 from common import media_limits, outgoing
 from common.ids import new_id
+from grpc_services.clients import enforcement
 from media import processing
 from media.models import LINK_PURPOSE, NO_OWNER, LinkPreview, Media, State
 from media.processing.page_texts import choose_title
@@ -140,7 +141,7 @@ class LinkReader:
     def _set_image(self, download: outgoing.Download) -> None:
         if download.is_truncated:
             raise outgoing.Failed("it is too long")
-        self._preview.picture_id = _store_image(self._file, self._folder)
+        self._preview.picture_id = _store_image(self._file, self._folder, self._preview.user_id)
 
     def _resolve(self, page: processing.Page, reference: str) -> str:
         base = self._urls[-1]
@@ -182,13 +183,14 @@ def _find_landing_url(urls: list[str]) -> str:
     return urls[max((n + 1 for n, host in enumerate(hosts) if host != hosts[-1]), default=0)]
 
 
-def _store_image(source: Path, folder: Path) -> int:
+def _store_image(source: Path, folder: Path, requester_id: int) -> int:
     result = processing.process(source, folder, purpose=LINK_PURPOSE)
     assert isinstance(result, processing.Processed)
     image = Media.objects.create(
         id=new_id(),
         user_id=NO_OWNER,
         purpose=LINK_PURPOSE,
+        is_remote=bool(enforcement.find_remote_ids([requester_id])),
         state=State.PROCESSING,
         unused_since=timezone.now(),
     )

@@ -18,6 +18,7 @@ from common.database.transactions import atomic
 from common.errors import TooMany
 from common.observability.metrics import LINK_FETCHES, ROWS_PRUNED
 from grpc_services import link_previews
+from grpc_services.clients import enforcement
 from grpc_services.clients.links import Links, get_links
 from grpc_services.link_previews import key_of
 from media.models import NO_OWNER, LinkPreview, LinkUse, Media
@@ -97,6 +98,25 @@ def _withdraw(unused_previews: QuerySet[LinkPreview]) -> None:
     LinkPreview.objects.filter(id__in=[id for id, _ in rows]).update(
         key=None, due_at=None, picture_id=None
     )
+
+
+def evict_images(image_ids: Collection[int]) -> None:
+    """Removes the images from their previews. One that a member's tweet shows becomes local."""
+    if not image_ids:
+        return
+    previews = LinkPreview.objects.filter(picture_id__in=image_ids)
+    uses = LinkUse.objects.filter(preview__in=previews)
+    remote_ids = enforcement.find_remote_ids(
+        [id for id in uses.values_list("user_id", flat=True).distinct() if id]
+    )
+    with atomic("media"):
+        ids = lock_previews(list(previews.values_list("id", flat=True)))
+        local_uses = uses.exclude(user_id__in=remote_ids)
+        kept_ids = {id for id in local_uses.values_list("preview__picture_id", flat=True) if id}
+        Media.objects.filter(id__in=kept_ids).update(is_remote=False)
+        previews.exclude(picture_id__in=kept_ids).update(key=None, picture_id=None)
+        remove(Media.objects.filter(id__in=image_ids, is_remote=True))
+        _publish(list(LinkUse.objects.filter(preview_id__in=ids).select_related("preview")))
 
 
 def forget_users(user_ids: Collection[int]) -> None:

@@ -2,6 +2,7 @@
 
 import hashlib
 import logging
+from collections.abc import Collection
 from contextlib import suppress
 from datetime import timedelta
 from pathlib import Path
@@ -27,6 +28,12 @@ log = logging.getLogger(__name__)
 _CROP_TOLERANCE = 0.001  # a client's rounded fractions may exceed the image by this much
 
 
+class UnwantedKind(Exception):
+    def __init__(self, kind: str) -> None:
+        super().__init__(kind)
+        self.kind = kind
+
+
 def upload(
     upload_key: str,
     *,
@@ -35,13 +42,16 @@ def upload(
     purpose: str = "tweet",
     crop: str | None = None,
     key: str | None = None,
+    remote_kinds: Collection[str] = (),
 ) -> Media:
     """Processes the file that is stored under `upload_key`, and returns its row.
 
-    A repeated idempotency `key` returns the earlier upload.
+    A repeated idempotency `key` returns the earlier upload. For the file of a remote post,
+    `remote_kinds` has the permitted kinds, and any other raises `UnwantedKind`.
     """
     box = _read_crop(crop, purpose) if crop else None
     new_media = Media(user_id=user_id, purpose=purpose, alt=alt, state=State.PROCESSING)
+    new_media.is_remote = bool(remote_kinds)
     with files.work_folder() as folder:
         source = _fetch(upload_key, folder)
         new_media.upload_digest = files.digest_of(source)
@@ -53,6 +63,8 @@ def upload(
             check_file(new_media.upload_digest, user_id=user_id)
             _check_quotas(new_media)  # fails early; `_insert` checks again under a lock
             result = _process(source, folder, purpose, box)
+            if remote_kinds and result.kind not in remote_kinds:
+                raise UnwantedKind(result.kind)
             new_media.kind = result.kind
             if isinstance(result, processing.Pending):
                 uploads.ensure_stored(upload_key)

@@ -32,6 +32,8 @@ from messaging.events.tweets import (
     ChatRead,
     DraftFailed,
     DraftFailureCleared,
+    ImagesChanged,
+    ImagesRequested,
     LinkChanged,
     LinkPreviewed,
     MarksChanged,

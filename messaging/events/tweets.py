@@ -64,6 +64,27 @@ class TweetsAmended(Event):
 
 
 @dataclass(frozen=True, kw_only=True)
+class ImagesRequested(Event):
+    """A remote post has images that the site has not fetched."""
+
+    routing_key = "tweet.images_requested"
+    tweet_id: int
+    user_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class ImagesChanged(Event):
+    """A remote post has gained or lost an image or its link, or has new alt texts."""
+
+    routing_key = "tweet.images_changed"
+    tweet_id: int
+    media_ids: tuple[int, ...]
+    discarded_media_ids: tuple[int, ...]
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
 class TweetDeleted(Event):
     routing_key = "tweet.deleted"
     id: int

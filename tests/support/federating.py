@@ -23,6 +23,7 @@ from common.activitypub import user_uri
 from federation.handlers import WORKER
 from federation.models import (
     DomainRule,
+    Download,
     Host,
     Incoming,
     Job,
@@ -32,7 +33,15 @@ from federation.models import (
     Refresh,
     Unverified,
 )
-from federation.services import lanes, looking_up, receiving, refreshing, rules, verifying
+from federation.services import (
+    downloading,
+    lanes,
+    looking_up,
+    receiving,
+    refreshing,
+    rules,
+    verifying,
+)
 from federation.services.runner import Runner
 from federation.services.sender import Sender
 from messaging.broker import aside_queue, broker, dead_queue
@@ -59,7 +68,7 @@ class Network:
 
     def restart(self) -> None:
         """Replaces the workers, which forget their leases and requests as after a crash."""
-        modules = (verifying, receiving, looking_up, refreshing)
+        modules = (verifying, receiving, looking_up, refreshing, downloading)
         self.runners = [Runner(module.WORK, self.client) for module in modules]
         self.sender = Sender(self.client)
 
@@ -80,7 +89,7 @@ class Network:
 
     def end_pauses(self) -> None:
         """Makes all waiting work due, as if its time had passed."""
-        for model in (Lane, Incoming, Unverified, Refresh):
+        for model in (Lane, Incoming, Unverified, Refresh, Download):
             model.objects.update(due_at=timezone.now())
         Lane.objects.update(leased_until=None)
         Host.objects.update(paused_until=None)

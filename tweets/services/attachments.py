@@ -2,16 +2,19 @@
 
 from collections.abc import Collection
 
+from django.conf import settings
 from django.utils import timezone
 
 from common.batches import batched
 from common.database.transactions import atomic, execute_with_values
 from grpc_services.clients import media
+from grpc_services.clients.remote_images import find_banned
 from hydration.invalidate import Change, drop
 from messaging.events import TweetsAmended
 from messaging.outbox import publish
 from tweets import selectors
 from tweets.models import Tweet, TweetMedia
+from tweets.services import remote_images
 from tweets.services.editing import write_edit
 from tweets.services.media_edits import find_new_descriptions
 
@@ -38,8 +41,12 @@ def refresh_media(media_ids: Collection[int]) -> None:
 
 def _refresh(tweet_ids: Collection[int], media_ids: Collection[int]) -> None:
     current = media.get_attachments(media_ids)
+    lost_ids = {id for id in current if not current[id]}
+    banned_ids = lost_ids if settings.FEDERATION == "off" else find_banned(lost_ids)
     with atomic("tweets"):
-        tweets = Tweet.objects.lock(tweet_ids).values()
+        rows = Tweet.objects.lock(tweet_ids).values()
+        remote_images.refresh([row for row in rows if row.url], current, banned_ids=banned_ids)
+        tweets = [row for row in rows if not row.url]
         amended_ids = []
         for tweet in tweets:
             if changes := find_new_descriptions(tweet, current):
@@ -54,4 +61,4 @@ def _refresh(tweet_ids: Collection[int], media_ids: Collection[int]) -> None:
             publish(TweetsAmended(ids=tuple(amended_ids), at=timezone.now()), service="tweets")
     drop(Change(entries=tweet_ids))
     # This comes last, because a retry after an outage of the cache finds the tweets by these rows.
-    TweetMedia.objects.filter(media_id__in=[id for id in current if not current[id]]).delete()
+    TweetMedia.objects.filter(media_id__in=lost_ids).delete()

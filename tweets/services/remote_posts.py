@@ -3,7 +3,8 @@
 Copies of a post may arrive twice and in any order. The one with the greatest version wins.
 """
 
-from contextlib import suppress
+from collections.abc import Sequence
+from contextlib import nullcontext, suppress
 from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import NamedTuple
@@ -22,6 +23,7 @@ from common.postgresql.statements import Row
 from common.times import from_ms, to_ms
 from grpc_services import recipients
 from grpc_services.attributes import attributes_of
+from grpc_services.clients import media
 from grpc_services.clients.contacts import get_contacts, has_block
 from grpc_services.clients.remote_tweets import KnownPost, RemotePost
 from grpc_services.clients.tweets import Tweet as TweetRecord
@@ -36,11 +38,13 @@ from tweets.entities import dump_mentions, entities_of
 from tweets.models import RemoteTweet, SensitiveMark, Tweet, TweetVersion
 from tweets.remote_text import build_content
 from tweets.selectors import remote
-from tweets.services import importing, posting, remote_files
+from tweets.services import importing, posting, remote_files, remote_images
 from tweets.services.chats import file_in_chats
 from tweets.services.deletion import remove_tweets
 from tweets.services.editing import write_edit
 from tweets.services.import_links import link_parent
+from tweets.services.link_previews import decline_previews
+from tweets.services.remote_files import File
 from tweets.services.unsaved import build_unsaved_tweet, with_id
 
 # An older post is stored like an import: it gets an id of its date, and enters no timeline.
@@ -56,6 +60,7 @@ class _Source(NamedTuple):
     """Takes the place of an idempotency key in the statement that posts."""
 
     post: RemotePost
+    files: Sequence[File]
 
     def row(self, tweet: TweetRecord) -> Row:
         return Row(
@@ -65,7 +70,7 @@ class _Source(NamedTuple):
                 "uri": tweet.uri,
                 "user_id": tweet.user_id,
                 "version": self.post.version,
-                "files": remote_files.dump(self.post),
+                "files": remote_files.dump(self.files),
                 "check_at": timezone.now() + RETENTION,
             },
         )
@@ -92,7 +97,8 @@ def delete_post(uri: str, *, user_id: int) -> None:
 def _create(post: RemotePost) -> int:
     usernames = _find_mentioned(post)
     parent = _find_parent(post, usernames)
-    tweet = _build_tweet(post, usernames, parent.user_id if parent else None)
+    source = _Source(post, remote_files.list_files(post))
+    tweet = _build_tweet(source, usernames, parent.user_id if parent else None)
     if parent:
         tweet = replace(tweet, parent_id=parent.id, root_id=parent.root_id or parent.id)
     reaches_member = bool(parent and not parent.url) or not all(map(is_handle, usernames.values()))
@@ -100,14 +106,18 @@ def _create(post: RemotePost) -> int:
         is_wanted=post.is_wanted, reaches_member=reaches_member, visibility=post.visibility
     )
     if not reaches_member and tweet.created_at < timezone.now() - MAX_NEW_AGE:
-        return _write_old(tweet, post)
-    id = with_new_id(
-        lambda id: posting.write_tweet(with_id(tweet, id), _Source(post)).id,
-        model=(Tweet, RemoteTweet),
-    )
+        return _write_old(tweet, source)
+    id = with_new_id(lambda id: _write_new(with_id(tweet, id), source), model=(Tweet, RemoteTweet))
     if tweet.visibility == MENTIONED:
         with suppress(*OUTAGES):  # the worker repeats this step
             file_in_chats([id])
+    return id
+
+
+def _write_new(tweet: TweetRecord, source: _Source) -> int:
+    with atomic("tweets") if source.files else nullcontext():
+        id = posting.write_tweet(tweet, source).id
+        remote_images.request_images(source.files, tweet_id=id, user_id=tweet.user_id)
     return id
 
 
@@ -153,10 +163,14 @@ def _may_join(post: RemotePost, parent_user_id: int, usernames: dict[int, str]) 
 
 
 def _build_tweet(
-    post: RemotePost, usernames: dict[int, str], parent_user_id: int | None
+    source: _Source, usernames: dict[int, str], parent_user_id: int | None
 ) -> TweetRecord:
+    post, files = source
     content, mentions = build_content(
-        post, usernames, links=remote_files.format_links(post), parent_user_id=parent_user_id
+        post,
+        usernames,
+        links=remote_files.format_links(files, post.url),
+        parent_user_id=parent_user_id,
     )
     lacks_parent = bool(post.parent_url) and parent_user_id is None
     return replace(
@@ -181,7 +195,7 @@ def _as_past_time(milliseconds: int) -> datetime:
     return from_ms(min(max(milliseconds, to_ms(importing.EARLIEST_DATE)), to_ms(timezone.now())))
 
 
-def _write_old(tweet: TweetRecord, post: RemotePost) -> int:
+def _write_old(tweet: TweetRecord, source: _Source) -> int:
     with atomic("tweets"):
         parents = Tweet.objects.lock([tweet.parent_id] if tweet.parent_id else [])
         if tweet.parent_id and not parents:
@@ -189,7 +203,7 @@ def _write_old(tweet: TweetRecord, post: RemotePost) -> int:
         # A reply's id must be greater than its parent's, whatever their dates are.
         id = importing.draw_id(tweet.created_at, [], _ID_SPREAD, after=tweet.parent_id or 0)
         tweet = replace(with_id(tweet, id), imported=True)
-        for model, values in posting.list_rows(tweet, _Source(post)):
+        for model, values in posting.list_rows(tweet, source):
             model._base_manager.create(**values)
         for parent in parents.values():
             link_parent(Tweet(id=id), parent)
@@ -199,6 +213,7 @@ def _write_old(tweet: TweetRecord, post: RemotePost) -> int:
             user_id=tweet.user_id, ids=(id,), counting_ids=(*parents,), at=timezone.now()
         )
         publish(event, service="tweets")
+        remote_images.request_images(source.files, tweet_id=id, user_id=tweet.user_id)
     return id
 
 
@@ -217,28 +232,47 @@ def _edit(known_post: KnownPost, post: RemotePost) -> int:
         permissions.edit_message.check(
             is_under_block=has_block(post.user_id, original.recipient_ids)
         )
-    post = post._replace(visibility=original.visibility)
+    post = post._replace(visibility=original.visibility, url=original.url)
     usernames = _find_mentioned(post)
     leaves_parent = original.parent_user_id and not _may_join(
         post, original.parent_user_id, usernames
     )
-    tweet = _build_tweet(post, usernames, None if leaves_parent else original.parent_user_id)
+    listed_files = remote_files.list_files(post)
+    tweet = _build_tweet(
+        _Source(post, listed_files), usernames, None if leaves_parent else original.parent_user_id
+    )
     with atomic("tweets"):
         row = Tweet.objects.lock([id]).get(id)
         source = RemoteTweet.objects.filter(id=id, version__lt=post.version)
-        if row is None or not source.update(version=post.version, files=remote_files.dump(post)):
+        if row is None:
             return id
+        # A post that has ever had an attachment has no link preview.
+        old_files = remote_images.read_files([id])[id] if row.is_preview_removed else []
+        copies = () if leaves_parent else media.load(row.media)
+        files = remote_files.merge(listed_files, old_files, copies)
+        if not source.update(version=post.version, files=remote_files.dump(files)):
+            return id
+        if files:
+            content = remote_files.replace_links(tweet.content, listed_files, files, post.url)
+            tweet = replace(tweet, content=content, is_preview_removed=True)
         if leaves_parent:  # the answered user must not read this version, so it is a new tweet
             remove_tweets([id])
             RemoteTweet.objects.filter(id=id).delete()
-            return posting.write_tweet(with_id(tweet, new_id()), _Source(post)).id
-        _write_changes(row, tweet)
+            return _write_new(with_id(tweet, new_id()), _Source(post, files))
+        if files and not row.is_preview_removed:
+            decline_previews([row])
+        media_column = remote_files.dump_media(files, copies)
+        _write_changes(row, tweet, media_column)
+        if media_column != row.media:
+            remote_images.publish_change(id, old_files, files)
+        remote_images.request_images(files, tweet_id=id, user_id=row.user_id)
     return id
 
 
-def _write_changes(row: Tweet, tweet: TweetRecord) -> None:
+def _write_changes(row: Tweet, tweet: TweetRecord, media_column: str) -> None:
     values = attributes_of(tweet) | {
         "content": tweet.content,
+        "media": media_column,
         "mentions": dump_mentions(tweet.entities.mentions),
         "recipients": None if tweet.addressed_ids is None else recipients.dump(tweet.addressed_ids),
     }

@@ -14,5 +14,7 @@ if MEMBERS_ONLY and FEDERATION == "open":
     )
 # Whether the site has routes for other servers, and offers federation to its users.
 FEDERATES: bool = FEDERATION != "off" and not MEMBERS_ONLY
+# The space for the images of remote posts and of their link previews.
+FEDERATION_MEDIA_GB: float = env.float("FEDERATION_MEDIA_GB", 5, validate=validate.Range(min=0))
 FEDERATION_START_CHECK = "federation.services.site.check_at_start"
 MAX_ACTIVITY_BYTES = 256 * 1024

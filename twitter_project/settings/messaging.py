@@ -89,4 +89,5 @@ if FEDERATION != "off":
     WORKERS["federation"] = "federation.handlers.WORKER"
     PRUNES["federation"] = ["federation.services.pruning.prune_federation"]
     PERIODIC["tweets"].append("tweets.services.remote_pruning.prune_remote_posts")
+    PERIODIC["media"] = ["media.services.evicting.evict_oldest"]
     PERIODIC["accounts"].append("accounts.services.apply_domain_changes")

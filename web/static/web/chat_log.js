@@ -142,6 +142,8 @@ export function refresh() {
 
 const loadPage = (cursor) => enqueue(async () => merge(await fetchPage(cursor), cursor));
 const reloadMessage = ({ id }) => (byId(`t${id}`) ? loadPage(BigInt(id) + 1n).then(refreshList, () => {}) : queue.catch(() => {}));
+// A remote message may get its image while the message itself is still being loaded.
+const reloadEdited = (message) => queue.catch(() => {}).then(() => reloadMessage(message));
 const showFailure = () => toast("That could not be loaded. Try again.");
 
 function onClick(event) {
@@ -162,7 +164,7 @@ export function startLog() {
   if (!byId("newer")) updateUrl();
   closeNotifications();
   // After a block the messages stay, and the chat says that it is read-only.
-  Object.assign(handlers, { tweet_edited: reloadMessage, counts: reloadMessage, hidden: refresh });
+  Object.assign(handlers, { tweet_edited: reloadEdited, counts: reloadMessage, hidden: refresh });
   handlers.tweet_deleted = ({ id }) => {
     byId(`t${id}`)?.remove();
     groupBubbles();

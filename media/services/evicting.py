@@ -1,0 +1,56 @@
+"""Removes the images that remote posts have brought. The posts then show links instead."""
+
+from collections.abc import Collection
+
+from django.conf import settings
+from django.db.models import F, QuerySet, Sum
+from django.db.models.functions import Greatest
+
+from common.media_limits import MEGABYTE
+from common.observability.metrics import ROWS_PRUNED
+from media.models import LINK_PURPOSE, Media, State
+from media.services import links
+from media.services.changes import BATCH_SIZE, remove
+from messaging import periodic
+
+GIGABYTE = 1000 * MEGABYTE  # as in the quotas
+# Each image counts as at least this size, so that the limit also bounds the number of rows.
+MIN_BYTES = 32 * 1024
+_SIZE = Greatest(F("file_bytes") + F("preview_bytes"), MIN_BYTES)
+_MAX_BATCHES = 25  # in one call
+
+
+def _select_stored() -> QuerySet[Media]:
+    return Media.objects.filter(is_remote=True).exclude(state=State.REMOVED)
+
+
+def measure_bytes() -> int:
+    return int(_select_stored().aggregate(size=Sum(_SIZE, default=0))["size"])
+
+
+@periodic.when(lambda now: Media.objects.filter(id=0).order_by("id"))
+def evict_oldest() -> None:
+    """Enforces `FEDERATION_MEDIA_GB`. Its query never has a row, so it runs once a minute."""
+    for _ in range(_MAX_BATCHES):
+        # The batch is read first, so that two processes never each evict the same excess.
+        oldest = _select_stored().annotate(size=_SIZE).order_by("id")
+        batch = list(oldest.values_list("id", "purpose", "size")[:BATCH_SIZE])
+        excess = measure_bytes() - settings.FEDERATION_MEDIA_GB * GIGABYTE
+        purposes = {}
+        for id, purpose, size in batch:
+            if excess > 0:
+                purposes[id] = purpose
+                excess -= size
+        if not purposes:
+            return
+        links.evict_images([id for id in purposes if purposes[id] == LINK_PURPOSE])
+        remove(_select_stored().filter(id__in=purposes))
+        ROWS_PRUNED.labels("remote_images").inc(len(purposes))
+
+
+def evict_of_users(user_ids: Collection[int]) -> list[int]:
+    """Removes one batch, and returns its ids."""
+    rows = _select_stored().filter(user_id__in=user_ids, purpose="tweet")
+    ids = list(rows.values_list("id", flat=True)[:BATCH_SIZE])
+    remove(Media.objects.filter(id__in=ids))
+    return ids

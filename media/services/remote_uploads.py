@@ -1,0 +1,67 @@
+"""Accepts the images that federation has fetched: see `grpc_services.clients.remote_images`."""
+
+import hashlib
+import threading
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from django.core.files.base import ContentFile
+
+from common import media_limits
+from common.errors import Invalid, TooMany, Unavailable
+from common.storage import uploads
+from grpc_services.clients.remote_images import UploadResult
+from media import processing
+from media.models import Media, State
+from media.services import bans, uploading
+
+# One decoder always stays free for the uploads of members.
+_slots = threading.Semaphore(media_limits.DECODERS - 1)
+
+
+def upload_avatar(image: bytes, *, user_id: int) -> Media:
+    with _admitted(image) as upload_key:
+        return uploading.upload(upload_key, user_id=user_id, purpose="avatar")
+
+
+def upload_image(image: bytes, *, user_id: int, key: str, may_be_animated: bool) -> UploadResult:
+    if media := Media.objects.filter(user_id=user_id, idempotency_key=key).first():
+        return _result_of(media)
+    if not image:
+        return UploadResult("unknown")
+    if bans.is_banned(hashlib.sha256(image).hexdigest(), user_id=user_id):
+        return UploadResult("banned")
+    kinds = ("image", "gif") if may_be_animated else ("image",)
+    try:
+        with _admitted(image) as upload_key:
+            media = uploading.upload(upload_key, user_id=user_id, key=key, remote_kinds=kinds)
+    except uploading.UnwantedKind as error:
+        return UploadResult("animated" if error.kind == "gif" else "failed")
+    except Invalid:
+        return UploadResult("failed")
+    except TooMany:
+        return UploadResult("busy")
+    except Unavailable as error:
+        if not isinstance(error.__cause__, processing.Busy):
+            raise
+        return UploadResult("busy")
+    return _result_of(media)
+
+
+@contextmanager
+def _admitted(image: bytes) -> Iterator[str]:
+    """Waits for a slot, and yields the key under which the image is stored."""
+    if not _slots.acquire(timeout=media_limits.DECODER_WAIT_SECONDS):
+        cause = processing.Busy("too many remote images are being processed")
+        raise Unavailable(str(cause)) from cause
+    try:
+        with uploads.stored(ContentFile(image)) as upload_key:
+            yield upload_key
+    finally:
+        _slots.release()
+
+
+def _result_of(media: Media) -> UploadResult:
+    if media.state == State.READY:
+        return UploadResult("stored", media.id)
+    return UploadResult("processing" if media.state == State.PROCESSING else "failed")
