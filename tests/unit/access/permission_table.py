@@ -294,6 +294,11 @@ moderation_service.Moderation/ReceiveReport UNAUTHENTICATED  invalid invalid inv
 media_service.Media/BanLinks           UNAUTHENTICATED  none   none   none       none
 media_service.Media/RenderLogo         UNAUTHENTICATED  invalid invalid invalid  invalid
 media_service.Media/UploadRemoteAvatar UNAUTHENTICATED  denied denied NOT_FOUND  denied
+media_service.Media/UploadRemoteImage UNAUTHENTICATED denied denied NOT_FOUND  denied
+media_service.Media/EvictRemoteImages UNAUTHENTICATED none   none   none       none
+media_service.Media/FindBannedMedia    UNAUTHENTICATED  none   none   none       none
+tweet_service.Tweet/ListWantedImages UNAUTHENTICATED  none   none   none       none
+tweet_service.Tweet/AttachRemoteImage UNAUTHENTICATED none   none   none       none
 tweet_service.Tweet/SetRemoteReaction  UNAUTHENTICATED  denied denied NOT_FOUND  denied
 tweet_service.Tweet/SaveRemoteTweet    UNAUTHENTICATED  denied denied NOT_FOUND  NOT_FOUND
 tweet_service.Tweet/DeleteRemoteTweet  UNAUTHENTICATED  none   none   none       none

@@ -122,6 +122,8 @@ def _ask(
     if method.name == "SaveRemoteTweet":
         url = "https://a.example/1"
         ids |= {"user_id": int(ids["user_id"]), "uri": url, "url": url, "visibility": "public"}
+    if method.name == "AttachRemoteImage":
+        ids |= {"outcome": "stored", "media_id": str(scenario.picture.id)}
     if method.name == "ListCollection":
         ids["kind"] = "public"
     asked = method.input_type
