@@ -175,7 +175,7 @@ class _RuleForm(forms.ModelForm):  # type: ignore[type-arg]
             "severity": "Silencing hides the domain's people from search, trends and public lists. "
             "Suspending stops all exchange with it. Deleting the rule undoes either.",
             "is_allowed": "With FEDERATION=listed, the site talks only to allowed domains.",
-            "reject_media": "Removes the avatars of its people.",
+            "reject_media": "Removes the avatars of its people, and turns images into links.",
             "reject_reports": "Ignores the reports that its moderators and people send.",
             "public_comment": "Appears in exported lists.",
         }

@@ -8,6 +8,7 @@ from django.db import Error
 
 from federation.selectors import health
 from federation.services import site
+from media.services import evicting
 from upkeep.backups.reporting import describe_count
 from upkeep.doctor.findings import Finding
 from upkeep.program import PROGRAM
@@ -43,6 +44,7 @@ def check_federation() -> Iterator[Finding]:
         yield Finding(_COMPONENT, f"is {settings.FEDERATION}, as {state.url}")
         yield from _check_backlogs()
         yield from _check_hosts()
+        yield from _check_images()
 
 
 def _check_backlogs() -> Iterator[Finding]:
@@ -67,6 +69,12 @@ def _check_hosts() -> Iterator[Finding]:
         text = f"our signatures are refused by {_format_hosts(names)}"
         remedy = f"check the clock, and that {settings.SITE_URL}/ap/site responds from outside"
         yield Finding(_COMPONENT, text, remedy, is_warning=True)
+
+
+def _check_images() -> Iterator[Finding]:
+    if gigabytes := evicting.measure_bytes() / evicting.GIGABYTE:
+        limit = settings.FEDERATION_MEDIA_GB
+        yield Finding(_COMPONENT, f"remote images: {gigabytes:.1f} of {limit:g} GB")
 
 
 def _format_counts(counts: dict[str, int]) -> str:
