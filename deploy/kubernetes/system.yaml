@@ -21,6 +21,7 @@ data:
   EMAIL_FROM: microblog@microblog.example.com
   MEMBERS_ONLY: "off" # see docs/operations/private-site.md
   FEDERATION: "off" # see docs/operations/federation.md; turn it on only when no old pod is left
+  FEDERATION_MEDIA_GB: "5"
   TWEET_LENGTH: "280"
   NUM_PROXIES: "1"
   MONITOR_LISTEN: 0.0.0.0:9100
