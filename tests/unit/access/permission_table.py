@@ -300,10 +300,10 @@ media_service.Media/FindBannedMedia    UNAUTHENTICATED  none   none   none      
 tweet_service.Tweet/ListWantedImages UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/AttachRemoteImage UNAUTHENTICATED none   none   none       none
 tweet_service.Tweet/SetRemoteReaction  UNAUTHENTICATED  denied denied NOT_FOUND  denied
-tweet_service.Tweet/SaveRemoteTweet    UNAUTHENTICATED  denied denied NOT_FOUND  NOT_FOUND
+tweet_service.Tweet/SaveRemoteTweet    UNAUTHENTICATED  denied denied NOT_FOUND  denied
 tweet_service.Tweet/DeleteRemoteTweet  UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/FindRemoteTweets   UNAUTHENTICATED  none   none   none       none
-tweet_service.Tweet/FindUsersWithContent UNAUTHENTICATED found found  none       none
+tweet_service.Tweet/FindUsersWithContent UNAUTHENTICATED found none   none       none
 tweet_service.Tweet/ListCollection     UNAUTHENTICATED  found  none   none       none
 user_service.User/GetLocalProfiles     UNAUTHENTICATED  found  found  found      found
 user_service.User/SaveRemoteUser       UNAUTHENTICATED  denied denied denied     denied

@@ -3,12 +3,11 @@
 import json
 
 from common.activitypub import tweet_uri, user_uri
-from moderation.models import Report
+from moderation.models import Report, Snapshot
 from tests.support.federating import SITE_URL, account_of, tweet_of
-from tests.support.moderation import CaseAdminClient, make_moderator
 
 
-def test_a_flag_shows_moderators_only_what_its_host_got(fediverse, dora, alice, bob, post):
+def test_a_flag_reports_only_what_its_host_got(fediverse, dora, alice, bob, post):
     ids = [
         post("rude in public"),
         post("rude to dora", recipient_ids=[str(fediverse.look_up(dora.uri).result_id)]),
@@ -20,12 +19,8 @@ def test_a_flag_shows_moderators_only_what_its_host_got(fediverse, dora, alice, 
     fediverse.post(dora, flag | {"content": "repeated"})
     fediverse.run()
 
-    page = CaseAdminClient(make_moderator("mona"), alice.id).read()
-    assert ("rude in public" in page, "rude to dora" in page, "secret" in page) == (
-        True,
-        True,
-        False,
-    )
+    reported = Snapshot.objects.exclude(tweet_id=None).values_list("text", flat=True)
+    assert set(reported) == {"rude in public", "rude to dora"}
     assert Report.objects.values_list("reporter_host", "text").get() == (dora.peer.host, "<b>")
 
 

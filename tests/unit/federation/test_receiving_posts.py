@@ -25,7 +25,7 @@ def test_a_post_reaches_the_feed_but_not_the_public_list(fediverse, dora, follow
     published = timezone.now() - timedelta(hours=2)
     note = fediverse.publish(dora, "<p>one</p><p><b>two</b></p>", published=published.isoformat())
 
-    [tweet] = as_alice.get("/feed").json()["feed"]
+    [tweet] = as_alice.get("/feed").json()["tweets"]
     assert (tweet["content"], tweet["author"]["username"], tweet["url"]) == (
         "one\n\ntwo",
         dora.handle,
