@@ -94,6 +94,16 @@ class Person(threading.Thread):
         response = self._client.patch(f"{self._webs[0]}/users/me", json={"federates": True})
         return int(response.raise_for_status().json()["user"]["id"])
 
+    def follow_now(self, name: str) -> None:
+        """Follows the user, and reads the feed, so that later tweets are fanned out to it."""
+        web = self._webs[0]
+        user = self._client.get(f"{web}/users/{name}").raise_for_status().json()["user"]
+        self._client.post(f"{web}/follow", json={"following_id": user["id"]}).raise_for_status()
+        self._client.get(f"{web}/feed").raise_for_status()
+
+    def close(self) -> None:
+        self._client.close()
+
     def end_sessions(self) -> list[str]:
         """Ends all sessions by changing the password twice. Returns the revoked auth headers."""
         revoked_headers = []

@@ -1,15 +1,17 @@
-"""A peer on loopback, whose people follow local users and like the tweets that it gets."""
+"""A peer on loopback, whose people post, follow local users and like the tweets that it gets."""
 
 import json
 import random
 import threading
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from typing import Any
 
 import httpx
 
 from deploy.local.conditions import wait_until
 from tests.chaos.deployment import Deployment
+from tests.chaos.remote_posts import RemotePosts
 from tests.chaos.site import START_SECONDS
 from tests.support.peers import ACTIVITY_JSON, Peer, Person
 
@@ -48,6 +50,7 @@ class RemotePeople(threading.Thread):
         self._tried: set[Effect] = set()
         self._acknowledged: set[Effect] = set()
         self._unexpected: list[str] = []
+        self._posts = RemotePosts(self._deliver, self._rng)
 
     def follow_all(self) -> None:
         """Gives each user a follower, and lets the site fetch each person's key.
@@ -59,6 +62,16 @@ class RemotePeople(threading.Thread):
         assert len(self._acknowledged) == _PEOPLE >= len(self._user_ids), self._unexpected
         wait_until(lambda: len(self._list_objects("Accept")) == _PEOPLE, START_SECONDS)
 
+    def accept_follower(self, follow: Callable[[str], None]) -> None:
+        """Lets a member follow each person by their handle, so that the site wants their posts."""
+        for person in self._people:
+            follow(person.handle)
+        wait_until(lambda: len(self._list_objects("Follow")) == _PEOPLE, START_SECONDS)
+        by_uri = {person.uri: person for person in self._people}
+        for activity in list(self._peer.activities):
+            if activity["type"] == "Follow":
+                assert self._deliver(by_uri[activity["object"]], "Accept", activity)
+
     def run(self) -> None:
         while not self._stop_event.wait(_PAUSE_SECONDS):
             person, tweet_ids = self._rng.choice(self._people), self._list_tweet_ids("Create")
@@ -66,6 +79,7 @@ class RemotePeople(threading.Thread):
                 self._send(person, "Follow", self._rng.choice(self._user_ids))
             elif tweet_ids:
                 self._send(person, "Like", self._rng.choice(tweet_ids))
+            self._posts.write(person)
 
     def wait_until_idle(self) -> None:
         wait_until(lambda: not self._site.query(_WAITING_SQL), START_SECONDS, poll_seconds=0.2)
@@ -82,8 +96,10 @@ class RemotePeople(threading.Thread):
         stored = Counter(self._site.query(_EFFECTS_SQL))
         peer_ids = set(self._list_tweet_ids("Create")) - set(self._list_tweet_ids("Delete"))
         self.checked = Counter((type for type, _, _ in expected), Create=len(tweet_ids))
+        self.checked += self._posts.acknowledged
 
         yield from self._unexpected
+        yield from self._posts.find_problems(self._site)
         yield from (f"{effect} is lost" for effect in expected - stored.keys())
         yield from (f"{effect} is there too often" for effect in stored - Counter(self._tried))
         yield from (f"the peer lacks the tweet {id}" for id in tweet_ids - peer_ids)
@@ -103,14 +119,18 @@ class RemotePeople(threading.Thread):
             return
         self._tried.add(effect)
         target = f"{site_url}/ap/{'users' if type == 'Follow' else 'tweets'}/{target_id}"
-        body = json.dumps(person.activity(type, target)).encode()
+        if self._deliver(person, type, target):
+            self._acknowledged.add(effect)
+
+    def _deliver(self, person: Person, type: str, object: Any) -> bool:
+        site_url = self._site.environment["SITE_URL"]
+        body = json.dumps(person.activity(type, object)).encode()
         headers = person.sign(f"{site_url}/ap/inbox", body) | {"content-type": ACTIVITY_JSON}
         inbox = f"{self._rng.choice(self._site.webs)}/ap/inbox"
         try:
             response = httpx.post(inbox, content=body, headers=headers, timeout=25)
         except httpx.TransportError:
-            return
-        if response.status_code == 202:
-            self._acknowledged.add(effect)
-        elif response.status_code not in self._site.unavailable:
-            self._unexpected.append(f"{effect}: {response.status_code} {response.text}")
+            return False
+        if response.status_code not in (202, *self._site.unavailable):
+            self._unexpected.append(f"{type} {object}: {response.status_code} {response.text}")
+        return response.status_code == 202

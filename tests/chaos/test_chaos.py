@@ -5,6 +5,7 @@ import re
 import threading
 import time
 from collections import Counter
+from contextlib import closing
 from functools import partial
 
 import httpx
@@ -76,6 +77,11 @@ def test_no_acknowledged_write_is_lost_or_doubled(
     shared_ids = [person.share() for person in people]
     remote = RemotePeople(deployment, remote_host, shared_ids, stop, seed=chaos.seed)
     remote.follow_all()
+    idle_name = min(set(names) - {person.name for person in people})
+    with closing(Person(PEOPLE, idle_name, deployment, stop, word="Idle", seed=0)) as reader:
+        reader.sign_in()
+        reader.share()
+        remote.accept_follower(reader.follow_now)
     remote.start()
     for person in people:
         person.start()
@@ -174,7 +180,7 @@ def test_no_acknowledged_write_is_lost_or_doubled(
     assert mentions > 5
     assert min(pictures, pushes, previews) > 0
     assert switches > 5
-    assert min(remote.checked["Follow"], remote.checked["Like"]) > 5
+    assert min(remote.checked[type] for type in ("Follow", "Like", "remote Create")) > 5
     assert written.keys() == STORED_WRITES_SQL.keys()
     assert answers["200"] > 100
     assert happened.total() >= 5
