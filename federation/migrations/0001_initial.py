@@ -145,7 +145,7 @@ class Migration(migrations.Migration):
             name='Lane',
             fields=[
                 ('id', models.BigIntegerField(primary_key=True, serialize=False)),
-                ('job', models.CharField(choices=[('send', 'Send'), ('verify', 'Verify'), ('receive', 'Receive'), ('refresh', 'Refresh'), ('look_up', 'Look Up'), ('image', 'Image')], max_length=7)),
+                ('job', models.CharField(choices=[('send', 'Send'), ('verify', 'Verify'), ('receive', 'Receive'), ('refresh', 'Refresh'), ('look_up', 'Look Up'), ('image', 'Image'), ('import', 'Import')], max_length=7)),
                 ('host', models.TextField(db_index=True)),
                 ('due_at', models.DateTimeField()),
                 ('owner', models.BigIntegerField(null=True)),

@@ -1,4 +1,5 @@
 from federation.models.hosts import DEAD_AFTER, DomainRule, Host, Refusal, RuleImport, Severity
+from federation.models.imports import Failure, ImportLookup
 from federation.models.local import SITE_ID, Addressee, Holder, Key, SharedTweet, SiteState
 from federation.models.remote import (
     Actor,

@@ -13,6 +13,7 @@ class Job(models.TextChoices):
     REFRESH = "refresh"
     LOOK_UP = "look_up"
     IMAGE = "image"
+    IMPORT = "import"
 
 
 class Lane(models.Model):
