@@ -43,6 +43,12 @@ def look_up_people() -> None:
     _run(Job.LOOK_UP)
 
 
+@periodic.high_frequency
+@periodic.when(partial(lanes.select_due, Job.IMPORT))
+def look_up_for_imports() -> None:
+    _run(Job.IMPORT)
+
+
 @periodic.when(partial(lanes.select_due, Job.REFRESH))
 def refresh_people() -> None:
     _run(Job.REFRESH)
@@ -80,7 +86,14 @@ def _run(job: Job) -> None:
 def _get_runner(job: Job) -> "Runner[Any] | Sender":
     """Returns the job's runner. The imports are lazy, so a site without peers loads no aiohttp."""
     from common.outgoing import Client
-    from federation.services import downloading, looking_up, receiving, refreshing, verifying
+    from federation.services import (
+        downloading,
+        import_lookups,
+        looking_up,
+        receiving,
+        refreshing,
+        verifying,
+    )
     from federation.services.runner import Runner, Work
     from federation.services.sender import Sender
 
@@ -92,5 +105,6 @@ def _get_runner(job: Job) -> "Runner[Any] | Sender":
         looking_up.WORK,
         refreshing.WORK,
         downloading.WORK,
+        import_lookups.WORK,
     ]
     return Runner(next(work for work in works if work.job == job), Client())

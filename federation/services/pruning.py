@@ -14,6 +14,7 @@ from federation.models import (
     Delivery,
     Follower,
     Holder,
+    ImportLookup,
     Key,
     KeyFetch,
     Lookup,
@@ -29,6 +30,7 @@ from federation.models import (
 UNDO_MEMORY = timedelta(days=7)
 _UNUSED_ACTOR_LIFETIME = timedelta(days=7)
 _LOOKUP_LIFETIME = timedelta(minutes=10)
+_IMPORT_LIFETIME = timedelta(hours=1)  # an import that still needs a look-up queues it again
 _REFUSAL_LIFETIME = timedelta(days=30)  # since its latest activity
 _USERS_PER_CALL = 20
 # The tables that refer to a local user, with the column that does so.
@@ -63,6 +65,7 @@ def prune_federation() -> int:
         + prune(Refusal.objects.filter(last_at__lt=now - _REFUSAL_LIFETIME), by="last_at")
         + prune(ReceivedActivity.objects.filter(undone_at__lt=now - UNDO_MEMORY), by="undone_at")
         + prune(Lookup.objects.filter(id__lt=first_id_at(now - _LOOKUP_LIFETIME)), by="id")
+        + prune(ImportLookup.objects.filter(id__lt=first_id_at(now - _IMPORT_LIFETIME)), by="id")
         + prune(unused_actors, by="id")
         + _erase_deleted_users()
     )

@@ -25,6 +25,7 @@ from federation.models import (
     DomainRule,
     Download,
     Host,
+    ImportLookup,
     Incoming,
     Job,
     KeyFetch,
@@ -35,6 +36,7 @@ from federation.models import (
 )
 from federation.services import (
     downloading,
+    import_lookups,
     lanes,
     looking_up,
     receiving,
@@ -68,7 +70,7 @@ class Network:
 
     def restart(self) -> None:
         """Replaces the workers, which forget their leases and requests as after a crash."""
-        modules = (verifying, receiving, looking_up, refreshing, downloading)
+        modules = (verifying, receiving, looking_up, refreshing, downloading, import_lookups)
         self.runners = [Runner(module.WORK, self.client) for module in modules]
         self.sender = Sender(self.client)
 
@@ -89,7 +91,7 @@ class Network:
 
     def end_pauses(self) -> None:
         """Makes all waiting work due, as if its time had passed."""
-        for model in (Lane, Incoming, Unverified, Refresh, Download):
+        for model in (Lane, Incoming, Unverified, Refresh, Download, ImportLookup):
             model.objects.update(due_at=timezone.now())
         Lane.objects.update(leased_until=None)
         Host.objects.update(paused_until=None)

@@ -17,6 +17,7 @@ GRPC_SERVICERS = {
     "people_api.Notifications": "operations.people_api.NotificationsServicer",
     "media_service.Media": "media.servicer.MediaServicer",
     "moderation_service.Moderation": "moderation.servicer.ModerationServicer",
+    "federation_service.Federation": "federation.servicer.FederationServicer",
 }
 GRPC_LISTEN = {
     "accounts": env.str("USERS_GRPC_LISTEN", "127.0.0.1:50051"),

@@ -1,0 +1,20 @@
+"""The gRPC service `Federation`: translates between protobuf and services."""
+
+import grpc
+
+from common.ids import require_id
+from federation.services import import_queue
+from grpc_services.clients.calls import MAX_IDS
+from grpc_services.clients.federation import LOOKUP_RESULT
+from grpc_services.generated import federation_service_pb2 as pb
+from grpc_services.generated.federation_service_pb2_grpc import FederationServicer as Base
+from grpc_services.requests import check_size
+
+
+class FederationServicer(Base):
+    def LookUpForImport(
+        self, request: pb.LookUpForImportReq, context: grpc.ServicerContext
+    ) -> pb.LookUpForImportRes:
+        check_size("queries", request.queries, MAX_IDS)
+        results = import_queue.poll(request.queries, user_id=require_id(request.user_id, "user"))
+        return pb.LookUpForImportRes(results=map(LOOKUP_RESULT.to_proto, results))

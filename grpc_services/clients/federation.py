@@ -1,0 +1,42 @@
+"""The gRPC client of the federation service."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import cache
+
+from grpc_services.channels import channel
+from grpc_services.clients.calls import call_batches
+from grpc_services.generated import federation_service_pb2 as pb
+from grpc_services.generated.federation_service_pb2_grpc import FederationStub
+from grpc_services.mapping import Mapper
+
+SERVICE = "federation"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LookupResult:
+    query: str
+    handle: str = ""  # the person's own handle, which may differ from the query
+    tweet_id: int | None = None
+    failure: str = ""  # a sentence for the user
+
+
+LOOKUP_RESULT = Mapper(LookupResult, pb.LookupResultStruct)
+
+
+def look_up_for_import(queries: Sequence[str], *, user_id: int) -> list[LookupResult]:
+    """Returns the ready results for handles and URLs of posts. Call it again for the others."""
+    responses = call_batches(
+        stub().LookUpForImport,
+        lambda batch: pb.LookUpForImportReq(user_id=str(user_id), queries=batch),
+        queries,
+        SERVICE,
+    )
+    return [
+        LOOKUP_RESULT.from_proto(result) for response in responses for result in response.results
+    ]
+
+
+@cache
+def stub() -> FederationStub:
+    return FederationStub(channel(SERVICE))
