@@ -168,6 +168,7 @@ WORKER = Worker(
         "federation.services.jobs.verify_activities",
         "federation.services.jobs.receive_activities",
         "federation.services.jobs.look_up_people",
+        "federation.services.jobs.look_up_for_imports",
         "federation.services.jobs.refresh_people",
         "federation.services.jobs.fetch_images",
         "federation.services.jobs.measure_federation",
