@@ -11,12 +11,14 @@ from google.protobuf.descriptor import FieldDescriptor, MethodDescriptor
 
 from grpc_services import credentials
 from grpc_services.generated import (
+    federation_service_pb2,
     media_service_pb2,
     moderation_service_pb2,
     notification_service_pb2,
     tweet_service_pb2,
     user_service_pb2,
 )
+from grpc_services.generated.federation_service_pb2_grpc import FederationStub
 from grpc_services.generated.media_service_pb2_grpc import MediaStub
 from grpc_services.generated.moderation_service_pb2_grpc import ModerationStub
 from grpc_services.generated.notification_service_pb2_grpc import NotificationStub
@@ -34,6 +36,7 @@ _FILES = {
     "notifications": notification_service_pb2,
     "media": media_service_pb2,
     "moderation": moderation_service_pb2,
+    "federation": federation_service_pb2,
 }
 _STUBS = {
     "accounts": UserStub,
@@ -41,6 +44,7 @@ _STUBS = {
     "notifications": NotificationStub,
     "media": MediaStub,
     "moderation": ModerationStub,
+    "federation": FederationStub,
 }
 RPC = {
     name: dict(zip(ROLES, answers, strict=True))
