@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from django.utils import timezone
 
-from archives.importing import preferences, relations, tweets
+from archives.importing import lookups, preferences, relations, tweets
 from archives.importing.outcomes import Outcome
 from archives.reading.records import ListEntry, Preference, Problem, Record, Tweet, problem
 from common.errors import no_such
@@ -48,8 +48,11 @@ def apply(
     user_id: int,
     visibility: str | None = None,
     skips_deleted: bool = False,
+    results: lookups.Results | None = None,
 ) -> Outcome:
     """Imports the batch. `visibility` caps the tweets' visibility. For `skips_deleted`, see `Job`.
+
+    A line about another server is refused unless it is in `results`.
 
     After `Unavailable` and `TooMany` the caller repeats the batch. `NotFound` means that the
     account is suspended or deleted.
@@ -57,7 +60,7 @@ def apply(
     user = accounts.find_user(user_id=user_id)
     if user is None:
         raise no_such("user")
-    batch = [*map(_reject_if_expired, batch)]
+    batch, results = [*map(_reject_if_expired, batch)], results or {}
     outcome = Outcome(problems=[record for record in batch if isinstance(record, Problem)])
     lines = [record for record in batch if isinstance(record, ListEntry)]
     # A list of people must exist before its members, a block before the tweets that it hides, and a
@@ -65,11 +68,13 @@ def apply(
     preferences.apply(
         [record for record in batch if isinstance(record, Preference)], user_id, outcome
     )
-    relations.apply([record for record in lines if record.kind != "bookmarks"], user_id, outcome)
+    relations.apply(
+        [record for record in lines if record.kind != "bookmarks"], user_id, outcome, results
+    )
     archived_tweets = [record for record in batch if isinstance(record, Tweet)]
     tweets.apply(archived_tweets, user, visibility, outcome, skips_deleted=skips_deleted)
     relations.add_bookmarks(
-        [record for record in lines if record.kind == "bookmarks"], user_id, outcome
+        [record for record in lines if record.kind == "bookmarks"], user_id, outcome, results
     )
     positions = {record.where: position for position, record in enumerate(batch)}
     outcome.problems.sort(key=lambda record: positions[record.where])

@@ -37,13 +37,17 @@ _CELL_END_PATTERN = re.compile(rf'(?:[^"]|"")*+"(?:[{_DELIMITERS}]|$)')
 _BULLET_PATTERN = re.compile(r"^(?:[-*•]|\d+[.)]) +")
 
 _NAME = r"(?P<name>[a-z0-9_][a-z0-9_.-]{0,63})"
-_HOST = r"(?P<host>[\w.-]+|\[[0-9a-f:]+\])(?::\d+)?"
+_HOST = r"(?P<host>[\w.-]+|\[[0-9a-f:]+\])(?P<port>:\d+)?"
 _ACCOUNT_PATTERNS = (
     re.compile(rf"(?:acct:|mailto:)?@?{_NAME}(?:@{_HOST})?"),
     re.compile(rf"(?:https?://)?{_HOST}/(?:@|users/){_NAME}/?"),
 )
 _TWEET_URL_PATTERN = re.compile(
     rf"(?:https?://)?(?:{_HOST})?(?:/[^\s/?#]+)+/(?P<name>[0-9]{{1,19}})/?(?:[?#]\S*)?"
+)
+# The id of a post on another server can have any form, and its case matters.
+_POST_URL_PATTERN = re.compile(
+    rf"https://{_HOST}/[^\s{_DELIMITERS}{_STRIPPED_CHARACTERS}]+(?P<name>)", re.IGNORECASE
 )
 
 # Titles of columns, in lower case and without spaces.
@@ -96,7 +100,12 @@ def recognise(file: IO[bytes], *, name: str, kind: Kind | None) -> Kind:
         raise Unreadable("is domains, but this site talks to no other server", field="kind")
     header = _find_header(head)
     rows = [split_cells(line.text) for line in head if line.number > header.number]
-    has_tweets = any(_TWEET_URL_PATTERN.fullmatch(cell) for row in rows for cell in row)
+    says_bookmarks = kind == "bookmarks" or "bookmarks" in name.lower()
+    has_tweets = any(
+        _match(cell, "bookmarks") if says_bookmarks else _TWEET_URL_PATTERN.fullmatch(cell)
+        for row in rows
+        for cell in row
+    )
     if not (header.titles or has_tweets or _has_accounts(rows)):
         raise Unreadable(UNKNOWN_FORMAT_MESSAGE)
     if _DOMAIN_LIST_PATTERN.search(f"{name} {head[0].text}"):
@@ -189,12 +198,20 @@ def _read_row(
                 kind=kind,
                 name=match["name"],
                 host=(match["host"] or "").rstrip("."),
+                port=match["port"] or "",
+                url=_find_url(cell, text) if kind == "bookmarks" and settings.FEDERATES else "",
                 hides_notifications=not _FALSE_PATTERN.fullmatch(hide_value),
             )
         elif kind == "bookmarks":
             yield problem(where, text, "this is no link to a tweet of this site")
         else:
             yield problem(where, text, "this is no account: write name or name@host, one a line")
+
+
+def _find_url(cell: str, text: str) -> str:
+    """Returns the cell's URL with the capital letters that its path has in the line."""
+    urls = (match[0] for match in _POST_URL_PATTERN.finditer(text))
+    return next((f"https:{url.partition(':')[2]}" for url in urls if url.lower() == cell), "")
 
 
 def _choose_cells(cells: Sequence[str], header: _Header, kind: Kind) -> Sequence[str]:
@@ -217,7 +234,7 @@ def _find_hide_notifications(cells: Sequence[str], header: _Header) -> str:
 
 
 def find_account(cell: str) -> re.Match[str] | None:
-    """Parses a cell as a handle or profile URL. The match has the groups `name` and `host`."""
+    """Parses a cell as a handle or profile URL, with the groups of `_NAME` and `_HOST`."""
     return _match(split_cells(_normalised(cell))[0], "follows")
 
 
@@ -226,7 +243,9 @@ def _normalised(text: str) -> str:
 
 
 def _match(cell: str, kind: Kind) -> re.Match[str] | None:
-    patterns = (_TWEET_URL_PATTERN,) if kind == "bookmarks" else _ACCOUNT_PATTERNS
+    patterns = [_TWEET_URL_PATTERN] if kind == "bookmarks" else [*_ACCOUNT_PATTERNS]
+    if kind == "bookmarks" and settings.FEDERATES:
+        patterns.append(_POST_URL_PATTERN)
     return next(filter(None, (pattern.fullmatch(cell) for pattern in patterns)), None)
 
 

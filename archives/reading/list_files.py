@@ -30,7 +30,13 @@ def read(file: IO[bytes]) -> Iterator[Record]:
             yield Preference(where=where, kind="lists", text=name)
         host = (member["host"] or "").rstrip(".")
         yield ListEntry(
-            where=where, text=text, kind="members", name=member["name"], host=host, list_name=name
+            where=where,
+            text=text,
+            kind="members",
+            name=member["name"],
+            host=host,
+            port=member["port"] or "",
+            list_name=name,
         )
 
 

@@ -8,6 +8,8 @@ from datetime import UTC, datetime
 from hashlib import sha256
 from typing import IO
 
+from django.conf import settings
+
 from archives.reading.decoding import has_undecoded_bytes
 from archives.reading.json_records import (
     SHAPE_ERRORS,
@@ -64,12 +66,17 @@ _NOT_IMPORTED = {
     "likes.json": "favourites are not imported, because their posts are on other sites",
     "bookmarks.json": "bookmarks are not imported, because their posts are on other sites",
 }
+_CAUSES_WITH_FEDERATION = {
+    "likes.json": "favourites are not imported",
+    "bookmarks.json": "bookmarks are not read from this file; import Mastodon's bookmarks.csv",
+}
 
 
 def read_zip(zip: Zip, folder: str) -> Iterator[Tweet | Problem]:
     with zip.open_text(f"{folder}outbox.json") as file:
         yield from _read_sorted(read_items(file, START_PATTERN, "outbox.json"), zip, folder)
-    for name, cause in _NOT_IMPORTED.items():
+    causes = _NOT_IMPORTED | (_CAUSES_WITH_FEDERATION if settings.FEDERATES else {})
+    for name, cause in causes.items():
         if zip.has_content(folder + name):
             with zip.open_text(folder + name) as file:
                 is_empty = _NO_ITEMS_PATTERN.search(file.read(_HEAD_BYTES))

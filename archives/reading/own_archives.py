@@ -76,6 +76,7 @@ _PROFILE_FIELDS = (
     *("display_name", "bio", "website", "location", "fields", "avatar", "header"),
     *("locked", "hides_follows"),
 )
+_MAX_URI_LENGTH = 300  # bounds the memory; a bookmark with a longer URI loses its folder
 _MAX_PINS = 100
 _MAX_FOLDER_LENGTH = 50  # characters
 # The function that reads each attribute of a tweet.
@@ -166,12 +167,13 @@ def _read_bookmarks(zip: Zip, folder: str) -> Iterator[Record]:
                 _read_key(entry.get("origin")),
             )
             if name or alias:
-                details[str(id_of(entry["tweet_id"]))] = {"folder": name, "alias": alias}
+                key = text_of(entry.get("uri"))[:_MAX_URI_LENGTH] or str(id_of(entry["tweet_id"]))
+                details[key] = {"folder": name, "alias": alias}
     for path in zip.find(r"bookmarks\.csv", folder):
         with zip.open_text(path) as file:
             for line in csv_files.read(file, "bookmarks", "bookmarks.csv"):
                 if isinstance(line, ListEntry):
-                    yield replace(line, **details.get(line.name, {}))
+                    yield replace(line, **details.get(line.url, details.get(line.name, {})))
                 else:
                     yield line
 
@@ -193,10 +195,11 @@ def _with_expiry_times(mutes: Iterable[Record], zip: Zip, folder: str) -> Iterat
     expiry_times = {}
     for _, entry in islice(zip.read_objects(r"mutes\.jsonl", folder), MAX_LINES):
         with suppress(*SHAPE_ERRORS):  # `until` is null for a permanent mute
-            expiry_times[excerpt(entry["username"]).lower()] = parse_time(entry["until"])
+            name = excerpt(entry["username"]).lower()
+            expiry_times[name] = parse_time(entry["until"]) if entry["until"] else None
     for mute in mutes:
         yield (
-            replace(mute, until=expiry_times.get(mute.name))
+            replace(mute, until=expiry_times.get(excerpt(mute.handle), expiry_times.get(mute.name)))
             if isinstance(mute, ListEntry)
             else mute
         )
@@ -234,6 +237,7 @@ def _read_tweet(entry: Json, context: _ZipContext) -> Tweet:
         ),
     }
     parent_url = context.url_of(parent_id) if parent_id else entry.get("parent_url")
+    parent_url = entry.get("remote_parent_url") or parent_url
     return Tweet(
         where=f"tweet {id}",
         text=with_poll(
@@ -250,7 +254,7 @@ def _read_tweet(entry: Json, context: _ZipContext) -> Tweet:
         parent_url=None if parent_url is None else text_of(parent_url),
         parent_name=text_of(entry.get("parent_name")),
         quote_key=_read_key(entry.get("quote_origin")) or str(quote_id or ""),
-        quote_url=context.url_of(quote_id),
+        quote_url=text_of(entry.get("remote_quote_url")) or context.url_of(quote_id),
         is_pinned=id in context.pinned_ids,
         attachments=tuple(filter(None, attachments)),
         losses=tuple(cause for cause, applies in losses.items() if applies),

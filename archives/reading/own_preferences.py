@@ -45,22 +45,23 @@ def _read_line(kind: str, where: str, entry: Json, manifest: Json) -> Iterator[R
             until=parse_time(entry["until"]) if entry.get("until") else None,
         )
     elif kind == "notes":
-        name, note = _text(entry["username"]).lower(), storable(entry["text"])[:_MAX_NOTE_LENGTH]
-        yield ListEntry(
-            where=where, text=name, kind="notes", name=name, host=_host(manifest), note=note
-        )
+        note = storable(entry["text"])[:_MAX_NOTE_LENGTH]
+        yield ListEntry(where=where, kind="notes", note=note, **_read_person(entry, manifest))
     else:
-        list_name, host = _text(entry["name"]), _host(manifest)
+        list_name = _text(entry["name"])
         yield Preference(where=where, kind=kind, text=list_name)
         for member in entry["members"]:
-            name = _text(member["username"]).lower()
-            yield ListEntry(
-                where=where, text=name, kind="members", name=name, host=host, list_name=list_name
-            )
+            person = _read_person(member, manifest)
+            yield ListEntry(where=where, kind="members", list_name=list_name, **person)
 
 
-def _host(manifest: Json) -> str:
-    return urlsplit(f"//{manifest['host']}").hostname or ""
+def _read_person(entry: Json, manifest: Json) -> Json:
+    """Returns fields of `ListEntry`. A name without a host belongs to the exporting site."""
+    text = _text(entry["username"]).lower()
+    name, _, host = text.partition("@")
+    server = urlsplit(f"//{host or _text(manifest['host'])}")
+    port = f":{server.port}" if server.port else ""
+    return {"text": text, "name": name, "host": server.hostname or "", "port": port}
 
 
 def _text(value: object) -> str:

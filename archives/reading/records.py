@@ -70,12 +70,18 @@ class ListEntry:
     kind: Kind | Literal["members", "notes"]
     name: str  # a username in lower case, or a tweet's id
     host: str  # in lower case, without a port; empty if the line has no host
+    port: str = ""  # with its colon
+    url: str = ""  # bookmarks only, and only on a site that federates
     hides_notifications: bool = True  # mutes only
     until: datetime | None = None  # mutes only
     list_name: str = ""  # list members only
     folder: str = ""  # bookmarks only
     alias: str = ""  # bookmarks only: see `Tweet.alias`
     note: str = ""
+
+    @property
+    def handle(self) -> str:
+        return f"{self.name}@{self.host}{self.port}"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,11 +1,12 @@
 """The steps of an import. It resumes after its last recorded batch; repeats are harmless."""
 
-from collections.abc import Generator
+from collections.abc import Generator, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor, wait
-from itertools import islice
+from itertools import chain, islice
 from typing import TypeVar, cast
 
 from archives import files, importing, reading
+from archives.importing import lookups
 from archives.models import Job, Problem
 from archives.services import leases
 from common.database.transactions import atomic
@@ -17,6 +18,9 @@ T = TypeVar("T")
 
 MAX_PROBLEMS = 5000  # per job; further problems are only counted
 _POLL_SECONDS = 0.1
+# The look-ups of this many batches run at once, so that the waits for slow servers overlap.
+_LOOKUP_BATCHES = 10
+_LOOKUP_POLL_SECONDS = 2.0
 
 
 def import_steps(job: Job) -> leases.Steps:
@@ -32,8 +36,17 @@ def import_steps(job: Job) -> leases.Steps:
             total = yield from _await(reader.submit(reading.count, file, kind))
             _begin(job, total)
         batches = importing.batches(islice(reading.read(file, kind), job.done, None))
-        while batch := (yield from _await(reader.submit(lambda: next(batches, None)))):
-            yield from _apply(job, batch)
+
+        def read(count: int) -> Generator[None, None, list[list[reading.Record]]]:
+            return _await(reader.submit(lambda: list(islice(batches, count))))
+
+        window: list[list[reading.Record]] = []
+        results: lookups.Results = {}
+        while window := window or (yield from read(1)):
+            if lookups.list_remote(window[0]):
+                window += yield from read(_LOOKUP_BATCHES - len(window))
+                results = yield from _look_up(window, results, job.user_id)
+            yield from _apply(job, window.pop(0), results)
 
 
 def _begin(job: Job, total: int) -> None:
@@ -51,7 +64,20 @@ def _await(future: Future[T]) -> Generator[None, None, T]:
     return future.result()
 
 
-def _apply(job: Job, batch: list[reading.Record]) -> leases.Steps:
+def _look_up(
+    window: Sequence[list[reading.Record]], earlier_results: lookups.Results, user_id: int
+) -> Generator[float, None, lookups.Results]:
+    """Looks up the remote lines of all these batches, until the first batch has its results."""
+    lines = lookups.list_remote(chain.from_iterable(window))
+    results = {line: earlier_results[line] for line in earlier_results.keys() & lines}
+    while True:
+        results |= lookups.poll([line for line in lines if line not in results], user_id)
+        if all(line in results for line in lookups.list_remote(window[0])):
+            return results
+        yield _LOOKUP_POLL_SECONDS
+
+
+def _apply(job: Job, batch: list[reading.Record], results: lookups.Results) -> leases.Steps:
     outcome = None
     while outcome is None:
         try:
@@ -60,6 +86,7 @@ def _apply(job: Job, batch: list[reading.Record]) -> leases.Steps:
                 user_id=job.user_id,
                 visibility=job.visibility or None,
                 skips_deleted=bool(job.skips_deleted),
+                results=results,
             )
         except TooMany as error:
             yield max(error.retry_after, 1)

@@ -5,6 +5,7 @@ import time
 from contextlib import suppress
 from dataclasses import dataclass
 
+from django.conf import settings
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
@@ -90,8 +91,10 @@ class Runner:
         if open_job.job.attempts > MAX_ATTEMPTS:
             raise RuntimeError(f"{MAX_ATTEMPTS} workers ended while they had the job")
         turn_ends = time.monotonic() + self._turn_seconds
+        # Imports can wait for other servers for hours, so they must not fill the last slot.
+        needs_slot = settings.FEDERATES and len(self._open) == MAX_OPEN_JOBS
         for pause in open_job.steps:
-            if pause and pause > _MAX_OPEN_PAUSE_SECONDS:
+            if pause and (needs_slot or pause > _MAX_OPEN_PAUSE_SECONDS):
                 leases.release(open_job.job, pause)
                 return False
             if pause or time.monotonic() >= turn_ends:

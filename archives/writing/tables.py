@@ -51,7 +51,9 @@ TABLES = {
         lambda row: [(_handle(row), str(row["hides_notifications"]).lower())],
         ("Account address", "Hide notifications"),
     ),
-    "bookmarks": Table("bookmarks.csv", lambda row: [(f"{site_url()}/t/{row['tweet_id']}",)]),
+    "bookmarks": Table(
+        "bookmarks.csv", lambda row: [(row.get("uri") or f"{site_url()}/t/{row['tweet_id']}",)]
+    ),
     "lists": Table(
         "lists.csv", lambda row: [(row["name"], _handle(member)) for member in row["members"]]
     ),

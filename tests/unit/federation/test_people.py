@@ -174,7 +174,7 @@ def test_an_import_blocks_the_remote_people_whom_the_site_knows(fediverse, as_al
     profile = remote_people.RemoteProfile("https://a.example/", "", "", (), False, False)
     remote_people.save_user(profile, user_id=new_id(), handle="Emil@a.example")
 
-    jobs.start_import(as_alice, b"emil@a.example\nfay@a.example\n", name="blocked_accounts.csv")
+    jobs.start_import(as_alice, b"emil@a.example\nfay@a..example\n", name="blocked_accounts.csv")
     jobs.run_jobs()
 
     assert Block.objects.get().target.handle == "Emil@a.example"
