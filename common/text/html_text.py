@@ -66,12 +66,12 @@ def truncate(html: str, *, max_length: int, max_tags: int) -> str:
     return html[:max_length]
 
 
-def list_images(html: str) -> list[dict[str, str]]:
-    """Returns the attributes of each `img` tag."""
+def list_tags(html: str, *names: str) -> list[dict[str, str]]:
+    """Returns the attributes of each opening tag with one of these names."""
     return [
         _read_attributes(_HUGE_REFERENCE_PATTERN.sub("\ufffd", markup["attributes"]))
         for markup in _MARKUP_PATTERN.finditer(html)
-        if (markup["tag"] or "").lower() == "img"
+        if (markup["tag"] or "").lower() in names and not markup["slash"]
     ]
 
 

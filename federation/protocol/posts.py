@@ -50,6 +50,8 @@ PUBLIC_NAMES = (uris.EVERYONE, "as:Public", "Public")
 _QUOTE_PROPERTIES = ("quote", "quoteUrl", "quoteUri", "_misskey_quote")
 _MAX_HTML_LENGTH = 40_000
 _MAX_TITLE_LENGTH = 300
+_MAX_HASHTAGS = 10
+_HASHTAG = re.compile(r"(?!\d+$)\w{1,50}")
 _LANGUAGE = re.compile("(?!und)[a-z]{2,3}(?![a-z])")
 
 
@@ -89,13 +91,16 @@ def read_post(document: Json, activity: Json | None = None) -> Post:
         raise Dropped("malformed")
     author_uri, url = _read_author(document, activity), _read_page(document, uri)
     mentions = dict(islice(_read_mentions(document), MAX_RECIPIENTS))
-    files = [*map(_read_attachment, list_objects(document, "attachment"))]
+    attachments = list_objects(document, "attachment")
+    files = [*map(_read_attachment, attachments)]
     if type in _LINKED_TYPES:
         text, warning = f"{_read_title(document)}\n{url}".strip(), ""
     else:
-        text, images = _read_text(document, mentions, url)
+        text, embeds = _read_text(document, mentions, url)
         warning = texts.from_short_html(get_prose(document, "summary"))
-        files += [image for image in images if image.url not in {file.url for file in files}]
+        files += [embed for embed in embeds if embed.url not in {file.url for file in files}]
+        if not all(file.url for file in files) and url not in text:
+            text = f"{text}\n{url}".strip()  # only its own page can show such an attachment
     files = [*{file.url: file for file in files if file.url}.values()][:MAX_FILES]
     if not text and not files:
         text, warning = warning, ""
@@ -110,7 +115,8 @@ def read_post(document: Json, activity: Json | None = None) -> Post:
         url=url,
         text=text[:MAX_TEXT_LENGTH],
         content_warning=texts.as_line(warning, MAX_WARNING_LENGTH),
-        sensitive=bool(files) and get_flag(document, "sensitive"),
+        sensitive=bool(files)
+        and any(get_flag(part, "sensitive") for part in (document, *attachments)),
         language=_read_language(document),
         published_ms=published_ms or to_ms(timezone.now()),
         version=max(updated_ms, 0) if updated_ms > published_ms else 0,
@@ -155,7 +161,7 @@ def _read_addressees(document: Json, name: str) -> list[str]:
 
 def _read_mentions(document: Json) -> Iterator[tuple[str, str]]:
     for tag in list_objects(document, "tag"):
-        if get_type(tag, ["Mention"]) and _is_valid(uri := get_uri(tag, "href")):
+        if get_type(tag, ["Mention", "as:Mention"]) and _is_valid(uri := get_uri(tag, "href")):
             name = get_text(tag, "name")
             handle = uris.find_handle(name) or uris.find_handle(f"{name}@{uris.host_of(uri)}")
             yield uri, handle or ""
@@ -170,7 +176,7 @@ def _read_title(document: Json) -> str:
 def _read_text(
     document: Json, mentions: Mapping[str, str], url: str
 ) -> tuple[str, list[RemoteFile]]:
-    """Returns the text with any poll and quote, and the images that stand in the text."""
+    """Returns the text with any poll and quote, and the files that stand in the text."""
     content = get_prose(document, "content")
     if get_text(document, "mediaType") == "text/plain":
         content = escape(content)
@@ -181,15 +187,31 @@ def _read_text(
     paragraphs = (
         texts.as_line(get_prose(document, "name"), _MAX_TITLE_LENGTH),
         "" if is_invisible(text) else text,
+        "" if "#" in text else _read_hashtags(document),
         _read_poll(document, url),
         _read_quote(document, text),
     )
     images = [
         _build_file(image.get("src", ""), image.get("alt", ""), is_image=True)
-        for image in html_text.list_images(html)[:MAX_FILES]
+        for image in html_text.list_tags(html, "img")[:MAX_FILES]
         if "emoji" not in image.get("class", "")
     ]
-    return "\n\n".join(filter(None, paragraphs)), images
+    recordings = [
+        _build_file(tag["src"], "", is_image=False)
+        for tag in html_text.list_tags(html, "audio", "video", "source")[:MAX_FILES]
+        if "src" in tag
+    ]
+    return "\n\n".join(filter(None, paragraphs)), images + recordings
+
+
+def _read_hashtags(document: Json) -> str:
+    """Returns the hashtags as a line, for servers that do not write them into the text."""
+    names = (
+        get_text(tag, "name").removeprefix("#")
+        for tag in list_objects(document, "tag")
+        if get_type(tag, ["Hashtag", "as:Hashtag"])
+    )
+    return " ".join(f"#{name}" for name in islice(filter(_HASHTAG.fullmatch, names), _MAX_HASHTAGS))
 
 
 def _read_poll(document: Json, url: str) -> str:

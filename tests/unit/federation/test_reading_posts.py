@@ -31,6 +31,10 @@ FILE = "https://files.example/a.png"
             {"type": "Question", "oneOf": [{"name": "yes"}, {"name": "no"}]},
             f"hi\n\nPoll: {URL}\n- yes\n- no",
         ),
+        ({"attachment": {"type": "Image", "url": "data:image/png,"}}, f"hi\n{URL}"),
+        ({"tag": {"type": "Hashtag", "name": "tea"}}, "hi\n\n#tea"),
+        ({"tag": {"type": "Hashtag", "name": "#a @b"}}, "hi"),
+        ({"tag": {"type": "Hashtag", "name": "#cafe"}, "content": "#café"}, "#café"),
         ({"quoteUrl": "https://b.example/2"}, "hi\n\nRE: https://b.example/2"),
         (
             {"quote": "https://b.example/2", "content": "RE: https://b.example/@b/2"},
@@ -48,6 +52,7 @@ def test_a_post_becomes_text(properties, text):
         ({"content": f'<img src="{FILE}" alt="a cat">'}, [(FILE, "a cat", True)]),
         ({"attachment": {"url": [{"href": FILE, "mediaType": "image/png"}]}}, [(FILE, "", True)]),
         ({"attachment": [{"url": FILE, "mediaType": "video/mp4"}] * 2}, [(FILE, "", False)]),
+        ({"content": f'<video><source src="{FILE}"></video>'}, [(FILE, "", False)]),
         ({"attachment": [None, 1, {"url": "javascript:x()"}]}, []),
     ],
 )
@@ -66,6 +71,10 @@ def test_attachments_are_found(properties, files):
 )
 def test_the_addressees_decide_the_visibility(properties, visibility):
     assert read_post(NOTE | properties).find_visibility(f"{URL}/fans") == visibility
+
+
+def test_a_sensitive_attachment_makes_the_post_sensitive():
+    assert read_post(NOTE | {"attachment": {"url": FILE, "sensitive": True}}).sensitive
 
 
 def test_odd_values_are_read_or_dropped_for_a_reason():
