@@ -1,4 +1,4 @@
-"""Downloads the third-party clients and the ActivityPub peer that `make test-clients` runs."""
+"""Downloads the third-party clients and the ActivityPub peers that `make test-clients` runs."""
 
 from __future__ import annotations
 
@@ -28,6 +28,16 @@ def download_from_pypi(name: str) -> None:
         with tarfile.open(file) as archive:
             archive.extractall(staging_dir)  # safe, because the archive's hash is pinned
         (staging_dir / file.name.removesuffix(".tar.gz")).rename(staging_dir / "source")
+
+
+def download_into_venv(name: str) -> None:
+    """Installs packages that conflict with ours. Only the venv's `bin/python` survives the move."""
+    with unpacking.atomic_folder(programs.get_folder(name)) as staging_dir:
+        install_log.run(sys.executable, "-m", "venv", "--without-pip", staging_dir)
+        pip = (*_PIP, "--python", staging_dir / "bin/python")
+        install_log.run(
+            *pip, "install", "--no-compile", *_PINNED_OPTIONS, _PINS_DIR / f"{name}.txt"
+        )
 
 
 def download_from_npm(package: str) -> None:

@@ -54,6 +54,7 @@ _MEGABYTES = {
     "megalodon": 30,
     "http_ece": 1,
     "fedify": 110,
+    "pasture": 110,
 }
 
 
@@ -112,6 +113,8 @@ def _plan(names: Sequence[str], apt: packages.Apt) -> list[Step]:
             conda.download_program(name, package="caddy>=2.11", program="caddy")
         elif name == "rabbitmq4":
             rabbitmq4.download()
+        elif name == "pasture":
+            client_apps.download_into_venv(name)
         elif name in programs.FROM_PYPI:
             client_apps.download_from_pypi(name)
         elif name in programs.FROM_NPM:

@@ -37,7 +37,8 @@ const vocab = require("@fedify/vocab");
 const kv = new fedify.MemoryKvStore();
 const federation = fedify.createFederation({ kv, allowPrivateAddress: true });
 const keyPairs = Promise.all(["RSASSA-PKCS1-v1_5", "Ed25519"].map(fedify.generateCryptoKeyPair));
-const sentActivities = new Map();
+const objects = new Map(); // the notes, and the sent and received activities
+const notes = new Map();
 const inbox = [];
 
 federation
@@ -49,6 +50,7 @@ federation
       name: "Dora",
       summary: "<p>Made of <b>Fedify</b></p>",
       inbox: context.getInboxUri(name),
+      followers: new URL(`${context.getActorUri(name)}/followers`),
       endpoints: new vocab.Endpoints({ sharedInbox: context.getInboxUri() }),
       publicKey: keys[0].cryptographicKey,
       assertionMethods: keys.map((key) => key.multikey),
@@ -58,8 +60,11 @@ federation
   // Like GoToSocial, this server shows its people only to a verified signer.
   .authorize(async (context) => (await context.getSignedKeyOwner()) !== null);
 
+federation.setObjectDispatcher(vocab.Note, "/notes/{id}", ({ url }) => notes.get(url.href) ?? null);
+
 // Fedify calls the listener only after it has verified the signature and the key's owner.
 federation.setInboxListeners("/users/{identifier}/inbox", "/inbox").on(vocab.Activity, async (_, activity) => {
+  objects.set(activity.id.href, activity);
   inbox.push(await describe(activity));
 });
 
@@ -87,14 +92,25 @@ const commands = {
     return items;
   },
 
-  async send(context, { sender, recipient, type, object }) {
+  // Fedify parses the properties, and later writes the note in its own way.
+  async write(context, { id = `${context.origin}/notes/${randomUUID()}`, ...properties }) {
+    const document = { "@context": "https://www.w3.org/ns/activitystreams", type: "Note", id, ...properties };
+    const note = (await vocab.Note.fromJsonLd(document)).clone({ attribution: context.getActorUri("dora") });
+    objects.set(id, note);
+    if (note.toId.href === vocab.PUBLIC_COLLECTION.href) notes.set(id, note);
+    return id;
+  },
+
+  async send(context, { sender, recipient, type, object, content }) {
+    const embed = (uri) => (type === "Delete" ? new vocab.Tombstone({ id: new URL(uri) }) : objects.get(uri));
     const activity = new vocab[type]({
       id: new URL(`/activities/${randomUUID()}`, context.origin),
       actor: context.getActorUri(sender),
-      object: sentActivities.get(object) ?? new URL(object),
+      objects: [object].flat().map((uri) => embed(uri) ?? new URL(uri)),
+      content,
       to: type === "Announce" ? vocab.PUBLIC_COLLECTION : new URL(recipient),
     });
-    sentActivities.set(activity.id.href, activity);
+    objects.set(activity.id.href, activity);
     await context.sendActivity({ identifier: sender }, await context.lookupObject(recipient), activity);
     return activity.id.href;
   },

@@ -34,7 +34,7 @@ class Fedify:
         assert self.url, "Fedify did not start"
         self.host = self.url.removeprefix("https://")
 
-    def call(self, command: str, **parameters: str) -> Any:
+    def call(self, command: str, **parameters: Any) -> Any:
         self._process.stdin.write(json.dumps({"command": command, **parameters}) + "\n")
         self._process.stdin.flush()
         response = json.loads(self._process.stdout.readline())
@@ -44,9 +44,19 @@ class Fedify:
     def look_up(self, target: str, signer: str = "") -> Any:
         return self.call("look_up", target=target, signer=signer)
 
-    def send(self, type: str, object: str, *, to: "Account", sender: str = "dora") -> str:
-        """Returns the activity's id. Such an id as `object` embeds that activity."""
-        return self.call("send", sender=sender, recipient=to.uri, type=type, object=object)
+    def send(
+        self,
+        type: str,
+        object: str | list[str],
+        *,
+        to: "Account",
+        sender: str = "dora",
+        **fields: str,
+    ) -> str:
+        """Returns the activity's id. A known activity or note as `object` is embedded."""
+        return self.call(
+            "send", sender=sender, recipient=to.uri, type=type, object=object, **fields
+        )
 
     def receive(self, type: str, sender: "Account", skip: str = "") -> dict[str, Any]:
         """Waits for the sender's next verified activity, which must have this type."""

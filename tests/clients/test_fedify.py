@@ -1,7 +1,11 @@
-"""Fedify, an independent implementation of ActivityPub, follows the users of a real server.
+"""Fedify, an independent implementation of ActivityPub, talks with the users of a real server.
 
 The documents here are those that Fedify has verified, parsed as JSON-LD, and written again.
 """
+
+import sqlite3
+from contextlib import closing
+from datetime import UTC, datetime
 
 import pytest
 
@@ -22,9 +26,14 @@ def authority(tmp_path_factory):
 
 
 @pytest.fixture(scope="module")
-def site(tmp_path_factory, authority):
+def folder(tmp_path_factory):
+    return tmp_path_factory.mktemp("site")
+
+
+@pytest.fixture(scope="module")
+def site(folder, authority):
     require_program("fedify")
-    with serving_site(tmp_path_factory.mktemp("site"), authority) as client:
+    with serving_site(folder, authority) as client:
         yield client
 
 
@@ -241,3 +250,132 @@ def test_it_verifies_the_deletion_of_an_account(fedify, alice):
 
     assert fedify.receive("Delete", alice)["object"] == alice.uri
     assert fedify.look_up(alice.uri, signer="dora") is None
+
+
+def wait_for(read):
+    wait_until(read, TIMEOUT_SECONDS)
+    return read()
+
+
+def look_up(account, query):
+    path = f"/lookups/{account.call('POST', '/lookups', query=query)['lookup_id']}"
+    wait_for(lambda: account.call("GET", path)["user_id"])
+    return account.call("GET", path)
+
+
+def write(fedify, content="<p>hello</p>", **properties):
+    defaults = {"to": PUBLIC_NAMES[1], "published": datetime.now(UTC).isoformat()}
+    return fedify.call("write", content=content, **defaults | properties)
+
+
+def read_texts(account, path):
+    return [tweet["content"] for tweet in account.call("GET", path)["tweets"]]
+
+
+@pytest.fixture
+def follow(fedify, alice, dora):
+    """The `Follow` by which alice follows dora, after Fedify has accepted it."""
+    alice.call("POST", "/follow", following_id=look_up(alice, dora)["user_id"])
+    follow = fedify.receive("Follow", alice)
+    fedify.send("Accept", follow["id"], to=alice)
+    wait_for(lambda: alice.call("GET", f"/users/{alice.username}")["user"]["num_following"])
+    return follow
+
+
+@pytest.fixture
+def remote_post(fedify, alice):
+    """The path and the URI of a post by dora, which alice has looked up."""
+    uri = write(fedify)
+    return f"/tweet/{look_up(alice, uri)['tweet_id']}", uri
+
+
+def test_it_is_followed_and_unfollowed(fedify, alice, dora, follow):
+    assert follow["object"] == f"{fedify.url}/users/dora"
+
+    alice.call("DELETE", f"/users/{dora}/follow")
+
+    assert fedify.receive("Undo", alice)["object"]["id"] == follow["id"]
+
+
+def test_its_post_arrives_and_then_its_edit_and_deletion(fedify, alice, follow):
+    fields = {
+        "to": f"{fedify.url}/users/dora/followers",
+        "published": datetime.now(UTC).isoformat(),
+    }
+    uri = write(fedify, "<p>Grüße &amp; <b>tea</b></p>", **fields)
+    fedify.send("Create", uri, to=alice)
+    wait_for(lambda: "Grüße & tea" in read_texts(alice, "/feed"))
+    assert alice.call("GET", "/feed")["tweets"][0]["visibility"] == "followers"
+
+    write(fedify, "<p>Coffee</p>", id=uri, updated=datetime.now(UTC).isoformat(), **fields)
+    fedify.send("Update", uri, to=alice)
+    wait_for(lambda: "Coffee" in read_texts(alice, "/feed"))
+
+    fedify.send("Delete", uri, to=alice)
+    wait_for(lambda: "Coffee" not in read_texts(alice, "/feed"))
+
+
+def test_its_reply_joins_the_thread(fedify, alice):
+    path, uri = alice.post()
+
+    fedify.send("Create", write(fedify, "<p>Indeed</p>", inReplyTo=uri), to=alice)
+
+    [reply] = wait_for(lambda: alice.call("GET", path)["replies"])
+    assert reply["content"] == "Indeed"
+
+
+def test_it_gets_a_reply(fedify, alice, remote_post):
+    path, uri = remote_post
+
+    alice.post("Indeed", f"{path}/reply")
+
+    note = fedify.receive("Create", alice)["object"]
+    assert (note["inReplyTo"], note["tag"]["href"]) == (uri, f"{fedify.url}/users/dora")
+
+
+@pytest.mark.parametrize(("action", "type"), [("like", "Like"), ("repost", "Announce")])
+def test_it_gets_a_reaction_and_its_undo(fedify, alice, remote_post, action, type):
+    path, uri = remote_post
+
+    alice.call("POST", f"{path}/{action}")
+    reaction = fedify.receive(type, alice)
+    assert reaction["object"] == uri
+
+    alice.call("DELETE", f"{path}/{action}")
+    assert fedify.receive("Undo", alice)["object"]["id"] == reaction["id"]
+
+
+def test_it_exchanges_direct_messages(fedify, alice, dora):
+    look_up(alice, dora)
+
+    path, uri = alice.post(f"@{dora} psst", visibility="mentioned")
+    note = fedify.receive("Create", alice)["object"]
+    assert note["to"] == note["tag"]["href"] == f"{fedify.url}/users/dora"
+    assert "cc" not in note
+
+    mention = {"type": "Mention", "href": alice.uri}
+    fedify.send("Create", write(fedify, "Yes?", to=alice.uri, tag=mention, inReplyTo=uri), to=alice)
+    [message] = wait_for(lambda: alice.call("GET", path)["replies"])
+    assert (message["content"], message["visibility"]) == ("Yes?", "mentioned")
+
+
+def test_its_flag_becomes_a_report(fedify, folder, alice):
+    _, uri = alice.post()
+
+    fedify.send("Flag", [alice.uri, uri], to=alice, content="Too much tea")
+
+    # Only the admin shows reports, and this site has no moderator.
+    with closing(sqlite3.connect(next(folder.rglob("db.sqlite3")))) as database:
+        query = "SELECT 1 FROM moderation_report WHERE text = 'Too much tea'"
+        wait_for(lambda: database.execute(query).fetchall())
+
+
+def test_it_gets_a_report_from_the_site(fedify, site, alice, dora, remote_post):
+    path, uri = remote_post
+    fields = {"user_id": look_up(alice, dora)["user_id"], "tweet_ids": [path.split("/")[2]]}
+
+    alice.call("POST", "/reports", reason="spam", text="Ads", forward=True, **fields)
+
+    [flag] = wait_for(lambda: fedify.call("read_inbox", actor=f"{site.base_url}/ap/site"))
+    assert (flag["type"], flag["content"]) == ("Flag", "Ads")
+    assert flag["object"] == [f"{fedify.url}/users/dora", uri]
