@@ -44,7 +44,7 @@ test: .venv/dev ## run the guide's tests and those of every service on the four 
 test-system: .venv/dev ## run the tests of browsers, proxies, processes, stored formats and embedded backends (COVERAGE=1)
 	@exec $(BIN)/python -m deploy.test --system $(if $(FULL),--full) $(if $(COVERAGE),--coverage)
 
-test-clients: .venv/dev ## run third-party software: the tests of toot and Mastodon.py, megalodon, and Fedify as a peer; needs npm and port 3000
+test-clients: .venv/dev ## run third-party software: the tests of toot and Mastodon.py, megalodon, and Fedify and pasture as peers; needs npm and port 3000
 	@$(BIN)/python -m deploy.services install-clients
 	@exec $(BIN)/python -m pytest --ds settings.test_embedded -q -s --full tests/clients
 
