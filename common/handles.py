@@ -14,6 +14,7 @@ from common.text.spans import drop_starting_in
 # The form in which the site stores the handle of a person on another server.
 HANDLE_PATTERN = r"[A-Za-z0-9_.-]{1,64}@[A-Za-z0-9.-]{1,253}(?::[0-9]{1,5})?"
 MAX_HANDLE_LENGTH = 324
+_SHORT_NAME_LENGTH, _SHORT_HOST_LENGTH = 16, 28
 
 # Scripts without spaces continue right after a host, as in "@bob@example.comです".
 _HOST_BEFORE_TEXT = re.compile(r"(.+\.[A-Za-z0-9:-]{2,}+)[^.\x00-\u0dff][^.]*")
@@ -22,6 +23,21 @@ _HOST_BEFORE_TEXT = re.compile(r"(.+\.[A-Za-z0-9:-]{2,}+)[^.\x00-\u0dff][^.]*")
 def is_handle(name: str) -> bool:
     """Returns whether the name is a remote person's, such as `bob@example.org`."""
     return "@" in name and re.fullmatch(HANDLE_PATTERN, name) is not None
+
+
+def shorten_handle(handle: str) -> str:
+    """Fits a handle into a title. A member's username is returned unchanged."""
+    name, _, host = handle.partition("@")
+    if not host:
+        return name
+    if len(name) > _SHORT_NAME_LENGTH:
+        name = f"{name[: _SHORT_NAME_LENGTH - 1]}…"
+    return f"{name}@{shorten_host(host)}"
+
+
+def shorten_host(host: str) -> str:
+    """Keeps the end of a long host, which says who owns the server."""
+    return host if len(host) <= _SHORT_HOST_LENGTH else f"…{host[1 - _SHORT_HOST_LENGTH :]}"
 
 
 def is_own_host(host: str, site: str = "") -> bool:
