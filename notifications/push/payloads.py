@@ -3,7 +3,7 @@
 import orjson
 from django.conf import settings
 
-from common.handles import is_handle
+from common.handles import is_handle, shorten_handle
 from grpc_services.constants import mastodon_type_of
 from hydration.shapes import Json
 from notifications.models import ADDRESSED_KINDS, Subscription
@@ -87,7 +87,7 @@ def _describe(notification: Json, subscription: Subscription) -> Json:
     actor = notification["actors"][0]
     name = actor["display_name"] or actor["username"]
     if is_handle(actor["username"]):  # a remote person could take a member's display name
-        name = f"@{actor['username']}"
+        name = f"@{shorten_handle(actor['username'])}"
     body = _preview(notification["tweet"]) if notification["tweet"] else ""
     return {
         "icon": site_of(subscription) + (actor["avatar_url"] or f"/avatars/{actor['id']}.png"),
