@@ -121,7 +121,7 @@ def serialize_account(user: User, site: str) -> Account:
         "locked": user["locked"],
         "bot": user["bot"],
         "discoverable": None,
-        "indexable": True,
+        "indexable": "@" not in name,
         "group": False,
         "created_at": user["created_at"],
         "note": html.render_paragraphs(user["bio"], site),

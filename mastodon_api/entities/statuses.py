@@ -138,10 +138,11 @@ def serialize_status(tweet: Tweet, context: StatusContext) -> Status:
         return status
     assert tweet["reposted_by"]  # callers refuse a tweet with an unknown user
     url = f"{context.site}/t/{tweet['entry_id']}"  # redirects to the tweet
+    has_activity = settings.FEDERATES and "@" not in tweet["reposted_by"]["username"]
     return {
         **status,
         "id": status_id(tweet["entry_id"]),
-        "uri": f"{tweet_uri(tweet['entry_id'])}/activity" if settings.FEDERATES else url,
+        "uri": f"{tweet_uri(tweet['entry_id'])}/activity" if has_activity else url,
         "url": url,
         "created_at": format_time(created_at(int(tweet["entry_id"]))),
         "edited_at": None,

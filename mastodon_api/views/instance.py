@@ -73,6 +73,7 @@ def describe(call: Call) -> Instance:
     profile = accounts.get_cached_site_profile()
     is_open = site["registration"] == "open"
     feed_access: FeedAccess = "authenticated" if settings.MEMBERS_ONLY else "public"
+    remote_access: FeedAccess = "authenticated" if settings.FEDERATES else "disabled"
     return {
         "domain": urlsplit(call.site).netloc,
         "title": profile.name,
@@ -100,7 +101,7 @@ def describe(call: Call) -> Instance:
             "translation": {"enabled": False},
             "timelines_access": {
                 "live_feeds": {"local": feed_access, "remote": "disabled"},
-                "hashtag_feeds": {"local": feed_access, "remote": "disabled"},
+                "hashtag_feeds": {"local": feed_access, "remote": remote_access},
                 "trending_link_feeds": {"local": "disabled", "remote": "disabled"},
             },
             "limited_federation": settings.FEDERATION != "open",

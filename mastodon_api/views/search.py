@@ -4,10 +4,12 @@ import re
 from contextlib import suppress
 from typing import TypedDict
 
+from django.conf import settings
+
 from accounts import operations as accounts
 from common import scopes
 from common.errors import NotFound, Unavailable
-from common.handles import is_own_host
+from common.handles import is_handle, is_own_host
 from common.http.pagination import MAX_LIMIT
 from common.ids import possible_tweet_ids
 from common.text.tweet_urls import parse_profile_url, parse_tweet_url
@@ -90,7 +92,7 @@ def _find_accounts(call: Call, text: str, limits: PageSizes) -> list[Account]:
             f"@{name}" if text.startswith("@") and (name := find_username(text, call.site)) else ""
         )
     name, window = find_username(text, call.site), _read_window(call, limits)
-    words = name or ("" if _HANDLE_PATTERN.fullmatch(text) else text)
+    words = name or ("" if _HANDLE_PATTERN.fullmatch(text) and not settings.FEDERATES else text)
     if not 0 < len(words) <= _MAX_NAME_LENGTH:
         return []
 
@@ -110,13 +112,23 @@ def _find_accounts(call: Call, text: str, limits: PageSizes) -> list[Account]:
 
 
 def _find_remote(call: Call, query: str) -> tuple[list[User], list[Tweet]]:
-    """Asks the other server only with `resolve`, and only for a user who is logged in."""
+    """Asks the other server only with `resolve`, and only for a user who is logged in.
+
+    Without `resolve`, the query may be the start of a handle. With it, an app may open the first
+    result, which must not be a person on a longer host.
+    """
     only_followed = call.params.flag("following")
     with suppress(NotFound):
         user = accounts.get_user(query)["user"]
         return [user] if user.get("following") or not only_followed else [], []
-    may_resolve = call.viewer_id and call.params.flag("resolve") and not only_followed
-    user_id, tweet_id = federation.find_remote(query) if may_resolve else (None, None)
+    if not call.viewer_id:
+        return [], []
+    if only_followed or not call.params.flag("resolve"):
+        if not is_handle(query) or len(query) > _MAX_NAME_LENGTH:
+            return [], []
+        following = "true" if only_followed else "false"
+        return accounts.search_people(query, MAX_LIMIT, following)["users"], []
+    user_id, tweet_id = federation.find_remote(query)
     if tweet_id:
         return [], _keep_in_scope(call, [get_tweet(tweet_id)], {PUBLIC, UNLISTED})
     return accounts.look_up_profiles([user_id])["users"] if user_id else [], []
