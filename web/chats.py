@@ -8,6 +8,7 @@ from zlib import crc32
 
 import orjson
 
+from common.handles import shorten_host
 from common.times import parse_time
 from hydration.shapes import Json
 from operations.json_types import Attachment, Chat, Entities, Tweet
@@ -57,7 +58,7 @@ def _name_hosts(chat: Chat) -> str:
     """Lists the servers of the chat's remote members, whose handles may not fit on the screen."""
     hosts = sorted({user["username"].partition("@")[2] for user in chat["users"]} - {""})
     rest = " and others" if len(hosts) > _MAX_NAMED_HOSTS else ""
-    return ", ".join(hosts[:_MAX_NAMED_HOSTS]) + rest
+    return ", ".join(map(shorten_host, hosts[:_MAX_NAMED_HOSTS])) + rest
 
 
 def present_messages(

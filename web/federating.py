@@ -7,11 +7,15 @@ from django.http import HttpResponse
 from django.shortcuts import redirect
 
 from accounts import operations as accounts
-from common.activitypub import MEDIA_TYPES
-from common.errors import NotFound, Unavailable
+from common.activitypub import MEDIA_TYPES, tweet_uri, user_uri
+from common.errors import NotFound, ServiceError, Unavailable
 from federation import operations as federation
 from operations.json_types import User
+from tweets import operations as tweets
 from web.visitors import COOKIE_LIFETIME, DECIDED_COOKIE, Request
+
+# A redirect to the origin would let that server supply the document for a URL of ours.
+_ONLY_A_COPY = "this page shows a copy: ask the server of its author"
 
 
 def wants_activitypub(request: Request) -> bool:
@@ -21,7 +25,25 @@ def wants_activitypub(request: Request) -> bool:
     )
 
 
-def redirect_server(uri: str) -> HttpResponse:
+def redirect_to_actor(name: str) -> HttpResponse:
+    user = accounts.get_user(name)["user"]
+    if "url" in user:
+        raise NotFound(_ONLY_A_COPY)
+    return _redirect_server(user_uri(user["id"]))
+
+
+def redirect_to_note(tweet_id: str) -> HttpResponse:
+    """Redirects for a hidden tweet, too, because a signed request may be allowed to read it."""
+    try:
+        tweet = tweets.get_thread(tweet_id, limit=1)["tweet"]
+    except ServiceError:
+        return _redirect_server(tweet_uri(tweet_id))
+    if "url" in tweet:
+        raise NotFound(_ONLY_A_COPY)
+    return _redirect_server(tweet_uri(tweet["id"]))
+
+
+def _redirect_server(uri: str) -> HttpResponse:
     response = redirect(uri)
     response["Vary"] = "Accept"
     return response

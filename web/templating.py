@@ -16,6 +16,7 @@ from jinja2.ext import Extension
 from jinja2.lexer import TOKEN_DATA, Token, TokenStream
 
 from common import media_limits
+from common.handles import shorten_handle, shorten_host
 from common.site_profile import DEFAULT_DESCRIPTION
 from common.text.length import measure
 from common.times import parse_time
@@ -80,6 +81,7 @@ def environment(**options: Any) -> Environment:
         "avatar": avatar_of,
         "focus_classes": gallery.focus_classes,
         "frame_ratio": gallery.frame_ratio,
+        "handle": handle,
         "icon": icon,
         "link": external_link,
         "linked": render_text,
@@ -90,7 +92,11 @@ def environment(**options: Any) -> Environment:
         "pluralize": pluralize,
         "preview": preview,
         "quote": partial(quote, safe=""),
+        "remote_suffix": remote_suffix,
+        "short_handle": short_handle,
         "shorten": shorten,
+        "shorten_handle": shorten_handle,
+        "shorten_host": shorten_host,
         "static": static,
         "time": time,
         "truncatechars": truncatechars,
@@ -142,8 +148,32 @@ def chat_or_tweet_url(tweet: Tweet) -> str:
     return f"/messages/{chat_id}" if chat_id else tweet_url(tweet)
 
 
+def handle(username: str) -> str:
+    """Renders `@username`. A remote person's wraps, even where other text is cut off."""
+    if "@" in username:
+        return format_html('<bdi class="remote">@{}</bdi>', username)
+    return f"@{username}"
+
+
+def short_handle(username: str) -> str:
+    """Works like `handle` in a sticky bar, where the longest handle would cover the page."""
+    return handle(shorten_handle(username))
+
+
+def remote_suffix(user: UserSummary | None) -> str:
+    """Renders a remote person's handle, for places that show only a member's display name."""
+    if user and "@" in user["username"] and user["display_name"] != user["username"]:
+        return format_html(' <bdi class="remote">(@{})</bdi>', user["username"])
+    return ""
+
+
 def byline(user: UserSummary | None) -> str:
-    return f"{user['display_name']} (@{user['username']})" if user else "Author unavailable"
+    """Names a user in a title. Titles get cut, so a remote person's display name is left out."""
+    if not user:
+        return "Author unavailable"
+    if "@" in user["username"]:
+        return f"@{shorten_handle(user['username'])}"
+    return f"{user['display_name']} (@{user['username']})"
 
 
 def warning_of(tweet: Tweet) -> str:

@@ -4,6 +4,7 @@ from functools import partial
 from hashlib import sha256
 from typing import Any
 
+from django.conf import settings
 from django.http import HttpResponse, JsonResponse
 from django.shortcuts import redirect
 from django.template.loader import render_to_string
@@ -107,7 +108,7 @@ def autocomplete(request: Request) -> HttpResponse:
         request,
         "options.html",
         people=accounts.search_people(name, limit=_MAX_SUGGESTIONS)["users"]
-        if sign == "@" and name
+        if sign == "@" and name and (settings.FEDERATES or "@" not in name)
         else (),
         tags=tweets.search_tags(name, limit=_MAX_SUGGESTIONS)["names"]
         if sign == "#" and name

@@ -9,7 +9,6 @@ from typing import Any, cast
 from django.http import HttpResponse
 from django.shortcuts import redirect
 
-from common.activitypub import tweet_uri
 from common.errors import NotFound, no_such
 from common.ids import possible_tweet_ids
 from operations.json_types import Tweet
@@ -37,7 +36,7 @@ _FIRST_PAGE_SIZE, _NEXT_PAGE_SIZE = 12, 40
 def by_id(request: Request, tweet_id: str) -> HttpResponse:
     """Redirects to the tweet's page. A script gets the tweet's card instead."""
     if federating.wants_activitypub(request):
-        return federating.redirect_server(tweet_uri(tweet_id))
+        return federating.redirect_to_note(tweet_id)
     tweet = _get_thread(tweet_id, limit=1)["tweet"]
     if is_partial(request):
         add_linked_tweets([tweet])
@@ -57,7 +56,7 @@ def thread(request: Request, name: str, tweet_id: str) -> HttpResponse:
     URL.
     """
     if federating.wants_activitypub(request):
-        return federating.redirect_server(tweet_uri(tweet_id))
+        return federating.redirect_to_note(tweet_id)
     sort: Any = request.GET.get("sort", "oldest")
     cursor = request.GET.get("cursor")
     is_later_page = bool(cursor) or "branch" in request.GET

@@ -118,5 +118,5 @@ def test_a_remote_message_shows_its_host(alice, emil, visit):
 
     page = visit(alice).get(f"/messages/@{HANDLE}", follow=True).text
 
-    assert f'class="hosts">@{HANDLE}<' in page
-    assert 'class="hosts">on far.example<' in page
+    assert f'<bdi class="remote">@{HANDLE}<' in page
+    assert f'<small class="remote">@{HANDLE}<' in page

@@ -1,5 +1,5 @@
 // Suggests users after "@", hashtags after "#" and emoji after ":" while the user types. The field keeps the focus.
-const MENTION_PATTERN = /(?<![\w@＠#＃/&!$%*\p{sc=Latin}])[@＠][\p{L}\p{N}_][\p{L}\p{N}\p{M}_.-]{0,49}$/u;
+const MENTION_PATTERN = /(?<![\w@＠#＃/&!$%*\p{sc=Latin}])[@＠][\p{L}\p{N}_][\p{L}\p{N}\p{M}_.@-]{0,49}$/u;
 const HASHTAG_PATTERN = /(?<![\w@＠#＃/&\p{sc=Latin}])[#＃][\p{L}\p{N}_][\p{L}\p{N}\p{M}_]{0,99}$/u;
 // This pattern does not match in a time, a URL or a smiley such as ":D" and ":-)".
 const EMOJI_PATTERN = /(?<![\w:/\p{sc=Latin}])[:：](?:[a-z][\w-]{1,49}|[+-]1|100)$/iu;
@@ -79,7 +79,9 @@ export function startCompleting(field, lastInput) {
     // Punctuation after a name usually ends the sentence, so suggest only names that start with the whole query.
     const endsInPunctuation = /[._-]$/.test(query);
     const startsWithQuery = ({ dataset }) => dataset.text.toLowerCase().startsWith(query.toLowerCase());
-    const options = [...list.children].filter((option) => !endsInPunctuation || query[0] !== "@" || startsWithQuery(option));
+    const host = query.split("@")[2];
+    const needsPrefix = query[0] === "@" && (endsInPunctuation || host !== undefined);
+    const options = [...list.children].filter((option) => !needsPrefix || startsWithQuery(option));
     list.replaceChildren(...options);
     if (!options.length) return close();
     options.forEach((option, index) => (option.id = `${list.id}-${index}`));
@@ -88,6 +90,7 @@ export function startCompleting(field, lastInput) {
     field.setAttribute("aria-controls", list.id);
     // If the word may already be complete, no option is preselected, so that Enter does not replace the word.
     const isFinished = query[0] === "#" || (query[0] === ":" && query.length < 4) || endsInPunctuation
+      || host?.includes(".") // a longer host is another server
       || options.some(({ dataset }) => dataset.text.toLowerCase() === query.toLowerCase());
     if (!isFinished) select(options[0]);
     status.textContent = `${options.length} suggestions; choose with the arrow keys and Enter`;
