@@ -24,6 +24,7 @@ class Proxy:
         *,
         target_host: str = "127.0.0.1",
         context: ssl.SSLContext | None = None,
+        ip: str = "127.0.0.1",
     ) -> None:
         self._target = target_host, target_port
         self._open: set[asyncio.StreamWriter] = set()
@@ -37,7 +38,7 @@ class Proxy:
         self._loop = asyncio.new_event_loop()
         self._thread = threading.Thread(target=self._loop.run_forever, daemon=True)
         self._thread.start()
-        self._server = self._call(asyncio.start_server(self._forward, "127.0.0.1", 0, ssl=context))
+        self._server = self._call(asyncio.start_server(self._forward, ip, 0, ssl=context))
         self.port: int = self._server.sockets[0].getsockname()[1]
 
     def cut(self) -> int:
