@@ -127,7 +127,7 @@ def open_browser(browser: Browser, request: pytest.FixtureRequest) -> Iterator[O
         context.set_default_timeout(WAIT_MILLISECONDS)
         contexts.append(context)
         page = context.new_page()
-        _watch(page, problems)
+        watch_errors(page, problems)
         return Visitor(page, problems)
 
     yield open_browser
@@ -136,7 +136,7 @@ def open_browser(browser: Browser, request: pytest.FixtureRequest) -> Iterator[O
     assert problems == []
 
 
-def _watch(page: Page, problems: list[str]) -> None:
+def watch_errors(page: Page, problems: list[str]) -> None:
     page.on("pageerror", lambda error: problems.append(f"{page.url}: {error}"))
     page.on(
         "console",
