@@ -48,7 +48,7 @@ class PopularAuthor:
     @classmethod
     def make(cls, size: int = FOLLOWER_COUNT) -> "PopularAuthor":
         author, *followers = write_users("popular", size + 1)
-        _write_follows([(user, author) for user in followers])
+        write_follows([(user, author) for user in followers])
         return cls(author_id=author.id, follower_ids=[user.id for user in followers])
 
 
@@ -65,7 +65,7 @@ class RankedAuthors:
         counts += [0] * AUTHORS_WITHOUT_FOLLOWERS
         random.Random(_SEED).shuffle(counts)
         authors = dict(zip(write_users("author", len(counts)), counts, strict=True))
-        _write_follows([(user, author) for author, n in authors.items() for user in users[:n]])
+        write_follows([(user, author) for author, n in authors.items() for user in users[:n]])
         return cls(
             follower_ids={author.id: popular.follower_ids[:n] for author, n in authors.items()}
         )
@@ -91,7 +91,7 @@ class MillionFollowers:
         small = {}
         for number in range(_SMALL_AUTHORS):
             small_author, *followers = write_users(f"small-{number}", _SMALL_FOLLOWERS + 1)
-            _write_follows([(user, small_author) for user in followers])
+            write_follows([(user, small_author) for user in followers])
             small[small_author.id] = [user.id for user in followers]
         return cls(
             author_id=author.id, before_id=before_id, size=size, followers_by_small_author=small
@@ -108,7 +108,7 @@ class LargeAccount:
     @classmethod
     def make(cls, size: int) -> "LargeAccount":
         user, *followers = write_users("large", size + 1)
-        _write_follows([(follower, user) for follower in followers])
+        write_follows([(follower, user) for follower in followers])
         Tweet.objects.bulk_create(_tweets([user], ["The first snow."] * size), batch_size=2000)
         return cls(user_id=user.id, follower_ids=[follower.id for follower in followers])
 
@@ -122,7 +122,7 @@ class HeavyReader:
     @classmethod
     def make(cls, name: str, *, followed: int, tweets: int) -> "HeavyReader":
         reader, *authors = write_users(name, followed + 1)
-        _write_follows([(reader, author) for author in authors])
+        write_follows([(reader, author) for author in authors])
         contents = ["The first snow."] * tweets
         Tweet.objects.bulk_create(_tweets(authors, contents), batch_size=2000)
         return cls(user_id=reader.id)
@@ -142,7 +142,7 @@ class SocialGraph:
         users = write_users("node", len(friendships.nodes))
         user_by_node = dict(zip(friendships.nodes, users, strict=True))
         edges = friendships.edges
-        _write_follows(
+        write_follows(
             [(user_by_node[a], user_by_node[b]) for edge in edges for a, b in (edge, edge[::-1])]
         )
         Tweet.objects.bulk_create(_tweets(users, contents), batch_size=2000)
@@ -215,7 +215,7 @@ def write_users(name: str, count: int) -> list[User]:
     return users
 
 
-def _write_follows(pairs: Sequence[tuple[User, User]]) -> None:
+def write_follows(pairs: Sequence[tuple[User, User]]) -> None:
     """Inserts (follower, followed) pairs. Skips the counters, which no benchmark reads."""
     now = timezone.now()
     Follow.objects.bulk_create(

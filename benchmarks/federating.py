@@ -1,6 +1,6 @@
-"""Turns federation on for one row, and writes remote followers to the database directly."""
+"""Turns federation on for one row, and writes remote people to the database directly."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from ipaddress import ip_network
 
 from django.apps import apps
@@ -8,14 +8,14 @@ from django.test import override_settings
 from django.utils import timezone
 
 from accounts.models import User
-from benchmarks import amqp
-from benchmarks.datasets import write_users
+from benchmarks import activities, amqp
+from benchmarks.datasets import write_follows, write_users
 from benchmarks.push_server import HOST
 from benchmarks.testbed import Testbed
 from common.database.transactions import execute
 from common.ids import new_ids
 from federation.handlers import WORKER
-from federation.models import Actor, Follower
+from federation.models import Actor, ActorKey, Follower, SentFollow
 from federation.protocol import uris
 from federation.services import queueing
 from messaging.broker import broker
@@ -78,10 +78,49 @@ def write_actors(inboxes: Sequence[str]) -> list[Actor]:
     )
 
 
+def write_people(name: str, urls: Sequence[str]) -> list[Actor]:
+    """Inserts a remote person with an account and a key for each server's URL."""
+    actors, pem = write_actors([f"{url}/inbox" for url in urls]), activities.get_pem()
+    for number, actor in enumerate(actors):
+        actor.handle = f"{name}{number}@{actor.host}"
+    Actor.objects.bulk_update(actors, ["handle"], batch_size=200)
+    ActorKey.objects.bulk_create(
+        ActorKey(actor=actor, uri=f"{actor.uri}#main-key", pem=pem) for actor in actors
+    )
+    User.objects.bulk_create(
+        User(
+            id=actor.id,
+            username=f"~{actor.id}",
+            email=f"{actor.id}@remote.invalid",
+            handle=actor.handle,
+            url=actor.uri,
+        )
+        for actor in actors
+    )
+    execute("federation", "ANALYZE federation_actor, federation_actorkey", [])
+    return actors
+
+
+def write_following(followed: Mapping[User, Sequence[Actor]]) -> None:
+    """Makes local users follow remote people, each of whom gets one follower."""
+    pairs = [(user, actor) for user, actors in followed.items() for actor in actors]
+    write_follows([(user, User(id=actor.id)) for user, actor in pairs])
+    User.objects.filter(id__in=[actor.id for _, actor in pairs]).update(num_followers=1)
+    SentFollow.objects.bulk_create(
+        SentFollow(id=actor.id, user_id=user.id, actor=actor, is_accepted=True)
+        for user, actor in pairs
+    )
+
+
 def write_followers(author: User, inboxes: Sequence[str]) -> None:
+    add_followers(author, write_actors(inboxes))
+
+
+def add_followers(author: User, actors: Sequence[Actor]) -> None:
+    """Writes federation's side of the follows."""
     Follower.objects.bulk_create(
         Follower(id=actor.id, user_id=author.id, actor=actor, inbox=actor.inbox, is_accepted=True)
-        for actor in write_actors(inboxes)
+        for actor in actors
     )
-    queueing.add_holders(author.id, inboxes)
+    queueing.add_holders(author.id, [actor.inbox for actor in actors])
     execute("federation", "ANALYZE federation_follower, federation_host", [])

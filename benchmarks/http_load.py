@@ -12,6 +12,7 @@ import statistics
 import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
+from math import inf
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -95,6 +96,15 @@ class Load:
 
     def run(self, requests: Sequence[bytes], seconds: float, check: Check) -> int:
         """Sends requests for `seconds`, and returns the number of responses."""
+        return self._run(requests, check, seconds=seconds)
+
+    def send_each(self, requests: Sequence[bytes], check: Check) -> None:
+        """Sends each request once. There must be at least one for each connection."""
+        self._run(requests, check, limit=len(requests))
+
+    def _run(
+        self, requests: Sequence[bytes], check: Check, *, seconds: float = inf, limit: float = inf
+    ) -> int:
         selector = selectors.DefaultSelector()
         in_flight: dict[Connection, int] = {}
         number = response_count = 0
@@ -121,7 +131,7 @@ class Load:
                     continue
                 response_count += 1
                 check(in_flight.pop(connection), response)
-                if now - started_at < seconds:
+                if now - started_at < seconds and number < limit:
                     send_next(connection)
         selector.close()
         return response_count

@@ -5,10 +5,12 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
-from django.urls import URLPattern, URLResolver, get_resolver, resolve
+from django.urls import Resolver404, URLPattern, URLResolver, get_resolver, resolve
 
 from mastodon_api.endpoints import DECLARED
 from web.urls import ACTIONS
+
+REMOTE_READS, REMOTE_WRITES = "remote_reads.txt", "remote_writes.txt"
 
 _WRITE_CASE_PATTERN = re.compile(r"(\* )?(\S+) ([A-Z]+) (\S+) ?(.*?)(?: ?> (\w+)=(\S+))?")
 _METHODS = ("GET", "POST", "PUT", "PATCH", "DELETE")
@@ -37,8 +39,8 @@ class Case:
         return f"{self.person} {self.method} {self.path} {self.body}".strip()
 
 
-def list_reads() -> Iterator[Case]:
-    for line in _lines("reads.txt"):
+def list_reads(file: str = "reads.txt") -> Iterator[Case]:
+    for line in _lines(file):
         mark, client, people, *paths = line.split()
         cap = int(mark) if mark.isdecimal() else 0
         for person in people.split(","):
@@ -46,8 +48,8 @@ def list_reads() -> Iterator[Case]:
                 yield Case(client=client, person=person, path=path, is_linear=mark == "*", cap=cap)
 
 
-def list_writes() -> Iterator[Case]:
-    for line in _lines("writes.txt"):
+def list_writes(file: str = "writes.txt") -> Iterator[Case]:
+    for line in _lines(file):
         match = _WRITE_CASE_PATTERN.fullmatch(line)
         assert match, line
         star, person, method, path, body, name, source = match.groups()
@@ -62,6 +64,10 @@ def list_writes() -> Iterator[Case]:
         )
 
 
+def list_all() -> list[Case]:
+    return [*list_reads(), *list_writes(), *list_reads(REMOTE_READS), *list_writes(REMOTE_WRITES)]
+
+
 def _lines(name: str) -> list[str]:
     lines = Path(__file__).with_name(name).read_text().splitlines()
     return [line for line in lines if line and not line.startswith("#")]
@@ -72,11 +78,7 @@ def find_missing(cases: Iterable[Case]) -> list[str]:
 
     The pages' forms need no case, because they call the API's operations.
     """
-    covered_routes = {
-        (case.method, resolve(re.sub(r"\$\w+", "1", case.path).partition("?")[0]).route)
-        for case in cases
-        if case.method in _METHODS
-    }
+    covered_routes = {(case.method, _find_route(case)) for case in cases}
     mastodon_routes = {
         (method, path[1:]) for path, methods in DECLARED.items() for method in methods
     }
@@ -87,6 +89,13 @@ def find_missing(cases: Iterable[Case]) -> list[str]:
     )
     missing -= set(_list_unsupported())
     return sorted(f"{method} /{route}" for method, route in missing)
+
+
+def _find_route(case: Case) -> str | None:
+    try:
+        return resolve(re.sub(r"\$\w+", "1", case.path).partition("?")[0]).route
+    except Resolver404:  # it is no request, or needs federation
+        return None
 
 
 def _list_unsupported() -> Iterator[tuple[str, str]]:
@@ -108,6 +117,8 @@ def _list_routes(
             yield from _list_routes(pattern.url_patterns, route)
         elif pattern.callback.__module__.startswith("mastodon_api."):
             continue  # DECLARED has their methods
+        elif prefix == "ap/":
+            yield "POST" if "inbox" in route else "GET", route.replace("^", "", 1)
         elif prefix:  # the admin
             if (pattern.name or "").endswith("_changelist"):
                 yield "GET", route

@@ -7,11 +7,12 @@ import sys
 from dataclasses import dataclass
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from typing import Any
 from urllib.parse import urlsplit
 
 from django.conf import settings
 
-from benchmarks.growth import cases
+from benchmarks.growth import remote
 from benchmarks.growth.visiting import Cost
 from benchmarks.samples import CheckFailed
 
@@ -37,37 +38,46 @@ class Growth:
         return f"{self.ratio:.1f}x {self.name}: {self.small:,.0f} to {self.large:,.0f} {unit}"
 
 
-def compare(user_count: int, *, min_buffers: int = MIN_BUFFERS) -> list[Growth]:
+def compare(
+    user_count: int, *, min_buffers: int = MIN_BUFFERS, federates: bool = False
+) -> list[Growth]:
     """Returns each case's growth, worst first. Empties the Redis database.
 
-    `user_count` is the number of users on the smaller site.
+    `user_count` is the number of users on the smaller site. `min_buffers` does not apply to the
+    cases that need federation.
     """
-    if missing := cases.find_missing([*cases.list_reads(), *cases.list_writes()]):
-        raise CheckFailed(f"benchmarks/growth has no case for {', '.join(missing)}")
-    pairs = zip(measure(user_count, 1), measure(user_count, SCALE), strict=True)
+    pairs = zip(*(measure(user_count, scale, federates) for scale in (1, SCALE)), strict=True)
     return sorted(
         (_compute_growth(small, large, min_buffers) for small, large in pairs), reverse=True
     )
 
 
 def _compute_growth(small: Cost, large: Cost, min_buffers: int) -> Growth:
+    min_buffers = MIN_BUFFERS if small.is_remote else min_buffers
     base_cost = small.figure if small.is_cpu else max(small.figure, small.cap, min_buffers)
     ratio = large.figure / base_cost / (SCALE if small.is_linear else 1)
     return Growth(ratio, small.name, small.figure, large.figure, small.is_cpu)
 
 
-def measure(user_count: int, scale: int) -> list[Cost]:
+def measure(user_count: int, scale: int, federates: bool) -> list[Cost]:
+    costs = run_site("benchmarks.growth", str(user_count), str(scale), federates=federates)
+    return [Cost(*cost) for cost in costs]
+
+
+def run_site(module: str, *arguments: str, federates: bool) -> Any:
+    """Runs the module with a site of its own. Returns the JSON that it writes to a given file."""
     database = urlsplit(settings.DATABASE_URL)
     with TemporaryDirectory(prefix="growth-") as folder:
-        file = Path(folder, "costs.json")
+        file = Path(folder, "result.json")
         variables = {
             "DJANGO_SETTINGS_MODULE": "benchmarks.growth.settings",
             "DATABASE_URL": database._replace(path=f"{database.path}_growth").geturl(),
             "REDIS_URL": str(settings.REDIS_URL),
             "DATA_DIR": folder,
+            **(remote.ENVIRONMENT if federates else {}),
         }
         result = subprocess.run(
-            [sys.executable, "-m", "benchmarks.growth", str(user_count), str(scale), file],
+            [sys.executable, "-m", module, *arguments, file],
             cwd=settings.BASE_DIR,
             env={**os.environ, **variables},  # noqa: TID251 the child inherits the environment
             capture_output=True,
@@ -76,4 +86,4 @@ def measure(user_count: int, scale: int) -> list[Cost]:
         )
         if result.returncode:
             raise CheckFailed(result.stderr.strip())
-        return [Cost(*cost) for cost in json.loads(file.read_text())]
+        return json.loads(file.read_text())

@@ -13,6 +13,7 @@ from django.contrib.auth.hashers import make_password
 from django.db import connection
 from PIL import Image
 
+from benchmarks import activities
 from common.database.transactions import atomic, execute
 from common.ids import EPOCH_MS, RANDOM_BITS
 from search import analysis
@@ -35,8 +36,9 @@ SELECT
         CASE WHEN data_type ~ 'text|char' THEN '' ELSE '0' END),
     format('ALTER TABLE %s ALTER %I DROP DEFAULT', table_name, column_name)
 FROM information_schema.columns
-WHERE table_name ~ '^(accounts|tweets|notifications|media|moderation)_' AND is_nullable = 'NO'
-    AND column_default IS NULL AND is_identity = 'NO' AND data_type !~ 'time|json'
+WHERE table_name ~ '^(accounts|tweets|notifications|media|moderation|federation)_'
+    AND is_nullable = 'NO' AND column_default IS NULL AND is_identity = 'NO'
+    AND data_type !~ 'time|json'
 UNION ALL
 SELECT 'DROP INDEX ' || indexrelid::regclass, pg_get_indexdef(indexrelid) FROM pg_index
 WHERE indrelid::regclass::text ~ '^(tweets_|notifications_|media_|accounts_follow$)'
@@ -47,7 +49,8 @@ FROM pg_tables WHERE schemaname = 'public'
 """
 _PUBLIC_TWEETS_SQL = """
 SELECT id, user_id, content, media <> '', parent_user_id FROM tweets_tweet
-WHERE visibility = 'public' AND repost_of_id IS NULL AND id > %s ORDER BY id LIMIT 20000
+WHERE visibility = 'public' AND repost_of_id IS NULL AND url = '' AND id > %s
+ORDER BY id LIMIT 20000
 """
 
 
@@ -62,7 +65,10 @@ def _fill_database(people: int, smallest: int) -> None:
     image_path.parent.mkdir(parents=True, exist_ok=True)
     Image.radial_gradient("L").resize((640, 480)).save(image_path)
     entries = ENTRIES_PER_PERSON * people
-    script = Template(Path(__file__).with_name("site.sql").read_text()).substitute(
+    files = ["site.sql", "remote.sql"] if settings.FEDERATES else ["site.sql"]
+    text = "".join(Path(__file__).with_name(file).read_text() for file in files)
+    script = Template(text).substitute(
+        PEM=activities.get_pem(),
         N=people,
         B=smallest,
         T=entries,

@@ -6,7 +6,7 @@ os.environ.update(RABBITMQ_URL="", ELASTICSEARCH_URL="", MONITOR_LISTEN="", LOG_
 
 from twitter_project.settings.test import *  # noqa: F403
 
-ALLOWED_HOSTS = ["testserver"]
+ALLOWED_HOSTS = ["testserver", "our.example"]
 ADMIN_TWO_FACTOR = False
 LINK_PREVIEWS = True  # the handlers queue fetches, which never run
 EMAIL_BACKEND = "django.core.mail.backends.dummy.EmailBackend"

@@ -3,7 +3,7 @@
 import json
 import sys
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from datetime import timedelta
 from functools import cache, partial, reduce
 from importlib import import_module
@@ -21,14 +21,15 @@ from django.utils import timezone
 from django.utils.module_loading import import_string
 
 from accounts import mails, tokens
-from accounts.models import User
-from accounts.services import apps, recovery, restrictions
+from accounts.models import DomainChange, User
+from accounts.services import apply_domain_changes, apps, recovery, restrictions
 from archives.models import UNFINISHED_STATES, Job
 from archives.services.running import run_jobs
-from benchmarks.growth import cases, seeding
+from benchmarks.growth import cases, remote, seeding
 from benchmarks.growth.cases import Case
 from common.database.transactions import execute
 from deploy.local import claims
+from federation.models import Lane
 from media.models import LinkPreview
 from media.services.claims import confirm_claims
 from messaging import periodic, relay
@@ -49,6 +50,8 @@ CAPS = {
     "accounts.selectors.suggestions._MAX_RECENT_FOLLOWS": 200,
     "tweets.services.deletion.BATCH_SIZE": 50,
     "notifications.services.requests.BATCH_SIZE": 50,
+    "accounts.services.domain_blocks.SLICE_SIZE": 50,
+    "accounts.services.domain_blocks.MAX_ENDED_PAIRS": 5,
     "common.admin.MAX_ROWS": 100,
     "tweets.admin.MAX_ROWS": 100,
 }
@@ -72,6 +75,9 @@ _SQL_BY_NAME = {
     " AND repost_of_id IS NULL",
     "star": "uid(1)",
     "plain": "uid(5)",
+    "dora": "rid(1)",
+    "actor": "uri_of(1)",
+    "post": "pid(5000)",
     "listener": "uid(9)",
     **{name: f"id FROM accounts_user WHERE username = '{name}'" for name in _NAMED_USERS},
     "asker": "max(user_id) FROM accounts_followrequest",
@@ -107,6 +113,7 @@ class Cost(NamedTuple):
     is_linear: bool = False
     is_cpu: bool = False
     cap: int = 0
+    is_remote: bool = False  # only a site that federates has the case
 
 
 class _Placeholders(dict[str, Any]):
@@ -122,6 +129,8 @@ class _Placeholders(dict[str, Any]):
 
 
 def main(smallest: int, scale: int, file: Path) -> None:
+    if missing := cases.find_missing(cases.list_all()):
+        sys.exit(f"benchmarks/growth has no case for {', '.join(missing)}")
     for path, value in CAPS.items():
         module, _, name = path.rpartition(".")
         vars(import_module(module))[name] = min(value, import_string(path))
@@ -144,25 +153,35 @@ def _measure_all(names: _Placeholders) -> Iterator[Cost]:
     yield from _measure_writes(writes[:first], names)
     for case in cases.list_reads():
         yield from _measure_read(case, names)
-    _check_that_no_request_is_due()
     for path in [
         *_list_periodic(),
         *(path for paths in settings.PRUNES.values() for path in paths),
     ]:
+        _check_that_no_request_is_due()
         # This first run is not measured, because the backlog that it clears grows with the site.
         import_string(path)()
         yield Cost(path, _count_buffers(partial(_run_idle, path)))
+    if settings.FEDERATES:
+        yield from (cost._replace(is_remote=True) for cost in _measure_remote(names))
     yield from _measure_writes(writes[first + 1 :], names)
 
 
+def _measure_remote(names: _Placeholders) -> Iterator[Cost]:
+    for case in cases.list_reads(cases.REMOTE_READS):
+        yield from _measure_read(case, names)
+    _handle_all()  # the events of pruning
+    yield from _measure_writes(cases.list_writes(cases.REMOTE_WRITES), names)
+    remote.check_all_applied()
+
+
 def _check_that_no_request_is_due() -> None:
-    """Exits if a push or a link preview is due, because it would contact another host.
+    """Exits if a push, a link preview or a lane is due, because it would contact another host.
 
     Only the periodic jobs send such requests. They run once, before most of the write cases.
     """
     soon = timezone.now() + timedelta(hours=1)
-    if any(model.objects.filter(due_at__lt=soon).exists() for model in (Push, LinkPreview)):
-        sys.exit("a case before READS causes a push or a link preview: move it below that line")
+    if any(model.objects.filter(due_at__lt=soon).exists() for model in (Push, LinkPreview, Lane)):
+        sys.exit("a case before READS causes a request to a host: move it below that line")
 
 
 def _measure_read(case: Case, names: _Placeholders) -> Iterator[Cost]:
@@ -175,7 +194,7 @@ def _measure_read(case: Case, names: _Placeholders) -> Iterator[Cost]:
         yield Cost(f"{case} (CPU)", ms, case.is_linear, is_cpu=True)
 
 
-def _measure_writes(writes: list[Case], names: _Placeholders) -> Iterator[Cost]:
+def _measure_writes(writes: Iterable[Case], names: _Placeholders) -> Iterator[Cost]:
     for case in writes:
         yield Cost(str(case), _count_buffers(_prepare(case, names)))
         yield Cost(f"{case} (handlers)", _count_buffers(_handle_all), case.is_linear)
@@ -194,11 +213,12 @@ def _prepare(case: Case, names: _Placeholders) -> Callable[[], None]:
     sign_in = (
         _browser_client if case.client == "page" else _app_client if uses_app_token else _api_client
     )
-    client = sign_in(person)
-    if body.startswith("@"):
-        request = partial(client.post, path, {"file": _upload(body[1:])})
+    if person == remote.PERSON:
+        request = remote.prepare_request(names["actor"], case.method, path, body)
+    elif body.startswith("@"):
+        request = partial(sign_in(person).post, path, {"file": _upload(body[1:])})
     else:
-        request = partial(client.generic, case.method, path, body, "application/json")
+        request = partial(sign_in(person).generic, case.method, path, body, "application/json")
 
     def send() -> None:
         response = request()
@@ -266,6 +286,9 @@ def _handle_all() -> None:
     while unfinished.exists():
         run_jobs()
     confirm_claims()
+    remote.receive_all()
+    while DomainChange.objects.exists():
+        apply_domain_changes()
     while relay.relay_all(broker()) + sum(map(broker().run_once, workers().values())):
         pass
 

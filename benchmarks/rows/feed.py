@@ -134,16 +134,20 @@ def read_feeds(
 
 
 def prepare_load(
-    testbed: Testbed, base_url: str, requests: Sequence[bytes], bodies: Sequence[bytes]
+    testbed: Testbed,
+    base_url: str,
+    requests: Sequence[bytes],
+    bodies: Sequence[bytes],
+    *servers: str,
 ) -> Measure:
     """Returns a function that measures one round of requests.
 
-    The CPU time excludes Redis, which runs on another core.
+    The CPU time includes `servers`. It excludes Redis, which runs on another core.
     """
     load = testbed.load(base_url)
 
     def measure() -> Sample:
-        watch = testbed.start_stopwatch()
+        watch = testbed.start_stopwatch(*servers)
         return watch.stop(load.run(requests, _ROUND_SECONDS, expect_bodies(bodies)))
 
     return measure

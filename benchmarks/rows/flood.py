@@ -5,7 +5,6 @@ key on a loopback host that hangs, and these fill the pool. The others name the 
 a new key on its host, which responds at once.
 """
 
-import json
 import time
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -14,10 +13,8 @@ from operator import length_hint
 from uuid import uuid4
 
 from cryptography.hazmat.primitives.asymmetric import rsa
-from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
-from django.conf import settings
 
-from benchmarks import federating, push_server
+from benchmarks import activities, federating, push_server
 from benchmarks.datasets import write_tweets
 from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.http_load import Connection, request
@@ -27,10 +24,7 @@ from benchmarks.samples import CheckFailed, Sample, wait_until
 from benchmarks.testbed import Testbed
 from common.activitypub import tweet_uri
 from federation.models import Unverified
-from federation.protocol import signatures
-from federation.protocol.remote_actors import read_actor
 from federation.services.pool import MAX_POOL_SIZE
-from grpc_services.clients import remote_people
 from tweets.models import Like
 
 REQUESTS_PER_SECOND = 200
@@ -47,8 +41,8 @@ def prepare(testbed: Testbed) -> Comparison:
     federating.drop_events()
     server = testbed.enter(push_server.serving(1 + HANGING_HOST_COUNT))
     peer_url, *hanging_urls = server.urls
-    author, key = federating.write_author("flooded"), rsa.generate_private_key(65537, 2048)
-    actor_uri = _write_person(peer_url, key)
+    author = federating.write_author("flooded")
+    actor_uri = federating.write_people("dora", [peer_url])[0].uri
     [target] = write_tweets([author.id])
     forgeries = _forge_likes(actor_uri, hanging_urls, target.id)
     environment = federating.ENVIRONMENT | server.environment
@@ -63,7 +57,7 @@ def prepare(testbed: Testbed) -> Comparison:
 
     def time_like() -> float:
         [tweet] = write_tweets([author.id])
-        like, started_at = _sign_like(key, actor_uri, tweet.id), time.monotonic()
+        like, started_at = _sign_like(activities.get_key(), actor_uri, tweet.id), time.monotonic()
         if (status := connection.fetch(like).status) != 202:
             raise CheckFailed(f"the known peer's like got status {status}")
         read = request("GET", f"/tweet/{tweet.id}")
@@ -106,23 +100,6 @@ def prepare(testbed: Testbed) -> Comparison:
     return Comparison(ours=ours, check=check, describe=describe)
 
 
-def _write_person(peer_url: str, key: rsa.RSAPrivateKey) -> str:
-    """Stores a remote person with an account and the key. Returns the actor's id."""
-    [actor] = federating.write_actors([f"{peer_url}/inbox"])
-    pem = key.public_key().public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo)
-    actor.keys.create(uri=f"{actor.uri}#main-key", pem=pem.decode())
-    actor.handle = f"dora@{actor.host}"
-    actor.save()
-    document = {
-        "id": actor.uri,
-        "type": "Person",
-        "preferredUsername": "dora",
-        "inbox": actor.inbox,
-    }
-    remote_people.save_user(read_actor(document).profile, user_id=actor.id, handle=actor.handle)
-    return actor.uri
-
-
 def _forge_likes(known_uri: str, hanging_urls: Sequence[str], tweet_id: int) -> list[bytes]:
     wrong_key = rsa.generate_private_key(65537, 2048)
     count = REQUESTS_PER_SECOND * FLOOD_SECONDS
@@ -135,12 +112,8 @@ def _forge_likes(known_uri: str, hanging_urls: Sequence[str], tweet_id: int) -> 
 
 
 def _sign_like(key: rsa.RSAPrivateKey, actor_uri: str, tweet_id: int) -> bytes:
-    like = {"id": f"{actor_uri}/{uuid4()}", "type": "Like", "actor": actor_uri}
-    body = json.dumps(like | {"object": tweet_uri(tweet_id)}).encode()
-    headers = signatures.sign(key, f"{actor_uri}#main-key", f"{settings.SITE_URL}/ap/inbox", body)
-    lines = ["POST /ap/inbox HTTP/1.1", f"content-length: {len(body)}"]
-    lines += [f"{name}: {value}" for name, value in headers.items()]
-    return "\r\n".join([*lines, "", ""]).encode() + body
+    like = activities.build_activity(actor_uri, "Like", tweet_uri(tweet_id))
+    return activities.sign_request(like, key)
 
 
 def _send_on_time(connection: Connection, schedule: Iterator[tuple[float, bytes]]) -> list[int]:

@@ -45,7 +45,7 @@ _ROUND_SECONDS = 2
 # higher cost per tweet. The baseline uses the same number of batches, so that it is affected
 # equally.
 _BATCH_COUNT = round(_ROUND_SECONDS / GATHER_SECONDS)
-_CONTENT = "The first snow of the year lies on the hills."
+CONTENT = "The first snow of the year lies on the hills."
 
 # The tweets of a round, by author.
 TweetIdsByAuthor = Mapping[int, list[int]]
@@ -56,6 +56,7 @@ CpuByProcess = defaultdict[str, list[float]]
 class Web(NamedTuple):
     pid: int
     load: Load
+    url: str
 
 
 class Posting:
@@ -63,7 +64,7 @@ class Posting:
 
     def __init__(self, testbed: Testbed, authors: Sequence[User]) -> None:
         self._testbed, self._authors = testbed, authors
-        self.requests = [post_request(token(author), _CONTENT) for author in authors]
+        self.requests = [post_request(token(author), CONTENT) for author in authors]
         index().clear()
         testbed.defer(index().clear)
         delete_posts_afterwards(testbed)
@@ -71,7 +72,7 @@ class Posting:
         processes["relay"] = testbed.relay()
         for service in ("feed", "tweets", "search"):
             processes[f"{service} worker"] = testbed.worker(service)
-        self._pids = {name: process.pid for name, process in processes.items()} | _find_servers()
+        self.pids = {name: process.pid for name, process in processes.items()} | _find_servers()
 
     def start_web(self, **environment: str) -> Web:
         testbed = self._testbed
@@ -79,7 +80,7 @@ class Posting:
             testbed.grpc_environment | environment, workers=WORKERS, threads=THREADS
         )
         read_feeds(testbed, base_url, self._authors)  # builds the timelines for fan-out
-        return Web(process.pid, testbed.load(base_url, connections=CLIENT_COUNT))
+        return Web(process.pid, testbed.load(base_url, connections=CLIENT_COUNT), base_url)
 
     def measure(
         self,
@@ -97,12 +98,12 @@ class Posting:
             tweet_id = int(json.loads(response.body)["tweet"]["id"])
             posted_ids[self._authors[number].id].append(tweet_id)
 
-        all_pids = {"web": web.pid, **self._pids, **(pids or {})}
+        all_pids = {"web": web.pid, **self.pids, **(pids or {})}
         before = cpu.read_trees(all_pids)
         tweets = web.load.run(self.requests, _ROUND_SECONDS, note_id)
         _wait_for_all(self._testbed, posted_ids)
         finish()
-        return _sample(before, cpu.read_trees(all_pids), tweets, cpu_by_process)
+        return sample_cpu(before, cpu.read_trees(all_pids), tweets, cpu_by_process)
 
 
 def prepare(testbed: Testbed) -> Comparison:
@@ -130,7 +131,7 @@ def prepare(testbed: Testbed) -> Comparison:
         ):
             raise CheckFailed("the bare view did not write an event for each tweet")
         after = {"workers": time.process_time()} | cpu.read_trees(bare_pids)
-        return _sample(before, after, tweets, baseline_cpu)
+        return sample_cpu(before, after, tweets, baseline_cpu)
 
     def describe() -> str:
         return f"{format_cpu(our_cpu)}; baseline: {format_cpu(baseline_cpu)}"
@@ -138,7 +139,7 @@ def prepare(testbed: Testbed) -> Comparison:
     return Comparison(ours=ours, baseline=baseline, pid=web.pid, describe=describe)
 
 
-def _sample(
+def sample_cpu(
     before: dict[str, float], after: dict[str, float], tweets: int, cpu_by_process: CpuByProcess
 ) -> Sample:
     """Returns the milliseconds of CPU for a tweet, from the seconds by process."""

@@ -7,11 +7,16 @@ from tests.conftest import is_real
 
 
 def test_every_route_has_a_case() -> None:
-    reads, writes = list(cases.list_reads()), list(cases.list_writes())
-
-    assert cases.find_missing([*reads, *writes]) == []
-    others = [case for case in [*reads, *writes] if case.path not in ("/sidebar", "/threads")]
+    assert cases.find_missing(cases.list_all()) == []
+    others = [case for case in cases.list_all() if case.path not in ("/sidebar", "/threads")]
     assert cases.find_missing(others) == ["GET /sidebar", "POST /threads"]
+
+
+@pytest.mark.usefixtures("db", "fediverse")
+def test_every_route_of_a_federating_site_has_a_case() -> None:
+    assert cases.find_missing(cases.list_all()) == []
+    others = [case for case in cases.list_all() if case.path not in ("/ap/inbox", "/lookups")]
+    assert cases.find_missing(others) == ["POST /ap/inbox", "POST /lookups"]
 
 
 @pytest.mark.long
