@@ -51,7 +51,9 @@ def to_sql(rows: QuerySet[Any, Any]) -> str:
     return str(sql).replace("%%", "%%%%") % tuple(map(_to_sql_literal, values))
 
 
-def fetch(service: str, statement: str, **values: int | str | list[int]) -> list[tuple[Any, ...]]:
+def fetch(
+    service: str, statement: str, **values: int | str | datetime | list[int]
+) -> list[tuple[Any, ...]]:
     """Returns the rows of a statement with parameters such as `%(user_id)s`.
 
     Any list can be used in `= ANY(%(ids)s)`. A non-empty list can also be used in `SELECT
@@ -64,7 +66,9 @@ def fetch(service: str, statement: str, **values: int | str | list[int]) -> list
             rows: list[tuple[Any, ...]] = cursor.fetchall() if cursor.description else []
             return rows
         lists = {name: str(value) for name, value in values.items() if isinstance(value, list)}
-        cursor.execute(_for_sqlite(statement), {**values, **lists})
+        adapt = connection.ops.adapt_datetimefield_value
+        times = {name: adapt(at) for name, at in values.items() if isinstance(at, datetime)}
+        cursor.execute(_for_sqlite(statement), {**values, **lists, **times})
         return [tuple(map(_with_zone, row)) for row in cursor.fetchall()]
 
 

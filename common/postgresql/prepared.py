@@ -6,6 +6,7 @@ one server process, so behind a pooler statements are not prepared.
 
 import re
 from collections.abc import Mapping
+from datetime import datetime
 from hashlib import sha256
 from typing import Any
 
@@ -17,7 +18,7 @@ from common.database.queries import PreparedStatement
 MAX_STATEMENTS = 100
 
 _TABLE_PATTERN = re.compile(r'FROM "?([a-z]+_[a-z]+)')
-_SQL_TYPES = {int: "bigint", str: "text", list: "bigint[]"}
+_SQL_TYPES = {int: "bigint", str: "text", list: "bigint[]", datetime: "timestamptz"}
 # Without `force_generic_plan`, PostgreSQL plans every execution of a statement whose limit is a
 # parameter. A generic plan does not know the limit and expects a tenth of all rows, so PostgreSQL
 # might JIT-compile the statement or start parallel workers. Either takes far longer than reading a
