@@ -8,6 +8,7 @@ from federation.services import (
     following,
     hosts,
     likes,
+    pruning,
     publishing,
     queueing,
     relations,
@@ -56,6 +57,7 @@ def publish_amendments(batch: Sequence[events.TweetsAmended]) -> None:
 
 def publish_deletions(batch: Sequence[events.TweetDeleted]) -> None:
     publishing.publish_deletions({event.id: event.id for event in batch})
+    pruning.forget_reposts([event.id for event in batch if event.is_remote])
 
 
 def publish_undone_reposts(batch: Sequence[events.TweetUnreposted]) -> None:

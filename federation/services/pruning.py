@@ -1,5 +1,6 @@
 """Deletes federation's expired rows, and the rows of deleted accounts."""
 
+from collections.abc import Collection
 from datetime import timedelta
 
 from django.db.models import Exists, Model, OuterRef
@@ -69,6 +70,14 @@ def prune_federation() -> int:
         + prune(unused_actors, by="id")
         + _erase_deleted_users()
     )
+
+
+def forget_reposts(post_ids: Collection[int]) -> None:
+    """Deletes the activities that reposted these deleted remote posts. Undone ones expire."""
+    if post_ids:
+        ReceivedActivity.objects.filter(
+            target_id__in=post_ids, type="Announce", undone_at=None
+        ).delete()
 
 
 def _erase_deleted_users() -> int:

@@ -8,7 +8,7 @@ from django.db.models import F
 from accounts import services as accounts
 from accounts.models import User
 from common.activitypub import tweet_uri, user_uri
-from federation.models import Actor
+from federation.models import Actor, ReceivedActivity
 from federation.services.unused_people import prune_people
 from tests.support.federating import account_of, tweet_of
 from tweets.models import Gap, RemoteTweet, Tweet
@@ -49,6 +49,17 @@ def test_an_untouched_thread_goes_with_its_strangers_and_can_return(
     assert (Tweet.objects.count(), Gap.objects.count(), account_of(dora).num_tweets) == (0, 0, 0)
     assert User.objects.exclude(handle=None).get().id == Actor.objects.get(uri=dora.uri).id
     assert fediverse.look_up(root["id"]).tweet_id == tweet_of(root).id
+
+
+def test_a_deleted_post_leaves_no_record_of_its_reposts(fediverse, dora, emil, follow):
+    note = emil.note()
+    fediverse.send(dora, "Announce", note["id"])
+    assert ReceivedActivity.objects.count() == 1
+
+    remove_tweets([tweet_of(note).id])
+    fediverse.run()
+
+    assert not ReceivedActivity.objects.exists()
 
 
 @pytest.mark.parametrize(
