@@ -12,6 +12,7 @@ from federation.protocol import uris
 from federation.protocol.incoming import read_activity
 from federation.protocol.signatures import Signature
 from federation.selectors import policies
+from federation.selectors.rows import find_first
 from federation.services import hosts, lanes, pool, queueing, refusals
 from hydration.shapes import Json
 
@@ -21,16 +22,20 @@ LANES_PER_HOST = 8
 
 # Each request of a flood runs these queries. The ORM would take several times as long.
 _KEY_SQL = "SELECT actor_id, pem FROM federation_actorkey WHERE uri = %(uri)s"
+_BACKLOG_SQL = "SELECT count(*) FROM federation_incoming WHERE lane_id = ANY(%(lane_ids)s)"
 _KEY_FETCH_SQL = "SELECT expires_at, has_failed FROM federation_keyfetch WHERE url = %(url)s"
 
 
 def admit_activity(signature: Signature, document: Json) -> None:
-    """Stores the activity, or counts why it is dropped. Raises `Refused`."""
+    """Stores the activity, or counts why it is dropped. Raises `Refused`.
+
+    The caller has checked the rules for the key's host.
+    """
     # The worker stores a key together with its `KeyFetch`, so the latter is read first.
     key_fetch = find_key_fetch(signature.key_uri)
     signer = find_signer(signature)
     if signer:
-        require_hosts(*signer.hosts)
+        require_hosts(*signer.hosts - {uris.host_of(signature.key_uri)})
         hosts.record_request(signer.host)
     try:
         activity = read_activity(document)
@@ -44,10 +49,9 @@ def admit_activity(signature: Signature, document: Json) -> None:
         return
 
     if signer:
-        lane_ids = [lanes.lane_of(Job.RECEIVE, signer.host, n).id for n in range(LANES_PER_HOST)]
-        pool.require_room(
-            MAX_INCOMING_PER_HOST - Incoming.objects.filter(lane_id__in=lane_ids).count()
-        )
+        lane_ids = [lanes.id_of(Job.RECEIVE, signer.host, n) for n in range(LANES_PER_HOST)]
+        [(backlog,)] = fetch("federation", _BACKLOG_SQL, lane_ids=lane_ids)
+        pool.require_room(MAX_INCOMING_PER_HOST - backlog)
         with suppress(IntegrityError):  # the signer was deleted meanwhile
             add_verified(
                 Incoming(
@@ -82,7 +86,7 @@ def find_signer(signature: Signature) -> Actor | None:
     """Returns the key's owner, or None if the key is unknown or did not make the signature."""
     for actor_id, pem in fetch("federation", _KEY_SQL, uri=signature.key_uri):
         if signature.is_by(pem):
-            return Actor.objects.filter(id=actor_id).first()
+            return find_first(Actor, "id = %(id)s", id=actor_id)
     return None
 
 

@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from common.database.transactions import atomic
 from federation.models import Host, Job, Lane
+from federation.selectors.rows import find_first
 from federation.services import lanes
 
 FIRST_PAUSE = timedelta(seconds=15)
@@ -46,7 +47,7 @@ def record_refusal(name: str, error: str) -> None:
 
 def record_request(name: str) -> None:
     """Revives a dead host, because it has sent a verified request."""
-    host = Host.objects.filter(name=name).first()
+    host = find_first(Host, "name = %(name)s", name=name)
     if host and host.is_dead:
         retry([name])
 

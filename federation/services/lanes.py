@@ -16,9 +16,11 @@ from django.db.models.expressions import Combinable
 from django.db.models.functions import Coalesce, Greatest
 from django.utils import timezone
 
+from common.database.queries import fetch
 from common.database.transactions import alias, atomic, execute
 from common.ids import new_id
 from federation.models import Job, Lane, Waiting
+from federation.selectors.rows import find_first
 from messaging.watches import Now
 
 LEASE_DURATION = timedelta(seconds=20)
@@ -32,12 +34,24 @@ ON CONFLICT (id) DO UPDATE SET due_at = excluded.due_at
 WHERE federation_lane.due_at > excluded.due_at
 """
 _INSERT_SQL = "INSERT INTO federation_lane (id, job, host, due_at) VALUES (%s, %s, %s, %s)"
+_INSERT_ROW_SQL = "INSERT INTO {table} ({columns}) VALUES ({values}) ON CONFLICT DO NOTHING"
+# On a quiet site, each activity has its lane to itself. The ORM would take several times as long.
+_END_LEASE_SQL = """
+UPDATE federation_lane SET owner = NULL, leased_until = NULL WHERE id = %(id)s AND owner = %(owner)s
+RETURNING id
+"""
+_DELETE_SQL = "DELETE FROM federation_lane WHERE id = %(id)s"
+_IS_FREE = "job = %(job)s AND due_at <= %(now)s AND COALESCE(leased_until, %(now)s) <= %(now)s"
 
 
 def lane_of(job: Job, host: str, number: int = 0) -> Lane:
     """Returns an unsaved lane that is due now. Its id follows from the arguments."""
+    return Lane(id=id_of(job, host, number), job=job, host=host, due_at=timezone.now())
+
+
+def id_of(job: Job, host: str, number: int) -> int:
     digest = hashlib.blake2b(f"{job} {host} {number}".encode(), digest_size=8).digest()
-    return Lane(id=int.from_bytes(digest) >> 1, job=job, host=host, due_at=timezone.now())
+    return int.from_bytes(digest) >> 1
 
 
 def open_lanes(lanes: Iterable[Lane]) -> None:
@@ -51,10 +65,26 @@ def open_lanes(lanes: Iterable[Lane]) -> None:
 def add(row: Waiting, lane: Lane) -> None:
     """Stores the row in the lane, unless it repeats a unique value of another row."""
     row.id, row.lane_id = row.id or new_id(), lane.id
-    due_at = connections[alias("federation")].ops.adapt_datetimefield_value(row.due_at)
+    connection, fields = connections[alias("federation")], row._meta.concrete_fields
+    lane_sql = _INSERT_SQL + ON_CONFLICT_SQL
+    lane_values = [
+        lane.id,
+        lane.job,
+        lane.host,
+        connection.ops.adapt_datetimefield_value(row.due_at),
+    ]
+    row_sql = _INSERT_ROW_SQL.format(
+        table=row._meta.db_table,
+        columns=", ".join(field.attname for field in fields),
+        values=", ".join(["%s"] * len(fields)),
+    )
+    values = [field.get_db_prep_save(getattr(row, field.attname), connection) for field in fields]
+    if connection.vendor == "postgresql":  # one transaction, in one round trip instead of four
+        execute("federation", f"{lane_sql}; {row_sql}", [*lane_values, *values])
+        return
     with atomic("federation"):
-        execute("federation", _INSERT_SQL + ON_CONFLICT_SQL, [lane.id, lane.job, lane.host, due_at])
-        type(row)._default_manager.bulk_create([row], ignore_conflicts=True)
+        execute("federation", lane_sql, lane_values)
+        execute("federation", row_sql, values)
 
 
 def lock_lanes(lanes: QuerySet[Lane]) -> QuerySet[Lane]:
@@ -82,11 +112,11 @@ class Leases:
         if self.lanes and time.monotonic() > self._renewed_at + _RENEWAL_SECONDS:
             self._renew()
         now = timezone.now()
-        free_lanes = select_due(self._job, now).exclude(leased_until__gt=now)
         room = self._limit - len(self.lanes)
         # Check first, because on SQLite even an empty transaction blocks all other writers.
-        if not room or not free_lanes.exists():
+        if not room or not find_first(Lane, _IS_FREE, job=self._job.value, now=now):
             return
+        free_lanes = select_due(self._job, now).exclude(leased_until__gt=now)
         with atomic("federation"):
             lanes = {
                 lane.id: lane for lane in free_lanes.select_for_update(skip_locked=True)[:room]
@@ -114,6 +144,16 @@ class Leases:
                 owner=None, leased_until=None, due_at=Greatest(Coalesce(not_before, now), now)
             )
         self._forget(lane_ids)
+
+    def release_one(self, lane_id: int, model: type[Waiting]) -> None:
+        """Deletes the lane if it is empty. Otherwise it is due again with its earliest row."""
+        with atomic("federation"):
+            if fetch("federation", _END_LEASE_SQL, id=lane_id, owner=self._owner):
+                if row := find_first(model, "lane_id = %(id)s ORDER BY due_at", id=lane_id):
+                    Lane.objects.filter(id=lane_id).update(due_at=max(row.due_at, timezone.now()))
+                else:
+                    fetch("federation", _DELETE_SQL, id=lane_id)
+        self._forget([lane_id])
 
     def _renew(self) -> None:
         with atomic("federation"):

@@ -10,6 +10,7 @@ from federation.models import Actor, Withdrawal
 from federation.protocol import uris
 from federation.protocol.posts import Post, read_post
 from federation.selectors import entries
+from federation.selectors.rows import find_first
 from federation.services import actors
 from federation.services.fetching import Fetcher, Task
 from grpc_services.clients import accounts, remote_tweets, sharing
@@ -19,6 +20,7 @@ from grpc_services.constants import MAX_RECIPIENTS, MENTIONED
 MAX_ANCESTORS = 20
 MAX_WITHDRAWALS_PER_HOST = 10_000
 _DELETED_VERSION = 2**63 - 1
+_IS_WITHDRAWN = "actor_id = %(id)s AND uri = %(uri)s AND version > %(version)s"
 
 
 class _Ancestor(NamedTuple):
@@ -135,7 +137,7 @@ def _find_members(actor_uris: Sequence[str]) -> dict[str, int]:
 def _save(
     post: Post, author: Actor, mentions: Sequence[RemoteMention], parent_id: int, *, is_wanted: bool
 ) -> int:
-    if author.withdrawals.filter(uri=post.uri, version__gt=post.version).exists():
+    if find_first(Withdrawal, _IS_WITHDRAWN, id=author.id, uri=post.uri, version=post.version):
         raise Dropped("undone")
     resolved_post = RemotePost(
         user_id=author.id,

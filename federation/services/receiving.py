@@ -1,10 +1,12 @@
 """Applies verified activities. Each step is idempotent, because a crash repeats the activity."""
 
+from common.database.queries import fetch
 from common.observability.metrics import FEDERATION_ACTIVITIES
 from federation.errors import Dropped
-from federation.models import Incoming, Job
+from federation.models import Actor, Incoming, Job
 from federation.protocol.incoming import DELETE_POST, SAVE_POST, Activity
 from federation.selectors import policies
+from federation.selectors.rows import find_first
 from federation.services import (
     actors,
     following,
@@ -16,12 +18,18 @@ from federation.services import (
 from federation.services.fetching import Fetcher, Task
 from federation.services.runner import Work
 
+_IS_EARLIER = "signer_id = %(signer_id)s AND awaited_uri = '' AND id < %(id)s ORDER BY id"
+_DELETE_SQL = "DELETE FROM federation_incoming WHERE id = %(id)s"
+
 
 def receive(row: Incoming, fetcher: Fetcher) -> Task[None]:
-    actor, activity = row.signer, Activity(**row.activity)
-    queue = actor.incoming.filter(awaited_uri="")
-    if not row.awaited_uri and (earlier_row := queue.filter(id__lt=row.id).order_by("id").first()):
-        queue.filter(id__gte=row.id).update(due_at=earlier_row.due_at)
+    actor = find_first(Actor, "id = %(id)s", id=row.signer_id)
+    if actor is None:
+        raise Dropped("unknown_actor")
+    row.signer, activity = actor, Activity(**row.activity)
+    earlier_row = find_first(Incoming, _IS_EARLIER, signer_id=actor.id, id=row.id)
+    if earlier_row and not row.awaited_uri:
+        actor.incoming.filter(awaited_uri="", id__gte=row.id).update(due_at=earlier_row.due_at)
         return
     if not policies.may_talk_to(*actor.hosts):
         raise Dropped("barred_host")
@@ -34,7 +42,7 @@ def receive(row: Incoming, fetcher: Fetcher) -> Task[None]:
     else:
         refreshes.follow_hint(activity)
         raise Dropped("wrong_signer")
-    row.delete()
+    fetch("federation", _DELETE_SQL, id=row.id)
     FEDERATION_ACTIVITIES.labels("applied").inc()
 
 

@@ -10,11 +10,12 @@ from datetime import timedelta
 from django.utils import timezone
 
 from federation.errors import Dropped, Missing, Postponed
-from federation.models import Actor, Incoming
+from federation.models import Actor, Incoming, SentFollow
 from federation.protocol import uris
 from federation.protocol.incoming import DELETE_POST, Activity
 from federation.protocol.posts import Post, read_post
 from federation.protocol.properties import get_type
+from federation.selectors.rows import find_first
 from federation.services import actors, posts
 from federation.services.fetching import Fetcher, Task
 from grpc_services.clients import remote_tweets, tweets
@@ -90,7 +91,7 @@ def _require_wanted(post: Post, author: Actor | None) -> bool:
 
     A request to follow counts, because the first post may overtake the `Accept`.
     """
-    if author and author.followers.exists():
+    if author and find_first(SentFollow, "actor_id = %(id)s", id=author.id):
         return True
     if not posts.concerns_member(post) and not remote_tweets.find_post(post.uri):
         raise Dropped("unwanted")

@@ -5,6 +5,7 @@ from collections.abc import Collection, Mapping
 
 from django.utils import timezone
 
+from common.database.queries import fetch
 from common.database.transactions import atomic
 from common.ids import new_id
 from federation.models import Actor, ActorRestriction, Severity
@@ -16,6 +17,11 @@ from messaging import outbox
 from messaging.events import RulesSliced
 
 SLICE_SIZE = 200  # in people
+# Each arriving post runs this query. The ORM would take several times as long.
+_STATES_SQL = """
+SELECT actor_id, CASE WHEN is_imposed AND NOT is_lifted THEN kind ELSE 'pending' END
+FROM federation_actorrestriction WHERE actor_id = ANY(%(ids)s)
+"""
 
 
 def apply_rules_after(after_id: int) -> None:
@@ -32,14 +38,15 @@ def apply_rules_after(after_id: int) -> None:
 def apply_rules(actors: Collection[Actor]) -> None:
     host_policies = policies.get_policies({host for actor in actors for host in actor.hosts})
     states = defaultdict(list)
-    for row in ActorRestriction.objects.filter(actor__in=actors):
-        states[row.actor_id].append(row.kind if row.is_imposed and not row.is_lifted else "pending")
+    for id, state in fetch("federation", _STATES_SQL, ids=[actor.id for actor in actors]):
+        states[id].append(state)
+    kinds = {actor.id: _choose_restriction(actor, host_policies) for actor in actors}
+    if changed_ids := [id for id, kind in kinds.items() if states[id] != ([kind] if kind else [])]:
+        _decide(changed_ids)
+        _enforce(changed_ids)
     for actor in actors:
-        kind = _choose_restriction(actor, host_policies)
-        if states[actor.id] != ([kind] if kind else []):
-            _decide(actor.id)
-            _enforce(actor)
-        if kind != "suspend" and choose_avatar(actor, host_policies) != actor.stored_avatar_url:
+        is_stale = choose_avatar(actor, host_policies) != actor.stored_avatar_url
+        if is_stale and kinds[actor.id] != "suspend":
             refreshes.queue_avatar(actor)
     remote_images.evict([actor.id for actor in actors if _rejects_media(actor, host_policies)])
 
@@ -59,24 +66,31 @@ def _choose_restriction(actor: Actor, host_policies: Mapping[str, Policy]) -> st
     return "limit" if Severity.SILENCE in severities else ""
 
 
-def _decide(actor_id: int) -> None:
-    """Reads the rules again under the actor's lock, so that the newest decision wins."""
+def _decide(actor_ids: Collection[int]) -> None:
+    """Reads the rules again under the actors' locks, so that the newest decision wins."""
     with atomic("federation"):
-        actor = Actor.objects.select_for_update(no_key=True).filter(id=actor_id).first()
-        if actor is None:
-            return
-        kind = _choose_restriction(actor, policies.get_policies(actor.hosts))
-        actor.restrictions.exclude(kind=kind).update(is_lifted=True)
-        if kind:
-            actor.restrictions.get_or_create(kind=kind, is_lifted=False, defaults={"id": new_id()})
-
-
-def _enforce(actor: Actor) -> None:
-    for row in actor.restrictions.order_by("is_lifted"):
-        enforcement.restrict(
-            action_id=row.id, user_id=actor.id, kind=row.kind, is_lifted=row.is_lifted
+        actors = (
+            Actor.objects.select_for_update(no_key=True).filter(id__in=actor_ids).order_by("id")
         )
-        if row.is_lifted:
-            row.delete()
-        else:
-            actor.restrictions.filter(id=row.id).update(is_imposed=True)
+        host_policies = policies.get_policies({host for actor in actors for host in actor.hosts})
+        wanted = {(actor.id, _choose_restriction(actor, host_policies)) for actor in actors}
+        rows = ActorRestriction.objects.filter(actor_id__in=actor_ids, is_lifted=False)
+        current = {row.id: (row.actor_id, row.kind) for row in rows}
+        rows.filter(id__in=[id for id in current if current[id] not in wanted]).update(
+            is_lifted=True
+        )
+        ActorRestriction.objects.bulk_create(
+            ActorRestriction(id=new_id(), actor_id=actor_id, kind=kind)
+            for actor_id, kind in wanted - set(current.values())
+            if kind
+        )
+
+
+def _enforce(actor_ids: Collection[int]) -> None:
+    rows = ActorRestriction.objects.filter(actor_id__in=actor_ids).order_by("is_lifted", "actor_id")
+    for row in rows:
+        enforcement.restrict(
+            action_id=row.id, user_id=row.actor_id, kind=row.kind, is_lifted=row.is_lifted
+        )
+    rows.filter(id__in=[row.id for row in rows if row.is_lifted]).delete()
+    rows.filter(id__in=[row.id for row in rows if not row.is_lifted]).update(is_imposed=True)

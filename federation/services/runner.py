@@ -8,15 +8,14 @@ from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any, Generic, TypeVar
 
-from django.db.models import Subquery
 from django.utils import timezone
 
 from common import outgoing
-from common.database.index_order import by_index
 from common.errors import OUTAGES, Unavailable
 from common.observability.metrics import FEDERATION_ACTIVITIES
 from federation.errors import Dropped, Postponed
 from federation.models import Job, Waiting
+from federation.selectors.rows import find_first
 from federation.services import refusals
 from federation.services.fetching import Fetcher, Task
 from federation.services.lanes import Leases
@@ -27,6 +26,8 @@ Row = TypeVar("Row", bound=Waiting)
 
 _WAIT_SECONDS = 0.1  # how long it waits for a response before it looks for new work
 _OUTAGE_PAUSE = timedelta(seconds=5)
+# `common.database.index_order` explains why the condition is a range.
+_NEXT_IN_LANE = "lane_id BETWEEN %(id)s AND %(id)s AND due_at <= %(now)s ORDER BY lane_id, id"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -69,17 +70,14 @@ class Runner(Generic[Row]):
         return True
 
     def _work_on(self, lane_id: int) -> Task[None]:
-        rows = by_index(self._rows, "lane_id", lane_id, ("lane_id", "id"))
         while self._leases.has_turn(lane_id) and (
-            row := rows.filter(due_at__lte=timezone.now()).first()
+            row := find_first(self._work.model, _NEXT_IN_LANE, id=lane_id, now=timezone.now())
         ):
             yield from self._handle(row)
             yield None
-        first_due_at = Subquery(rows.order_by("due_at").values("due_at")[:1])
-        self._leases.release([lane_id], rows=self._rows, not_before=first_due_at)
+        self._leases.release_one(lane_id, self._work.model)
 
     def _handle(self, row: Row) -> Task[None]:
-        stored_row = self._rows.filter(id=row.id)
         try:
             yield from self._work.handle(row, Fetcher(self._client))
             return
@@ -87,7 +85,7 @@ class Runner(Generic[Row]):
             raise
         except Unavailable as error:  # our own outage does not count as an attempt
             log.warning("%s waits: %s", row, error)
-            stored_row.update(due_at=timezone.now() + _OUTAGE_PAUSE)
+            self._rows.filter(id=row.id).update(due_at=timezone.now() + _OUTAGE_PAUSE)
             return
         except Dropped as error:
             result = error.reason
@@ -96,6 +94,7 @@ class Runner(Generic[Row]):
                 log.exception("%s failed", row)
             result = "retried" if row.num_failures < self._work.max_retries else "failed"
 
+        stored_row = self._rows.filter(id=row.id)
         if result == "retried":
             pause = self._work.first_pause * 2**row.num_failures
             stored_row.update(due_at=timezone.now() + pause, num_failures=row.num_failures + 1)

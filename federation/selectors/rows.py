@@ -1,0 +1,33 @@
+"""The reads for each arriving activity. The ORM would take several times as long to build them."""
+
+import json
+from datetime import datetime
+from functools import cache
+from typing import TypeVar
+
+from django.db.models import JSONField, Model
+
+from common.database.queries import fetch
+from common.database.transactions import alias
+
+Row = TypeVar("Row", bound=Model)
+
+
+def find_first(model: type[Row], condition: str, **values: int | str | datetime) -> Row | None:
+    """Runs a prepared statement. `condition` is the constant SQL after its `WHERE`."""
+    select, columns, json_columns = _describe(model)
+    rows = fetch("federation", f"{select} WHERE {condition} LIMIT 1", **values)
+    if not rows:
+        return None
+    row = model.from_db(alias("federation"), columns, rows[0])
+    for column in json_columns:
+        setattr(row, column, json.loads(getattr(row, column) or "null"))
+    return row
+
+
+@cache
+def _describe(model: type[Model]) -> tuple[str, list[str], list[str]]:
+    fields = model._meta.concrete_fields
+    columns = [field.attname for field in fields]
+    select = f"SELECT {', '.join(columns)} FROM {model._meta.db_table}"  # noqa: S608 no user input
+    return select, columns, [field.attname for field in fields if isinstance(field, JSONField)]
