@@ -16,6 +16,7 @@ from PIL import Image
 from benchmarks import activities
 from common.database.transactions import atomic, execute
 from common.ids import EPOCH_MS, RANDOM_BITS
+from grpc_services.clients import tweets
 from search import analysis
 from search.backends.sqlite.tables import CURRENT_TABLES
 from search.index import index
@@ -58,6 +59,8 @@ def fill(*, people: int, smallest: int) -> None:
     """Fills the site. `smallest` is the number of users on the smallest compared site."""
     _fill_database(people, smallest)
     _fill_index()
+    if settings.FEDERATES:  # or the first job would read all remote posts to fill this index
+        index().restricted.write_site_id(tweets.get_site_id()[0])
 
 
 def _fill_database(people: int, smallest: int) -> None:

@@ -30,12 +30,12 @@ def prepare_delivery(testbed: Testbed) -> Comparison:
 
 
 def start_delivering(
-    testbed: Testbed, *, poll_seconds: float = _POLL_SECONDS
+    testbed: Testbed, *, poll_seconds: float = _POLL_SECONDS, **environment: str
 ) -> Callable[[], float]:
     """Returns a function that posts a tweet and measures the ms until a follower's feed has it."""
     author = testbed.social_graph.readers(1)[0]
     follower = Follow.objects.filter(following=author).earliest("id").follower
-    connection, post = start_posting(testbed, author, worker="feed")
+    connection, post = start_posting(testbed, author, worker="feed", **environment)
     feed = request("GET", "/feed?limit=1", headers=bearer(token(follower)))
     connection.fetch_json(feed)  # builds the timeline
 
@@ -71,15 +71,15 @@ def prepare_searchable(testbed: Testbed) -> Comparison:
 
 
 def start_posting(
-    testbed: Testbed, author: User, *, worker: str
+    testbed: Testbed, author: User, *, worker: str, **environment: str
 ) -> tuple[Connection, Callable[[str], str]]:
     """Starts a web server, the relay and a worker.
 
     Returns a connection, and a function that posts a text and returns the tweet's id.
     """
-    base_url, _ = testbed.web(testbed.grpc_environment)
+    base_url, _ = testbed.web(testbed.grpc_environment | environment)
     testbed.relay()
-    testbed.worker(worker)
+    testbed.worker(worker, **environment)
     connection, access_token = testbed.connect(base_url), token(author)
 
     def post(content: str) -> str:

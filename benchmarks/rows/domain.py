@@ -34,13 +34,13 @@ def prepare(testbed: Testbed) -> Comparison:
     delete_posts_afterwards(testbed)
     server = testbed.enter(push_server.serving())
     members = _write_community(server.urls[0])
-    deliver = start_delivering(testbed, poll_seconds=_POLL_SECONDS)
     environment = federating.ENVIRONMENT | server.environment
     for service in ("tweets", "search", "notifications"):
         testbed.worker(service, **environment)
     base_url, _ = testbed.web(environment)
     feeds, _ = read_feeds(testbed, base_url, members)
     follows, phases = _list_follows(members), list[str]()
+    deliver = start_delivering(testbed, poll_seconds=_POLL_SECONDS, **environment)
 
     def measure(phase: str, has_ended: Callable[[], bool]) -> float:
         started_at, delays = time.monotonic(), [deliver()]

@@ -7,14 +7,16 @@ are known, so the site fetches nothing. Signing is the sender's work, and does n
 
 import random
 import time
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
 
 from benchmarks import activities, cpu, federating, push_server
 from benchmarks.datasets import token, write_follows, write_users
 from benchmarks.harness import Comparison, Criterion, Row
-from benchmarks.http_load import Response, bearer, request
+from benchmarks.http_load import Load, Response, bearer, request
 from benchmarks.rows.feed import read_feeds
-from benchmarks.rows.post import AUTHOR_COUNT
-from benchmarks.rows.tweet_cpu import CONTENT, CpuByProcess, Posting, format_cpu, sample_cpu
+from benchmarks.rows.post import AUTHOR_COUNT, CLIENT_COUNT
+from benchmarks.rows.tweet_cpu import CONTENT, CpuByProcess, Posting, Web, format_cpu, sample_cpu
 from benchmarks.samples import CheckFailed, Sample, wait_until
 from benchmarks.testbed import Testbed
 from common.ids import new_id
@@ -24,7 +26,7 @@ from messaging.models import OutboxEvent
 from tweets.models import Tweet
 
 HOST_COUNT = 10
-_POSTS_PER_AUTHOR = 5  # in a round; they all fit into the reader's timeline
+_POSTS_PER_AUTHOR = 3  # in a round; they all fit into the reader's timeline
 _DELAYS_PER_ROUND = 10
 _POLL_SECONDS = 0.1
 
@@ -45,6 +47,12 @@ class _Site:
         self.worker = testbed.worker("notifications", **environment)
         read_feeds(testbed, self.web.url, [self.reader])
 
+    @contextmanager
+    def connect(self) -> Iterator[Web]:
+        """Opens the connections for one round, because the server closes idle ones."""
+        with closing(Load(self.web.url, connections=CLIENT_COUNT)) as load:
+            yield self.web._replace(load=load)
+
 
 def prepare_cpu(testbed: Testbed) -> Comparison:
     site = testbed.share(_Site)
@@ -54,7 +62,8 @@ def prepare_cpu(testbed: Testbed) -> Comparison:
     def ours() -> Sample:
         requests = [_sign_post(actor, CONTENT) for actor in site.actors * _POSTS_PER_AUTHOR]
         posts, before = Tweet.objects.filter(id__gt=new_id()), cpu.read_trees(pids)
-        site.web.load.send_each(requests, _expect_accepted)
+        with site.connect() as web:
+            web.load.send_each(requests, _expect_accepted)
         _wait_until_quiet()
         ids = set(posts.values_list("id", flat=True))
         if len(ids) != len(requests):
@@ -68,11 +77,13 @@ def prepare_cpu(testbed: Testbed) -> Comparison:
         )
         return sample_cpu(before, cpu.read_trees(pids), len(ids), remote_cpu)
 
+    def baseline() -> Sample:
+        with site.connect() as web:
+            return site.posting.measure(web, local_cpu, pids=pids, finish=_wait_until_quiet)
+
     return Comparison(
         ours=ours,
-        baseline=lambda: site.posting.measure(
-            site.web, local_cpu, pids=pids, finish=_wait_until_quiet
-        ),
+        baseline=baseline,
         pid=site.worker.pid,
         describe=lambda: f"{format_cpu(remote_cpu)}; local: {format_cpu(local_cpu)}",
     )

@@ -39,9 +39,16 @@ from search.index import index
 from tweets.models import RemoteTweet
 from tweets.services.remote_pruning import prune_remote_posts
 
-WEEK_COUNT = 52
+# Only every third day is simulated. The periods after which rows expire are the real ones.
+DAYS_PER_STEP = 3
+_DAYS_PER_MONTH = 30
 
-_SIZES_SQL = "SELECT relname, pg_total_relation_size(relid) FROM pg_stat_user_tables"
+# The maps of free space and visibility are left out, because their minimum size must not be scaled.
+_SIZES_SQL = """
+SELECT relname, pg_relation_size(relid) + (
+    SELECT sum(pg_relation_size(indexrelid))::bigint FROM pg_index WHERE indrelid = relid
+) FROM pg_stat_user_tables
+"""
 # The relay takes this time from the database's clock, which is not simulated.
 _PUBLISHED_SQL = (
     "UPDATE messaging_outboxevent SET published_at = created_at WHERE published_at < created_at"
@@ -60,7 +67,7 @@ def main(file: Path) -> None:
 
 
 def _simulate() -> Iterator[dict[str, tuple[int, int]]]:
-    """Yields the sizes at the start, and after each week."""
+    """Yields the sizes at the start, and after each month."""
     servers = Servers()
     client = cast(outgoing.Client, servers)
     runners: list[Runner[Any]] = [
@@ -70,9 +77,9 @@ def _simulate() -> Iterator[dict[str, tuple[int, int]]]:
     actor = Actor.objects.get()
     federating.write_following({federating.write_author("reader"): [actor]})
     yield _measure()
-    for day in range(1, 7 * WEEK_COUNT + 1):
+    for day in range(DAYS_PER_STEP, 12 * _DAYS_PER_MONTH + 1, DAYS_PER_STEP):
         with _clock_ahead(timedelta(days=day)):
-            for document in servers.list_day(actor.uri, has_image=day % 7 == 0):
+            for document in servers.list_day(actor.uri, has_image=day % 5 == 0):
                 activity = read_activity(document)._asdict()
                 admitting.add_verified(
                     Incoming(fingerprint=document["id"], signer=actor, activity=activity)
@@ -82,7 +89,9 @@ def _simulate() -> Iterator[dict[str, tuple[int, int]]]:
                     pass
                 _handle_events()
             _prune()
-        if day % 7 == 0:
+        if day % 2 == 0:  # a fifth of the posts has been replaced, so autovacuum would run
+            execute("tweets", "VACUUM", [])
+        if day % _DAYS_PER_MONTH == 0:
             _check()
             yield _measure()
 
@@ -126,7 +135,6 @@ def _check() -> None:
 
 def _measure() -> dict[str, tuple[int, int]]:
     """Returns the rows and bytes by table. The search index and the files are only counted."""
-    execute("tweets", "VACUUM", [])  # autovacuum does not keep up with the simulated clock
     sizes = {
         table: (execute("tweets", f"SELECT count(*) FROM {table}", [])[0][0], size)
         for table, size in execute("tweets", _SIZES_SQL, [])
