@@ -7,7 +7,7 @@ are known, so the site fetches nothing. Signing is the sender's work, and does n
 
 import random
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import closing, contextmanager
 
 from benchmarks import activities, cpu, federating, push_server
@@ -26,6 +26,7 @@ from messaging.models import OutboxEvent
 from tweets.models import Tweet
 
 HOST_COUNT = 10
+POSTS_PER_SECOND = 20
 _POSTS_PER_AUTHOR = 3  # in a round; they all fit into the reader's timeline
 _DELAYS_PER_ROUND = 10
 _POLL_SECONDS = 0.1
@@ -33,6 +34,7 @@ _POLL_SECONDS = 0.1
 
 class _Site:
     def __init__(self, testbed: Testbed) -> None:
+        self._testbed = testbed
         federating.turn_on(testbed)
         federating.drop_events()
         server = testbed.enter(push_server.serving(HOST_COUNT))
@@ -44,7 +46,8 @@ class _Site:
         federating.write_following({self.reader: self.actors})
         self.posting = Posting(testbed, authors)
         self.web = self.posting.start_web(**environment)
-        self.worker = testbed.worker("notifications", **environment)
+        worker = testbed.worker("notifications", **environment)
+        self.pids = {"web": self.web.pid, "federation worker": worker.pid, **self.posting.pids}
         read_feeds(testbed, self.web.url, [self.reader])
 
     @contextmanager
@@ -53,38 +56,67 @@ class _Site:
         with closing(Load(self.web.url, connections=CLIENT_COUNT)) as load:
             yield self.web._replace(load=load)
 
+    def send_at_once(self, requests: Sequence[bytes]) -> None:
+        with self.connect() as web:
+            web.load.send_each(requests, _expect_accepted)
+
+    def send_paced(self, requests: Sequence[bytes]) -> None:
+        connection, started_at = self._testbed.connect(self.web.url), time.monotonic()
+        for number, post in enumerate(requests):
+            time.sleep(max(0, started_at + number / POSTS_PER_SECOND - time.monotonic()))
+            _expect_accepted(number, connection.fetch(post))
+
+    def measure(
+        self,
+        send: Callable[[Sequence[bytes]], None],
+        requests: Sequence[bytes],
+        cpu_by_process: CpuByProcess,
+    ) -> Sample:
+        posts, before = Tweet.objects.filter(id__gt=new_id()), cpu.read_trees(self.pids)
+        send(requests)
+        _wait_until_quiet()
+        ids, key = set(posts.values_list("id", flat=True)), f"feed:{self.reader.id}"
+        if len(ids) != len(requests):
+            raise CheckFailed(f"{len(requests)} requests left {len(ids)} posts")
+        wait_until(
+            lambda: ids <= set(map(int, self._testbed.redis.lrange(key, 0, len(ids) - 1))),
+            problem="the posts did not reach the timeline",
+            poll_seconds=_POLL_SECONDS,
+        )
+        return sample_cpu(before, cpu.read_trees(self.pids), len(ids), cpu_by_process)
+
 
 def prepare_cpu(testbed: Testbed) -> Comparison:
     site = testbed.share(_Site)
-    pids = {"web": site.web.pid, "federation worker": site.worker.pid, **site.posting.pids}
     remote_cpu, local_cpu = CpuByProcess(list), CpuByProcess(list)
 
     def ours() -> Sample:
         requests = [_sign_post(actor, CONTENT) for actor in site.actors * _POSTS_PER_AUTHOR]
-        posts, before = Tweet.objects.filter(id__gt=new_id()), cpu.read_trees(pids)
-        with site.connect() as web:
-            web.load.send_each(requests, _expect_accepted)
-        _wait_until_quiet()
-        ids = set(posts.values_list("id", flat=True))
-        if len(ids) != len(requests):
-            raise CheckFailed(f"{len(requests)} activities left {len(ids)} posts")
-        wait_until(
-            lambda: (
-                ids <= set(map(int, testbed.redis.lrange(f"feed:{site.reader.id}", 0, len(ids))))
-            ),
-            problem="the posts did not reach the timeline",
-            poll_seconds=_POLL_SECONDS,
-        )
-        return sample_cpu(before, cpu.read_trees(pids), len(ids), remote_cpu)
+        return site.measure(site.send_at_once, requests, remote_cpu)
 
     def baseline() -> Sample:
         with site.connect() as web:
-            return site.posting.measure(web, local_cpu, pids=pids, finish=_wait_until_quiet)
+            return site.posting.measure(web, local_cpu, pids=site.pids, finish=_wait_until_quiet)
 
     return Comparison(
         ours=ours,
         baseline=baseline,
-        pid=site.worker.pid,
+        describe=lambda: f"{format_cpu(remote_cpu)}; local: {format_cpu(local_cpu)}",
+    )
+
+
+def prepare_paced(testbed: Testbed) -> Comparison:
+    """Gives both sides the same rate. At full speed, the faster side has larger batches."""
+    site = testbed.share(_Site)
+    remote_cpu, local_cpu = CpuByProcess(list), CpuByProcess(list)
+
+    def ours() -> Sample:
+        requests = [_sign_post(actor, CONTENT) for actor in site.actors]
+        return site.measure(site.send_paced, requests, remote_cpu)
+
+    return Comparison(
+        ours=ours,
+        baseline=lambda: site.measure(site.send_paced, site.posting.requests, local_cpu),
         describe=lambda: f"{format_cpu(remote_cpu)}; local: {format_cpu(local_cpu)}",
     )
 
@@ -115,8 +147,8 @@ def _sign_post(actor: Actor, text: str) -> bytes:
 
 
 def _expect_accepted(number: int, response: Response) -> None:
-    if response.status != 202:
-        raise CheckFailed(f"the inbox responded with {response.status}")
+    if response.status not in (200, 202):
+        raise CheckFailed(f"a post got status {response.status}")
 
 
 def _wait_until_quiet() -> None:
@@ -144,6 +176,17 @@ ROWS = [
         gate=2.5,
         goal=1.5,
         prepare=prepare_cpu,
+        rounds=5,
+    ),
+    Row(
+        name="inbox.paced",
+        quantity=f"the CPU of `inbox` at {POSTS_PER_SECOND} posts a second",
+        baseline="the same for a local tweet",
+        unit="ms/tweet",
+        criterion=Criterion.MAX_RATIO,
+        gate=2.5,
+        goal=1.5,
+        prepare=prepare_paced,
         rounds=5,
     ),
     Row(
