@@ -91,6 +91,7 @@ class Document(NamedTuple):
     media_type: str
     location: str  # the absolute target of a redirect, or empty
     body: bytes  # empty unless the status is 200
+    content_type: str = ""  # the whole header, with its parameters
 
 
 class Download(NamedTuple):
@@ -286,7 +287,8 @@ class Client:
             if response.status == 200 and await _save(response, body, max_bytes):
                 raise TooLarge("its body is too large")
             media_type, _ = _read_content_type(response)
-            return Document(response.status, media_type, location, body.getvalue())
+            content_type = response.headers.get("Content-Type", "")
+            return Document(response.status, media_type, location, body.getvalue(), content_type)
 
     async def _download(
         self,

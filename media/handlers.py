@@ -93,6 +93,12 @@ def rename_after_blocks(batch: Sequence[events.UserBlocked]) -> None:
     url_rotation.rename_for_authors(other_ids_by_user)
 
 
+def rename_after_domain_blocks(batch: Sequence[events.DomainBlockChanged]) -> None:
+    for event in batch:
+        if event.person_ids:
+            url_rotation.rename_for_authors(dict.fromkeys(event.user_ids, event.person_ids))
+
+
 def rename_next_slices(batch: Sequence[events.RenamingSliced]) -> None:
     for user_id, other_ids, before_id in {(e.user_id, e.other_ids, e.before_id) for e in batch}:
         url_rotation.rename_slice(user_id, other_ids=other_ids, before_id=before_id)
@@ -131,6 +137,7 @@ HANDLERS: dict[str, Handler] = {
     events.UserUnfollowed.routing_key: rename_after_unfollows,
     events.FollowsRemoved.routing_key: rename_after_deletions,
     events.UserBlocked.routing_key: rename_after_blocks,
+    events.DomainBlockChanged.routing_key: rename_after_domain_blocks,
     events.UserUpdated.routing_key: release_from_profiles,
     events.UserSuspended.routing_key: apply_suspensions,
     events.UserRestored.routing_key: apply_suspensions,

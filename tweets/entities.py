@@ -72,7 +72,12 @@ def find_tags(content: str, visibility: str) -> list[str]:
 
 
 def resolve_mentions(
-    content: str, *, author_id: int, visibility: str = PUBLIC, original: TweetRecord | None = None
+    content: str,
+    *,
+    author_id: int,
+    visibility: str = PUBLIC,
+    original: TweetRecord | None = None,
+    parent: TweetRecord | None = None,
 ) -> tuple[Mention, ...]:
     """Returns the mentions of accounts that exist and neither block the author nor are blocked.
 
@@ -83,6 +88,7 @@ def resolve_mentions(
     `original` is the tweet before an edit. Its mentions keep referring to the same accounts, even
     if these were renamed, blocked or deleted. Otherwise a user who took over such a name would gain
     access to the tweet. For the same reason, a restricted tweet's other handles stay text.
+    So does a handle that meant somebody else in the `parent`, from which clients copy it.
     """
     is_restricted = visibility not in (PUBLIC, UNLISTED)
     candidates = _find_candidates(content, is_restricted=is_restricted)
@@ -95,6 +101,10 @@ def resolve_mentions(
     if handles and not consent.may_leave_site(author_id=author_id, tweet_id=tweet_id):
         names -= handles
     owners = accounts.find_username_owners(names)
+    for mention in parent.entities.mentions if parent and is_restricted else ():
+        name = mention.username.lower()
+        if name in handles and (owner := owners.get(name)) and owner.id != mention.user_id:
+            del owners[name]
     people = load_people({user.id for user in owners.values() if user}, viewer_id=author_id)
     targets: dict[str, _MentionTarget] = {
         name: (user.id, user.username) if user and people.may_see(None, author_id=user.id) else None

@@ -43,7 +43,9 @@ class FederationServicer:
         self, request: pb.DeleteRemoteTweetReq, context: grpc.ServicerContext
     ) -> pb.DeleteRemoteTweetRes:
         check_no_nul("uri", [request.uri])
-        remote_posts.delete_post(request.uri, user_id=parse_id(request.user_id) or 0)
+        remote_posts.delete_post(
+            request.uri, user_id=parse_id(request.user_id) or 0, frees_uri=request.frees_uri
+        )
         return pb.DeleteRemoteTweetRes()
 
     def FindRemoteTweets(

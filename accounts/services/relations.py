@@ -22,19 +22,23 @@ def block(*, user_id: int, target_id: int) -> None:
 
     def write(id: int) -> None:
         with locked_pair(user_id, target_id, is_protective=True, revokes_access=True) as pair:
-            if pair.relation.blocking:
-                return
-            Block(id=id, user_id=user_id, target_id=target_id).save(force_insert=True)
-            for ids in ((user_id, target_id), (target_id, user_id)):
-                end_follow(*ids)
-                end_request(*ids)
-                ListMember.objects.filter(user_id=ids[0], target_id=ids[1]).delete()
-            outbox.publish(
-                UserBlocked(user_id=user_id, blocked_id=target_id, at=timezone.now()),
-                service="accounts",
-            )
+            if not pair.relation.blocking:
+                begin_block(id, user_id, target_id)
 
     with_new_id(write, model=Block)
+
+
+def begin_block(id: int, user_id: int, target_id: int) -> None:
+    """Writes a new block. The caller must lock both users."""
+    Block(id=id, user_id=user_id, target_id=target_id).save(force_insert=True)
+    for ids in ((user_id, target_id), (target_id, user_id)):
+        end_follow(*ids)
+        end_request(*ids)
+        ListMember.objects.filter(user_id=ids[0], target_id=ids[1]).delete()
+    outbox.publish(
+        UserBlocked(user_id=user_id, blocked_id=target_id, at=timezone.now()),
+        service="accounts",
+    )
 
 
 def unblock(*, user_id: int, target_id: int) -> None:

@@ -7,19 +7,17 @@ from accounts.models.users import REMOTE_PREFIX
 from accounts.profiles import dump_fields
 from accounts.services.domain_blocks import save_domains
 from accounts.services.follows import accept, end_follow, end_request, follow
-from accounts.services.relations import block, end_block
+from accounts.services.relations import begin_block, end_block
 from accounts.services.users import delete_user, update_profile
 from accounts.usernames import placeholder_email
 from common.database.transactions import atomic, lock, with_new_id
 from common.errors import no_such
+from common.privacy import require_privacy_enabled
 from grpc_services import permissions
-from grpc_services.clients.remote_people import RemoteProfile
+from grpc_services.clients.remote_people import RemoteProfile, make_placeholder
 from hydration.invalidate import Change, drop_after_commit
 from messaging import outbox
 from messaging.events import UserUpdated
-
-# A person whose handle has passed to somebody else gets a handle on this reserved domain.
-_NO_HOST = "handle.invalid"
 
 
 def save_user(profile: RemoteProfile, *, user_id: int, handle: str) -> None:
@@ -27,21 +25,21 @@ def save_user(profile: RemoteProfile, *, user_id: int, handle: str) -> None:
         lock("accounts", f"handle {handle.lower()}")
         owner_ids = User.objects.with_handles([handle]).values_list("id", flat=True)
         users = User.objects.lock(user_id, *owner_ids)
-        user = users.pop(user_id, None) or _create_user(user_id)
+        user = users.pop(user_id, None) or _create_user(user_id, profile.url)
         permissions.act_for_remote.check(is_remote=user.is_remote)
         for former_owner in users.values():
-            _update(former_owner, {"handle": f"{former_owner.id}@{_NO_HOST}"})
+            _update(former_owner, {"handle": make_placeholder(former_owner.id, former_owner.url)})
             save_domains(former_owner)
         _update(user, profile._asdict() | {"handle": handle, "fields": dump_fields(profile.fields)})
         save_domains(user)
 
 
-def _create_user(user_id: int) -> User:
+def _create_user(user_id: int, url: str) -> User:
     username = f"{REMOTE_PREFIX}{user_id}"
     user: User = User.objects.create(
         id=user_id,
         username=username,
-        handle=f"{user_id}@{_NO_HOST}",
+        handle=make_placeholder(user_id, url),
         email=placeholder_email(username),
         email_state=EmailState.RELEASED,
         password=make_password(None),
@@ -73,9 +71,20 @@ def set_relation(kind: str, *, user_id: int, target_id: int, is_undone: bool) ->
     elif kind == "follower":
         with_new_id(lambda id: _accept_follower(id, user_id, target_id), model=Follow)
     elif kind == "block":
-        block(user_id=user_id, target_id=target_id)
+        require_privacy_enabled()
+        with_new_id(lambda id: _block(id, user_id, target_id), model=Block)
     else:
         follow(follower_id=user_id, following_id=target_id)
+
+
+def _block(id: int, user_id: int, target_id: int) -> None:
+    """Works even while one of the two is suspended, because the server does not block again."""
+    with atomic("accounts"):
+        if len(User.objects.lock(user_id, target_id)) < 2:
+            raise no_such("user")
+        if not Block.objects.filter(user_id=user_id, target_id=target_id).exists():
+            begin_block(id, user_id, target_id)
+        drop_after_commit("accounts", Change(relations=[(user_id, target_id)]), is_required=True)
 
 
 def _accept_follower(id: int, user_id: int, follower_id: int) -> None:

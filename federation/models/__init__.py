@@ -5,6 +5,7 @@ from federation.models.remote import (
     Actor,
     ActorKey,
     ActorRestriction,
+    BarredActor,
     Follower,
     KeyFetch,
     ReceivedActivity,

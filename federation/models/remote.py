@@ -61,6 +61,16 @@ class Actor(models.Model):
         return {self.host, self.handle.partition("@")[2] or self.host}
 
 
+class BarredActor(models.Model):
+    """Keeps a person from shedding a block or a suspension by deleting their account here."""
+
+    uri = models.TextField(unique=True)
+    created_at = models.DateTimeField(default=timezone.now, db_index=True)
+
+    def __str__(self) -> str:
+        return self.uri
+
+
 class ActorKey(models.Model):
     """A public key that an actor's document lists."""
 

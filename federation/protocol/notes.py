@@ -26,7 +26,7 @@ class SharedEntry(NamedTuple):
     """A tweet or a repost that may leave the site."""
 
     tweet: Tweet
-    # by id: the author, the reposter, and the recipients who share with other servers
+    # by id: the author, the reposter, and the recipients who are remote or share
     usernames: Mapping[int, str]
     # the tweet's own, or `followers` for the repost of a locked account
     visibility: str
@@ -63,9 +63,7 @@ class SharedEntry(NamedTuple):
 def serialize_note(entry: SharedEntry) -> Json:
     tweet, site = entry.tweet, settings.SITE_URL
     uri, content = tweet_uri(tweet.id), _render_content(entry)
-    mentioned_ids = [
-        id for id in tweet.recipient_ids if id in entry.usernames or id in entry.actors
-    ]
+    mentioned_ids = [id for id in tweet.recipient_ids if id in entry.usernames]
     note = {
         "id": uri,
         "type": "Note",
@@ -125,10 +123,11 @@ def _render_content(entry: SharedEntry) -> str:
     """Renders the text. A poll and a quote follow it, as text and a link."""
     tweet, site = entry.tweet, settings.SITE_URL
     entities = asdict(tweet.entities)
+    urls = {id: actor.profile["url"] for id, actor in entry.actors.items()}
     entities["mentions"] = [
-        mention | ({"url": actor.profile["url"]} if actor else {})
+        mention | {"url": urls.get(mention["user_id"])}
         for mention in entities["mentions"]
-        if (actor := entry.actors.get(mention["user_id"])) or mention["user_id"] in entry.usernames
+        if mention["user_id"] in entry.usernames
     ]
     content = html.render_content(tweet.content, entities, site)
     if tweet.poll:
@@ -159,8 +158,8 @@ def _serialize_attachment(attachment: Attachment) -> Json:
 
 
 def _serialize_mention(entry: SharedEntry, user_id: int) -> Json:
-    actor = entry.actors.get(user_id)
-    handle = actor.handle if actor else f"{entry.usernames[user_id]}@{uris.own_host()}"
+    name = entry.usernames[user_id]
+    handle = name if user_id in entry.actors else f"{name}@{uris.own_host()}"
     return {"type": "Mention", "href": entry.uri_of_user(user_id), "name": f"@{handle}"}
 
 

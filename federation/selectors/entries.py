@@ -4,10 +4,10 @@ from collections.abc import Collection, Mapping
 
 from common.activitypub import tweet_uri
 from federation import permissions
-from federation.models import Actor, Follower, SharedTweet
+from federation.models import Actor, Follower, Key, SharedTweet
 from federation.protocol.notes import SharedEntry
 from federation.selectors import policies
-from grpc_services.clients import accounts, remote_tweets, sharing, tweets
+from grpc_services.clients import accounts, enforcement, remote_tweets, sharing, tweets
 from grpc_services.clients.sharing import LocalProfile
 from grpc_services.clients.tweets import Tweet
 from grpc_services.constants import FOLLOWERS
@@ -33,6 +33,8 @@ def get_entries(entry_ids: Collection[int]) -> dict[int, SharedEntry]:
     actors = Actor.objects.in_bulk(
         {id for row in rows for id in _list_concerned(row)} - profiles.keys()
     )
+    # An actor keeps a handle that has passed to somebody else, and its account does not.
+    usernames |= {id: user.username for id, user in enforcement.get_standings(actors).items()}
     remote_uris = {row.id: row.uri for row in rows if row.uri} | remote_tweets.get_uris(
         {id for row in rows for id in (row.parent_id, row.quote_of) if id}
     )
@@ -60,6 +62,10 @@ def list_reply_uris(reply_ids: Collection[int]) -> list[str]:
     by_id = {id: tweet_uri(id) for id in get_entries(reply_ids)}
     by_id |= {row.id: row.uri for row in remote_rows if row.user_id not in hidden_ids}
     return [by_id[id] for id in reply_ids if id in by_id]
+
+
+def has_ever_shared(profile: LocalProfile) -> bool:
+    return bool(profile.federates_from) or Key.objects.filter(user_id=profile.user.id).exists()
 
 
 def find_entry(entry_id: int) -> SharedEntry | None:
@@ -90,6 +96,18 @@ def find_readers(entry: SharedEntry, actors: Collection[Actor]) -> list[Actor]:
         )
 
     return [*filter(may_read, actors)]
+
+
+def drop_lost_recipients(entry: SharedEntry) -> SharedEntry:
+    """Stops addressing the remote recipients who may no longer read the entry."""
+    if not entry.actors:
+        return entry
+    lost_ids = entry.actors.keys() - {
+        actor.id for actor in find_readers(entry, entry.actors.values())
+    }
+    return entry._replace(
+        usernames={id: name for id, name in entry.usernames.items() if id not in lost_ids}
+    )
 
 
 def find_inboxes_with_readers(entry: SharedEntry, inboxes: Collection[str]) -> set[str]:

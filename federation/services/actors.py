@@ -9,13 +9,13 @@ from django.utils import timezone
 from common.database.transactions import atomic
 from common.ids import new_id
 from federation.errors import Dropped, Missing, Postponed
-from federation.models import Actor, ActorKey, Follower, Holder, Refresh
+from federation.models import Actor, ActorKey, BarredActor, Follower, Holder, Refresh, SentBlock
 from federation.protocol import uris
 from federation.protocol.remote_actors import ActorDocument, read_actor
 from federation.selectors import policies
 from federation.services import queueing, refreshes, restricting
 from federation.services.fetching import Fetcher, Task
-from grpc_services.clients import remote_people
+from grpc_services.clients import enforcement, remote_people
 from grpc_services.clients.accounts import ProfileField
 from grpc_services.clients.remote_people import RemoteProfile
 
@@ -61,6 +61,8 @@ def prepare(actor: Actor, fetcher: Fetcher) -> Task[None]:
     elif actor.fetched_at < timezone.now() - MAX_PROFILE_AGE:
         refreshes.queue_check(actor, Refresh.Subject.PROFILE)
     if not actor.handle:
+        if BarredActor.objects.filter(uri=actor.uri).exists():
+            raise Dropped("not_permitted")
         _check_quota(actor)
         handle = yield from _verify_handle(actor, fetcher)
         _check_quota(actor)
@@ -105,7 +107,14 @@ def add_inbox(user_id: int, inbox: str) -> None:
     Holder.objects.filter(~has_follower, user_id=user_id, host=uris.host_of(inbox)).delete()
 
 
+def is_suspended(actor: Actor) -> bool:
+    standing = enforcement.get_standings([actor.id]).get(actor.id)
+    return actor.is_suspended or (standing is not None and standing.is_suspended)
+
+
 def delete(actor: Actor) -> None:
+    if is_suspended(actor) or SentBlock.objects.filter(actor=actor).exists():
+        BarredActor.objects.get_or_create(uri=actor.uri)
     remote_people.delete_user(user_id=actor.id)
     Actor.objects.filter(id=actor.id).delete()
 
@@ -123,7 +132,7 @@ def _verify_handle(actor: Actor, fetcher: Fetcher) -> Task[str]:
     """Returns the actor's handle. If that is on another host, both hosts must confirm it."""
     handle = uris.find_handle(f"{actor.name}@{actor.host}")
     for _ in range(2):
-        if handle is None:
+        if handle is None or handle.lower().startswith(remote_people.PLACEHOLDER_PREFIX):
             break
         subject, actor_uris = yield from fetcher.get_webfinger(handle)
         if actor.uri not in actor_uris:

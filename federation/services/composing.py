@@ -18,6 +18,7 @@ from hydration.shapes import Json
 log = logging.getLogger(__name__)
 
 _ENTRY_KINDS = (Kind.CREATE, Kind.UPDATE, Kind.ANNOUNCE)
+_CONSENT_KINDS = (Kind.LIKE, Kind.FOLLOW)  # these are skipped once their sender stops sharing
 
 
 def compose(deliveries: Collection[Delivery]) -> dict[int, bytes]:
@@ -26,7 +27,7 @@ def compose(deliveries: Collection[Delivery]) -> dict[int, bytes]:
         {row.subject_id for row in deliveries if row.kind in _ENTRY_KINDS}
     )
     profiles = sharing.get_profiles(
-        {row.sender_id for row in deliveries if row.kind == Kind.UPDATE_ACTOR}
+        {row.sender_id for row in deliveries if row.kind in (Kind.UPDATE_ACTOR, *_CONSENT_KINDS)}
     )
     remote_uris = remote_tweets.get_uris({row.object_id for row in deliveries if row.object_id})
     by_activity = defaultdict(list)
@@ -39,9 +40,10 @@ def compose(deliveries: Collection[Delivery]) -> dict[int, bytes]:
         if entry and entry.is_restricted:
             inboxes = entries.find_inboxes_with_readers(entry, {row.inbox for row in rows})
             rows = [row for row in rows if row.inbox in inboxes]
+            entry = entries.drop_lost_recipients(entry)
         try:
             if rows and (
-                activity := _serialize(rows[0], entry, profiles.get(subject_id), remote_uris)
+                activity := _serialize(rows[0], entry, profiles.get(rows[0].sender_id), remote_uris)
             ):
                 bodies |= dict.fromkeys((row.id for row in rows), activities.dump(activity))
         except (Unavailable, *OUTAGES):
@@ -61,6 +63,8 @@ def _serialize(
         return activities.serialize_edit(entry, row.version) if entry else None
     if row.kind in _ENTRY_KINDS:
         return activities.serialize_entry(entry) if entry else None
+    if row.kind in _CONSENT_KINDS and not (profile and profile.federates_from):
+        return None
     if row.kind == Kind.FLAG:
         return _serialize_flag(row)
     if row.kind != Kind.UPDATE_ACTOR:

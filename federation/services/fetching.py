@@ -4,6 +4,7 @@ The methods are generators that yield the future of each request. `runner` resum
 response has arrived, so one thread and one database connection serve many hosts at once.
 """
 
+import re
 import time
 from collections.abc import Generator
 from concurrent.futures import Future
@@ -12,7 +13,7 @@ from typing import Any, TypeAlias, TypeVar
 from django.conf import settings
 
 from common import outgoing
-from common.activitypub import MEDIA_TYPE, MEDIA_TYPES
+from common.activitypub import MEDIA_TYPE
 from federation.errors import Dropped, Missing, Postponed, UrlFailed
 from federation.models import SITE_ID
 from federation.protocol import properties, signatures, uris
@@ -30,7 +31,8 @@ MAX_REQUESTS = 50
 MAX_REDIRECTS = 3
 MAX_SECONDS = 60.0  # for all requests of one row
 _ACCEPT_IMAGE = "image/*"
-_ACCEPT = f'{MEDIA_TYPE}, application/ld+json; profile="https://www.w3.org/ns/activitystreams"'
+_PROFILE = "https://www.w3.org/ns/activitystreams"
+_ACCEPT = f'{MEDIA_TYPE}, application/ld+json; profile="{_PROFILE}"'
 
 
 class Fetcher:
@@ -52,7 +54,7 @@ class Fetcher:
     def get_any_document(self, url: str) -> Task[tuple[Json, bool]]:
         """Returns a document, and whether it is at its own id. Only then can it be trusted."""
         final_url, response = yield from self._get(url, _ACCEPT, settings.MAX_ACTIVITY_BYTES)
-        if response.media_type not in MEDIA_TYPES:
+        if not _is_activitypub(response):
             raise Dropped("wrong_media_type")
         document = properties.parse(response.body)
         return document, uris.find_url(get_text(document, "id")) == final_url
@@ -70,8 +72,11 @@ class Fetcher:
     def _get(self, target: str, accept: str, max_bytes: int) -> Task[tuple[str, outgoing.Document]]:
         for _ in range(1 + MAX_REDIRECTS):
             url = self._admit(target, is_image=accept == _ACCEPT_IMAGE)
-            headers = signatures.sign(keys.get_key(SITE_ID), uris.of_key(SITE_ID), url)
-            future = self._client.get(url, headers | {"accept": accept}, max_bytes=max_bytes)
+            headers = {"accept": accept}
+            # The site publishes the images, so it must not get one that is meant only for itself.
+            if accept != _ACCEPT_IMAGE:
+                headers |= signatures.sign(keys.get_key(SITE_ID), uris.of_key(SITE_ID), url)
+            future = self._client.get(url, headers, max_bytes=max_bytes)
             yield future
             if (error := future.exception()) and not isinstance(
                 error, outgoing.TooLarge | outgoing.Refused
@@ -95,6 +100,13 @@ class Fetcher:
         if self._num_requests > MAX_REQUESTS:
             raise Dropped("too_many_requests")
         return url
+
+
+def _is_activitypub(response: outgoing.Document) -> bool:
+    """Refuses JSON-LD without the profile, because a host may serve uploads like that."""
+    if response.media_type == "application/ld+json":
+        return _PROFILE in re.split(r'[\s;="]', response.content_type)
+    return response.media_type == MEDIA_TYPE
 
 
 def _read_response(future: Future[outgoing.Document]) -> outgoing.Document:

@@ -4,18 +4,21 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import NamedTuple
 
+from django.conf import settings
+
 from federation import permissions
 from federation.errors import REFUSALS, Dropped, Postponed
-from federation.models import Actor, Withdrawal
+from federation.models import Actor, Severity, Withdrawal
 from federation.protocol import uris
 from federation.protocol.posts import Post, read_post
-from federation.selectors import entries
+from federation.selectors import entries, policies
 from federation.selectors.rows import find_first
 from federation.services import actors
 from federation.services.fetching import Fetcher, Task
-from grpc_services.clients import accounts, remote_tweets, sharing
+from grpc_services.clients import remote_tweets, sharing
 from grpc_services.clients.remote_tweets import RemoteFile, RemoteMention, RemotePost
 from grpc_services.constants import MAX_RECIPIENTS, MENTIONED
+from grpc_services.link_previews import list_links
 
 MAX_ANCESTORS = 20
 MAX_WITHDRAWALS_PER_HOST = 10_000
@@ -96,7 +99,7 @@ def _fetch_ancestors(
                 return ancestors, _find_local_parent(post)
             if known_post := remote_tweets.find_post(uri):
                 return ancestors, known_post.id
-            if len(ancestors) == MAX_ANCESTORS or accounts.find_hidden([author.id]).user_ids:
+            if len(ancestors) == MAX_ANCESTORS or actors.is_suspended(author):
                 break
             post = read_post((yield from fetcher.get_document(uri)))
             author = yield from actors.resolve(post.author_uri, fetcher)
@@ -119,10 +122,12 @@ def _resolve_mentions(post: Post, author: Actor, fetcher: Fetcher) -> Task[list[
             uri: names.get(uri, "") for uri in addressees if uri in names or uris.find_user_id(uri)
         }
     mentions = [RemoteMention(id, names[uri]) for uri, id in _find_members([*names]).items()]
-    for uri, name in names.items():
-        if uri != author.uri and uris.is_foreign(uris.host_of(uri)):
+    remote_uris = [uri for uri in names if uri != author.uri and uris.is_foreign(uris.host_of(uri))]
+    if remote_uris and not actors.is_suspended(author):
+        for uri in remote_uris:
             with suppress(Dropped, Postponed):
-                mentions.append(RemoteMention((yield from actors.resolve(uri, fetcher)).id, name))
+                actor = yield from actors.resolve(uri, fetcher)
+                mentions.append(RemoteMention(actor.id, names[uri]))
     return mentions[:MAX_RECIPIENTS]
 
 
@@ -155,8 +160,20 @@ def _save(
         content_warning=post.content_warning,
         sensitive=post.sensitive,
         language=post.language,
+        without_preview=not _may_preview(post, author),
     )
     try:
         return remote_tweets.save_tweet(resolved_post)
     except REFUSALS:
         raise Dropped("not_permitted") from None
+
+
+def _may_preview(post: Post, author: Actor) -> bool:
+    """Keeps a link preview from showing what the rules for domains keep out."""
+    if not settings.LINK_PREVIEWS or not (links := list_links(post.text)):
+        return True
+    hosts = {uris.host_of(f"https://{link.split('://', 1)[-1]}") for link in links}
+    return not any(
+        policy.rejects_media or policy.severity == Severity.SUSPEND
+        for policy in policies.get_policies(hosts | author.hosts).values()
+    )

@@ -12,6 +12,7 @@ from common.observability.metrics import FEDERATION_DELIVERIES
 from federation.models import (
     Actor,
     Addressee,
+    BarredActor,
     Delivery,
     Follower,
     Holder,
@@ -29,6 +30,7 @@ from federation.models import (
 )
 
 UNDO_MEMORY = timedelta(days=7)
+_BAR_LIFETIME = timedelta(days=365)
 _UNUSED_ACTOR_LIFETIME = timedelta(days=7)
 _LOOKUP_LIFETIME = timedelta(minutes=10)
 _IMPORT_LIFETIME = timedelta(hours=1)  # an import that still needs a look-up queues it again
@@ -62,6 +64,7 @@ def prune_federation() -> int:
     return (
         num_expired
         + prune(KeyFetch.objects.filter(expires_at__lt=now), by="expires_at")
+        + prune(BarredActor.objects.filter(created_at__lt=now - _BAR_LIFETIME), by="created_at")
         + prune(Withdrawal.objects.filter(created_at__lt=now - UNDO_MEMORY), by="created_at")
         + prune(Refusal.objects.filter(last_at__lt=now - _REFUSAL_LIFETIME), by="last_at")
         + prune(ReceivedActivity.objects.filter(undone_at__lt=now - UNDO_MEMORY), by="undone_at")

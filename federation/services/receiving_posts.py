@@ -65,12 +65,25 @@ def _save_signed(row: Incoming, post: Post, fetcher: Fetcher) -> Task[bool]:
         due_at = timezone.now() + PARENT_WAIT
         Incoming.objects.filter(id=row.id).update(awaited_uri=post.parent_uri, due_at=due_at)
         return False
-    except Dropped:
+    except Dropped as error:
+        if error.reason == "not_permitted" and (yield from _free_uri(post.uri, author, fetcher)):
+            return False  # the row is handled again
         if post.version:  # an earlier version may name a reader whom this one has removed
             posts.withdraw(post.uri, author, post.version)
         raise
     if post.is_restricted:
         author.incoming.filter(awaited_uri=post.uri).update(due_at=timezone.now())
+    return True
+
+
+def _free_uri(uri: str, author: Actor, fetcher: Fetcher) -> Task[bool]:
+    """Deletes another person's post with this id, if their host says that it is the author's."""
+    known_post = remote_tweets.find_post(uri)
+    if known_post is None or known_post.user_id == author.id:
+        return False
+    if read_post((yield from fetcher.get_document(uri))).author_uri != author.uri:
+        return False
+    remote_tweets.delete_tweet(uri, user_id=known_post.user_id, frees_uri=True)
     return True
 
 

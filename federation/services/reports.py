@@ -5,26 +5,28 @@ from hashlib import sha256
 
 from common.errors import TooMany
 from federation.errors import REFUSALS, Dropped
-from federation.models import SITE_ID, Actor, Follower, Key, Kind
+from federation.models import SITE_ID, Actor, Follower, Kind
 from federation.protocol.incoming import Activity
 from federation.protocol.notes import SharedEntry
 from federation.selectors import entries, policies
-from federation.services import queueing
+from federation.services import actors, queueing
 from grpc_services.clients import moderation, sharing
 
 
 def receive(actor: Actor, flag: Activity, *, key: str) -> None:
     if any(policy.rejects_reports for policy in policies.get_policies(actor.hosts).values()):
         raise Dropped("reports_rejected")
+    if actors.is_suspended(actor):
+        raise Dropped("not_permitted")
     tweets = [
         entry.tweet
         for entry in entries.get_entries(flag.tweet_ids).values()
         if not entry.tweet.reposted_by_id and _has_reached(entry, actor.host)
     ]
     user_id = flag.target_id or (tweets[0].user_id if tweets else 0)
-    # A user with a key has shared before, and must not escape a report by switching off.
+    # A user must not escape a report by switching off.
     profile = sharing.find_profile(user_id)
-    if not profile or not (profile.federates_from or Key.objects.filter(user_id=user_id).exists()):
+    if not profile or not entries.has_ever_shared(profile):
         raise Dropped("unknown_object")
     try:
         moderation.receive_report(
@@ -50,7 +52,7 @@ def _has_reached(entry: SharedEntry, host: str) -> bool:
 
 def forward(user_ids: Mapping[int, int]) -> None:
     """Queues a `Flag` by the site's actor. `user_ids` maps each report to the reported person."""
-    actors = Actor.objects.in_bulk(set(user_ids.values()))
+    people = Actor.objects.in_bulk(set(user_ids.values()))
     for report_id, user_id in user_ids.items():
-        if actor := actors.get(user_id):
+        if actor := people.get(user_id):
             queueing.queue_for_actor(actor, Kind.FLAG, sender_id=SITE_ID, subject_id=report_id)

@@ -17,9 +17,10 @@ from federation.errors import REFUSALS, Dropped
 from federation.models import Actor, Delivery, Key, Kind, ReceivedActivity
 from federation.protocol.incoming import Activity
 from federation.selectors import entries
+from federation.selectors.entries import has_ever_shared
 from federation.services import actors, following, posts, queueing, relations
 from federation.services.fetching import Fetcher, Task
-from grpc_services.clients import accounts, remote_people, remote_tweets, sharing, tweets
+from grpc_services.clients import remote_people, remote_tweets, sharing, tweets
 from grpc_services.clients.remote_people import RelationKind
 from grpc_services.clients.sharing import LocalProfile
 
@@ -70,7 +71,7 @@ def apply(actor: Actor, activity: Activity, fetcher: Fetcher) -> Task[None]:
 def _find_reposted(actor: Actor, announce: Activity, fetcher: Fetcher) -> Task[int]:
     if not actor.followers.exists():
         raise Dropped("unwanted")
-    if accounts.find_hidden([actor.id]).user_ids:
+    if actors.is_suspended(actor):
         raise Dropped("not_permitted")
     return (yield from posts.find_or_fetch(announce.post_uri, fetcher))
 
@@ -90,6 +91,8 @@ def _get_concerned_user(actor: Actor, activity: Activity) -> LocalProfile:
             raise Dropped("unknown_object")
         user_id = entry.sender_id
     profile = sharing.find_profile(user_id)
+    if profile and activity.type == "Block" and has_ever_shared(profile):
+        return profile
     if profile is None or not permissions.share_profile.allows(profile):
         # Only a user with a key has ever shared, so a `Reject` reveals nobody else.
         if profile and activity.type == "Follow" and Key.objects.filter(user_id=user_id).exists():

@@ -100,7 +100,7 @@ class Reader:
         entry = entries.find_entry(require_id(entry_id, "tweet"))
         if entry is None or not self.may_read(entry):
             raise no_such("tweet")
-        return entry
+        return entries.drop_lost_recipients(entry) if entry.is_restricted else entry
 
     def may_read(self, entry: SharedEntry) -> bool:
         if self._actor and self._actor.handle:

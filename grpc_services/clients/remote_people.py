@@ -12,6 +12,7 @@ from grpc_services.generated import media_service_pb2, tweet_service_pb2, user_s
 from grpc_services.mapping import Mapper
 
 MAX_AVATAR_BYTES = 8 * media_limits.MEGABYTE
+PLACEHOLDER_PREFIX = "lost-handle."  # no actor may have such a name
 
 # `follower` accepts the target's request to follow the person. Undoing it ends that follow.
 RelationKind = Literal["follow", "block", "follower"]
@@ -27,6 +28,11 @@ class RemoteProfile(NamedTuple):
 
 
 PROFILE = Mapper(RemoteProfile, user_service_pb2.RemoteProfileStruct)
+
+
+def make_placeholder(user_id: int, url: str) -> str:
+    """Returns the handle of a person whose own has passed to somebody else. It shows their host."""
+    return f"{PLACEHOLDER_PREFIX}{user_id}@{url.split('/')[2]}"
 
 
 def save_user(profile: RemoteProfile, *, user_id: int, handle: str) -> None:

@@ -44,6 +44,7 @@ class RemotePost(NamedTuple):
     content_warning: str = ""
     sensitive: bool = False
     language: str = ""
+    without_preview: bool = False
 
 
 class KnownPost(NamedTuple):
@@ -64,8 +65,8 @@ def save_tweet(post: RemotePost) -> int:
     return int(call(tweets.stub().SaveRemoteTweet, POST.to_proto(post), tweets.SERVICE).id)
 
 
-def delete_tweet(uri: str, *, user_id: int) -> None:
-    request = pb.DeleteRemoteTweetReq(user_id=str(user_id), uri=uri)
+def delete_tweet(uri: str, *, user_id: int, frees_uri: bool = False) -> None:
+    request = pb.DeleteRemoteTweetReq(user_id=str(user_id), uri=uri, frees_uri=frees_uri)
     call(tweets.stub().DeleteRemoteTweet, request, tweets.SERVICE)
 
 

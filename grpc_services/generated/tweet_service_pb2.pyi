@@ -1631,6 +1631,7 @@ class RemotePostStruct(_message.Message):
     CONTENT_WARNING_FIELD_NUMBER: _builtins.int
     SENSITIVE_FIELD_NUMBER: _builtins.int
     LANGUAGE_FIELD_NUMBER: _builtins.int
+    WITHOUT_PREVIEW_FIELD_NUMBER: _builtins.int
     user_id: _builtins.int
     uri: _builtins.str
     url: _builtins.str
@@ -1644,6 +1645,7 @@ class RemotePostStruct(_message.Message):
     content_warning: _builtins.str
     sensitive: _builtins.bool
     language: _builtins.str
+    without_preview: _builtins.bool
     @_builtins.property
     def mentions(self) -> _containers.RepeatedCompositeFieldContainer[Global___RemoteMentionStruct]: ...
     @_builtins.property
@@ -1666,10 +1668,11 @@ class RemotePostStruct(_message.Message):
         content_warning: _builtins.str = ...,
         sensitive: _builtins.bool = ...,
         language: _builtins.str = ...,
+        without_preview: _builtins.bool = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["content_warning", b"content_warning", "files", b"files", "is_wanted", b"is_wanted", "language", b"language", "mentions", b"mentions", "parent_id", b"parent_id", "parent_url", b"parent_url", "published_ms", b"published_ms", "sensitive", b"sensitive", "text", b"text", "uri", b"uri", "url", b"url", "user_id", b"user_id", "version", b"version", "visibility", b"visibility"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["content_warning", b"content_warning", "files", b"files", "is_wanted", b"is_wanted", "language", b"language", "mentions", b"mentions", "parent_id", b"parent_id", "parent_url", b"parent_url", "published_ms", b"published_ms", "sensitive", b"sensitive", "text", b"text", "uri", b"uri", "url", b"url", "user_id", b"user_id", "version", b"version", "visibility", b"visibility", "without_preview", b"without_preview"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
@@ -1756,17 +1759,21 @@ class DeleteRemoteTweetReq(_message.Message):
 
     USER_ID_FIELD_NUMBER: _builtins.int
     URI_FIELD_NUMBER: _builtins.int
+    FREES_URI_FIELD_NUMBER: _builtins.int
     user_id: _builtins.str
     uri: _builtins.str
+    frees_uri: _builtins.bool
+    """another post may then be stored under this id"""
     def __init__(
         self,
         *,
         user_id: _builtins.str = ...,
         uri: _builtins.str = ...,
+        frees_uri: _builtins.bool = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["uri", b"uri", "user_id", b"user_id"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["frees_uri", b"frees_uri", "uri", b"uri", "user_id", b"user_id"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 

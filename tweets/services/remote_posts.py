@@ -88,10 +88,12 @@ def save_post(post: RemotePost) -> int:
         return _edit(remote.find_by_uris([post.uri])[0], post)
 
 
-def delete_post(uri: str, *, user_id: int) -> None:
+def delete_post(uri: str, *, user_id: int, frees_uri: bool) -> None:
     for known_post in remote.find_by_uris([uri]):
         permissions.delete_tweet.check(user_id=user_id, author_id=known_post.user_id)
         remove_tweets([known_post.id])
+        if frees_uri:
+            RemoteTweet.objects.filter(id=known_post.id).delete()
 
 
 def _create(post: RemotePost) -> int:
@@ -151,7 +153,7 @@ def _find_parent(post: RemotePost, usernames: dict[int, str]) -> TweetRecord | N
     if parent is None or not _may_join(post, parent.user_id, usernames):
         return None
     # Only the parent's own server knows whom other remote people follow.
-    is_for_remote_followers = parent.url and parent.visibility == FOLLOWERS
+    is_for_remote_followers = parent.url and parent.visibility == post.visibility == FOLLOWERS
     return parent if is_for_remote_followers or is_visible(parent, viewer_id=post.user_id) else None
 
 
@@ -184,7 +186,7 @@ def _build_tweet(
         parent_user_id=parent_user_id,
         parent_url=post.parent_url if lacks_parent else None,
         parent_name="" if lacks_parent else None,
-        is_preview_removed=bool(post.files),
+        is_preview_removed=bool(post.files) or post.without_preview,
         content_warning=post.content_warning,
         sensitive=post.sensitive,
         language=post.language,
@@ -259,7 +261,7 @@ def _edit(known_post: KnownPost, post: RemotePost) -> int:
             remove_tweets([id])
             RemoteTweet.objects.filter(id=id).delete()
             return _write_new(with_id(tweet, new_id()), _Source(post, files))
-        if files and not row.is_preview_removed:
+        if tweet.is_preview_removed and not row.is_preview_removed:
             decline_previews([row])
         media_column = remote_files.dump_media(files, copies)
         _write_changes(row, tweet, media_column)

@@ -101,7 +101,9 @@ def fill_dependent_fields(
     if visibility != PUBLIC:
         privacy.require_privacy_enabled()
     mention_text = "" if tweet.addressed_ids else tweet.content
-    mentions = resolve_mentions(mention_text, author_id=user_id, visibility=visibility)
+    mentions = resolve_mentions(
+        mention_text, author_id=user_id, visibility=visibility, parent=parent
+    )
     entities = entities_of(tweet.content, mentions)
     if media_ids := options.get("media_ids"):
         tweet = replace(tweet, media=media.claim(media_ids, owner_id=user_id, purpose="tweet"))

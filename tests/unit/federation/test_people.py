@@ -122,7 +122,7 @@ def test_the_new_owner_of_a_handle_inherits_nothing(fediverse, peer, dora, alice
     fediverse.send(dora, "Update", dora.uri)
 
     assert account_of(successor).num_following == 0
-    assert Follow.objects.get().follower.handle == f"{old_id}@handle.invalid"
+    assert Follow.objects.get().follower.handle == f"lost-handle.{old_id}@{peer.host}"
     assert fediverse.get(tweet_uri(post(visibility="followers")), successor).status_code == 404
 
 
