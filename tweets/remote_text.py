@@ -30,7 +30,7 @@ def build_content(
     `usernames` has the mentioned users by id. A direct message has no mentions.
     """
     own_host = urlsplit(settings.SITE_URL).netloc
-    ids_by_handle = {name.lower(): id for id, name in post.mentions if id in usernames} | {
+    ids_by_handle = {name.lower(): id for id, name, _ in post.mentions if id in usernames} | {
         (name if is_handle(name) else f"{name}@{own_host}").lower(): id
         for id, name in usernames.items()
     }

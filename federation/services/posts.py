@@ -32,7 +32,7 @@ class _Ancestor(NamedTuple):
 
 
 class ParentMissing(Exception):
-    """A reply's parent is neither stored nor available."""
+    """A reply's parent is not available now, but may be in a moment."""
 
 
 def find_or_fetch(uri: str, fetcher: Fetcher) -> Task[int]:
@@ -51,14 +51,14 @@ def concerns_member(post: Post) -> bool:
 
 
 def store(
-    post: Post, author: Actor, fetcher: Fetcher, *, is_wanted: bool, needs_parent: bool = False
+    post: Post, author: Actor, fetcher: Fetcher, *, is_wanted: bool, may_wait: bool = False
 ) -> Task[int]:
     """Stores the post after its ancestors, and returns its id.
 
-    An ancestor or a mention that cannot be fetched is left out. With `needs_parent`, a missing
-    parent raises `ParentMissing` instead.
+    An ancestor or a mention that cannot be fetched is left out. With `may_wait`, a parent that may
+    still come raises `ParentMissing` instead.
     """
-    ancestors, parent_id = yield from _fetch_ancestors(post, author, fetcher)
+    ancestors, parent_id = yield from _fetch_ancestors(post, author, fetcher, may_wait=may_wait)
     mentions = yield from _resolve_mentions(post, author, fetcher)
     for ancestor in reversed(ancestors):
         their_mentions = yield from _resolve_mentions(*ancestor, fetcher)
@@ -66,7 +66,13 @@ def store(
             parent_id = _save(*ancestor, their_mentions, parent_id, is_wanted=True)
         except Dropped:
             parent_id = 0
-    if needs_parent and not parent_id:
+    # A restricted parent cannot be fetched, but the reply may have overtaken it.
+    if (
+        may_wait
+        and post.is_restricted
+        and not parent_id
+        and uris.host_of(post.parent_uri) == author.host
+    ):
         raise ParentMissing
     return _save(post, author, mentions, parent_id, is_wanted=is_wanted)
 
@@ -88,12 +94,12 @@ def withdraw(uri: str, author: Actor, version: int) -> None:
 
 
 def _fetch_ancestors(
-    post: Post, author: Actor, fetcher: Fetcher
+    post: Post, author: Actor, fetcher: Fetcher, *, may_wait: bool
 ) -> Task[tuple[list[_Ancestor], int]]:
     """Returns the unknown ancestors, the nearest first, and the id of the tweet above them or 0."""
     ancestors: list[_Ancestor] = []
     seen_uris = {post.uri}
-    with suppress(Dropped, Postponed):
+    try:
         while (uri := post.parent_uri) and uri not in seen_uris:
             if uris.host_of(uri) == uris.own_host():
                 return ancestors, _find_local_parent(post)
@@ -105,6 +111,9 @@ def _fetch_ancestors(
             author = yield from actors.resolve(post.author_uri, fetcher)
             ancestors.append(_Ancestor(post, author))
             seen_uris.add(uri)
+    except (Dropped, Postponed) as error:
+        if may_wait and not ancestors and isinstance(error, Postponed):
+            raise ParentMissing from None
     return ancestors, 0
 
 
@@ -128,6 +137,15 @@ def _resolve_mentions(post: Post, author: Actor, fetcher: Fetcher) -> Task[list[
             with suppress(Dropped, Postponed):
                 actor = yield from actors.resolve(uri, fetcher)
                 mentions.append(RemoteMention(actor.id, names[uri]))
+    if post.version:
+        resolved_ids = {mention.user_id for mention in mentions}
+        ids = {uri: id for uri in names if (id := uris.find_user_id(uri))}
+        ids.update(Actor.objects.filter(uri__in=remote_uris).values_list("uri", "id"))
+        mentions += [
+            RemoteMention(id, names[uri], is_unavailable=True)
+            for uri, id in ids.items()
+            if id not in resolved_ids
+        ]
     return mentions[:MAX_RECIPIENTS]
 
 

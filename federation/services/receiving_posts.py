@@ -11,7 +11,6 @@ from django.utils import timezone
 
 from federation.errors import Dropped, Missing, Postponed
 from federation.models import Actor, Incoming, SentFollow
-from federation.protocol import uris
 from federation.protocol.incoming import DELETE_POST, Activity
 from federation.protocol.posts import Post, read_post
 from federation.protocol.properties import get_type
@@ -21,7 +20,7 @@ from federation.services.fetching import Fetcher, Task
 from grpc_services.clients import remote_tweets, tweets
 from grpc_services.constants import PUBLIC, UNLISTED
 
-# A restricted parent cannot be fetched. It may still be on its way, so its reply waits this long.
+# A reply waits once, and this long, for a parent that may still come.
 PARENT_WAIT = timedelta(minutes=1)
 _MAX_FETCH_RETRIES = 5  # the last one comes after a quarter of an hour
 
@@ -53,14 +52,11 @@ def stepping_aside(row: Incoming, post_uri: str) -> Iterator[None]:
 
 
 def _save_signed(row: Incoming, post: Post, fetcher: Fetcher) -> Task[bool]:
-    author = row.signer
-    may_wait = (
-        post.is_restricted and not row.awaited_uri and uris.host_of(post.parent_uri) == author.host
-    )
+    author, may_wait = row.signer, not row.awaited_uri
     try:
         is_followed = _require_wanted(post, author)
         yield from actors.prepare(author, fetcher)
-        yield from posts.store(post, author, fetcher, is_wanted=is_followed, needs_parent=may_wait)
+        yield from posts.store(post, author, fetcher, is_wanted=is_followed, may_wait=may_wait)
     except posts.ParentMissing:
         due_at = timezone.now() + PARENT_WAIT
         Incoming.objects.filter(id=row.id).update(awaited_uri=post.parent_uri, due_at=due_at)

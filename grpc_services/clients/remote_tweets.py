@@ -20,6 +20,7 @@ MAX_FILES = 16
 class RemoteMention(NamedTuple):
     user_id: int
     name: str = ""  # the handle that the text uses for this user, if it is not their own
+    is_unavailable: bool = False  # the user may remain a recipient in an edit, but not become one
 
 
 class RemoteFile(NamedTuple):

@@ -1684,17 +1684,20 @@ class RemoteMentionStruct(_message.Message):
 
     USER_ID_FIELD_NUMBER: _builtins.int
     NAME_FIELD_NUMBER: _builtins.int
+    IS_UNAVAILABLE_FIELD_NUMBER: _builtins.int
     user_id: _builtins.int
     name: _builtins.str
+    is_unavailable: _builtins.bool
     def __init__(
         self,
         *,
         user_id: _builtins.int = ...,
         name: _builtins.str = ...,
+        is_unavailable: _builtins.bool = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["name", b"name", "user_id", b"user_id"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["is_unavailable", b"is_unavailable", "name", b"name", "user_id", b"user_id"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 

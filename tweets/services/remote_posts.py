@@ -3,7 +3,7 @@
 Copies of a post may arrive twice and in any order. The one with the greatest version wins.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from contextlib import nullcontext, suppress
 from dataclasses import replace
 from datetime import datetime, timedelta
@@ -23,7 +23,7 @@ from common.postgresql.statements import Row
 from common.times import from_ms, to_ms
 from grpc_services import recipients
 from grpc_services.attributes import attributes_of
-from grpc_services.clients import media
+from grpc_services.clients import enforcement, media
 from grpc_services.clients.contacts import get_contacts, has_block
 from grpc_services.clients.remote_tweets import KnownPost, RemotePost
 from grpc_services.clients.tweets import Tweet as TweetRecord
@@ -126,7 +126,7 @@ def _write_new(tweet: TweetRecord, source: _Source) -> int:
 def _find_mentioned(post: RemotePost) -> dict[int, str]:
     """Checks the author. Returns the names of the mentioned users whom the author may reach."""
     author_id = post.user_id
-    ids = {author_id, *(mention.user_id for mention in post.mentions)}
+    ids = {author_id, *(mention.user_id for mention in post.mentions if not mention.is_unavailable)}
     people = load_people(ids, viewer_id=author_id, needs_all=True)
     usernames = {
         id: orjson.loads(people.json_of(id))["username"]
@@ -157,10 +157,10 @@ def _find_parent(post: RemotePost, usernames: dict[int, str]) -> TweetRecord | N
     return parent if is_for_remote_followers or is_visible(parent, viewer_id=post.user_id) else None
 
 
-def _may_join(post: RemotePost, parent_user_id: int, usernames: dict[int, str]) -> bool:
+def _may_join(post: RemotePost, parent_user_id: int, mentioned_ids: Iterable[int]) -> bool:
     return permissions.join_remote_reply.allows(
         visibility=post.visibility,
-        mentions_parent_author=parent_user_id in (post.user_id, *usernames),
+        mentions_parent_author=parent_user_id in (post.user_id, *mentioned_ids),
     )
 
 
@@ -235,9 +235,13 @@ def _edit(known_post: KnownPost, post: RemotePost) -> int:
             is_under_block=has_block(post.user_id, original.recipient_ids)
         )
     post = post._replace(visibility=original.visibility, url=original.url)
+    # Only the author removes a recipient. A suspension or a changed setting does not.
+    remaining_ids = {mention.user_id for mention in post.mentions} & {*original.recipient_ids}
     usernames = _find_mentioned(post)
+    standings = enforcement.get_standings(remaining_ids - usernames.keys())
+    usernames |= {user_id: standing.username for user_id, standing in standings.items()}
     leaves_parent = original.parent_user_id and not _may_join(
-        post, original.parent_user_id, usernames
+        post, original.parent_user_id, remaining_ids
     )
     listed_files = remote_files.list_files(post)
     tweet = _build_tweet(

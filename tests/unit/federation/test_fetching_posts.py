@@ -76,9 +76,24 @@ def test_a_post_is_stored_without_what_cannot_be_fetched(fediverse, dora, emil, 
     unknown_people = [f"{emil.peer.url}/{number}" for number in range(80)]
 
     note = fediverse.publish(dora, inReplyTo=f"{emil.peer.url}/post", mentions=unknown_people)
+    emil.peer.received.clear()
+    fediverse.end_pauses()
+    fediverse.run()
 
     assert (tweet_of(note).parent_url, feed()) == (f"{emil.peer.url}/post", [])
     assert len(emil.peer.received) == 50
+
+
+def test_a_parent_that_fails_once_is_fetched_again(fediverse, peer, dora, follow, feed):
+    root = dora.note("one")
+    peer.routes[path_of(root)] = respond(503)
+    fediverse.publish(dora, "two", inReplyTo=root["id"])
+    peer.routes[path_of(root)] = serve_json(root)
+
+    fediverse.end_pauses()
+    fediverse.run()
+
+    assert feed() == ["two", "one"]
 
 
 def test_a_restricted_reply_waits_only_a_while_for_its_parent(fediverse, peer, dora, follow):

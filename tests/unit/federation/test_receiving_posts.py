@@ -227,3 +227,25 @@ def test_a_post_that_moderators_removed_stays_removed(fediverse, dora, follow):
     fediverse.send(dora, "Announce", note["id"])
 
     assert not Tweet.objects.exists()
+
+
+@pytest.mark.parametrize("setting", [{"messages_from": "following"}, {"federates": False}])
+def test_an_edit_keeps_a_reader_who_takes_no_new_messages(
+    fediverse, dora, alice, bob, as_alice, setting
+):
+    note = fediverse.publish(dora, "helo", to=user_uri(alice.id))
+    as_alice.patch("/users/me", setting)
+
+    fediverse.send(dora, "Update", edit_of(note, content="hello", cc=user_uri(bob.id)))
+
+    assert (tweet_of(note).content, tweet_of(note).addressed_ids) == ("hello", (alice.id,))
+
+
+def test_an_edited_reply_stays_below_a_suspended_parent(fediverse, dora, emil, follow):
+    root = emil.note()
+    note = fediverse.publish(dora, to=dora.followers, mentions=[emil.uri], inReplyTo=root["id"])
+    fediverse.set_rule(emil.peer)
+
+    fediverse.send(dora, "Update", edit_of(note, content="edited"))
+
+    assert (tweet_of(note).content, tweet_of(note).parent_id) == ("edited", tweet_of(root).id)
