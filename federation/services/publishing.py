@@ -79,7 +79,8 @@ def _add_addressees(entry: SharedEntry) -> None:
         return
     for actor in {actor.host: actor for actor in entry.actors.values()}.values():
         queueing.add_holding_host(entry.sender_id, actor)
-    Actor.objects.filter(id__in=entry.actors, is_addressed=False).update(is_addressed=True)
+    if not entry.tweet.reposted_by_id:
+        Actor.objects.filter(id__in=entry.actors, is_addressed=False).update(is_addressed=True)
     columns = {"entry_id": entry.tweet.entry_id, "user_id": entry.sender_id}
     rows = [Addressee(inbox=inbox, **columns) for inbox in sorted(entry.inboxes)]
     Addressee.objects.bulk_create(rows, ignore_conflicts=True)

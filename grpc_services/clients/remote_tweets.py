@@ -89,7 +89,7 @@ def get_uris(tweet_ids: Collection[int]) -> dict[int, str]:
 
 
 def find_users_with_content(user_ids: Collection[int]) -> set[int]:
-    """Returns the users who have a tweet, a repost, a like or a chat."""
+    """Returns the users who have a tweet, a repost, a like or a chat, or whom a draft needs."""
     responses = call_batches(
         tweets.stub().FindUsersWithContent,
         lambda ids: pb.FindUsersWithContentReq(user_ids=map(str, ids)),

@@ -421,7 +421,7 @@ class TweetServicer:
         raise NotImplementedError('Method not implemented!')
 
     def FindUsersWithContent(self, request, context):
-        """Returns the users who have a tweet, a repost, a like or a chat.
+        """Returns the users who have a tweet, a repost, a like or a chat, or whom a draft needs.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')

@@ -110,7 +110,7 @@ class TweetStub:
     AttachRemoteImage: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.AttachRemoteImageReq, _tweet_service_pb2.AttachRemoteImageRes]
     """Records the outcome of such a fetch. It ignores a local tweet."""
     FindUsersWithContent: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.FindUsersWithContentReq, _tweet_service_pb2.AmongIds]
-    """Returns the users who have a tweet, a repost, a like or a chat."""
+    """Returns the users who have a tweet, a repost, a like or a chat, or whom a draft needs."""
     ListCollection: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.ListCollectionReq, _tweet_service_pb2.AmongIds]
     """Returns a page of 20 tweet ids. The caller checks who may see them."""
 
@@ -195,7 +195,7 @@ class TweetAsyncStub(TweetStub):
     AttachRemoteImage: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.AttachRemoteImageReq, _tweet_service_pb2.AttachRemoteImageRes]  # type: ignore[assignment]
     """Records the outcome of such a fetch. It ignores a local tweet."""
     FindUsersWithContent: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.FindUsersWithContentReq, _tweet_service_pb2.AmongIds]  # type: ignore[assignment]
-    """Returns the users who have a tweet, a repost, a like or a chat."""
+    """Returns the users who have a tweet, a repost, a like or a chat, or whom a draft needs."""
     ListCollection: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.ListCollectionReq, _tweet_service_pb2.AmongIds]  # type: ignore[assignment]
     """Returns a page of 20 tweet ids. The caller checks who may see them."""
 
@@ -463,7 +463,7 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         request: _tweet_service_pb2.FindUsersWithContentReq,
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.AmongIds, _abc.Awaitable[_tweet_service_pb2.AmongIds]]:
-        """Returns the users who have a tweet, a repost, a like or a chat."""
+        """Returns the users who have a tweet, a repost, a like or a chat, or whom a draft needs."""
 
     @_abc_1.abstractmethod
     def ListCollection(

@@ -17,5 +17,4 @@ class Migration(migrations.Migration):
                 name="tweets_tweet_local_replies",
             ),
         ),
-        AddIndexOnline("draft", models.Index(fields=["reply_to"], name="tweets_draft_replies")),
     ]

@@ -1,5 +1,5 @@
 from tweets.models.chats import ChatMember, ChatMute, ChatTweet
-from tweets.models.drafts import AddressedDraft, Draft, DraftMedia
+from tweets.models.drafts import AddressedDraft, Draft, DraftMedia, DraftReference
 from tweets.models.marks import Bookmark, Marked, Pin, ThreadMute
 from tweets.models.moderation import HiddenTrend, HiddenTrendingTweet, SensitiveMark
 from tweets.models.origins import Origin

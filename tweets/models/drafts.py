@@ -40,7 +40,6 @@ class Draft(models.Model):
     class Meta:
         indexes: ClassVar = [
             models.Index(fields=["user_id", "position"], name="tweets_draft_of_user"),
-            models.Index(fields=["reply_to"], name="tweets_draft_replies"),
             models.Index(
                 fields=["due_at", "position"],
                 condition=Q(due_at__isnull=False),
@@ -93,3 +92,15 @@ class DraftMedia(models.Model):
 
     def __str__(self) -> str:
         return f"{self.media_id} in {self.draft_id}"
+
+
+class DraftReference(models.Model):
+    """Keeps a remote post or person that a draft needs from being pruned."""
+
+    id = models.BigAutoField(primary_key=True)
+    draft_id = models.BigIntegerField(db_index=True)
+    # a tweet or a user; it may be local
+    target_id = models.BigIntegerField(db_index=True)
+
+    def __str__(self) -> str:
+        return f"{self.target_id} in {self.draft_id}"

@@ -19,7 +19,7 @@ from messaging.outbox import publish
 from tweets import addressing
 from tweets.models import AddressedDraft, Draft, DraftMedia, TweetMedia
 from tweets.selectors.drafts import get_own_draft
-from tweets.services import draft_handles, threads
+from tweets.services import draft_handles, draft_references, threads
 from tweets.services.draft_audience import set_audience
 from tweets.services.idempotency import RecordIds, create_once
 from tweets.services.posting import upload_in_use_error
@@ -165,6 +165,7 @@ def remove_drafts_of(user_id: int) -> bool:
     with atomic("tweets"):
         DraftMedia.objects.filter(draft_id__in=drafts.values("id")).delete()
         AddressedDraft.objects.filter(draft__in=drafts).delete()
+        draft_references.forget(drafts.values_list("id", flat=True))
         drafts.delete()
     return True
 
@@ -238,6 +239,7 @@ def _store(draft: Draft, *, is_new: bool) -> None:
     elif not is_new:
         AddressedDraft.objects.filter(draft_id=draft.id).delete()
     _hold_media(draft)
+    draft_references.record(draft)
 
 
 def _find_position(draft: Draft, moment: datetime) -> int:
@@ -286,6 +288,7 @@ def _remove(draft: Draft) -> None:
         AddressedDraft.objects.filter(draft_id=draft.id).delete()
     if draft.media_ids:
         DraftMedia.objects.filter(draft_id=draft.id).delete()
+    draft_references.forget([draft.id])
     _clear_failure(draft)
 
 

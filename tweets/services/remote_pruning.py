@@ -19,7 +19,7 @@ from messaging.watches import Now
 from tweets.entities import load_mentions
 from tweets.models import (
     Bookmark,
-    Draft,
+    DraftReference,
     Gap,
     Origin,
     RemoteTweet,
@@ -80,7 +80,7 @@ def _list_untouched(ids: Collection[int], now: datetime) -> list[Tweet]:
         .filter(
             ~_has(Bookmark, "tweet_id"),
             ~_has(SensitiveMark, "tweet_id"),
-            ~_has(Draft, "reply_to"),
+            ~_has(DraftReference, "target_id"),
             ~_has(Gap, "parent_id"),
             ~_has(Tweet, "repost_of", id__gt=first_id_at(now - RETENTION)),
             ~_has(ThreadMute, "tweet_id"),

@@ -61,6 +61,7 @@ LEFT_OUT = {
         *("accounts.TweetCount", "accounts.Restriction", "tweets.Gap", "tweets.TweetTag"),
         *("tweets.TweetMedia", "tweets.OpenPoll", "tweets.SensitiveMark", "tweets.ChatTweet"),
         *("tweets.AddressedDraft", "tweets.DraftMedia", "media.LinkPreview", "media.LinkUse"),
+        "tweets.DraftReference",
         *("notifications.Group", "notifications.Notification", "notifications.Request"),
     ],
     "only says how far the user has read": [

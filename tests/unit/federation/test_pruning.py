@@ -138,3 +138,21 @@ def test_a_person_with_a_tie_stays(fediverse, dora, alice, post, wait, tie):
     wait(31)
 
     assert account_of(dora).id == Actor.objects.get().id
+
+
+@pytest.mark.parametrize("kind", ["quote", "message", "mention"])
+def test_a_draft_keeps_what_it_needs_until_it_is_deleted(fediverse, dora, as_alice, wait, kind):
+    lookup = fediverse.look_up(dora.note()["id"])
+    bodies = {
+        "quote": {"parts": [{"content": "look", "quote_of": str(lookup.tweet_id)}]},
+        "message": {"parts": [{"content": "hi"}], "recipient_ids": [str(lookup.result_id)]},
+        "mention": {"parts": [{"content": f"@{dora.handle} hi"}]},
+    }
+    id = as_alice.post("/users/me/drafts", bodies[kind]).json()["draft"]["id"]
+    wait(31)
+    assert (Actor.objects.exists(), Tweet.objects.exists()) == (True, kind == "quote")
+
+    as_alice.delete(f"/users/me/drafts/{id}")
+    wait(31)
+
+    assert (Actor.objects.exists(), Tweet.objects.exists()) == (False, False)
