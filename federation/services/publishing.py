@@ -93,7 +93,7 @@ def _list_addressees(entry_id: int) -> set[str]:
 def _queue(broadcast: Broadcast, addressees: Collection[str], *, is_direct: bool) -> None:
     if is_direct:
         with atomic("federation"):
-            queueing.queue_for_inboxes(broadcast, sorted(addressees))
+            queueing.queue_for_inboxes(broadcast, sorted(addressees), even_if_dead=True)
     else:
         queueing.queue_broadcast(broadcast, also_to=addressees)
 

@@ -69,11 +69,13 @@ def queue_broadcast(
             Key.objects.filter(user_id=broadcast.sender_id).update(deleted_at=now)
 
 
-def queue_for_inboxes(broadcast: Broadcast, inboxes: Iterable[str]) -> None:
+def queue_for_inboxes(
+    broadcast: Broadcast, inboxes: Iterable[str], *, even_if_dead: bool = False
+) -> None:
     """Queues the activity for exactly these inboxes, in the caller's transaction."""
     columns = broadcast._asdict()
     del columns["author_id"], columns["is_for_holders"]
-    queue([Delivery(inbox=inbox, **columns) for inbox in inboxes])
+    queue([Delivery(inbox=inbox, **columns) for inbox in inboxes], even_if_dead=even_if_dead)
 
 
 def queue_for_actor(actor: Actor, *kinds: Kind, **columns: int | str) -> None:
@@ -87,14 +89,14 @@ def queue_for_actor(actor: Actor, *kinds: Kind, **columns: int | str) -> None:
         )
 
 
-def queue(deliveries: Sequence[Delivery]) -> None:
+def queue(deliveries: Sequence[Delivery], *, even_if_dead: bool = False) -> None:
     """Stores deliveries in the caller's transaction. Dead and barred hosts get durable ones
     only.
     """
     now = timezone.now()
     host_policies = policies.get_policies({_host_of(row.inbox) for row in deliveries})
     dead_hosts = Host.objects.filter(name__in=host_policies, failing_since__lt=now - DEAD_AFTER)
-    dead_names = set(dead_hosts.values_list("name", flat=True))
+    dead_names = set() if even_if_dead else set(dead_hosts.values_list("name", flat=True))
     used_lanes: dict[tuple[str, int], Lane] = {}
     rows = []
     for row in deliveries:

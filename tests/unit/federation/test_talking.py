@@ -1,10 +1,11 @@
 """Replies, likes, reposts and messages go to the people whom they concern."""
 
 import pytest
+from django.utils import timezone
 
 from accounts import services as accounts
 from common.activitypub import tweet_uri
-from federation.models import Addressee, SentLike
+from federation.models import DEAD_AFTER, Addressee, Host, SentLike
 from tests.support.federating import account_of, tweet_of
 from tests.support.peers import Person
 
@@ -112,3 +113,12 @@ def test_a_waiting_message_does_not_pass_a_block(fediverse, peer, dora, alice, f
     fediverse.run()
 
     assert sorted(peer.take_types()) == ["Block", "Undo"]
+
+
+def test_a_message_is_sent_even_to_a_dead_host(fediverse, peer, dora, follow, post):
+    Host.objects.update(failing_since=timezone.now() - 2 * DEAD_AFTER)
+
+    post(recipient_ids=[str(account_of(dora).id)])
+    fediverse.run()
+
+    assert peer.take_types() == ["Create"]
