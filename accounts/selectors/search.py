@@ -1,6 +1,7 @@
 """Finds users by a part of their names, for autocompletion."""
 
 from django.conf import settings
+from django.db.models import OuterRef, QuerySet, Subquery
 
 from accounts.models import Follow, User
 from accounts.selectors.misspelt import find_misspelt
@@ -48,7 +49,7 @@ def find_people(
         (by_username, by_username),
         (by_display_name, by_display_name),
         by_words,
-        *([(by_handle, by_handle)] if settings.FEDERATES else []),
+        *([(by_handle, _among_followed(by_handle, viewer_id))] if settings.FEDERATES else []),
     ):
         for is_followed, matches in (
             (True, query_for_followed.filter(id__in=followed).order_by()),
@@ -75,6 +76,14 @@ def find_people(
     people = get_people(best_ids, viewer_id=viewer_id)
     results = [people[id] for id in best_ids if id in people and _may_find(people[id], text)]
     return results[:limit]
+
+
+def _among_followed(matches: QuerySet[User], viewer_id: int) -> QuerySet[User]:
+    """Looks up each followed user. With a join, PostgreSQL would read all matching handles."""
+    match_id = Subquery(matches.filter(id=OuterRef("following_id")).order_by().values("id"))
+    follows = Follow.objects.filter(follower_id=viewer_id)
+    users: QuerySet[User] = User.objects.filter(id__in=follows.values_list(match_id))
+    return users
 
 
 def _may_find(person: Person, text: str) -> bool:
