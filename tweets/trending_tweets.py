@@ -33,6 +33,7 @@ MAX_AGE = timedelta(days=2)
 # The query reads this many of the newest likes, and looks for reposts among this many of the newest
 # entries. This bounds its time to about half a second on large sites.
 _MAX_ROWS = 50_000
+_MAX_LOCAL_TWEETS = 50_000  # on a site that federates, only this many of the newest can trend
 # Only this many of the most popular tweets are checked for whether they may trend.
 _MAX_CANDIDATES = 5000
 # For each leading tweet, this many of the users who reacted are checked with the accounts service.
@@ -49,17 +50,15 @@ reactions AS (
 )
 """
 # On a site that federates, most of the newest rows may concern remote posts. So this statement
-# takes the reactions to the newest local tweets, and skips at most two days of other reactions.
+# takes the reactions to the newest local tweets.
 _LOCAL_REACTIONS_SQL = """
-likes AS (
-    SELECT tweet_id, user_id FROM tweets_like
-    WHERE tweet_id > %s AND (SELECT url = '' FROM tweets_tweet WHERE id = tweet_id)
-    ORDER BY tweet_id DESC LIMIT %s
+newest AS (
+    SELECT id FROM tweets_tweet WHERE id > %s AND NOT imported AND url = '' AND repost_of_id IS NULL
+    ORDER BY id DESC LIMIT %s
 ),
+likes AS (SELECT tweet_id, user_id FROM newest JOIN tweets_like ON tweet_id = newest.id LIMIT %s),
 reposts AS (
-    SELECT repost_of_id, user_id FROM tweets_tweet repost
-    WHERE repost_of_id > %s AND (SELECT url = '' FROM tweets_tweet WHERE id = repost.repost_of_id)
-    ORDER BY repost_of_id DESC LIMIT %s
+    SELECT repost_of_id, user_id FROM newest JOIN tweets_tweet ON repost_of_id = newest.id LIMIT %s
 ),
 reactions AS (SELECT * FROM likes UNION SELECT * FROM reposts)
 """
@@ -126,7 +125,7 @@ def _find_candidates() -> list[_Candidate]:
     since = first_id_at(timezone.now() - MAX_AGE)
     join = "string_agg" if connections[alias("tweets")].vendor == "postgresql" else "group_concat"
     if settings.FEDERATES:
-        reactions, values = _LOCAL_REACTIONS_SQL, [since, _MAX_ROWS, since, _MAX_ROWS]
+        reactions, values = _LOCAL_REACTIONS_SQL, [since, _MAX_LOCAL_TWEETS, _MAX_ROWS, _MAX_ROWS]
     else:
         reactions, values = _REACTIONS_SQL, [_MAX_ROWS, since, _MAX_ROWS, since, since]
     statement = _CANDIDATES_SQL.format(reactions=reactions, join=join)

@@ -1,12 +1,11 @@
 """Reads the newest entries of many authors and hashtags, for the feed service's timelines."""
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection
 from typing import Any
 
 from django.db import connections
-from django.db.models import OuterRef, Q, QuerySet, Subquery
+from django.db.models import Q, QuerySet
 from django.db.models.expressions import RawSQL
-from django.db.models.lookups import IsNull
 
 from common.database.transactions import alias, execute
 from common.ids import MAX_ID
@@ -63,7 +62,7 @@ def list_entries(
         else []
     )
     if tags:
-        rows += Tweet.objects.filter(id__in=_tagged(tags, before_id, limit)).values_list(*_COLUMNS)
+        rows += _tagged(tags, before_id, limit)
         rows = sorted(set(rows), reverse=True)[:limit]
     return [Entry(id, user_id, original_id or id) for id, user_id, original_id in rows]
 
@@ -94,13 +93,21 @@ def _of_authors(
     return execute("tweets", _OF_AUTHORS_SQL.format(first=first, rest=rest), values)
 
 
-def _tagged(tags: Iterable[FollowedTag], before_id: int | None, limit: int) -> list[int]:
-    """Returns the ids of the newest tweets with these hashtags.
+def _tagged(
+    tags: Collection[FollowedTag], before_id: int | None, limit: int
+) -> list[tuple[Any, ...]]:
+    """Returns the newest tweets with these hashtags: at least `limit`, if there are as many.
 
-    It runs one query, which stops after `limit` tweets per hashtag.
+    Each query stops after `limit` tweets per hashtag. Remote replies without their parents are left
+    out afterwards, because the query would look up the candidates of every hashtag.
     """
-    # The subquery looks up each remote post by its id. With a join, PostgreSQL may read all tweets.
-    parent_url = Subquery(Tweet.objects.filter(id=OuterRef("tweet_id")).values("parent_url"))
-    is_listed = Q(imported=False) & (Q(is_remote=False) | Q(IsNull(parent_url, True)))
-    querysets = (select_tagged(tag, before_id).filter(is_listed) for tag in tags)
-    return [id for (id,) in execute("tweets", *select_newest(querysets, "tweet_id", limit))]
+    rows: list[tuple[Any, ...]] = []
+    while len(rows) < limit:
+        querysets = (select_tagged(tag, before_id).filter(imported=False) for tag in tags)
+        ids = [id for (id,) in execute("tweets", *select_newest(querysets, "tweet_id", limit))]
+        tweets = Tweet.objects.filter(Q(url="") | Q(parent_url=None), id__in=ids)
+        rows += tweets.values_list(*_COLUMNS)
+        if len(ids) < limit:
+            break
+        before_id = ids[-1]
+    return rows
