@@ -27,6 +27,7 @@ from messaging.events.slices import (
     RemainsSliced,
     RemovalSliced,
     RenamingSliced,
+    RestorationDeferred,
 )
 from messaging.events.tweets import (
     ChatRead,

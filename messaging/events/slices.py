@@ -159,6 +159,15 @@ class BuildDeferred(Event):
 
 
 @dataclass(frozen=True, kw_only=True)
+class RestorationDeferred(Event):
+    """Tells the feed service to drop the timelines that lack a restored remote person's entries."""
+
+    routing_key = "feed.restoration_deferred"
+    user_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
 class RenamingSliced(Event):
     """Tells the media service to give new file names to more of an author's uploads, if needed."""
 
