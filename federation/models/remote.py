@@ -139,6 +139,8 @@ class Withdrawal(models.Model):
 
     actor = models.ForeignKey(Actor, models.CASCADE, related_name="withdrawals", db_index=False)
     uri = models.TextField()
+    # a copy of the actor's host, whose rows are limited
+    host = models.TextField(db_index=True)
     # copies with a lower version are dropped
     version = models.BigIntegerField()
     created_at = models.DateTimeField(default=timezone.now, db_index=True)

@@ -87,9 +87,11 @@ def delete(uri: str, author: Actor) -> None:
 
 def withdraw(uri: str, author: Actor, version: int) -> None:
     """Makes the site drop the earlier versions of a post, should they still arrive."""
-    rows_of_host = Withdrawal.objects.filter(actor__host=author.host)
+    rows_of_host = Withdrawal.objects.filter(host=author.host).values("host")
     if rows_of_host[:MAX_WITHDRAWALS_PER_HOST].count() < MAX_WITHDRAWALS_PER_HOST:
-        author.withdrawals.get_or_create(uri=uri, defaults={"version": version})
+        author.withdrawals.get_or_create(
+            uri=uri, defaults={"host": author.host, "version": version}
+        )
     author.withdrawals.filter(uri=uri, version__lt=version).update(version=version)
 
 
