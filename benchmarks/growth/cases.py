@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
+from django.conf import settings
 from django.urls import Resolver404, URLPattern, URLResolver, get_resolver, resolve
 
 from mastodon_api.endpoints import DECLARED
@@ -12,7 +13,7 @@ from web.urls import ACTIONS
 
 REMOTE_READS, REMOTE_WRITES = "remote_reads.txt", "remote_writes.txt"
 
-_WRITE_CASE_PATTERN = re.compile(r"(\* )?(\S+) ([A-Z]+) (\S+) ?(.*?)(?: ?> (\w+)=(\S+))?")
+_WRITE_CASE_PATTERN = re.compile(r"([*+] )?(\S+) ([A-Z]+) (\S+) ?(.*?)(?: ?> (\w+)=(\S+))?")
 _METHODS = ("GET", "POST", "PUT", "PATCH", "DELETE")
 # These routes keep a connection open or send a file, and do not query the database.
 _EXEMPT_ROUTES = {("GET", "live"), ("GET", "live/events"), ("GET", "static/<path:path>")}
@@ -52,14 +53,14 @@ def list_writes(file: str = "writes.txt") -> Iterator[Case]:
     for line in _lines(file):
         match = _WRITE_CASE_PATTERN.fullmatch(line)
         assert match, line
-        star, person, method, path, body, name, source = match.groups()
+        mark, person, method, path, body, name, source = match.groups()
         capture = (name, source) if name else None
         yield Case(
             person=person,
             method=method,
             path=path,
             body=body,
-            is_linear=bool(star),
+            is_linear=mark == "* " or (mark == "+ " and settings.FEDERATES),
             capture=capture,
         )
 

@@ -59,8 +59,8 @@ SELECT DISTINCT user_id, inbox, split_part(inbox, '/', 3) FROM federation_follow
 INSERT INTO federation_receivedactivity (actor_id, uri, type, target_id)
 SELECT actor_id, follow_uri, 'Follow', user_id FROM federation_follower
 UNION ALL SELECT rid(n), uri_of(n) || '/' || i, 'Announce', pid(about) FROM post WHERE is_repost;
-INSERT INTO federation_withdrawal (actor_id, uri, version, created_at)
-SELECT rid(n), uri_of(n) || '/deleted', 1, now() FROM person WHERE n % 3 = 0;
+INSERT INTO federation_withdrawal (actor_id, host, uri, version, created_at)
+SELECT rid(n), host_of(n), uri_of(n) || '/deleted', 1, now() FROM person WHERE n % 3 = 0;
 
 INSERT INTO tweets_tweet (id, user_id, created_at, content, url, uri, parent_id, root_id, parent_user_id, repost_of_id,
   num_replies, num_reposts)

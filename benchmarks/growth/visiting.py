@@ -44,6 +44,7 @@ from notifications.models import Push
 CAPS = {
     "tweets.trends._MAX_USES": 10,
     "tweets.trending_tweets._MAX_ROWS": 10,
+    "tweets.trending_tweets._MAX_LOCAL_TWEETS": 10,
     "tweets.selectors.listings.MAX_RANKED_REPLIES": 100,
     "tweets.selectors.profiles.EXCEPTIONS_DEPTH": 20,
     "tweets.selectors.profiles.TAG_USES_DEPTH": 200,
