@@ -72,6 +72,7 @@ class Network:
         """Replaces the workers, which forget their leases and requests as after a crash."""
         modules = (verifying, receiving, looking_up, refreshing, downloading, import_lookups)
         self.runners = [Runner(module.WORK, self.client) for module in modules]
+        self.downloader = self.runners[modules.index(downloading)]
         self.sender = Sender(self.client)
 
     def add_peer(self) -> Peer:

@@ -1,5 +1,6 @@
 """Imported tweets in all services."""
 
+import re
 from datetime import timedelta
 
 import pytest
@@ -141,9 +142,10 @@ def test_timelines_read_indexes_without_them(alice):
             cursor.execute("SET LOCAL enable_seqscan = off")
             # Replaces the statistics that earlier tests have left.
             cursor.execute("ANALYZE tweets_tweet, tweets_tweettag")
+        # Each of these partial indexes leaves out imported tweets.
         for query in queries.captured_queries:
             cursor.execute(f"{database.ops.explain_query_prefix()} {query['sql']}")
-            assert "_posted" in str(cursor.fetchall()), query
+            assert re.search(r"_posted|tweets_tweet_local\b", str(cursor.fetchall())), query
 
 
 def test_they_make_no_trend(alice, bob, carol):

@@ -61,9 +61,9 @@ def unfetched(fediverse, dora, image):
     """Returns a function that stores a post whose image waits for the worker."""
 
     def unfetched():
-        downloader = fediverse.runners.pop()
+        fediverse.runners.remove(fediverse.downloader)
         note = fediverse.publish(dora, attachment=[image("a")])
-        fediverse.runners.append(downloader)
+        fediverse.runners.append(fediverse.downloader)
         return note
 
     return unfetched
