@@ -17,6 +17,7 @@ def start() -> None:
     for name, worker in workers().items():
         service, _, _ = name.partition(".")
         if service in settings.SERVICES:
+            periodic.preload(*worker.periodic)
             threading.Thread(
                 target=broker().consume, args=(worker, stop), name=worker.queue, daemon=True
             ).start()

@@ -56,6 +56,15 @@ def paths() -> list[str]:
     return [path for service in settings.SERVICES for path in settings.PERIODIC.get(service, [])]
 
 
+def preload(*function_paths: str) -> None:
+    """Imports the functions before their threads start.
+
+    If threads import a package and its modules at once, one of them can get a half-loaded module.
+    """
+    for path in function_paths:
+        import_string(path)
+
+
 def list_work(path: str) -> list[QuerySet[Any]]:
     """Returns the queries that the function declares with `@when`."""
     return [work(Now()) for work in _work_queries.get(import_string(path), ())]

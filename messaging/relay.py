@@ -152,6 +152,7 @@ def run(stop: threading.Event) -> None:
 
     With separate threads, an outage of one database does not delay the other databases.
     """
+    periodic.preload(*periodic.paths())
     down_databases = set(aliases())
     loops = {
         f"relay-{using}": partial(_relay_database, using, stop, down_databases)

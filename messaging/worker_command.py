@@ -68,6 +68,7 @@ class WorkerCommand(BaseCommand):
         stop = stop_on_signals()
         monitor.start(lambda: self._ready(stop))
         paths = [path for worker in self.workers for path in worker.periodic]
+        periodic.preload(*paths)
         with ThreadPoolExecutor(len(self.workers) + len(paths)) as pool:
             futures = [pool.submit(broker().consume, worker, stop) for worker in self.workers]
             futures += [pool.submit(periodic.run, path, stop) for path in paths]
