@@ -11,7 +11,9 @@ import logging
 import select
 import socket
 import threading
-from contextlib import suppress
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from contextvars import ContextVar
 from functools import cache
 from typing import Any, Protocol, cast
 
@@ -25,6 +27,7 @@ CHANNEL = "outbox"
 _QUIET_SECONDS = 0.02
 
 log = logging.getLogger(__name__)
+_deferred_databases = ContextVar[set[str] | None]("deferred_databases", default=None)
 
 
 class Wakeup(Protocol):
@@ -180,7 +183,23 @@ def backend() -> Wakeup:
 
 
 def wake(using: str) -> None:
-    backend().wake(using)
+    if (databases := _deferred_databases.get()) is None:
+        backend().wake(using)
+    else:
+        databases.add(using)
+
+
+@contextmanager
+def deferred() -> Iterator[None]:
+    """Wakes the relay only after the block, so that it gets the events of all commits at once."""
+    databases: set[str] = set()
+    token = _deferred_databases.set(databases)
+    try:
+        yield
+    finally:
+        _deferred_databases.reset(token)
+        for using in databases:
+            wake(using)
 
 
 def wait(using: str, timeout: float) -> bool:

@@ -1,10 +1,11 @@
 """The RPCs of `tweet_service.proto` that federation calls."""
 
+from contextlib import suppress
 from typing import cast, get_args
 
 import grpc
 
-from common.errors import Malformed
+from common.errors import Forbidden, Invalid, Malformed, NotFound
 from common.ids import MAX_ID, parse_id, require_id
 from grpc_services.clients import remote_tweets
 from grpc_services.clients.remote_images import WANTED, Outcome
@@ -14,6 +15,7 @@ from grpc_services.clients.tweets import ReactionKind
 from grpc_services.constants import MAX_RECIPIENTS, PUBLIC, VISIBILITIES
 from grpc_services.generated import tweet_service_pb2 as pb
 from grpc_services.requests import check_no_nul, check_size, read_cursor, read_ids, read_option
+from messaging import wakeup
 from tweets import services
 from tweets.selectors import listings, profiles, remote
 from tweets.services import remote_images, remote_posts
@@ -38,6 +40,17 @@ class FederationServicer:
         post = remote_tweets.POST.from_proto(request)
         _check_post(post)
         return pb.KnownPostStruct(id=str(remote_posts.save_post(post)))
+
+    def SaveRemoteTweets(
+        self, request: pb.SaveRemoteTweetsReq, context: grpc.ServicerContext
+    ) -> pb.SaveRemoteTweetsRes:
+        check_size("posts", request.posts)
+        response = pb.SaveRemoteTweetsRes()
+        with wakeup.deferred():
+            for position, post in enumerate(request.posts):
+                with suppress(Forbidden, Invalid, Malformed, NotFound):
+                    response.ids[position] = self.SaveRemoteTweet(post, context).id
+        return response
 
     def DeleteRemoteTweet(
         self, request: pb.DeleteRemoteTweetReq, context: grpc.ServicerContext

@@ -31,9 +31,7 @@ def admit_activity(signature: Signature, document: Json) -> None:
 
     The caller has checked the rules for the key's host.
     """
-    # The worker stores a key together with its `KeyFetch`, so the latter is read first.
-    key_fetch = find_key_fetch(signature.key_uri)
-    signer = find_signer(signature)
+    signer, key_fetch = _find_signer_or_fetch(signature)
     if signer:
         require_hosts(*signer.hosts - {uris.host_of(signature.key_uri)})
         hosts.record_request(signer.host)
@@ -74,12 +72,21 @@ def record_fetch(signature: Signature, user_id: int) -> None:
     """Makes the signer's host a holder of the user, once its signature is verified."""
     if Holder.objects.filter(user_id=user_id, host=uris.host_of(signature.key_uri)).exists():
         return
-    key_fetch = find_key_fetch(signature.key_uri)
-    if signer := find_signer(signature):
+    signer, key_fetch = _find_signer_or_fetch(signature)
+    if signer:
         queueing.add_holders(user_id, [signer.inbox])
     elif key_fetch is None:
         with suppress(Refused):
             pool.add(signature, Unverified(fetched_user_id=user_id))
+
+
+def _find_signer_or_fetch(signature: Signature) -> tuple[Actor | None, KeyFetch | None]:
+    if signer := find_signer(signature):
+        return signer, None
+    key_fetch = find_key_fetch(signature.key_uri)
+    if key_fetch and not key_fetch.has_failed:  # the key may have been stored between the two reads
+        signer = find_signer(signature)
+    return signer, key_fetch
 
 
 def find_signer(signature: Signature) -> Actor | None:

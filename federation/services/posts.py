@@ -12,8 +12,7 @@ from federation.models import Actor, Severity, Withdrawal
 from federation.protocol import uris
 from federation.protocol.posts import Post, read_post
 from federation.selectors import entries, policies
-from federation.selectors.rows import find_first
-from federation.services import actors
+from federation.services import actors, saving
 from federation.services.fetching import Fetcher, Task
 from grpc_services.clients import remote_tweets, sharing
 from grpc_services.clients.remote_tweets import RemoteFile, RemoteMention, RemotePost
@@ -23,7 +22,6 @@ from grpc_services.link_previews import list_links
 MAX_ANCESTORS = 20
 MAX_WITHDRAWALS_PER_HOST = 10_000
 _DELETED_VERSION = 2**63 - 1
-_IS_WITHDRAWN = "actor_id = %(id)s AND uri = %(uri)s AND version > %(version)s"
 
 
 class _Ancestor(NamedTuple):
@@ -63,7 +61,7 @@ def store(
     for ancestor in reversed(ancestors):
         their_mentions = yield from _resolve_mentions(*ancestor, fetcher)
         try:
-            parent_id = _save(*ancestor, their_mentions, parent_id, is_wanted=True)
+            parent_id = yield from _save(*ancestor, their_mentions, parent_id, is_wanted=True)
         except Dropped:
             parent_id = 0
     # A restricted parent cannot be fetched, but the reply may have overtaken it.
@@ -74,7 +72,7 @@ def store(
         and uris.host_of(post.parent_uri) == author.host
     ):
         raise ParentMissing
-    return _save(post, author, mentions, parent_id, is_wanted=is_wanted)
+    return (yield from _save(post, author, mentions, parent_id, is_wanted=is_wanted))
 
 
 def delete(uri: str, author: Actor) -> None:
@@ -161,9 +159,7 @@ def _find_members(actor_uris: Sequence[str]) -> dict[str, int]:
 
 def _save(
     post: Post, author: Actor, mentions: Sequence[RemoteMention], parent_id: int, *, is_wanted: bool
-) -> int:
-    if find_first(Withdrawal, _IS_WITHDRAWN, id=author.id, uri=post.uri, version=post.version):
-        raise Dropped("undone")
+) -> Task[int]:
     resolved_post = RemotePost(
         user_id=author.id,
         uri=post.uri,
@@ -182,10 +178,7 @@ def _save(
         language=post.language,
         without_preview=not _may_preview(post, author),
     )
-    try:
-        return remote_tweets.save_tweet(resolved_post)
-    except REFUSALS:
-        raise Dropped("not_permitted") from None
+    return saving.save(resolved_post)
 
 
 def _may_preview(post: Post, author: Actor) -> bool:

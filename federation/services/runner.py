@@ -16,7 +16,7 @@ from common.observability.metrics import FEDERATION_ACTIVITIES
 from federation.errors import Dropped, Postponed
 from federation.models import Job, Waiting
 from federation.selectors.rows import find_first
-from federation.services import refusals
+from federation.services import refusals, saving
 from federation.services.fetching import Fetcher, Task
 from federation.services.lanes import Leases
 
@@ -65,6 +65,7 @@ class Runner(Generic[Row]):
                 with suppress(StopIteration):
                     self._tasks[id] = (task, next(task))
         futures = [future for _, future in self._tasks.values() if future]
+        saving.flush(futures)
         if len(futures) == len(self._tasks):
             wait(futures, _WAIT_SECONDS, FIRST_COMPLETED)
         return True

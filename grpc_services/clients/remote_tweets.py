@@ -1,6 +1,6 @@
 """The idempotent calls by which federation stores the posts of people on other servers."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
 from grpc_services.clients import tweets
@@ -15,6 +15,7 @@ MAX_TEXT_LENGTH = 2 * MAX_CONTENT_LENGTH  # before the tweets service cuts it
 MAX_WARNING_LENGTH = 100
 MAX_URL_LENGTH = 500  # of a post
 MAX_FILES = 16
+_SECONDS_PER_POST = 0.05  # added to the deadline of a batch
 
 
 class RemoteMention(NamedTuple):
@@ -64,6 +65,14 @@ KNOWN_POST = Mapper(KnownPost, pb.KnownPostStruct)
 def save_tweet(post: RemotePost) -> int:
     """Stores or edits the post, and returns its id. Raises `Forbidden` if nobody here wants it."""
     return int(call(tweets.stub().SaveRemoteTweet, POST.to_proto(post), tweets.SERVICE).id)
+
+
+def save_tweets(posts: Sequence[RemotePost]) -> list[int]:
+    """Works like `save_tweet` for each post. A refused post gets the id 0."""
+    request = pb.SaveRemoteTweetsReq(posts=map(POST.to_proto, posts))
+    seconds = len(posts) * _SECONDS_PER_POST
+    response = call(tweets.stub().SaveRemoteTweets, request, tweets.SERVICE, extra_seconds=seconds)
+    return [int(response.ids.get(position, "0")) for position in range(len(posts))]
 
 
 def delete_tweet(uri: str, *, user_id: int, frees_uri: bool = False) -> None:

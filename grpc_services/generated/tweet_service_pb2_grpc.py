@@ -166,6 +166,11 @@ class TweetStub:
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.RemotePostStruct.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.KnownPostStruct.FromString,
                 _registered_method=True)
+        self.SaveRemoteTweets = channel.unary_unary(
+                '/tweet_service.Tweet/SaveRemoteTweets',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.SaveRemoteTweetsReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.SaveRemoteTweetsRes.FromString,
+                _registered_method=True)
         self.DeleteRemoteTweet = channel.unary_unary(
                 '/tweet_service.Tweet/DeleteRemoteTweet',
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.DeleteRemoteTweetReq.SerializeToString,
@@ -392,6 +397,13 @@ class TweetServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def SaveRemoteTweets(self, request, context):
+        """Does the same for up to 1,000 posts, each in a transaction of its own.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
     def DeleteRemoteTweet(self, request, context):
         """Deletes such a post, if this person is its author.
         """
@@ -566,6 +578,11 @@ def add_TweetServicer_to_server(servicer, server):
                     servicer.SaveRemoteTweet,
                     request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.RemotePostStruct.FromString,
                     response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.KnownPostStruct.SerializeToString,
+            ),
+            'SaveRemoteTweets': grpc.unary_unary_rpc_method_handler(
+                    servicer.SaveRemoteTweets,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.SaveRemoteTweetsReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.SaveRemoteTweetsRes.SerializeToString,
             ),
             'DeleteRemoteTweet': grpc.unary_unary_rpc_method_handler(
                     servicer.DeleteRemoteTweet,
@@ -1301,6 +1318,33 @@ class Tweet:
             '/tweet_service.Tweet/SaveRemoteTweet',
             grpc__services_dot_generated_dot_tweet__service__pb2.RemotePostStruct.SerializeToString,
             grpc__services_dot_generated_dot_tweet__service__pb2.KnownPostStruct.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def SaveRemoteTweets(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/SaveRemoteTweets',
+            grpc__services_dot_generated_dot_tweet__service__pb2.SaveRemoteTweetsReq.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.SaveRemoteTweetsRes.FromString,
             options,
             channel_credentials,
             insecure,

@@ -101,6 +101,8 @@ class TweetStub:
     """Likes or reposts for a person on another server, or undoes that. It refuses a local user."""
     SaveRemoteTweet: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.RemotePostStruct, _tweet_service_pb2.KnownPostStruct]
     """Stores or edits a post from another server. It refuses a local author."""
+    SaveRemoteTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.SaveRemoteTweetsReq, _tweet_service_pb2.SaveRemoteTweetsRes]
+    """Does the same for up to 1,000 posts, each in a transaction of its own."""
     DeleteRemoteTweet: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.DeleteRemoteTweetReq, _tweet_service_pb2.DeleteRemoteTweetRes]
     """Deletes such a post, if this person is its author."""
     FindRemoteTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.FindRemoteTweetsReq, _tweet_service_pb2.FindRemoteTweetsRes]
@@ -186,6 +188,8 @@ class TweetAsyncStub(TweetStub):
     """Likes or reposts for a person on another server, or undoes that. It refuses a local user."""
     SaveRemoteTweet: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.RemotePostStruct, _tweet_service_pb2.KnownPostStruct]  # type: ignore[assignment]
     """Stores or edits a post from another server. It refuses a local author."""
+    SaveRemoteTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.SaveRemoteTweetsReq, _tweet_service_pb2.SaveRemoteTweetsRes]  # type: ignore[assignment]
+    """Does the same for up to 1,000 posts, each in a transaction of its own."""
     DeleteRemoteTweet: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.DeleteRemoteTweetReq, _tweet_service_pb2.DeleteRemoteTweetRes]  # type: ignore[assignment]
     """Deletes such a post, if this person is its author."""
     FindRemoteTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.FindRemoteTweetsReq, _tweet_service_pb2.FindRemoteTweetsRes]  # type: ignore[assignment]
@@ -424,6 +428,14 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.KnownPostStruct, _abc.Awaitable[_tweet_service_pb2.KnownPostStruct]]:
         """Stores or edits a post from another server. It refuses a local author."""
+
+    @_abc_1.abstractmethod
+    def SaveRemoteTweets(
+        self,
+        request: _tweet_service_pb2.SaveRemoteTweetsReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.SaveRemoteTweetsRes, _abc.Awaitable[_tweet_service_pb2.SaveRemoteTweetsRes]]:
+        """Does the same for up to 1,000 posts, each in a transaction of its own."""
 
     @_abc_1.abstractmethod
     def DeleteRemoteTweet(

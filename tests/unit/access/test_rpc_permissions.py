@@ -123,9 +123,10 @@ def _ask(
             "kind": "block",
             "target_id": "1",
         }
-    if method.name == "SaveRemoteTweet":
+    if method.name in ("SaveRemoteTweet", "SaveRemoteTweets"):
         url = "https://a.example/1"
-        ids |= {"user_id": int(ids["user_id"]), "uri": url, "url": url, "visibility": "public"}
+        post = {"user_id": int(ids["user_id"]), "uri": url, "url": url, "visibility": "public"}
+        ids |= post | {"posts": [post | {"is_wanted": True}]}
     if method.name == "AttachRemoteImage":
         ids |= {"outcome": "stored", "media_id": str(scenario.picture.id)}
     if method.name == "ListCollection":
