@@ -19,7 +19,10 @@ _FOLLOWERS_PER_CHECK = 100
 
 def get_entries(entry_ids: Collection[int]) -> dict[int, SharedEntry]:
     """Returns the entries that `permissions.share_entry` allows, in the order of the ids."""
-    rows = tweets.get_tweets(entry_ids)
+    return _build_entries(tweets.get_tweets(entry_ids))
+
+
+def _build_entries(rows: Collection[Tweet]) -> dict[int, SharedEntry]:
     profiles = sharing.get_profiles(
         {id for row in rows for id in (row.user_id, row.reposted_by_id, *row.recipient_ids) if id}
     )
@@ -29,6 +32,7 @@ def get_entries(entry_ids: Collection[int]) -> dict[int, SharedEntry]:
         if permissions.share_profile.allows(profile)
     }
     rows = [row for row in rows if permissions.share_entry.allows(row, profiles)]
+    entry_ids = [row.entry_id for row in rows]
     amended_at = dict(SharedTweet.objects.filter(id__in=entry_ids).values_list("id", "amended_at"))
     actors = Actor.objects.in_bulk(
         {id for row in rows for id in _list_concerned(row)} - profiles.keys()
@@ -57,9 +61,10 @@ def _list_concerned(row: Tweet) -> tuple[int, ...]:
 
 def list_reply_uris(reply_ids: Collection[int]) -> list[str]:
     """Returns the ids for other servers of these public replies, which may be remote posts."""
-    remote_rows = [row for row in tweets.get_tweets(reply_ids) if row.uri]
+    rows = tweets.get_tweets(reply_ids)
+    remote_rows = [row for row in rows if row.uri]
     hidden_ids = accounts.find_hidden({row.user_id for row in remote_rows}).user_ids
-    by_id = {id: tweet_uri(id) for id in get_entries(reply_ids)}
+    by_id = {id: tweet_uri(id) for id in _build_entries(rows)}
     by_id |= {row.id: row.uri for row in remote_rows if row.user_id not in hidden_ids}
     return [by_id[id] for id in reply_ids if id in by_id]
 

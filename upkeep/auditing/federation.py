@@ -3,8 +3,9 @@
 It also finds deleted users whose deletion was never queued for other servers.
 """
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
+from typing import TypeAlias
 
 from accounts.models import Follow, FollowRequest, User
 from accounts.selectors import find_deleted_user_ids
@@ -27,6 +28,9 @@ from federation.models import (
 from federation.services import following, keys, publishing, queueing, relations
 from grpc_services.clients.accounts import Pair
 from upkeep.auditing.checks import Check, CheckedPage, Finding, pages
+
+# Maps the ids of a remote person and a local user to whether their follow is accepted.
+_States: TypeAlias = dict[Pair, bool]
 
 PAGE_SIZE = 500
 _USER_MODELS = (Follower, Holder, Key, SentBlock, SharedTweet)
@@ -131,40 +135,42 @@ def _compare_people(ids: set[int]) -> list[Finding]:
 
 
 def _compare_follows(ids: Collection[int]) -> Iterator[Finding]:
-    requests = FollowRequest.objects.filter(user_id__in=ids).values_list("user_id", "target_id")
-    follows = Follow.objects.filter(follower_id__in=ids).values_list("follower_id", "following_id")
-    # Both map a pair to whether its follow is accepted.
-    originals: dict[Pair, bool] = dict.fromkeys(requests, False) | dict.fromkeys(follows, True)
-    copies = {
-        (row.actor_id, row.user_id): row.is_accepted
-        for row in Follower.objects.filter(actor_id__in=ids)
-    }
-    pairs = {pair for pair, _ in originals.items() ^ copies.items()}
-    # A deleted user's followers stay until the `Delete` is delivered.
-    deleted_ids = find_deleted_user_ids({user_id for _, user_id in pairs})
-    for actor_id, user_id in pairs:
-        if user_id in deleted_ids:
-            continue
-        if (actor_id, user_id) in copies:
-            problem = _WRONG_STATE if (actor_id, user_id) in originals else _ENDED
+    originals = _map_states(
+        FollowRequest.objects.filter(user_id__in=ids).values_list("user_id", "target_id"),
+        Follow.objects.filter(follower_id__in=ids).values_list("follower_id", "following_id"),
+    )
+    copies = _map_copies(Follower.objects.filter(actor_id__in=ids))
+    for pair in _list_differences(originals, copies):
+        if pair in copies:
+            problem = _WRONG_STATE if pair in originals else _ENDED
         else:
-            problem = _NO_COPY if _find_activity(actor_id, user_id) else _NO_ACTIVITY
-        yield Finding(f"person {actor_id}", problem, actor_id, user_id)
+            problem = _NO_COPY if _find_activity(*pair) else _NO_ACTIVITY
+        yield Finding(f"person {pair[0]}", problem, *pair)
 
 
 def _compare_sent_follows(ids: Collection[int]) -> Iterator[Finding]:
-    requests = FollowRequest.objects.filter(target_id__in=ids).values_list("user_id", "target_id")
-    follows = Follow.objects.filter(following_id__in=ids).values_list("follower_id", "following_id")
-    originals: dict[Pair, bool] = dict.fromkeys(requests, False) | dict.fromkeys(follows, True)
-    copies = {
-        (row.user_id, row.actor_id): row.is_accepted
-        for row in SentFollow.objects.filter(actor_id__in=ids)
-    }
+    originals = _map_states(
+        FollowRequest.objects.filter(target_id__in=ids).values_list("target_id", "user_id"),
+        Follow.objects.filter(following_id__in=ids).values_list("following_id", "follower_id"),
+    )
+    copies = _map_copies(SentFollow.objects.filter(actor_id__in=ids))
+    for actor_id, user_id in _list_differences(originals, copies):
+        yield Finding(f"person {actor_id}", _NOT_SENT, actor_id, user_id)
+
+
+def _map_states(requests: Iterable[Pair], follows: Iterable[Pair]) -> _States:
+    return dict.fromkeys(requests, False) | dict.fromkeys(follows, True)
+
+
+def _map_copies(rows: Iterable[Follower | SentFollow]) -> _States:
+    return {(row.actor_id, row.user_id): row.is_accepted for row in rows}
+
+
+def _list_differences(originals: _States, copies: _States) -> list[Pair]:
+    """Skips deleted users, whose copies stay until the `Delete` is delivered."""
     pairs = {pair for pair, _ in originals.items() ^ copies.items()}
-    deleted_ids = find_deleted_user_ids({user_id for user_id, _ in pairs})
-    for user_id, actor_id in pairs:
-        if user_id not in deleted_ids:
-            yield Finding(f"person {actor_id}", _NOT_SENT, actor_id, user_id)
+    deleted_ids = find_deleted_user_ids({user_id for _, user_id in pairs})
+    return [(actor_id, user_id) for actor_id, user_id in pairs if user_id not in deleted_ids]
 
 
 def _next_user_ids(after_id: int) -> list[int]:
