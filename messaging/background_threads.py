@@ -13,13 +13,15 @@ from messaging.worker import workers
 def start() -> None:
     stop = threading.Event()
     atexit.register(stop.set)
+    served_workers = [
+        worker for name, worker in workers().items() if name.partition(".")[0] in settings.SERVICES
+    ]
+    paths = [path for worker in served_workers for path in worker.periodic]
+    periodic.preload(*periodic.paths(), *paths)
     threading.Thread(target=relay.run, args=(stop,), name="relay", daemon=True).start()
-    for name, worker in workers().items():
-        service, _, _ = name.partition(".")
-        if service in settings.SERVICES:
-            periodic.preload(*worker.periodic)
-            threading.Thread(
-                target=broker().consume, args=(worker, stop), name=worker.queue, daemon=True
-            ).start()
-            for path in worker.periodic:
-                threading.Thread(target=periodic.run, args=(path, stop), daemon=True).start()
+    for worker in served_workers:
+        threading.Thread(
+            target=broker().consume, args=(worker, stop), name=worker.queue, daemon=True
+        ).start()
+    for path in paths:
+        threading.Thread(target=periodic.run, args=(path, stop), daemon=True).start()

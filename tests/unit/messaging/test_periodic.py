@@ -1,5 +1,6 @@
 """The relay calls the functions of `settings.PERIODIC` again and again."""
 
+import sys
 from collections.abc import Iterator
 from functools import partial
 
@@ -82,3 +83,19 @@ def test_a_failing_function_is_called_again_and_does_not_stop_the_relay(
 def test_a_process_calls_only_the_functions_of_its_services(settings: Settings) -> None:
     settings.SERVICES = ["tweets"]
     assert periodic.paths() == []
+
+
+@pytest.mark.usefixtures("listed")
+def test_one_thread_imports_all_functions(settings, monkeypatch, tmp_path) -> None:
+    """Threads that import one package at once can get a half-loaded module."""
+    names = ("first_job", "second_job")
+    source = f"import threading\nfrom {__name__} import call\nthread = threading.current_thread()"
+    for name in names:
+        (tmp_path / f"{name}.py").write_text(source)
+    monkeypatch.syspath_prepend(tmp_path)
+    settings.PERIODIC = {"accounts": [f"{name}.call" for name in names]}
+
+    with relay_running():
+        wait_until(lambda: calls)
+
+    assert len({sys.modules.pop(name).thread for name in names}) == 1
