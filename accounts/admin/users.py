@@ -67,7 +67,7 @@ class GroupsField(ModelMultipleChoiceField):  # type: ignore[type-arg]
 class UserAdmin(LargeTableAdmin):
     staff_may = permissions.STAFF_MAY["user"]
     form = UserForm
-    list_display = ("name", "email", "state", "tweets", "followers", "joined")
+    list_display = ("name", "email_address", "state", "tweets", "followers", "joined")
     list_filter = (StateFilter,)
     search_fields = ("username",)
     search_help_text = "an id, an e-mail address, or the start of a username"
@@ -84,6 +84,10 @@ class UserAdmin(LargeTableAdmin):
     @admin.display(description="username")
     def name(self, user: User) -> str:
         return user.public_name
+
+    @admin.display(description="e-mail address")
+    def email_address(self, user: User) -> str:
+        return "" if user.is_remote else user.email
 
     @admin.display
     def state(self, user: User) -> str:
@@ -124,7 +128,7 @@ class UserAdmin(LargeTableAdmin):
         if self.has_change_permission(request, obj):
             return self.fields
         return (
-            *_IDENTITY_FIELDS,
+            *(("id", "name", "url") if obj and obj.is_remote else _IDENTITY_FIELDS),
             *PROFILE_FIELDS,
             "custom_fields",
             *_ACTIVITY_FIELDS,
@@ -220,11 +224,15 @@ class UserAdmin(LargeTableAdmin):
         outcome: str,
     ) -> None:
         count = 0
-        for id, username in list(queryset.values_list("id", "username")):
+        for user in queryset.only("username", "handle"):
             try:
-                action(user_id=id, by_superuser=_is_superuser(request), moderator=str(request.user))
+                action(
+                    user_id=user.id,
+                    by_superuser=_is_superuser(request),
+                    moderator=str(request.user),
+                )
             except ServiceError as error:
-                self.message_user(request, f"{username}: {error.message}", messages.ERROR)
+                self.message_user(request, f"{user.public_name}: {error.message}", messages.ERROR)
             else:
                 count += 1
         self.message_user(request, f"{count} {outcome}")

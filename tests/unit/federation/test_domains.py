@@ -220,6 +220,8 @@ def test_the_admin_finds_a_remote_person_and_cannot_make_them_staff(fediverse, d
     path = f"/admin/accounts/user/{account_of(dora).id}/change/"
 
     assert path in client.get("/admin/accounts/user/", {"q": f"@{dora.handle}"}).text
+    for page in (path, "/admin/accounts/user/"):
+        assert account_of(dora).email not in client.get(page).text  # it is a placeholder
     assert client.get(path).status_code == 200
     assert client.post(path, {"is_staff": "on"}).status_code == 403
 
