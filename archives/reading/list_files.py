@@ -12,7 +12,9 @@ from common.text.storable import storable
 
 # Our export puts an apostrophe before anything that a spreadsheet would evaluate as a formula.
 _FORMULA_ESCAPE_PATTERN = re.compile(r"(^|[;\t])'(?=[\s\"]*[-+=@])")
-_HEADER_PATTERN = re.compile(r"list[ _]?(name)?\W+(account|member)", re.IGNORECASE)
+_HEADER_PATTERN = re.compile(
+    r"list[ _]?(name)?\W+(account|member)|(account|member)([ _]?address)?\W+list", re.IGNORECASE
+)
 
 
 def read(file: IO[bytes]) -> Iterator[Record]:
@@ -20,6 +22,8 @@ def read(file: IO[bytes]) -> Iterator[Record]:
     for number, text, typed in csv_files.read_rows(file):
         where = f"line {number}"
         cells = _split(to_normal_form("NFC", typed or text))
+        if len(cells) == 2 and _has_host(cells[0]) and not _has_host(cells[1]):
+            cells.reverse()
         member = csv_files.find_account(cells[-1]) if cells else None
         if _HEADER_PATTERN.match(text.strip('"')) and "@" not in text:
             continue
@@ -38,6 +42,11 @@ def read(file: IO[bytes]) -> Iterator[Record]:
             port=member["port"] or "",
             list_name=name,
         )
+
+
+def _has_host(cell: str) -> bool:
+    account = csv_files.find_account(cell)
+    return bool(account and "." in (account["host"] or ""))
 
 
 def _split(text: str) -> list[str]:

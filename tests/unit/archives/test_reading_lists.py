@@ -117,6 +117,10 @@ SAVED_LISTS = {
     "accents as macOS writes them": LISTS.replace("ä", "a\u0308"),
     "empty columns": SAVED["empty columns"](LISTS),
     "a line in one cell": SAVED["a line in one cell"](LISTS),
+    "swapped columns": (
+        "Account address,List name\nbob@a.example,Bäcker\ncarol@a.example,Bäcker\n"
+        'bob@a.example,"#1, to me"\n'
+    ),
 }
 
 
