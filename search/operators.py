@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from datetime import date, datetime, timedelta
 from typing import NamedTuple
 
+from common.handles import normalize_handle
 from common.text.emoji import PICTOGRAPH
 from common.text.mentions import USERNAME
 from common.text.tweet_urls import parse_tweet_url
@@ -27,6 +28,7 @@ _OPERATOR_PATTERN = re.compile(
     re.IGNORECASE | re.ASCII,
 )
 _QUOTED_VALUE_PATTERN = re.compile(r'(\w+:)"([^"]*)"')
+_HANDLE_OPERATOR_PATTERN = re.compile(r"(from|to):@?(.+)", re.IGNORECASE | re.ASCII)
 # Matches any `name:value`, but not URLs, times or smileys.
 _OPERATOR_LIKE_PATTERN = re.compile(r'[A-Za-z_]{2,}:["@#]?\w')
 # Spaces separate terms, except in quotes.
@@ -68,6 +70,10 @@ def _read_operator(text: str) -> tuple[str, str]:
         return "url", str(url.tweet_id)
     if quoted := _QUOTED_VALUE_PATTERN.fullmatch(text):
         text = quoted[1] + quoted[2]
+    if (match := _HANDLE_OPERATOR_PATTERN.fullmatch(text)) and (
+        handle := normalize_handle(match[2])
+    ):
+        return match[1].lower(), handle
     match = _OPERATOR_PATTERN.fullmatch(text)
     if match is None:
         return "", ""

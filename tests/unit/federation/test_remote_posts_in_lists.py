@@ -91,6 +91,20 @@ def test_remote_posts_are_not_indexed(reader, author, drain, is_rebuilt):
 
 
 @pytest.mark.usefixtures("empty_index")
+def test_a_search_finds_the_replies_to_a_remote_person(reader, author, drain):
+    path = f"/tweet/{make_remote_tweet(author).id}/reply"
+    reply_id = int(reader.client.post(path, {"content": "snow"}).json()["tweet"]["id"])
+    other_id = reader.post("snow")
+    drain()
+    index().refresh()
+
+    assert read_ids(reader.client, "/search", "results", q="to:@Dora@far.example") == [reply_id]
+    assert read_ids(reader.client, "/search", "results", q="snow -to:dora@far.example") == [
+        other_id
+    ]
+
+
+@pytest.mark.usefixtures("empty_index")
 def test_a_search_by_handle_does_not_find_a_local_namesake(reader, drain):
     make_remote_tweet(make_remote_user("alice@far.example"), "snow")
     local_id = reader.post("snow")
