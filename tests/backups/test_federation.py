@@ -29,6 +29,7 @@ IS_PAUSED = "SELECT is_paused FROM federation_sitestate"
 KEYS = "SELECT user_id, private_pem FROM federation_key"
 FOLLOWERS = "SELECT user_id, actor_id, follow_uri FROM federation_follower WHERE is_accepted"
 AVATARS = "SELECT stored_avatar_url FROM federation_actor WHERE stored_avatar_url <> ''"
+POSTS = "SELECT id, uri, media FROM tweets_tweet WHERE media <> ''"
 # At this moment the databases are in place, and nothing has been migrated or rebuilt.
 AFTER_COMMIT = ("os.rename", ".restoring/files")
 
@@ -37,7 +38,7 @@ AFTER_COMMIT = ("os.rename", ".restoring/files")
 def original(
     tmp_path_factory: pytest.TempPathFactory, empty_data: Path, peer_authority: Authority
 ) -> Installation:
-    """A stopped site on which dora, who has an avatar, follows alice."""
+    """A stopped site on which dora, who has an avatar, follows alice and has sent her an image."""
     site = Installation(tmp_path_factory.mktemp("original"), **OPEN)
     variables = OPEN | {"OUTGOING_ALLOW": "127.0.0.21/32", "SSL_CERT_FILE": peer_authority.file}
     with (
@@ -48,13 +49,17 @@ def original(
         alice = {"username": "alice", "email": "alice@example.com", "password": "a long secret"}
         client.post("/users/register", json=alice).raise_for_status()
         [(alice_id,)] = site.query("SELECT id FROM accounts_user")
-        peer.routes["/avatar"] = respond(200, photo(), {"Content-Type": "image/jpeg"})
-        dora = Person(peer, "dora", icon={"type": "Image", "url": f"{peer.url}/avatar"})
-        body = json.dumps(dora.activity("Follow", f"{SITE_URL}/ap/users/{alice_id}")).encode()
-        headers = dora.sign(f"{SITE_URL}/ap/inbox", body) | {"content-type": ACTIVITY_JSON}
-        del headers["host"]
-        client.post("/ap/inbox", content=body, headers=headers).raise_for_status()
-        wait_until(lambda: peer.activities and site.query(AVATARS))
+        peer.routes["/photo"] = respond(200, photo(), {"Content-Type": "image/jpeg"})
+        image = {"type": "Image", "url": f"{peer.url}/photo"}
+        dora = Person(peer, "dora", icon=image)
+        alice_uri = f"{SITE_URL}/ap/users/{alice_id}"
+        note = dora.note(mentions=[alice_uri], attachment=image)
+        for activity in (dora.activity("Follow", alice_uri), dora.activity("Create", note)):
+            body = json.dumps(activity).encode()
+            headers = dora.sign(f"{SITE_URL}/ap/inbox", body) | {"content-type": ACTIVITY_JSON}
+            del headers["host"]
+            client.post("/ap/inbox", content=body, headers=headers).raise_for_status()
+        wait_until(lambda: peer.activities and site.query(AVATARS) and site.query(POSTS))
     return site
 
 
@@ -79,6 +84,7 @@ def test_a_copy_is_paused_from_its_first_moment_until_it_resumes(original, backu
     assert "Federation is paused" in site.run("restore", backups).stderr
     assert site.query(KEYS) == original.query(KEYS) != set()
     assert site.query(FOLLOWERS) == original.query(FOLLOWERS) != set()
+    assert site.query(POSTS) == original.query(POSTS)
     assert site.list_files() == original.list_files() != {}
 
     assert "1 remote profile" in site.succeed("resume_federation")
@@ -114,4 +120,6 @@ def test_a_database_of_its_own_on_postgresql_is_paused(
 
         assert postgresql.query(url, KEYS) == original.query(KEYS)
         assert postgresql.query(url, FOLLOWERS) == original.query(FOLLOWERS)
+        assert postgresql.query(empty_postgresql, POSTS) == original.query(POSTS)
+        assert site.list_files() == original.list_files()
         assert site.succeed("audit", "--wait=0").splitlines()[-1] == "no differences"

@@ -5,9 +5,11 @@ from django.utils import timezone
 
 from accounts import services as accounts
 from common.activitypub import tweet_uri
-from federation.models import DEAD_AFTER, Addressee, Host, SentLike
+from federation.models import DEAD_AFTER, Addressee, Host, SentFollow, SentLike
+from federation.services.pruning import prune_federation
 from tests.support.federating import account_of, tweet_of
 from tests.support.peers import Person
+from tweets.models import DraftReference
 
 
 @pytest.fixture
@@ -122,3 +124,19 @@ def test_a_message_is_sent_even_to_a_dead_host(fediverse, peer, dora, follow, po
     fediverse.run()
 
     assert peer.take_types() == ["Create"]
+
+
+def test_a_deleted_account_leaves_no_record_of_whom_it_talked_to(fediverse, alice, note, as_alice):
+    id, models = tweet_of(note).id, (Addressee, DraftReference, SentFollow, SentLike)
+    as_alice.post(f"/tweet/{id}/like")
+    as_alice.post(f"/tweet/{id}/reply", {"content": "yes", "visibility": "followers"})
+    as_alice.post("/users/me/drafts", {"parts": [{"content": "look", "quote_of": str(id)}]})
+    fediverse.run()
+    assert [model.objects.count() for model in models] == [1] * 4
+
+    accounts.delete_user(user_id=alice.id)
+    fediverse.run()
+    while prune_federation():
+        pass
+
+    assert [model.objects.count() for model in models] == [0] * 4
