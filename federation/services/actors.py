@@ -146,6 +146,9 @@ def _verify_handle(actor: Actor, fetcher: Fetcher) -> Task[str]:
 def _save_account(actor: Actor, handle: str) -> None:
     fields = tuple(ProfileField(*field) for field in actor.profile["fields"])
     profile = RemoteProfile(**actor.profile)._replace(fields=fields)
+    owner_ids = set(enforcement.find_user_ids([handle]).values())
+    for former_owner in Actor.objects.filter(id__in=owner_ids - {actor.id}):
+        refreshes.queue_check(former_owner, Refresh.Subject.PROFILE)  # it may have a new handle
     remote_people.save_user(profile, user_id=actor.id, handle=handle)
     actor.handle = handle
     if not Actor.objects.filter(id=actor.id).update(handle=handle):  # it was deleted meanwhile

@@ -5,11 +5,12 @@ from datetime import timedelta
 from django.utils import timezone
 
 from common.handles import is_handle
-from federation.errors import REFUSALS, Dropped, Postponed, UrlFailed
+from federation.errors import REFUSALS, Dropped, Missing, Postponed, UrlFailed
 from federation.models import Actor, Failure, ImportLookup, Job
 from federation.services import looking_up
 from federation.services.fetching import Fetcher, Task
 from federation.services.runner import Work
+from grpc_services.clients import enforcement, tweets
 
 PAUSE = timedelta(seconds=1)
 # A domain with this many new people in the last hour gets the long pause. So imports stay below
@@ -33,10 +34,9 @@ def look_up(row: ImportLookup, fetcher: Fetcher) -> Task[None]:
     missing = Failure.NO_PERSON if is_handle(row.query) else Failure.NO_POST
     try:
         if is_handle(row.query):
-            _finish(row, handle=(yield from looking_up.look_up_handle(row.query, fetcher)).handle)
+            _finish(row, handle=(yield from _find_handle(row, fetcher)))
         else:
-            _, tweet_id = yield from looking_up.look_up_url(row.query, fetcher)
-            _finish(row, tweet_id=tweet_id, failure="" if tweet_id else missing)
+            _finish(row, tweet_id=(yield from _find_tweet_id(row, fetcher)))
     except Dropped as error:
         failures = _FAILURES | {"not_found": missing}
         _finish(row, failure=failures.get(error.reason, Failure.UNUSABLE))
@@ -46,6 +46,22 @@ def look_up(row: ImportLookup, fetcher: Fetcher) -> Task[None]:
         _finish(row, failure=Failure.REFUSED)
     except Postponed:
         _retry_or_give_up(row)
+
+
+def _find_handle(row: ImportLookup, fetcher: Fetcher) -> Task[str]:
+    """Returns the account's handle, because the actor keeps one that has passed to another."""
+    actor = yield from looking_up.look_up_handle(row.query, fetcher)
+    standing = enforcement.get_standings([actor.id]).get(actor.id)
+    if standing is None:
+        raise Missing(is_gone=True)
+    return standing.username
+
+
+def _find_tweet_id(row: ImportLookup, fetcher: Fetcher) -> Task[int]:
+    _, id = yield from looking_up.look_up_url(row.query, fetcher)
+    if not id or not tweets.get_readable([id], viewer_id=row.user_id):
+        raise Missing(is_gone=False)
+    return id
 
 
 def _finish(row: ImportLookup, **result: object) -> None:

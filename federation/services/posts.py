@@ -21,7 +21,6 @@ from grpc_services.link_previews import list_links
 
 MAX_ANCESTORS = 20
 MAX_WITHDRAWALS_PER_HOST = 10_000
-_DELETED_VERSION = 2**63 - 1
 
 
 class _Ancestor(NamedTuple):
@@ -76,7 +75,7 @@ def store(
 
 
 def delete(uri: str, author: Actor) -> None:
-    withdraw(uri, author, _DELETED_VERSION)
+    withdraw(uri, author, saving.DELETED_VERSION)
     try:
         remote_tweets.delete_tweet(uri, user_id=author.id)
     except REFUSALS:
@@ -112,6 +111,8 @@ def _fetch_ancestors(
             ancestors.append(_Ancestor(post, author))
             seen_uris.add(uri)
     except (Dropped, Postponed) as error:
+        if known_post := remote_tweets.find_post(uri):  # another lane has stored it meanwhile
+            return ancestors, known_post.id
         if may_wait and not ancestors and isinstance(error, Postponed):
             raise ParentMissing from None
     return ancestors, 0

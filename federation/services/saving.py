@@ -8,16 +8,22 @@ from concurrent.futures import Future
 from contextlib import suppress
 
 from common.batches import batched
+from common.database.transactions import execute_with_values
 from common.errors import ServiceError
 from federation.errors import REFUSALS, Dropped
-from federation.models import Withdrawal
-from federation.selectors.rows import find_first
 from federation.services.fetching import Task
 from grpc_services.clients import remote_tweets
 from grpc_services.clients.remote_tweets import RemotePost
 
 BATCH_SIZE = 50
-_IS_WITHDRAWN = "actor_id = %(id)s AND uri = %(uri)s AND version > %(version)s"
+DELETED_VERSION = 2**63 - 1  # of the `Withdrawal` of a deleted post
+# Each arriving post runs this query. The ORM would take several times as long.
+_WITHDRAWALS_SQL = """
+WITH post (actor_id, uri) AS ({rows})
+SELECT actor_id, uri, (
+    SELECT version FROM federation_withdrawal WHERE actor_id = post.actor_id AND uri = post.uri
+) FROM post
+"""
 
 
 class PendingPost(Future[int]):
@@ -32,12 +38,14 @@ def save(post: RemotePost) -> Task[int]:
     yield pending_post
     if id := pending_post.result():
         return id
-    if _is_withdrawn(post):
+    if not _drop_withdrawn([post]):
         raise Dropped("undone")
     try:
-        return remote_tweets.save_tweet(post)
+        id = remote_tweets.save_tweet(post)
     except REFUSALS:
         raise Dropped("not_permitted") from None
+    _drop_withdrawn([post])
+    return id
 
 
 def flush(futures: Iterable[object]) -> None:
@@ -50,14 +58,24 @@ def flush(futures: Iterable[object]) -> None:
 
 
 def _save_batch(posts: Sequence[RemotePost]) -> dict[RemotePost, int]:
-    # Another lane may have deleted a post while it was pending.
-    posts = [post for post in posts if not _is_withdrawn(post)]
     with suppress(ServiceError, RuntimeError):
-        return dict(zip(posts, remote_tweets.save_tweets(posts), strict=True))
+        posts = _drop_withdrawn(posts)
+        ids = remote_tweets.save_tweets(posts)
+        _drop_withdrawn(posts)
+        return dict(zip(posts, ids, strict=True))
     return {}
 
 
-def _is_withdrawn(post: RemotePost) -> bool:
-    return bool(
-        find_first(Withdrawal, _IS_WITHDRAWN, id=post.user_id, uri=post.uri, version=post.version)
-    )
+def _drop_withdrawn(posts: Sequence[RemotePost]) -> list[RemotePost]:
+    """Returns the posts that are not withdrawn, and deletes any copy of the deleted ones.
+
+    It also runs after saving, because another worker's `Delete` may have just missed the copy.
+    """
+    keys = [(post.user_id, post.uri) for post in posts]
+    rows = execute_with_values("federation", _WITHDRAWALS_SQL, keys)
+    versions = {(user_id, uri): version or 0 for user_id, uri, version in rows}
+    for (user_id, uri), version in versions.items():
+        if version == DELETED_VERSION:
+            with suppress(*REFUSALS):  # the stored post is somebody else's
+                remote_tweets.delete_tweet(uri, user_id=user_id)
+    return [post for post in posts if post.version >= versions[post.user_id, post.uri]]

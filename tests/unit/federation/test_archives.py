@@ -169,6 +169,42 @@ def test_bookmarked_posts_are_fetched(run_import, peer, dora):
     assert Bookmark.objects.get().tweet_id == tweet_of(note).id
 
 
+def test_a_bookmark_does_not_reveal_anothers_message(run_import, fediverse, dora, bob):
+    note = fediverse.publish(dora, to=user_uri(share(bob).id))
+    assert tweet_of(note).visibility == "mentioned"
+
+    assert run_import(note["id"], name="bookmarks.csv") == [Failure.NO_POST.label]
+
+
+@pytest.mark.parametrize("is_noticed", [False, True])
+def test_an_import_does_not_reach_the_new_owner_of_an_old_handle(
+    run_import, fediverse, peer, dora, is_noticed
+):
+    def rename():
+        dora.document["preferredUsername"] = "doris"
+        peer.add_webfinger("doris", dora.uri)
+
+    id = fediverse.look_up(dora.uri).result_id
+    if is_noticed:
+        rename()
+    fediverse.look_up(Person(peer, "dora").uri)
+    rename()
+
+    assert run_import(f"doris@{peer.host}", name="blocked_accounts.csv") == []
+    target = Block.objects.get().target
+    assert (target.id, target.handle.startswith("doris@")) == (id, is_noticed)
+
+
+def test_a_muted_thread_is_exported_without_its_url(fediverse, follow, dora, as_alice):
+    """The user may be unable to read the first post, whose URL would name its author."""
+    id = tweet_of(fediverse.publish(dora)).id
+    as_alice.post(f"/tweet/{id}/mute")
+
+    text = jobs.export(as_alice).read("muted_threads.jsonl").decode()
+
+    assert (str(id) in text, dora.peer.host in text) == (True, False)
+
+
 def test_an_export_links_to_the_origins_of_posts(
     run_import, fediverse, follow, dora, as_alice, bob, sign_in
 ):

@@ -6,7 +6,7 @@ from accounts import services as accounts
 from federation.models import Actor, Incoming
 from federation.services import posts, saving
 from grpc_services.clients.remote_tweets import RemotePost
-from tests.support.federating import account_of
+from tests.support.federating import account_of, tweet_of
 from tweets.models import Tweet
 
 
@@ -43,6 +43,24 @@ def test_a_post_that_is_deleted_while_it_is_pending_is_not_stored(dora, emil):
     saving.flush(batch)
 
     assert [pending.result() for pending in batch] == [0, Tweet.objects.get().id]
+
+
+def test_a_copy_that_a_deletion_has_missed_is_deleted(dora, emil):
+    saving.flush([build_pending_post(dora), build_pending_post(emil)])
+    posts.withdraw(f"{dora.uri}/1", Actor.objects.get(uri=dora.uri), saving.DELETED_VERSION)
+
+    saving.flush([build_pending_post(dora), build_pending_post(emil)])  # as after a crash
+
+    assert Tweet.objects.get().user_id == account_of(emil).id
+
+
+def test_a_reply_joins_a_restricted_parent_that_is_pending(fediverse, dora, emil):
+    parent = dora.note(to=dora.followers)
+    reply = emil.note(to=emil.followers, mentions=[dora.uri], inReplyTo=parent["id"])
+
+    deliver_together(fediverse, [(dora, parent), (emil, reply)])
+
+    assert tweet_of(reply).parent_id == tweet_of(parent).id
 
 
 def test_a_refused_post_is_counted_and_the_other_is_stored(fediverse, dora, emil, feed, results):

@@ -1,6 +1,7 @@
 import os
 import socket
 import threading
+from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
 from inspect import getclosurevars
@@ -129,6 +130,14 @@ def test_refused_messages_are_published_to_their_queue_only(
 def test_a_commit_wakes_the_relay(relaying):
     for _ in range(3):  # the relay's start may find the first one
         publish_all(1)
+        wait_until(lambda: not OutboxEvent.objects.pending().exists(), seconds=10)
+
+
+def test_a_deferred_wake_up_survives_an_error(relaying):
+    for _ in range(3):
+        with suppress(ZeroDivisionError), wakeup.deferred():
+            publish_all(1)
+            raise ZeroDivisionError
         wait_until(lambda: not OutboxEvent.objects.pending().exists(), seconds=10)
 
 
