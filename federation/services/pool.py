@@ -1,6 +1,7 @@
 """Adds to the pool of requests that wait for their keys. Its limits also hold during a flood."""
 
 import json
+import time
 from collections.abc import Sequence
 
 from django.db import connections
@@ -16,6 +17,7 @@ from federation.services import lanes
 MAX_POOL_SIZE = 10_000
 MAX_POOLED_PER_HOST = 100
 _NUM_POOL_LOCKS = 8  # this many requests can add to the pool at once
+FULL_SECONDS = 0.5  # a process that has found the pool full refuses for this long without counting
 
 # PostgreSQL runs both statements as one transaction, in one round trip instead of six. The second
 # takes its snapshot after the first has got the locks.
@@ -28,7 +30,7 @@ SELECT pg_advisory_xact_lock(hashtextextended('pool', number)) FROM unnest(%(loc
 WITH pool (room) AS (
     SELECT CASE
         WHEN (SELECT count(*) FROM federation_unverified WHERE lane_id = %(lane_id)s)
-            >= %(host_limit)s THEN 0
+            >= %(host_limit)s THEN NULL
         WHEN max_size BETWEEN 0 AND %(limit)s - {_NUM_POOL_LOCKS} THEN %(limit)s - max_size
         ELSE %(limit)s - (SELECT count(*) FROM federation_unverified)
     END
@@ -51,6 +53,7 @@ SELECT room, txid_snapshot_xmin(txid_current_snapshot()) FROM pool
 
 # The pool's last known size, minus the id of the oldest transaction that was open at that time.
 _size_offset: int | None = None
+_full_until = 0.0  # by the monotonic clock
 
 
 def add(signature: Signature, row: Unverified) -> None:
@@ -70,7 +73,9 @@ def _try_to_add(row: Unverified, lane: Lane, lock_numbers: Sequence[int]) -> boo
     So only the pool's last places need all locks. With a single lock, each request of a flood would
     wait for the commits of all others, and occupy a web thread meanwhile.
     """
-    global _size_offset
+    global _size_offset, _full_until
+    if time.monotonic() < _full_until:
+        raise _backlog_error()
     reserve = _NUM_POOL_LOCKS - len(lock_numbers)
     values = {
         **vars(row),
@@ -84,10 +89,14 @@ def _try_to_add(row: Unverified, lane: Lane, lock_numbers: Sequence[int]) -> boo
     }
     with connections[alias("federation")].cursor() as cursor:
         cursor.execute(_ADD_TO_POOL_SQL, values)
-        room, transaction_id = map(int, cursor.fetchone())
-    require_room(room)
+        room, transaction_id = cursor.fetchone()
+    if room is None:  # only this host's places are taken
+        raise _backlog_error()
+    if room <= 0:
+        _full_until = time.monotonic() + FULL_SECONDS
+        raise _backlog_error()
     _size_offset = MAX_POOL_SIZE - room - transaction_id
-    return room > reserve
+    return bool(room > reserve)
 
 
 def _add_on_sqlite(row: Unverified, lane: Lane) -> None:
@@ -109,4 +118,8 @@ def is_half_empty(lane_id: int) -> bool:
 
 def require_room(room: int) -> None:
     if room <= 0:
-        raise Refused(429, "backlog", "too many activities are waiting: try again later")
+        raise _backlog_error()
+
+
+def _backlog_error() -> Refused:
+    return Refused(429, "backlog", "too many activities are waiting: try again later")

@@ -204,6 +204,7 @@ def fediverse(
     for model, page in admin_pages.items():
         monkeypatch.setitem(admin.site._registry, model, page)
     monkeypatch.setenv("SSL_CERT_FILE", peer_authority.file)
+    monkeypatch.setattr("federation.services.pool._full_until", 0.0)
     workers.cache_clear()
     for queue in (WORKER.queue, dead_queue(WORKER.queue)):
         if broker().depth(queue):

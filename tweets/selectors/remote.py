@@ -2,6 +2,7 @@
 
 from collections.abc import Collection
 
+from common.database.single_rows import execute_prepared
 from common.database.transactions import execute_with_values
 from grpc_services.clients.remote_tweets import KnownPost
 from tweets.models import RemoteTweet
@@ -19,7 +20,7 @@ WITH person (id) AS ({rows}) SELECT id FROM person WHERE COALESCE(
 
 
 def find_by_uris(uris: Collection[str]) -> list[KnownPost]:
-    rows = execute_with_values("tweets", _BY_URIS_SQL, [(uri,) for uri in uris])
+    rows = execute_prepared("tweets", _BY_URIS_SQL, [(uri,) for uri in uris])
     return list(map(KnownPost._make, rows))
 
 
