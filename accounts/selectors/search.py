@@ -1,5 +1,8 @@
 """Finds users by a part of their names, for autocompletion."""
 
+from collections.abc import Iterator
+from typing import Any
+
 from django.conf import settings
 from django.db.models import OuterRef, QuerySet, Subquery
 
@@ -24,8 +27,8 @@ def find_people(
     Followed users come first, then an exact username, then the users with the most followers. Next
     come followed users who have the text inside a word. This takes nine queries. If there are fewer
     than `limit` results, five more queries add names that differ by one letter. Users who block the
-    viewer or are blocked are left out. Remote people are found by the start of their handle, in two
-    more queries, and come after the local users of the same rank.
+    viewer or are blocked are left out. Remote people are found by the start of their handle, and
+    come after the local users of the same rank.
     """
     text = text.removeprefix("@")
     if (
@@ -36,39 +39,17 @@ def find_people(
     ):
         person = get_people([user.id], viewer_id=viewer_id).get(user.id)
         return [person] if person and _may_find(person, text) else []
-    active = User.objects.active().local()
-    by_username = active.with_username_prefix(text).order_by("lower_username")
-    by_display_name = active.with_display_name_prefix(text).order_by("lower_display_name")
-    by_handle = User.objects.active().with_handle_prefix(text).order_by("lower_handle")
-    followed = Follow.objects.filter(follower_id=viewer_id).values("following_id")
     ranks: dict[int, tuple[bool, bool, bool, int]] = {}
-    # The query for followed users avoids the word index. With it, PostgreSQL would find all
-    # matching users first and check each against the follows.
-    by_words = (active.with_words(text), active.with_words(text, uses_index=False))
-    for query_for_everyone, query_for_followed in (
-        (by_username, by_username),
-        (by_display_name, by_display_name),
-        by_words,
-        *([(by_handle, _among_followed(by_handle, viewer_id))] if settings.FEDERATES else []),
-    ):
-        for is_followed, matches in (
-            (True, query_for_followed.filter(id__in=followed).order_by()),
-            (False, query_for_everyone),
-        ):
-            if only_followed and not is_followed:
-                continue
-            rows = matches.values_list("id", "username", "num_followers")[:_MAX_CANDIDATES]
-            for id, username, num_followers in rows:
-                is_remote = query_for_everyone is by_handle
-                rank = (
-                    not is_followed,
-                    username.lower() != text.lower(),
-                    is_remote,
-                    -num_followers,
-                )
+    for is_followed, matches in _select_candidates(text, viewer_id):
+        if is_followed or not only_followed:
+            rows = matches.values_list("id", "username", "handle", "num_followers")
+            for id, username, handle, num_followers in rows:
+                is_exact = username.lower() == text.lower()
+                rank = (not is_followed, not is_exact, bool(handle), -num_followers)
                 ranks[id] = min(rank, ranks.get(id, rank))
     best_ids = sorted(ranks, key=lambda id: (ranks[id], id))[: limit + _EXTRA_CANDIDATES]
-    infix_matches = active.filter(id__in=followed).containing(text).exclude(id__in=best_ids)
+    followed = User.objects.active().local().filter(id__in=_select_followed_ids(viewer_id))
+    infix_matches = followed.containing(text).exclude(id__in=best_ids)
     best_ids += sorted(infix_matches.values_list("id", flat=True)[:limit])
     if len(best_ids) < limit and not only_followed:
         misspelt_ids = [id for id in find_misspelt(text, viewer_id=viewer_id) if id not in best_ids]
@@ -76,6 +57,33 @@ def find_people(
     people = get_people(best_ids, viewer_id=viewer_id)
     results = [people[id] for id in best_ids if id in people and _may_find(people[id], text)]
     return results[:limit]
+
+
+def _select_candidates(text: str, viewer_id: int) -> Iterator[tuple[bool, QuerySet[User]]]:
+    """Yields limited queries, each with whether it selects only followed users."""
+    active = User.objects.active().local()
+    by_username = active.with_username_prefix(text)
+    by_display_name = active.with_display_name_prefix(text)
+    yield False, by_username.order_by("lower_username")[:_MAX_CANDIDATES]
+    yield False, by_display_name.order_by("lower_display_name")[:_MAX_CANDIDATES]
+    yield False, active.with_words(text)[:_MAX_CANDIDATES]
+
+    # The query for followed users avoids the word index. With it, PostgreSQL would find all
+    # matching users first and check each against the follows.
+    by_words = active.with_words(text, uses_index=False)
+    if settings.FEDERATES:
+        by_handle = User.objects.active().with_handle_prefix(text)
+        yield False, by_handle.order_by("lower_handle")[:_MAX_CANDIDATES]
+        by_any_name = by_username | by_display_name | by_words | by_handle
+        yield True, _among_followed(by_any_name, viewer_id).order_by()[: 4 * _MAX_CANDIDATES]
+    else:
+        for matches in (by_username, by_display_name, by_words):
+            followed = matches.filter(id__in=_select_followed_ids(viewer_id))
+            yield True, followed.order_by()[:_MAX_CANDIDATES]
+
+
+def _select_followed_ids(viewer_id: int) -> QuerySet[Follow, Any]:
+    return Follow.objects.filter(follower_id=viewer_id).values("following_id")
 
 
 def _among_followed(matches: QuerySet[User], viewer_id: int) -> QuerySet[User]:
