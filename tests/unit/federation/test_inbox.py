@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from accounts.models import Follow
 from common.activitypub import tweet_uri, user_uri
+from deploy.local.conditions import wait_until
 from federation.models import (
     Actor,
     Incoming,
@@ -97,6 +98,17 @@ def test_the_pool_is_bounded_and_known_keys_bypass_it(
     assert [follow(emil) for _ in range(3)] == [202, 202, 429]
     assert [follow(fay) for _ in range(2)] == [202, 429]
     assert [follow(dora) for _ in range(2)] == [202, 429]
+
+
+def test_a_full_pool_accepts_requests_again_once_it_has_room(
+    fediverse, dora, emil, follow, monkeypatch
+):
+    monkeypatch.setattr(pool, "MAX_POOL_SIZE", 1)
+    assert [follow(dora), follow(emil)] == [202, 429]
+
+    fediverse.run()
+
+    wait_until(lambda: follow(emil) == 202)
 
 
 def test_a_key_is_fetched_once_an_hour(fediverse, peer, dora, follow, results):
