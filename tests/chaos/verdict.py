@@ -79,6 +79,7 @@ def counting_losses_after_failure(
         except TimeoutError:
             say("chaos: ended early; nothing was counted, because the database does not respond")
         else:
+            say(f"chaos: these queues still had events: {in_flight(site)}")
             with suppress(Exception):  # if a server is still down, pending work is reported
                 wait_until_idle(site)
             lost, twice, tweets = compare_tweets(site, list_ledgers(), word=word)
