@@ -3,6 +3,7 @@
 import csv
 import re
 from collections.abc import Iterator
+from itertools import chain, islice
 from typing import IO
 
 from archives.reading import csv_files
@@ -15,14 +16,20 @@ _FORMULA_ESCAPE_PATTERN = re.compile(r"(^|[;\t])'(?=[\s\"]*[-+=@])")
 _HEADER_PATTERN = re.compile(
     r"list[ _]?(name)?\W+(account|member)|(account|member)([ _]?address)?\W+list", re.IGNORECASE
 )
+_SAMPLE_ROWS = 1_000  # these decide the order of the columns
 
 
 def read(file: IO[bytes]) -> Iterator[Record]:
+    rows = (
+        (number, text, _split(to_normal_form("NFC", typed or text)))
+        for number, text, typed in csv_files.read_rows(file)
+    )
+    sample = list(islice(rows, _SAMPLE_ROWS))
+    is_swapped = _has_members_first([cells for _, _, cells in sample if len(cells) == 2])
     name = ""
-    for number, text, typed in csv_files.read_rows(file):
+    for number, text, cells in chain(sample, rows):
         where = f"line {number}"
-        cells = _split(to_normal_form("NFC", typed or text))
-        if len(cells) == 2 and _has_host(cells[0]) and not _has_host(cells[1]):
+        if is_swapped:
             cells.reverse()
         member = csv_files.find_account(cells[-1]) if cells else None
         if _HEADER_PATTERN.match(text.strip('"')) and "@" not in text:
@@ -42,6 +49,11 @@ def read(file: IO[bytes]) -> Iterator[Record]:
             port=member["port"] or "",
             list_name=name,
         )
+
+
+def _has_members_first(rows: list[list[str]]) -> bool:
+    """Compares whole columns, because a single list may be named like a handle."""
+    return sum(_has_host(first) - _has_host(second) for first, second in rows) > 0
 
 
 def _has_host(cell: str) -> bool:

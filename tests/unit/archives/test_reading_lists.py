@@ -133,6 +133,12 @@ def test_lists_of_people_keep_their_names(way):
     ]
 
 
+def test_a_list_may_be_named_like_a_handle():
+    records = records_of("team@a.example,bob\nFriends,carol@a.example\n", name="lists.csv")
+    names = [getattr(record, "name", record.text) for record in records]
+    assert names == ["team@a.example", "bob", "Friends", "carol"]
+
+
 def test_the_members_of_lists_are_not_followed():
     with pytest.raises(Unreadable, match="say lists"):
         recognise(as_file(LISTS), name="lists.csv", kind="follows")
