@@ -8,7 +8,7 @@ from concurrent.futures import Future
 from contextlib import suppress
 
 from common.batches import batched
-from common.database.transactions import execute_with_values
+from common.database.single_rows import execute_prepared
 from common.errors import ServiceError
 from federation.errors import REFUSALS, Dropped
 from federation.services.fetching import Task
@@ -72,7 +72,7 @@ def _drop_withdrawn(posts: Sequence[RemotePost]) -> list[RemotePost]:
     It also runs after saving, because another worker's `Delete` may have just missed the copy.
     """
     keys = [(post.user_id, post.uri) for post in posts]
-    rows = execute_with_values("federation", _WITHDRAWALS_SQL, keys)
+    rows = execute_prepared("federation", _WITHDRAWALS_SQL, keys)
     versions = {(user_id, uri): version or 0 for user_id, uri, version in rows}
     for (user_id, uri), version in versions.items():
         if version == DELETED_VERSION:
