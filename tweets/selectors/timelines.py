@@ -16,6 +16,8 @@ from tweets.selectors.listings import select_tagged
 from tweets.selectors.unions import select_newest
 
 _COLUMNS = ("id", "user_id", "repost_of_id")
+_MAX_TAG_READS = 5
+_MIN_FURTHER_TAG_READ = 500  # tweets
 
 # With a plain `user_id IN (…)`, PostgreSQL reads either everybody's newest tweets until it has
 # enough, or all that the authors have ever written. This statement first reads a few entries of
@@ -99,15 +101,17 @@ def _tagged(
     """Returns the newest tweets with these hashtags: at least `limit`, if there are as many.
 
     Each query stops after `limit` tweets per hashtag. Remote replies without their parents are left
-    out afterwards, because the query would look up the candidates of every hashtag.
+    out afterwards, because the query would look up the candidates of every hashtag. The number of
+    queries is capped, so tweets behind more than 2,000 such replies may be missing.
     """
     rows: list[tuple[Any, ...]] = []
-    while len(rows) < limit:
+    size = limit
+    for _ in range(_MAX_TAG_READS):
         querysets = (select_tagged(tag, before_id).filter(imported=False) for tag in tags)
-        ids = [id for (id,) in execute("tweets", *select_newest(querysets, "tweet_id", limit))]
+        ids = [id for (id,) in execute("tweets", *select_newest(querysets, "tweet_id", size))]
         tweets = Tweet.objects.filter(Q(url="") | Q(parent_url=None), id__in=ids)
         rows += tweets.values_list(*_COLUMNS)
-        if len(ids) < limit:
+        if len(ids) < size or len(rows) >= limit:
             break
-        before_id = ids[-1]
+        before_id, size = ids[-1], max(limit, _MIN_FURTHER_TAG_READ)
     return rows

@@ -9,6 +9,7 @@ from django.utils import timezone
 from common.times import to_ms
 from feed import reads, rebuilding
 from grpc_services.clients import accounts, remote_people
+from grpc_services.clients.tweets import FollowedTag
 from search import routing
 from search.index import index
 from search.rebuild import rebuild
@@ -20,6 +21,7 @@ from tests.support.timelines import Person
 from tests.unit.mastodon_api.test_streaming import Socket, deliver_all
 from tests.unit.search.conftest import _prepared_index, empty_index  # noqa: F401 fixtures
 from tweets import trending_tweets, trends
+from tweets.selectors import timelines
 
 MISSING = "https://gone.example/1"
 
@@ -180,6 +182,20 @@ def test_a_hashtags_follower_gets_remote_posts_but_no_reply_without_its_parent(a
     assert follower.feed_ids() == [post.id]
     rebuilding.rebuild(bob.id)
     assert follower.feed_ids() == [post.id]
+
+
+@pytest.mark.parametrize(("num_replies", "is_listed"), [(4, True), (5, False)])
+def test_a_timeline_skips_a_limited_number_of_replies_under_a_hashtag(
+    author, monkeypatch, num_replies, is_listed
+):
+    monkeypatch.setattr(timelines, "_MIN_FURTHER_TAG_READ", 1)
+    post = make_remote_tweet(author, "#snow")
+    for _ in range(num_replies):
+        make_remote_tweet(author, "#snow", parent_url=MISSING)
+
+    entries = timelines.list_entries([], tags=[FollowedTag(tag="snow", after_id=0)], limit=1)
+
+    assert [entry.id for entry in entries] == ([post.id] if is_listed else [])
 
 
 def test_a_message_or_a_repost_needs_no_parent(reader, author, alice, drain):
