@@ -135,29 +135,31 @@ def apply_rules(batch: Sequence[events.RulesSliced]) -> None:
     restricting.apply_rules_after(after_id)
 
 
+# A batch is handled in this order. Other servers would refuse a follow before the end of a block,
+# and would ignore a second repost before the `Undo` of the first.
 HANDLERS: dict[str, Handler] = {
+    "federation.delivery_sliced": queue_next_slices,
+    "user.restored": publish_profiles,
+    "user.updated": publish_profiles,
+    "media.changed": publish_profile_images,
+    "user.unblocked": sync_blocks,
+    "user.unfollowed": sync_follows,
+    "follow.refused": sync_follows,
+    "follow.accepted": sync_follows,
+    "follow.requested": send_follows,
+    "tweet.unreposted": publish_undone_reposts,
     "tweet.created": publish_tweets,
     "tweet.reposted": publish_reposts,
-    "tweet.liked": sync_likes,
-    "tweet.unliked": sync_likes,
     "tweet.edited": publish_edits,
     "tweet.amended": publish_amendments,
+    "tweet.unliked": sync_likes,
+    "tweet.liked": sync_likes,
     "tweet.deleted": publish_deletions,
-    "tweet.unreposted": publish_undone_reposts,
     "tweet.images_requested": queue_downloads,
-    "user.updated": publish_profiles,
     "user.suspended": publish_profiles,
-    "user.restored": publish_profiles,
-    "media.changed": publish_profile_images,
     "user.deleted": forget_users,
-    "follow.requested": send_follows,
-    "follow.accepted": sync_follows,
-    "follow.refused": sync_follows,
-    "user.unfollowed": sync_follows,
     "user.blocked": sync_blocks,
-    "user.unblocked": sync_blocks,
     "report.forwarded": forward_reports,
-    "federation.delivery_sliced": queue_next_slices,
     "federation.consent_sliced": apply_consent,
     "federation.rules_sliced": apply_rules,
 }
@@ -165,6 +167,7 @@ HANDLERS: dict[str, Handler] = {
 WORKER = Worker(
     queue="federation",
     handlers=HANDLERS,
+    sorts_by_type=True,
     periodic=(
         "federation.services.jobs.send_activities",
         "federation.services.jobs.verify_activities",

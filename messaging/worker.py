@@ -87,7 +87,7 @@ class Worker:
     # These handlers replace those in `handlers` for messages that are delivered again.
     redelivery_handlers: Mapping[str, Handler] = field(default_factory=dict)
     batch: int = BATCH_SIZE
-    # Whether a batch is handled type by type, for handlers that do not depend on the events' order.
+    # Whether a batch is handled type by type, in the order of `handlers` and not of the events.
     sorts_by_type: bool = False
     # Paths of functions that are called periodically beside the worker (`messaging.periodic`).
     periodic: Sequence[str] = ()
@@ -108,7 +108,10 @@ class Worker:
             - {delivery.tag for delivery, _ in decoded_deliveries}
         )
         if self.sorts_by_type:
-            decoded_deliveries.sort(key=_group_key)
+            types = list(self.handlers)
+            decoded_deliveries.sort(
+                key=lambda pair: (types.index(pair[0].routing_key), not pair[0].is_repeated)
+            )
         for (routing_key, is_repeated), pairs in groupby(decoded_deliveries, key=_group_key):
             group = list(pairs)
             handlers = (

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterable, Mapping
 from datetime import datetime
+from itertools import groupby
 from typing import NamedTuple
 
 from common.database.queries import fetch
@@ -59,14 +60,22 @@ def publish_entries(new_entries: Mapping[int, NewEntry]) -> None:
     ]
     queueing.mark_shared(shared_entries)
     for entry in shared_entries:
-        tweet = entry.tweet
-        broadcast = Broadcast(Kind.CREATE, entry.sender_id, tweet.entry_id)
-        if tweet.reposted_by_id:
-            broadcast = broadcast._replace(
-                kind=Kind.ANNOUNCE, author_id=0 if tweet.url else tweet.user_id
-            )
         _add_addressees(entry)
-        _queue(broadcast, entry.inboxes, is_direct=entry.is_direct)
+    for is_direct, group in groupby(shared_entries, key=lambda entry: entry.is_direct):
+        broadcasts = {_broadcast_of(entry): entry.inboxes for entry in group}
+        if is_direct:
+            for broadcast, inboxes in broadcasts.items():
+                _queue(broadcast, inboxes, is_direct=True)
+        else:
+            queueing.queue_broadcasts(broadcasts)
+
+
+def _broadcast_of(entry: SharedEntry) -> Broadcast:
+    tweet = entry.tweet
+    if not tweet.reposted_by_id:
+        return Broadcast(Kind.CREATE, entry.sender_id, tweet.entry_id)
+    author_id = 0 if tweet.url else tweet.user_id
+    return Broadcast(Kind.ANNOUNCE, entry.sender_id, tweet.entry_id, author_id=author_id)
 
 
 def _find_remote(user_ids: Iterable[int]) -> set[int]:

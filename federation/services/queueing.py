@@ -1,7 +1,8 @@
 """Turns activities into `Delivery` rows, one for each inbox."""
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import timedelta
+from functools import cache
 from typing import Any, NamedTuple
 
 from django.db.models import QuerySet
@@ -46,36 +47,76 @@ class Broadcast(NamedTuple):
     is_for_holders: bool = False  # otherwise it goes only to the inboxes of followers
 
 
+class _Slice(NamedTuple):
+    broadcast: Broadcast
+    inboxes: Sequence[str]  # of followers or holders
+    also_to: Collection[str]
+
+
 def queue_broadcast(
     broadcast: Broadcast, after_inbox: str = "", *, also_to: Collection[str] = ()
 ) -> None:
     """Queues one slice of inboxes and those in `also_to`, and publishes an event for the next."""
-    rows: QuerySet[Any] = (
-        Holder.objects.all()
-        if broadcast.is_for_holders
-        else Follower.objects.filter(is_accepted=True)
-    )
-    rows = rows.filter(user_id=broadcast.sender_id, inbox__gt=after_inbox).order_by("inbox")
-    inboxes = list(rows.values_list("inbox", flat=True).distinct()[:SLICE_SIZE])
-    now = timezone.now()
-    with atomic("federation"):
+    queue_broadcasts({broadcast: also_to}, after_inbox)
+
+
+def queue_broadcasts(
+    broadcasts: Mapping[Broadcast, Collection[str]], after_inbox: str = ""
+) -> None:
+    """Does `queue_broadcast` for each key in order. Small broadcasts share a transaction."""
+    list_inboxes = cache(_list_inboxes)
+    slices: list[_Slice] = []
+    num_inboxes = 0
+    for broadcast, also_to in broadcasts.items():
+        inboxes = list_inboxes(broadcast.sender_id, broadcast.is_for_holders, after_inbox)
         if broadcast.author_id:
-            add_holders(broadcast.author_id, inboxes)
-        queue_for_inboxes(broadcast, sorted({*inboxes, *also_to}))
-        if len(inboxes) == SLICE_SIZE:
-            next_slice = DeliverySliced(**broadcast._asdict(), after_inbox=inboxes[-1], at=now)
-            outbox.publish(next_slice, service="federation")
-        elif broadcast.kind == Kind.DELETE_ACTOR:
-            Key.objects.filter(user_id=broadcast.sender_id).update(deleted_at=now)
+            with atomic("federation"):
+                add_holders(broadcast.author_id, inboxes)
+        slices.append(_Slice(broadcast, inboxes, also_to))
+        num_inboxes += len(inboxes) + len(also_to)
+        if num_inboxes >= SLICE_SIZE:
+            _queue_slices(slices)
+            slices, num_inboxes = [], 0
+    if slices:
+        _queue_slices(slices)
+
+
+def _list_inboxes(user_id: int, is_for_holders: bool, after_inbox: str) -> list[str]:
+    rows: QuerySet[Any] = (
+        Holder.objects.all() if is_for_holders else Follower.objects.filter(is_accepted=True)
+    )
+    rows = rows.filter(user_id=user_id, inbox__gt=after_inbox).order_by("inbox")
+    return list(rows.values_list("inbox", flat=True).distinct()[:SLICE_SIZE])
+
+
+def _queue_slices(slices: Sequence[_Slice]) -> None:
+    now = timezone.now()
+    deliveries = [
+        delivery
+        for broadcast, inboxes, also_to in slices
+        for delivery in _build_deliveries(broadcast, sorted({*inboxes, *also_to}))
+    ]
+    with atomic("federation"):
+        queue(deliveries)
+        for broadcast, inboxes, _ in slices:
+            if len(inboxes) == SLICE_SIZE:
+                next_slice = DeliverySliced(**broadcast._asdict(), after_inbox=inboxes[-1], at=now)
+                outbox.publish(next_slice, service="federation")
+            elif broadcast.kind == Kind.DELETE_ACTOR:
+                Key.objects.filter(user_id=broadcast.sender_id).update(deleted_at=now)
 
 
 def queue_for_inboxes(
     broadcast: Broadcast, inboxes: Iterable[str], *, even_if_dead: bool = False
 ) -> None:
     """Queues the activity for exactly these inboxes, in the caller's transaction."""
+    queue(_build_deliveries(broadcast, inboxes), even_if_dead=even_if_dead)
+
+
+def _build_deliveries(broadcast: Broadcast, inboxes: Iterable[str]) -> list[Delivery]:
     columns = broadcast._asdict()
     del columns["author_id"], columns["is_for_holders"]
-    queue([Delivery(inbox=inbox, **columns) for inbox in inboxes], even_if_dead=even_if_dead)
+    return [Delivery(inbox=inbox, **columns) for inbox in inboxes]
 
 
 def queue_for_actor(actor: Actor, *kinds: Kind, **columns: int | str) -> None:

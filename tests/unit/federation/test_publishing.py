@@ -2,7 +2,9 @@
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
+from django.db import connection
 from django.test.client import BOUNDARY, MULTIPART_CONTENT, encode_multipart
+from django.test.utils import CaptureQueriesContext
 
 from accounts import services as accounts
 from accounts.models import User
@@ -256,3 +258,29 @@ def test_each_inbox_gets_a_tweet_once_also_in_slices(fediverse, peer, alice, pos
 
     paths = ["/inbox", *(f"{person.path}/inbox" for person in people)]
     assert sorted(request.path for request in peer.received) == sorted(paths)
+
+
+def test_a_second_repost_arrives_after_the_undo_of_the_first(fediverse, peer, as_alice, post):
+    path = f"/tweet/{post()}/repost"
+    as_alice.post(path)
+    fediverse.run()
+
+    as_alice.delete(path)
+    as_alice.post(path)
+    fediverse.run()
+
+    assert peer.take_types() == ["Create", "Announce", "Undo", "Announce"]
+
+
+def test_a_backlog_of_mixed_events_is_queued_in_one_statement(fediverse, peer, as_alice, post):
+    ids = []
+    for number in range(5):
+        ids.append(post(f"Tweet {number}"))
+        as_alice.post(f"/tweet/{ids[-1]}/like")
+
+    with CaptureQueriesContext(connection) as queries:
+        drain()
+
+    assert sum('INTO "federation_delivery"' in query["sql"] for query in queries) == 1
+    fediverse.run()
+    assert [create["object"]["id"] for create in peer.take()] == [tweet_uri(id) for id in ids]
