@@ -77,6 +77,15 @@ def find_entry(entry_id: int) -> SharedEntry | None:
     return get_entries([entry_id]).get(entry_id)
 
 
+def find_author(tweet_id: int) -> LocalProfile | None:
+    """Returns the author of a local tweet that may leave the site. A repost has none."""
+    for row in tweets.get_tweets([tweet_id]):
+        profiles = sharing.get_profiles([row.user_id])
+        if not row.reposted_by_id and permissions.share_entry.allows(row, profiles):
+            return profiles[row.user_id]
+    return None
+
+
 def _visibility_of(row: Tweet, profiles: Mapping[int, LocalProfile]) -> str:
     is_locked = row.reposted_by_id and profiles[row.reposted_by_id].user.locked
     return FOLLOWERS if is_locked else row.visibility

@@ -84,12 +84,11 @@ def _end_follow_after_missed_block(actor: Actor, activity: Activity) -> None:
 
 def _get_concerned_user(actor: Actor, activity: Activity) -> LocalProfile:
     """Returns the target, or its author. A user or tweet that is not shared counts as unknown."""
-    user_id = activity.target_id
     if activity.type in _REACTIONS:
-        entry = entries.find_entry(activity.target_id)
-        if entry is None or entry.tweet.reposted_by_id:
-            raise Dropped("unknown_object")
-        user_id = entry.sender_id
+        if author := entries.find_author(activity.target_id):
+            return author
+        raise Dropped("unknown_object")
+    user_id = activity.target_id
     profile = sharing.find_profile(user_id)
     if profile and activity.type == "Block" and has_ever_shared(profile):
         return profile
@@ -175,4 +174,5 @@ def _select_current(actor: Actor, activity: Activity) -> QuerySet[ReceivedActivi
 
 def _store(actor: Actor, activity: Activity, *, undone_at: datetime | None) -> None:
     values = {"type": activity.type, "target_id": activity.target_id, "undone_at": undone_at}
-    actor.activities.get_or_create(uri=activity.uri, defaults=values)
+    row = ReceivedActivity(actor=actor, uri=activity.uri, **values)
+    ReceivedActivity.objects.bulk_create([row], ignore_conflicts=True)
