@@ -19,6 +19,10 @@ from tests.chaos.site import START_SECONDS, Site
 from tests.support.components import Component
 from tests.support.system import ENVIRONMENT
 
+# `httpx.get` would load all root certificates for each request. That takes 50 ms of CPU time in the
+# process whose proxies carry every query of the system. This client keeps no connection open.
+HTTP = httpx.Client(headers={"Connection": "close"})
+
 
 @dataclass(frozen=True)
 class Deployment(Site):
@@ -45,14 +49,14 @@ class Deployment(Site):
         )
 
     def list_queues(self) -> list[dict[str, Any]]:
-        response = httpx.get(f"{self.management}/queues", auth=(USER, PASSWORD), timeout=10)
+        response = HTTP.get(f"{self.management}/queues", auth=(USER, PASSWORD), timeout=10)
         return list(response.raise_for_status().json())
 
 
 def is_ready(web: str) -> bool:
     """Returns whether the web server and all of its backends respond."""
     try:
-        response = httpx.get(f"{web}/ready", timeout=5)
+        response = HTTP.get(f"{web}/ready", timeout=5)
     except httpx.TransportError:
         return False
     return response.status_code == 200 and response.json().get("status") == "ok"

@@ -36,7 +36,8 @@ def seed_people(site: Site, rng: random.Random, nodes: int | None) -> list[str]:
     result = site.manage("seed_demo", "--graph", str(file))
     assert result.returncode == 0, result.stderr
     # The whole graph takes longer, because it causes about 40,000 events.
-    wait_until(lambda: not in_flight(site), START_SECONDS if nodes else 4 * START_SECONDS)
+    seconds = START_SECONDS if nodes else 4 * START_SECONDS
+    wait_until(lambda: not in_flight(site), seconds, poll_seconds=1)
     with_account = {name for edge in selected_edges for name in edge}
     return [f"node-{name}" for name in names if name in with_account]
 

@@ -10,7 +10,7 @@ from typing import Any
 import httpx
 
 from deploy.local.conditions import wait_until
-from tests.chaos.deployment import Deployment
+from tests.chaos.deployment import HTTP, Deployment
 from tests.chaos.remote_posts import RemotePosts
 from tests.chaos.site import START_SECONDS
 from tests.support.peers import ACTIVITY_JSON, Peer, Person
@@ -128,7 +128,7 @@ class RemotePeople(threading.Thread):
         headers = person.sign(f"{site_url}/ap/inbox", body) | {"content-type": ACTIVITY_JSON}
         inbox = f"{self._rng.choice(self._site.webs)}/ap/inbox"
         try:
-            response = httpx.post(inbox, content=body, headers=headers, timeout=25)
+            response = HTTP.post(inbox, content=body, headers=headers, timeout=25)
         except httpx.TransportError:
             return False
         if response.status_code not in (202, *self._site.unavailable):

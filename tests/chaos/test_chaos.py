@@ -116,7 +116,7 @@ def test_no_acknowledged_write_is_lost_or_doubled(
         wait_until(lambda: all(map(is_ready, deployment.webs)), START_SECONDS)
 
         quiet_since = time.monotonic()
-        wait_until(lambda: not in_flight(deployment), START_SECONDS)
+        wait_until(lambda: not in_flight(deployment), START_SECONDS, poll_seconds=1)
         drained_after = time.monotonic() - quiet_since
         remote.wait_until_idle()
         wait_until_idle(deployment)
