@@ -63,9 +63,13 @@ async def test_each_process_counts_its_part_of_a_tweets_path(
     await post_tweet(http, alice, "a zebra crossing")
 
     wait_until(lambda: Metrics(worker)("microblog_messages_handled_total", **handled) >= 1)
-    # The first message may be one that an earlier test left, and need no call.
+    # The first message may be one that an earlier test left, with or without a call.
     wait_until(lambda: Metrics(worker)("microblog_rpc_client_seconds_count", **increments) >= 1)
-    assert Metrics(accounts)("microblog_rpc_server_seconds_count", **increments) > answered_before
+    wait_until(
+        lambda: (
+            Metrics(accounts)("microblog_rpc_server_seconds_count", **increments) > answered_before
+        )
+    )
     wait_until(lambda: Metrics(relay)("microblog_outbox_published_total") > published_before)
     assert {
         "microblog_outbox_pending",
