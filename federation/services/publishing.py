@@ -62,12 +62,7 @@ def publish_entries(new_entries: Mapping[int, NewEntry]) -> None:
     for entry in shared_entries:
         _add_addressees(entry)
     for is_direct, group in groupby(shared_entries, key=lambda entry: entry.is_direct):
-        broadcasts = {_broadcast_of(entry): entry.inboxes for entry in group}
-        if is_direct:
-            for broadcast, inboxes in broadcasts.items():
-                _queue(broadcast, inboxes, is_direct=True)
-        else:
-            queueing.queue_broadcasts(broadcasts)
+        _queue({_broadcast_of(entry): entry.inboxes for entry in group}, is_direct=is_direct)
 
 
 def _broadcast_of(entry: SharedEntry) -> Broadcast:
@@ -99,12 +94,13 @@ def _list_addressees(entry_id: int) -> set[str]:
     return set(Addressee.objects.filter(entry_id=entry_id).values_list("inbox", flat=True))
 
 
-def _queue(broadcast: Broadcast, addressees: Collection[str], *, is_direct: bool) -> None:
-    if is_direct:
+def _queue(addressees: Mapping[Broadcast, Collection[str]], *, is_direct: bool) -> None:
+    if not is_direct:
+        queueing.queue_broadcasts(addressees)
+        return
+    for broadcast, inboxes in addressees.items():
         with atomic("federation"):
-            queueing.queue_for_inboxes(broadcast, sorted(addressees), even_if_dead=True)
-    else:
-        queueing.queue_broadcast(broadcast, also_to=addressees)
+            queueing.queue_for_inboxes(broadcast, sorted(inboxes), even_if_dead=True)
 
 
 def change_recipients(tweet_id: int, changed_ids: Collection[int]) -> None:
@@ -137,7 +133,7 @@ def publish_edits(times: Mapping[int, datetime], *, is_amendment: bool = False) 
         broadcast = Broadcast(
             Kind.UPDATE, row.user_id, row.id, to_ms(at), is_for_holders=not row.is_restricted
         )
-        _queue(broadcast, _list_addressees(row.id), is_direct=row.is_direct)
+        _queue({broadcast: _list_addressees(row.id)}, is_direct=row.is_direct)
 
 
 def publish_deletions(tweet_ids: Mapping[int, int]) -> None:
@@ -155,7 +151,7 @@ def publish_deletions(tweet_ids: Mapping[int, int]) -> None:
             )
         with atomic("federation"):
             if row.delete()[0] and row.user_id not in deleted_user_ids:
-                _queue(broadcast, _list_addressees(broadcast.subject_id), is_direct=row.is_direct)
+                _queue({broadcast: _list_addressees(broadcast.subject_id)}, is_direct=row.is_direct)
             Addressee.objects.filter(entry_id=broadcast.subject_id).delete()
     SentLike.objects.filter(tweet_id__in=tweet_ids).delete()
     ReceivedActivity.objects.filter(target_id__in=tweet_ids).delete()

@@ -53,23 +53,25 @@ class _Slice(NamedTuple):
     also_to: Collection[str]
 
 
-def queue_broadcast(
-    broadcast: Broadcast, after_inbox: str = "", *, also_to: Collection[str] = ()
-) -> None:
-    """Queues one slice of inboxes and those in `also_to`, and publishes an event for the next."""
-    queue_broadcasts({broadcast: also_to}, after_inbox)
+def queue_broadcast(broadcast: Broadcast, after_inbox: str = "") -> None:
+    """Queues one slice of inboxes, and publishes an event for the next."""
+    queue_broadcasts({broadcast: ()}, after_inbox)
 
 
 def queue_broadcasts(
     broadcasts: Mapping[Broadcast, Collection[str]], after_inbox: str = ""
 ) -> None:
-    """Does `queue_broadcast` for each key in order. Small broadcasts share a transaction."""
+    """Does `queue_broadcast` for each key in order, and adds the inboxes of its value.
+
+    Small broadcasts share a transaction.
+    """
     list_inboxes = cache(_list_inboxes)
     slices: list[_Slice] = []
     num_inboxes = 0
     for broadcast, also_to in broadcasts.items():
         inboxes = list_inboxes(broadcast.sender_id, broadcast.is_for_holders, after_inbox)
         if broadcast.author_id:
+            # In a shared transaction, two workers could lock two authors' rows in opposite orders.
             with atomic("federation"):
                 add_holders(broadcast.author_id, inboxes)
         slices.append(_Slice(broadcast, inboxes, also_to))

@@ -100,9 +100,9 @@ def _tagged(
 ) -> list[tuple[Any, ...]]:
     """Returns the newest tweets with these hashtags: at least `limit`, if there are as many.
 
-    Each query stops after `limit` tweets per hashtag. Remote replies without their parents are left
-    out afterwards, because the query would look up the candidates of every hashtag. The number of
-    queries is capped, so tweets behind more than 2,000 such replies may be missing.
+    Each query reads a bounded number of tweets per hashtag. Remote replies without their parents
+    are left out afterwards, because the query would look up the candidates of every hashtag. The
+    number of queries is capped, so tweets behind more than 2,000 such replies may be missing.
     """
     rows: list[tuple[Any, ...]] = []
     size = limit
