@@ -19,6 +19,7 @@ An account that doesn't exist is rate-limited like any other.
 import math
 from collections.abc import Iterator
 from contextlib import contextmanager
+from dataclasses import dataclass
 from datetime import timedelta
 
 from django.core.cache import cache
@@ -34,33 +35,43 @@ KNOWN_IP_RETENTION = timedelta(days=30)
 _FAILURES = (Unauthenticated, Forbidden, ValidationError)
 
 
+@dataclass(slots=True)
+class Attempt:
+    # The caller sets this if the password was right, but the second factor is still missing. The
+    # attempt is then refunded, but its IP address does not become known.
+    awaits_factor: bool = False
+
+
 @contextmanager
-def limit_attempts(*, account: str, ip_address: str, is_signed_in: bool = False) -> Iterator[None]:
-    """Rate-limits one password check. Raises `TooMany` before the costly hash is computed.
+def limit_attempts(
+    *, account: str, ip_address: str, is_signed_in: bool = False, guessed: str = "passwords"
+) -> Iterator[Attempt]:
+    """Rate-limits one check of a password or code. Raises `TooMany` before the costly hash.
 
     `account` is the name that the client sent, whether or not such an account exists.
     """
-    account = account.strip().lower()
+    account, attempt = account.strip().lower(), Attempt()
     buckets = _buckets(account, ip_address, is_signed_in=is_signed_in)
     if not buckets:
-        yield  # no rate limit is configured
+        yield attempt  # no rate limit is configured
         return
     result = take(buckets)
     if not result.tokens:
         minutes = math.ceil(result.wait / 60)
         wait = f"{minutes} minutes" if minutes > 1 else "a minute"
         raise TooMany(
-            f"too many wrong passwords; try again in {wait}", retry_after=math.ceil(result.wait)
+            f"too many wrong {guessed}; try again in {wait}", retry_after=math.ceil(result.wait)
         )
     try:
-        yield
+        yield attempt
     except _FAILURES:
         raise
     except BaseException:
         give_back(buckets)  # the server failed, not the client
         raise
     give_back(buckets)
-    remember_ip_address(account=account, ip_address=ip_address)
+    if not attempt.awaits_factor:
+        remember_ip_address(account=account, ip_address=ip_address)
 
 
 def remember_ip_address(*, account: str, ip_address: str) -> None:

@@ -22,6 +22,12 @@ _RELEASE_TEXT = """\
 If @{username} is not your account, take your address off it. You can then register with it:
 
 {url}/release?link={link}"""
+_SECURITY_TEXT = """\
+If it was not you, change your password now, and check your second factors:
+
+{url}/settings/security
+
+If you cannot log in, write to us: {url}/about/contact"""
 
 # The subject and the paragraphs of each kind of mail. Anybody can have mail sent to any address, so
 # the username is the only user-supplied text in them.
@@ -69,6 +75,52 @@ TEXTS: Mapping[str, tuple[str, ...]] = {
         "Your address on {site} has changed",
         "The account @{username} now has another e-mail address.",
         "If you did not change it, write to us: {url}/about/contact",
+    ),
+    "two_factor_on": (
+        "Two-step log-in is on for {site}",
+        "The account @{username} now needs a second factor to log in.",
+        _SECURITY_TEXT,
+    ),
+    "two_factor_off": (
+        "Two-step log-in is off for {site}",
+        "All second factors of @{username} were removed. The password alone now logs in.",
+        _SECURITY_TEXT,
+    ),
+    "authenticator_added": (
+        "A new authenticator app for {site}",
+        "An authenticator app was set up for @{username}. It replaces any earlier one.",
+        _SECURITY_TEXT,
+    ),
+    "passkey_added": (
+        "A new passkey for {site}",
+        "A passkey was added to @{username}.",
+        _SECURITY_TEXT,
+    ),
+    "factor_removed": (
+        "A second factor was removed on {site}",
+        "A passkey or the authenticator app was removed from @{username}.",
+        _SECURITY_TEXT,
+    ),
+    "codes_replaced": (
+        "New recovery codes for {site}",
+        "The account @{username} has new recovery codes. The earlier ones no longer work.",
+        _SECURITY_TEXT,
+    ),
+    "recovery_code_used": (
+        "A recovery code was used on {site}",
+        "One of the recovery codes of @{username} was used. It does not work again.",
+        _SECURITY_TEXT,
+    ),
+    "wrong_codes": (
+        "Wrong codes for your account on {site}",
+        "Somebody with the password or a reset link of @{username} entered five wrong codes.",
+        _SECURITY_TEXT,
+    ),
+    "factors_reset": (
+        "Your second factors on {site} were removed",
+        "An administrator removed all second factors of @{username}, and ended its sessions.",
+        "Log in with your password, and add a new factor: {url}/settings/security",
+        "If you did not ask for this, write to us: {url}/about/contact",
     ),
     "approved": (
         "Welcome to {site}",

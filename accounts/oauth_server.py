@@ -222,9 +222,9 @@ class _PasswordGrant(rfc6749.ResourceOwnerPasswordCredentialsGrant[_Client, User
         return settings.OAUTH_PASSWORD_GRANT and super().check_token_endpoint(request)
 
     def authenticate_user(self, username: str, password: str) -> User:
-        return services.log_in(
+        return services.authenticate_for_app(
             email=username, password=password, ip_address=self.request.ip_address
-        ).user
+        )
 
 
 class _ClientCredentialsGrant(rfc6749.ClientCredentialsGrant[_Client, User]):

@@ -88,6 +88,42 @@ def confirm(*, password_is_right: bool) -> Decision:
     return password_is_right or Forbidden.of_field("password", "is wrong")
 
 
+# Sessions and second factors
+
+
+@Rule
+def change_factors(*, is_confirmed: bool) -> Decision:
+    """Requires a recent log-in, so that an unattended or stolen session cannot change factors."""
+    return is_confirmed or Forbidden.of_field("session", "is not confirmed; repeat your log-in")
+
+
+@Rule
+def add_factor(*, has_factor: bool, admin_needs_factor: bool) -> Decision:
+    """Keeps somebody who has only a staff password from adding the factor that opens the admin."""
+    message = "staff get their first factor from the site's operator, who runs enrol_staff"
+    return has_factor or not admin_needs_factor or Forbidden(message)
+
+
+@Rule
+def add_one_more_passkey(*, num_passkeys: int, limit: int) -> Decision:
+    message = f"exceeds the limit of {limit} passkeys; remove one first"
+    return num_passkeys < limit or Invalid.of_field("passkey", message)
+
+
+@Rule
+def reset_factors(*, by_superuser: bool, is_own_account: bool) -> Decision:
+    """Lets superusers remove others' factors. Their own need a confirmed session."""
+    if by_superuser and is_own_account:
+        return Forbidden("this is your own account; use its settings")
+    return by_superuser or Forbidden("only superusers remove second factors")
+
+
+@Rule
+def continue_to_admin(*, needs_factor: bool, has_recent_factor: bool) -> Decision:
+    """Decides whether a staff member's session on the pages also opens the admin."""
+    return has_recent_factor or not needs_factor
+
+
 # Third-party apps
 
 

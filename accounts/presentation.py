@@ -2,11 +2,13 @@
 
 from django.conf import settings
 
-from accounts.models import EmailState, User
+from accounts.models import EmailState, Login, Passkey, User
 from accounts.selectors import ListedFollow, Person, Suggestion, as_public_user
 from accounts.serializers import FOLLOW
 from accounts.tokens import TokenPair
 from common.http.pagination import Page, format_cursor
+from common.ids import created_at
+from common.times import format_time
 from grpc_services.clients.accounts import Follow
 from hydration.fields import serialize_shape
 from hydration.shapes import Json, serialize_author, serialize_user
@@ -37,6 +39,27 @@ def serialize_email(row: User) -> Json:
 
 def serialize_tokens(tokens: TokenPair) -> dict[str, str]:
     return {"token": tokens.token, "refresh": tokens.refresh}
+
+
+def serialize_login(login: Login, *, current_family: str | None) -> Json:
+    return {
+        "id": str(login.id),
+        "device": login.device or None,
+        "method": login.method,
+        "started_at": format_time(login.started_at),
+        "used_at": format_time(login.used_at),
+        "current": login.family == current_family,
+    }
+
+
+def serialize_passkey(passkey: Passkey) -> Json:
+    return {
+        "id": str(passkey.id),
+        "name": passkey.name,
+        "host": passkey.host,
+        "created_at": format_time(created_at(passkey.id)),
+        "used_at": passkey.used_at and format_time(passkey.used_at),
+    }
 
 
 def serialize_person(person: Person) -> Json:

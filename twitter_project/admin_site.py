@@ -1,4 +1,4 @@
-"""The admin site: sign-in by password and one-time code, and checks for all of its views."""
+"""The admin site, and the checks for all of its views."""
 
 from collections.abc import Callable
 from functools import partial, wraps
@@ -9,88 +9,26 @@ from django.contrib.admin import AdminSite
 from django.contrib.admin.forms import AdminPasswordChangeForm
 from django.contrib.admin.helpers import ACTION_CHECKBOX_NAME
 from django.contrib.admin.models import LogEntry
-from django.contrib.auth.forms import UsernameField
 from django.contrib.auth.views import PasswordChangeView
 from django.core.exceptions import BadRequest, ValidationError
 from django.db.models import QuerySet
-from django.forms import TextInput
-from django.http import HttpRequest
+from django.http import HttpRequest, HttpResponse
 from django.http.response import HttpResponseBase
 from django.urls import reverse
 from django.utils.functional import SimpleLazyObject
-from django_otp import devices_for_user, user_has_device
-from django_otp.admin import OTPAdminAuthenticationForm
 
-from accounts import attempts, selectors, services
+from accounts import selectors, services
 from accounts.models import User
 from accounts.selectors.waiting import count_waiting
-from common.database.transactions import atomic
 from common.errors import ServiceError, TooMany, Unavailable
 from common.http.throttling import client_address
 from common.ids import parse_id
+from twitter_project import admin_login
 from upkeep.version import describe_version
 
 View = TypeVar("View", bound=Callable[..., Any])
 
 _APP_ORDER = ("moderation", "accounts", "tweets", "media", "federation")
-
-
-class SignInForm(OTPAdminAuthenticationForm):  # type: ignore[misc]
-    """Requires a one-time code if ADMIN_TWO_FACTOR is set or the user has an OTP device."""
-
-    otp_error_messages = OTPAdminAuthenticationForm.otp_error_messages | {
-        "token_required": "Enter the one-time code from your authenticator app.",
-        "invalid_token": "The one-time code is wrong or was already used. Enter the next one.",
-    }
-
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.fields["username"] = UsernameField(
-            label="Username or e-mail address",
-            max_length=254,
-            widget=TextInput({"autofocus": True}),
-        )
-        self.fields["otp_token"].label = "One-time code"
-        if not settings.ADMIN_TWO_FACTOR:
-            self.fields["otp_token"].widget.attrs["placeholder"] = "only if you have set up codes"
-
-    def clean(self) -> dict[str, Any]:
-        account = f"admin {self.cleaned_data.get('username', '')}"
-        try:
-            with attempts.limit_attempts(account=account, ip_address=client_address(self.request)):
-                return self._check()
-        except TooMany as error:
-            raise _too_many(error) from None
-
-    def _check(self) -> dict[str, Any]:
-        if name := self.cleaned_data.get("username"):
-            owner = User.objects.with_email(name).first()
-            self.cleaned_data["username"] = owner.username if owner else name.removeprefix("@")
-        # skips OTPAdminAuthenticationForm, which always asks for a code
-        cleaned_data: dict[str, Any] = super(OTPAdminAuthenticationForm, self).clean()
-        user = self.get_user()
-        if user and (settings.ADMIN_TWO_FACTOR or user_has_device(user)):
-            self._check_code(user)
-        return cleaned_data
-
-    def _check_code(self, user: Any) -> None:
-        """Verifies the one-time code. Raises only after the device's failure count is committed."""
-        code_error: ValidationError | None = None
-        with atomic("accounts"):
-            try:
-                self.clean_otp(user)
-            except ValidationError as error:
-                code_error = error
-        if code_error:
-            self.user_cache = None
-            raise code_error
-
-    def _chosen_device(self, user: Any) -> Any:
-        """Returns the user's only device, which `manage.py enrol_staff` created."""
-        return next(iter(devices_for_user(user, for_verify=True)), None)
-
-    def _update_form(self, user: Any) -> None:
-        """Does nothing, so that django-otp does not render the password back into the form."""
 
 
 class OwnPasswordForm(AdminPasswordChangeForm):
@@ -109,7 +47,7 @@ class OwnPasswordForm(AdminPasswordChangeForm):
                 user_id=self.user.id, password=password, ip_address=self._ip_address
             )
         except TooMany as error:
-            raise _too_many(error) from None
+            raise admin_login.too_many_error(error) from None
         except ServiceError as error:
             raise ValidationError(error.message, code="password_incorrect") from None
         return password
@@ -125,14 +63,10 @@ class OwnPasswordForm(AdminPasswordChangeForm):
         return self.user
 
 
-def _too_many(error: TooMany) -> ValidationError:
-    return ValidationError(f"{error.message} ({error.retry_after} seconds)", code="too_many")
-
-
 class Site(AdminSite):
     index_title = "Administration"
     enable_nav_sidebar = False  # lists need the width
-    login_form = SignInForm
+    login_form = admin_login.SignInForm
     login_template = "twitter_project/admin_login.html"
 
     def each_context(self, request: HttpRequest) -> dict[str, Any]:
@@ -177,9 +111,18 @@ class Site(AdminSite):
         return super().get_log_entries(request).exclude(content_type__app_label="tweets")
 
     def has_permission(self, request: HttpRequest) -> bool:
-        if not super().has_permission(request):
-            return False
-        return not settings.ADMIN_TWO_FACTOR or bool(request.user.is_verified())  # type: ignore[union-attr]
+        return super().has_permission(request) and admin_login.is_session_valid(request)
+
+    def login(
+        self, request: HttpRequest, extra_context: dict[str, Any] | None = None
+    ) -> HttpResponse:
+        """Adds a button for staff who are signed in on the pages."""
+        if "continue" in request.POST:
+            return admin_login.continue_from_pages(request)
+        offer = admin_login.find_offer(request)
+        response = super().login(request, {"offer": offer, **(extra_context or {})})
+        admin_login.record_form_login(request)
+        return response
 
     def admin_view(self, view: View, cacheable: bool = False) -> View:
         return super().admin_view(_refuse_bad_ids(view), cacheable)

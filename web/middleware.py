@@ -7,6 +7,7 @@ from modern_csrf.middleware import ModernCsrfViewMiddleware
 
 from common.errors import OUTAGES, Forbidden, ServiceError
 from common.http import multipart
+from common.http.devices import describe_device
 from common.http.throttling import client_address
 from grpc_services.people import acting
 from web import unsent
@@ -42,7 +43,7 @@ class Sessions:
         if token:
             request.visitor = read_visitor(token)
             request.viewer_id = request.visitor.id
-        with acting(token=token, address=client_address(request)):
+        with acting(token=token, address=client_address(request), device=describe_device(request)):
             if multipart.IS_UPLOAD in request.META:
                 return self._receive_and_respond(request)
             return self._respond(request)

@@ -28,6 +28,7 @@ from django.utils import timezone
 from accounts import operations as accounts
 from common.database.transactions import prune
 from common.errors import OUTAGES, ServiceError, Unauthenticated, Unavailable
+from common.http.devices import describe_device
 from common.http.throttling import client_address
 from grpc_services.people import acting
 from hydration.shapes import Json
@@ -237,7 +238,7 @@ def find_token(request: HttpRequest) -> str | None:
         return None
     time_left = session.expires_at - _REFRESH_MARGIN - timezone.now()
     if time_left <= timedelta():
-        with acting(token=None, address=client_address(request)):
+        with acting(token=None, address=client_address(request), device=describe_device(request)):
             return _refresh(secret, session)
     token = read_tokens(secret, session).token
     caches["process"].set(key, token, min(time_left, _TOKEN_CACHE_DURATION).total_seconds())

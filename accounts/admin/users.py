@@ -16,6 +16,7 @@ from django.forms import ModelForm, ModelMultipleChoiceField
 from django.http import HttpRequest
 
 from accounts import permissions, selectors, services
+from accounts.admin.factor_reset import reset_factors
 from accounts.admin.user_form import CUSTOM_FIELD_ROWS, PROFILE_FIELDS, UserForm
 from accounts.models import Follow, User, UserQuerySet
 from accounts.profiles import load_fields
@@ -23,7 +24,7 @@ from common.admin import LargeTableAdmin, format_admin_time
 from common.errors import ServiceError
 from common.ids import parse_id_unless_username
 
-_IDENTITY_FIELDS = ("id", "name", "email", "email_state")
+_IDENTITY_FIELDS = ("id", "name", "email", "email_state", "two_factor")
 _ACTIVITY_FIELDS = ("tweets", "followers", "following", "joined", "suspended_at", "last_login")
 # The fields that control access to the admin and permissions in it.
 _FLAGS = ("is_staff", "is_superuser")
@@ -71,7 +72,7 @@ class UserAdmin(LargeTableAdmin):
     list_filter = (StateFilter,)
     search_fields = ("username",)
     search_help_text = "an id, an e-mail address, or the start of a username"
-    actions = ("suspend", "restore", "trust_email")
+    actions = ("suspend", "restore", "trust_email", reset_factors)
     fields = (
         *_IDENTITY_FIELDS,
         *PROFILE_FIELDS,
@@ -165,6 +166,11 @@ class UserAdmin(LargeTableAdmin):
         target_is_staff = isinstance(obj, User) and obj.has_privileges
         return permissions.manage.allows(
             by_superuser=_is_superuser(request), target_is_staff=target_is_staff
+        )
+
+    def has_reset_factors_permission(self, request: HttpRequest) -> bool:
+        return permissions.reset_factors.allows(
+            by_superuser=_is_superuser(request), is_own_account=False
         )
 
     def save_model(

@@ -3,7 +3,9 @@ from accounts.models.announcements import Announcement, AnnouncementRead
 from accounts.models.applications import MAX_REASON_LENGTH, Application
 from accounts.models.apps import App, AppCode, Grant
 from accounts.models.domain_blocks import DomainBlock, DomainChange, PersonDomain
+from accounts.models.factors import MAX_PASSKEY_NAME_LENGTH, Passkey, RecoveryCode
 from accounts.models.former_usernames import FormerUsername
+from accounts.models.logins import FACTOR_METHODS, Login, Method, PendingLogin, Step
 from accounts.models.mails import Alert, QueuedMail
 from accounts.models.owned import FeaturedTag, Filter, FilterGroup, ListMember, PeopleList
 from accounts.models.preferences import Preferences

@@ -243,6 +243,10 @@ class User(AbstractBaseUser, PermissionsMixin):
     limited = models.BooleanField(default=False, db_default=False)
     # incremented to end all sessions: a token that carries a lower epoch is invalid
     session_epoch = models.IntegerField(default=0)
+    # True if every log-in needs a second factor. Otherwise a `TOTPDevice` guards only the admin.
+    two_factor = models.BooleanField(default=False, db_default=False)
+    # the number of wrong codes since a second factor was last accepted
+    num_wrong_codes = models.IntegerField(default=0, db_default=0)
     # may sign in to the admin
     is_staff = models.BooleanField(default=False)
 

@@ -30,6 +30,18 @@ from accounts.operations.emails import (
     release_email,
     resend_confirmation,
 )
+from accounts.operations.factors import (
+    add_authenticator,
+    add_passkey,
+    begin_authenticator,
+    begin_passkey,
+    get_factors,
+    remove_authenticator,
+    remove_passkey,
+    replace_recovery_codes,
+    turn_off_two_factor,
+    turn_on_two_factor,
+)
 from accounts.operations.filters import (
     create_filter,
     delete_filter,
@@ -60,6 +72,14 @@ from accounts.operations.lists import (
     remove_member,
     rename_list,
 )
+from accounts.operations.login_steps import (
+    begin_login,
+    begin_passkey_check,
+    finish_login,
+    log_in_by_passkey,
+    read_pending_login,
+    read_reset_link,
+)
 from accounts.operations.preferences import (
     feature_tag,
     get_account_with_preferences,
@@ -85,9 +105,12 @@ from accounts.operations.relations import (
 )
 from accounts.operations.sessions import (
     change_password,
+    confirm_session,
+    end_session,
     end_sessions,
     forgot_password,
     hello,
+    list_sessions,
     log_in,
     log_in_suspended,
     log_out,

@@ -114,9 +114,9 @@ def register_by_app(caller: NoToken, /, token: str, **fields: str) -> Json:
     permissions.register_by_app.check(
         registration=settings.REGISTRATION, is_apps_own_token=grant.user_id is None
     )
-    session = services.register(ip_address=caller.address, is_by_app=True, **fields)
-    assert session is not None  # registration is open
-    return issue_token(grant.app, session.user, grant.scope)
+    user = services.create_account(ip_address=caller.address, is_by_app=True, **fields)
+    assert user is not None  # registration is open
+    return issue_token(grant.app, user, grant.scope)
 
 
 def _serialize_app(app: App) -> Json:

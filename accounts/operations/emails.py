@@ -2,7 +2,8 @@
 
 from accounts import selectors, serializers, services
 from accounts.examples import ACCOUNT, TOKENS
-from accounts.presentation import serialize_account, serialize_email, serialize_tokens
+from accounts.operations.shared import serialize_session, session_of
+from accounts.presentation import serialize_email
 from accounts.services import emails
 from hydration.shapes import Json
 from operations import responses
@@ -84,8 +85,7 @@ def confirm_email(caller: SignedIn, link: str) -> Json:
 
     Starts a new session. If the address changes, all other sessions end.
     """
-    session = services.confirm_email(user_id=caller.viewer_id, link=link)
-    return {"user": serialize_account(session.user), **serialize_tokens(session.tokens)}
+    return serialize_session(services.confirm_email(session_of(caller), link=link))
 
 
 @operation(

@@ -1,14 +1,24 @@
 """Operations for registration, log-in, token refresh, log-out and passwords."""
 
-from accounts import serializers, services, tokens
+from accounts import selectors, serializers, services, tokens
 from accounts.examples import ACCOUNT, TOKENS
-from accounts.presentation import serialize_account, serialize_tokens
-from accounts.services.sessions import Session
+from accounts.operations.shared import serialize_session, session_of
+from accounts.presentation import serialize_login, serialize_tokens
+from common.http.pagination import DEFAULT_LIMIT, PageQuery, format_cursor, read_cursor
+from common.ids import require_id
 from hydration.shapes import Json
 from operations import responses
 from operations.declaring import NoToken, SignedIn, operation
 
 _CREDENTIALS = {"email": "alice@example.com", "password": "pass123"}
+_SESSION_EXAMPLE = {
+    "id": "907313420071239680",
+    "device": "Firefox on Linux",
+    "method": "password",
+    "started_at": "2026-11-07T17:20:00.000Z",
+    "used_at": "2026-11-09T08:05:00.000Z",
+    "current": True,
+}
 
 
 def _find_session(body: Json) -> str | None:
@@ -55,8 +65,9 @@ def register(
         reason=reason,
         ip_address=caller.address,
         invitation=invitation,
+        device=caller.device,
     )
-    return _serialize_session(session) if session else {"awaits_approval": True}
+    return serialize_session(session) if session else {"awaits_approval": True}
 
 
 @operation(
@@ -70,13 +81,20 @@ def register(
     request_example=_CREDENTIALS,
     response_example={"user": ACCOUNT, **TOKENS},
 )
-def log_in(caller: NoToken, email: str, password: str) -> Json:
+def log_in(caller: NoToken, email: str, password: str, code: str = "") -> Json:
     """Log in.
 
-    The field `email` also accepts a username.
+    The field `email` also accepts a username. An account with two-step log-in must send `code`.
+    After the right password, a missing or wrong code results in a 401 that names that field.
     """
-    return _serialize_session(
-        services.log_in(email=email, password=password, ip_address=caller.address)
+    return serialize_session(
+        services.log_in(
+            email=email,
+            password=password,
+            code=code,
+            ip_address=caller.address,
+            device=caller.device,
+        )
     )
 
 
@@ -90,12 +108,14 @@ def log_in(caller: NoToken, email: str, password: str) -> Json:
     request_example=_CREDENTIALS,
     response_example={"token": "OTEy…"},
 )
-def log_in_suspended(caller: NoToken, email: str, password: str) -> Json:
+def log_in_suspended(caller: NoToken, email: str, password: str, code: str = "") -> Json:
     """Log in while suspended.
 
     The token only allows reading and appealing moderators' actions.
     """
-    token = services.log_in_suspended(email=email, password=password, ip_address=caller.address)
+    token = services.log_in_suspended(
+        email=email, password=password, code=code, ip_address=caller.address
+    )
     return {"token": token}
 
 
@@ -115,7 +135,7 @@ def refresh_session(caller: NoToken, refresh: str) -> Json:
     A refresh token can be used once. Repeating the request within 30 seconds returns the same new
     refresh token, provided that the new token is still unused. Any other reuse ends the session.
     """
-    return serialize_tokens(services.refresh_session(refresh=refresh))
+    return serialize_tokens(services.refresh_session(refresh=refresh, device=caller.device))
 
 
 @operation(
@@ -189,16 +209,26 @@ def forgot_password(caller: NoToken, email: str) -> None:
     body=serializers.ResetBody,
     response=serializers.SessionAnswer,
     returns=responses.SessionResponse,
+    errors=[401],
     request_example={"link": "WzkwNzMxMy…", "new_password": "correct horse"},
     response_example={"user": ACCOUNT, **TOKENS},
 )
-def reset_password(caller: NoToken, link: str, new_password: str) -> Json:
+def reset_password(
+    caller: NoToken, link: str, new_password: str, code: str = "", passkey: str = ""
+) -> Json:
     """Choose a new password by the mailed link.
 
     Ends all sessions and starts a new one. The link works once, within an hour, unless the password
-    was changed since.
+    was changed since. An account with two-step log-in must send `code`, or gets a 401.
     """
-    return _serialize_session(services.reset_password(link=link, new_password=new_password))
+    session = services.reset_password(
+        link=link,
+        new_password=new_password,
+        proof=services.Proof(code, passkey),
+        ip_address=caller.address,
+        device=caller.device,
+    )
+    return serialize_session(session)
 
 
 @operation("DELETE /users/me/sessions", tag="sessions")
@@ -210,5 +240,53 @@ def end_sessions(caller: SignedIn) -> None:
     services.end_sessions(user_id=caller.viewer_id)
 
 
-def _serialize_session(session: Session) -> Json:
-    return {"user": serialize_account(session.user), **serialize_tokens(session.tokens)}
+@operation(
+    "GET /users/me/sessions",
+    tag="sessions",
+    query=PageQuery,
+    response=serializers.SessionsAnswer,
+    response_example={"sessions": [_SESSION_EXAMPLE], "next": None},
+)
+def list_sessions(caller: SignedIn, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
+    """List my sessions.
+
+    The newest comes first. Third-party apps are listed at `GET /users/me/apps` instead.
+    """
+    user = selectors.get_account(caller.viewer_id)
+    page = selectors.list_logins(user, cursor=read_cursor(cursor), limit=limit)
+    sessions = [serialize_login(login, current_family=caller.family) for login in page.items]
+    return {"sessions": sessions, "next": format_cursor(page.next)}
+
+
+@operation("DELETE /users/me/sessions/{session_id}", tag="sessions")
+def end_session(caller: SignedIn, session_id: str) -> None:
+    """End one of my sessions.
+
+    Its tokens, live updates and push notifications stop within a few seconds.
+    """
+    services.end_session(user_id=caller.viewer_id, login_id=require_id(session_id, "session"))
+
+
+@operation(
+    "POST /users/me/confirm",
+    tag="sessions",
+    rate="login",
+    body=serializers.ConfirmSessionBody,
+    errors=[403],
+    request_example={"password": "pass123", "code": "492039"},
+)
+def confirm_session(
+    caller: SignedIn, password: str = "", code: str = "", passkey: str = ""
+) -> None:
+    """Repeat my log-in.
+
+    For ten minutes after a log-in, the session is confirmed and may change second factors. An
+    account with a factor must send `code`. A wrong `password` or `code` results in a 403.
+    """
+    services.confirm_session(
+        session_of(caller),
+        password=password,
+        proof=services.Proof(code, passkey),
+        ip_address=caller.address,
+        device=caller.device,
+    )

@@ -1,10 +1,11 @@
-"""Decorators and helpers shared by the operations that act on other users or list them."""
+"""Decorators and helpers that several modules of operations share."""
 
 from collections.abc import Callable
 from typing import Any, Unpack
 
 from accounts import selectors, serializers
-from accounts.presentation import serialize_person
+from accounts.presentation import serialize_account, serialize_person, serialize_tokens
+from accounts.services.sessions import CurrentSession, Session
 from common.http.pagination import PageQuery
 from hydration.shapes import Json
 from operations import responses
@@ -61,3 +62,11 @@ def act_on_any_user(
 ) -> Json:
     """Works like `act_on_user`, even on a user who is suspended or blocks the caller."""
     return act_on_user(write, caller, name, with_blockers=True, with_suspended=True, **options)
+
+
+def session_of(caller: SignedIn) -> CurrentSession:
+    return CurrentSession(caller.viewer_id, caller.epoch, caller.family)
+
+
+def serialize_session(session: Session) -> Json:
+    return {"user": serialize_account(session.user), **serialize_tokens(session.tokens)}

@@ -4,6 +4,12 @@ from accounts.selectors.announcements import list_announcements
 from accounts.selectors.apps import get_grant, select_grants
 from accounts.selectors.counters import find_follow_drift, follow_drift, list_num_tweets
 from accounts.selectors.domain_blocks import list_domain_blocks
+from accounts.selectors.factors import (
+    admin_needs_factor,
+    get_factors,
+    has_authenticator,
+    has_factor,
+)
 from accounts.selectors.filters import (
     Group,
     as_filter,
@@ -49,6 +55,13 @@ from accounts.selectors.preferences import find_trend_eligible, get_preferences,
 from accounts.selectors.relations import find_relations, get_relations
 from accounts.selectors.revocations import find_revocations, iter_revocations
 from accounts.selectors.search import find_people
+from accounts.selectors.sessions import (
+    find_login,
+    is_confirmed,
+    is_recent,
+    list_logins,
+    login_expiry,
+)
 from accounts.selectors.setup import find_setup_steps
 from accounts.selectors.site_pages import get_site_pages, list_rules, render_site_page
 from accounts.selectors.site_profile import (

@@ -1,9 +1,20 @@
-"""Reads whether sessions have ended."""
+"""Reads users' sessions, and whether they have ended."""
 
 from collections.abc import Collection
+from datetime import datetime, timedelta
 
-from accounts.models import Grant, SpentRefresh, User
+from django.conf import settings
+from django.db.models import OuterRef, QuerySet, Subquery, Value
+from django.db.models.functions import Concat
+from django.utils import timezone
+
+from accounts.models import Grant, Login, SpentRefresh, User
+from accounts.selectors.factors import has_factor
+from common.database.index_order import newest_of
+from common.http.pagination import Page, cut_page
 from grpc_services.clients.sessions import Session
+
+CONFIRMATION_LIFETIME = timedelta(minutes=10)
 
 
 def find_ended_sessions(sessions: Collection[Session]) -> list[Session]:
@@ -25,3 +36,41 @@ def find_ended_sessions(sessions: Collection[Session]) -> list[Session]:
         or SpentRefresh.family_key(session.family) in logged_out
         or (session in grant_ids and grant_ids[session] not in existing_grant_ids)
     ]
+
+
+def list_logins(user: User, *, cursor: int | None, limit: int) -> Page[Login]:
+    """Returns the user's living sessions, the newest first."""
+    logins = newest_of(_select_living(user.session_epoch), "user_id", user.id)
+    if cursor is not None:
+        logins = logins.filter(id__lt=cursor)
+    return cut_page(list(logins[: limit + 1]), limit, key=lambda login: login.id)
+
+
+def find_login(user: User, family: str | None) -> Login | None:
+    """Returns the row of a living session. A session that an older version began may have none."""
+    return _select_living(user.session_epoch).filter(user_id=user.id, family=family or "").first()
+
+
+def is_confirmed(user: User, family: str | None) -> bool:
+    """Returns whether the session has a recent log-in, with a factor if the account has any."""
+    login = find_login(user, family)
+    moment = login and (login.factor_at if has_factor(user) else login.confirmed_at)
+    return is_recent(moment, CONFIRMATION_LIFETIME)
+
+
+def is_recent(moment: datetime | None, lifetime: timedelta) -> bool:
+    return moment is not None and moment > timezone.now() - lifetime
+
+
+def login_expiry() -> datetime:
+    """Returns the oldest `used_at` of a session whose refresh token is still valid."""
+    lifetime: timedelta = settings.SIMPLE_JWT["REFRESH_TOKEN_LIFETIME"]
+    return timezone.now() - lifetime
+
+
+def _select_living(epoch: int) -> QuerySet[Login]:
+    # A row can outlast its log-out, because of a concurrent refresh or an older process.
+    key = Concat(Value(SpentRefresh.family_key("")), OuterRef("family"))
+    ended_at = Subquery(SpentRefresh.objects.filter(jti=key).values("spent_at"))
+    logins = Login.objects.filter(epoch=epoch, used_at__gt=login_expiry())
+    return logins.alias(ended_at=ended_at).filter(ended_at=None)

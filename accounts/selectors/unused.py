@@ -21,6 +21,7 @@ def is_unused(user: User) -> bool:
     """
     return not (
         user.has_privileges
+        or user.two_factor
         or any(
             model.objects.filter(user_id=user.id).exists() for model in (Note, PeopleList, Filter)
         )

@@ -19,6 +19,16 @@ from accounts.serializers.discovery import (
     TagsAnswer,
     TagSerializer,
 )
+from accounts.serializers.factors import (
+    ActivationAnswer,
+    AuthenticatorKeyAnswer,
+    FactorsAnswer,
+    FirstCodeBody,
+    NewPasskeyBody,
+    PasskeyBody,
+    PasskeyNameBody,
+    RecoveryCodesAnswer,
+)
 from accounts.serializers.filters import (
     FILTER,
     FilterAnswer,
@@ -54,6 +64,8 @@ from accounts.serializers.relations import (
 )
 from accounts.serializers.sessions import (
     ApplicationAnswer,
+    ConfirmSessionBody,
+    CredentialsBody,
     DeleteAccountBody,
     EmailAnswer,
     EmailBody,
@@ -61,10 +73,13 @@ from accounts.serializers.sessions import (
     LinkBody,
     LoginBody,
     PasswordBody,
+    PendingLoginBody,
     RefreshBody,
     RegisterBody,
     ResetBody,
+    SecondStepBody,
     SessionAnswer,
+    SessionsAnswer,
     SuspensionAnswer,
     TokensAnswer,
 )

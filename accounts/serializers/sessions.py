@@ -5,7 +5,7 @@ from typing import Any
 from django.core.validators import EmailValidator
 from rest_framework import serializers
 
-from accounts.models import MAX_REASON_LENGTH, EmailState
+from accounts.models import MAX_REASON_LENGTH, EmailState, Method
 from accounts.passwords import MAX_LENGTH as MAX_PASSWORD_LENGTH
 from accounts.passwords import MAX_UNNORMALIZED_LENGTH, normalize_password
 from accounts.passwords import MIN_LENGTH as MIN_PASSWORD_LENGTH
@@ -16,6 +16,9 @@ from common.http.serializers import (
 )
 from common.ids import MAX_USERNAME_DIGITS
 from hydration.shapes import UserSerializer
+
+MAX_CODE_LENGTH = 100
+MAX_CREDENTIAL_LENGTH = 30_000
 
 _is_email = EmailValidator("is not an e-mail address")
 
@@ -66,6 +69,23 @@ class NewPasswordField(PasswordField):
         super().run_validators(normalize_password(value))
 
 
+def _code_field() -> TextField:
+    help_text = "a code of the authenticator app, or a recovery code; needed with two-step log-in"
+    return TextField(
+        max_length=MAX_CODE_LENGTH, required=False, allow_blank=True, help_text=help_text
+    )
+
+
+class ProofBody(StrictSerializer):
+    code = _code_field()
+    passkey = TextField(
+        max_length=MAX_CREDENTIAL_LENGTH,
+        required=False,
+        allow_blank=True,
+        help_text="a passkey's signature instead of `code`; only the site's pages can get one",
+    )
+
+
 class RegisterBody(StrictSerializer):
     email = EmailField(max_length=254)
     username = UsernameField(max_length=MAX_LENGTH)
@@ -84,9 +104,25 @@ class RegisterBody(StrictSerializer):
     )
 
 
-class LoginBody(StrictSerializer):
+class CredentialsBody(StrictSerializer):
     email = TextField(max_length=254, help_text="the account's e-mail address, or its username")
     password = PasswordField()
+
+
+class LoginBody(CredentialsBody):
+    code = _code_field()
+
+
+class PendingLoginBody(StrictSerializer):
+    secret = TextField(max_length=100)
+
+
+class SecondStepBody(PendingLoginBody, ProofBody):
+    pass
+
+
+class ConfirmSessionBody(ProofBody):
+    password = PasswordField(required=False, allow_blank=True, help_text="needed without `passkey`")
 
 
 class RefreshBody(StrictSerializer):
@@ -102,7 +138,7 @@ class ForgotBody(StrictSerializer):
     email = EmailField(max_length=254)
 
 
-class ResetBody(StrictSerializer):
+class ResetBody(ProofBody):
     link = TextField(help_text="the value of `link` in the mailed address")
     new_password = NewPasswordField()
 
@@ -131,6 +167,22 @@ class TokensAnswer(serializers.Serializer[Any]):
 
 class SessionAnswer(TokensAnswer):
     user = UserSerializer()
+
+
+class ListedSessionSerializer(serializers.Serializer[Any]):
+    id = serializers.CharField()
+    device = serializers.CharField(allow_null=True, help_text="as the client described itself")
+    method = serializers.CharField(help_text=f"how it began: {', '.join(Method.values)}")
+    started_at = serializers.DateTimeField()
+    used_at = serializers.DateTimeField(help_text="when its tokens were last refreshed")
+    current = serializers.BooleanField(help_text="whether it made this request")
+
+
+class SessionsAnswer(serializers.Serializer[Any]):
+    sessions = ListedSessionSerializer(many=True)
+    next = serializers.CharField(
+        allow_null=True, help_text="the cursor of the next page; null on the last page"
+    )
 
 
 class ApplicationAnswer(serializers.Serializer[Any]):

@@ -33,11 +33,36 @@ from accounts.services.emails import (
     resend_confirmation,
     trust_email,
 )
+from accounts.services.factor_checks import Proof, begin_passkey_check, check_factor
+from accounts.services.factors import (
+    add_authenticator,
+    add_passkey,
+    begin_authenticator,
+    begin_passkey,
+    enrol_staff,
+    remove_authenticator,
+    remove_passkey,
+    replace_recovery_codes,
+    reset_factors,
+    turn_off_two_factor,
+    turn_on_two_factor,
+)
 from accounts.services.filter_groups import delete_filter_group, save_filter_group
 from accounts.services.filters import create_filter, delete_filter, end_filters, update_filter
 from accounts.services.follows import follow, remove_follower, unfollow
 from accounts.services.lists import add_member, create_list, delete_list, remove_member, rename_list
+from accounts.services.logging_in import (
+    authenticate_for_app,
+    begin_login,
+    confirm_session,
+    finish_login,
+    get_pending_user,
+    log_in,
+    log_in_by_passkey,
+    log_in_suspended,
+)
 from accounts.services.mailing import prune_mails, send_mails
+from accounts.services.pending_logins import prune_pending_logins
 from accounts.services.preferences import (
     dismiss_suggestion,
     feature_tag,
@@ -46,9 +71,10 @@ from accounts.services.preferences import (
     update_preferences,
 )
 from accounts.services.profile_images import refresh_profile_images
-from accounts.services.recovery import forgot_password, mail_links, reset_password
+from accounts.services.recovery import forgot_password, get_link_owner, mail_links, reset_password
 from accounts.services.registration import (
     approve_application,
+    create_account,
     prune_applications,
     refuse_application,
     register,
@@ -66,13 +92,14 @@ from accounts.services.requests import accept_open_requests, accept_request, ref
 from accounts.services.restrictions import restore, restrict, suspend
 from accounts.services.revocations import prune_revocations, restore_revocations
 from accounts.services.sessions import (
+    CurrentSession,
     change_password,
     check_own_password,
+    end_session,
     end_sessions,
-    log_in,
-    log_in_suspended,
     log_out,
     prune_admin_sessions,
+    prune_logins,
     prune_spent_refreshes,
     refresh_session,
     set_password,

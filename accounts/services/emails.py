@@ -7,12 +7,18 @@ account.
 
 from django.db import IntegrityError
 
-from accounts import mails, permissions, selectors, tokens
+from accounts import mails, permissions, selectors
 from accounts.models import EmailState, User
 from accounts.services.admission import check_domain
 from accounts.services.mailing import check_mail_rate, queue_mail
 from accounts.services.revocations import end_all_sessions
-from accounts.services.sessions import Session, check_own_password
+from accounts.services.sessions import (
+    CurrentSession,
+    Session,
+    check_own_password,
+    lock_session_owner,
+    start_session,
+)
 from accounts.usernames import placeholder_email
 from common.database.transactions import atomic, violates_constraint
 from common.errors import Conflict, Invalid, Unauthenticated, Unavailable
@@ -65,14 +71,14 @@ def resend_confirmation(*, user_id: int, ip_address: str) -> None:
     _queue("confirm" if user.new_email or user.has_trusted_email else "registered", user, email)
 
 
-def confirm_email(*, user_id: int, link: str) -> Session:
-    """Confirms the address and starts a new session.
+def confirm_email(current: CurrentSession, *, link: str) -> Session:
+    """Confirms the address, and starts a successor of the current session.
 
     A change of address ends all other sessions, which also invalidates all password reset links.
     """
     owner_id, fingerprint = mails.read_link(link)
-    permissions.confirm_email.check(user_id=user_id, owner_id=owner_id)
-    new_email = selectors.get_account(user_id).new_email
+    permissions.confirm_email.check(user_id=current.user_id, owner_id=owner_id)
+    new_email = selectors.get_account(owner_id).new_email
     if fingerprint == mails.fingerprint(new_email):
         # This user has proved access to the mailbox, so release the address from any other account
         # that has not confirmed it.
@@ -81,7 +87,8 @@ def confirm_email(*, user_id: int, link: str) -> Session:
             _release(other_account)
 
     with atomic("accounts"):
-        user = _lock(user_id)
+        user = lock_session_owner(current)
+        login = selectors.find_login(user, current.family)
         if fingerprint == mails.fingerprint(user.new_email):
             _replace_email(user)
         elif fingerprint == mails.fingerprint(user.email) and _awaits_confirmation(user):
@@ -94,7 +101,7 @@ def confirm_email(*, user_id: int, link: str) -> Session:
             raise Invalid.of_field("link", ALREADY_CONFIRMED_MESSAGE)
         else:
             raise mails.outdated_link_error()
-    return Session(user=user, tokens=tokens.issue(user))
+        return start_session(user, successor_of=login)
 
 
 def trust_email(*, user_id: int, by_superuser: bool) -> None:

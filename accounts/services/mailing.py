@@ -13,7 +13,7 @@ from django.utils import timezone
 
 from accounts import mails
 from accounts.mail_delivery import Outcome
-from accounts.models import QueuedMail, ResetRequest
+from accounts.models import QueuedMail, ResetRequest, User
 from common.database.transactions import prune
 from common.errors import TooMany
 from common.http.throttling import count_ip_address, count_owner
@@ -48,6 +48,12 @@ def queue_mail(kind: str, *, email: str, username: str, user_id: int | None = No
     """Queues a mail, unless the site is not configured to send e-mail."""
     if mails.can_send():
         QueuedMail.objects.create(kind=kind, email=email, username=username, user_id=user_id)
+
+
+def warn_owner(kind: str, user: User) -> None:
+    """Queues a mail about the account's security, unless its address may be a stranger's."""
+    if user.has_trusted_email:
+        queue_mail(kind, email=user.email, username=user.username, user_id=user.id)
 
 
 @periodic.when(lambda now: QueuedMail.objects.filter(try_at__lte=now).order_by("try_at"))

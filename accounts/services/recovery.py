@@ -10,12 +10,13 @@ from datetime import timedelta
 from django.core import signing
 from django.utils import timezone
 
-from accounts import mails, permissions, selectors, tokens
+from accounts import mails, permissions, selectors
 from accounts.mail_delivery import Outcome
-from accounts.models import EmailState, ResetRequest, User
+from accounts.models import EmailState, Method, ResetRequest, User
 from accounts.selectors.unused import is_unused
+from accounts.services.factor_checks import Proof, check_second_step
 from accounts.services.mailing import send_due
-from accounts.services.sessions import Session, set_password
+from accounts.services.sessions import Session, set_password, start_session
 from common.errors import NotFound, TooMany, Unauthenticated, Unavailable
 from common.http.throttling import count_owner
 from messaging import periodic
@@ -49,26 +50,39 @@ def mail_links() -> None:
     send_due(ResetRequest, _mail)
 
 
-def reset_password(*, link: str, new_password: str) -> Session:
-    """Sets the password, ends all sessions and starts a new one.
+def reset_password(
+    *, link: str, new_password: str, proof: Proof, ip_address: str, device: str
+) -> Session:
+    """Checks the second factor, sets the password, ends all sessions and starts a new one.
 
     `link` is the token at the end of the mailed URL. Ending all sessions also invalidates the link,
     so only one of several concurrent requests succeeds.
     """
+    user, method = get_link_owner(link), Method.RESET_LINK
+    if user.two_factor:
+        method = check_second_step(user, proof, ip_address=ip_address)
     try:
-        user_id, epoch = signing.loads(link, salt=_SALT, max_age=RESET_LINK_LIFETIME)
-        user = selectors.get_account(user_id)
-        # The account may have been used, or its address released, since the mail was sent.
-        if not _may_reset(user):
-            raise mails.outdated_link_error()
-        user = set_password(user_id=user_id, new_password=new_password, of_epoch=epoch)
-    except (signing.BadSignature, NotFound, Unauthenticated):
+        user = set_password(user_id=user.id, new_password=new_password, of_epoch=user.session_epoch)
+    except (NotFound, Unauthenticated):
         raise mails.outdated_link_error() from None
-    if User.objects.filter(id=user_id, email_state=EmailState.UNCONFIRMED).update(
+    if User.objects.filter(id=user.id, email_state=EmailState.UNCONFIRMED).update(
         email_state=EmailState.CONFIRMED
     ):
         user.email_state = EmailState.CONFIRMED
-    return Session(user=user, tokens=tokens.issue(user))
+    return start_session(user, method=method, device=device)
+
+
+def get_link_owner(link: str) -> User:
+    """Returns the user whose password the link resets. Raises `Invalid` if it is outdated."""
+    try:
+        user_id, epoch = signing.loads(link, salt=_SALT, max_age=RESET_LINK_LIFETIME)
+        user = selectors.get_account(user_id)
+    except (signing.BadSignature, NotFound, Unauthenticated):
+        raise mails.outdated_link_error() from None
+    # The account may have been used, or its address released, since the mail was sent.
+    if user.session_epoch != epoch or not _may_reset(user):
+        raise mails.outdated_link_error()
+    return user
 
 
 def make_link(user: User) -> str:

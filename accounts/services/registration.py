@@ -2,18 +2,19 @@
 
 from collections.abc import Collection
 from datetime import timedelta
+from typing import Any
 
 from django.conf import settings
 from django.db import IntegrityError
 from django.db.models.functions import Lower
 from django.utils import timezone
 
-from accounts import passwords, permissions, tokens
-from accounts.models import Application, EmailState, FormerUsername, User
+from accounts import passwords, permissions
+from accounts.models import Application, EmailState, FormerUsername, Method, User
 from accounts.services.admission import check_domain, check_invitation, use_invitation
 from accounts.services.alerts import alert_of_application
 from accounts.services.mailing import check_mail_rate, queue_mail
-from accounts.services.sessions import Session
+from accounts.services.sessions import Session, start_session
 from common.database.transactions import atomic, prune, violates_constraint, with_new_id
 from common.errors import Conflict, Invalid, NotFound, TooMany
 from common.http.throttling import count_ip_address
@@ -30,7 +31,13 @@ _UNIQUE_CONSTRAINTS = {
 }
 
 
-def register(
+def register(*, device: str = "", **fields: Any) -> Session | None:
+    """Calls `create_account`, and starts a session unless the account must wait for approval."""
+    user = create_account(**fields)
+    return user and start_session(user, method=Method.REGISTRATION, device=device)
+
+
+def create_account(
     *,
     email: str,
     username: str,
@@ -39,8 +46,8 @@ def register(
     ip_address: str = "",
     invitation: str = "",
     is_by_app: bool = False,
-) -> Session | None:
-    """Creates an account and returns its session, or None if it must wait for approval.
+) -> User | None:
+    """Creates an account. Returns None if it must wait for approval.
 
     Raises `Conflict` with the fields whose values are already taken. If requests race, only one
     succeeds.
@@ -65,7 +72,7 @@ def register(
         mail = None
     # An app's form does not mention federation, so its users are asked later, as applicants are.
     federates = settings.FEDERATES and not is_by_app
-    user = _create_user(
+    return _create_user(
         email,
         username,
         passwords.encode(password),
@@ -73,7 +80,6 @@ def register(
         invitation=invitation,
         federates=federates,
     )
-    return Session(user=user, tokens=tokens.issue(user))
 
 
 def approve_application(application: Application) -> User:

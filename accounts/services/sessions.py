@@ -1,32 +1,32 @@
-"""Log-in, refresh and log-out; passwords."""
+"""Starts, refreshes and ends sessions, and changes passwords."""
 
 import logging
+import uuid
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import datetime, timedelta
+from typing import Any, NamedTuple
 
-from django.contrib.auth.hashers import UNUSABLE_PASSWORD_PREFIX
 from django.contrib.sessions.models import Session as AdminSession
 from django.db import IntegrityError
-from django.db.models import Exists, Q
-from django.db.models.functions import Lower, Now
+from django.db.models import Exists
+from django.db.models.functions import Now
 from django.utils import timezone
 
 from accounts import attempts, passwords, permissions, selectors, tokens
-from accounts.models import Application, SpentRefresh, User
+from accounts.models import FACTOR_METHODS, Login, Method, SpentRefresh, User
+from accounts.models.users import UserQuerySet
 from accounts.services.revocations import end_all_sessions, revoke
 from accounts.tokens import RefreshClaims, TokenPair
-from accounts.usernames import placeholder_email
-from common import suspension
-from common.database.transactions import atomic, prune, violates_constraint
-from common.errors import NotFound, Unauthenticated
+from common.database.transactions import atomic, prune, violates_constraint, with_new_id
+from common.errors import NotFound, Unauthenticated, no_such
 from common.http.revocation import family_member
-from common.permissions import Rule
 
 log = logging.getLogger(__name__)
 
 # A refresh token may be sent again within this time, because browser tabs can race and responses
 # can be lost.
 REUSE_WINDOW = timedelta(seconds=30)
+_INHERITED_COLUMNS = ("method", "device", "started_at", "confirmed_at", "factor_at")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -35,49 +35,69 @@ class Session:
     tokens: TokenPair
 
 
-def log_in(*, email: str, password: str, ip_address: str) -> Session:
-    user = _authenticate(email, password, ip_address, permissions.log_in)
-    return Session(user=user, tokens=tokens.issue(user))
+class CurrentSession(NamedTuple):
+    """The session that makes a request, according to its access token."""
+
+    user_id: int
+    epoch: int | None
+    family: str | None
 
 
-def log_in_suspended(*, email: str, password: str, ip_address: str) -> str:
-    """Authenticates a suspended user, and returns a token for appeals: see `common.suspension`."""
-    user = _authenticate(email, password, ip_address, permissions.log_in_suspended)
-    return suspension.issue_token(user.id)
+def start_session(
+    user: User,
+    *,
+    method: Method = Method.UNKNOWN,
+    device: str = "",
+    successor_of: Login | None = None,
+) -> Session:
+    """Begins a session. Every way to log in ends here, after it has checked the second factor.
 
-
-def _authenticate(email: str, password: str, ip_address: str, rule: Rule[[User]]) -> User:
-    """Checks the credentials and the permission `rule`, and returns the user.
-
-    An unknown account and a wrong password cause the same error and take the same time. `email` may
-    be a username. An account's e-mail address and username are rate-limited separately, because a
-    shared limit would reveal that they belong together.
+    The tokens get the epoch that `user` had at that check. A successor copies the description and
+    the times of confirmation from the earlier session, so it does not count as a new log-in.
     """
-    if "@" in email[1:]:
-        label, account_key = "e-mail address", email
-        users, condition = User.objects.with_email(email), Q(email=email.lower())
-    else:
-        name = email.removeprefix("@")
-        label, account_key = "username", placeholder_email(name)
-        users, condition = User.objects.named(name), Q(lower_username=name.lower())
-    with attempts.limit_attempts(account=account_key, ip_address=ip_address):
-        user: User | None = users.first()
-        applications = Application.objects.alias(lower_username=Lower("username"))
-        application = applications.filter(condition).last()
-        # Checking an unusable password always fails, but takes as long as checking a real password.
-        dummy = User(password=application.password if application else UNUSABLE_PASSWORD_PREFIX)
-        if not (user or dummy).check_password(password):
-            raise Unauthenticated(f"there is no account with this {label} and password")
-        if user is None:
-            raise Unauthenticated("this account is still waiting for approval")
-        rule.check(user)
-    if account_key != email:
-        # `check_own_password` rate-limits by e-mail address, so record the log-in under it too.
-        attempts.remember_ip_address(account=user.email, ip_address=ip_address)
+    family = uuid.uuid4().hex
+    columns: dict[str, Any] = {"method": method, "device": device, **confirmation_columns(method)}
+    if successor_of:
+        columns = {name: getattr(successor_of, name) for name in _INHERITED_COLUMNS}
+    _create_login(user, family, **columns)
+    return Session(user=user, tokens=tokens.issue(user, family=family))
+
+
+def confirmation_columns(method: Method) -> dict[str, datetime]:
+    """Returns the columns of `Login` that a log-in by this method sets."""
+    now = timezone.now()
+    if method in FACTOR_METHODS:
+        return {"confirmed_at": now, "factor_at": now}
+    return {} if method == Method.UNKNOWN else {"confirmed_at": now}
+
+
+def update_login(user: User, family: str, *, device: str, **times: datetime) -> None:
+    """Sets times of the session's row. It creates the row if an older version began the session."""
+    if not Login.objects.filter(family=family).update(**times):
+        _create_login(user, family, method=Method.UNKNOWN, device=device, **times)
+
+
+def _create_login(user: User, family: str, **columns: Any) -> None:
+    def write(id: int) -> None:
+        owner = {"user_id": user.id, "epoch": user.session_epoch}
+        Login.objects.get_or_create(family=family, defaults={"id": id, **owner, **columns})
+
+    with_new_id(write, model=Login)
+
+
+def lock_session_owner(current: CurrentSession) -> User:
+    """Locks the session's user. Raises `Unauthenticated` if the session has ended.
+
+    A revoked access token works for a few more seconds, and must not gain new access meanwhile.
+    """
+    users = _select_owner(current.epoch, current.family)
+    user: User | None = users.lock(current.user_id).get(current.user_id)
+    permissions.use_account.check(user)
+    assert user is not None  # the permission check has raised otherwise
     return user
 
 
-def refresh_session(*, refresh: str) -> TokenPair:
+def refresh_session(*, refresh: str, device: str = "") -> TokenPair:
     """Marks the refresh token as spent, and returns a new access token and refresh token.
 
     Reusing a token within `REUSE_WINDOW` returns the same successor, unless the successor is
@@ -87,7 +107,8 @@ def refresh_session(*, refresh: str) -> TokenPair:
     try:
         with atomic("accounts"):
             SpentRefresh.objects.create(jti=claims.jti, expires_at=claims.expires_at)
-            user = _find_owner(claims)
+            if user := _find_owner(claims):
+                update_login(user, claims.family, device=device, used_at=timezone.now())
     except IntegrityError as error:
         if not violates_constraint(
             error, "accounts_spentrefresh_pkey", "accounts_spentrefresh.jti"
@@ -107,10 +128,13 @@ def refresh_session(*, refresh: str) -> TokenPair:
 
 def _find_owner(claims: RefreshClaims) -> User | None:
     """Returns the token's user, or None if the session has ended."""
-    spent_rows = SpentRefresh.objects.filter(jti=SpentRefresh.family_key(claims.family))
-    sessions = User.objects.active().filter(~Exists(spent_rows), session_epoch=claims.epoch)
-    owner: User | None = sessions.filter(id=claims.user_id).first()
-    return owner
+    return _select_owner(claims.epoch, claims.family).filter(id=claims.user_id).first()
+
+
+def _select_owner(epoch: int | None, family: str | None) -> UserQuerySet:
+    spent_rows = SpentRefresh.objects.filter(jti=SpentRefresh.family_key(family or ""))
+    users: UserQuerySet = User.objects.active().filter(~Exists(spent_rows), session_epoch=epoch)
+    return users
 
 
 def _is_repeatable(claims: RefreshClaims) -> bool:
@@ -124,17 +148,27 @@ def log_out(*, refresh: str) -> None:
     _end_session(tokens.read_refresh(refresh))
 
 
+def end_session(*, user_id: int, login_id: int) -> None:
+    """Ends one of the user's sessions, with its live updates, pushes and access to the admin."""
+    login = Login.objects.filter(id=login_id, user_id=user_id).first()
+    if login is None:
+        raise no_such("session")
+    _end_family(login.family)
+
+
 def _end_session(claims: RefreshClaims) -> None:
-    """Ends the token's session. The user's other sessions are not affected."""
-    family = SpentRefresh.family_key(claims.family)
-    spent_rows = [
-        # Older releases do not know token families, and check only the `jti`.
-        SpentRefresh(jti=claims.jti, expires_at=claims.expires_at),
-        SpentRefresh(jti=family, expires_at=tokens.latest_refresh_expiry()),
-    ]
+    # Older releases do not know token families, and check only the `jti`.
+    _end_family(claims.family, SpentRefresh(jti=claims.jti, expires_at=claims.expires_at))
+
+
+def _end_family(family: str, *spent_tokens: SpentRefresh) -> None:
+    """Ends one session. The user's other sessions are not affected."""
+    key = SpentRefresh.family_key(family)
+    spent_family = SpentRefresh(jti=key, expires_at=tokens.latest_refresh_expiry())
     with atomic("accounts"):
-        SpentRefresh.objects.bulk_create(spent_rows, ignore_conflicts=True)
-        revoke(family_member(claims.family))
+        SpentRefresh.objects.bulk_create([*spent_tokens, spent_family], ignore_conflicts=True)
+        Login.objects.filter(family=family).delete()
+        revoke(family_member(family))
 
 
 def change_password(*, user_id: int, password: str, new_password: str, ip_address: str) -> None:
@@ -187,3 +221,8 @@ def prune_admin_sessions() -> int:
 def prune_spent_refreshes() -> int:
     """Deletes a batch of rows whose tokens have expired. Returns their number."""
     return prune(SpentRefresh.objects.filter(expires_at__lt=timezone.now()), by="expires_at")
+
+
+def prune_logins() -> int:
+    """Deletes a batch of descriptions of expired sessions. Returns their number."""
+    return prune(Login.objects.filter(used_at__lt=selectors.login_expiry()), by="used_at")

@@ -59,10 +59,13 @@ class TokenAuthentication(JWTStatelessUserAuthentication):
 
     def authenticate(  # type: ignore[override]
         self, request: Request | HttpRequest
-    ) -> tuple[Viewer, None] | None:
+    ) -> tuple[Viewer, Session] | None:
         header = self.get_header(cast(Request, request))
         raw_token = None if header is None else self.get_raw_token(header)
-        return None if raw_token is None else (verify(raw_token), None)
+        if raw_token is None:
+            return None
+        session = read_token(raw_token)
+        return session.viewer, session
 
     def get_raw_token(self, header: bytes) -> bytes | None:
         """Accepts the scheme in any case (RFC 9110, 11.1). The base class accepts only `Bearer`."""

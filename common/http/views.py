@@ -18,6 +18,7 @@ from rest_framework import views
 from rest_framework.request import Request
 from rest_framework.response import Response
 
+from common.http.authentication import Session
 from common.http.throttling import Verdict
 
 
@@ -55,6 +56,7 @@ class PlainView(APIView):
     """
 
     format_kwarg = None  # normally set by DRF's `initial`; `finalize_response` reads it
+    session: Session | None = None  # the claims of the request's access token
 
     def initialize_request(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpRequest:  # type: ignore[override]
         return request
@@ -70,7 +72,7 @@ class PlainView(APIView):
         for authenticator in self.get_authenticators():
             user_and_token = authenticator.authenticate(request)  # type: ignore[arg-type]
             if user_and_token is not None:
-                request.user, _ = user_and_token
+                request.user, self.session = user_and_token
                 return
 
     def permission_denied(

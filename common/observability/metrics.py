@@ -61,6 +61,9 @@ UPLOADS_REFUSED = Counter(
 STORAGE_FAILURES = Counter(
     "microblog_storage_failures_total", "Files that the storage failed to take or to give"
 )
+FACTOR_CHECKS = Counter(
+    "microblog_factor_checks_total", "Checks of a second factor", ["method", "result"]
+)
 SITE_MISMATCHES = Counter(
     "microblog_site_mismatches_total",
     "Periodic deletions that were skipped because a part belongs to another site",

@@ -52,6 +52,8 @@ PRUNES: dict[str, list[str]] = {
         "accounts.services.prune_mails",
         "accounts.services.prune_apps",
         "accounts.services.prune_app_codes",
+        "accounts.services.prune_logins",
+        "accounts.services.prune_pending_logins",
     ],
     "tweets": ["tweets.services.prune_idempotency_keys"],
     "notifications": [

@@ -188,7 +188,7 @@ def decisions(request: Request) -> HttpResponse:
 
 @signed_in
 def queue(request: Request) -> HttpResponse:
-    """Redirects moderators to the Django admin, which has its own log-in.
+    """Redirects moderators to the Django admin.
 
     Other users get a 404, so that they do not learn the admin's URL.
     """
@@ -220,12 +220,8 @@ def own_reports(request: Request) -> HttpResponse:
     return render_page(request, "own_reports.html", reasons=moderation.REASONS, **reports)
 
 
-def log_in_suspended(request: Request, *, email: str, password: str) -> HttpResponse:
-    """Gives a suspended user a cookie with which they can read and appeal the decisions.
-
-    It is called after a normal log-in was refused because of the suspension.
-    """
-    token = accounts.log_in_suspended(email=email, password=password)["token"]
+def enter_suspended(request: Request, token: str) -> HttpResponse:
+    """Gives a suspended user a cookie with which they can read and appeal the decisions."""
     response = redirect(_SUSPENDED_URL)
     response.set_cookie(
         _COOKIE,

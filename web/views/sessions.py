@@ -2,15 +2,16 @@
 
 import re
 from collections.abc import Callable
+from contextlib import suppress
 from urllib.parse import urlencode
 
 from django.conf import settings
 from django.contrib import messages
-from django.http import HttpResponse
+from django.http import HttpResponse, JsonResponse
 from django.shortcuts import redirect
 
 from accounts import operations as accounts
-from common.errors import ServiceError, Unavailable
+from common.errors import ServiceError, Unauthenticated, Unavailable
 from common.handles import is_handle
 from common.http.throttling import client_address
 from common.suspension import SUSPENDED_MESSAGE
@@ -19,12 +20,14 @@ from grpc_services.people import acting
 from hydration.shapes import Json
 from operations.json_types import User
 from operations.responses import SessionResponse
+from web.factors import find_passkey_host, read_proof
 from web.pages import errors_by_field, page, redirect_back, render_page
 from web.views.apps import keeps_opener
-from web.views.moderation import log_in_suspended
+from web.views.moderation import enter_suspended
 from web.visitors import Request, sign_in, sign_out
 
 _MAX_INVITATION_LENGTH = 100
+_SECOND_STEP_PATH = "/login/code"
 
 
 @keeps_opener
@@ -48,9 +51,8 @@ def sign_up(request: Request) -> HttpResponse:
     return _handle_login_form(
         request,
         "signup.html",
-        accounts.register,
+        _register,
         names,
-        default_next_url="/welcome",
         **site_context,
     )
 
@@ -59,8 +61,40 @@ def sign_up(request: Request) -> HttpResponse:
 @page
 def log_in(request: Request) -> HttpResponse:
     return _handle_login_form(
-        request, "login.html", accounts.log_in, ("email", "password"), default_next_url="/home"
+        request,
+        "login.html",
+        _log_in,
+        ("email", "password"),
+        passkey_host=find_passkey_host(request),
     )
+
+
+@keeps_opener
+@page
+def second_step(request: Request) -> HttpResponse:
+    """Asks for the second factor. A cookie proves that this browser has sent the password."""
+    if request.visitor:
+        return redirect("/home")
+    secret = request.COOKIES.get(_pending_cookie_name(request), "")
+    context = _build_intent_context(request) | {"passkey_host": find_passkey_host(request)}
+    try:
+        context["factors"] = accounts.read_pending_login(secret)
+        if request.method != "POST":
+            return render_page(request, "login_code.html", **context)
+        response = _admit(request, accounts.finish_login(secret, **read_proof(request)))
+    except ServiceError as error:
+        if "secret" not in error.fields:
+            errors = errors_by_field(error)
+            return render_page(request, "login_code.html", status=422, errors=errors, **context)
+        messages.error(request, "Your log-in has expired. Enter your password again.")
+        response = redirect(f"/login{context['login_query']}")
+    response.delete_cookie(_pending_cookie_name(request))
+    return response
+
+
+@page
+def passkey_options(request: Request) -> HttpResponse:
+    return JsonResponse(accounts.begin_passkey_check())
 
 
 @page
@@ -88,14 +122,17 @@ def log_out(request: Request) -> HttpResponse:
 
 
 def _choose_password(request: Request, link: str) -> HttpResponse:
+    context: Json = {"link": link, "passkey_host": find_passkey_host(request)}
+    with suppress(ServiceError):  # sending the form reports an outdated link or an outage
+        context["factors"] = accounts.read_reset_link(link)
     if request.method != "POST":
-        return render_page(request, "reset.html", link=link)
+        return render_page(request, "reset.html", **context)
     try:
         new_password = request.POST.get("new_password", "")
-        session = accounts.reset_password(link=link, new_password=new_password)
+        session = accounts.reset_password(link, new_password, **read_proof(request))
     except ServiceError as error:
         return render_page(
-            request, "reset.html", status=422, errors=errors_by_field(error), link=link
+            request, "reset.html", status=422, errors=errors_by_field(error), **context
         )
     response = redirect("/home")
     sign_in(request, response, session)
@@ -105,43 +142,91 @@ def _choose_password(request: Request, link: str) -> HttpResponse:
 def _handle_login_form(
     request: Request,
     template: str,
-    operation: Callable[..., SessionResponse],
+    submit: Callable[..., HttpResponse],
     field_names: tuple[str, ...],
-    *,
-    default_next_url: str,
     **site_context: object,
 ) -> HttpResponse:
     """Handles the log-in or the sign-up. A refused form keeps all values but the password."""
     if request.visitor:
         return redirect("/home")
-    intent = _read_intent(request)
-    # The links between the log-in and the sign-up keep `next` and `follow`.
-    context: Json = {
-        **site_context,
-        **intent,
-        "login_query": f"?{urlencode(intent)}" if intent else "",
-    }
+    context: Json = site_context | _build_intent_context(request)
     if request.method != "POST":
         return render_page(request, template, **context)
     values = {name: request.POST.get(name, "") for name in field_names}
     try:
-        session = operation(**values)
+        return submit(request, **values)
     except ServiceError as error:
-        if error.message == SUSPENDED_MESSAGE:
-            return log_in_suspended(request, email=values["email"], password=values["password"])
         values["password"] = ""
         return render_page(
             request, template, status=422, errors=errors_by_field(error), **context, **values
         )
+
+
+def _register(request: Request, **values: str) -> HttpResponse:
+    session = accounts.register(**values)
     if "awaits_approval" in session:
         return redirect("/signup?sent=1")
-    if "follow" in intent:
-        _follow(request, intent["follow"], token=session["token"])
-    response = redirect_back(
-        request, "/welcome" if _is_new_applicant(session["user"]) else default_next_url
+    return _enter(request, session, "/welcome")
+
+
+def _log_in(request: Request, email: str, password: str) -> HttpResponse:
+    if passkey := request.POST.get("passkey"):
+        return _admit(request, accounts.log_in_by_passkey(passkey))
+    try:
+        return _log_in_by_password(request, email, password)
+    except Unauthenticated as error:
+        if "code" not in error.fields:
+            raise
+    response = redirect(_SECOND_STEP_PATH + _build_intent_context(request)["login_query"])
+    response.set_cookie(
+        _pending_cookie_name(request),
+        accounts.begin_login(email, password)["secret"],
+        httponly=True,
+        samesite="Lax",
+        secure=request.is_secure(),
     )
+    return response
+
+
+def _log_in_by_password(request: Request, email: str, password: str) -> HttpResponse:
+    try:
+        return _enter(request, accounts.log_in(email, password))
+    except Unauthenticated as error:
+        if error.message != SUSPENDED_MESSAGE:
+            raise
+    return enter_suspended(request, accounts.log_in_suspended(email, password)["token"])
+
+
+def _admit(request: Request, result: Json) -> HttpResponse:
+    """Continues after an operation has accepted a second factor or a passkey."""
+    if token := result.get("suspension_token"):
+        return enter_suspended(request, token)
+    if result.get("by_recovery_code"):
+        messages.success(
+            request, "That recovery code is used up. If you lost a device, replace it in Settings."
+        )
+        return _enter(request, result["session"], "/settings/security")
+    return _enter(request, result["session"])
+
+
+def _enter(request: Request, session: SessionResponse, default_url: str = "") -> HttpResponse:
+    """Signs the browser in, and does what the visitor came for."""
+    if name := _read_intent(request).get("follow"):
+        _follow(request, name, token=session["token"])
+    default_url = default_url or ("/welcome" if _is_new_applicant(session["user"]) else "/home")
+    response = redirect_back(request, default_url)
     sign_in(request, response, session)
     return response
+
+
+def _pending_cookie_name(request: Request) -> str:
+    return "__Host-login" if request.is_secure() else "login"
+
+
+def _build_intent_context(request: Request) -> Json:
+    """Returns `next`, `follow`, and the query string that passes them on to another page."""
+    intent = _read_intent(request)
+    return {**intent, "login_query": f"?{urlencode(intent)}" if intent else ""}
 
 
 def _is_new_applicant(user: User) -> bool:

@@ -1,5 +1,6 @@
 """The settings pages of the visitor's account."""
 
+from contextlib import suppress
 from itertools import zip_longest
 from typing import Final
 
@@ -8,7 +9,7 @@ from django.http import HttpResponse
 from django.shortcuts import redirect
 
 from accounts import operations as accounts
-from common.errors import Invalid
+from common.errors import Invalid, NotFound
 from common.http.multipart import takes_files
 from hydration.shapes import Json
 from operations.json_types import ProfileField
@@ -20,6 +21,14 @@ from web.visitors import Request, remember_locked, renew_avatar, sign_out
 _THEMES = {"": "Those of the device", "light": "Light", "dark": "Dark"}
 _TEXT_FIELDS: Final = ("display_name", "bio", "website", "location")
 _MAX_FIELDS = 4
+_LOGIN_METHODS = {
+    "password": "Logged in with the password",  # pragma: allowlist secret
+    "registration": "Created the account",
+    "reset_link": "Logged in by a mailed link",
+    "authenticator": "Logged in with the authenticator app",
+    "passkey": "Logged in with a passkey",
+    "recovery_code": "Logged in with a recovery code",
+}
 
 
 @page
@@ -107,7 +116,19 @@ def password(request: Request) -> HttpResponse:
 
 
 @signed_in
-def end_sessions(request: Request) -> HttpResponse:
+def end_session(request: Request, session_id: int) -> HttpResponse:
+    with suppress(NotFound):  # it has ended since the page was opened
+        accounts.end_session(str(session_id))
+    messages.success(request, "That device is logged out.")
+    return redirect("/settings/sessions")
+
+
+@signed_in
+def sessions(request: Request) -> HttpResponse:
+    """Lists the visitor's sessions. A POST ends all of them."""
+    if request.method != "POST":
+        listing = accounts.list_sessions(cursor=request.GET.get("cursor") or None)
+        return render_page(request, "settings_sessions.html", methods=_LOGIN_METHODS, **listing)
     accounts.end_sessions()
     messages.success(request, "You are logged out everywhere.")
     return _sign_out_and_redirect(request, "/login")

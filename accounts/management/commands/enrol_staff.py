@@ -1,12 +1,10 @@
 import argparse
-from base64 import b32encode
 from typing import Any
 
 from django.core.management.base import BaseCommand, CommandError
-from django_otp.plugins.otp_totp.models import TOTPDevice
 
+from accounts import services
 from accounts.models import User
-from common.database.transactions import atomic
 
 
 class Command(BaseCommand):
@@ -22,8 +20,6 @@ class Command(BaseCommand):
         user = User.objects.named(username).filter(is_staff=True).first()
         if user is None:
             raise CommandError(f"username: {username!r} is not staff; ask a superuser to grant it")
-        with atomic("accounts"):
-            TOTPDevice.objects.filter(user=user).delete()
-            device = TOTPDevice.objects.create(user=user, name="authenticator")
-        self.stdout.write(f"key:  {b32encode(device.bin_key).decode()}")
-        self.stdout.write(f"link: {device.config_url}")
+        key, link = services.enrol_staff(user_id=user.id)
+        self.stdout.write(f"key:  {key}")
+        self.stdout.write(f"link: {link}")

@@ -1,0 +1,36 @@
+"""Reads which second factors an account has."""
+
+from typing import NamedTuple
+
+from django.conf import settings
+from django_otp.plugins.otp_totp.models import TOTPDevice
+
+from accounts.models import Passkey, RecoveryCode, User
+
+
+class Factors(NamedTuple):
+    has_authenticator: bool
+    passkeys: list[Passkey]  # the oldest first
+    num_recovery_codes: int
+
+
+def get_factors(user: User) -> Factors:
+    return Factors(
+        has_authenticator(user),
+        list(Passkey.objects.filter(user_id=user.id).order_by("id")),
+        RecoveryCode.objects.filter(user_id=user.id).count(),
+    )
+
+
+def has_authenticator(user: User) -> bool:
+    return bool(TOTPDevice.objects.filter(user=user, confirmed=True).exists())
+
+
+def has_factor(user: User) -> bool:
+    """Returns whether the account has any factor, even one that guards only the admin."""
+    return user.two_factor or has_authenticator(user)
+
+
+def admin_needs_factor(user: User) -> bool:
+    """Returns whether the user is staff, and the site keeps staff without a factor out."""
+    return settings.ADMIN_TWO_FACTOR and user.has_privileges

@@ -1,0 +1,168 @@
+"""Logs users in by password, second factor or passkey, and lets them repeat a log-in."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from django.contrib.auth.hashers import UNUSABLE_PASSWORD_PREFIX
+from django.db.models import Q
+from django.db.models.functions import Lower
+
+from accounts import attempts, permissions, selectors
+from accounts.attempts import Attempt
+from accounts.models import Application, Method, Step, User
+from accounts.services.factor_checks import (
+    Proof,
+    check_factor,
+    check_second_step,
+    get_passkey_owner,
+    missing_code_error,
+)
+from accounts.services.pending_logins import begin_step, find_step_owner, finish_step
+from accounts.services.sessions import (
+    CurrentSession,
+    Session,
+    confirmation_columns,
+    lock_session_owner,
+    start_session,
+    update_login,
+)
+from accounts.usernames import placeholder_email
+from common import suspension
+from common.database.transactions import atomic
+from common.errors import Forbidden, Malformed, Unauthenticated
+from common.permissions import Rule
+
+
+def log_in(
+    *, email: str, password: str, ip_address: str, code: str = "", device: str = ""
+) -> Session:
+    user, method = _authenticate(email, password, code, ip_address, permissions.log_in)
+    return start_session(user, method=method, device=device)
+
+
+def log_in_suspended(*, email: str, password: str, ip_address: str, code: str = "") -> str:
+    """Authenticates a suspended user, and returns a token for appeals: see `common.suspension`."""
+    user, _ = _authenticate(email, password, code, ip_address, permissions.log_in_suspended)
+    return suspension.issue_token(user.id)
+
+
+def authenticate_for_app(*, email: str, password: str, ip_address: str) -> User:
+    """Serves OAuth's password grant, which has no field for a code. It starts no session."""
+    with _checking_password(email, password, ip_address) as (user, _):
+        permissions.log_in.check(user)
+        if user.two_factor:
+            raise Unauthenticated("this account has a second factor; log in through the browser")
+    return user
+
+
+def begin_login(*, email: str, password: str, ip_address: str) -> str:
+    """Checks the password. Returns the secret with which `finish_login` takes the second factor."""
+    with _checking_password(email, password, ip_address) as (user, attempt):
+        attempt.awaits_factor = True
+    return begin_step(Step.SECOND_FACTOR, user)
+
+
+def get_pending_user(secret: str) -> User:
+    user = find_step_owner(Step.SECOND_FACTOR, secret)
+    if user is None:
+        raise _expired_error()
+    return user
+
+
+def finish_login(*, secret: str, proof: Proof, ip_address: str, device: str) -> Session | str:
+    """Returns a session, or the token for appeals if the user is suspended."""
+    user = get_pending_user(secret)
+    method = check_second_step(user, proof, ip_address=ip_address)
+    if not finish_step(Step.SECOND_FACTOR, secret, user):
+        raise _expired_error()
+    return _admit(user, method, ip_address, device)
+
+
+def log_in_by_passkey(*, passkey: str, ip_address: str, device: str) -> Session | str:
+    """Returns a session, or the token for appeals if the user is suspended."""
+    user = get_passkey_owner(passkey)
+    return _admit(user, check_factor(user, Proof(passkey=passkey)), ip_address, device)
+
+
+def confirm_session(
+    current: CurrentSession, *, password: str, proof: Proof, ip_address: str, device: str
+) -> None:
+    """Repeats the log-in. Wrong credentials raise `Forbidden`, because the session stays valid."""
+    if current.family is None:
+        raise Unauthenticated("this token is from an older version; refresh it")
+    if not (password or proof.passkey):
+        raise Malformed.of_field("password", "is required")
+    with atomic("accounts"):
+        user = lock_session_owner(current)
+    try:
+        method = _repeat_login(user, password, proof, ip_address)
+    except Unauthenticated as error:
+        raise Forbidden(error.message, fields=error.fields) from None
+    update_login(user, current.family, device=device, **confirmation_columns(method))
+
+
+def _repeat_login(user: User, password: str, proof: Proof, ip_address: str) -> Method:
+    if proof.passkey:
+        return check_factor(user, proof)
+    with attempts.limit_attempts(account=user.email, ip_address=ip_address, is_signed_in=True):
+        permissions.confirm.check(password_is_right=user.check_password(password))
+        return check_factor(user, proof) if selectors.has_factor(user) else Method.PASSWORD
+
+
+def _admit(user: User, method: Method, ip_address: str, device: str) -> Session | str:
+    for account in (user.email, placeholder_email(user.username)):
+        attempts.remember_ip_address(account=account, ip_address=ip_address)
+    if permissions.log_in.allows(user):
+        return start_session(user, method=method, device=device)
+    return suspension.issue_token(user.id)
+
+
+def _authenticate(
+    email: str, password: str, code: str, ip_address: str, rule: Rule[[User]]
+) -> tuple[User, Method]:
+    """Checks the password, `rule` and the code, in this order, so that a refusal spends no code."""
+    with _checking_password(email, password, ip_address) as (user, attempt):
+        rule.check(user)
+        if not user.two_factor:
+            return user, Method.PASSWORD
+        if code:
+            return user, check_factor(user, Proof(code))
+        attempt.awaits_factor = True
+    raise missing_code_error()
+
+
+@contextmanager
+def _checking_password(
+    email: str, password: str, ip_address: str
+) -> Iterator[tuple[User, Attempt]]:
+    """Checks the password. A refusal in the block counts as a failed attempt, too.
+
+    An unknown account and a wrong password cause the same error and take the same time. `email` may
+    be a username. An account's e-mail address and username are rate-limited separately, because a
+    shared limit would reveal that they belong together.
+    """
+    if "@" in email[1:]:
+        label, account_key = "e-mail address", email
+        users, condition = User.objects.with_email(email), Q(email=email.lower())
+    else:
+        name = email.removeprefix("@")
+        label, account_key = "username", placeholder_email(name)
+        users, condition = User.objects.named(name), Q(lower_username=name.lower())
+    with attempts.limit_attempts(account=account_key, ip_address=ip_address) as attempt:
+        user: User | None = users.first()
+        applications = Application.objects.alias(lower_username=Lower("username"))
+        application = applications.filter(condition).last()
+        # Checking an unusable password always fails, but takes as long as checking a real password.
+        dummy = User(password=application.password if application else UNUSABLE_PASSWORD_PREFIX)
+        if not (user or dummy).check_password(password):
+            raise Unauthenticated(f"there is no account with this {label} and password")
+        if user is None:
+            raise Unauthenticated("this account is still waiting for approval")
+        yield user, attempt
+    if account_key != email and not attempt.awaits_factor:
+        # `check_own_password` rate-limits by e-mail address, so record the log-in under it too.
+        attempts.remember_ip_address(account=user.email, ip_address=ip_address)
+
+
+def _expired_error() -> Unauthenticated:
+    return Unauthenticated.of_field("secret", "has expired or was used; log in again")

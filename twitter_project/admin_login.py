@@ -1,0 +1,163 @@
+"""The two ways into the admin: its own form, and a session on the pages.
+
+The second way is a button, not a redirect. The admin's cookie is `Strict`, so the browser withholds
+it after a link from another site, and a redirect would loop.
+"""
+
+from datetime import timedelta
+from typing import Any, NamedTuple, cast
+from urllib.parse import urlencode
+
+from django.conf import settings
+from django.contrib import auth
+from django.contrib.admin.forms import AdminAuthenticationForm
+from django.contrib.auth.forms import UsernameField
+from django.core.exceptions import ValidationError
+from django.forms import CharField, TextInput
+from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
+from django.urls import reverse
+from django.utils.http import url_has_allowed_host_and_scheme
+from django.views.decorators.csrf import csrf_protect
+from django_otp import devices_for_user
+from rest_framework_simplejwt.exceptions import InvalidToken
+
+from accounts import attempts, permissions, selectors, services
+from accounts.models import Login, Method, User
+from accounts.serializers.sessions import MAX_CODE_LENGTH
+from common.errors import OUTAGES, ServiceError, TooMany, Unauthenticated
+from common.http.authentication import read_token
+from common.http.throttling import client_address
+from web.visitors import find_token
+
+_FACTOR_LIFETIME = timedelta(hours=12)
+# The keys in the admin's session. django-otp adds its own for a code of the authenticator app.
+_FAMILY_KEY, _METHOD_KEY = "family", "login_method"
+
+
+class SignInForm(AdminAuthenticationForm):
+    """Requires a one-time code if ADMIN_TWO_FACTOR is set or the user has a second factor."""
+
+    otp_token = CharField(
+        label="One-time code",
+        required=False,
+        max_length=MAX_CODE_LENGTH,
+        widget=TextInput({"autocomplete": "one-time-code"}),
+    )
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["username"] = UsernameField(
+            label="Username or e-mail address",
+            max_length=254,
+            widget=TextInput({"autofocus": True}),
+        )
+        if not settings.ADMIN_TWO_FACTOR:
+            self.fields["otp_token"].widget.attrs["placeholder"] = "only if you have set up codes"
+
+    def clean(self) -> dict[str, Any]:
+        assert self.request
+        self.data = self.data.copy()  # type: ignore[attr-defined]
+        self.data["otp_token"] = ""  # type: ignore[index]  # a refused form returns no code
+        if self.errors:  # otherwise an empty password would count as a successful attempt
+            return self.cleaned_data
+        account = f"admin {self.cleaned_data['username']}"
+        try:
+            with attempts.limit_attempts(account=account, ip_address=client_address(self.request)):
+                self._check()
+        except TooMany as error:
+            raise too_many_error(error) from None
+        return self.cleaned_data
+
+    def _check(self) -> None:
+        name = self.cleaned_data["username"]
+        owner = User.objects.with_email(name).first()
+        self.cleaned_data["username"] = owner.username if owner else name.removeprefix("@")
+        super().clean()
+        user: Any = self.get_user()
+        user.login_method = self._check_code(user) if _needs_factor(user) else Method.PASSWORD
+        if user.login_method == Method.AUTHENTICATOR:
+            # django-otp binds the session to the device, so replacing the device ends the session.
+            user.otp_device = next(devices_for_user(user), None)
+
+    def _check_code(self, user: User) -> Method:
+        if not (code := self.cleaned_data["otp_token"]):
+            raise ValidationError(
+                "Enter the one-time code from your authenticator app, or a recovery code."
+            )
+        try:
+            return services.check_factor(user, services.Proof(code))
+        except Unauthenticated:
+            raise ValidationError(
+                "The one-time code is wrong or was already used. Enter the next one."
+            ) from None
+
+
+def too_many_error(error: TooMany) -> ValidationError:
+    return ValidationError(f"{error.message} ({error.retry_after} seconds)", code="too_many")
+
+
+def record_form_login(request: HttpRequest) -> None:
+    """Stores how the user logged in, if `SignInForm` has accepted this request."""
+    if method := getattr(request.user, "login_method", None):
+        request.session.pop(_FAMILY_KEY, None)
+        request.session[_METHOD_KEY] = method
+
+
+class Offer(NamedTuple):
+    """A staff member's session on the pages."""
+
+    user: User
+    login: Login | None  # None if an older version began the session
+
+    @property
+    def lacks_factor(self) -> bool:
+        return selectors.admin_needs_factor(self.user) and not selectors.has_factor(self.user)
+
+
+def find_offer(request: HttpRequest) -> Offer | None:
+    try:
+        token = find_token(request) if "web" in settings.SERVICES else None
+        session = read_token(token.encode()) if token else None
+    except (InvalidToken, ServiceError, *OUTAGES):  # the form still works
+        return None
+    if session is None:
+        return None
+    staff = User.objects.active().filter(is_staff=True, session_epoch=session.epoch)
+    user = staff.filter(id=session.viewer.id).first()
+    return Offer(user, selectors.find_login(user, session.family)) if user else None
+
+
+@csrf_protect
+def continue_from_pages(request: HttpRequest) -> HttpResponse:
+    """Opens the admin for the pages' session, or first sends its user to repeat the log-in."""
+    offer = find_offer(request)
+    if offer is None or offer.lacks_factor or request.POST["continue"] != str(offer.user.id):
+        return HttpResponseRedirect(request.get_full_path())
+    user, login = offer
+    if login is None or not permissions.continue_to_admin.allows(
+        needs_factor=_needs_factor(user),
+        has_recent_factor=selectors.is_recent(login.factor_at, _FACTOR_LIFETIME),
+    ):
+        query = urlencode({"next": request.get_full_path()})
+        return HttpResponseRedirect(f"/login/confirm?{query}")
+    request.session.flush()
+    auth.login(request, user)
+    request.session[_FAMILY_KEY] = login.family
+    target = request.GET.get("next", "")
+    is_own_url = url_has_allowed_host_and_scheme(target, request.get_host(), request.is_secure())
+    return HttpResponseRedirect(target if is_own_url else reverse("admin:index"))
+
+
+def is_session_valid(request: HttpRequest) -> bool:
+    """Returns whether a staff member's admin session still lives, and has passed the factor."""
+    user = cast(User, request.user)
+    if family := request.session.get(_FAMILY_KEY):
+        login = selectors.find_login(user, family)
+        return login is not None and not (login.factor_at is None and _needs_factor(user))
+    if not settings.ADMIN_TWO_FACTOR or request.session.get(_METHOD_KEY) == Method.RECOVERY_CODE:
+        return True
+    return bool(user.is_verified())  # type: ignore[attr-defined]
+
+
+def _needs_factor(user: User) -> bool:
+    return selectors.admin_needs_factor(user) or selectors.has_factor(user)

@@ -1,0 +1,18 @@
+"""What the forms that ask for a second factor share."""
+
+from django.http import HttpRequest
+from django.http.request import split_domain_port
+
+from common.relying_party import find_relying_party
+
+
+def find_passkey_host(request: HttpRequest) -> str | None:
+    """Returns the host of the site's passkeys, if they work at the URL of this request."""
+    party = find_relying_party()
+    host, _ = split_domain_port(request.get_host())
+    return host if party and party.host == host else None
+
+
+def read_proof(request: HttpRequest) -> dict[str, str]:
+    """Returns the fields of `jinja2/web/factor_fields.html`."""
+    return {name: request.POST.get(name, "") for name in ("code", "passkey")}
