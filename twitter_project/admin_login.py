@@ -4,8 +4,9 @@ The second way is a button, not a redirect. The admin's cookie is `Strict`, so t
 it after a link from another site, and a redirect would loop.
 """
 
+from dataclasses import dataclass
 from datetime import timedelta
-from typing import Any, NamedTuple, cast
+from typing import Any, cast
 from urllib.parse import urlencode
 
 from django.conf import settings
@@ -34,6 +35,11 @@ _FACTOR_LIFETIME = timedelta(hours=12)
 _FAMILY_KEY, _METHOD_KEY = "family", "login_method"
 
 
+class _CodeInput(TextInput):
+    def format_value(self, value: object) -> None:
+        """Keeps the code out of a refused form, because it may be an unused recovery code."""
+
+
 class SignInForm(AdminAuthenticationForm):
     """Requires a one-time code if ADMIN_TWO_FACTOR is set or the user has a second factor."""
 
@@ -41,7 +47,7 @@ class SignInForm(AdminAuthenticationForm):
         label="One-time code",
         required=False,
         max_length=MAX_CODE_LENGTH,
-        widget=TextInput({"autocomplete": "one-time-code"}),
+        widget=_CodeInput({"autocomplete": "one-time-code"}),
     )
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -56,8 +62,6 @@ class SignInForm(AdminAuthenticationForm):
 
     def clean(self) -> dict[str, Any]:
         assert self.request
-        self.data = self.data.copy()  # type: ignore[attr-defined]
-        self.data["otp_token"] = ""  # type: ignore[index]  # a refused form returns no code
         if self.errors:  # otherwise an empty password would count as a successful attempt
             return self.cleaned_data
         account = f"admin {self.cleaned_data['username']}"
@@ -103,7 +107,8 @@ def record_form_login(request: HttpRequest) -> None:
         request.session[_METHOD_KEY] = method
 
 
-class Offer(NamedTuple):
+@dataclass(frozen=True, slots=True)
+class Offer:
     """A staff member's session on the pages."""
 
     user: User
@@ -133,7 +138,7 @@ def continue_from_pages(request: HttpRequest) -> HttpResponse:
     offer = find_offer(request)
     if offer is None or offer.lacks_factor or request.POST["continue"] != str(offer.user.id):
         return HttpResponseRedirect(request.get_full_path())
-    user, login = offer
+    user, login = offer.user, offer.login
     if login is None or not permissions.continue_to_admin.allows(
         needs_factor=_needs_factor(user),
         has_recent_factor=selectors.is_recent(login.factor_at, _FACTOR_LIFETIME),

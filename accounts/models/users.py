@@ -309,13 +309,17 @@ class User(AbstractBaseUser, PermissionsMixin):
             username=self.username, email=self.email, password_hash=self.password
         )
 
+    @property
+    def is_barred_demo(self) -> bool:
+        """Whether nobody may log in, because the password is the demo's and DEMO_LOGINS is off."""
+        return not settings.DEMO_LOGINS and self.has_public_password
+
     def check_password(self, raw_password: str | None) -> bool:
         """Checks the password, and refuses the public demo password unless DEMO_LOGINS is on.
 
-        That rule is here because every way of logging in calls this method.
+        That rule is here because every log-in by password calls this method.
         """
-        is_correct = self._matches_password(raw_password) and not self.is_remote
-        return is_correct and (settings.DEMO_LOGINS or not self.has_public_password)
+        return self._matches_password(raw_password) and not (self.is_remote or self.is_barred_demo)
 
     def _matches_password(self, raw_password: str | None) -> bool:
         """Tries the password in Unicode composed form, then as typed, as older hashes require.

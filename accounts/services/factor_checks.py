@@ -106,7 +106,7 @@ def get_passkey_owner(credential: str) -> User:
 
     rows = Passkey.objects.filter(credential_id=passkeys.read_assertion(credential).credential_id)
     owner: User | None = User.objects.filter(id__in=rows.values("user_id")).first()
-    if owner is None:
+    if owner is None or owner.is_barred_demo:  # anybody could add a passkey to a demo account
         raise Unauthenticated.of_field("passkey", "belongs to no account; it may have been removed")
     return owner
 

@@ -144,7 +144,7 @@ def reset_factors(*, user_id: int) -> None:
     """Removes all factors and ends all sessions, on behalf of a superuser or the operator."""
     with atomic("accounts"):
         user = User.objects.lock(user_id).get(user_id)
-        if user is None or not selectors.has_factor(user):
+        if user is None or not (user.two_factor or any(selectors.get_factors(user))):
             raise Conflict("this account has no second factor")
         _remove_all(user, mail="factors_reset")
         end_all_sessions(user)

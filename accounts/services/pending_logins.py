@@ -28,7 +28,7 @@ def begin_step(step: Step, user: User | None = None) -> str:
 def find_step_owner(step: Step, secret: str) -> User | None:
     """Returns the step's user, unless the step has expired or the user's sessions have ended."""
     row = _select(step, secret).first()
-    return row and User.objects.filter(id=row.user_id, session_epoch=row.epoch).first()
+    return User.objects.filter(id=row.user_id, session_epoch=row.epoch).first() if row else None
 
 
 def finish_step(step: Step, secret: str, user: User | None = None) -> bool:

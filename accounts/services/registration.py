@@ -34,7 +34,7 @@ _UNIQUE_CONSTRAINTS = {
 def register(*, device: str = "", **fields: Any) -> Session | None:
     """Calls `create_account`, and starts a session unless the account must wait for approval."""
     user = create_account(**fields)
-    return user and start_session(user, method=Method.REGISTRATION, device=device)
+    return start_session(user, method=Method.REGISTRATION, device=device) if user else None
 
 
 def create_account(

@@ -75,14 +75,6 @@ class TokenAuthentication(JWTStatelessUserAuthentication):
         return raw_token
 
 
-def verify(raw_token: bytes) -> Viewer:
-    """Returns the token's user.
-
-    Raises simplejwt's `InvalidToken` if the token is invalid or its session has ended.
-    """
-    return read_token(raw_token).viewer
-
-
 def read_token(raw_token: bytes) -> Session:
     """Returns the token's session. Raises `InvalidToken` unless the token is valid now."""
     session = _verify(raw_token)

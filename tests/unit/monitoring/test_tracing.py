@@ -4,6 +4,7 @@ Web, relay, gRPC servers and workers run in this process, so that one exporter g
 talk over real gRPC, PostgreSQL, RabbitMQ, Redis and Elasticsearch connections.
 """
 
+from base64 import b32decode
 from collections.abc import Iterator
 from typing import Any
 
@@ -24,7 +25,9 @@ from messaging.models import OutboxEvent
 from messaging.relay import relay_all
 from messaging.worker import Delivery, Worker
 from tests.support.channels import network, reset_channels
+from tests.support.factors import enrol
 from tests.support.fixture_types import Drain, SignIn
+from tests.unit.sign_in.steps import log_in_with
 
 pytestmark = [pytest.mark.real, pytest.mark.django_db(transaction=True)]
 
@@ -176,3 +179,15 @@ def parent(spans: list[ReadableSpan], child: ReadableSpan) -> ReadableSpan:
     assert child.parent is not None
     (found,) = (span for span in spans if span.context.span_id == child.parent.span_id)
     return found
+
+
+def test_no_span_has_a_key_or_a_recovery_code(alice: User, spans: InMemorySpanExporter) -> None:
+    app = enrol(alice)
+    code = app.recovery_codes[0]
+    assert log_in_with(code).status_code == 200
+
+    text = "".join(span.to_json() for span in spans.get_finished_spans())
+
+    assert "otp_totp_totpdevice" in text
+    secrets = (app.key, b32decode(app.key).hex(), code, code.replace("-", ""))
+    assert [secret for secret in secrets if secret in text] == []
