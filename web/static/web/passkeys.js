@@ -4,7 +4,7 @@ const RESPONSE_FIELDS = ["clientDataJSON", "attestationObject", "authenticatorDa
 const RENEWAL_MS = 8 * 60_000; // a challenge lasts ten minutes
 const MESSAGES = {
   InvalidStateError: "This device already has a passkey for your account.",
-  NotAllowedError: "The passkey was cancelled, or took too long.",
+  NotAllowedError: "No passkey was used. Try again, or choose another way.",
 };
 const DEFAULT_MESSAGE = "The passkey did not work. Try again.";
 
