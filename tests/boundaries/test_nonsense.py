@@ -35,13 +35,14 @@ REFUSED_BY_THE_COMMAND = {
     "run_grpc_server accounts --listen 127.0.0.1:99999": "127.0.0.1:99999",
     "rebuild_feed 12345": "there is no user 12345",
     "rebuild_feed --check 12345": "there is no user 12345",
+    "reset_second_factor nobody": "there is no account named 'nobody'",
     "createsuperuser --noinput --username admin --email a@example.com": "reserved",
     "createsuperuser --noinput --username a..! --email a@example.com": "malformed",
 }
 BEFORE_MIGRATIONS = [
     "prune_accounts", "prune_tweets", "reconcile_counters", "rebuild_search", "rebuild_feed 5",
     "audit --wait 0", "dead_letters list", "enrol_staff alice", "seed_demo",
-    "serve --port 0 --no-migrate",
+    "serve --port 0 --no-migrate", "reset_second_factor alice",
 ]  # fmt: skip
 ENVIRONMENTS = {
     "PORT": ["99999", "abc", ""],

@@ -9,7 +9,8 @@ fail for a route, method or RPC without a row, and for a row whose route or RPC 
 ROLES = ("nobody", "owner", "other", "suspended", "staff")
 
 # These requests use a bearer token, which gives staff no extra rights. This server can't keep
-# connections of live updates open, so users who may connect get a 503.
+# connections of live updates open, so users who may connect get a 503. All sessions are confirmed.
+# Nobody has a second factor, and staff get their first one from the operator.
 API = """
                                                             nobody  owner  other  suspended  staff
 GET     /docs                                               200     200    200    200        200
@@ -28,6 +29,18 @@ DELETE  /users/me/sessions                                  401     204    204  
 GET     /users/me/apps                                      401     200    200    401        200
 DELETE  /users/me/apps/<app_id>                             401     204    204    401        204
 GET     /hello                                              401     200    200    401        200
+
+GET     /users/me/sessions                                  401     200    200    401        200
+DELETE  /users/me/sessions/<session_id>                     401     204    404    401        404
+POST    /users/me/confirm                                   401     204    204    401        204
+GET     /users/me/factors                                   401     200    200    401        200
+POST    /users/me/factors                                   401     409    409    401        403
+DELETE  /users/me/factors                                   401     204    204    401        204
+POST    /users/me/factors/authenticator/key                 401     200    200    401        403
+POST    /users/me/factors/authenticator                     401     409    409    401        403
+DELETE  /users/me/factors/authenticator                     401     204    204    401        204
+DELETE  /users/me/factors/passkeys/<passkey_id>             401     404    404    401        404
+POST    /users/me/factors/recovery-codes                    401     409    409    401        409
 
 GET     /users/me                                           401     200    200    401        200
 PATCH   /users/me                                           401     200    200    401        200
@@ -219,6 +232,38 @@ GET     /tweet/<tweet_id>/history                           404     401    404  
 GET     /tweet/<tweet_id>/likes                             404     401    404    401        404
 GET     /tweet/<tweet_id>/reposts                           404     401    404    401        404
 GET     /tweet/<tweet_id>/quotes                            404     401    404    401        404
+"""
+
+# Every user has a second factor and a confirmed session. The first four requests lack the code.
+WITH_FACTORS = """
+                                                            nobody  owner  other  suspended  staff
+POST    /users/login                                        401     401    401    401        401
+POST    /users/login/suspended                              401     401    401    401        401
+POST    /users/reset                                        422     401    401    422        401
+POST    /users/me/confirm                                   401     403    403    401        403
+POST    /users/refresh                                      401     200    200    401        200
+POST    /users/me/factors                                   401     200    200    401        200
+DELETE  /users/me/factors                                   401     204    204    401        204
+POST    /users/me/factors/authenticator/key                 401     200    200    401        200
+POST    /users/me/factors/authenticator                     401     200    200    401        200
+DELETE  /users/me/factors/authenticator                     401     204    204    401        204
+DELETE  /users/me/factors/passkeys/<passkey_id>             401     204    404    401        404
+POST    /users/me/factors/recovery-codes                    401     200    200    401        200
+"""
+
+# The same users gave their second factor more than ten minutes ago.
+UNCONFIRMED = """
+                                                            nobody  owner  other  suspended  staff
+GET     /users/me/sessions                                  401     200    200    401        200
+DELETE  /users/me/sessions/<session_id>                     401     204    404    401        404
+GET     /users/me/factors                                   401     200    200    401        200
+POST    /users/me/factors                                   401     403    403    401        403
+DELETE  /users/me/factors                                   401     403    403    401        403
+POST    /users/me/factors/authenticator/key                 401     403    403    401        403
+POST    /users/me/factors/authenticator                     401     403    403    401        403
+DELETE  /users/me/factors/authenticator                     401     403    403    401        403
+DELETE  /users/me/factors/passkeys/<passkey_id>             401     403    403    401        403
+POST    /users/me/factors/recovery-codes                    401     403    403    401        403
 """
 
 # The callers are services. `nobody` is a caller without a token; the other roles are the users in

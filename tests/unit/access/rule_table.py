@@ -30,6 +30,20 @@ accounts.edit_profile        account=none by_staff=yes                not_authen
 accounts.confirm             password_is_right=yes                    allowed
 accounts.confirm             password_is_right=no                     forbidden
 
+accounts.change_factors      is_confirmed=yes                         allowed
+accounts.change_factors      is_confirmed=no                          forbidden
+accounts.add_factor          has_factor=no admin_needs_factor=no      allowed
+accounts.add_factor          has_factor=yes admin_needs_factor=yes    allowed
+accounts.add_factor          has_factor=no admin_needs_factor=yes     forbidden
+accounts.add_one_more_passkey num_passkeys=9 limit=10                 allowed
+accounts.add_one_more_passkey num_passkeys=10 limit=10                invalid
+accounts.reset_factors       by_superuser=yes is_own_account=no       allowed
+accounts.reset_factors       by_superuser=yes is_own_account=yes      forbidden
+accounts.reset_factors       by_superuser=no is_own_account=no        forbidden
+accounts.continue_to_admin   needs_factor=no has_recent_factor=no     allowed
+accounts.continue_to_admin   needs_factor=yes has_recent_factor=yes   allowed
+accounts.continue_to_admin   needs_factor=yes has_recent_factor=no    forbidden
+
 accounts.see_follows         viewer_id=2 user_id=1 hides_follows=no   allowed
 accounts.see_follows         viewer_id=1 user_id=1 hides_follows=yes  allowed
 accounts.see_follows         viewer_id=2 user_id=1 hides_follows=yes  forbidden

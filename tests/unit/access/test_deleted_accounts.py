@@ -4,10 +4,11 @@ from typing import Any
 
 import pytest
 from django.core.management import CommandError, call_command
+from django_otp.plugins.otp_totp.models import TOTPDevice
 from rest_framework.test import APIClient
 
 from accounts import services as accounts
-from accounts.models import Follow, User
+from accounts.models import Follow, Login, Passkey, RecoveryCode, User
 from accounts.selectors import find_follow_drift
 from accounts.services import removal
 from messaging import draining
@@ -16,6 +17,7 @@ from messaging.models import OutboxEvent
 from messaging.relay import relay_all
 from messaging.worker import workers
 from tests.support.factories import FollowFactory, TweetFactory
+from tests.support.factors import enrol
 from tests.support.fixture_types import Drain, SignIn
 from tweets import handlers, services
 from tweets.models import Like, Tweet
@@ -84,6 +86,21 @@ def test_rows_written_by_a_suspended_account_stay(alice: User, tweet: Tweet, dra
     drain()
     assert Tweet.objects.filter(user_id=alice.id).count() == 3
     assert Like.objects.count() == 1
+
+
+# Second factors and sessions
+
+
+@pytest.mark.parametrize("model", [Login, Passkey, RecoveryCode, TOTPDevice])
+def test_only_the_factors_and_sessions_of_others_stay(
+    model: Any, alice: User, bob: User, drain: Drain
+) -> None:
+    for user in (alice, bob):
+        enrol(user)
+        Passkey.objects.create(id=user.id, user_id=user.id, credential_id=user.id, sign_count=0)
+    accounts.delete_user(user_id=alice.id)
+    drain()
+    assert set(model.objects.values_list("user_id", flat=True)) == {bob.id}
 
 
 # Feeds

@@ -19,6 +19,7 @@ from mastodon_api.sessions import forget_sessions
 from operations.declaring import Operation, operations_of
 from tests.support.channels import network, reset_channels
 from tests.support.factories import PASSWORD, UserFactory
+from tests.support.factors import SITE_URL
 from tests.support.third_party import AppClient, app_of, register_app
 from tests.unit.access.test_permissions import revoke, to_readable, walk_routes
 from tweets.services import post_tweet
@@ -31,7 +32,7 @@ METHODS = ("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS")
 OPEN_ROUTES = """
 / /login /signup /forgot /release /logout /settings /settings/theme /oauth/authorize /admin/login
 /about /about/rules /about/privacy /about/contact /about/design /about/manifest.json /about/offline
-/auth/edit /auth/password/new /terms /privacy-policy
+/auth/edit /auth/password/new /terms /privacy-policy /login/code /login/passkey
 /about/site.css /about/images/<kind>-<digest>.png /favicon.ico /robots.txt
 /sw.js /avatars/<user_id>.svg /avatars/<user_id>.png /avatars/<user_id>/banner.png
 
@@ -54,6 +55,7 @@ MISSING_ROUTES = {
 OPEN_OPERATIONS = """
 get_site get_site_profile get_site_image count_totals get_push_key get_public_profiles
 register log_in log_in_suspended refresh_session log_out forgot_password reset_password
+begin_login read_pending_login finish_login begin_passkey_check log_in_by_passkey read_reset_link
 release_email list_actions_suspended answer_action_suspended
 register_app read_app_request issue_app_token open_app_session revoke_app_token register_by_app
 """
@@ -62,6 +64,7 @@ register_app read_app_request issue_app_token open_app_session revoke_app_token 
 @pytest.fixture(autouse=True)
 def _members_only(settings: Settings) -> None:
     settings.MEMBERS_ONLY, settings.REGISTRATION = True, "closed"
+    settings.SITE_URL = SITE_URL  # passkeys need it
 
 
 @pytest.fixture

@@ -14,11 +14,22 @@ from django.contrib.contenttypes.models import ContentType
 from django.test import Client
 from django.urls import URLPattern, URLResolver, get_resolver
 from django.utils import timezone
+from pytest_django import Settings
 from rest_framework.test import APIClient
 
-from accounts import mails, services, tokens
-from accounts.models import Announcement, Application, Invitation, RefusedDomain, SitePage, User
+from accounts import mails, services
+from accounts.models import (
+    Announcement,
+    Application,
+    Invitation,
+    Login,
+    Method,
+    RefusedDomain,
+    SitePage,
+    User,
+)
 from accounts.services.recovery import make_link
+from accounts.services.sessions import start_session
 from common.chat_ids import chat_id_of
 from common.http.revocation import revocations
 from common.suspension import issue_token
@@ -157,7 +168,11 @@ class Scenario:
         self.action = case.actions.create(id=1, kind="warn")
         self.entry = LogEntry.objects.create(id=1, user_id=self.owner.id)
         self.group = Group.objects.create(name="moderators")
-        self.tokens = {role: tokens.issue(user) for role, user in self.users.items()}
+        self.tokens = {
+            role: start_session(user, method=Method.PASSWORD).tokens
+            for role, user in self.users.items()
+        }
+        self.login = Login.objects.get(user_id=self.owner.id)
         self.cookies = {role: _log_in(user) for role, user in self.users.items()}
         self.links = {role: make_link(user) for role, user in self.users.items()}
         services.suspend(user_id=self.users["suspended"].id)
@@ -240,6 +255,8 @@ class Scenario:
             "<tag>": "snow",
             "<announcement_id>": str(self.announcement.id),
             "<app_id>": "1",
+            "<passkey_id>": "1",
+            "<session_id>": str(self.login.id),
         }
         for name, value in values.items():
             route = route.replace(name, value)
@@ -266,6 +283,8 @@ class Scenario:
                 "link": self.links.get(role, MADE_UP),
                 "new_password": "pass1234",
             },
+            "POST /users/me/confirm": {"password": PASSWORD},
+            "POST /users/me/factors/authenticator": {"code": "123456"},
             "PATCH /users/me": {"bio": "hello"},
             "POST /users/me/export": {"password": PASSWORD},
             "DELETE /users/me": {"password": PASSWORD},
@@ -333,7 +352,8 @@ def revoke() -> None:
     revocations.reset()
 
 
-def test_the_api_answers_as_the_table_says(scenario: Scenario) -> None:
+def test_the_api_answers_as_the_table_says(scenario: Scenario, settings: Settings) -> None:
+    settings.ADMIN_TWO_FACTOR = True
     assert answers(API, scenario.ask) == API
 
 

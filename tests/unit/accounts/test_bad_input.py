@@ -22,6 +22,8 @@ BODIES: dict[tuple[str, str], dict[str, str]] = {
     ("post", "/users/refresh"): {"refresh": "x"},
     ("post", "/users/logout"): {"refresh": "x"},
     ("post", "/users/me/password"): {"password": PASSWORD, "new_password": "pass1234"},
+    ("post", "/users/me/confirm"): {"password": PASSWORD},
+    ("post", "/users/me/factors/authenticator"): {"code": "123456"},
     ("patch", "/users/me"): {"display_name": "Alice", "bio": "Writes."},
     ("delete", "/users/me"): {"password": PASSWORD},
     ("post", "/follow"): {"following_id": "{bob}"},
@@ -65,6 +67,18 @@ def test_an_error_names_the_bad_field(
     if method != "patch":  # the fields of a profile are optional
         assert_refused(ask(others), 400, field)
         assert_refused(ask(others | {field: ""}), 422, field)
+
+
+@pytest.mark.parametrize(
+    ("address", "field"),
+    [("/users/login", "code"), ("/users/me/confirm", "code"), ("/users/me/confirm", "passkey")],
+)
+def test_an_error_names_the_bad_second_factor(client: APIClient, address: str, field: str) -> None:
+    others = BODIES["post", address]
+    for wrong_type in (None, 123456, True, ["a"], {"a": "b"}):
+        assert_refused(client.post(address, others | {field: wrong_type}), 400, field)
+    for wrong_text in ("123\x00456", "1" * 30_001):
+        assert_refused(client.post(address, others | {field: wrong_text}), 422, field)
 
 
 @pytest.mark.parametrize(("method", "address"), BODIES)

@@ -314,6 +314,10 @@ def test_a_second_deletion_is_not_found(alice: User) -> None:
         ("patch", "/users/me", {"bio": "x"}),
         ("delete", "/users/me", {"password": PASSWORD}),
         ("post", "/users/me/password", {"password": PASSWORD, "new_password": "pass1234"}),
+        ("get", "/users/me/sessions", None),
+        ("get", "/users/me/factors", None),
+        ("post", "/users/me/confirm", {"password": PASSWORD}),
+        ("post", "/users/me/factors/authenticator/key", None),
         ("post", "/follow", {"following_id": "{bob}"}),
     ],
 )

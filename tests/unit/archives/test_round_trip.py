@@ -2,9 +2,10 @@
 
 import pytest
 from django.apps import apps
+from django_otp.plugins.otp_totp.models import TOTPDevice
 
 from accounts import services as accounts
-from accounts.models import Note
+from accounts.models import Login, Note, Passkey, RecoveryCode
 from archives.importing import applying
 from archives.reading.own_archives import NOT_IMPORTED
 from archives.writing.sections import SECTIONS
@@ -18,6 +19,7 @@ from tests.support.archive_samples import (
     x_tweet,
 )
 from tests.support.factories import UserFactory
+from tests.support.factors import enrol
 from tests.support.uploads import make_image, post_image
 from tweets.models import Tweet
 
@@ -71,6 +73,9 @@ LEFT_OUT = {
     "is a secret of a log-in": [
         *(
             "accounts.AppCode",
+            "accounts.Passkey",
+            "accounts.PendingLogin",
+            "accounts.RecoveryCode",
             "accounts.SpentRefresh",
             "accounts.Revocation",
             "accounts.ResetRequest",
@@ -78,6 +83,7 @@ LEFT_OUT = {
             "otp_totp.TOTPDevice",
         ),
     ],
+    "expires with its session, and the settings list it until then": ["accounts.Login"],
     "is work in progress": [
         "accounts.DomainChange",
         *("accounts.QueuedMail", "tweets.IdempotencyKey", "tweets.Recount", "tweets.Completion"),
@@ -136,6 +142,25 @@ def test_each_model_is_exported_or_has_a_reason():
 
 def test_each_section_is_imported_or_named():
     assert {part.name for part in SECTIONS} == IMPORTED | NOT_IMPORTED.keys()
+
+
+def test_an_export_holds_no_secret_of_a_log_in(alice):
+    enrolment = enrol(alice)
+    passkey = Passkey.objects.create(
+        id=1, user_id=alice.id, credential_id="its-id", public_key="its-key", sign_count=0
+    )
+    secrets = [
+        *(alice.password, enrolment.key, TOTPDevice.objects.get().key),
+        *(passkey.credential_id, passkey.public_key, *enrolment.recovery_codes),
+        *RecoveryCode.objects.values_list("digest", flat=True),
+        *Login.objects.values_list("family", flat=True),
+    ]
+
+    archive = jobs.export(enrolment.client)
+
+    content = b"".join(map(archive.read, archive.namelist()))
+    assert b"alice" in content
+    assert [secret for secret in secrets if secret.encode() in content] == []
 
 
 def test_ones_relations_to_a_suspended_user_are_exported(owner, bob, carol):

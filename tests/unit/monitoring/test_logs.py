@@ -136,7 +136,7 @@ def test_no_request_leaves_a_secret_in_the_log(alice: User, sign_in: SignIn, log
     body = {
         "email": EMAIL, "username": SECRET, "password": SECRET, "new_password": SECRET,
         "refresh": TOKEN, "display_name": SECRET, "bio": SECRET, "content": SECRET,
-        "following_id": SECRET,
+        "following_id": SECRET, "code": SECRET, "passkey": SECRET,
     }  # fmt: skip
     signed_in, anonymous, forger = sign_in(alice), APIClient(), APIClient()
     forger.credentials(HTTP_AUTHORIZATION=f"Bearer {TOKEN}", HTTP_COOKIE=f"sessionid={SECRET}")

@@ -3,9 +3,11 @@
 import pytest
 from django.test import Client
 from django.urls import URLPattern, get_resolver
+from pytest_django import Settings
 
 from accounts.models import User
 from tests.support.factories import PASSWORD, TweetFactory
+from tests.support.factors import SITE_URL
 from tests.support.rollback import rolled_back
 from tests.support.third_party import authorize_url, register_app
 from tests.unit.web.conftest import Visit
@@ -23,7 +25,7 @@ OPEN = {
     "avatars/<int:user_id>.png", "avatars/<int:user_id>/banner.png",
     "about/manifest.json", "about/offline", "sw.js",
     "about/site.css", "about/images/<slug:kind>-<slug:digest>.png", "favicon.ico", "robots.txt",
-    "auth/edit", "auth/password/new", "terms", "privacy-policy",
+    "auth/edit", "auth/password/new", "terms", "privacy-policy", "login/code", "login/passkey",
 }  # fmt: skip
 ROUTES = [str(route.pattern) for route in urls.urlpatterns]
 
@@ -35,6 +37,8 @@ def fill(route: str, author: User) -> str:
         "<int:announcement_id>": "1",
         "<slug:kind>-<slug:digest>": "icon-0",
         "<int:app_id>": "1",
+        "<int:passkey_id>": "1",
+        "<int:session_id>": "1",
         "<int:user_id>": str(author.id),
         "<username:name>": author.username,
         "<tweet:tweet_id>": str(tweet.id),
@@ -63,7 +67,8 @@ def is_sent_to_log_in(route: str, alice: User) -> bool:
     return response.get("Location", "").startswith("/login?next=")
 
 
-def test_only_open_pages_answer_without_a_session(alice: User) -> None:
+def test_only_open_pages_answer_without_a_session(alice: User, settings: Settings) -> None:
+    settings.SITE_URL = SITE_URL  # passkeys need it
     closed = {route for route in ROUTES if is_sent_to_log_in(route, alice)}
 
     assert closed == set(ROUTES) - set(OPEN)
