@@ -45,7 +45,9 @@ class Login(models.Model):
     factor_at = models.DateTimeField(null=True)
 
     class Meta:
-        indexes: ClassVar = [models.Index(fields=["user_id", "-id"], name="accounts_login_user")]
+        indexes: ClassVar = [
+            models.Index(fields=["user_id", "epoch", "-id"], name="accounts_login_user")
+        ]
 
     def __str__(self) -> str:
         return f"session {self.id}"

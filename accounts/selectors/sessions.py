@@ -40,7 +40,7 @@ def find_ended_sessions(sessions: Collection[Session]) -> list[Session]:
 
 def list_logins(user: User, *, cursor: int | None, limit: int) -> Page[Login]:
     """Returns the user's living sessions, the newest first."""
-    logins = newest_of(_select_living(user.session_epoch), "user_id", user.id)
+    logins = newest_of(_select_unended().filter(user_id=user.id), "epoch", user.session_epoch)
     if cursor is not None:
         logins = logins.filter(id__lt=cursor)
     return cut_page(list(logins[: limit + 1]), limit, key=lambda login: login.id)
@@ -48,7 +48,10 @@ def list_logins(user: User, *, cursor: int | None, limit: int) -> Page[Login]:
 
 def find_login(user: User, family: str | None) -> Login | None:
     """Returns the row of a living session. A session that an older version began may have none."""
-    return _select_living(user.session_epoch).filter(user_id=user.id, family=family or "").first()
+    # The query names only the family, so that the planner cannot walk all sessions of the user.
+    login = _select_unended().filter(family=family or "").first()
+    is_living = login and (login.user_id, login.epoch) == (user.id, user.session_epoch)
+    return login if is_living else None
 
 
 def is_confirmed(user: User, family: str | None) -> bool:
@@ -68,9 +71,10 @@ def login_expiry() -> datetime:
     return timezone.now() - lifetime
 
 
-def _select_living(epoch: int) -> QuerySet[Login]:
+def _select_unended() -> QuerySet[Login]:
+    """Selects the rows that have neither expired nor logged out. Callers check the epoch."""
     # A row can outlast its log-out, because of a concurrent refresh or an older process.
     key = Concat(Value(SpentRefresh.family_key("")), OuterRef("family"))
     ended_at = Subquery(SpentRefresh.objects.filter(jti=key).values("spent_at"))
-    logins = Login.objects.filter(epoch=epoch, used_at__gt=login_expiry())
+    logins = Login.objects.filter(used_at__gt=login_expiry())
     return logins.alias(ended_at=ended_at).filter(ended_at=None)
