@@ -7,6 +7,8 @@
 --          6 newcomer follows `retired` and two small accounts
 --          7 boss     is a superuser
 --          8, 9 talker, listener: 1 % of all entries are their messages, after their last tweets
+--          0 guarded  has second factors, and two sessions for each person of the site; half of them have ended
+--         -1 halfway  has as many sessions and the same factors, and its browser waits at the log-in's second step
 -- Entry $ROOT is the star's, 18 months ago. 3 % of all entries react to it, and 60 % of the people like it.
 SELECT setseed(0.5);
 CREATE FUNCTION uid(n bigint) RETURNS bigint IMMUTABLE RETURN ($START - 100000000 + n * 1000) << 22;
@@ -68,10 +70,10 @@ CREATE TEMP TABLE follow AS SELECT tid(floor(random() * $T)::int) + row_number()
 ANALYZE liked, follow;
 
 INSERT INTO accounts_user (id, username, email, display_name, bio, password, created_at, locked, is_staff,
-  is_superuser, avatar, num_tweets, num_followers, num_following)
+  is_superuser, two_factor, avatar, num_tweets, num_followers, num_following)
 SELECT uid(n), name_of(n), name_of(n) || '@example.com',
   initcap(rtrim(name_of(n), '0123456789') || ' ' || translate((n * 7919 % 99991)::text, '0123456789', 'aeiolmnrst')),
-  'Writes about this and that.', '$PASSWORD', at(uid(n)), n = 2, n = 7, n = 7,
+  'Writes about this and that.', '$PASSWORD', at(uid(n)), n = 2, n = 7, n = 7, n >= 10 AND n % 5 = 0,
   CASE WHEN n % 2 = 1 THEN picture(uid(n) + 1) ELSE '' END, coalesce(t.c, 0), coalesce(b.c, 0), coalesce(a.c, 0)
 FROM generate_series(1, $N) n
 LEFT JOIN (SELECT u, count(*) c FROM entry WHERE kind NOT IN ('repost', 'message') GROUP BY 1) t ON u = n
@@ -218,3 +220,30 @@ INSERT INTO moderation_logentry (id, moderator, user_id, step) SELECT id, 'boss'
 -- Every second user has dismissed the announcement.
 INSERT INTO accounts_announcement (id, text, starts_at, updated_at) VALUES (1, 'Welcome', at(tid(1)), now());
 INSERT INTO accounts_announcementread (user_id, announcement_id) SELECT uid(n), 1 FROM generate_series(10, $N, 2) n;
+
+-- Every fifth user has all kinds of second factors, and a pending log-in.
+INSERT INTO accounts_user (id, username, email, display_name, password, created_at, session_epoch, two_factor)
+SELECT uid(n), name, name || '@example.com', name, '$PASSWORD', at(uid(n)), 1, true
+FROM (VALUES (0, 'guarded'), (-1, 'halfway')) people (n, name);
+CREATE TEMP TABLE enrolled AS SELECT id, session_epoch FROM accounts_user WHERE two_factor;
+INSERT INTO otp_totp_totpdevice (user_id, name, confirmed, key, step, t0, digits, tolerance, drift, last_t,
+  throttling_failure_count)
+SELECT id, 'authenticator', true, md5(id::text), 30, 0, 6, 1, 0, -1, 0 FROM enrolled;
+INSERT INTO accounts_passkey (id, user_id, name, host, credential_id, public_key)
+SELECT id + g, id, 'Phone', 'our.example', md5((id + g)::text), repeat('A', 103) FROM enrolled, generate_series(1, 3) g;
+INSERT INTO accounts_recoverycode (digest, user_id)
+SELECT encode(sha256((id + g)::text::bytea), 'hex'), id FROM enrolled, generate_series(1, 10) g ORDER BY id;
+INSERT INTO accounts_pendinglogin (digest, step, user_id, epoch, expires_at)
+SELECT encode(sha256(id::text::bytea), 'hex'), 'second_factor', id, session_epoch, now() + '1 day' FROM enrolled
+UNION ALL SELECT encode(sha256(g::text::bytea), 'hex'), 'use_passkey', NULL, NULL, now() + '1 day'
+FROM generate_series(1, $N) g;
+
+-- Everybody else has two sessions, and has logged out of a third.
+INSERT INTO accounts_login (id, user_id, family, epoch, device, method, started_at, used_at)
+SELECT id, uid(n), md5(id::text), epoch, 'Firefox on Linux', 'password', at(id), now() - random() * interval '10 days'
+FROM (
+  SELECT tid(g) + n, n, (g > $N)::int FROM generate_series(1, 2 * $N) g, generate_series(-1, 0) n
+  UNION ALL SELECT tid(g) + 1, 1 + g % $N, 0 FROM generate_series(1, 2 * $N) g
+) sessions (id, n, epoch) ORDER BY id;
+INSERT INTO accounts_spentrefresh (jti, expires_at)
+SELECT 'family:' || md5((-g)::text), now() + '1 day' FROM generate_series(1, $N) g;

@@ -25,7 +25,7 @@ from accounts.models import DomainChange, User
 from accounts.services import apply_domain_changes, apps, recovery, restrictions
 from archives.models import UNFINISHED_STATES, Job
 from archives.services.running import run_jobs
-from benchmarks.growth import cases, remote, seeding
+from benchmarks.growth import cases, factors, remote, seeding
 from benchmarks.growth.cases import Case
 from common.database.transactions import execute
 from deploy.local import claims
@@ -102,7 +102,10 @@ _SQL_BY_NAME = {
     " WHERE state = 0 AND user_id = uid(1)",
     "request": "max(id) FROM notifications_request",
     "early_request": "id FROM notifications_request ORDER BY id LIMIT 1 OFFSET 3",
+    "oldest_session": "min(id) FROM accounts_login WHERE user_id = uid(0) AND epoch = 1",
+    "passkey": "max(id) FROM accounts_passkey WHERE user_id = uid(0)",
 }
+_CODE_MAKERS = {"app_code": factors.make_app_code, "recovery_code": factors.make_recovery_code}
 
 
 _error_responses: dict[str, str] = {}  # by case
@@ -123,6 +126,8 @@ class _Placeholders(dict[str, Any]):
     def __missing__(self, name: str) -> Any:
         if name in _SQL_BY_NAME:
             return execute("tweets", f"SELECT {_SQL_BY_NAME[name]}", [])[0][0]
+        if name in _CODE_MAKERS:
+            return _CODE_MAKERS[name]()
         user = User.objects.get(username="joiner")
         if name == "reset":
             return recovery.make_link(user)
@@ -241,7 +246,11 @@ def _upload(name: str) -> SimpleUploadedFile:
 def _api_client(person: str) -> Client:
     if person == "anybody":
         return Client()
-    token = tokens.issue(User.objects.get(username=person)).token
+    user = User.objects.get(username=person)
+    if person == factors.PERSON:  # changes of factors need a confirmed session
+        token = factors.get_confirmed_token(user, user.session_epoch)
+    else:
+        token = tokens.issue(user).token
     return Client(headers={"Authorization": f"Bearer {token}"})
 
 
@@ -262,6 +271,8 @@ def _browser_client(person: str) -> Client:
         client.force_login(User.objects.get(username=person))
     elif person != "anybody":
         client.post("/login", {"email": f"{person}@example.com", "password": seeding.PASSWORD})
+    if person == factors.PERSON:
+        client.post("/login/code", {"code": factors.make_app_code()})
     return client
 
 
