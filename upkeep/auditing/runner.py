@@ -17,6 +17,7 @@ from upkeep.auditing import (
     dead_letters,
     deletions,
     derived,
+    factors,
     federation,
     index,
     link_previews,
@@ -51,6 +52,7 @@ _CHECKS: tuple[Check, ...] = (
     index.CHECK,
     cache.CHECK,
     revocations.CHECK,
+    factors.CHECK,
 )
 
 # At most this many findings are held in memory before they are rechecked.

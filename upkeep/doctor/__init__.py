@@ -14,6 +14,7 @@ from upkeep.doctor.backups import check_backups
 from upkeep.doctor.configuration import check_restore, check_secrets, check_settings
 from upkeep.doctor.databases import check_database
 from upkeep.doctor.demo import check_demo_accounts
+from upkeep.doctor.factors import check_factors
 from upkeep.doctor.federation import check_federation
 from upkeep.doctor.findings import Finding
 from upkeep.doctor.hosts import check_processes, check_queue_members
@@ -47,6 +48,7 @@ def run_checks() -> Iterator[Finding]:
         "hosts": check_processes,
         "server": check_server,
         "members only": check_members_only,
+        "second factor": check_factors,
         "mail": check_mail,
         "push": check_push,
         "link previews": check_link_previews,

@@ -41,6 +41,7 @@ def test_a_system_without_damage_has_no_differences(
         "search: 6 documents checked",
         "cache: 8 fragments checked",
         "revocations: 0 revocations checked",
+        "factors: 3 accounts checked",
         "no differences",
     ]
 

@@ -29,7 +29,7 @@ class Command(BaseCommand):
     help = (
         "Compares everything derived from the databases with the databases: outbox, rows of "
         "deleted accounts, counters, hashtags, notifications, pictures and their files, "
-        "timelines, search index, cached fragments and revocations. "
+        "timelines, search index, cached fragments, revocations and second factors. "
         "Prints a line for each difference. Users may keep writing: "
         "events in progress are waited for. Exits with 0 if there are no differences or all were "
         "repaired, with 1 if differences remain or a part belongs to another site, "
