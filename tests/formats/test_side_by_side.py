@@ -2,6 +2,7 @@
 
 import json
 import re
+import shutil
 import subprocess
 import sys
 from datetime import timedelta
@@ -13,6 +14,7 @@ from django.conf import settings
 from django.core.management import call_command
 from django.db import connections
 from pytest_django import Settings
+from rest_framework.test import APIClient
 
 from accounts.models import User
 from common.database.transactions import alias
@@ -24,11 +26,13 @@ from tests.formats.stored import COMMITS, LAST_RELEASE
 from tests.support.commands import ROOT
 from tests.support.drafts import DRAFTS, make_due, save, schedule
 from tests.support.factories import PASSWORD
+from tests.support.factors import client_of
 from tests.support.fixture_types import Drain
 from tests.support.link_previews import LinkedSite, linked_site  # noqa: F401 fixture
 from tests.support.messages import ids_of, readers, send
 from tests.support.moderation import CaseAdminClient, actions_against, make_moderator
 from tests.support.programs import environment_with, need_commit
+from tests.support.sessions import log_in
 from tests.support.third_party import AppClient, app_of
 from tests.support.timelines import Person
 from tests.support.uploads import loads, make_image
@@ -119,6 +123,14 @@ from tweets import services
 services.delete_tweet(tweet_id={tweet}, user_id={author})
 print("null")
 """
+# Sends one request to the API, and prints the response's body.
+_POSTING = """
+from django.test import Client
+
+response = Client(headers={{"host": "localhost"}}).post("{path}", {body}, "application/json")
+assert response.status_code < 300, response.content
+print(response.content.decode() or "null")
+"""
 
 
 @pytest.fixture(autouse=True)
@@ -127,10 +139,17 @@ def _own_storage(settings: Settings, tmp_path: Path) -> None:
     settings.MEDIA_ROOT = tmp_path / "test_media"
 
 
-def run_old_code(commit: str, folder: Path, code: str) -> Any:
+def unpack_code(commit: str, folder: Path) -> None:
     need_commit(commit)
     archive = subprocess.run(["git", "archive", commit], cwd=ROOT, capture_output=True, check=True)
     subprocess.run(["tar", "-xf", "-"], input=archive.stdout, cwd=folder, check=True)
+
+
+def run_old_code(commit: str, folder: Path, code: str) -> Any:
+    unpack_code(commit, folder)
+    (folder / "var").mkdir(exist_ok=True)
+    # Both versions of a site sign their tokens with the same keys.
+    shutil.copy(settings.DATA_DIR / "test_keys.json", folder / "var/keys.json")
     environment = {
         "PATH": environment_with()["PATH"],
         "DATA_DIR": str(folder / "var"),
@@ -144,6 +163,10 @@ def run_old_code(commit: str, folder: Path, code: str) -> Any:
     )
     assert ended.returncode == 0, ended.stderr
     return json.loads(ended.stdout.splitlines()[-1])
+
+
+def list_sessions(client: APIClient) -> Any:
+    return client.get("/users/me/sessions").json()["sessions"]
 
 
 def write_messages(author: Person, reader: Person, stranger: Person) -> tuple[int, str, str]:
@@ -185,6 +208,36 @@ def test_the_last_release_shares_tokens_and_tweets_with_this_code(
     assert content == "<p>from new code</p>"
     reply = AppClient(alices_token).get(f"statuses/{reply_id}")
     assert (reply["content"], reply["account"]["username"]) == ("<p>from old code</p>", "bob")
+
+
+def test_a_session_of_the_last_release_is_listed_after_a_refresh_and_can_be_ended(
+    alice: User, empty_redis: None, tmp_path: Path
+) -> None:
+    laptop = client_of(log_in(APIClient(), alice.email).json())
+    code = _POSTING.format(path="/users/login", body={"email": alice.email, "password": PASSWORD})
+    phone = run_old_code(LAST_RELEASE, tmp_path, code)
+    assert len(list_sessions(laptop)) == 1
+
+    phone = APIClient().post("/users/refresh", {"refresh": phone["refresh"]}).json()
+
+    listed, own = list_sessions(laptop)
+    assert (listed["method"], listed["current"]) == ("unknown", False)
+    laptop.delete(f"/users/me/sessions/{listed['id']}")
+    assert list_sessions(laptop) == [own]
+    assert APIClient().post("/users/refresh", {"refresh": phone["refresh"]}).status_code == 401
+
+
+def test_a_log_out_at_the_last_release_removes_the_session_from_the_list(
+    alice: User, empty_redis: None, tmp_path: Path
+) -> None:
+    laptop = client_of(log_in(APIClient(), alice.email).json())
+    phone = log_in(APIClient(), alice.email).json()
+    _, own = list_sessions(laptop)
+
+    code = _POSTING.format(path="/users/logout", body={"refresh": phone["refresh"]})
+    run_old_code(LAST_RELEASE, tmp_path, code)
+
+    assert list_sessions(laptop) == [own]
 
 
 def test_the_last_release_keeps_the_pictures_of_earlier_versions(
