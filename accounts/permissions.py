@@ -92,6 +92,12 @@ def confirm(*, password_is_right: bool) -> Decision:
 
 
 @Rule
+def confirm_session(*, refusal: Unauthenticated | None) -> Decision:
+    """Requires a successful log-in. A refused one is a 403, because the session stays valid."""
+    return refusal is None or Forbidden(refusal.message, fields=refusal.fields)
+
+
+@Rule
 def change_factors(*, is_confirmed: bool) -> Decision:
     """Requires a recent log-in, so that an unattended or stolen session cannot change factors."""
     return is_confirmed or Forbidden.of_field("session", "is not confirmed; repeat your log-in")

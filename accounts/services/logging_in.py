@@ -29,7 +29,7 @@ from accounts.services.sessions import (
 from accounts.usernames import placeholder_email
 from common import suspension
 from common.database.transactions import atomic
-from common.errors import Forbidden, Malformed, Unauthenticated
+from common.errors import Malformed, Unauthenticated
 from common.permissions import Rule
 
 
@@ -87,17 +87,19 @@ def log_in_by_passkey(*, passkey: str, ip_address: str, device: str) -> Session 
 def confirm_session(
     current: CurrentSession, *, password: str, proof: Proof, ip_address: str, device: str
 ) -> None:
-    """Repeats the log-in. Wrong credentials raise `Forbidden`, because the session stays valid."""
+    """Repeats the log-in. Wrong credentials raise `Forbidden`."""
     if current.family is None:
         raise Unauthenticated("this token is from an older version; refresh it")
     if not (password or proof.passkey):
         raise Malformed.of_field("password", "is required")
     with atomic("accounts"):
         user = lock_session_owner(current)
+    refusal = None
     try:
         method = _repeat_login(user, password, proof, ip_address)
     except Unauthenticated as error:
-        raise Forbidden(error.message, fields=error.fields) from None
+        refusal = error
+    permissions.confirm_session.check(refusal=refusal)
     update_login(user, current.family, device=device, **confirmation_columns(method))
 
 

@@ -12,7 +12,7 @@ from tests.unit.sign_in.steps import (
     CREDENTIALS,
 )
 
-SERVICES = ("accounts",)
+SERVICES = ("accounts", "notifications")
 
 pytestmark = pytest.mark.usefixtures("transport", "empty_redis")
 
