@@ -152,7 +152,7 @@ def test_the_pages_lead_through_the_confirmation(alice: User) -> None:
     [key] = re.findall(r"secret=(\w+)", page.text)
     codes_page = browser.post(path, {"code": code_of(key)})
 
-    assert "Save your recovery codes" in codes_page.text
+    assert "I have saved them" in codes_page.text
     assert page["Cache-Control"] == codes_page["Cache-Control"] == "no-store"
     assert is_signed_in(browser)
 
