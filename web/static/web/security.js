@@ -7,3 +7,6 @@ document.addEventListener("submit", (event) => {
   if (event.timeStamp - sentAt < PAUSE_MS) event.preventDefault();
   else sentAt = event.timeStamp;
 });
+
+// A reload would send the form again, and replace the codes that the user has just saved.
+if (document.getElementById("codes")) history.replaceState(history.state, "", "/settings/security");
