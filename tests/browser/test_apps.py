@@ -54,7 +54,7 @@ def web_app() -> Iterator[str]:
 def log_in(page: Page, username: str, password: str = "password") -> None:
     page.get_by_label("E-mail").fill(f"{username}@example.com")
     page.get_by_label("Password").fill(password)
-    page.get_by_role("main").get_by_role("button", name="Log in").click()
+    page.get_by_role("main").get_by_role("button", name="Log in", exact=True).click()
 
 
 def find_user(site: str, app: dict[str, Any], text: str) -> str:

@@ -259,7 +259,7 @@ def test_a_message_outlives_its_session_and_arrives_once(open_browser: OpenBrows
     page.get_by_role("link", name="Log in").click()
     page.get_by_label("E-mail").fill(f"{alice.username}@example.com")
     page.get_by_label("Password").fill(PASSWORD)
-    page.get_by_role("main").get_by_role("button", name="Log in").click()
+    page.get_by_role("main").get_by_role("button", name="Log in", exact=True).click()
 
     expect(said(page)).to_have_text(["one", "two"])
     expect(box(page)).to_have_value("")

@@ -37,7 +37,7 @@ SIGNED_IN = [
     "/settings", "/settings/profile", "/settings/privacy", "/settings/password", "/settings/delete",
     "/settings/data", "/blocks", "/@bob/block", "/@bob/unfollow",
     "/report", "/@bob/report", "/@bob/report?sent=1", "/settings/moderation",
-    "/welcome", "/settings/apps",
+    "/welcome", "/settings/apps", "/settings/security", "/settings/sessions", "/login/confirm",
 ]  # fmt: skip
 
 

@@ -57,7 +57,7 @@ class Visitor:
         self.page.goto("/login")
         self.page.get_by_label("E-mail").fill(demo_password.email_of(username))
         self.page.get_by_label("Password").fill(password)
-        self.page.get_by_role("main").get_by_role("button", name="Log in").click()
+        self.page.get_by_role("main").get_by_role("button", name="Log in", exact=True).click()
         self.page.wait_for_url("/home")
         return self
 
