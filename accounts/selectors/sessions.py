@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 
 from django.conf import settings
 from django.db.models import OuterRef, QuerySet, Subquery, Value
-from django.db.models.functions import Concat
+from django.db.models.functions import Coalesce, Concat
 from django.utils import timezone
 
 from accounts.models import Grant, Login, SpentRefresh, User
@@ -57,7 +57,9 @@ def find_login(user: User, family: str | None) -> Login | None:
 def is_confirmed(user: User, family: str | None) -> bool:
     """Returns whether the session has a recent log-in, with a factor if the account has any."""
     login = find_login(user, family)
-    moment = login and (login.factor_at if has_factor(user) else login.confirmed_at)
+    if login is None:
+        return False
+    moment = login.factor_at if has_factor(user) else login.confirmed_at
     return is_recent(moment, CONFIRMATION_LIFETIME)
 
 
@@ -75,6 +77,7 @@ def _select_unended() -> QuerySet[Login]:
     """Selects the rows that have neither expired nor logged out. Callers check the epoch."""
     # A row can outlast its log-out, because of a concurrent refresh or an older process.
     key = Concat(Value(SpentRefresh.family_key("")), OuterRef("family"))
-    ended_at = Subquery(SpentRefresh.objects.filter(jti=key).values("spent_at"))
-    logins = Login.objects.filter(used_at__gt=login_expiry())
-    return logins.alias(ended_at=ended_at).filter(ended_at=None)
+    log_outs = SpentRefresh.objects.filter(jti=key).values(is_open=Value(False))
+    # With `IS NULL`, the planner would expect few matches, and sort all of a user's sessions.
+    is_open = Coalesce(Subquery(log_outs), Value(True))
+    return Login.objects.filter(is_open, used_at__gt=login_expiry())
