@@ -30,6 +30,8 @@ accounts.edit_profile        account=none by_staff=yes                not_authen
 accounts.confirm             password_is_right=yes                    allowed
 accounts.confirm             password_is_right=no                     forbidden
 
+accounts.confirm_session     refusal=none                             allowed
+accounts.confirm_session     refusal=wrong_code                       forbidden
 accounts.change_factors      is_confirmed=yes                         allowed
 accounts.change_factors      is_confirmed=no                          forbidden
 accounts.add_factor          has_factor=no admin_needs_factor=no      allowed

@@ -9,7 +9,7 @@ import pytest
 from django.apps import apps
 from django.conf import settings
 
-from common.errors import ServiceError
+from common.errors import ServiceError, Unauthenticated
 from common.ids import EPOCH
 from common.permissions import Rule
 from grpc_services.clients.contacts import Contact
@@ -42,6 +42,7 @@ _FACTS: dict[str, Any] = {
     "selective": replace(_ANYONE, refuses_new_chats=True),
     "blocked": replace(_ANYONE, blocked_at=EPOCH),
     "gone": replace(_ANYONE, is_gone=True),
+    "wrong_code": Unauthenticated.of_field("code", "is wrong"),
     "none": None,
     "yes": True,
     "no": False,
