@@ -242,7 +242,7 @@ def test_a_passkey_alone_logs_in_confirms_and_allows_a_reset(
     expect(page.get_by_role("alert")).to_be_visible()
     ignore_status(member, 422)
     look(member, "reset")
-    press(page, "Save with a passkey instead of a code")
+    press(page, "Save with a passkey")
     page.wait_for_url("/home")
 
 
