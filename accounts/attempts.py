@@ -14,6 +14,10 @@ only failures drain them. The buckets are keyed:
   treated as one address.
 
 An account that doesn't exist is rate-limited like any other.
+
+A code that is checked without a password skips the account-wide buckets, or a thief of the password
+could block the owner's recovery codes. These are too long to guess, and the codes of an
+authenticator app have a wait of their own: see `accounts.services.factor_checks`.
 """
 
 import math
@@ -44,14 +48,14 @@ class Attempt:
 
 @contextmanager
 def limit_attempts(
-    *, account: str, ip_address: str, is_signed_in: bool = False, guessed: str = "passwords"
+    *, account: str, ip_address: str, is_signed_in: bool = False, is_code: bool = False
 ) -> Iterator[Attempt]:
     """Rate-limits one check of a password or code. Raises `TooMany` before the costly hash.
 
     `account` is the name that the client sent, whether or not such an account exists.
     """
     account, attempt = account.strip().lower(), Attempt()
-    buckets = _buckets(account, ip_address, is_signed_in=is_signed_in)
+    buckets = _buckets(account, ip_address, is_signed_in=is_signed_in, is_code=is_code)
     if not buckets:
         yield attempt  # no rate limit is configured
         return
@@ -59,6 +63,7 @@ def limit_attempts(
     if not result.tokens:
         minutes = math.ceil(result.wait / 60)
         wait = f"{minutes} minutes" if minutes > 1 else "a minute"
+        guessed = "codes" if is_code else "passwords"
         raise TooMany(
             f"too many wrong {guessed}; try again in {wait}", retry_after=math.ceil(result.wait)
         )
@@ -79,7 +84,7 @@ def remember_ip_address(*, account: str, ip_address: str) -> None:
     cache.set(_known_key(account.lower(), ip_address), 1, KNOWN_IP_RETENTION.total_seconds())
 
 
-def _buckets(account: str, ip_address: str, *, is_signed_in: bool) -> list[Bucket]:
+def _buckets(account: str, ip_address: str, *, is_signed_in: bool, is_code: bool) -> list[Bucket]:
     """Returns the rate-limit buckets that apply to an attempt.
 
     The client's own buckets come first, so that a client that is already throttled cannot drain the
@@ -92,7 +97,7 @@ def _buckets(account: str, ip_address: str, *, is_signed_in: bool) -> list[Bucke
     ]
     if network and per_address:
         limits.append(("guess_address", network, network_rate(per_address)))
-    if not _is_known(account, ip_address):
+    if not (is_code or _is_known(account, ip_address)):
         scope = "guess_signed_in" if is_signed_in else "guess_account"
         limits.append((scope, account, rate_of(scope)))
     return [Bucket(scope, owner, rate) for scope, owner, rate in limits if rate]

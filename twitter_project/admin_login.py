@@ -28,11 +28,13 @@ from accounts.serializers.sessions import MAX_CODE_LENGTH
 from common.errors import OUTAGES, ServiceError, TooMany, Unauthenticated
 from common.http.authentication import read_token
 from common.http.throttling import client_address
-from web.visitors import find_token
+from grpc_services.people import acting
+from web.visitors import find_token, sign_out
 
 _FACTOR_LIFETIME = timedelta(hours=12)
 # The keys in the admin's session. django-otp adds its own for a code of the authenticator app.
-_FAMILY_KEY, _METHOD_KEY = "family", "login_method"
+_FAMILY_KEY = "family"  # the session on the pages that it continues
+_FACTORS_KEY = "factor_ids"  # the factors for which a recovery code stood in
 
 
 class _CodeInput(TextInput):
@@ -92,19 +94,22 @@ class SignInForm(AdminAuthenticationForm):
             return services.check_factor(user, services.Proof(code))
         except Unauthenticated:
             raise ValidationError(
-                "The one-time code is wrong or was already used. Enter the next one."
+                "The one-time code is wrong or was already used. Enter another one."
             ) from None
 
 
 def too_many_error(error: TooMany) -> ValidationError:
-    return ValidationError(f"{error.message} ({error.retry_after} seconds)", code="too_many")
+    return ValidationError(error.message, code="too_many")
 
 
 def record_form_login(request: HttpRequest) -> None:
     """Stores how the user logged in, if `SignInForm` has accepted this request."""
     if method := getattr(request.user, "login_method", None):
         request.session.pop(_FAMILY_KEY, None)
-        request.session[_METHOD_KEY] = method
+        request.session.pop(_FACTORS_KEY, None)
+        if method == Method.RECOVERY_CODE:
+            factor_ids = selectors.get_factor_ids(cast(User, request.user))
+            request.session[_FACTORS_KEY] = sorted(factor_ids)
 
 
 @dataclass(frozen=True, slots=True)
@@ -158,10 +163,24 @@ def is_session_valid(request: HttpRequest) -> bool:
     user = cast(User, request.user)
     if family := request.session.get(_FAMILY_KEY):
         login = selectors.find_login(user, family)
-        return login is not None and not (login.factor_at is None and _needs_factor(user))
-    if not settings.ADMIN_TWO_FACTOR or request.session.get(_METHOD_KEY) == Method.RECOVERY_CODE:
-        return True
-    return bool(user.is_verified())  # type: ignore[attr-defined]
+        if login is None:
+            return False
+        if selectors.has_factor(user):
+            return login.factor_at is not None
+        return not settings.ADMIN_TWO_FACTOR
+    if factor_ids := request.session.get(_FACTORS_KEY):
+        return selectors.get_factor_ids(user).issuperset(factor_ids)
+    return not settings.ADMIN_TWO_FACTOR or bool(user.is_verified())  # type: ignore[attr-defined]
+
+
+def is_continued(request: HttpRequest) -> bool:
+    """Returns whether the admin's session continues a session on the pages."""
+    return _FAMILY_KEY in request.session
+
+
+def log_out_of_pages(request: HttpRequest, response: HttpResponse) -> None:
+    with acting(token=None, address=client_address(request)):
+        sign_out(request, response)
 
 
 def _needs_factor(user: User) -> bool:

@@ -5,6 +5,7 @@ from functools import partial, wraps
 from typing import Any, TypeVar, cast
 
 from django.conf import settings
+from django.contrib import messages
 from django.contrib.admin import AdminSite
 from django.contrib.admin.forms import AdminPasswordChangeForm
 from django.contrib.admin.helpers import ACTION_CHECKBOX_NAME
@@ -14,6 +15,7 @@ from django.core.exceptions import BadRequest, ValidationError
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.http.response import HttpResponseBase
+from django.template.response import TemplateResponse
 from django.urls import reverse
 from django.utils.functional import SimpleLazyObject
 
@@ -101,7 +103,10 @@ class Site(AdminSite):
             success_url=reverse("admin:password_change_done", current_app=self.name),
             extra_context={**self.each_context(request), **(extra_context or {})},
         )
-        return view(request)
+        response = view(request)
+        if response.status_code == 302 and admin_login.is_continued(request):
+            messages.success(request, "Your password is changed. Log in with the new one.")
+        return response
 
     def get_log_entries(self, request: HttpRequest) -> "QuerySet[LogEntry]":
         """Returns the admin's log without the entries about tweets.
@@ -122,6 +127,16 @@ class Site(AdminSite):
         offer = admin_login.find_offer(request)
         response = super().login(request, {"offer": offer, **(extra_context or {})})
         admin_login.record_form_login(request)
+        return response
+
+    def logout(
+        self, request: HttpRequest, extra_context: dict[str, Any] | None = None
+    ) -> TemplateResponse:
+        """Also ends the session on the pages, whose button would otherwise reopen the admin."""
+        is_continued = admin_login.is_continued(request)
+        response = super().logout(request, extra_context)
+        if is_continued and request.method == "POST":
+            admin_login.log_out_of_pages(request, response)
         return response
 
     def admin_view(self, view: View, cacheable: bool = False) -> View:

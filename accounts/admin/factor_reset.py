@@ -15,7 +15,7 @@ from common.errors import Invalid, ServiceError
 class ReasonForm(forms.Form):
     reason = forms.CharField(
         max_length=500,
-        help_text="Say how you know that the owner asks. The user's history in the admin keeps it.",
+        help_text="Explain how you verified that this request came from the owner. It is logged.",
         widget=forms.TextInput({"class": "vLargeTextField"}),
     )
 

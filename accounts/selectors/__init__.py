@@ -6,6 +6,7 @@ from accounts.selectors.counters import find_follow_drift, follow_drift, list_nu
 from accounts.selectors.domain_blocks import list_domain_blocks
 from accounts.selectors.factors import (
     admin_needs_factor,
+    get_factor_ids,
     get_factors,
     has_authenticator,
     has_factor,

@@ -22,6 +22,13 @@ def get_factors(user: User) -> Factors:
     )
 
 
+def get_factor_ids(user: User) -> set[str]:
+    """Identifies the user's app and passkeys. A replacement gets another id."""
+    devices = TOTPDevice.objects.filter(user=user, confirmed=True).values_list("id", flat=True)
+    passkeys = Passkey.objects.filter(user_id=user.id).values_list("id", flat=True)
+    return {f"app {id}" for id in devices} | {f"passkey {id}" for id in passkeys}
+
+
 def has_authenticator(user: User) -> bool:
     return bool(TOTPDevice.objects.filter(user=user, confirmed=True).exists())
 

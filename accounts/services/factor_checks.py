@@ -67,7 +67,9 @@ def check_factor(user: User, proof: Proof) -> Method:
         else:
             is_right = spend_code(owner.id, normalize_code(proof.code))
         if is_right:
-            _record_success(owner, method)
+            forget_wrong_codes(owner)
+            if method == Method.RECOVERY_CODE:
+                warn_owner("recovery_code_used", owner)
         elif method != Method.PASSKEY:
             _record_wrong_code(owner)
     FACTOR_CHECKS.labels(method.value, "right" if is_right else "wrong").inc()
@@ -81,14 +83,11 @@ def check_factor(user: User, proof: Proof) -> Method:
 def check_second_step(user: User, proof: Proof, *, ip_address: str) -> Method:
     """Checks the factor under a rate limit, after the password or a reset link was accepted.
 
-    Strangers cannot drain that limit, because they do not get this far. Passkeys are exempt,
-    because nobody can guess them.
+    Passkeys are exempt, because nobody can guess them.
     """
     if proof.passkey or not proof.code:
         return check_factor(user, proof)
-    with attempts.limit_attempts(
-        account=user.email, ip_address=ip_address, is_signed_in=True, guessed="codes"
-    ):
+    with attempts.limit_attempts(account=user.email, ip_address=ip_address, is_code=True):
         return check_factor(user, proof)
 
 
@@ -135,26 +134,27 @@ def _spend_app_code(user: User, code: str) -> bool:
     if not is_allowed:
         FACTOR_CHECKS.labels(Method.AUTHENTICATOR.value, "delayed").inc()
         seconds = max(1, math.ceil((details["locked_until"] - timezone.now()).total_seconds()))
+        remedy = ", or use a recovery code" if user.two_factor else ""
         raise TooMany(
-            f"the last code was wrong; wait {_format_wait(seconds)}, or use a recovery code",
-            retry_after=seconds,
+            f"the last code was wrong; wait {_format_wait(seconds)}{remedy}", retry_after=seconds
         )
     return bool(device.verify_token(code))
 
 
 def _format_wait(seconds: int) -> str:
+    if seconds > 90 * 60:
+        return f"{math.ceil(seconds / 3600)} hours"
     if seconds > 90:
         return f"{math.ceil(seconds / 60)} minutes"
     return f"{seconds} seconds" if seconds > 1 else "a second"
 
 
-def _record_success(user: User, method: Method) -> None:
+def forget_wrong_codes(user: User) -> None:
+    """Ends the wait for the next code of the app. The caller has locked the user."""
     User.objects.filter(id=user.id, num_wrong_codes__gt=0).update(num_wrong_codes=0)
     TOTPDevice.objects.filter(user=user, throttling_failure_count__gt=0).update(
         throttling_failure_count=0, throttling_failure_timestamp=None
     )
-    if method == Method.RECOVERY_CODE:
-        warn_owner("recovery_code_used", user)
 
 
 def _record_wrong_code(user: User) -> None:

@@ -63,7 +63,8 @@ def add_authenticator(current: CurrentSession, *, code: str) -> Activation | Non
         # The error also rolls back django-otp's wait. The user knows the key, and need not guess.
         if not device.verify_token(normalize_code(code)):
             raise Invalid.of_field("code", "is wrong; check the key, and your device's clock")
-        TOTPDevice.objects.filter(user=user, confirmed=True).delete()
+        if TOTPDevice.objects.filter(user=user, confirmed=True).delete()[0]:
+            _withdraw_confirmations(user, keep=current)
         device.confirmed, device.name = True, _DEVICE_NAME
         device.save()
         return _finish_adding(user, current, mail="authenticator_added")
@@ -116,26 +117,28 @@ def turn_off_two_factor(current: CurrentSession) -> None:
     """Removes all factors and recovery codes. Idempotent."""
     with _changing(current) as user:
         if selectors.has_factor(user):
+            _withdraw_confirmations(user, keep=current)
             _remove_all(user, mail="two_factor_off")
 
 
 def remove_authenticator(current: CurrentSession) -> None:
     with _changing(current) as user:
         if TOTPDevice.objects.filter(user=user, confirmed=True).delete()[0]:
-            _finish_removing(user)
+            _finish_removing(user, current)
 
 
 def remove_passkey(current: CurrentSession, *, passkey_id: int) -> None:
     with _changing(current) as user:
         if not Passkey.objects.filter(user_id=user.id, id=passkey_id).delete()[0]:
             raise no_such("passkey")
-        _finish_removing(user)
+        _finish_removing(user, current)
 
 
 def replace_recovery_codes(current: CurrentSession) -> list[str]:
     with _changing(current) as user:
         if not user.two_factor:
             raise Conflict("two-step log-in is off; add a second factor first")
+        _withdraw_confirmations(user, keep=current)
         warn_owner("codes_replaced", user)
         return replace_codes(user.id)
 
@@ -156,8 +159,7 @@ def enrol_staff(*, user_id: int) -> AuthenticatorKey:
         user = User.objects.lock(user_id)[user_id]
         TOTPDevice.objects.filter(user=user).delete()
         device = TOTPDevice.objects.create(user=user, name=_DEVICE_NAME)
-        # The earlier app may be stolen, so its codes must no longer keep the admin open.
-        Login.objects.filter(user_id=user_id).exclude(factor_at=None).update(factor_at=None)
+        _withdraw_confirmations(user)
         if user.two_factor:
             warn_owner("authenticator_added", user)
     return AuthenticatorKey(b32encode(device.bin_key).decode(), device.config_url)
@@ -206,7 +208,17 @@ def _activate(user: User, current: CurrentSession) -> Activation:
     return Activation(start_session(user, successor_of=login), replace_codes(user.id))
 
 
-def _finish_removing(user: User) -> None:
+def _withdraw_confirmations(user: User, *, keep: CurrentSession | None = None) -> None:
+    """Makes sessions repeat their log-in, because the factor that they gave may be stolen.
+
+    Until then, they can neither change factors nor use the admin.
+    """
+    logins = Login.objects.filter(user_id=user.id, epoch=user.session_epoch).exclude(factor_at=None)
+    logins.exclude(family=keep.family if keep else "").update(confirmed_at=None, factor_at=None)
+
+
+def _finish_removing(user: User, current: CurrentSession) -> None:
+    _withdraw_confirmations(user, keep=current)
     factors = selectors.get_factors(user)
     if factors.has_authenticator or factors.passkeys:
         warn_owner("factor_removed", user)

@@ -2,7 +2,6 @@
 
 from collections.abc import Collection
 from datetime import timedelta
-from typing import Any
 
 from django.conf import settings
 from django.db import IntegrityError
@@ -31,9 +30,25 @@ _UNIQUE_CONSTRAINTS = {
 }
 
 
-def register(*, device: str = "", **fields: Any) -> Session | None:
+def register(
+    *,
+    email: str,
+    username: str,
+    password: str,
+    reason: str = "",
+    ip_address: str = "",
+    invitation: str = "",
+    device: str = "",
+) -> Session | None:
     """Calls `create_account`, and starts a session unless the account must wait for approval."""
-    user = create_account(**fields)
+    user = create_account(
+        email=email,
+        username=username,
+        password=password,
+        reason=reason,
+        ip_address=ip_address,
+        invitation=invitation,
+    )
     return start_session(user, method=Method.REGISTRATION, device=device) if user else None
 
 

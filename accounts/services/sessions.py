@@ -15,6 +15,7 @@ from django.utils import timezone
 from accounts import attempts, passwords, permissions, selectors, tokens
 from accounts.models import FACTOR_METHODS, Login, Method, SpentRefresh, User
 from accounts.models.users import UserQuerySet
+from accounts.services.factor_checks import forget_wrong_codes
 from accounts.services.revocations import end_all_sessions, revoke
 from accounts.tokens import RefreshClaims, TokenPair
 from common.database.transactions import atomic, prune, violates_constraint, with_new_id
@@ -119,7 +120,7 @@ def refresh_session(*, refresh: str, device: str = "") -> TokenPair:
             log.warning(
                 "a spent refresh token of user %s was used again; ending its session", user.id
             )
-            _end_session(claims)
+            _end_token_session(claims)
             user = None
     if user is None:
         raise tokens.invalid_token_error()
@@ -145,7 +146,7 @@ def _is_repeatable(claims: RefreshClaims) -> bool:
 
 def log_out(*, refresh: str) -> None:
     """Ends the token's session, even if the token is spent and was replaced by a newer one."""
-    _end_session(tokens.read_refresh(refresh))
+    _end_token_session(tokens.read_refresh(refresh))
 
 
 def end_session(*, user_id: int, login_id: int) -> None:
@@ -156,7 +157,7 @@ def end_session(*, user_id: int, login_id: int) -> None:
     _end_family(login.family)
 
 
-def _end_session(claims: RefreshClaims) -> None:
+def _end_token_session(claims: RefreshClaims) -> None:
     # Older releases do not know token families, and check only the `jti`.
     _end_family(claims.family, SpentRefresh(jti=claims.jti, expires_at=claims.expires_at))
 
@@ -202,6 +203,9 @@ def set_password(*, user_id: int, new_password: str, of_epoch: int | None = None
         # A pending change of address may come from somebody who stole the old password.
         user.new_email = ""
         end_all_sessions(user, "password", "new_email")
+        # Without two-step log-in, a thief could change the password after each guess at the admin.
+        if user.two_factor:
+            forget_wrong_codes(user)
     return user
 
 

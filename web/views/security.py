@@ -75,7 +75,7 @@ def add_authenticator(request: Request, factors: Json) -> HttpResponse:
             result = accounts.add_authenticator(request.POST.get("code", ""))
             return _finish_adding(request, result, "Your authenticator app is set up.")
         except Conflict:  # the form was sent twice, or another session has begun a set-up
-            messages.error(request, "That set-up has ended. These are your present settings.")
+            messages.error(request, "That set-up has ended. These are your current settings.")
             return redirect(_OVERVIEW_PATH)
         except Invalid as error:
             context |= {"status": 422, "errors": errors_by_field(error)}

@@ -170,6 +170,7 @@ def _register(request: Request, **values: str) -> HttpResponse:
 
 
 def _log_in(request: Request, email: str, password: str) -> HttpResponse:
+    """Tries the plain log-in first, because older accounts servers have no other operation."""
     if passkey := request.POST.get("passkey"):
         return _admit(request, accounts.log_in_by_passkey(passkey))
     try:

@@ -12,6 +12,7 @@ from rest_framework.test import APIClient
 from accounts import services
 from accounts.models import PendingLogin, RecoveryCode, User
 from accounts.services.recovery import make_link
+from tests.support.factories import PASSWORD
 from tests.support.factors import Enrolment, PasskeyDevice, enrol
 from tests.support.fixture_types import Rates
 from tests.support.mailbox import deliver
@@ -20,6 +21,7 @@ from tests.support.sessions import log_in
 from tests.unit.sign_in.steps import (
     CREDENTIALS,
     begin_login,
+    is_signed_in,
     log_in_with,
     open_pages,
 )
@@ -143,3 +145,20 @@ def test_a_members_only_site_takes_codes_and_passkeys(app: Enrolment, settings: 
     device = PasskeyDevice()
     device.add_in(open_pages(app.code))
     assert device.use_in(Client())["Location"] == "/home"
+
+
+def test_a_thiefs_guesses_do_not_block_the_owners_recovery_code(
+    app: Enrolment, rates: Rates
+) -> None:
+    rates(guess_account="1/hour", guess_signed_in="1/hour")
+    begin_login().post("/login/code", {"code": "wrong"}, REMOTE_ADDR="192.0.2.9")
+    assert is_signed_in(open_pages(app.recovery_codes[0]))
+
+
+def test_a_new_password_ends_the_wait(alice: User, app: Enrolment) -> None:
+    TOTPDevice.objects.update(
+        throttling_failure_count=17, throttling_failure_timestamp=timezone.now()
+    )
+    assert "wait 19 hours" in log_in_with(app.code).text
+    services.set_password(user_id=alice.id, new_password=PASSWORD)
+    assert log_in_with(app.code).status_code == 200

@@ -173,3 +173,18 @@ def test_a_passkey_does_not_open_a_barred_demo_account(
     User.objects.update(password=passwords.encode(demo_password.PASSWORD))
     settings.DEMO_LOGINS = False
     assert device.use_in(Client()).status_code == 422
+
+
+def test_the_session_of_a_removed_passkey_cannot_add_another(
+    device: PasskeyDevice, browser: Client
+) -> None:
+    thief, stolen_id = Client(), Passkey.objects.get().id
+    device.use_in(thief)
+    PasskeyDevice().add_in(browser)
+
+    browser.post(f"/settings/security/passkeys/{stolen_id}/remove")
+
+    assert thief.post("/settings/security/passkeys/options")["Location"].startswith(
+        "/login/confirm"
+    )
+    assert browser.post("/settings/security/passkeys/options").status_code == 200

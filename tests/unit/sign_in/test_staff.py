@@ -24,6 +24,7 @@ from tests.support.sessions import log_in, refresh
 from tests.unit.sign_in.steps import (
     age_logins,
     begin_login,
+    is_signed_in,
     log_in_with,
     open_pages,
 )
@@ -188,4 +189,42 @@ def test_the_admin_has_no_page_with_secrets() -> None:
     assert (
         list(filter(admin.site.is_registered, (TOTPDevice, Passkey, RecoveryCode, PendingLogin)))
         == []
+    )
+
+
+@pytest.mark.parametrize("event", ["enrol_staff", "new app", "turned off"])
+def test_no_admin_session_outlives_its_factor(
+    alice: User, app: Enrolment, browser: Client, event: str
+) -> None:
+    press_continue(browser, alice)
+    by_form = Client()
+    by_form.post(
+        "/admin/login/",
+        {"username": "alice", "password": PASSWORD, "otp_token": app.recovery_codes[0]},
+    )
+    assert (is_in_admin(browser), is_in_admin(by_form)) == (True, True)
+
+    if event == "enrol_staff":
+        run_enrol_staff()
+    elif event == "new app":
+        key = app.client.post("/users/me/factors/authenticator/key").json()["key"]
+        app.client.post("/users/me/factors/authenticator", {"code": code_of(key)})
+    else:
+        browser.post("/settings/security/off")
+
+    assert (is_in_admin(browser), is_in_admin(by_form)) == (False, False)
+
+
+def test_logging_out_of_the_admin_also_logs_out_of_the_pages(alice: User, browser: Client) -> None:
+    press_continue(browser, alice)
+    browser.post("/admin/logout/")
+    assert not is_signed_in(browser)
+
+
+def test_the_admin_confirms_a_new_password(alice: User, browser: Client) -> None:
+    press_continue(browser, alice)
+    form = {"old_password": PASSWORD} | dict.fromkeys(("new_password1", "new_password2"), "another")
+    assert (
+        "Your password is changed"
+        in browser.post("/admin/password_change/", form, follow=True).text
     )
