@@ -37,7 +37,7 @@ def test_a_new_account_shares_and_sign_up_says_so(fediverse, api, client):
 
 
 def test_an_account_from_an_app_is_asked_later(fediverse):
-    assert accounts.register(**RegistrationFactory(), is_by_app=True).user.federates_from is None
+    assert accounts.create_account(**RegistrationFactory(), is_by_app=True).federates_from is None
 
 
 @pytest.mark.parametrize(("choice", "status"), [("on", 200), ("", 404)])
