@@ -8,7 +8,7 @@
 --          7 boss     is a superuser
 --          8, 9 talker, listener: 1 % of all entries are their messages, after their last tweets
 --          0 guarded  has second factors, and two sessions for each person of the site; half of them have ended
---         -1 halfway  has a twentieth of those sessions and the same factors; its browser waits at the second step
+--         -1 halfway  has as many sessions and the same factors, and its browser waits at the log-in's second step
 -- Entry $ROOT is the star's, 18 months ago. 3 % of all entries react to it, and 60 % of the people like it.
 SELECT setseed(0.5);
 CREATE FUNCTION uid(n bigint) RETURNS bigint IMMUTABLE RETURN ($START - 100000000 + n * 1000) << 22;
@@ -239,13 +239,10 @@ UNION ALL SELECT encode(sha256(g::text::bytea), 'hex'), 'use_passkey', NULL, NUL
 FROM generate_series(1, $N) g;
 
 -- Everybody else has two sessions, and has logged out of a third.
--- One batch deletes the sessions of `halfway` on both sites. With many batches, PostgreSQL switches to the primary
--- key, which costs a constant four buffers for each row instead of one, and would look like growth.
 INSERT INTO accounts_login (id, user_id, family, epoch, device, method, started_at, used_at)
 SELECT id, uid(n), md5(id::text), epoch, 'Firefox on Linux', 'password', at(id), now() - random() * interval '10 days'
 FROM (
   SELECT tid(g) + n, n, (g > $N)::int FROM generate_series(1, 2 * $N) g, generate_series(-1, 0) n
-  WHERE n = 0 OR g % 20 = 0
   UNION ALL SELECT tid(g) + 1, 1 + g % $N, 0 FROM generate_series(1, 2 * $N) g
 ) sessions (id, n, epoch) ORDER BY id;
 INSERT INTO accounts_spentrefresh (jti, expires_at)
