@@ -64,7 +64,7 @@ class Migration(migrations.Migration):
                 ('factor_at', models.DateTimeField(null=True)),
             ],
             options={
-                'indexes': [models.Index(fields=['user_id', 'epoch', '-id'], name='accounts_login_user')],
+                'indexes': [models.Index(fields=['user_id', 'epoch', '-id'], name='accounts_login_user'), models.Index(condition=models.Q(('factor_at__isnull', False)), fields=['user_id', 'epoch'], name='accounts_login_with_factor')],
             },
         ),
     ]

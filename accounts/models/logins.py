@@ -46,7 +46,13 @@ class Login(models.Model):
 
     class Meta:
         indexes: ClassVar = [
-            models.Index(fields=["user_id", "epoch", "-id"], name="accounts_login_user")
+            models.Index(fields=["user_id", "epoch", "-id"], name="accounts_login_user"),
+            # This index finds the sessions that must repeat their log-in when a factor is removed.
+            models.Index(
+                fields=["user_id", "epoch"],
+                condition=models.Q(factor_at__isnull=False),
+                name="accounts_login_with_factor",
+            ),
         ]
 
     def __str__(self) -> str:

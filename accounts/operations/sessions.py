@@ -276,7 +276,7 @@ def end_session(caller: SignedIn, session_id: str) -> None:
     request_example={"password": "pass123", "code": "492039"},
 )
 def confirm_session(
-    caller: SignedIn, password: str = "", code: str = "", passkey: str = ""
+    caller: SignedIn, password: str | None = None, code: str = "", passkey: str = ""
 ) -> None:
     """Repeat my log-in.
 
@@ -285,7 +285,7 @@ def confirm_session(
     """
     services.confirm_session(
         session_of(caller),
-        password=password,
+        password=password or "",
         proof=services.Proof(code, passkey),
         ip_address=caller.address,
         device=caller.device,

@@ -122,7 +122,9 @@ class SecondStepBody(PendingLoginBody, ProofBody):
 
 
 class ConfirmSessionBody(ProofBody):
-    password = PasswordField(required=False, allow_blank=True, help_text="needed without `passkey`")
+    needs_one_of = ("password", "passkey")
+
+    password = PasswordField(required=False, help_text="needed without `passkey`")
 
 
 class RefreshBody(StrictSerializer):

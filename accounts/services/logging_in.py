@@ -29,7 +29,7 @@ from accounts.services.sessions import (
 from accounts.usernames import placeholder_email
 from common import suspension
 from common.database.transactions import atomic
-from common.errors import Malformed, Unauthenticated
+from common.errors import Unauthenticated
 from common.permissions import Rule
 
 
@@ -90,8 +90,6 @@ def confirm_session(
     """Repeats the log-in. Wrong credentials raise `Forbidden`."""
     if current.family is None:
         raise Unauthenticated("this token is from an older version; refresh it")
-    if not (password or proof.passkey):
-        raise Malformed.of_field("password", "is required")
     with atomic("accounts"):
         user = lock_session_owner(current)
     refusal = None

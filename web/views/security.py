@@ -52,7 +52,7 @@ def overview(request: Request) -> HttpResponse:
 @signed_in
 def confirm(request: Request) -> HttpResponse:
     def save() -> HttpResponse:
-        accounts.confirm_session(request.POST.get("password", ""), **read_proof(request))
+        accounts.confirm_session(request.POST.get("password") or None, **read_proof(request))
         return redirect_back(request, _OVERVIEW_PATH)
 
     return handle_form(

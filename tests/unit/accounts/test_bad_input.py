@@ -66,9 +66,7 @@ def test_an_error_names_the_bad_field(
     assert_refused(ask(others | {field: "a\x00b@example.com"}), 422, field)
     if method != "patch":  # the fields of a profile are optional
         assert_refused(ask(others), 400, field)
-        # A form with a passkey leaves the password blank, so there it counts as missing.
-        blank_status = 400 if address == "/users/me/confirm" else 422
-        assert_refused(ask(others | {field: ""}), blank_status, field)
+        assert_refused(ask(others | {field: ""}), 422, field)
 
 
 @pytest.mark.parametrize(
