@@ -21,7 +21,7 @@ _MAX_CREDENTIAL_ID_BYTES = 1023  # WebAuthn, section 7.1
 
 
 class Assertion(NamedTuple):
-    """What a credential claims. It is not verified yet."""
+    """Holds a credential's claims, which are not verified yet."""
 
     credential_id: str
     challenge: str

@@ -17,7 +17,6 @@ from django.core.exceptions import ValidationError
 from django.forms import CharField, TextInput
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.urls import reverse
-from django.utils.http import url_has_allowed_host_and_scheme
 from django.views.decorators.csrf import csrf_protect
 from django_otp import devices_for_user
 from rest_framework_simplejwt.exceptions import InvalidToken
@@ -29,6 +28,7 @@ from common.errors import OUTAGES, ServiceError, TooMany, Unauthenticated
 from common.http.authentication import read_token
 from common.http.throttling import client_address
 from grpc_services.people import acting
+from web.pages import is_own_url
 from web.visitors import find_token, sign_out
 
 _FACTOR_LIFETIME = timedelta(hours=12)
@@ -154,8 +154,7 @@ def continue_from_pages(request: HttpRequest) -> HttpResponse:
     auth.login(request, user)
     request.session[_FAMILY_KEY] = login.family
     target = request.GET.get("next", "")
-    is_own_url = url_has_allowed_host_and_scheme(target, request.get_host(), request.is_secure())
-    return HttpResponseRedirect(target if is_own_url else reverse("admin:index"))
+    return HttpResponseRedirect(target if is_own_url(request, target) else reverse("admin:index"))
 
 
 def is_session_valid(request: HttpRequest) -> bool:

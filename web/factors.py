@@ -1,4 +1,4 @@
-"""What the forms that ask for a second factor share."""
+"""Helpers for the forms that ask for a second factor."""
 
 from django.http import HttpRequest
 from django.http.request import split_domain_port

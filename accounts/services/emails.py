@@ -10,7 +10,7 @@ from django.db import IntegrityError
 from accounts import mails, permissions, selectors
 from accounts.models import EmailState, User
 from accounts.services.admission import check_domain
-from accounts.services.mailing import check_mail_rate, queue_mail
+from accounts.services.mailing import check_mail_rate, queue_mail, warn_owner
 from accounts.services.revocations import end_all_sessions
 from accounts.services.sessions import (
     CurrentSession,
@@ -44,8 +44,7 @@ def change_email(*, user_id: int, email: str, password: str, ip_address: str) ->
         user.new_email = email
         user.save(update_fields=["new_email"])
         _queue("confirm", user, email)
-        if user.has_trusted_email:
-            _queue("changing", user, user.email)
+        warn_owner("changing", user)
     return user
 
 
@@ -132,8 +131,7 @@ def _release(user: User) -> bool:
 
 
 def _replace_email(user: User) -> None:
-    if user.has_trusted_email:
-        _queue("changed", user, user.email)
+    warn_owner("changed", user)
     user.email, user.new_email, user.email_state = user.new_email, "", EmailState.CONFIRMED
     try:
         end_all_sessions(user, "email", "new_email", "email_state")

@@ -24,7 +24,7 @@ _APP_CODE_PATTERN = re.compile(r"[0-9]{1,8}")
 
 @dataclass(frozen=True, slots=True)
 class Proof:
-    """What the user gave as a second factor. If there is a passkey, the code is ignored."""
+    """Holds the user's second factor. If there is a passkey, the code is ignored."""
 
     code: str = field(default="", repr=False)  # from the authenticator app, or a recovery code
     passkey: str = field(default="", repr=False)  # a credential: see `accounts.passkeys`

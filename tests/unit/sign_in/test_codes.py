@@ -1,6 +1,7 @@
 """Logging in with a code, and the limits on guessing."""
 
 import re
+from collections.abc import Callable
 
 import pytest
 from django.test import Client
@@ -162,3 +163,12 @@ def test_a_new_password_ends_the_wait(alice: User, app: Enrolment) -> None:
     assert "wait 19 hours" in log_in_with(app.code).text
     services.set_password(user_id=alice.id, new_password=PASSWORD)
     assert log_in_with(app.code).status_code == 200
+
+
+@pytest.mark.parametrize("end_account", [services.suspend, services.delete_user])
+def test_a_pending_log_in_ends_with_its_account(
+    alice: User, app: Enrolment, end_account: Callable[..., None]
+) -> None:
+    browser = begin_login()
+    end_account(user_id=alice.id)
+    assert browser.post("/login/code", {"code": app.code})["Location"] == "/login"
