@@ -30,7 +30,7 @@ from accounts.models import (
     User,
 )
 from accounts.selectors.domain_blocks import has_remote_people
-from common.database.transactions import atomic, prune
+from common.database.transactions import PRUNE_BATCH_SIZE, atomic, prune
 from messaging import outbox
 from messaging.events import Event, FollowersRemoved, FollowsRemoved
 
@@ -45,7 +45,6 @@ UNCOUNTED_TABLES: list[tuple[type[Model], str, str]] = [
     *((model, "target_id", "user_id") for model in (FollowRequest, Block, Mute, Note)),
     *((model, "user_id", "id") for model in (Filter, PeopleList, ListMember, Grant)),
     *((model, "user_id", "id") for model in (FilterGroup, FeaturedTag, Passkey)),
-    (Login, "user_id", "epoch"),
     (RecoveryCode, "user_id", "user_id"),
     (Preferences, "user_id", "user_id"),
     (AnnouncementRead, "user_id", "announcement_id"),
@@ -70,11 +69,27 @@ def remove_relations(*, user_id: int) -> bool:
     return (
         _remove_follows(user_id, "following_id", "follower_id", "num_following")
         or _remove_follows(user_id, "follower_id", "following_id", "num_followers")
+        or _remove_logins(user_id)
         or any(
             prune(model._base_manager.filter(**{column: user_id}), by=order)
             for model, column, order in tables
         )
     )
+
+
+def _remove_logins(user_id: int) -> bool:
+    """Removes a batch of sessions as a range of their index, instead of looking up each row.
+
+    A script that logs in for every request leaves very many.
+    """
+    logins = Login.objects.filter(user_id=user_id)
+    keys = list(logins.order_by("epoch", "-id").values_list("epoch", "id")[:PRUNE_BATCH_SIZE])
+    if not keys:
+        return False
+    last_epoch, last_id = keys[-1]
+    logins.filter(epoch__lt=last_epoch).delete()
+    logins.filter(epoch=last_epoch, id__gte=last_id).delete()
+    return True
 
 
 def _remove_follows(user_id: int, side: str, other_side: str, counter: str) -> bool:

@@ -10,7 +10,7 @@ from django.utils import timezone
 import accounts.selectors
 import accounts.services
 import tweets.services
-from accounts.models import Follow, User
+from accounts.models import Follow, Login, User
 from accounts.services.removal import DOMAIN_TABLES, UNCOUNTED_TABLES
 from common.database.transactions import alias
 from common.ids import first_id_at
@@ -41,6 +41,7 @@ _KINDS: dict[str, tuple[Callable[[], QuerySet[Any]], str]] = {
     "chats": (ChatMember.objects.all, "user_id"),
     "follows": (Follow.objects.all, "follower_id"),
     "followers": (Follow.objects.all, "following_id"),
+    "sessions": (Login.objects.all, "user_id"),
     **{
         f"{model.__name__}.{column}": (model._base_manager.all, column)
         for model, column, _ in UNCOUNTED_TABLES + DOMAIN_TABLES
