@@ -35,6 +35,7 @@ _FACTOR_LIFETIME = timedelta(hours=12)
 # The keys in the admin's session. django-otp adds its own for a code of the authenticator app.
 _FAMILY_KEY = "family"  # the session on the pages that it continues
 _FACTORS_KEY = "factor_ids"  # the factors for which a recovery code stood in
+_CODES_KEY = "recovery_code_ids"  # the other codes of that code's set
 
 
 class _CodeInput(TextInput):
@@ -108,8 +109,9 @@ def record_form_login(request: HttpRequest) -> None:
         request.session.pop(_FAMILY_KEY, None)
         request.session.pop(_FACTORS_KEY, None)
         if method == Method.RECOVERY_CODE:
-            factor_ids = selectors.get_factor_ids(cast(User, request.user))
-            request.session[_FACTORS_KEY] = sorted(factor_ids)
+            user = cast(User, request.user)
+            request.session[_FACTORS_KEY] = sorted(selectors.get_factor_ids(user))
+            request.session[_CODES_KEY] = sorted(selectors.get_recovery_code_ids(user))
 
 
 @dataclass(frozen=True, slots=True)
@@ -168,7 +170,8 @@ def is_session_valid(request: HttpRequest) -> bool:
             return login.factor_at is not None
         return not settings.ADMIN_TWO_FACTOR
     if factor_ids := request.session.get(_FACTORS_KEY):
-        return selectors.get_factor_ids(user).issuperset(factor_ids)
+        new_codes = selectors.get_recovery_code_ids(user) - set(request.session.get(_CODES_KEY, ()))
+        return not new_codes and selectors.get_factor_ids(user).issuperset(factor_ids)
     return not settings.ADMIN_TWO_FACTOR or bool(user.is_verified())  # type: ignore[attr-defined]
 
 

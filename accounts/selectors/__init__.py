@@ -8,6 +8,7 @@ from accounts.selectors.factors import (
     admin_needs_factor,
     get_factor_ids,
     get_factors,
+    get_recovery_code_ids,
     has_authenticator,
     has_factor,
 )

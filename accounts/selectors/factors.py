@@ -29,6 +29,12 @@ def get_factor_ids(user: User) -> set[str]:
     return {f"app {id}" for id in devices} | {f"passkey {id}" for id in passkeys}
 
 
+def get_recovery_code_ids(user: User) -> set[str]:
+    """Identifies the user's unused recovery codes by the beginnings of their digests."""
+    digests = RecoveryCode.objects.filter(user_id=user.id).values_list("digest", flat=True)
+    return {digest[:8] for digest in digests}
+
+
 def has_authenticator(user: User) -> bool:
     return bool(TOTPDevice.objects.filter(user=user, confirmed=True).exists())
 

@@ -192,7 +192,7 @@ def test_the_admin_has_no_page_with_secrets() -> None:
     )
 
 
-@pytest.mark.parametrize("event", ["enrol_staff", "new app", "turned off"])
+@pytest.mark.parametrize("event", ["enrol_staff", "new app", "new codes", "turned off"])
 def test_no_admin_session_outlives_its_factor(
     alice: User, app: Enrolment, browser: Client, event: str
 ) -> None:
@@ -202,6 +202,7 @@ def test_no_admin_session_outlives_its_factor(
         "/admin/login/",
         {"username": "alice", "password": PASSWORD, "otp_token": app.recovery_codes[0]},
     )
+    assert log_in_with(app.recovery_codes[1]).status_code == 200
     assert (is_in_admin(browser), is_in_admin(by_form)) == (True, True)
 
     if event == "enrol_staff":
@@ -209,6 +210,8 @@ def test_no_admin_session_outlives_its_factor(
     elif event == "new app":
         key = app.client.post("/users/me/factors/authenticator/key").json()["key"]
         app.client.post("/users/me/factors/authenticator", {"code": code_of(key)})
+    elif event == "new codes":
+        app.client.post("/users/me/factors/recovery-codes")
     else:
         browser.post("/settings/security/off")
 
