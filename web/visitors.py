@@ -219,6 +219,13 @@ def end_session(request: HttpRequest) -> None:
             accounts.log_out(read_tokens(secret, session).refresh)
 
 
+def discard_session(request: HttpRequest) -> None:
+    """Deletes the row of a session that the accounts service has already ended."""
+    if secret := request.COOKIES.get(cookie_name(request)):
+        caches["process"].delete(_hash_secret(secret))
+        Session.objects.filter(key=_hash_secret(secret)).delete()
+
+
 def prune_sessions() -> int:
     """Deletes a batch of sessions whose refresh tokens have expired. Returns their number."""
     expired_sessions = Session.objects.filter(refreshed_at__lt=timezone.now() - SESSION_LIFETIME)

@@ -7,7 +7,7 @@ from urllib.parse import urlencode
 
 from django.conf import settings
 from django.contrib import messages
-from django.http import HttpResponse, JsonResponse
+from django.http import HttpResponse, HttpResponseRedirect, JsonResponse
 from django.shortcuts import redirect
 
 from accounts import operations as accounts
@@ -21,7 +21,7 @@ from hydration.shapes import Json
 from operations.json_types import User
 from operations.responses import SessionResponse
 from web.factors import find_passkey_host, read_proof
-from web.pages import errors_by_field, page, redirect_back, render_page
+from web.pages import errors_by_field, is_own_url, page, redirect_back, render_page
 from web.views.apps import keeps_opener
 from web.views.moderation import enter_suspended
 from web.visitors import Request, sign_in, sign_out
@@ -123,20 +123,19 @@ def log_out(request: Request) -> HttpResponse:
 
 def _choose_password(request: Request, link: str) -> HttpResponse:
     context: Json = {"link": link, "passkey_host": find_passkey_host(request)}
+    if request.method == "POST":
+        try:
+            new_password = request.POST.get("new_password", "")
+            session = accounts.reset_password(link, new_password, **read_proof(request))
+        except ServiceError as error:
+            context |= {"status": 422, "errors": errors_by_field(error)}
+        else:
+            response = redirect("/home")
+            sign_in(request, response, session)
+            return response
     with suppress(ServiceError):  # sending the form reports an outdated link or an outage
         context["factors"] = accounts.read_reset_link(link)
-    if request.method != "POST":
-        return render_page(request, "reset.html", **context)
-    try:
-        new_password = request.POST.get("new_password", "")
-        session = accounts.reset_password(link, new_password, **read_proof(request))
-    except ServiceError as error:
-        return render_page(
-            request, "reset.html", status=422, errors=errors_by_field(error), **context
-        )
-    response = redirect("/home")
-    sign_in(request, response, session)
-    return response
+    return render_page(request, "reset.html", **context)
 
 
 def _handle_login_form(
@@ -148,7 +147,9 @@ def _handle_login_form(
 ) -> HttpResponse:
     """Handles the log-in or the sign-up. A refused form keeps all values but the password."""
     if request.visitor:
-        return redirect("/home")
+        # If the session has just ended, that page leads back here, and `next` is not lost.
+        target = request.GET.get("next", "")
+        return HttpResponseRedirect(target if is_own_url(request, target) else "/home")
     context: Json = site_context | _build_intent_context(request)
     if request.method != "POST":
         return render_page(request, template, **context)

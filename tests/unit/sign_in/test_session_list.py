@@ -10,17 +10,19 @@ from rest_framework.test import APIClient
 from accounts import mails, services, tokens
 from accounts.models import Login, User
 from accounts.selectors.sessions import find_ended_sessions
+from accounts.services import removal
 from common.http.devices import describe_device
 from common.http.revocation import revocations
 from grpc_services.clients.sessions import Session
 from tests.support.factories import PASSWORD
-from tests.support.factors import Enrolment, client_of
+from tests.support.factors import Enrolment, client_of, enrol
 from tests.support.responses import assert_refused
 from tests.support.sessions import hello, log_in, log_out, refresh
 from tests.support.third_party import AppClient, register_app
 from tests.unit.sign_in.steps import (
     CREDENTIALS,
     age_logins,
+    begin_login,
 )
 
 FIREFOX = "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0"
@@ -129,3 +131,39 @@ def test_the_password_grant_leaves_no_row(alice: User, settings: Settings) -> No
 def test_an_access_token_needs_no_query(app: Enrolment, django_assert_num_queries: Any) -> None:
     with django_assert_num_queries(0):
         assert app.client.get("/hello").status_code == 200
+
+
+def test_a_late_refusal_of_a_script_deletes_no_newer_cookie(alice: User) -> None:
+    browser = begin_login()
+    enrol(alice)
+    services.restore_revocations()
+    revocations.reset()
+
+    response = browser.get("/settings/sessions", headers={"HX-Request": "true"})
+
+    assert (response.status_code, list(response.cookies)) == (401, [])
+    assert browser.get("/login").status_code == 200
+
+
+def test_logging_in_again_after_an_ended_session_keeps_the_target(alice: User) -> None:
+    browser = begin_login()
+    assert browser.get("/login?next=//other.example")["Location"] == "/home"
+    enrol(alice)
+    services.restore_revocations()
+    revocations.reset()
+    path = "/login?next=/settings/sessions"
+    assert browser.get(path, follow=True).redirect_chain[-1] == (path, 302)
+
+
+def test_a_deleted_accounts_sessions_go_in_batches(
+    alice: User, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(removal, "PRUNE_BATCH_SIZE", 3)
+    begin_login()
+    for id, epoch in enumerate([0, 0, 1, 1, 1, 1, 2]):
+        Login.objects.create(id=id, user_id=1, family=str(id), epoch=epoch)
+    counts = []
+    while removal.remove_relations(user_id=1):
+        counts.append(Login.objects.filter(user_id=1).count())
+    assert counts == [4, 1, 0]
+    assert Login.objects.get().user_id == alice.id
