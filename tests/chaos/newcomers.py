@@ -1,4 +1,4 @@
-"""Generates load on polls, threads, drafts, lists, filters, chats, reports and archives.
+"""Generates load on polls, threads, drafts, lists, filters, chats, reports, archives and factors.
 
 Each round uses a new account, so a long run does not hit any daily limit. Each write has a unique
 name, and is repeated with the same idempotency key until it gets a response.
@@ -19,6 +19,7 @@ from tests.support.admin_session import case_path, fill_decision, sign_in_modera
 from tests.support.archive_samples import x_file, x_tweet
 from tests.support.drafts import DRAFTS, SCHEDULED, body_of, later
 from tests.support.factories import PASSWORD
+from tests.support.factors import code_of
 from tests.support.people import Member, unique_word
 
 POSTS_PER_THREAD = 3  # also the number of posts in a draft and in an import
@@ -53,7 +54,7 @@ class Newcomers(threading.Thread):
 
     def run(self) -> None:
         steps = [self._poll, self._thread, self._draft, self._schedule, self._list, self._mute]
-        steps += [self._message, self._report, self._export, self._import]
+        steps += [self._message, self._report, self._export, self._import, self._add_factor]
         with closing(self._client), suppress(_Ended):
             while True:
                 me = self._register()
@@ -140,6 +141,22 @@ class Newcomers(threading.Thread):
             files={"file": ("tweets.js", x_file(*tweets).encode())},
             refusals=[429],
         )
+
+    def _add_factor(self, _me: Member, _name: str) -> None:
+        """Adds an authenticator app, and logs in with a recovery code.
+
+        It uses another account, because a first factor ends all sessions. A retry may find the
+        session ended or the recovery code spent (401), or the app's code too old (422).
+        """
+        owner, path = self._register(), "/users/me/factors/authenticator"
+        name = owner.username
+        key = self._request("POST", f"{path}/key", headers=owner.headers).json()["key"]
+        body = {"code": code_of(key)}
+        response = self._write(("factor", name), owner.headers, path, [401, 422], json=body)
+        if response.is_success:
+            code = response.json()["recovery_codes"][0]
+            body = {"email": name, "password": PASSWORD, "code": code}
+            self._write(("spent code", name), {}, "/users/login", [401], json=body)
 
     def _write(
         self,

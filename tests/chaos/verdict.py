@@ -7,6 +7,7 @@ from threading import Event, Thread
 
 import psycopg2
 
+from accounts.services.recovery_codes import NUM_CODES
 from deploy.local.conditions import wait_until
 from grpc_services.clients import polls
 from tests.chaos.ledgers import compare_tweets
@@ -38,6 +39,12 @@ STORED_WRITES_SQL = {
     "message": f"SELECT username FROM tweets_chattweet {_JOIN_OWNER_SQL}",
     "report": "SELECT text FROM moderation_report",
     "action": "SELECT explanation FROM moderation_action",
+    "factor": f"SELECT username FROM otp_totp_totpdevice {_JOIN_OWNER_SQL} "
+    "WHERE confirmed AND two_factor",
+    # This returns a row for each missing code, so it also finds a factor without its codes.
+    "spent code": f"SELECT username FROM accounts_user, generate_series(1, {NUM_CODES}) number "
+    "WHERE two_factor AND number > "
+    "(SELECT count(*) FROM accounts_recoverycode WHERE user_id = accounts_user.id)",
     "export": f"SELECT username FROM archives_job {_JOIN_OWNER_SQL} "
     "WHERE kind = 'export' AND state = 'done'",
 }
