@@ -80,7 +80,8 @@ def collect_in_background(
     arguments: Sequence[str], environment: dict[str, str] | None = None
 ) -> Iterator[Collection]:
     """Lists tests in the background."""
-    command = [sys.executable, "-m", "pytest", "--collect-only", "-q"]
+    # A `-v` in PYTEST_ADDOPTS would cancel `-q`, and change the format of the list.
+    command = [sys.executable, "-m", "pytest", "--collect-only", "--verbosity=-1"]
     with (
         TemporaryFile("w+") as output,
         subprocess.Popen(

@@ -66,7 +66,8 @@ def test_make_test_says_how_many_tests_the_other_run_has() -> None:
             ["tests/boundaries/test_runs.py", "-k", "falls or twice"], make_environment()
         ) as two,
         collect_in_background(
-            ["tests/boundaries/test_runs.py", "-k", "guides"], make_environment()
+            ["tests/boundaries/test_runs.py", "-k", "guides"],
+            make_environment() | {"PYTEST_ADDOPTS": "-v"},
         ) as one,
     ):
         assert describe_system_tests([two, one]).startswith("`make test-system` has 3 more tests")
