@@ -303,8 +303,10 @@ class Messaging(RuleBasedStateMachine):
             stored = request.recipients
             if stored is None and parts and not named and len(parts[-1].members) > 1:
                 stored = parts[-1].members
+            # A handle means its earlier owner in an older draft, and in a reply to a mention.
+            meant = request.known | (parent.mentions if parent and not parts else frozenset())
             if stored is None and (
-                world.misses_handle(author, named) or named & request.known & set(world.successors)
+                world.misses_handle(author, named) or named & meant & set(world.successors)
             ):
                 return []
             mentions = world.resolve(author, world.owners(named)) if stored is None else frozenset()

@@ -112,3 +112,17 @@ def test_a_handle_passes_on_after_a_suspension(drain: Drain, fediverse: Network)
     machine.every_surface_agrees()
     members = [message.members for message in machine.world.messages.values()]
     assert members == [{0, 1, DORA}, {0, DORA}, {0, 1, SUCCESSOR}]
+
+
+@pytest.mark.usefixtures("peer")
+def test_a_reply_does_not_reach_the_new_owner_of_a_handle(drain: Drain, fediverse: Network) -> None:
+    machine = FederatedMessaging(drain, fediverse, share(UserFactory.create()))
+    named = frozenset({DORA})
+
+    machine.write(0, [named], None, None, "now")
+    machine.pass_handle()
+    machine.write(0, [named], None, 0, "now")
+    machine.write(0, [named, frozenset()], None, 0, "scheduled")
+
+    machine.every_surface_agrees()
+    assert [message.members for message in machine.world.messages.values()] == [{0, DORA}]
