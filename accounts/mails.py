@@ -22,6 +22,12 @@ _RELEASE_TEXT = """\
 If @{username} is not your account, take your address off it. You can then register with it:
 
 {url}/release?link={link}"""
+_SSO_ONLY_TEXT = """\
+Somebody asked for a new password for @{username}. That account logs in only by single sign-on:
+
+{url}/login
+
+If you cannot log in there, write to us: {url}/about/contact"""
 _SECURITY_TEXT = """\
 If it was not you, change your password now, and check your second factors:
 
@@ -54,6 +60,20 @@ TEXTS: Mapping[str, tuple[str, ...]] = {
         "settings, then ask again. Otherwise ask a moderator: {url}/about/contact",
         _RELEASE_TEXT,
     ),
+    "sso_only": ("How to log in to {site}", _SSO_ONLY_TEXT),
+    "sso_only_unconfirmed": ("How to log in to {site}", _SSO_ONLY_TEXT, _RELEASE_TEXT),
+    "linked": (
+        "Your account on {site} now uses single sign-on",
+        "The account @{username} was linked to a log-in at your organization, and its earlier "
+        "sessions were ended.",
+        "If you did not ask for this, write to us at once: {url}/about/contact",
+    ),
+    "unlinked": (
+        "Your account on {site} no longer uses single sign-on",
+        "The site's operator unlinked @{username} from its log-in at your organization.",
+        "If the site has passwords, you can choose one here: {url}/forgot",
+        "Otherwise write to us: {url}/about/contact",
+    ),
     "registered": (
         "Confirm your address for {site}",
         "The account @{username} was registered with this address.",
@@ -71,6 +91,12 @@ TEXTS: Mapping[str, tuple[str, ...]] = {
         "Somebody with the password of @{username} asked to change its e-mail address.",
         "If it was not you, choose a new password now. That stops the change: {url}/forgot",
     ),
+    "changing_by_sso": (
+        "Your address on {site} is about to change",
+        "Somebody who logged in as @{username} asked to change its e-mail address.",
+        "If it was not you, cancel the change, and change your password at your organization: "
+        "{url}/settings/email",
+    ),
     "changed": (
         "Your address on {site} has changed",
         "The account @{username} now has another e-mail address.",
@@ -83,7 +109,7 @@ TEXTS: Mapping[str, tuple[str, ...]] = {
     ),
     "two_factor_off": (
         "Two-step log-in is off for {site}",
-        "All second factors of @{username} were removed. The password alone now logs in.",
+        "All second factors of @{username} were removed. A log-in no longer asks for one.",
         _SECURITY_TEXT,
     ),
     "authenticator_added": (
@@ -119,7 +145,7 @@ TEXTS: Mapping[str, tuple[str, ...]] = {
     "factors_reset": (
         "Your second factors on {site} were removed",
         "An administrator removed all second factors of @{username}, and ended its sessions.",
-        "Log in with your password, and add a new factor: {url}/settings/security",
+        "Log in, and add a new factor: {url}/settings/security",
         "If you did not ask for this, write to us: {url}/about/contact",
     ),
     "approved": (
@@ -127,6 +153,10 @@ TEXTS: Mapping[str, tuple[str, ...]] = {
         "Your account @{username} is approved, and you can log in.",
         _CONFIRM_TEXT,
         _RELEASE_TEXT,
+    ),
+    "approved_verified": (
+        "Welcome to {site}",
+        "Your account @{username} is approved, and you can log in: {url}/login",
     ),
     "waiting": (
         "Moderation on {site}: {summary}",

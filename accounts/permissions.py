@@ -98,16 +98,16 @@ def confirm_session(*, refusal: Unauthenticated | None) -> Decision:
 
 
 @Rule
-def change_factors(*, is_confirmed: bool) -> Decision:
-    """Requires a recent log-in, so that an unattended or stolen session cannot change factors."""
+def act_as_confirmed(*, is_confirmed: bool) -> Decision:
+    """Requires a recent log-in, so that an unattended or stolen session can do no lasting harm."""
     return is_confirmed or Forbidden.of_field("session", "is not confirmed; repeat your log-in")
 
 
 @Rule
-def add_factor(*, has_factor: bool, admin_needs_factor: bool) -> Decision:
+def add_factor(*, has_factor: bool, admin_needs_factor: bool, by_provider: bool) -> Decision:
     """Keeps somebody who has only a staff password from adding the factor that opens the admin."""
     message = "staff get their first factor from the site's operator, who runs enrol_staff"
-    return has_factor or not admin_needs_factor or Forbidden(message)
+    return has_factor or by_provider or not admin_needs_factor or Forbidden(message)
 
 
 @Rule
@@ -128,6 +128,44 @@ def reset_factors(*, by_superuser: bool, is_own_account: bool) -> Decision:
 def continue_to_admin(*, needs_factor: bool, has_recent_factor: bool) -> Decision:
     """Decides whether a staff member's session on the pages also opens the admin."""
     return has_recent_factor or not needs_factor
+
+
+# Single sign-on
+
+
+@Rule
+def register_with_password(*, password_login: bool) -> Decision:
+    return password_login or Forbidden(
+        "this site has no passwords; use single sign-on on its pages"
+    )
+
+
+@Rule
+def bypass_provider(*, password_login: bool, is_linked: bool, is_superuser: bool) -> Decision:
+    """Decides whether a password, a passkey alone or a reset link opens the account."""
+    if is_superuser or (password_login and not is_linked):
+        return True
+    return Unauthenticated("this account logs in only by single sign-on")
+
+
+@Rule
+def enter_by_provider(*, is_restricted: bool, is_member: bool) -> Decision:
+    """Applies OIDC_MEMBERS. It holds at every log-in, and no invitation overrides it."""
+    message = "the account that you used is not admitted to this site; ask an administrator"
+    return is_member or not is_restricted or Forbidden(message)
+
+
+@Rule
+def repeat_provider_login(*, user_id: int, owner_id: int | None) -> Decision:
+    """Lets only the user's own identity renew or confirm their session."""
+    return user_id == owner_id or Forbidden("that log-in belongs to another account; use your own")
+
+
+@Rule
+def link_identity(*, has_factor: bool, admin_needs_factor: bool) -> Decision:
+    """Refuses a staff password alone, because the provider's log-in could then add a factor."""
+    message = "staff need a second factor to link their account; the operator runs enrol_staff"
+    return has_factor or not admin_needs_factor or Forbidden(message)
 
 
 # Third-party apps

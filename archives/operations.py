@@ -47,16 +47,20 @@ def _is_unfinished(response: Json) -> bool:
     response_example=_example(**_EXAMPLE_EXPORT),
     response_examples={"repeated": _example(**_EXAMPLE_EXPORT, **_EXAMPLE_DONE)},
 )
-def start_export(caller: SignedIn, password: str, idempotency_key: str | None = None) -> Json:
+def start_export(
+    caller: SignedIn, password: str | None = None, idempotency_key: str | None = None
+) -> Json:
     """Export my data.
 
     Starts a job that replaces the earlier export. Ask for the job until it is done, then download
     the ZIP within a week. A wrong password is a 403.
+    An account without a password omits it, and needs a confirmed session.
     """
     job = starting.start_export(
         user_id=caller.viewer_id,
         username=caller.username,
         password=password,
+        family=caller.family,
         ip_address=caller.address,
         key=idempotency_key,
     )

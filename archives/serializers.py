@@ -19,7 +19,13 @@ EXPORT_PATH = "/users/me/export"
 
 
 class ExportBody(StrictSerializer):
-    password = TextField(trim_whitespace=False, max_length=512, write_only=True)
+    password = TextField(
+        trim_whitespace=False,
+        max_length=512,
+        write_only=True,
+        required=False,
+        help_text="required, unless the account has none",
+    )
 
 
 class ImportBody(StrictSerializer):

@@ -1,4 +1,4 @@
-"""The only code that requests URLs which users choose. Only workers use it.
+"""The only code that requests URLs which users choose. Only workers request those.
 
 To prevent SSRF, each IP address is checked just before the connection to it. So a hostname cannot
 resolve to a public address for the check, and to a private address for the request. Requests are
@@ -6,7 +6,6 @@ sent without cookies, credentials or a proxy.
 """
 
 import asyncio
-import re
 import socket
 import ssl
 import threading
@@ -14,21 +13,23 @@ import time
 from asyncio.sslproto import SSLProtocol
 from collections.abc import Callable, Coroutine, Iterable, Mapping, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
+from contextlib import closing, suppress
 from datetime import timedelta
 from fnmatch import fnmatchcase
 from functools import lru_cache
 from io import BytesIO
 from pathlib import Path
 from typing import IO, Any, NamedTuple, TypeVar
-from urllib.parse import quote
 
 import aiohttp
+import orjson
 from aiohttp.connector import Connection
 from aiohttp.http import HttpProcessingError
 from django.utils.http import parse_http_date_safe
 from yarl import URL
 
 from common import public_addresses
+from common.outgoing_urls import join_urls, parse_url
 
 T = TypeVar("T")
 
@@ -36,6 +37,7 @@ TIMEOUT_SECONDS = 10.0  # covers the whole request and response
 MAX_REDIRECTS = 5
 _REDIRECT_STATUSES = (301, 302, 303, 307, 308)
 _CHUNK_BYTES = 65_536
+_MAX_JSON_BYTES = 1_000_000
 _MAX_HEADERS = 256
 _MAX_HEADER_BYTES = 65_536
 _MAX_TOTAL_HEADER_BYTES = 262_144
@@ -43,9 +45,6 @@ _MAX_TOTAL_HEADER_BYTES = 262_144
 _MAX_PARSED_HEADER_LENGTH = 8190
 # A DNS lookup blocks a thread, even after its request has timed out.
 _LOOKUP_THREADS = 128
-# Besides the characters that RFC 3986 allows, browsers send brackets and bars unescaped.
-_SAFE_CHARACTERS = "%/?:@!$&'()*+,;=[]|"
-_LONE_PERCENT = re.compile("%(?![0-9a-fA-F]{2})")
 
 # asyncio gives each TLS connection a buffer of this size. Its default of 256 kB would take 50 MB
 # for 200 hosts. A TLS record has 16 kB at most.
@@ -61,6 +60,10 @@ class Failed(Exception):
 
     The message leaves out the URL, which may be a secret.
     """
+
+
+class TimedOut(Failed):
+    """The whole response did not arrive in time."""
 
 
 class TooLarge(Failed):
@@ -157,8 +160,9 @@ class Client:
         *,
         may_connect: Callable[[str, int], bool] = public_addresses.may_connect,
         seconds: float = TIMEOUT_SECONDS,
+        ca_file: str | None = None,  # an authority to trust besides those of the system
     ) -> None:
-        self._may_connect, self._seconds = may_connect, seconds
+        self._may_connect, self._seconds, self._ca_file = may_connect, seconds, ca_file
         self._loop = asyncio.new_event_loop()
         self._loop.set_default_executor(ThreadPoolExecutor(_LOOKUP_THREADS, "lookup"))
         self._thread = threading.Thread(target=self._loop.run_forever, name="outgoing", daemon=True)
@@ -202,7 +206,7 @@ class Client:
     async def _open(self) -> aiohttp.ClientSession:
         connector = aiohttp.TCPConnector(
             socket_factory=self._make_socket,
-            ssl=_get_tls_context(ssl.get_default_verify_paths()),
+            ssl=_get_tls_context(ssl.get_default_verify_paths(), self._ca_file),
             limit=0,  # callers limit concurrency, since waiting here would use up the timeout
         )
         return aiohttp.ClientSession(
@@ -259,6 +263,8 @@ class Client:
                 return await exchange
         except aiohttp.ClientSSLError:
             raise Failed("its certificate is not valid") from None
+        except TimeoutError as error:
+            raise TimedOut(type(error).__name__) from None
         except ValueError:
             raise Refused("the URL is not valid") from None
         except (aiohttp.ClientError, HttpProcessingError, OSError) as error:
@@ -283,7 +289,7 @@ class Client:
             _check_parsed_headers(response)
             location, body = "", BytesIO()
             if response.status in _REDIRECT_STATUSES and "Location" in response.headers:
-                location = str(_join(url, _parse_url(response.headers["Location"])))
+                location = str(join_urls(url, parse_url(response.headers["Location"])))
             if response.status == 200 and await _save(response, body, max_bytes):
                 raise TooLarge("its body is too large")
             media_type, _ = _read_content_type(response)
@@ -298,14 +304,14 @@ class Client:
         max_bytes: Mapping[str, int],
         max_redirects: int,
     ) -> Download:
-        url, urls = _parse_url(text), []
+        url, urls = parse_url(text), []
         for _ in range(1 + max_redirects):
             urls.append(str(url))
             request = self._session.get(_check_url(url), headers=headers, allow_redirects=False)
             async with request as response:
                 _check_parsed_headers(response)
                 if response.status in _REDIRECT_STATUSES and "Location" in response.headers:
-                    url = _join(url, _parse_url(response.headers["Location"]))
+                    url = join_urls(url, parse_url(response.headers["Location"]))
                     continue
                 if response.status != 200:
                     raise Failed(f"status {response.status}")
@@ -319,34 +325,27 @@ class Client:
         raise Failed("too many redirects")
 
 
-def _parse_url(text: str) -> URL:
-    """Parses a URL, and normalizes its host and its dot segments.
+def fetch_json(
+    url: str, headers: Mapping[str, str], form: Mapping[str, str] | None = None, **options: Any
+) -> tuple[Response, Any]:
+    """Sends a GET, or posts the form. The second result is None if the body is not JSON.
 
-    Percent-escapes are kept as they are, because changing them would break signed URLs.
+    It connects to any address and port, so the URL must come from the operator, never from a user.
+    It follows no redirects. `options` are those of `Client`.
     """
-    normalized_url, raw_url = URL(text), URL(text, encoded=True)
-    target = URL.build(
-        scheme=normalized_url.scheme,
-        path=_escape(raw_url.raw_path),
-        query_string=_escape(raw_url.raw_query_string),
-        encoded=True,
-    )
-    return normalized_url.with_path("/").join(target) if normalized_url.raw_authority else target
 
+    async def exchange(session: aiohttp.ClientSession) -> tuple[Response, Any]:
+        method, body, document = "POST" if form else "GET", BytesIO(), None
+        request = session.request(method, url, data=form, headers=headers, allow_redirects=False)
+        async with request as response:
+            if await _save(response, body, _MAX_JSON_BYTES):
+                raise TooLarge("its body is too large")
+        with suppress(orjson.JSONDecodeError):
+            document = orjson.loads(body.getvalue())
+        return Response(response.status, response.headers), document
 
-def _escape(text: str) -> str:
-    """Escapes only illegal characters.
-
-    aiohttp decodes a header's non-UTF-8 bytes as surrogates; `surrogateescape` restores them.
-    """
-    return quote(_LONE_PERCENT.sub("%25", text), safe=_SAFE_CHARACTERS, errors="surrogateescape")
-
-
-def _join(base: URL, reference: URL) -> URL:
-    """Resolves a path against the base's directory, which `URL.join` alone would unescape."""
-    if reference.raw_path:
-        base = base.with_path(base.raw_path.rpartition("/")[0] + "/", encoded=True)
-    return base.join(reference)
+    with closing(Client(may_connect=lambda ip, port: True, **options)) as client:
+        return client._submit([exchange(client._session)])[0].result()
 
 
 def _check_parsed_headers(response: aiohttp.ClientResponse) -> None:
@@ -383,7 +382,10 @@ def _check_url(url: URL) -> URL:
     return url
 
 
-@lru_cache(1)
-def _get_tls_context(paths: ssl.DefaultVerifyPaths) -> ssl.SSLContext:
+@lru_cache(2)
+def _get_tls_context(paths: ssl.DefaultVerifyPaths, ca_file: str | None) -> ssl.SSLContext:
     """Returns a context memoized by OpenSSL's paths, because loading certificates takes 40 ms."""
-    return ssl.create_default_context()
+    context = ssl.create_default_context()
+    if ca_file:
+        context.load_verify_locations(ca_file)
+    return context

@@ -12,6 +12,8 @@ from common.errors import Forbidden, ServiceError
 Facts = ParamSpec("Facts")
 Decision = ServiceError | bool
 
+MODERATORS_GROUP = "Moderators"  # `moderation.roles` creates it
+
 
 class Rule(Generic[Facts]):
     """A decorator that turns a pure function into a permission rule.

@@ -5,8 +5,8 @@ from django.contrib.auth.management import create_permissions
 from django.contrib.auth.models import Group, Permission
 
 from common.database.transactions import alias, atomic
+from common.permissions import MODERATORS_GROUP
 
-GROUP = "Moderators"
 _PERMISSIONS = {
     "moderation": ("view_case", "change_case", "view_logentry"),
     "accounts": ("view_user", "change_user", "view_application", "change_application"),
@@ -20,7 +20,7 @@ def create_group(using: str) -> None:
     if using != alias("accounts"):
         return
     with atomic("accounts"):
-        group, is_new = Group.objects.get_or_create(name=GROUP)
+        group, is_new = Group.objects.get_or_create(name=MODERATORS_GROUP)
         if not is_new:
             return
         for app, names in _PERMISSIONS.items():

@@ -28,7 +28,7 @@ from common.errors import OUTAGES, ServiceError, TooMany, Unauthenticated
 from common.http.authentication import read_token
 from common.http.throttling import client_address
 from grpc_services.people import acting
-from web.pages import is_own_url
+from web.pages import redirect_within_site
 from web.visitors import find_token, sign_out
 
 _FACTOR_LIFETIME = timedelta(hours=12)
@@ -81,6 +81,8 @@ class SignInForm(AdminAuthenticationForm):
         self.cleaned_data["username"] = owner.username if owner else name.removeprefix("@")
         super().clean()
         user: Any = self.get_user()
+        if not permissions.bypass_provider.allows(**selectors.get_bypass_facts(user)):
+            raise ValidationError("This account logs in only by single sign-on.")
         user.login_method = self._check_code(user) if _needs_factor(user) else Method.PASSWORD
         if user.login_method == Method.AUTHENTICATOR:
             # django-otp binds the session to the device, so replacing the device ends the session.
@@ -155,8 +157,7 @@ def continue_from_pages(request: HttpRequest) -> HttpResponse:
     request.session.flush()
     auth.login(request, user)
     request.session[_FAMILY_KEY] = login.family
-    target = request.GET.get("next", "")
-    return HttpResponseRedirect(target if is_own_url(request, target) else reverse("admin:index"))
+    return redirect_within_site(request, request.GET.get("next"), reverse("admin:index"))
 
 
 def is_session_valid(request: HttpRequest) -> bool:

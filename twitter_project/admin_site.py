@@ -27,6 +27,7 @@ from common.http.throttling import client_address
 from common.ids import parse_id
 from twitter_project import admin_login
 from upkeep.version import describe_version
+from web.identities import describe_provider
 
 View = TypeVar("View", bound=Callable[..., Any])
 
@@ -124,8 +125,9 @@ class Site(AdminSite):
         """Adds a button for staff who are signed in on the pages."""
         if "continue" in request.POST:
             return admin_login.continue_from_pages(request)
-        offer = admin_login.find_offer(request)
-        response = super().login(request, {"offer": offer, **(extra_context or {})})
+        provider = describe_provider() if "web" in settings.SERVICES else None
+        context = {"offer": admin_login.find_offer(request), "sso": provider}
+        response = super().login(request, context | (extra_context or {}))
         admin_login.record_form_login(request)
         return response
 

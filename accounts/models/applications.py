@@ -22,11 +22,17 @@ class Application(models.Model):
     password = models.CharField(max_length=128)
     reason = models.CharField(max_length=MAX_REASON_LENGTH)
     created_at = models.DateTimeField(default=timezone.now, db_index=True)
+    # the future `Identity` of an applicant who came by single sign-on; otherwise empty
+    issuer = models.TextField(blank=True, default="", db_default="")
+    subject = models.TextField(blank=True, default="", db_default="")
+    # true if the provider has verified `email`
+    is_email_verified = models.BooleanField(default=False, db_default=False)
 
     class Meta:
         constraints: ClassVar = [
             models.UniqueConstraint(Lower("username"), name="accounts_application_username_unique"),
         ]
+        indexes: ClassVar = [models.Index(fields=["subject"], name="accounts_application_subject")]
 
     def __str__(self) -> str:
         return self.username

@@ -12,6 +12,7 @@ class Method(models.TextChoices):
     PASSWORD = "password"  # noqa: S105 the name of a method
     REGISTRATION = "registration"
     RESET_LINK = "reset_link"
+    SSO = "sso"
     AUTHENTICATOR = "authenticator"
     PASSKEY = "passkey"
     RECOVERY_CODE = "recovery_code"
@@ -60,9 +61,11 @@ class Login(models.Model):
 
 
 class Step(models.TextChoices):
-    SECOND_FACTOR = "second_factor"  # the password was right
+    SECOND_FACTOR = "second_factor"  # the password was right, or the provider has vouched
     USE_PASSKEY = "use_passkey"
     ADD_PASSKEY = "add_passkey"
+    PROVIDER = "provider"  # the browser is at the provider of single sign-on
+    NEW_IDENTITY = "new_identity"  # the person chooses between a new account and an existing one
 
 
 class PendingLogin(models.Model):
@@ -75,6 +78,8 @@ class PendingLogin(models.Model):
     # The user and their session epoch. They are null until a passkey tells who logs in.
     user_id = models.BigIntegerField(null=True)
     epoch = models.IntegerField(null=True)
+    # the facts that single sign-on passes on to the next step
+    details = models.JSONField(null=True)
     expires_at = models.DateTimeField(db_index=True)
 
     def __str__(self) -> str:

@@ -119,6 +119,18 @@ from accounts.operations.sessions import (
     reset_password,
 )
 from accounts.operations.setup import dismiss_setup, get_setup
+from accounts.operations.single_sign_on import (
+    begin_sso,
+    finish_sso,
+    get_identity,
+    get_sso_expiry,
+    get_sso_logout,
+    link_identity,
+    read_new_identity,
+    read_sso_intent,
+    register_identity,
+    repeat_sso,
+)
 from accounts.operations.site import (
     count_totals,
     count_waiting,

@@ -37,14 +37,19 @@ def get_email(caller: SignedIn) -> Json:
     request_example={"email": "alice@example.org", "password": "pass123"},
     response_example=_EMAIL_EXAMPLE | {"new_email": "alice@example.org"},
 )
-def change_email(caller: SignedIn, email: str, password: str) -> Json:
+def change_email(caller: SignedIn, email: str, password: str | None = None) -> Json:
     """Change my e-mail address.
 
     A confirmation link is sent to the new address. The old address remains in use until the new one
     is confirmed. A wrong `password` results in a 403.
+    An account without a password omits it, and needs a confirmed session.
     """
     user = services.change_email(
-        user_id=caller.viewer_id, email=email, password=password, ip_address=caller.address
+        user_id=caller.viewer_id,
+        email=email,
+        password=password,
+        family=caller.family,
+        ip_address=caller.address,
     )
     return serialize_email(user)
 

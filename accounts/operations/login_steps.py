@@ -2,8 +2,7 @@
 
 from accounts import selectors, serializers, services
 from accounts.models import Method, User
-from accounts.operations.shared import serialize_session
-from accounts.services.sessions import Session
+from accounts.operations.shared import serialize_outcome
 from hydration.shapes import Json
 from operations.declaring import NoToken, operation
 
@@ -32,7 +31,7 @@ def finish_login(caller: NoToken, secret: str, code: str = "", passkey: str = ""
     result = services.finish_login(
         secret=secret, proof=proof, ip_address=caller.address, device=caller.device
     )
-    return _serialize_result(result) | {"by_recovery_code": proof.method == Method.RECOVERY_CODE}
+    return serialize_outcome(result) | {"by_recovery_code": proof.method == Method.RECOVERY_CODE}
 
 
 @operation("POST", internal=True)
@@ -42,15 +41,9 @@ def begin_passkey_check(caller: NoToken) -> Json:
 
 @operation("POST", internal=True, rate="login", body=serializers.PasskeyBody)
 def log_in_by_passkey(caller: NoToken, passkey: str) -> Json:
-    return _serialize_result(
+    return serialize_outcome(
         services.log_in_by_passkey(passkey=passkey, ip_address=caller.address, device=caller.device)
     )
-
-
-def _serialize_result(result: Session | str) -> Json:
-    if isinstance(result, Session):
-        return {"session": serialize_session(result)}
-    return {"suspension_token": result}
 
 
 def _describe_factors(user: User) -> Json:

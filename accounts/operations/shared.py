@@ -5,6 +5,7 @@ from typing import Any, Unpack
 
 from accounts import selectors, serializers
 from accounts.presentation import serialize_account, serialize_person, serialize_tokens
+from accounts.services.pending_logins import NextStep
 from accounts.services.sessions import CurrentSession, Session
 from common.http.pagination import PageQuery
 from hydration.shapes import Json
@@ -70,3 +71,12 @@ def session_of(caller: SignedIn) -> CurrentSession:
 
 def serialize_session(session: Session) -> Json:
     return {"user": serialize_account(session.user), **serialize_tokens(session.tokens)}
+
+
+def serialize_outcome(outcome: Session | str | NextStep) -> Json:
+    """Tells the pages how a log-in goes on."""
+    if isinstance(outcome, Session):
+        return {"session": serialize_session(outcome)}
+    if isinstance(outcome, NextStep):
+        return {"step": outcome.step.value, "secret": outcome.secret}
+    return {"suspension_token": outcome}

@@ -22,6 +22,8 @@ from operations.declaring import NoToken, OptionalAuth, SignedIn, operation
     response_example={
         "registration": "open",
         "members_only": False,
+        "password_login": True,
+        "sso_name": None,
         "tweet_length": 280,
         "sends_email": True,
         "name": "Chess club",
@@ -37,11 +39,15 @@ from operations.declaring import NoToken, OptionalAuth, SignedIn, operation
 )
 def get_site(caller: OptionalAuth, invitation: str = "") -> Json:
     """Get the site's name and rules, and how to register."""
-    may_offer_demo = settings.EMBEDDED_DATABASE and not settings.MEMBERS_ONLY
+    may_offer_demo = (
+        settings.EMBEDDED_DATABASE and settings.PASSWORD_LOGIN and not settings.MEMBERS_ONLY
+    )
     profile, pages = selectors.get_cached_site_profile(), selectors.get_site_pages()
     return {
         "registration": settings.REGISTRATION,
         "members_only": settings.MEMBERS_ONLY,
+        "password_login": settings.PASSWORD_LOGIN,
+        "sso_name": settings.OIDC_NAME if settings.OIDC_ISSUER else None,
         "tweet_length": settings.TWEET_LENGTH,
         "sends_email": mails.can_send(),
         "name": profile.name,

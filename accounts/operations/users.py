@@ -54,13 +54,16 @@ def update_profile(caller: SignedIn, **changes: Unpack[Profile]) -> Json:
     errors=[403],
     request_example={"password": "pass123"},
 )
-def delete_account(caller: SignedIn, password: str) -> None:
+def delete_account(caller: SignedIn, password: str | None = None) -> None:
     """Delete my account.
 
     Also deletes the account's tweets. The body must contain the account's `password`. A wrong
     password results in a 403.
+    An account without a password omits it, and needs a confirmed session.
     """
-    services.delete_account(user_id=caller.viewer_id, password=password, ip_address=caller.address)
+    services.delete_account(
+        user_id=caller.viewer_id, password=password, family=caller.family, ip_address=caller.address
+    )
 
 
 @operation(

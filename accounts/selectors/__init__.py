@@ -34,6 +34,14 @@ from accounts.selectors.follows import (
     list_follows,
     list_ids,
 )
+from accounts.selectors.identities import (
+    find_near_expiry,
+    get_bypass_facts,
+    is_linked,
+    select_application,
+    select_due_identities,
+    select_identity,
+)
 from accounts.selectors.lists import (
     count_members,
     get_list,
@@ -59,6 +67,7 @@ from accounts.selectors.revocations import find_revocations, iter_revocations
 from accounts.selectors.search import find_people
 from accounts.selectors.sessions import (
     find_login,
+    has_passed_first_step,
     is_confirmed,
     is_recent,
     list_logins,

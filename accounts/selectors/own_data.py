@@ -22,6 +22,7 @@ from accounts.models import (
     Follow,
     FollowRequest,
     Grant,
+    Identity,
     ListMember,
     Mute,
     Note,
@@ -46,10 +47,12 @@ _PROFILE_FIELDS = (
 def _serialize_profile(user: User) -> Row:
     images = {name: media.load_one(getattr(user, name)) for name in ("avatar", "header")}
     custom_fields = orjson.loads(user.fields or "[]")
+    identity = Identity.objects.filter(user_id=user.id).values("issuer", "subject").first()
     return {
         "id": str(user.id),
         **{name: getattr(user, name) for name in _PROFILE_FIELDS},
         **({"federates": bool(user.federates_from)} if settings.FEDERATES else {}),
+        **({"identity": identity} if identity else {}),
         "fields": [{"name": name, "value": value} for name, value in custom_fields],
         **{name: image and serialize_attachment(image) for name, image in images.items()},
     }

@@ -63,6 +63,12 @@ def is_confirmed(user: User, family: str | None) -> bool:
     return is_recent(moment, CONFIRMATION_LIFETIME)
 
 
+def has_passed_first_step(user: User, family: str | None) -> bool:
+    """Returns whether the session has a recent log-in, with or without a factor."""
+    login = find_login(user, family)
+    return login is not None and is_recent(login.confirmed_at, CONFIRMATION_LIFETIME)
+
+
 def is_recent(moment: datetime | None, lifetime: timedelta) -> bool:
     return moment is not None and moment > timezone.now() - lifetime
 

@@ -83,6 +83,12 @@ from accounts.serializers.sessions import (
     SuspensionAnswer,
     TokensAnswer,
 )
+from accounts.serializers.single_sign_on import (
+    BeginSsoBody,
+    CallbackBody,
+    LinkIdentityBody,
+    RegisterIdentityBody,
+)
 from accounts.serializers.site import (
     AnnouncementsAnswer,
     HelloAnswer,

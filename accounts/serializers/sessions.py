@@ -122,9 +122,11 @@ class SecondStepBody(PendingLoginBody, ProofBody):
 
 
 class ConfirmSessionBody(ProofBody):
-    needs_one_of = ("password", "passkey")
+    needs_one_of = ("password", "passkey", "code")
 
-    password = PasswordField(required=False, help_text="needed without `passkey`")
+    password = PasswordField(
+        required=False, help_text="needed without `passkey`, unless the account has none"
+    )
 
 
 class RefreshBody(StrictSerializer):
@@ -147,7 +149,7 @@ class ResetBody(ProofBody):
 
 class EmailBody(StrictSerializer):
     email = EmailField(max_length=254)
-    password = PasswordField()
+    password = PasswordField(required=False, help_text="required, unless the account has none")
 
 
 class LinkBody(StrictSerializer):
@@ -155,7 +157,7 @@ class LinkBody(StrictSerializer):
 
 
 class DeleteAccountBody(StrictSerializer):
-    password = PasswordField()
+    password = PasswordField(required=False, help_text="required, unless the account has none")
 
 
 class SuspensionAnswer(serializers.Serializer[Any]):

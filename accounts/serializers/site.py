@@ -27,6 +27,10 @@ class WaitingAnswer(serializers.Serializer[Any]):
 class SiteAnswer(serializers.Serializer[Any]):
     registration = serializers.ChoiceField(["open", "approval", "closed"])
     members_only = serializers.BooleanField(help_text="whether reading needs an access token")
+    password_login = serializers.BooleanField(
+        help_text="whether members register and log in with passwords"
+    )
+    sso_name = serializers.CharField(allow_null=True, help_text="the provider of single sign-on")
     tweet_length = serializers.IntegerField(help_text="the maximum length of a new tweet")
     sends_email = serializers.BooleanField()
     name = serializers.CharField()

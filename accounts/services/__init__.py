@@ -50,6 +50,13 @@ from accounts.services.factors import (
 from accounts.services.filter_groups import delete_filter_group, save_filter_group
 from accounts.services.filters import create_filter, delete_filter, end_filters, update_filter
 from accounts.services.follows import follow, remove_follower, unfollow
+from accounts.services.identities import (
+    expire_identities,
+    link_identity,
+    move_applications,
+    move_identity,
+    unlink_identity,
+)
 from accounts.services.lists import add_member, create_list, delete_list, remove_member, rename_list
 from accounts.services.logging_in import (
     authenticate_for_app,
@@ -62,6 +69,7 @@ from accounts.services.logging_in import (
     log_in_suspended,
 )
 from accounts.services.mailing import prune_mails, send_mails
+from accounts.services.new_identities import get_new_identity, link_by_password, register_identity
 from accounts.services.pending_logins import prune_pending_logins
 from accounts.services.preferences import (
     dismiss_suggestion,
@@ -103,6 +111,14 @@ from accounts.services.sessions import (
     prune_spent_refreshes,
     refresh_session,
     set_password,
+)
+from accounts.services.single_sign_on import (
+    Callback,
+    begin_sso,
+    find_sso_logout_url,
+    finish_sso,
+    get_sso_intent,
+    repeat_sso,
 )
 from accounts.services.site_profile import dismiss_setup, update_site_profile
 from accounts.services.tags import follow_tag, unfollow_tag

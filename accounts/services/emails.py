@@ -26,13 +26,17 @@ from common.errors import Conflict, Invalid, Unauthenticated, Unavailable
 ALREADY_CONFIRMED_MESSAGE = "was used before, and your address is confirmed"
 
 
-def change_email(*, user_id: int, email: str, password: str, ip_address: str) -> User:
+def change_email(
+    *, user_id: int, email: str, password: str | None, ip_address: str, family: str | None
+) -> User:
     """Starts a change of address by mailing a confirmation link to the new address.
 
     The response does not reveal whether another account uses that address.
     """
+    verified_user = check_own_password(
+        user_id=user_id, password=password, ip_address=ip_address, family=family
+    )
     _require_mail()
-    verified_user = check_own_password(user_id=user_id, password=password, ip_address=ip_address)
     if email.lower() == verified_user.email.lower():
         raise Invalid.of_field("email", "is your present address")
     check_domain(email)
@@ -44,7 +48,7 @@ def change_email(*, user_id: int, email: str, password: str, ip_address: str) ->
         user.new_email = email
         user.save(update_fields=["new_email"])
         _queue("confirm", user, email)
-        warn_owner("changing", user)
+        warn_owner("changing" if password else "changing_by_sso", user)
     return user
 
 

@@ -170,7 +170,9 @@ def _changing(current: CurrentSession) -> Iterator[User]:
     """Opens a transaction, and locks the user of a confirmed session."""
     with atomic("accounts"):
         user = lock_session_owner(current)
-        permissions.change_factors.check(is_confirmed=selectors.is_confirmed(user, current.family))
+        permissions.act_as_confirmed.check(
+            is_confirmed=selectors.is_confirmed(user, current.family)
+        )
         yield user
 
 
@@ -182,6 +184,7 @@ def _adding(current: CurrentSession) -> Iterator[User]:
         permissions.add_factor.check(
             has_factor=selectors.has_factor(user),
             admin_needs_factor=selectors.admin_needs_factor(user),
+            by_provider=not user.has_usable_password(),  # nothing else confirms such a session
         )
         yield user
 

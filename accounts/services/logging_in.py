@@ -10,6 +10,7 @@ from django.db.models.functions import Lower
 from accounts import attempts, permissions, selectors
 from accounts.attempts import Attempt
 from accounts.models import Application, Method, Step, User
+from accounts.oidc.claims import Claims
 from accounts.services.factor_checks import (
     Proof,
     check_factor,
@@ -17,18 +18,25 @@ from accounts.services.factor_checks import (
     get_passkey_owner,
     missing_code_error,
 )
-from accounts.services.pending_logins import begin_step, find_step_owner, finish_step
+from accounts.services.identities import link_identity
+from accounts.services.pending_logins import (
+    begin_step,
+    expired_step_error,
+    find_step_details,
+    find_step_owner,
+    finish_step,
+)
 from accounts.services.sessions import (
     CurrentSession,
     Session,
     confirmation_columns,
-    lock_session_owner,
+    get_session_owner,
+    missing_password_error,
     start_session,
     update_login,
 )
 from accounts.usernames import placeholder_email
 from common import suspension
-from common.database.transactions import atomic
 from common.errors import Unauthenticated
 from common.permissions import Rule
 
@@ -65,23 +73,28 @@ def begin_login(*, email: str, password: str, ip_address: str) -> str:
 def get_pending_user(secret: str) -> User:
     user = find_step_owner(Step.SECOND_FACTOR, secret)
     if user is None:
-        raise _expired_error()
+        raise expired_step_error()
     return user
 
 
 def finish_login(*, secret: str, proof: Proof, ip_address: str, device: str) -> Session | str:
     """Returns a session, or the token for appeals if the user is suspended."""
     user = get_pending_user(secret)
+    details = find_step_details(Step.SECOND_FACTOR, secret)
     method = check_second_step(user, proof, ip_address=ip_address)
     if not finish_step(Step.SECOND_FACTOR, secret, user):
-        raise _expired_error()
-    return _admit(user, method, ip_address, device)
+        raise expired_step_error()
+    if details:  # `link_by_password` began the step
+        user = link_identity(user, Claims(**details["claims"]))
+    return admit_user(user, method, ip_address, device)
 
 
 def log_in_by_passkey(*, passkey: str, ip_address: str, device: str) -> Session | str:
     """Returns a session, or the token for appeals if the user is suspended."""
     user = get_passkey_owner(passkey)
-    return _admit(user, check_factor(user, Proof(passkey=passkey)), ip_address, device)
+    method = check_factor(user, Proof(passkey=passkey))
+    permissions.bypass_provider.check(**selectors.get_bypass_facts(user))
+    return admit_user(user, method, ip_address, device)
 
 
 def confirm_session(
@@ -90,8 +103,12 @@ def confirm_session(
     """Repeats the log-in. Wrong credentials raise `Forbidden`."""
     if current.family is None:
         raise Unauthenticated("this token is from an older version; refresh it")
-    with atomic("accounts"):
-        user = lock_session_owner(current)
+    user = get_session_owner(current)
+    if not user.has_usable_password():  # the provider's log-in stands in for it
+        has_passed = selectors.has_passed_first_step(user, current.family)
+        permissions.act_as_confirmed.check(is_confirmed=has_passed)
+    elif not (password or proof.passkey):
+        raise missing_password_error()
     refusal = None
     try:
         method = _repeat_login(user, password, proof, ip_address)
@@ -102,14 +119,15 @@ def confirm_session(
 
 
 def _repeat_login(user: User, password: str, proof: Proof, ip_address: str) -> Method:
-    if proof.passkey:
-        return check_factor(user, proof)
+    if proof.passkey or not user.has_usable_password():
+        return check_second_step(user, proof, ip_address=ip_address)
     with attempts.limit_attempts(account=user.email, ip_address=ip_address, is_signed_in=True):
         permissions.confirm.check(password_is_right=user.check_password(password))
         return check_factor(user, proof) if selectors.has_factor(user) else Method.PASSWORD
 
 
-def _admit(user: User, method: Method, ip_address: str, device: str) -> Session | str:
+def admit_user(user: User, method: Method, ip_address: str, device: str) -> Session | str:
+    """Ends a log-in that has passed every check. A suspended user gets the token for appeals."""
     for account in (user.email, placeholder_email(user.username)):
         attempts.remember_ip_address(account=account, ip_address=ip_address)
     if permissions.log_in.allows(user):
@@ -135,6 +153,14 @@ def _authenticate(
 def _checking_password(
     email: str, password: str, ip_address: str
 ) -> Iterator[tuple[User, Attempt]]:
+    """Works like `matching_password`, and refuses an account that must use single sign-on."""
+    with matching_password(email, password, ip_address) as (user, attempt):
+        permissions.bypass_provider.check(**selectors.get_bypass_facts(user))
+        yield user, attempt
+
+
+@contextmanager
+def matching_password(email: str, password: str, ip_address: str) -> Iterator[tuple[User, Attempt]]:
     """Checks the password. A refusal in the block counts as a failed attempt, too.
 
     An unknown account and a wrong password cause the same error and take the same time. `email` may
@@ -162,7 +188,3 @@ def _checking_password(
     if account_key != email and not attempt.awaits_factor:
         # `check_own_password` rate-limits by e-mail address, so record the log-in under it too.
         attempts.remember_ip_address(account=user.email, ip_address=ip_address)
-
-
-def _expired_error() -> Unauthenticated:
-    return Unauthenticated.of_field("secret", "has expired or was used; log in again")

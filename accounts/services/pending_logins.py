@@ -2,6 +2,7 @@
 
 import secrets
 from datetime import timedelta
+from typing import Any, NamedTuple
 
 from django.db.models import QuerySet
 from django.utils import timezone
@@ -9,16 +10,25 @@ from django.utils import timezone
 from accounts.models import PendingLogin, Step, User
 from accounts.selectors.apps import digest_of
 from common.database.transactions import prune
+from common.errors import Unauthenticated
 
 STEP_LIFETIME = timedelta(minutes=10)
 
 
-def begin_step(step: Step, user: User | None = None) -> str:
+class NextStep(NamedTuple):
+    step: Step
+    secret: str
+
+
+def begin_step(
+    step: Step, user: User | None = None, *, details: dict[str, Any] | None = None
+) -> str:
     """Returns the secret that finishes the step."""
     secret = secrets.token_urlsafe(32)
     PendingLogin.objects.create(
         digest=digest_of(secret),
         step=step,
+        details=details,
         expires_at=timezone.now() + STEP_LIFETIME,
         **_owner_columns(user),
     )
@@ -31,9 +41,17 @@ def find_step_owner(step: Step, secret: str) -> User | None:
     return User.objects.filter(id=row.user_id, session_epoch=row.epoch).first() if row else None
 
 
+def find_step_details(step: Step, secret: str) -> dict[str, Any] | None:
+    return _select(step, secret).values_list("details", flat=True).first()
+
+
 def finish_step(step: Step, secret: str, user: User | None = None) -> bool:
     """Returns whether this call finished the step. `user` must be the one who began it."""
     return bool(_select(step, secret).filter(**_owner_columns(user)).delete()[0])
+
+
+def expired_step_error() -> Unauthenticated:
+    return Unauthenticated.of_field("secret", "has expired or was used; log in again")
 
 
 def prune_pending_logins() -> int:

@@ -1,17 +1,21 @@
 """Creates accounts, either at once or after staff approve an application."""
 
 from collections.abc import Collection
+from contextlib import suppress
 from datetime import timedelta
 
 from django.conf import settings
+from django.contrib.auth.hashers import make_password
 from django.db import IntegrityError
 from django.db.models.functions import Lower
 from django.utils import timezone
 
-from accounts import passwords, permissions
+from accounts import passwords, permissions, selectors
 from accounts.models import Application, EmailState, FormerUsername, Method, User
+from accounts.oidc.claims import Claims
 from accounts.services.admission import check_domain, check_invitation, use_invitation
 from accounts.services.alerts import alert_of_application
+from accounts.services.identities import add_identity, reserve_identity
 from accounts.services.mailing import check_mail_rate, queue_mail
 from accounts.services.sessions import Session, start_session
 from common.database.transactions import atomic, prune, violates_constraint, with_new_id
@@ -56,7 +60,8 @@ def create_account(
     *,
     email: str,
     username: str,
-    password: str,
+    password: str | None,
+    claims: Claims | None = None,
     reason: str = "",
     ip_address: str = "",
     invitation: str = "",
@@ -64,33 +69,36 @@ def create_account(
 ) -> User | None:
     """Creates an account. Returns None if it must wait for approval.
 
-    Raises `Conflict` with the fields whose values are already taken. If requests race, only one
-    succeeds.
+    It has either a password, or the `claims` of single sign-on. Raises `Conflict` with the fields
+    whose values are already taken. If requests race, only one succeeds.
     """
-    if settings.REGISTRATION == "open":
+    if claims is None:
+        permissions.register_with_password.check(password_login=settings.PASSWORD_LOGIN)
+    registration = "open" if claims and claims.is_member else settings.REGISTRATION
+    if registration == "open":
         invitation = ""
     if invitation:
         check_invitation(invitation)
-    permissions.register.check(registration=settings.REGISTRATION, is_invited=bool(invitation))
+    permissions.register.check(registration=registration, is_invited=bool(invitation))
     check_domain(email)
-    _refuse_taken(email, username)  # before the costly hash
-    if settings.REGISTRATION == "approval" and not invitation:
-        _create_application(
-            email=email, username=username, password=password, reason=reason, ip_address=ip_address
-        )
+    _refuse_taken(email, username, claims)  # before the costly hash
+    if registration == "approval" and not invitation:
+        application = Application(email=email.lower(), username=username, reason=reason)
+        _submit_application(application, password, claims, ip_address)
         return None
 
-    try:
-        check_mail_rate(email=email, username=username, ip_address=ip_address)
-        mail = "registered"
-    except TooMany:  # register anyway; the user can request the confirmation mail later
-        mail = None
+    mail = None
+    if not (claims and claims.verifies(email)):
+        with suppress(TooMany):  # register anyway; the user can request the confirmation mail later
+            check_mail_rate(email=email, username=username, ip_address=ip_address)
+            mail = "registered"
     # An app's form does not mention federation, so its users are asked later, as applicants are.
     federates = settings.FEDERATES and not is_by_app
     return _create_user(
         email,
         username,
-        passwords.encode(password),
+        _hash(password),
+        claims=claims,
         mail=mail,
         invitation=invitation,
         federates=federates,
@@ -102,11 +110,18 @@ def approve_application(application: Application) -> User:
 
     Raises `Conflict` and keeps the application if another account has taken its e-mail address.
     """
+    claims = Claims(
+        application.issuer,
+        application.subject,
+        email=application.email,
+        is_email_verified=application.is_email_verified,
+    )
     return _create_user(
         application.email,
         application.username,
         application.password,
-        mail="approved",
+        claims=claims if claims.subject else None,
+        mail="approved_verified" if application.is_email_verified else "approved",
         application=application,
     )
 
@@ -126,20 +141,28 @@ def prune_applications() -> int:
     return prune(expired_applications, by="created_at")
 
 
-def _create_application(
-    *, email: str, username: str, password: str, reason: str, ip_address: str
+def _hash(password: str | None) -> str:
+    return make_password(None) if password is None else passwords.encode(password)
+
+
+def _submit_application(
+    application: Application, password: str | None, claims: Claims | None, ip_address: str
 ) -> None:
-    if not reason:
+    """Stores the application. It replaces an earlier one of the same identity."""
+    if not application.reason:
         raise Invalid.of_field("reason", "must say why you want to join")
     verdict = count_ip_address("application", ip_address)
     if verdict and verdict.wait:
         raise TooMany("too many applications; try again later", retry_after=verdict.wait)
-    password_hash = passwords.encode(password)
+    application.password = _hash(password)
     try:
         with atomic("accounts"):
-            Application.objects.create(
-                email=email.lower(), username=username, password=password_hash, reason=reason
-            )
+            if claims:
+                reserve_identity(claims)
+                selectors.select_application(claims).delete()
+                application.issuer, application.subject = claims.issuer, claims.subject
+                application.is_email_verified = claims.verifies(application.email)
+            application.save()
             alert_of_application()
     except IntegrityError as error:
         if not violates_constraint(error, "accounts_application_username_unique"):
@@ -159,24 +182,28 @@ def _create_user(
     username: str,
     password_hash: str,
     *,
+    claims: Claims | None,
     mail: str | None,
     application: Application | None = None,
     invitation: str = "",
     federates: bool = False,
 ) -> User:
     """Atomically creates the user, queues the mail, and uses up the invitation or application."""
+    is_verified = claims is not None and claims.verifies(email)
 
     def write(id: int) -> User:
         user = User(
             id=id,
             email=email,
-            email_state=EmailState.UNCONFIRMED,
+            email_state=EmailState.CONFIRMED if is_verified else EmailState.UNCONFIRMED,
             username=username,
             password=password_hash,
             created_at=created_at(id),
             federates_from=id if federates else None,
         )
         with atomic("accounts"):
+            if claims:
+                reserve_identity(claims)
             if application:
                 _delete_application(application)
             if invitation:
@@ -185,6 +212,8 @@ def _create_user(
             # An account with this name may have been deleted since `_refuse_taken` ran.
             if FormerUsername.is_former(username):
                 raise _conflict(["username"])
+            if claims:
+                add_identity(user, claims)
             if mail:
                 queue_mail(mail, email=email, username=username, user_id=id)
             outbox.publish(
@@ -206,11 +235,13 @@ def _create_user(
         raise _conflict(taken_fields) from None
 
 
-def _refuse_taken(email: str, username: str) -> None:
+def _refuse_taken(email: str, username: str, claims: Claims | None) -> None:
     taken_fields = []
     if User.objects.with_email(email).exists():
         taken_fields.append("email")
     applications = Application.objects.alias(name=Lower("username")).filter(name=username.lower())
+    if claims:
+        applications = applications.exclude(issuer=claims.issuer, subject=claims.subject)
     if User.objects.is_taken(username) or applications.exists():
         taken_fields.append("username")
     if taken_fields:

@@ -19,7 +19,7 @@ from accounts.services.factor_checks import forget_wrong_codes
 from accounts.services.revocations import end_all_sessions, revoke
 from accounts.tokens import RefreshClaims, TokenPair
 from common.database.transactions import atomic, prune, violates_constraint, with_new_id
-from common.errors import NotFound, Unauthenticated, no_such
+from common.errors import Conflict, Malformed, NotFound, Unauthenticated, no_such
 from common.http.revocation import family_member
 
 log = logging.getLogger(__name__)
@@ -69,7 +69,8 @@ def confirmation_columns(method: Method) -> dict[str, datetime]:
     now = timezone.now()
     if method in FACTOR_METHODS:
         return {"confirmed_at": now, "factor_at": now}
-    return {} if method == Method.UNKNOWN else {"confirmed_at": now}
+    # The provider may have remembered an earlier log-in, and asked for nothing.
+    return {} if method in (Method.UNKNOWN, Method.SSO) else {"confirmed_at": now}
 
 
 def update_login(user: User, family: str, *, device: str, **times: datetime) -> None:
@@ -84,6 +85,16 @@ def _create_login(user: User, family: str, **columns: Any) -> None:
         Login.objects.get_or_create(family=family, defaults={"id": id, **owner, **columns})
 
     with_new_id(write, model=Login)
+
+
+def get_session_owner(current: CurrentSession) -> User:
+    """Works like `lock_session_owner`, without the lock."""
+    user: User | None = (
+        _select_owner(current.epoch, current.family).filter(id=current.user_id).first()
+    )
+    permissions.use_account.check(user)
+    assert user is not None  # the permission check has raised otherwise
+    return user
 
 
 def lock_session_owner(current: CurrentSession) -> User:
@@ -199,6 +210,8 @@ def set_password(*, user_id: int, new_password: str, of_epoch: int | None = None
         # A concurrent request may have ended the sessions.
         if of_epoch is not None and user.session_epoch != of_epoch:
             raise Unauthenticated("the session has ended; log in again")
+        if selectors.is_linked(user) and not user.is_superuser:
+            raise Conflict("this account logs in only by single sign-on, so it has no password")
         user.password = password_hash
         # A pending change of address may come from somebody who stole the old password.
         user.new_email = ""
@@ -209,12 +222,26 @@ def set_password(*, user_id: int, new_password: str, of_epoch: int | None = None
     return user
 
 
-def check_own_password(*, user_id: int, password: str, ip_address: str) -> User:
-    """Checks the password before an irreversible action. Raises `Forbidden` if it is wrong."""
+def check_own_password(
+    *, user_id: int, password: str | None, ip_address: str, family: str | None = None
+) -> User:
+    """Checks the password before an irreversible action. Raises `Forbidden` if it is wrong.
+
+    An account without a password omits it, and the session `family` must be confirmed instead.
+    """
     user = selectors.get_account(user_id)
+    if password is None:
+        if user.has_usable_password():
+            raise missing_password_error()
+        permissions.act_as_confirmed.check(is_confirmed=selectors.is_confirmed(user, family))
+        return user
     with attempts.limit_attempts(account=user.email, ip_address=ip_address, is_signed_in=True):
         permissions.confirm.check(password_is_right=user.check_password(password))
     return user
+
+
+def missing_password_error() -> Malformed:
+    return Malformed.of_field("password", "is required")
 
 
 def prune_admin_sessions() -> int:

@@ -7,7 +7,7 @@ from django.conf import settings
 from django.utils import timezone
 
 from accounts import permissions
-from accounts.models import Alert, FormerUsername, QueuedMail, User
+from accounts.models import Alert, FormerUsername, Identity, QueuedMail, User
 from accounts.profiles import Profile, check_profile, dump_fields, is_unchanged
 from accounts.services.admission import withdraw_invitations
 from accounts.services.profile_images import PROFILE_IMAGES, claim_profile_image
@@ -74,9 +74,11 @@ def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Pr
     return user
 
 
-def delete_account(*, user_id: int, password: str, ip_address: str) -> None:
+def delete_account(
+    *, user_id: int, password: str | None, ip_address: str, family: str | None
+) -> None:
     """Deletes the account at its owner's request, after checking the password."""
-    check_own_password(user_id=user_id, password=password, ip_address=ip_address)
+    check_own_password(user_id=user_id, password=password, ip_address=ip_address, family=family)
     delete_user(user_id=user_id)
 
 
@@ -98,6 +100,7 @@ def delete_user(*, user_id: int) -> None:
         User.objects.filter(id=user_id).delete()
         QueuedMail.objects.filter(user_id=user_id).delete()
         Alert.objects.filter(user_id=user_id).delete()
+        Identity.objects.filter(user_id=user_id).delete()
         withdraw_invitations(user)
         outbox.publish(UserDeleted(id=user_id, at=timezone.now()), service="accounts")
         drop_after_commit("accounts", Change(users=[user_id]))

@@ -25,12 +25,20 @@ _DAY = timedelta(days=1)
 
 
 def start_export(
-    *, user_id: int, username: str, password: str, ip_address: str, key: str | None
+    *,
+    user_id: int,
+    username: str,
+    password: str | None,
+    family: str | None,
+    ip_address: str,
+    key: str | None,
 ) -> Job:
     """Starts an export and removes the previous export, so each user stores at most one."""
     job = _new_job(user_id, Kind.EXPORT, key)
     job.file_name = f"{username}-{timezone.now():%Y-%m-%d}.zip"
-    own_data.check_password(user_id=user_id, password=password, ip_address=ip_address)
+    own_data.check_password(
+        user_id=user_id, password=password, family=family, ip_address=ip_address
+    )
     with atomic("archives"):
         saved_job = _save(job)
         if saved_job is job:

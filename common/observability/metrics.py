@@ -64,6 +64,9 @@ STORAGE_FAILURES = Counter(
 FACTOR_CHECKS = Counter(
     "microblog_factor_checks_total", "Checks of a second factor", ["method", "result"]
 )
+SSO_LOGINS = Counter(
+    "microblog_sso_logins_total", "Log-ins at the provider of single sign-on", ["result"]
+)
 SITE_MISMATCHES = Counter(
     "microblog_site_mismatches_total",
     "Periodic deletions that were skipped because a part belongs to another site",

@@ -25,9 +25,20 @@ _CLIENTS = {
 }
 
 
-def check_password(*, user_id: int, password: str, ip_address: str) -> None:
-    """Raises `Forbidden` for a wrong password, and `TooMany` after several failures."""
-    request = CheckPasswordReq(user_id=str(user_id), password=password, address=ip_address)
+def check_password(
+    *, user_id: int, password: str | None, ip_address: str, family: str | None = None
+) -> None:
+    """Raises `Forbidden` for a wrong password, and `TooMany` after several failures.
+
+    An account without a password omits it, and the session `family` must be confirmed instead.
+    """
+    request = CheckPasswordReq(
+        user_id=str(user_id),
+        password=password or "",
+        address=ip_address,
+        omits_password=password is None,
+        family=family or "",
+    )
     call(accounts.stub().CheckPassword, request, accounts.SERVICE)
 
 

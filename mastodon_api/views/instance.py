@@ -57,7 +57,7 @@ def describe_v1(call: Call) -> InstanceV1:
         },
         "thumbnail": call.site + profile.images["card"],
         "languages": ["en"],
-        "registrations": site["registration"] == "open",
+        "registrations": site["registration"] == "open" and settings.PASSWORD_LOGIN,
         "approval_required": False,
         "invites_enabled": False,
         "configuration": LIMITS,
@@ -71,7 +71,7 @@ def describe_v1(call: Call) -> InstanceV1:
 def describe(call: Call) -> Instance:
     site = accounts.get_site()
     profile = accounts.get_cached_site_profile()
-    is_open = site["registration"] == "open"
+    is_open = site["registration"] == "open" and settings.PASSWORD_LOGIN
     feed_access: FeedAccess = "authenticated" if settings.MEMBERS_ONLY else "public"
     remote_access: FeedAccess = "authenticated" if settings.FEDERATES else "disabled"
     return {
@@ -169,7 +169,7 @@ def get_nodeinfo(call: Call) -> NodeInfo:
         "protocols": ["activitypub"] if settings.FEDERATES else [],
         "services": {"inbound": [], "outbound": []},
         "usage": {"users": {"total": totals["num_users"]}, "localPosts": totals["num_tweets"]},
-        "openRegistrations": settings.REGISTRATION == "open",
+        "openRegistrations": settings.REGISTRATION == "open" and settings.PASSWORD_LOGIN,
         "metadata": {
             "nodeName": accounts.get_cached_site_profile().name,
             "upstream": {"name": "mastodon", "version": MASTODON_VERSION},

@@ -9,6 +9,7 @@ from rest_framework.test import APIClient
 from accounts.models import User
 from common.database.transactions import alias
 from common.ids import new_id
+from common.permissions import MODERATORS_GROUP
 from moderation import roles
 from moderation.models import Action
 from tests.support.factories import UserFactory
@@ -21,7 +22,7 @@ QUEUE = "/admin/moderation/case/"
 def make_moderator(username: str) -> User:
     roles.create_group(alias("accounts"))  # an earlier test's flush may have deleted the group
     user: User = UserFactory.create(username=username, is_staff=True)
-    user.groups.add(Group.objects.get(name=roles.GROUP))
+    user.groups.add(Group.objects.get(name=MODERATORS_GROUP))
     return user
 
 

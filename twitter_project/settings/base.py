@@ -17,6 +17,7 @@ from .outgoing import *
 from .redis import *
 from .search import *
 from .security import *
+from .single_sign_on import *
 from .storage import *
 
 DEBUG = False

@@ -6,6 +6,7 @@ from . import tls
 from .addresses import check_one_host, check_url
 from .environment import TLS_CA_FILE, env
 from .federation import FEDERATION
+from .single_sign_on import OIDC_ISSUER
 
 RABBITMQ_URL: str | None = env.str("RABBITMQ_URL", None)
 if RABBITMQ_URL:
@@ -93,3 +94,5 @@ if FEDERATION != "off":
     PERIODIC["tweets"].append("tweets.services.remote_pruning.prune_remote_posts")
     PERIODIC["media"] = ["media.services.evicting.evict_oldest"]
     PERIODIC["accounts"].append("accounts.services.apply_domain_changes")
+if OIDC_ISSUER:
+    PERIODIC["accounts"].append("accounts.services.expire_identities")

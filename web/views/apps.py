@@ -13,6 +13,7 @@ from django.utils.text import get_text_list
 
 from accounts import operations as accounts
 from common.scopes import SUBJECTS, covers
+from web.identities import find_identity
 from web.pages import View, page, redirect_to_login, render_page, signed_in
 from web.visitors import Request, sign_out
 
@@ -69,7 +70,8 @@ def authorize(request: Request) -> HttpResponse:
     if not request.visitor:
         return redirect_to_login(request)
     if "switch" in request.POST:
-        response = HttpResponseRedirect(f"/login?{urlencode({'next': request.form_path})}")
+        suffix = "&left=1" if find_identity().get("is_linked") else ""
+        response = HttpResponseRedirect(f"/login?{urlencode({'next': request.form_path})}{suffix}")
         sign_out(request, response)
         return response
 

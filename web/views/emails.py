@@ -6,6 +6,7 @@ from django.shortcuts import redirect
 
 from accounts import operations as accounts
 from common.errors import Invalid, TooMany
+from web.identities import get_identity
 from web.pages import handle_form, page, signed_in
 from web.visitors import Request, end_session, sign_in
 
@@ -15,11 +16,12 @@ def email(request: Request) -> HttpResponse:
     new_email = request.POST.get("email", "")
 
     def save() -> HttpResponse:
-        accounts.change_email(email=new_email, password=request.POST.get("password", ""))
+        accounts.change_email(email=new_email, password=request.POST.get("password"))
         messages.success(request, "A link is on its way to the new address.")
         return redirect("/settings/email")
 
     context = accounts.get_email() | {"sends_email": accounts.get_site()["sends_email"]}
+    context["identity"] = get_identity()
     return handle_form(request, "settings_email.html", save, typed=new_email, **context)
 
 

@@ -13,6 +13,7 @@ from common.http.multipart import takes_files
 from common.http.pagination import MAX_LIMIT
 from common.media_limits import MAX_ARCHIVE_BYTES
 from common.storage import uploads
+from web.identities import find_identity
 from web.pages import errors_by_field, is_partial, render_list, render_page, signed_in
 from web.visitors import Request, acting_after_upload
 
@@ -23,9 +24,10 @@ _PAGE_URL = "/settings/data"
 def overview(request: Request) -> HttpResponse:
     def start() -> None:
         try:
-            archives.start_export(request.POST.get("password", ""))
+            archives.start_export(request.POST.get("password"))
         except Forbidden as error:
-            raise Invalid.of_field("password", error.message) from None
+            field = "password" if "password" in request.POST else "session"
+            raise Invalid.of_field(field, error.message) from None
 
     return (
         _submit(request, "export", start) if request.method == "POST" else _render_overview(request)
@@ -90,4 +92,6 @@ def _submit(request: Request, form: str, start: Callable[[], None]) -> HttpRespo
 
 def _render_overview(request: Request, **context: Any) -> HttpResponse:
     jobs = archives.list_jobs(limit=MAX_LIMIT)["jobs"]
-    return render_page(request, "settings_data.html", jobs=jobs, **context)
+    return render_page(
+        request, "settings_data.html", identity=find_identity(), jobs=jobs, **context
+    )

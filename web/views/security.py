@@ -14,7 +14,16 @@ from accounts import operations as accounts
 from common.errors import Conflict, Forbidden, Invalid
 from hydration.shapes import Json
 from web.factors import find_passkey_host, read_proof
-from web.pages import View, errors_by_field, handle_form, redirect_back, render_page, signed_in
+from web.identities import get_identity
+from web.pages import (
+    View,
+    errors_by_field,
+    handle_form,
+    redirect_back,
+    redirect_within_site,
+    render_page,
+    signed_in,
+)
 from web.visitors import Request, end_session, sign_in
 
 _OVERVIEW_PATH = "/settings/security"
@@ -45,12 +54,18 @@ def overview(request: Request) -> HttpResponse:
         "settings_security.html",
         factors=accounts.get_factors(),
         passkey_host=find_passkey_host(request),
+        identity=get_identity(),
         is_upgrading=not settings.SECOND_FACTOR,
     )
 
 
 @signed_in
 def confirm(request: Request) -> HttpResponse:
+    """Repeats the log-in. An account without a password goes to the provider, and returns here."""
+    identity = get_identity()
+    if identity.get("lacks_password") and identity["is_confirmed"] and request.method != "POST":
+        return redirect_within_site(request, request.GET.get("next"), _OVERVIEW_PATH)
+
     def save() -> HttpResponse:
         accounts.confirm_session(request.POST.get("password") or None, **read_proof(request))
         return redirect_back(request, _OVERVIEW_PATH)
@@ -61,6 +76,7 @@ def confirm(request: Request) -> HttpResponse:
         save,
         factors=accounts.get_factors(),
         passkey_host=find_passkey_host(request),
+        identity=identity,
         next=request.POST.get("next") or request.GET.get("next"),
     )
 

@@ -13,6 +13,7 @@ from common.errors import Invalid, NotFound
 from common.http.multipart import takes_files
 from hydration.shapes import Json
 from operations.json_types import ProfileField
+from web.identities import find_identity, get_identity
 from web.pages import handle_form, page, redirect_back, render_page, signed_in
 from web.profile_images import read_images, upload_images
 from web.unsent import form_page
@@ -25,6 +26,7 @@ _LOGIN_METHODS = {
     "password": "Logged in with the password",  # pragma: allowlist secret
     "registration": "Created the account",
     "reset_link": "Logged in by a mailed link",
+    "sso": "Logged in by single sign-on",
     "authenticator": "Logged in with the authenticator app",
     "passkey": "Logged in with a passkey",
     "recovery_code": "Logged in with a recovery code",
@@ -33,7 +35,7 @@ _LOGIN_METHODS = {
 
 @page
 def overview(request: Request) -> HttpResponse:
-    return render_page(request, "settings.html", themes=_THEMES.items())
+    return render_page(request, "settings.html", themes=_THEMES.items(), identity=find_identity())
 
 
 @takes_files
@@ -112,7 +114,7 @@ def password(request: Request) -> HttpResponse:
         messages.success(request, "Your password is changed. Log in with the new one.")
         return _sign_out_and_redirect(request, "/login")
 
-    return handle_form(request, "settings_password.html", save)
+    return handle_form(request, "settings_password.html", save, identity=get_identity())
 
 
 @signed_in
@@ -137,11 +139,11 @@ def sessions(request: Request) -> HttpResponse:
 @signed_in
 def delete(request: Request) -> HttpResponse:
     def save() -> HttpResponse:
-        accounts.delete_account(password=request.POST.get("password", ""))
+        accounts.delete_account(password=request.POST.get("password"))
         messages.success(request, "Your account is deleted.")
         return _sign_out_and_redirect(request, "/")
 
-    return handle_form(request, "settings_delete.html", save)
+    return handle_form(request, "settings_delete.html", save, identity=get_identity())
 
 
 @page

@@ -25,6 +25,7 @@ class Command(BaseCommand):
             services.reset_factors(user_id=user.id)
         except Conflict as error:
             raise CommandError(f"username: {error.message}") from None
-        self.stdout.write(f"@{user.username} now logs in with the password alone.")
+        first_step = "the password" if user.has_usable_password() else "single sign-on"
+        self.stdout.write(f"@{user.username} now logs in with {first_step} alone.")
         if selectors.admin_needs_factor(user):
             self.stdout.write(f"The admin needs a new factor: run enrol_staff {user.username}")

@@ -32,8 +32,8 @@ accounts.confirm             password_is_right=no                     forbidden
 
 accounts.confirm_session     refusal=none                             allowed
 accounts.confirm_session     refusal=wrong_code                       forbidden
-accounts.change_factors      is_confirmed=yes                         allowed
-accounts.change_factors      is_confirmed=no                          forbidden
+accounts.act_as_confirmed    is_confirmed=yes                         allowed
+accounts.act_as_confirmed    is_confirmed=no                          forbidden
 accounts.add_factor          has_factor=no admin_needs_factor=no      allowed
 accounts.add_factor          has_factor=yes admin_needs_factor=yes    allowed
 accounts.add_factor          has_factor=no admin_needs_factor=yes     forbidden

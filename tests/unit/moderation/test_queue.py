@@ -7,6 +7,7 @@ from django.contrib.auth.models import Group, Permission
 from accounts.models import User
 from common.database.transactions import alias
 from common.ids import new_id
+from common.permissions import MODERATORS_GROUP
 from moderation import roles
 from moderation.models import LogEntry
 from moderation.services import reporting
@@ -95,7 +96,7 @@ def test_staff_do_not_learn_who_reported_them(reporter, mona):
 
 
 def test_a_group_keeps_the_permissions_that_it_is_given(desk):
-    granted = Group.objects.get(name=roles.GROUP).permissions
+    granted = Group.objects.get(name=MODERATORS_GROUP).permissions
     granted.remove(Permission.objects.get(codename="change_case"))
     roles.create_group(alias("accounts"))
 

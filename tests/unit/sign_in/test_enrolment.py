@@ -116,7 +116,7 @@ def test_each_change_mails_the_owner(alice: User, app: Enrolment) -> None:
     app.client.delete(APP)
     assert "was removed" in deliver()[alice.email]
     app.client.delete(FACTORS)
-    assert "The password alone now logs in" in deliver()[alice.email]
+    assert "A log-in no longer asks for one" in deliver()[alice.email]
 
 
 def test_an_upgrade_stops_new_factors_but_not_the_checks(

@@ -8,6 +8,7 @@ from django.core.management.base import BaseCommand, CommandError
 
 from accounts import services
 from accounts.models import User
+from common.errors import Conflict
 
 _MAX_ATTEMPTS = 3
 
@@ -27,7 +28,10 @@ class Command(BaseCommand):
         user = User.objects.named(name).first()
         if user is None:
             raise CommandError(f"there is no user {name!r}")
-        services.set_password(user_id=user.id, new_password=self._read_password(user))
+        try:
+            services.set_password(user_id=user.id, new_password=self._read_password(user))
+        except Conflict as error:
+            raise CommandError(f"{error.message}; run `identities unlink {user}` first") from None
         self.stdout.write(f"Changed the password of {user} and ended all sessions.")
 
     def _read_password(self, user: User) -> str:

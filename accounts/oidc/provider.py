@@ -1,0 +1,136 @@
+"""Sends requests to the provider, and reads its discovery document."""
+
+import threading
+from collections.abc import Mapping
+from dataclasses import dataclass
+from functools import cache
+from typing import Any, NamedTuple
+
+from django.conf import settings
+from django.core.cache import caches
+from django.utils.http import parse_http_date_safe
+
+from common.breakers import Breaker
+from common.errors import Unavailable
+from common.secure_urls import is_secure_url
+
+CACHE_SECONDS = 3600
+# At most half of a gRPC server's threads wait for the provider.
+MAX_CONCURRENT_REQUESTS = 8
+_REMEDIES = {
+    "invalid_client": "; check OIDC_CLIENT_ID and OIDC_CLIENT_SECRET",
+    "unauthorized_client": "; check OIDC_CLIENT_SECRET, and that the client may use the code flow",
+}
+
+_free_slots = threading.Semaphore(MAX_CONCURRENT_REQUESTS)
+
+
+class ProviderError(Exception):
+    """A check failed. The message is for the operator, and begins with the name of that check."""
+
+
+class ProviderDown(ProviderError):
+    """The provider gave no response, or reported an error of its own."""
+
+
+class Document(NamedTuple):
+    fields: dict[str, Any]
+    sent_at: int | None  # by the provider's clock, in seconds since 1970
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Configuration:
+    issuer: str  # as the provider spells it
+    authorization_url: str
+    token_url: str
+    keys_url: str
+    userinfo_url: str  # may be empty
+    logout_url: str  # may be empty
+    needs_secret_in_form: bool
+    sends_auth_time: bool
+    sent_at: int | None
+
+
+def get_configuration() -> Configuration:
+    configuration: Any = caches["process"].get_or_set(
+        f"oidc:{settings.OIDC_ISSUER}", fetch_configuration, CACHE_SECONDS
+    )
+    assert isinstance(configuration, Configuration)
+    return configuration
+
+
+def fetch_configuration() -> Configuration:
+    fields, sent_at = fetch("discovery", f"{settings.OIDC_ISSUER}/.well-known/openid-configuration")
+    issuer = fields.get("issuer")
+    if issuer not in (settings.OIDC_ISSUER, f"{settings.OIDC_ISSUER}/"):
+        raise ProviderError(f"discovery: its issuer {issuer!r:.200} differs from OIDC_ISSUER")
+    methods = read_list(fields, "token_endpoint_auth_methods_supported")
+    return Configuration(
+        issuer=str(issuer),
+        authorization_url=_read_url(fields, "authorization_endpoint"),
+        token_url=_read_url(fields, "token_endpoint"),
+        keys_url=_read_url(fields, "jwks_uri"),
+        userinfo_url=_read_url(fields, "userinfo_endpoint", is_optional=True),
+        logout_url=_read_url(fields, "end_session_endpoint", is_optional=True),
+        needs_secret_in_form=bool(methods) and "client_secret_basic" not in methods,
+        sends_auth_time="auth_time" in read_list(fields, "claims_supported"),
+        sent_at=sent_at,
+    )
+
+
+def fetch(
+    name: str, url: str, *, authorization: str = "", form: Mapping[str, str] | None = None
+) -> Document:
+    """Requests the issuer or one of its endpoints. Errors begin with `name`."""
+    from common import outgoing  # few sites need an HTTP client in their web processes
+
+    headers = {"Accept": "application/json", "Accept-Encoding": "gzip"}
+    if authorization:
+        headers["Authorization"] = authorization
+    options = {"seconds": settings.OIDC_TIMEOUT_SECONDS, "ca_file": settings.TLS_CA_FILE}
+    if not _free_slots.acquire(blocking=False):
+        raise ProviderDown(f"{name}: too many requests are already waiting for the provider")
+    try:
+        with _get_breaker(url).guard():
+            response, fields = outgoing.fetch_json(url, headers, form, **options)
+    except (outgoing.Failed, outgoing.Refused, Unavailable) as error:
+        raise ProviderDown(f"{name}: the request to {url} failed: {error}") from None
+    finally:
+        _free_slots.release()
+
+    if response.status != 200:
+        error_class = ProviderDown if response.status >= 500 else ProviderError
+        raise error_class(f"{name}: {url} responded with {response.status}{_explain(fields)}")
+    if not isinstance(fields, dict):
+        raise ProviderError(f"{name}: {url} did not respond with a JSON object")
+    return Document(fields, parse_http_date_safe(response.headers.get("Date", "")))
+
+
+def read_list(fields: Mapping[str, Any], name: str) -> list[Any]:
+    """Returns the field as a list. A single value becomes its only element."""
+    value = fields.get(name)
+    if value is None:
+        return []
+    return value if isinstance(value, list) else [value]
+
+
+def _read_url(fields: Mapping[str, Any], name: str, *, is_optional: bool = False) -> str:
+    url = fields.get(name)
+    if not url and is_optional:
+        return ""
+    if not (isinstance(url, str) and is_secure_url(url)):
+        raise ProviderError(f"discovery: its {name} {url!r:.200} is not an https URL")
+    return url
+
+
+def _explain(fields: Any) -> str:
+    """Returns OAuth's error code. It omits the description, which may quote a token."""
+    code = fields.get("error") if isinstance(fields, dict) else None
+    return f" {code!r:.40}{_REMEDIES.get(code, '')}" if isinstance(code, str) else ""
+
+
+@cache
+def _get_breaker(url: str) -> Breaker:
+    from common.outgoing import TimedOut
+
+    return Breaker("single sign-on", lambda error_class, _: error_class is TimedOut)

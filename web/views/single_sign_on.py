@@ -1,0 +1,158 @@
+"""The way to the provider of single sign-on and back, and the page for a first log-in.
+
+Pages must use links to these views, because `form-action` blocks a form that leads to another site.
+"""
+
+from functools import wraps
+
+from django.conf import settings
+from django.contrib import messages
+from django.http import Http404, HttpResponse
+from django.shortcuts import redirect
+from django.utils.text import capfirst
+
+from accounts import operations as accounts
+from common.errors import Forbidden, Invalid, ServiceError, Unauthenticated
+from web.pages import View, errors_by_field, page, redirect_within_site, render_page
+from web.views.apps import keeps_opener
+from web.views.entering import (
+    Intent,
+    build_intent_context,
+    format_query,
+    proceed,
+    read_intent,
+    read_step_secret,
+    redirect_to_step,
+    welcome,
+)
+from web.visitors import Request, cookie_name, discard_session
+
+_CALLBACK_PARAMETERS = ("state", "code", "error", "error_description")
+
+
+def _sso_page(view: View) -> View:
+    """Decorates a view like `page`. It exists only with a provider, and is never cached."""
+    page_view = keeps_opener(page(view))
+
+    @wraps(view)
+    def wrapper(request: Request) -> HttpResponse:
+        if not settings.OIDC_ISSUER:
+            raise Http404
+        response = page_view(request)
+        response["Cache-Control"] = "no-store"
+        if response.status_code == 302:  # the provider's callback has no `next` for `keeps_opener`
+            response["Cross-Origin-Opener-Policy"] = "unsafe-none"
+        return response
+
+    return wrapper
+
+
+@_sso_page
+def begin(request: Request) -> HttpResponse:
+    intent = _read_intent(request)
+    if request.headers.get("Sec-Fetch-Site", "same-origin") != "same-origin":
+        intent.pop("follow", None)  # the provider may ask nothing, so a foreign link would suffice
+    try:
+        step = accounts.begin_sso(is_fresh="confirm" in request.GET, **intent)
+    except Invalid as error:
+        return _start_over(request, error.message, intent)
+    return redirect_to_step(request, step["url"], step["secret"])
+
+
+@_sso_page
+def callback(request: Request) -> HttpResponse:
+    secret = read_step_secret(request)
+    intent = accounts.read_sso_intent(secret) if secret else {}
+    finish = accounts.repeat_sso if request.visitor else accounts.finish_sso
+    try:
+        outcome = finish(
+            secret=secret, **{name: request.GET.get(name, "") for name in _CALLBACK_PARAMETERS}
+        )
+    except Invalid as error:
+        return _start_over(request, error.message, intent)
+    except Forbidden as error:
+        return _start_over(request, error.message, intent | {"left": "1"})
+    except Unauthenticated:
+        if not request.visitor:
+            raise
+        return _retry_without_session(request)
+    if outcome:
+        return proceed(request, outcome, intent)
+    if "next" not in intent:
+        messages.success(request, "Your log-in is renewed.")
+    return redirect_within_site(request, intent.get("next"), "/home")
+
+
+@_sso_page
+def choose_account(request: Request) -> HttpResponse:
+    """Lets a person whom the site does not know create an account, or link an existing one."""
+    secret = read_step_secret(request)
+    context = build_intent_context(request) | _read_intent(request)
+    context["is_linking"] = "password" in request.POST
+    context["typed"] = {
+        name: request.POST[name]
+        for name in ("username", "email", "reason", "account")
+        if name in request.POST
+    }
+    try:
+        context["person"] = accounts.read_new_identity(secret)
+        if request.method == "POST":
+            return _link(request, secret) if context["is_linking"] else _register(request, secret)
+    except ServiceError as error:
+        if "secret" in error.fields:
+            return _leave_ended_step(request)
+        if "person" not in context:
+            raise
+        context |= {"status": 422, "errors": errors_by_field(error)}
+    return render_page(request, "login_account.html", **context)
+
+
+@_sso_page
+def log_out_at_provider(request: Request) -> HttpResponse:
+    try:
+        url = accounts.get_sso_logout()["url"]
+    except Invalid as error:
+        return _start_over(request, error.message, read_intent(request))
+    if not url:
+        advice = f"to log out of {settings.OIDC_NAME}, open its own site"
+        return _start_over(request, advice, read_intent(request))
+    return redirect(url)
+
+
+def _register(request: Request, secret: str) -> HttpResponse:
+    values = {name: request.POST.get(name, "") for name in ("email", "username", "reason")}
+    return welcome(request, accounts.register_identity(secret, **values))
+
+
+def _link(request: Request, secret: str) -> HttpResponse:
+    outcome = accounts.link_identity(
+        secret, request.POST.get("account", ""), request.POST["password"]
+    )
+    return proceed(request, outcome, read_intent(request))
+
+
+def _leave_ended_step(request: Request) -> HttpResponse:
+    if request.visitor and request.method != "POST":  # they went back after the log-in
+        return redirect("/home")
+    return _start_over(request, "your log-in has expired; begin again", _read_intent(request))
+
+
+def _read_intent(request: Request) -> dict[str, str]:
+    """Works like `read_intent`, and adds the invitation."""
+    invitation = request.POST.get("invitation") or request.GET.get("invitation")
+    return read_intent(request) | ({"invitation": invitation} if invitation else {})
+
+
+def _retry_without_session(request: Request) -> HttpResponse:
+    """Repeats the callback as a new log-in, because the browser's session has ended."""
+    discard_session(request)
+    response = redirect(request.get_full_path())
+    response.delete_cookie(cookie_name(request))
+    return response
+
+
+def _start_over(request: Request, problem: str, intent: Intent) -> HttpResponse:
+    """Explains the problem on the page where the log-in began."""
+    messages.error(request, f"{capfirst(problem)}.")
+    is_invited = "invitation" in intent and "left" not in intent
+    return redirect(("/signup" if is_invited else "/login") + format_query(intent))
