@@ -1,9 +1,8 @@
 """Sends requests to the provider, and reads its discovery document."""
 
-import threading
 from collections.abc import Mapping
 from dataclasses import dataclass
-from functools import cache
+from functools import cache, partial
 from typing import Any, NamedTuple
 
 from django.conf import settings
@@ -13,16 +12,15 @@ from django.utils.http import parse_http_date_safe
 from common.breakers import Breaker
 from common.errors import Unavailable
 from common.secure_urls import is_secure_url
+from common.thread_slots import ThreadSlots
 
 CACHE_SECONDS = 3600
-# At most half of a gRPC server's threads wait for the provider.
-MAX_CONCURRENT_REQUESTS = 8
 _REMEDIES = {
     "invalid_client": "; check OIDC_CLIENT_ID and OIDC_CLIENT_SECRET",
     "unauthorized_client": "; check OIDC_CLIENT_SECRET, and that the client may use the code flow",
 }
 
-_free_slots = threading.Semaphore(MAX_CONCURRENT_REQUESTS)
+_slots = ThreadSlots(8)  # half of a gRPC server's threads
 
 
 class ProviderError(Exception):
@@ -88,15 +86,12 @@ def fetch(
     if authorization:
         headers["Authorization"] = authorization
     options = {"seconds": settings.OIDC_TIMEOUT_SECONDS, "ca_file": settings.TLS_CA_FILE}
-    if not _free_slots.acquire(blocking=False):
-        raise ProviderDown(f"{name}: too many requests are already waiting for the provider")
+    busy_error = partial(Unavailable, "too many earlier requests are still waiting")
     try:
-        with _get_breaker(url).guard():
+        with _slots.take(busy_error), _get_breaker(url).guard():
             response, fields = outgoing.fetch_json(url, headers, form, **options)
     except (outgoing.Failed, outgoing.Refused, Unavailable) as error:
         raise ProviderDown(f"{name}: the request to {url} failed: {error}") from None
-    finally:
-        _free_slots.release()
 
     if response.status != 200:
         error_class = ProviderDown if response.status >= 500 else ProviderError

@@ -114,7 +114,7 @@ def register_by_app(caller: NoToken, /, token: str, **fields: str) -> Json:
     permissions.register_by_app.check(
         registration=settings.REGISTRATION, is_apps_own_token=grant.user_id is None
     )
-    user = services.create_account(ip_address=caller.address, is_by_app=True, **fields)
+    user = services.create_account(ip_address=caller.address, is_by_app=True, claims=None, **fields)
     assert user is not None  # registration is open
     return issue_token(grant.app, user, grant.scope)
 

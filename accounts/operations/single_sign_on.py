@@ -5,13 +5,14 @@ from django.conf import settings
 from accounts import selectors, serializers, services
 from accounts.oidc.code_flow import MAX_REQUESTS
 from accounts.operations.shared import serialize_outcome, serialize_session, session_of
+from common.thread_slots import WAIT_SECONDS
 from common.times import format_time
 from hydration.shapes import Json
 from operations import responses
 from operations.declaring import NoToken, SignedIn, operation
 
 # A missed deadline would open the gateway's circuit breaker for all calls to this service.
-_PROVIDER_SECONDS = MAX_REQUESTS * settings.OIDC_TIMEOUT_SECONDS
+_PROVIDER_SECONDS = MAX_REQUESTS * (WAIT_SECONDS + settings.OIDC_TIMEOUT_SECONDS)
 
 
 @operation("POST", internal=True, body=serializers.BeginSsoBody, extra_seconds=_PROVIDER_SECONDS)

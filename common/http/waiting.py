@@ -1,9 +1,12 @@
-"""Limits the number of a server's threads that wait for the result of a worker."""
+"""Limits the number of a server's threads that wait for a worker, or for single sign-on."""
 
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from threading import Semaphore
 
+from common.thread_slots import ThreadSlots
+
+PROVIDER_SLOTS = ThreadSlots()  # for the pages that wait for the provider of single sign-on
 _limits = [Semaphore(8)]  # for servers with a thread per request
 
 

@@ -39,6 +39,7 @@ def leave_one_free(threads: int, *, for_files_too: bool) -> None:
     global _readers
     _readers = Semaphore(max(threads - 1, 1))
     waiting.share_threads(threads // 2, _readers)
+    waiting.PROVIDER_SLOTS.leave_one_free(threads)
     if for_files_too:
         transfers.share_threads(max(threads // 2, 1), _readers)
         storage_threads.leave_one_free(threads)

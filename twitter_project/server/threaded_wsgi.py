@@ -47,9 +47,6 @@ _READ_BYTES = 256 * 1024
 _UPLOAD_THREADS = media_limits.MAX_ARRIVING_UPLOADS + 2
 # Each of these threads may hold a connection to the database.
 _FILE_THREADS = 4
-# These pages wait for the provider of single sign-on, which must not delay any other request.
-_PROVIDER_PATHS = frozenset({"/login/sso", "/login/sso/back", "/login/sso/out"})
-_PROVIDER_THREADS = 2
 # Further requests for files get 503 while this many wait for a thread or for the storage.
 MAX_WAITING_FILES = 500
 # The rest of a refused upload is read and discarded for this long. After each chunk, the upload
@@ -81,7 +78,6 @@ class ThreadedWSGI:
         self._pool = ThreadPool(threads, "request")
         self._upload_pool = ThreadPool(_UPLOAD_THREADS, "upload")
         self._file_pool = ThreadPool(_FILE_THREADS, "file")
-        self._provider_pool = ThreadPool(_PROVIDER_THREADS, "provider")
         self._file_paths = re.compile(settings.FILE_PATHS)
         self._waiting_files = 0
         self._drop_lock = asyncio.Lock()
@@ -99,8 +95,6 @@ class ThreadedWSGI:
             status, headers, content = await self._open_file(scope, body)
         else:
             pool = self._upload_pool if is_upload else self._pool
-            if scope["path"] in _PROVIDER_PATHS and settings.OIDC_ISSUER:
-                pool = self._provider_pool
             status, headers, content = await pool.run(self._run, scope, body)
         if is_large and body.has_more:
             await self._refuse_upload(Response(status, headers, content), receive, send)

@@ -13,6 +13,7 @@ from django.utils.text import capfirst
 
 from accounts import operations as accounts
 from common.errors import Forbidden, Invalid, ServiceError, Unauthenticated
+from common.http.waiting import PROVIDER_SLOTS
 from web.pages import View, errors_by_field, page, redirect_within_site, render_page
 from web.views.apps import keeps_opener
 from web.views.entering import (
@@ -53,7 +54,8 @@ def begin(request: Request) -> HttpResponse:
     if request.headers.get("Sec-Fetch-Site", "same-origin") != "same-origin":
         intent.pop("follow", None)  # the provider may ask nothing, so a foreign link would suffice
     try:
-        step = accounts.begin_sso(is_fresh="confirm" in request.GET, **intent)
+        with PROVIDER_SLOTS.take(_busy_error):
+            step = accounts.begin_sso(is_fresh="confirm" in request.GET, **intent)
     except Invalid as error:
         return _start_over(request, error.message, intent)
     return redirect_to_step(request, step["url"], step["secret"])
@@ -64,10 +66,10 @@ def callback(request: Request) -> HttpResponse:
     secret = read_step_secret(request)
     intent = accounts.read_sso_intent(secret) if secret else {}
     finish = accounts.repeat_sso if request.visitor else accounts.finish_sso
+    query = {name: request.GET.get(name, "") for name in _CALLBACK_PARAMETERS}
     try:
-        outcome = finish(
-            secret=secret, **{name: request.GET.get(name, "") for name in _CALLBACK_PARAMETERS}
-        )
+        with PROVIDER_SLOTS.take(_busy_error):
+            outcome = finish(secret=secret, **query)
     except Invalid as error:
         return _start_over(request, error.message, intent)
     except Forbidden as error:
@@ -110,13 +112,18 @@ def choose_account(request: Request) -> HttpResponse:
 @_sso_page
 def log_out_at_provider(request: Request) -> HttpResponse:
     try:
-        url = accounts.get_sso_logout()["url"]
+        with PROVIDER_SLOTS.take(_busy_error):
+            url = accounts.get_sso_logout()["url"]
     except Invalid as error:
         return _start_over(request, error.message, read_intent(request))
     if not url:
         advice = f"to log out of {settings.OIDC_NAME}, open its own site"
         return _start_over(request, advice, read_intent(request))
     return redirect(url)
+
+
+def _busy_error() -> Invalid:
+    return Invalid(f"{settings.OIDC_NAME} is responding slowly; try again in a minute")
 
 
 def _register(request: Request, secret: str) -> HttpResponse:

@@ -11,6 +11,7 @@ from django.core.exceptions import ImproperlyConfigured
 from django.urls import reverse
 
 from archives.serializers import EXPORT_PATH
+from common import thread_slots
 from common.errors import Unavailable
 from common.storage import storage_threads
 from common.storage.uploads import storage_access
@@ -64,8 +65,8 @@ def test_a_page_is_answered_while_files_wait(find_path: Callable[[], str]) -> No
 def test_the_last_thread_of_a_wsgi_server_does_not_use_the_storage(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(storage_threads, "_slots", None)  # undoes the next lines afterwards
-    monkeypatch.setattr(storage_threads, "_WAIT_SECONDS", 0)
+    monkeypatch.setattr(storage_threads, "_slots", thread_slots.ThreadSlots())
+    monkeypatch.setattr(thread_slots, "WAIT_SECONDS", 0)
     storage_threads.leave_one_free(3)
     with ExitStack() as waiting:
         for _ in range(2):
