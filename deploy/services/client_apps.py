@@ -1,4 +1,4 @@
-"""Downloads the third-party clients and the ActivityPub peers that `make test-clients` runs."""
+"""Downloads the third-party clients, ActivityPub peers and OpenID provider that tests run."""
 
 from __future__ import annotations
 

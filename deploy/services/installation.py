@@ -54,6 +54,7 @@ _MEGABYTES = {
     "megalodon": 30,
     "http_ece": 1,
     "fedify": 110,
+    "oidc-provider": 10,
     "pasture": 110,
 }
 

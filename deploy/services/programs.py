@@ -53,12 +53,13 @@ DOWNLOADS = {
     "megalodon": ("megalodon",),
     "http_ece": ("http_ece",),
     "fedify": ("fedify",),
+    "oidc-provider": ("oidc-provider",),
     "pasture": ("pasture",),
 }
 # `chromium` may be the headless shell, which cannot show notifications. `whole-chromium` is always
 # the full browser.
 BROWSERS = ("chromium", "whole-chromium")
-FROM_NPM = ("megalodon", "http_ece", "fedify")
+FROM_NPM = ("megalodon", "http_ece", "fedify", "oidc-provider")
 FROM_PYPI = ("toot", "mastodon_py", "pasture")
 CLIENTS = (*FROM_PYPI, *FROM_NPM)
 FROM_CONDA = ("seaweedfs", "rabbitmq4", "new-caddy")
