@@ -36,13 +36,15 @@ REFUSED_BY_THE_COMMAND = {
     "rebuild_feed 12345": "there is no user 12345",
     "rebuild_feed --check 12345": "there is no user 12345",
     "reset_second_factor nobody": "there is no account named 'nobody'",
+    "identities unlink nobody": "there is no account named 'nobody'",
+    "identities link alice alice-1": "OIDC_ISSUER: is not set",
     "createsuperuser --noinput --username admin --email a@example.com": "reserved",
     "createsuperuser --noinput --username a..! --email a@example.com": "malformed",
 }
 BEFORE_MIGRATIONS = [
     "prune_accounts", "prune_tweets", "reconcile_counters", "rebuild_search", "rebuild_feed 5",
     "audit --wait 0", "dead_letters list", "enrol_staff alice", "seed_demo",
-    "serve --port 0 --no-migrate", "reset_second_factor alice",
+    "serve --port 0 --no-migrate", "reset_second_factor alice", "identities list",
 ]  # fmt: skip
 ENVIRONMENTS = {
     "PORT": ["99999", "abc", ""],

@@ -34,9 +34,10 @@ accounts.confirm_session     refusal=none                             allowed
 accounts.confirm_session     refusal=wrong_code                       forbidden
 accounts.act_as_confirmed    is_confirmed=yes                         allowed
 accounts.act_as_confirmed    is_confirmed=no                          forbidden
-accounts.add_factor          has_factor=no admin_needs_factor=no      allowed
-accounts.add_factor          has_factor=yes admin_needs_factor=yes    allowed
-accounts.add_factor          has_factor=no admin_needs_factor=yes     forbidden
+accounts.add_factor          has_factor=no admin_needs_factor=no by_provider=no    allowed
+accounts.add_factor          has_factor=yes admin_needs_factor=yes by_provider=no  allowed
+accounts.add_factor          has_factor=no admin_needs_factor=yes by_provider=yes  allowed
+accounts.add_factor          has_factor=no admin_needs_factor=yes by_provider=no   forbidden
 accounts.add_one_more_passkey num_passkeys=9 limit=10                 allowed
 accounts.add_one_more_passkey num_passkeys=10 limit=10                invalid
 accounts.reset_factors       by_superuser=yes is_own_account=no       allowed
@@ -45,6 +46,23 @@ accounts.reset_factors       by_superuser=no is_own_account=no        forbidden
 accounts.continue_to_admin   needs_factor=no has_recent_factor=no     allowed
 accounts.continue_to_admin   needs_factor=yes has_recent_factor=yes   allowed
 accounts.continue_to_admin   needs_factor=yes has_recent_factor=no    forbidden
+
+accounts.register_with_password password_login=yes                    allowed
+accounts.register_with_password password_login=no                     forbidden
+accounts.bypass_provider     password_login=yes is_linked=no is_superuser=no   allowed
+accounts.bypass_provider     password_login=yes is_linked=yes is_superuser=no  not_authenticated
+accounts.bypass_provider     password_login=no is_linked=no is_superuser=no    not_authenticated
+accounts.bypass_provider     password_login=no is_linked=yes is_superuser=no   not_authenticated
+accounts.bypass_provider     password_login=no is_linked=yes is_superuser=yes  allowed
+accounts.enter_by_provider   is_restricted=no is_member=no            allowed
+accounts.enter_by_provider   is_restricted=yes is_member=yes          allowed
+accounts.enter_by_provider   is_restricted=yes is_member=no           forbidden
+accounts.repeat_provider_login user_id=1 owner_id=1                   allowed
+accounts.repeat_provider_login user_id=1 owner_id=2                   forbidden
+accounts.repeat_provider_login user_id=1 owner_id=none                forbidden
+accounts.link_identity       has_factor=no admin_needs_factor=no      allowed
+accounts.link_identity       has_factor=yes admin_needs_factor=yes    allowed
+accounts.link_identity       has_factor=no admin_needs_factor=yes     forbidden
 
 accounts.see_follows         viewer_id=2 user_id=1 hides_follows=no   allowed
 accounts.see_follows         viewer_id=1 user_id=1 hides_follows=yes  allowed

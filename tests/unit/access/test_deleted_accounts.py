@@ -8,7 +8,7 @@ from django_otp.plugins.otp_totp.models import TOTPDevice
 from rest_framework.test import APIClient
 
 from accounts import services as accounts
-from accounts.models import Follow, Login, Passkey, RecoveryCode, User
+from accounts.models import Follow, Identity, Login, Passkey, RecoveryCode, User
 from accounts.selectors import find_follow_drift
 from accounts.services import removal
 from messaging import draining
@@ -88,15 +88,16 @@ def test_rows_written_by_a_suspended_account_stay(alice: User, tweet: Tweet, dra
     assert Like.objects.count() == 1
 
 
-# Second factors and sessions
+# Identities, second factors and sessions
 
 
-@pytest.mark.parametrize("model", [Login, Passkey, RecoveryCode, TOTPDevice])
-def test_only_the_factors_and_sessions_of_others_stay(
+@pytest.mark.parametrize("model", [Identity, Login, Passkey, RecoveryCode, TOTPDevice])
+def test_only_the_identities_factors_and_sessions_of_others_stay(
     model: Any, alice: User, bob: User, drain: Drain
 ) -> None:
     for user in (alice, bob):
         enrol(user)
+        Identity.objects.create(user_id=user.id, subject=user.username)
         Passkey.objects.create(id=user.id, user_id=user.id, credential_id=user.id, sign_count=0)
     accounts.delete_user(user_id=alice.id)
     drain()

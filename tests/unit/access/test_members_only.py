@@ -22,6 +22,7 @@ from tests.support.factories import PASSWORD, UserFactory
 from tests.support.factors import SITE_URL
 from tests.support.third_party import AppClient, app_of, register_app
 from tests.unit.access.test_permissions import revoke, to_readable, walk_routes
+from tests.unit.single_sign_on.conftest import provider  # noqa: F401 fixture
 from tweets.services import post_tweet
 
 # Every name and text of the members contains this word.
@@ -33,6 +34,7 @@ OPEN_ROUTES = """
 / /login /signup /forgot /release /logout /settings /settings/theme /oauth/authorize /admin/login
 /about /about/rules /about/privacy /about/contact /about/design /about/manifest.json /about/offline
 /auth/edit /auth/password/new /terms /privacy-policy /login/code /login/passkey
+/login/sso /login/sso/back /login/sso/account /login/sso/out
 /about/site.css /about/images/<kind>-<digest>.png /favicon.ico /robots.txt
 /sw.js /avatars/<user_id>.svg /avatars/<user_id>.png /avatars/<user_id>/banner.png
 
@@ -56,6 +58,8 @@ OPEN_OPERATIONS = """
 get_site get_site_profile get_site_image count_totals get_push_key get_public_profiles
 register log_in log_in_suspended refresh_session log_out forgot_password reset_password
 begin_login read_pending_login finish_login begin_passkey_check log_in_by_passkey read_reset_link
+begin_sso read_sso_intent finish_sso get_sso_logout
+read_new_identity register_identity link_identity
 release_email list_actions_suspended answer_action_suspended
 register_app read_app_request issue_app_token open_app_session revoke_app_token register_by_app
 """
@@ -121,12 +125,14 @@ def find_open(outcomes: dict[str, set[str]]) -> set[str]:
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("provider")
 def test_a_stranger_cannot_tell_whether_a_user_or_tweet_exists(values: dict[str, str]) -> None:
     unknown = {"name": "nobody", "user_id": "1", "tweet_id": "1", "tag": "rain"}
 
     assert request_all(Client(), unknown) == request_all(Client(), values)
 
 
+@pytest.mark.usefixtures("provider")
 def test_only_the_listed_routes_serve_a_stranger(values: dict[str, str]) -> None:
     outcomes = request_all(Client(), values)
 

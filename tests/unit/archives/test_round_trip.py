@@ -1,11 +1,13 @@
 """An export holds everything of its owner, and its import keeps that or names it."""
 
+import json
+
 import pytest
 from django.apps import apps
 from django_otp.plugins.otp_totp.models import TOTPDevice
 
 from accounts import services as accounts
-from accounts.models import Login, Note, Passkey, RecoveryCode
+from accounts.models import Identity, Login, Note, Passkey, RecoveryCode
 from archives.importing import applying
 from archives.reading.own_archives import NOT_IMPORTED
 from archives.writing.sections import SECTIONS
@@ -26,6 +28,7 @@ from tweets.models import Tweet
 # The sections that hold each model's rows.
 EXPORTED = {
     "accounts.User": ["profile"],
+    "accounts.Identity": ["profile"],
     "accounts.Follow": ["following", "followers"],
     "accounts.FollowRequest": ["follow_requests"],
     "accounts.Block": ["blocks"],
@@ -109,6 +112,7 @@ IMPORTED = {
     *("tweets", "messages", "media", "pins", "bookmarks", "domain_blocks"),
     *("following", "blocks", "mutes", "notes", "lists", "muted_words", "hashtags"),
 }
+IDENTITY = {"issuer": "https://id.example", "subject": "alice-1"}
 
 
 @pytest.fixture
@@ -161,6 +165,27 @@ def test_an_export_holds_no_secret_of_a_log_in(alice):
     content = b"".join(map(archive.read, archive.namelist()))
     assert b"alice" in content
     assert [secret for secret in secrets if secret.encode() in content] == []
+
+
+def test_only_the_profile_of_a_linked_account_has_an_identity(owner, alice, bob, sign_in):
+    Identity.objects.create(user_id=alice.id, **IDENTITY)
+
+    of_alice, of_bob = jobs.export(owner), jobs.export(sign_in(bob))
+
+    assert json.loads(of_alice.read("profile.json"))["identity"] == IDENTITY
+    assert "identity" not in json.loads(of_bob.read("profile.json"))
+
+
+def test_an_import_links_no_identity(owner, alice, bob, settings):
+    settings.OIDC_ISSUER = IDENTITY["issuer"]
+    Identity.objects.create(user_id=alice.id, **IDENTITY)
+    post(owner, content="moved")
+    archive = export(owner)
+    accounts.delete_user(user_id=alice.id)
+
+    assert import_file(bob, archive) == (1, [])
+
+    assert not Identity.objects.exists()
 
 
 def test_ones_relations_to_a_suspended_user_are_exported(owner, bob, carol):

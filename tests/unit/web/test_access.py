@@ -10,6 +10,7 @@ from tests.support.factories import PASSWORD, TweetFactory
 from tests.support.factors import SITE_URL
 from tests.support.rollback import rolled_back
 from tests.support.third_party import authorize_url, register_app
+from tests.unit.single_sign_on.conftest import provider  # noqa: F401 fixture
 from tests.unit.web.conftest import Visit
 from web import urls
 
@@ -26,6 +27,7 @@ OPEN = {
     "about/manifest.json", "about/offline", "sw.js",
     "about/site.css", "about/images/<slug:kind>-<slug:digest>.png", "favicon.ico", "robots.txt",
     "auth/edit", "auth/password/new", "terms", "privacy-policy", "login/code", "login/passkey",
+    "login/sso", "login/sso/back", "login/sso/account", "login/sso/out",
 }  # fmt: skip
 ROUTES = [str(route.pattern) for route in urls.urlpatterns]
 
@@ -67,6 +69,7 @@ def is_sent_to_log_in(route: str, alice: User) -> bool:
     return response.get("Location", "").startswith("/login?next=")
 
 
+@pytest.mark.usefixtures("provider")
 def test_only_open_pages_answer_without_a_session(alice: User, settings: Settings) -> None:
     settings.SITE_URL = SITE_URL  # passkeys need it
     closed = {route for route in ROUTES if is_sent_to_log_in(route, alice)}
