@@ -26,6 +26,7 @@ from upkeep.doctor.pairing import check_pairing
 from upkeep.doctor.rabbitmq import check_rabbitmq
 from upkeep.doctor.redis import check_redis
 from upkeep.doctor.servers import check_elasticsearch, check_grpc, check_server
+from upkeep.doctor.single_sign_on import check_single_sign_on
 from upkeep.doctor.storage import check_storage
 from upkeep.version import describe_version
 
@@ -49,6 +50,7 @@ def run_checks() -> Iterator[Finding]:
         "server": check_server,
         "members only": check_members_only,
         "second factor": check_factors,
+        "single sign-on": check_single_sign_on,
         "mail": check_mail,
         "push": check_push,
         "link previews": check_link_previews,

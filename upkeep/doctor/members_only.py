@@ -25,8 +25,9 @@ def check_members_only() -> Iterator[Finding]:
         with suppress(Error):  # the check of the database reports it
             yield _check_mark()
         return
-    if settings.REGISTRATION == "open":
-        text = "registration is open, so anybody can join and read"
+    if settings.REGISTRATION == "open" and (settings.PASSWORD_LOGIN or not settings.OIDC_MEMBERS):
+        people = "anybody" if settings.PASSWORD_LOGIN else f"anybody at {settings.OIDC_NAME}"
+        text = f"registration is open, so {people} can join and read"
         yield Finding(_COMPONENT, text, "set REGISTRATION to closed or approval", is_warning=True)
     yield _check_refusals()
 
