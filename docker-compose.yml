@@ -48,6 +48,15 @@ x-app: &app
     MAX_FOLLOWING:
     PRIVACY:
     SECOND_FACTOR:
+    PASSWORD_LOGIN:
+    OIDC_ISSUER:
+    OIDC_CLIENT_ID:
+    OIDC_CLIENT_SECRET: none # only web and accounts-grpc have the secret
+    OIDC_NAME:
+    OIDC_MEMBERS:
+    OIDC_MODERATORS:
+    OIDC_SCOPES:
+    OIDC_SESSION_DAYS:
     DEMO_LOGINS:
     CORS_ALLOWED_ORIGINS:
     DATABASE_DEADLINE_SECONDS:
@@ -142,6 +151,7 @@ services:
     environment:
       <<: [*environment, *storage]
       JWT_SIGNING_KEY: ${JWT_SIGNING_KEY:?}
+      OIDC_CLIENT_SECRET: ${OIDC_CLIENT_SECRET:-}
     deploy: { replicas: 2 }
 
   live:
@@ -168,6 +178,7 @@ services:
     environment:
       <<: *environment
       JWT_SIGNING_KEY: ${JWT_SIGNING_KEY:?}
+      OIDC_CLIENT_SECRET: ${OIDC_CLIENT_SECRET:-}
     healthcheck: *monitored
     deploy: { replicas: 2 }
 

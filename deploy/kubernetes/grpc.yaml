@@ -39,6 +39,7 @@ spec:
             - {name: SECRET_KEY, valueFrom: {secretKeyRef: {name: microblog, key: SECRET_KEY}}}
             - {name: JWT_VERIFYING_KEY, valueFrom: {secretKeyRef: {name: microblog, key: JWT_VERIFYING_KEY}}}
             - {name: JWT_SIGNING_KEY, valueFrom: {secretKeyRef: {name: microblog, key: JWT_SIGNING_KEY}}}
+            - {name: OIDC_CLIENT_SECRET, valueFrom: {secretKeyRef: {name: microblog, key: OIDC_CLIENT_SECRET, optional: true}}}
           ports:
             - {name: grpc, containerPort: 50051}
           # Not by gRPC, whose threads may all be busy, and which may ask for a certificate.

@@ -25,6 +25,13 @@ data:
   TWEET_LENGTH: "280"
   NUM_PROXIES: "1"
   MONITOR_LISTEN: 0.0.0.0:9100
+  # See docs/operations/single-sign-on.md. Add OIDC_CLIENT_SECRET to the Secret.
+  OIDC_ISSUER: "" # set it only when no old pod is left
+  OIDC_CLIENT_ID: ""
+  OIDC_NAME: ""
+  OIDC_MEMBERS: ""
+  OIDC_MODERATORS: ""
+  PASSWORD_LOGIN: "true"
   # Uploads answer 503 until you name a private bucket. Add S3_ACCESS_KEY and S3_SECRET_KEY to the Secret.
   S3_BUCKET: ""
   S3_ENDPOINT_URL: "" # empty for Amazon's
@@ -77,6 +84,7 @@ spec:
             - {name: RABBITMQ_URL, value: "amqp://none.invalid:5672/"}
             - {name: ELASTICSEARCH_URL, value: "http://none.invalid:9200"}
             - {name: JWT_SIGNING_KEY, value: "none"}
+            - {name: OIDC_CLIENT_SECRET, value: "none"}
           resources:
             requests: {cpu: 100m, memory: 256Mi}
             limits: {memory: 512Mi}
@@ -87,6 +95,7 @@ spec:
 ---
 # Denies all incoming traffic except what the policies below allow. If you also restrict outgoing
 # traffic, let notifications-worker reach the internet on port 443, and media-worker on 80 and 443.
+# With single sign-on, web and accounts-grpc must reach the provider.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: closed, namespace: microblog}

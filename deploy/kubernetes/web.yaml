@@ -42,6 +42,7 @@ spec:
             - {name: S3_ACCESS_KEY, valueFrom: {secretKeyRef: {name: microblog, key: S3_ACCESS_KEY, optional: true}}}
             - {name: S3_SECRET_KEY, valueFrom: {secretKeyRef: {name: microblog, key: S3_SECRET_KEY, optional: true}}}
             - {name: JWT_SIGNING_KEY, valueFrom: {secretKeyRef: {name: microblog, key: JWT_SIGNING_KEY}}}
+            - {name: OIDC_CLIENT_SECRET, valueFrom: {secretKeyRef: {name: microblog, key: OIDC_CLIENT_SECRET, optional: true}}}
           ports:
             - {name: http, containerPort: 8000}
           # Not /ready: while a database is down, all pods would leave the service together.

@@ -42,6 +42,7 @@ spec:
             # required by the settings and not used
             - {name: ELASTICSEARCH_URL, value: "http://none.invalid:9200"}
             - {name: JWT_SIGNING_KEY, value: "none"}
+            - {name: OIDC_CLIENT_SECRET, value: "none"}
           readinessProbe: {httpGet: {path: /ready, port: 9100}, periodSeconds: 5, timeoutSeconds: 3}
           livenessProbe: {httpGet: {path: /health, port: 9100}, periodSeconds: 10, timeoutSeconds: 3}
           startupProbe: {httpGet: {path: /health, port: 9100}, periodSeconds: 1, failureThreshold: 60}

@@ -8,10 +8,10 @@ import os
 import re
 
 # If these variables were set, a run would call that site's services, delete its files, send mail
-# through it, or fetch the links in test tweets.
+# through it, call its provider of single sign-on, or fetch the links in test tweets.
 _SITE_VARIABLE_PATTERN = re.compile(
     r"\w+_GRPC|S3_\w+|MEDIA_DIR|DATA_DIR|EMAIL_URL|OTEL_EXPORTER_OTLP_ENDPOINT|SERVICES"
-    r"|LINK_PREVIEWS|OUTGOING_\w+"
+    r"|LINK_PREVIEWS|OUTGOING_\w+|OIDC_\w+|PASSWORD_LOGIN"
 )
 
 

@@ -327,3 +327,13 @@ groups:
         annotations:
           summary: "the inbox refuses signatures, and no activity was applied for an hour"
           runbook: docs/runbooks.md#inboxrefusessignatures
+
+      - alert: SingleSignOnFails
+        expr: |
+          sum(increase(microblog_sso_logins_total{result=~"failed|unreachable|refused"}[30m])) >= 5
+          unless sum(increase(microblog_sso_logins_total{result="accepted"}[30m])) > 0
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "single sign-on fails, and no log-in was accepted for half an hour"
+          runbook: docs/runbooks.md#singlesignonfails

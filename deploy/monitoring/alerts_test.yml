@@ -579,3 +579,25 @@ tests:
     alert_rule_test:
       - { alertname: InboxRefusesSignatures, eval_time: 70m, exp_alerts: [] }
       - { alertname: FederationHostsFail, eval_time: 70m, exp_alerts: [] }
+
+  - name: an expired client secret fails every single sign-on
+    interval: 1m
+    input_series:
+      - { series: 'microblog_sso_logins_total{result="failed"}', values: "0+1x30" }
+      - { series: 'microblog_sso_logins_total{result="accepted"}', values: "40x30" }
+    alert_rule_test:
+      - alertname: SingleSignOnFails
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: { severity: ticket }
+            exp_annotations:
+              summary: single sign-on fails, and no log-in was accepted for half an hour
+              runbook: docs/runbooks.md#singlesignonfails
+
+  - name: refused strangers raise no alert while members log in
+    interval: 1m
+    input_series:
+      - { series: 'microblog_sso_logins_total{result="refused"}', values: "0+9x30" }
+      - { series: 'microblog_sso_logins_total{result="accepted"}', values: "0+1x30" }
+    alert_rule_test:
+      - { alertname: SingleSignOnFails, eval_time: 20m, exp_alerts: [] }

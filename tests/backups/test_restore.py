@@ -46,6 +46,28 @@ def test_a_new_installation_gets_the_rows_files_and_secrets(
 
 
 @pytest.mark.long
+def test_lost_variables_of_single_sign_on_are_named_without_their_values(
+    source: Installation, tmp_path: Path
+) -> None:
+    variables = {
+        "OIDC_CLIENT_ID": "microblog",
+        "OIDC_CLIENT_SECRET": "tea-leaves",  # pragma: allowlist secret
+        "OIDC_ISSUER": "https://id.example.com",
+        "OIDC_MEMBERS": "groups=staff",
+        "PASSWORD_LOGIN": "false",  # pragma: allowlist secret
+    }
+    source.variables["ENV_FILE"] = str(source.env)
+    source.env.write_text(env_file.render(variables))
+    output = source.succeed("backup", tmp_path / "backups")
+    source.env.write_text("SITE_NAME=After\n")
+
+    output += source.succeed("restore", tmp_path / "backups", "--replace")
+
+    assert f"other values for {', '.join(variables)}" in output
+    assert variables["OIDC_CLIENT_SECRET"] not in output
+
+
+@pytest.mark.long
 def test_existing_data_is_replaced_only_on_request_and_can_return(
     source: Installation, tmp_path: Path
 ) -> None:

@@ -104,10 +104,9 @@ def test_compose_waits_for_every_container_that_ends(layers: list[str]) -> None:
     assert ending == awaited
 
 
-def test_only_processes_that_serve_accounts_have_the_signing_key_in_compose() -> None:
-    given = {
-        name: one["environment"]["JWT_SIGNING_KEY"] for name, one in read_our_services().items()
-    }
+@pytest.mark.parametrize("secret", ["JWT_SIGNING_KEY", "OIDC_CLIENT_SECRET"])
+def test_only_processes_that_serve_accounts_have_its_secrets_in_compose(secret: str) -> None:
+    given = {name: one["environment"][secret] for name, one in read_our_services().items()}
 
     assert {name for name, key in given.items() if key != "none"} == {"web", "accounts-grpc"}
 

@@ -35,10 +35,11 @@ TRANSFERS = (
 SECRETS_OF_ALL = {"DATABASE_URL", "SECRET_KEY", "JWT_VERIFYING_KEY"}
 SECRETS_OF_CLIENTS = SECRETS_OF_ALL | {"REDIS_URL", "RABBITMQ_URL", "GRPC_TOKEN_KEYS"}
 SECRETS_OF_STORAGE = {"S3_ACCESS_KEY", "S3_SECRET_KEY"}
+SECRETS_OF_ACCOUNTS = {"JWT_SIGNING_KEY", "OIDC_CLIENT_SECRET"}
 SECRETS = {
     "migrate": SECRETS_OF_ALL,
     "relay": SECRETS_OF_CLIENTS | {"EMAIL_URL"},
-    "accounts-grpc": SECRETS_OF_CLIENTS | {"JWT_SIGNING_KEY"},
+    "accounts-grpc": SECRETS_OF_CLIENTS | SECRETS_OF_ACCOUNTS,
     "tweets-grpc": SECRETS_OF_CLIENTS,
     "notifications-grpc": SECRETS_OF_CLIENTS,
     "tweets-worker": SECRETS_OF_CLIENTS,
@@ -50,7 +51,7 @@ SECRETS = {
     "media": SECRETS_OF_CLIENTS | SECRETS_OF_STORAGE,
     "media-grpc": SECRETS_OF_CLIENTS | SECRETS_OF_STORAGE,
     "media-worker": SECRETS_OF_CLIENTS | SECRETS_OF_STORAGE,
-    "web": SECRETS_OF_CLIENTS | SECRETS_OF_STORAGE | {"ELASTICSEARCH_URL", "JWT_SIGNING_KEY"},
+    "web": SECRETS_OF_CLIENTS | SECRETS_OF_STORAGE | SECRETS_OF_ACCOUNTS | {"ELASTICSEARCH_URL"},
 }
 
 MANIFESTS = [
@@ -60,7 +61,8 @@ MANIFESTS = [
 ]
 CONFIG = {doc["metadata"]["name"]: doc["data"] for doc in MANIFESTS if doc["kind"] == "ConfigMap"}
 SECRET = {**PRODUCTION, "GRPC_TOKEN_KEYS": "k" * 32, "EMAIL_URL": "smtps://a:b@mail.example.com"}
-SECRET |= dict.fromkeys(SECRETS_OF_STORAGE, "test")
+SECRET |= dict.fromkeys([*SECRETS_OF_STORAGE, "OIDC_CLIENT_SECRET"], "test")
+PROVIDER = {"OIDC_ISSUER": "https://id.example.com", "OIDC_CLIENT_ID": "microblog"}
 PODS = [doc for doc in MANIFESTS if doc["kind"] in ("Deployment", "Job", "StatefulSet")]
 WORKLOADS = [doc for doc in PODS if doc["metadata"]["name"] not in ("proxy", "redis")]  # ours
 
@@ -181,6 +183,7 @@ def test_a_pod_gets_only_the_secrets_that_it_needs_to_start(
     assert taken == SECRETS[name]
 
     assert start_production(environment) == "started"
+    assert start_production(environment | PROVIDER) == "started"
 
 
 def test_the_image_and_its_build_context_have_every_package() -> None:

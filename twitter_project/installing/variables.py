@@ -34,7 +34,7 @@ _DOMAIN_PATTERN = re.compile(rf"localhost|(?=.{{,253}}$)({_LABEL}\.)+(?=[a-z]){_
 # If these variables are set in the shell, `init` uses them. They are copied to `.env`, so that the
 # systemd service uses the same values.
 _PATH_VARIABLES = ("DATA_DIR", "MEDIA_DIR", "BACKUP_DIR", "TLS_CA_FILE")
-_INHERITED_VARIABLES = re.compile(r"PORT|S3_\w+")
+_INHERITED_VARIABLES = re.compile(r"PORT|S3_\w+|OIDC_\w+|PASSWORD_LOGIN")
 
 
 def ask(questions: Questions) -> dict[str, str]:

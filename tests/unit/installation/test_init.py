@@ -253,3 +253,10 @@ def test_a_unit_can_name_an_unusual_folder_in_a_home() -> None:
     unit = system_files.render(installation)["systemd/system/microblog.service"]
 
     assert 'ProtectHome=read-only\nReadWritePaths="/home/a/100%% tea"\n' in unit
+
+
+def test_the_shells_variables_of_single_sign_on_are_kept() -> None:
+    site_variables = variables.ask(given(OIDC_MEMBERS="groups=staff", PASSWORD_LOGIN="false"))
+
+    assert site_variables["OIDC_MEMBERS"] == "groups=staff"
+    assert site_variables["PASSWORD_LOGIN"] == "false"
