@@ -98,7 +98,7 @@ def fetch(
         raise error_class(f"{name}: {url} responded with {response.status}{_explain(fields)}")
     if not isinstance(fields, dict):
         raise ProviderError(f"{name}: {url} did not respond with a JSON object")
-    return Document(fields, parse_http_date_safe(response.headers.get("Date", "")))
+    return Document(fields, _read_time(response.headers))
 
 
 def read_list(fields: Mapping[str, Any], name: str) -> list[Any]:
@@ -116,6 +116,12 @@ def _read_url(fields: Mapping[str, Any], name: str, *, is_optional: bool = False
     if not (isinstance(url, str) and is_secure_url(url)):
         raise ProviderError(f"discovery: its {name} {url!r:.200} is not an https URL")
     return url
+
+
+def _read_time(headers: Mapping[str, str]) -> int | None:
+    """Returns the server's time. A cache keeps the original `Date`, and adds an `Age`."""
+    date, age = parse_http_date_safe(headers.get("Date", "")), headers.get("Age", "")
+    return date and date + (int(age) if age.isdecimal() and len(age) < 10 else 0)
 
 
 def _explain(fields: Any) -> str:

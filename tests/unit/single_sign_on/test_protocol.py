@@ -1,5 +1,6 @@
 """A wrong or missing response starts no session, and the log names the check that failed."""
 
+import json
 import time
 from contextlib import closing
 from typing import Any
@@ -17,6 +18,7 @@ from accounts.models import (
     PendingLogin,
     User,
 )
+from accounts.oidc.provider import fetch_configuration
 from common import outgoing
 from common.breakers import FAILURE_THRESHOLD
 from tests.support.loopback_sites import Route, hang, respond
@@ -188,6 +190,12 @@ def test_foreign_or_huge_userinfo_is_refused(
 ) -> None:
     provider.userinfo = userinfo
     assert_refused(arrive(provider), caplog, "userinfo")
+
+
+def test_the_providers_time_includes_the_age_of_a_cached_response(provider: SmallProvider) -> None:
+    body, start = json.dumps(provider.discovery).encode(), int(time.time())
+    provider.routes[DISCOVERY_PATH] = respond(200, body, {"Age": "900"})
+    assert start <= fetch_configuration().sent_at - 900 <= time.time()
 
 
 def test_a_wrong_secret_is_named(
