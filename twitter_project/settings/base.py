@@ -61,7 +61,7 @@ INSTALLED_APPS = [
 # client. search/documents.py configures it.
 
 # Flash messages are stored in a cookie, because the website does not use Django's sessions.
-MESSAGE_STORAGE = "django.contrib.messages.storage.cookie.CookieStorage"
+MESSAGE_STORAGE = "common.http.flash_messages.LaxCookieStorage"
 
 # The first engine that has a template renders it. Only the pages of `web` use Jinja2.
 TEMPLATES = [

@@ -38,6 +38,7 @@ def known_person(provider: SmallProvider, alice: User) -> None:
 
 def assert_refused(browser: Client, caplog: pytest.LogCaptureFixture, check: str) -> None:
     assert not Login.objects.exists()
+    assert browser.cookies["messages"]["samesite"] == "Lax"
     assert "try again" in browser.get("/login").text
     assert f"single sign-on failed: {check}" in caplog.text
 
