@@ -112,3 +112,16 @@ def test_an_unconfirmed_account_publishes_nothing_where_the_site_asks_for_it(ali
     assert "confirm your e-mail address" in responses[0].text
     User.objects.filter(id=newcomer.id).update(email_state="confirmed")
     newcomer.post("with the same token")
+
+
+@pytest.mark.parametrize(
+    ("issuer", "password_login", "sso_name"),
+    [("", True, None), ("https://id.example", False, "School")],
+)
+def test_the_site_says_how_members_log_in(api, db, settings, issuer, password_login, sso_name):
+    settings.OIDC_ISSUER, settings.OIDC_NAME = issuer, "School"
+    settings.PASSWORD_LOGIN = password_login
+
+    site = api.get("/site").json()
+
+    assert (site["password_login"], site["sso_name"]) == (password_login, sso_name)
