@@ -80,6 +80,7 @@ def _fill_database(people: int, smallest: int) -> None:
         STEP=_AGE_MS // entries,
         BACKFILL=backfill.VERSION,
         PASSWORD=make_password(PASSWORD),
+        ISSUER=settings.OIDC_ISSUER,
         KEY=_IMAGE_KEY,
         BYTES=image_path.stat().st_size,
         SIGNATURE=hmac.digest(b"same", f"0 {_IMAGE_KEY}".encode(), "sha256")[:16].hex(),

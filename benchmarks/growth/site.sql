@@ -247,3 +247,8 @@ FROM (
 ) sessions (id, n, epoch) ORDER BY id;
 INSERT INTO accounts_spentrefresh (jti, expires_at)
 SELECT 'family:' || md5((-g)::text), now() + '1 day' FROM generate_series(1, $N) g;
+
+-- Most people are linked to the provider, and a quarter of those have expired.
+INSERT INTO accounts_identity (user_id, issuer, subject, logged_in_at, is_expired)
+SELECT uid(n), '$ISSUER', name_of(n), now() - CASE n % 4 WHEN 0 THEN 40 ELSE n % 29 END * interval '1 day', n % 4 = 0
+FROM generate_series(100, $N) n;

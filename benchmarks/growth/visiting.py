@@ -25,7 +25,7 @@ from accounts.models import DomainChange, User
 from accounts.services import apply_domain_changes, apps, recovery, restrictions
 from archives.models import UNFINISHED_STATES, Job
 from archives.services.running import run_jobs
-from benchmarks.growth import cases, factors, remote, seeding
+from benchmarks.growth import cases, factors, remote, seeding, single_sign_on
 from benchmarks.growth.cases import Case
 from common.database.transactions import execute
 from deploy.local import claims
@@ -85,6 +85,7 @@ _SQL_BY_NAME = {
     "newest_client": "client_id FROM accounts_app ORDER BY id DESC LIMIT 1",
     "device_key": "p256dh FROM notifications_subscription LIMIT 1",
     "device_secret": "auth FROM notifications_subscription LIMIT 1",
+    "linked": "name_of(101)",
     "warned": "name_of(26)",
     "warning": "tid(26)",
     "asking": "username FROM accounts_user WHERE id = (SELECT max(user_id)"
@@ -140,7 +141,10 @@ def main(smallest: int, scale: int, file: Path) -> None:
     for path, value in CAPS.items():
         module, _, name = path.rpartition(".")
         vars(import_module(module))[name] = min(value, import_string(path))
-    with claims.claim([claims.Database(settings.DATABASE_URL, is_temporary=True)]):
+    with (
+        claims.claim([claims.Database(settings.DATABASE_URL, is_temporary=True)]),
+        single_sign_on.serve_provider(),
+    ):
         call_command("migrate", verbosity=0)
         storage.may_delete()  # gives the empty storage this site's id
         seeding.fill(people=smallest * scale, smallest=smallest)
@@ -215,6 +219,10 @@ def _prepare(case: Case, names: _Placeholders) -> Callable[[], None]:
     if case.method in ("SUSPEND", "RESTORE"):
         user_id = User.objects.get(username=path).id
         return partial(getattr(restrictions, case.method.lower()), user_id=user_id)
+    if case.method == "EXPIRE":
+        return single_sign_on.prepare_expiry(path)
+    if path.startswith(single_sign_on.LOGIN_PATH):
+        return partial(single_sign_on.visit, person, path, body)
     uses_app_token = path.startswith(("/api/", "/oauth/userinfo"))
     sign_in = (
         _browser_client if case.client == "page" else _app_client if uses_app_token else _api_client
