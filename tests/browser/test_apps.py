@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator
+from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from threading import Thread
@@ -13,6 +14,8 @@ from playwright.sync_api import Page, expect
 
 from deploy.local import ports
 from deploy.local.conditions import wait_until
+from tests.browser.steps import press
+from tests.clients.oidc_provider import make_person, pass_provider, run_provider
 from tests.support.accessibility import RULES, examine
 from tests.support.app_session import fetch_token, register_app
 from tests.support.browsing import PASSWORD, OpenBrowser
@@ -111,32 +114,69 @@ def test_a_user_copies_the_code_and_later_removes_the_app(
     expect(page.get_by_text("Chirper")).to_have_count(0)
 
 
+@contextmanager
+def serve_over_https(folder: Path, site: str, **settings: str) -> Iterator[str]:
+    """Runs the site behind Caddy. Yields its URL without TLS."""
+    settings |= FAST_SIGNUP_ENV | {"DJANGO_SETTINGS_MODULE": "tests.support.https_settings"}
+    server = start(
+        "serve", folder, "--no-seed", NUM_PROXIES="1", PROXY_HEADERS="forwarded", **settings
+    )
+    port = httpx.URL(site).port
+    installation = describe_installation(site, httpx.URL(server.address).port)
+    caddyfile = render(installation)["caddy/Caddyfile"]
+    with server, run_caddy(folder, caddyfile, port, https_port=port):
+        wait_until(lambda: list(folder.glob(".local/share/caddy/certificates/*/*/*.json")))
+        yield server.address
+
+
+def open_popup(page: Page, web_app: str, url: str) -> Page:
+    """The popup's message becomes the title of the app's page."""
+    page.goto(web_app)
+    page.evaluate("addEventListener('message', event => { document.title = event.data })")
+    with page.expect_popup() as opened:
+        page.evaluate("url => { open(url) }", url)
+    return opened.value
+
+
 @pytest.mark.long
 def test_a_popup_over_https_reaches_its_opener(
     open_browser: OpenBrowser, web_app: str, tmp_path: Path
 ) -> None:
     """Only over HTTPS do the pages have the header that cuts a popup off."""
-    settings = FAST_SIGNUP_ENV | {"DJANGO_SETTINGS_MODULE": "tests.support.https_settings"}
-    server = start(
-        "serve", tmp_path, "--no-seed", NUM_PROXIES="1", PROXY_HEADERS="forwarded", **settings
-    )
-    port = ports.find_free()
-    site = f"https://localhost:{port}"
-    installation = describe_installation(site, httpx.URL(server.address).port)
-    caddyfile = render(installation)["caddy/Caddyfile"]
-    with server, run_caddy(tmp_path, caddyfile, port, https_port=port):
-        wait_until(lambda: list(tmp_path.glob(".local/share/caddy/certificates/*/*/*.json")))
+    site = f"https://localhost:{ports.find_free()}"
+    with serve_over_https(tmp_path, site) as plain_url:
         visitor = open_browser(base_url=site, ignore_https_errors=True).register()
-        page, app = visitor.page, register_app(server.address, f"{web_app}/done")
+        page, app = visitor.page, register_app(plain_url, f"{web_app}/done")
         assert page.request.get("/home").headers["cross-origin-opener-policy"] == "same-origin"
         page.context.clear_cookies()
-        page.goto(web_app)
-        page.evaluate("addEventListener('message', event => { document.title = event.data })")
 
-        with page.expect_popup() as opened:
-            page.evaluate("url => { open(url) }", site + authorize_url(app))
-        log_in(opened.value, visitor.username, PASSWORD)
-        opened.value.get_by_role("button", name="Allow").click()
+        popup = open_popup(page, web_app, site + authorize_url(app))
+        log_in(popup, visitor.username, PASSWORD)
+        press(popup, "Allow")
 
         expect(page).to_have_title(re.compile("code="))
-        assert find_user(server.address, app, page.title()) == visitor.username
+        assert find_user(plain_url, app, page.title()) == visitor.username
+
+
+@pytest.mark.long
+def test_a_popup_keeps_its_opener_through_single_sign_on(
+    open_browser: OpenBrowser, web_app: str, tmp_path: Path
+) -> None:
+    site, person = f"https://localhost:{ports.find_free()}", make_person()
+    with (
+        run_provider(tmp_path, site) as variables,
+        serve_over_https(tmp_path, site, **variables) as plain_url,
+    ):
+        page = open_browser(base_url=site, ignore_https_errors=True).page
+        app = register_app(plain_url, f"{web_app}/done")
+        assert page.request.get("/about").headers["cross-origin-opener-policy"] == "same-origin"
+
+        popup = open_popup(page, web_app, site + authorize_url(app))
+        press(popup, "Log in with Acme ID", "link")
+        press(popup, "Cancel")
+        pass_provider(popup, person)
+        press(popup, "Create account")
+        press(popup, "Allow")
+
+        expect(page).to_have_title(re.compile("code="))
+        assert find_user(plain_url, app, page.title()) == person["preferred_username"]

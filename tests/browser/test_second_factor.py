@@ -1,11 +1,9 @@
 """Authenticator apps, passkeys, recovery codes and the list of sessions, on a phone."""
 
 import re
-import sys
 from collections.abc import Callable, Iterator
 from functools import partial
 from pathlib import Path
-from subprocess import PIPE, Popen
 
 import pytest
 from playwright.sync_api import Page, expect
@@ -13,12 +11,11 @@ from playwright.sync_api import Page, expect
 from accounts import demo_password
 from deploy.local import ports
 from deploy.local.conditions import wait_until
-from tests.clients.running import ONLY_LOOPBACK, run
+from tests.browser.steps import Toot, add_app, ignore_status, press
 from tests.support import commands
 from tests.support.accessibility import RULES, examine, violations
 from tests.support.browsing import PASSWORD, OpenBrowser, Visitor
 from tests.support.factors import code_of
-from tests.support.programs import require_program
 from tests.support.serving import EMBEDDED_BACKENDS_ENV, FAST_SIGNUP_ENV, Server, start
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow]
@@ -82,25 +79,6 @@ def look(shots: Path, pytestconfig: pytest.Config) -> Look:
         visitor.problems[:] = errors  # the examination adds styles, which the page forbids
 
     return look
-
-
-def press(page: Page, name: str, role: str = "button") -> None:
-    page.get_by_role("main").get_by_role(role, name=name, exact=True).click()
-
-
-def ignore_status(visitor: Visitor, status: int) -> None:
-    """Forgets the console errors that Chromium logs for responses with this status."""
-    visitor.problems[:] = [text for text in visitor.problems if f"status of {status}" not in text]
-
-
-def add_app(page: Page) -> str:
-    """Returns the app's key. Its current code is used up."""
-    page.goto(f"{OVERVIEW}/app")
-    key = page.locator("#key").inner_text()
-    page.get_by_label("Code").fill(code_of(key))
-    press(page, "Add the app")
-    expect(page.get_by_text("Your authenticator app is set up.")).to_be_visible()
-    return key
 
 
 def add_passkey(page: Page) -> None:
@@ -267,26 +245,14 @@ def test_codes_work_without_scripts(open_phone: OpenBrowser) -> None:
 def test_toot_enters_through_the_second_step_and_the_consent_page(
     open_phone: OpenBrowser, tmp_path: Path
 ) -> None:
-    folder, member = require_program("toot"), open_phone().register()
+    toot, member = Toot(tmp_path), open_phone().register()
     page, key = member.page, add_app(member.page)
-    toot = [sys.executable, "-m", "toot"]
-    login = [*toot, "login", "--instance", page.evaluate("location.origin")]
-    variables = {
-        "HOME": str(tmp_path),
-        "PYTHONPATH": f"{ONLY_LOOPBACK}:{folder / 'lib'}:{folder / 'source'}",
-    }
 
-    with Popen(login, cwd=tmp_path, env=variables, stdin=PIPE, stdout=PIPE, text=True) as process:
-        url = next(line for line in process.stdout if "/oauth/authorize" in line)
-        begin_login(member, url.strip())
+    with toot.logging_in(page, page.evaluate("location.origin")) as url:
+        begin_login(member, url)
         assert send_code(page, code_of(key, steps_ahead=1))
-        press(page, "Allow")
-        code = page.locator("code").inner_text()
-        process.communicate(f"n\n{code}\n", timeout=30)  # "n" declines to open a browser
 
-    status, output = run([*toot, "whoami"], tmp_path, **variables)
-    assert status == 0, output
-    assert f"@{member.username}" in output
+    assert f"@{member.username}" in toot.run("whoami")
 
 
 def test_the_page_of_an_ended_session_gets_no_more_updates(
