@@ -4,7 +4,8 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from django.conf import settings
-from django.db.models import Exists, OuterRef, QuerySet
+from django.db.models import OuterRef, QuerySet, Subquery
+from django.db.models.functions import Coalesce
 from django.utils import timezone
 
 from accounts.models import Application, Identity, User
@@ -36,8 +37,9 @@ def select_application(claims: Claims) -> QuerySet[Application]:
 
 def select_due_identities(moment: Any) -> QuerySet[Identity]:
     """Selects the identities that must expire by this time or expression, the oldest first."""
-    is_superuser = Exists(User.objects.filter(id=OuterRef("user_id"), is_superuser=True))
-    identities = Identity.objects.filter(~is_superuser, is_expired=False)
+    # With NOT EXISTS, PostgreSQL would read all users to find the superusers.
+    is_superuser = Subquery(User.objects.filter(id=OuterRef("user_id")).values("is_superuser"))
+    identities = Identity.objects.filter(~Coalesce(is_superuser, False), is_expired=False)
     return identities.filter(logged_in_at__lt=moment - _lifetime()).order_by("logged_in_at")
 
 
