@@ -22,6 +22,8 @@ from tests.support.serving import EMBEDDED_BACKENDS_ENV, FAST_SIGNUP_ENV, start
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.long]
 
+WITHOUT_PASSWORDS = {"PASSWORD_LOGIN": "false"}  # pragma: allowlist secret
+
 Look = Callable[[Visitor, str], None]
 
 
@@ -38,7 +40,7 @@ def company(tmp_path_factory: pytest.TempPathFactory, empty_data: Path) -> Itera
         empty_data,
         MEMBERS_ONLY="true",
         REGISTRATION="closed",
-        PASSWORD_LOGIN="false",
+        **WITHOUT_PASSWORDS,
         OIDC_MEMBERS="groups=staff",
     ) as url:
         yield url
@@ -284,7 +286,7 @@ def test_an_applicant_enters_after_approval(
 def test_a_closed_site_needs_an_invitation(
     open_browser: OpenBrowser, tmp_path: Path, demo_data: Path, look: Look
 ) -> None:
-    with run_site(tmp_path, demo_data, REGISTRATION="closed", PASSWORD_LOGIN="false") as url:
+    with run_site(tmp_path, demo_data, REGISTRATION="closed", **WITHOUT_PASSWORDS) as url:
         visitor, person = open_browser(base_url=url), make_person()
         page, admin = visitor.page, open_browser(base_url=url).page
         page.goto("/login")
