@@ -26,7 +26,7 @@ _LOGIN_METHODS = {
     "password": "Logged in with the password",  # pragma: allowlist secret
     "registration": "Created the account",
     "reset_link": "Logged in by a mailed link",
-    "sso": "Logged in by single sign-on",
+    "sso": "Logged in through your organization",
     "authenticator": "Logged in with the authenticator app",
     "passkey": "Logged in with a passkey",
     "recovery_code": "Logged in with a recovery code",
