@@ -29,7 +29,7 @@ Somebody asked for a new password for @{username}. That account logs in only by 
 
 If you cannot log in there, write to us: {url}/about/contact"""
 _SECURITY_TEXT = """\
-If it was not you, change your password now, and check your second factors:
+If it was not you, change the password with which you log in, and check your second factors:
 
 {url}/settings/security
 

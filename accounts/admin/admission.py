@@ -27,6 +27,13 @@ class ApplicationAdmin(LargeTableAdmin):
     list_display_links = None
     actions = ("approve", "refuse", "discard")
 
+    def get_list_display(self, request: HttpRequest) -> tuple[str, ...]:
+        return (*self.fields, "verified_by_provider") if settings.OIDC_ISSUER else self.fields
+
+    @admin.display(description="Address verified by the provider", boolean=True)
+    def verified_by_provider(self, application: Application) -> bool:
+        return application.is_email_verified
+
     def has_change_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
         """Allows the list's actions, but not the change form.
 

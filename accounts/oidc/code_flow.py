@@ -85,16 +85,16 @@ def _fetch_tokens(configuration: Configuration, secret: str, code: str) -> dict[
     }
     client = {"client_id": settings.OIDC_CLIENT_ID, "client_secret": settings.OIDC_CLIENT_SECRET}
     if configuration.needs_secret_in_form:
-        return fetch("token", configuration.token_url, form=form | client).fields
+        return fetch("code exchange", configuration.token_url, form=form | client).fields
     pair = ":".join(quote(value, safe="") for value in client.values())  # RFC 6749, section 2.3.1
     basic = f"Basic {b64encode(pair.encode()).decode()}"
-    return fetch("token", configuration.token_url, authorization=basic, form=form).fields
+    return fetch("code exchange", configuration.token_url, authorization=basic, form=form).fields
 
 
 def _read_token(tokens: dict[str, Any], name: str) -> str:
     token = tokens.get(name)
     if not (isinstance(token, str) and token):
-        raise ProviderError(f"token: the response has no {name}")
+        raise ProviderError(f"code exchange: the response has no {name}")
     return token
 
 

@@ -38,7 +38,7 @@ def verify(token: str, configuration: Configuration, *, nonce: str) -> dict[str,
         )
     # PyJWT lets Python's errors through if a claim has the wrong type or is nested too deeply.
     except (jwt.PyJWTError, TypeError, OverflowError, RecursionError) as error:
-        raise ProviderError(_PROBLEMS.get(type(error), f"ID token: {error!r:.200}")) from None
+        raise ProviderError(_PROBLEMS.get(type(error), f"format: {error!r:.200}")) from None
     if (read_list(claims, "azp") or read_list(claims, "aud")) != [settings.OIDC_CLIENT_ID]:
         raise ProviderError("audience: the ID token's azp is not OIDC_CLIENT_ID")
     if claims.get("nonce") != nonce:

@@ -30,8 +30,9 @@ def reserve_identity(claims: Claims) -> None:
     """Keeps others from using the identity during this transaction. Call it before other locks."""
     lock("accounts", f"identity {claims.issuer} {claims.subject}")
     selectors.select_identity(claims).filter(~_HAS_USER).delete()
-    if selectors.select_identity(claims).exists():
-        raise Conflict("this person already has a linked account")
+    owner_ids = selectors.select_identity(claims).values("user_id")
+    if owner := User.objects.filter(id__in=owner_ids).first():
+        raise Conflict(f"this person already has the linked account @{owner.username}")
 
 
 def add_identity(user: User, claims: Claims) -> None:
@@ -96,9 +97,10 @@ def unlink_identity(*, user_id: int) -> bool:
         identity = Identity.objects.filter(user_id=user_id).first()
         if user is None or identity is None:
             return False
+        if user.is_active and not identity.is_expired:  # do not invite back people who have left
+            warn_owner("unlinked", user)
         _expire(user, identity)
         identity.delete()
-        warn_owner("unlinked", user)
     return True
 
 

@@ -110,6 +110,8 @@ def approve_application(application: Application) -> User:
 
     Raises `Conflict` and keeps the application if another account has taken its e-mail address.
     """
+    if application.subject and application.issuer != settings.OIDC_ISSUER:
+        raise Conflict("applied through a provider that the site no longer uses, and cannot log in")
     claims = Claims(
         application.issuer,
         application.subject,

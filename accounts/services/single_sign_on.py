@@ -124,7 +124,8 @@ def _spend_step(callback: Callback) -> dict[str, Any]:
     else:
         return details
     _report("abandoned", f"state: {problem}")
-    raise Invalid("your log-in has expired, or began in another tab or browser; try again")
+    advice = "your log-in has expired, or began in another tab or browser; try again"
+    raise Invalid(advice, fields={"state": [advice]})
 
 
 def _check_response(callback: Callback) -> None:

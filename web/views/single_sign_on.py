@@ -50,7 +50,7 @@ def _sso_page(view: View) -> View:
 
 @_sso_page
 def begin(request: Request) -> HttpResponse:
-    intent = _read_intent(request)
+    intent = _read_intent_and_invitation(request)
     if request.headers.get("Sec-Fetch-Site", "same-origin") != "same-origin":
         intent.pop("follow", None)  # the provider may ask nothing, so a foreign link would suffice
     try:
@@ -71,6 +71,10 @@ def callback(request: Request) -> HttpResponse:
         with PROVIDER_SLOTS.take(_busy_error):
             outcome = finish(secret=secret, **query)
     except Invalid as error:
+        if request.visitor and "state" in error.fields:  # they went back, or had a second tab
+            name = request.visitor.username
+            messages.info(request, f"That page has expired. You are still logged in as @{name}.")
+            return redirect("/home")
         return _start_over(request, error.message, intent)
     except Forbidden as error:
         return _start_over(request, error.message, intent | {"left": "1"})
@@ -89,7 +93,7 @@ def callback(request: Request) -> HttpResponse:
 def choose_account(request: Request) -> HttpResponse:
     """Lets a person whom the site does not know create an account, or link an existing one."""
     secret = read_step_secret(request)
-    context = build_intent_context(request) | _read_intent(request)
+    context = build_intent_context(request) | _read_intent_and_invitation(request)
     context["is_linking"] = "password" in request.POST
     context["typed"] = {
         name: request.POST[name]
@@ -98,6 +102,9 @@ def choose_account(request: Request) -> HttpResponse:
     }
     try:
         context["person"] = accounts.read_new_identity(secret)
+        if request.POST.get("subject") not in (None, context["person"]["subject"]):
+            messages.error(request, "Somebody else has logged in since. Nothing was changed.")
+            return redirect(request.path + context["login_query"])
         if request.method == "POST":
             return _link(request, secret) if context["is_linking"] else _register(request, secret)
     except ServiceError as error:
@@ -141,11 +148,12 @@ def _link(request: Request, secret: str) -> HttpResponse:
 def _leave_ended_step(request: Request) -> HttpResponse:
     if request.visitor and request.method != "POST":  # they went back after the log-in
         return redirect("/home")
-    return _start_over(request, "your log-in has expired; begin again", _read_intent(request))
+    return _start_over(
+        request, "your log-in has expired; begin again", _read_intent_and_invitation(request)
+    )
 
 
-def _read_intent(request: Request) -> dict[str, str]:
-    """Works like `read_intent`, and adds the invitation."""
+def _read_intent_and_invitation(request: Request) -> dict[str, str]:
     invitation = request.POST.get("invitation") or request.GET.get("invitation")
     return read_intent(request) | ({"invitation": invitation} if invitation else {})
 

@@ -20,7 +20,7 @@ class Command(BaseCommand):
 
     def add_arguments(self, parser: argparse.ArgumentParser) -> None:
         actions = parser.add_subparsers(dest="action", required=True)
-        listing = actions.add_parser("list", help="print name, issuer, subject and last log-in")
+        listing = actions.add_parser("list", help="print the linked accounts")
         listing.add_argument("--unlinked", action="store_true", help="print the other accounts")
 
         link = actions.add_parser("link", help="give an account to a person at OIDC_ISSUER")
@@ -30,7 +30,7 @@ class Command(BaseCommand):
         unlink = actions.add_parser("unlink", help="remove links, and end the accounts' sessions")
         target = unlink.add_mutually_exclusive_group(required=True)
         target.add_argument("username", nargs="?", help="the account")
-        target.add_argument("--all", action="store_true", help="unlink every account")
+        target.add_argument("--all", action="store_true", help="unlink all but the expired links")
 
         move = actions.add_parser("move", help="follow the same provider to its new OIDC_ISSUER")
         move.add_argument("old_issuer", help="the earlier value of OIDC_ISSUER")
@@ -45,8 +45,7 @@ class Command(BaseCommand):
         elif action == "move":
             self._move(options["old_issuer"].rstrip("/"))
         elif options["all"]:
-            for user, _ in _with_identities(User.objects.filter(_has_identity())):
-                self._unlink(user)
+            self._unlink_all()
         else:
             self._unlink(_get_user(options["username"]))
 
@@ -56,6 +55,7 @@ class Command(BaseCommand):
             columns = [user.username]
             if identity:
                 columns += [identity.issuer, identity.subject, f"{identity.logged_in_at:%Y-%m-%d}"]
+                columns.append("expired" if identity.is_expired else "current")
             self.stdout.write("\t".join(columns))
 
     def _link(self, user: User, subject: str) -> None:
@@ -69,11 +69,28 @@ class Command(BaseCommand):
                 raise CommandError(f"subject: {error.message}") from None
         self.stdout.write(f"@{user.username} now logs in with {settings.OIDC_NAME}.")
 
+    def _unlink_all(self) -> None:
+        """Skips people who may have left, because a password reset would let them back in."""
+        users = User.objects.filter(_has_identity())
+        for user, identity in _with_identities(users):
+            if identity and identity.is_expired and user.is_active:
+                self.stderr.write(f"@{user.username} is not unlinked: the link has expired")
+            else:
+                self._unlink(user)
+        if users.exists():
+            raise CommandError(
+                "some people may have left; suspend them and run this again, or unlink them by name"
+            )
+
     def _unlink(self, user: User) -> None:
         if not services.unlink_identity(user_id=user.id):
             raise CommandError(f"username: @{user.username} is not linked")
-        remedy = "" if user.has_usable_password() else " It needs a new password or a new link."
-        self.stdout.write(f"@{user.username} is unlinked.{remedy}")
+        sentences = [f"@{user.username} is unlinked."]
+        if not user.has_usable_password():
+            sentences.append("It needs a new password or a new link.")
+            if not user.has_trusted_email:
+                sentences.append("Its address is not confirmed, so run changepassword for it.")
+        self.stdout.write(" ".join(sentences))
 
     def _move(self, old_issuer: str) -> None:
         if old_issuer == settings.OIDC_ISSUER:

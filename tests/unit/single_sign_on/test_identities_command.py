@@ -87,3 +87,22 @@ def test_a_refusal_changes_nothing(
     with pytest.raises(CommandError, match=problem):
         identities(*arguments)
     assert list(Identity.objects.order_by("pk").values()) == rows
+
+
+def test_unlinking_all_readmits_nobody_who_has_left(
+    provider: SmallProvider, settings: Settings, dora: Client
+) -> None:
+    settings.OIDC_MEMBERS = ["groups=staff"]
+    arrive(provider)
+    assert identities("list").endswith("\texpired\n")
+    with pytest.raises(CommandError, match="may have left"):
+        identities("unlink", "--all")
+    services.suspend(user_id=Identity.objects.get().user_id)
+    identities("unlink", "--all")
+    assert not Identity.objects.exists()
+    assert deliver() == {}
+
+
+def test_unlinking_names_an_unconfirmed_address(provider: SmallProvider) -> None:
+    join(provider, email_verified=False)
+    assert "run changepassword" in identities("unlink", "dora")

@@ -14,6 +14,7 @@ from accounts.models import (
     RefusedDomain,
     User,
 )
+from common.errors import Conflict
 from tests.support.mailbox import deliver, link_in
 from tests.support.small_provider import SmallProvider
 from tests.unit.single_sign_on.steps import (
@@ -202,3 +203,28 @@ def test_an_invitation_replaces_an_application(provider: SmallProvider, settings
 def test_an_identity_without_its_user_is_unknown(provider: SmallProvider) -> None:
     Identity.objects.create(user_id=1, issuer=provider.url, subject="dora-1")
     assert is_signed_in(join(provider))
+
+
+def test_an_application_needs_its_provider(provider: SmallProvider, settings: Settings) -> None:
+    settings.REGISTRATION = "approval"
+    join(provider)
+    settings.OIDC_ISSUER = ""
+    with pytest.raises(Conflict, match="no longer uses"):
+        services.approve_application(Application.objects.get())
+
+
+@pytest.mark.parametrize("is_verified", [False, True])
+def test_moderators_see_whether_the_address_is_verified(
+    provider: SmallProvider, settings: Settings, alice: User, is_verified: bool
+) -> None:
+    settings.REGISTRATION = "approval"
+    join(provider, email_verified=is_verified)
+    User.objects.update(is_staff=True, is_superuser=True)
+    browser = Client()
+    browser.force_login(alice)
+    assert f'alt="{is_verified}"' in browser.get("/admin/accounts/application/").text
+
+
+def test_the_owner_of_a_taken_address_can_release_it(provider: SmallProvider) -> None:
+    join(provider, sub="other", email=None)
+    assert "takes it off their account" in arrive(provider).post(ACCOUNT_PAGE, NEW_ACCOUNT).text

@@ -155,3 +155,17 @@ def test_a_linked_account_gets_no_password(provider: SmallProvider, is_verified:
     assert ("/release" in text) is not is_verified
     with pytest.raises(Conflict):
         services.set_password(user_id=User.objects.get().id, new_password=PASSWORD)
+
+
+@pytest.mark.parametrize("form", [OLD_ACCOUNT, NEW_ACCOUNT])
+def test_the_form_works_only_for_the_person_whom_it_names(
+    provider: SmallProvider, alice: User, form: dict[str, str]
+) -> None:
+    browser = arrive(provider)
+    assert browser.get(ACCOUNT_PAGE).text.count('name="subject" value="dora-1"') == 2
+    provider.visit(browser, sub="other")  # in another tab
+    response = browser.post(ACCOUNT_PAGE, form | {"subject": "dora-1"}, follow=True)
+    assert "Somebody else has logged in" in response.text
+    assert not Identity.objects.exists()
+    browser.post(ACCOUNT_PAGE, form | {"subject": "other"})
+    assert Identity.objects.get().subject == "other"

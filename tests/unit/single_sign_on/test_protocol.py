@@ -29,6 +29,12 @@ from tests.unit.single_sign_on.steps import (
 )
 
 pytestmark = pytest.mark.usefixtures("known_person")
+ENDPOINTS = {
+    "discovery": DISCOVERY_PATH,
+    "code exchange": "/token",
+    "keys": "/keys",
+    "userinfo": "/userinfo",
+}
 
 
 @pytest.fixture
@@ -55,7 +61,7 @@ def try_login(provider: SmallProvider) -> Client:
     [
         ({"iss": "https://other.example"}, "issuer"),
         ({"iss": "http://127.0.0.1"}, "issuer"),
-        ({"iss": None}, "ID token"),
+        ({"iss": None}, "format"),
         ({"aud": "other"}, "audience"),
         ({"aud": [CLIENT_ID, "other"]}, "audience"),
         ({"azp": "other"}, "audience"),
@@ -63,11 +69,11 @@ def try_login(provider: SmallProvider) -> Client:
         ({"nonce": "other"}, "nonce"),
         ({"nonce": None}, "nonce"),
         ({"exp": 1}, "expiry"),
-        ({"exp": None}, "ID token"),
-        ({"exp": []}, "ID token"),
+        ({"exp": None}, "format"),
+        ({"exp": []}, "format"),
         ({"iat": 2**40}, "clock"),
-        ({"sub": None}, "ID token"),
-        ({"sub": 7}, "ID token"),
+        ({"sub": None}, "format"),
+        ({"sub": 7}, "format"),
         ({"sub": ""}, "subject"),
         ({"sub": "a\0"}, "subject"),
         ({"sub": "a" * 256}, "subject"),
@@ -167,7 +173,7 @@ def test_a_wrong_discovery_document_is_refused(
     assert_refused(try_login(provider), caplog, "discovery")
 
 
-@pytest.mark.parametrize("check", ["discovery", "token", "keys", "userinfo"])
+@pytest.mark.parametrize("check", ENDPOINTS)
 @pytest.mark.parametrize(
     "route",
     [
@@ -180,7 +186,7 @@ def test_a_wrong_discovery_document_is_refused(
 def test_a_broken_endpoint_is_named(
     provider: SmallProvider, caplog: pytest.LogCaptureFixture, check: str, route: Route
 ) -> None:
-    provider.routes[DISCOVERY_PATH if check == "discovery" else f"/{check}"] = route
+    provider.routes[ENDPOINTS[check]] = route
     assert_refused(try_login(provider), caplog, check)
     assert provider.count_requests("/moved") == 0
 
@@ -203,7 +209,7 @@ def test_a_wrong_secret_is_named(
     provider: SmallProvider, settings: Settings, caplog: pytest.LogCaptureFixture
 ) -> None:
     settings.OIDC_CLIENT_SECRET += "x"
-    assert_refused(arrive(provider), caplog, "token")
+    assert_refused(arrive(provider), caplog, "code exchange")
     assert "OIDC_CLIENT_SECRET" in caplog.text
 
 
@@ -236,6 +242,13 @@ def test_a_callback_works_once_and_only_in_its_browser(
     assert not is_signed_in(copy)
 
 
+def test_going_back_after_the_login_is_no_error(provider: SmallProvider) -> None:
+    browser = Client()
+    callback = provider.authorize(browser.get("/login/sso")["Location"])
+    browser.get(callback)
+    assert "You are still logged in as @alice" in browser.get(callback, follow=True).text
+
+
 def test_a_wrong_state_does_not_spend_the_login(
     provider: SmallProvider, caplog: pytest.LogCaptureFixture
 ) -> None:
@@ -253,7 +266,7 @@ def test_a_stolen_code_fails_in_another_login(
     thief = Client()
     own = provider.authorize(thief.get("/login/sso")["Location"])
     thief.get(f"{stolen.partition('&')[0]}&{own.partition('&')[2]}")
-    assert_refused(thief, caplog, "token")
+    assert_refused(thief, caplog, "code exchange")
 
 
 def test_a_login_expires(provider: SmallProvider, caplog: pytest.LogCaptureFixture) -> None:
