@@ -43,6 +43,7 @@ def test_an_unlinked_account_loses_its_role_and_can_get_a_password(
 ) -> None:
     settings.OIDC_MODERATORS = ["groups=teachers"]
     browser = join(provider, groups=["teachers"])
+    assert User.objects.get().is_staff
     identities("unlink", target)
     assert not is_signed_in(browser)
     assert not is_signed_in(arrive(provider))
