@@ -4,7 +4,7 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from django.conf import settings
-from django.db.models import OuterRef, QuerySet, Subquery
+from django.db.models import Exists, OuterRef, QuerySet, Subquery
 from django.db.models.functions import Coalesce
 from django.utils import timezone
 
@@ -16,6 +16,16 @@ _RENEWAL_NOTICE = timedelta(days=7)
 
 def is_linked(user: User) -> bool:
     return Identity.objects.filter(user_id=user.id).exists()
+
+
+def has_identity(**conditions: str) -> Exists:
+    """Builds the condition that a user is linked."""
+    return Exists(Identity.objects.filter(user_id=OuterRef("id"), **conditions))
+
+
+def has_user() -> Exists:
+    """Builds the condition that an identity's account still exists."""
+    return Exists(User.objects.filter(id=OuterRef("user_id")))
 
 
 def get_bypass_facts(user: User) -> dict[str, bool]:

@@ -6,12 +6,12 @@ An identity changes only while its user's row is locked.
 import logging
 
 from django.contrib.auth.models import Group
-from django.db.models import Exists, OuterRef
 from django.utils import timezone
 
 from accounts import selectors
 from accounts.models import Application, Identity, User
 from accounts.oidc.claims import Claims
+from accounts.selectors.identities import has_user
 from accounts.services.admission import withdraw_unauthorized_invitations
 from accounts.services.mailing import warn_owner
 from accounts.services.revocations import end_all_sessions
@@ -23,13 +23,12 @@ from messaging import periodic
 log = logging.getLogger(__name__)
 
 _BATCH_SIZE = 100
-_HAS_USER = Exists(User.objects.filter(id=OuterRef("user_id")))
 
 
 def reserve_identity(claims: Claims) -> None:
     """Keeps others from using the identity during this transaction. Call it before other locks."""
     lock("accounts", f"identity {claims.issuer} {claims.subject}")
-    selectors.select_identity(claims).filter(~_HAS_USER).delete()
+    selectors.select_identity(claims).filter(~has_user()).delete()
     owner_ids = selectors.select_identity(claims).values("user_id")
     if owner := User.objects.filter(id__in=owner_ids).first():
         raise Conflict(f"this person already has the linked account @{owner.username}")

@@ -10,12 +10,13 @@ from contextlib import suppress
 from django.conf import settings
 from django.contrib.auth.models import Group
 from django.db import Error
-from django.db.models import Count, Exists, OuterRef
+from django.db.models import Count
 
 from accounts.models import Identity, User
 from accounts.oidc.code_flow import get_redirect_url
 from accounts.oidc.id_tokens import LEEWAY_SECONDS, fetch_keys
 from accounts.oidc.provider import ProviderDown, ProviderError, fetch_configuration
+from accounts.selectors.identities import has_identity, has_user
 from common.errors import one_line
 from common.permissions import MODERATORS_GROUP
 from upkeep.doctor.findings import Finding
@@ -87,8 +88,7 @@ def _check_clock(sent_at: int | None) -> Finding:
 
 
 def _check_other_issuers() -> Iterator[Finding]:
-    has_user = Exists(User.objects.filter(id=OuterRef("user_id")))
-    identities = Identity.objects.filter(has_user).exclude(issuer=settings.OIDC_ISSUER)
+    identities = Identity.objects.filter(has_user()).exclude(issuer=settings.OIDC_ISSUER)
     for issuer, count in identities.values_list("issuer").annotate(Count("pk")).order_by("issuer"):
         text = (
             f"{_format_accounts(count)} cannot log in with {issuer}, "
@@ -109,8 +109,7 @@ def _check_other_issuers() -> Iterator[Finding]:
 
 def _check_unlinked_accounts() -> Finding:
     """Leaves out superusers, who keep their passwords anyway, and suspended users."""
-    is_linked = Exists(Identity.objects.filter(user_id=OuterRef("id")))
-    count = User.objects.local().filter(~is_linked, suspended_at=None, is_superuser=False).count()
+    count = User.objects.local().active().filter(~has_identity(), is_superuser=False).count()
     if not count:
         return Finding(_COMPONENT, "no active account is unlinked, apart from superusers")
     return _warn(

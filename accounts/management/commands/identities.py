@@ -4,12 +4,12 @@ from typing import Any
 
 from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError
-from django.db.models import Exists, OuterRef
 
 from accounts import selectors, services
 from accounts.models import Identity, User, UserQuerySet
 from accounts.oidc.claims import Claims
 from accounts.oidc.id_tokens import MAX_SUBJECT_LENGTH, is_subject
+from accounts.selectors.identities import has_identity
 from common.errors import Conflict, ServiceError
 
 _BATCH_SIZE = 500
@@ -50,7 +50,7 @@ class Command(BaseCommand):
             self._unlink(_get_user(options["username"]))
 
     def _list(self, *, is_linked: bool) -> None:
-        users = User.objects.local().filter(_has_identity() if is_linked else ~_has_identity())
+        users = User.objects.local().filter(has_identity() if is_linked else ~has_identity())
         for user, identity in _with_identities(users):
             columns = [user.username]
             if identity:
@@ -71,7 +71,7 @@ class Command(BaseCommand):
 
     def _unlink_all(self) -> None:
         """Skips people who may have left, because a password reset would let them back in."""
-        users = User.objects.filter(_has_identity())
+        users = User.objects.filter(has_identity())
         for user, identity in _with_identities(users):
             if identity and identity.is_expired and user.is_active:
                 self.stderr.write(f"@{user.username} is not unlinked: the link has expired")
@@ -96,7 +96,7 @@ class Command(BaseCommand):
         if old_issuer == settings.OIDC_ISSUER:
             raise CommandError("old_issuer: equals OIDC_ISSUER; set that to the new URL first")
         services.move_applications(old_issuer=old_issuer, issuer=settings.OIDC_ISSUER)
-        users = User.objects.filter(_has_identity(issuer=old_issuer))
+        users = User.objects.filter(has_identity(issuer=old_issuer))
         if not users.exists():
             raise CommandError("old_issuer: no account is linked to it; see `identities list`")
         for user, _ in _with_identities(users):
@@ -114,10 +114,6 @@ def _get_user(username: str) -> User:
     if user is None:
         raise CommandError(f"username: there is no account named {username!r}")
     return user
-
-
-def _has_identity(**conditions: str) -> Exists:
-    return Exists(Identity.objects.filter(user_id=OuterRef("id"), **conditions))
 
 
 def _with_identities(users: UserQuerySet) -> Iterator[tuple[User, Identity | None]]:
