@@ -32,7 +32,7 @@ class Chunk(NamedTuple):
 
     skeleton: Skeleton
     tweets: list[HydratedTweet]
-    num_muted: int  # the number of tweets that muted words have removed
+    num_muted: int  # the number of hidden reposts, and of tweets that muted words have removed
 
 
 @dataclass(slots=True)
@@ -48,7 +48,7 @@ def read_page(
 ) -> FeedPage:
     """Returns the page within `bounds`, the page at `offset`, or the first page.
 
-    A page within bounds is filled up to `limit`. So is the first page if muted words shorten it.
+    A page within bounds is filled up to `limit`. So is the first page if `hydrate` shortens it.
     """
     if bounds is not None:
         read = skeletons.make_reader(viewer_id, bounds)
@@ -65,14 +65,16 @@ def read_page(
 def hydrate(skeleton: Skeleton, viewer_id: int) -> Chunk:
     """Reads the entries' tweets from the cache, and the rest with one call to each service.
 
-    The viewer's muted words remove some tweets, and fold others.
+    The viewer's muted words remove some tweets, and fold others. Hidden reposts are removed here,
+    before `rules` could take their tweets for shown.
     """
     ids = [entry for entry in skeleton.entries if isinstance(entry, int)]
     if skeleton.cached is None:
         tweets = load(ids, viewer_id=viewer_id)
     else:
         tweets = complete(ids, skeleton.cached, viewer_id=viewer_id)
-    unmuted_tweets = apply_filters(tweets, "home", viewer_id=viewer_id)
+    wanted_tweets = [tweet for tweet in tweets if not tweet.is_hidden_repost]
+    unmuted_tweets = apply_filters(wanted_tweets, "home", viewer_id=viewer_id)
     return Chunk(skeleton, unmuted_tweets, len(tweets) - len(unmuted_tweets))
 
 

@@ -60,6 +60,7 @@ ApiNotificationKind = Literal[
     "moderation",  # moderators acted on the recipient, who is also the actor
     "poll",
     "draft_failed",  # a scheduled tweet was not posted; the actor is the recipient
+    "post",  # a new tweet of a user for whom the recipient has switched on the bell
 ]
 # `report` means that moderators closed the recipient's report. The API calls it `moderation`.
 NotificationKind = Literal[ApiNotificationKind, "report"]
@@ -81,6 +82,7 @@ MASTODON_TYPES = {
     "follow_request": "follow_request",
     "edited": "update",
     "poll": "poll",
+    "post": "status",
 }
 
 

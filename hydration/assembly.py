@@ -38,6 +38,7 @@ class HydratedTweet(NamedTuple):
     follows_author: bool
     is_listed: bool  # see `People.is_listed`; if false, timelines leave the tweet out
     may_be_filtered: bool  # see `hydration.filters`
+    is_hidden_repost: bool = False  # the feed and lists leave it out, but profiles show it
 
 
 @dataclass(slots=True)
@@ -169,6 +170,7 @@ class PageData:
             people.follows(tweet.user_id),
             is_listed,
             people.filters_words_of(tweet.user_id),
+            reposter_id is not None and people.hides_reposts_of(reposter_id),
         )
 
     def _with_poll(self, tweet: Entry) -> bytes:

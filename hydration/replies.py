@@ -35,8 +35,8 @@ def continues_thread(tweet: HydratedTweet) -> bool:
 
 
 def is_in_timelines(tweet: HydratedTweet) -> bool:
-    """Returns whether the viewer may see the tweet, and mutes none of its users."""
-    return tweet.is_visible and tweet.left_out_until <= time.time()
+    """Returns whether the viewer may see the tweet, and has neither muted nor hidden it."""
+    return tweet.is_visible and not tweet.is_hidden_repost and tweet.left_out_until <= time.time()
 
 
 def is_unrelated_reply(

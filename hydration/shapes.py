@@ -79,6 +79,8 @@ RELATION = (
     Field("followed_by", FLAG, True, "the user follows you"),
     Field("requested", FLAG, False, "you ask to follow the user"),
     Field("requested_by", FLAG, False, "the user asks to follow you"),
+    Field("notifies", FLAG, False, "you are notified of the user's new tweets"),
+    Field("shows_reposts", FLAG, True, "false if you hide the user's reposts"),
     Field("blocking", FLAG, False, "you block the user"),
     Field("muting", FLAG, False, "you mute the user"),
     Field("muted_until", TIME, None, "null if you mute the user for ever", is_nullable=True),

@@ -131,6 +131,10 @@ class People:
         """Returns whether the viewer has muted words and is not the author of the tweet."""
         return author_id != self.viewer_id and self._relation(author_id).filtering
 
+    def hides_reposts_of(self, user_id: int) -> bool:
+        relation = self._relation(user_id)
+        return relation.following and relation.hides_reposts
+
     def follows(self, user_id: int) -> bool:
         return self._relation(user_id).following
 

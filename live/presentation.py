@@ -269,7 +269,7 @@ def _serialize_tweet(tweet: HydratedTweet | None, topics: Topics) -> tuple[bytes
     """Returns the tweet's JSON and the topics that show it. The JSON is None if no topic does."""
     if tweet is None or not tweet.is_visible:
         return None, ()
-    if tweet.left_out_until > time.time():
+    if tweet.is_hidden_repost or tweet.left_out_until > time.time():
         topics = tuple(topic for topic in topics if not _is_timeline(topic))
     return tweet.json if topics else None, topics
 

@@ -1,10 +1,11 @@
 """Computes which notifications should exist, from the tweets and accounts services' state."""
 
 from collections.abc import Collection, Iterator, Mapping
+from datetime import timedelta
 from itertools import chain
 from typing import NamedTuple
 
-from common.ids import first_id_at
+from common.ids import created_at, first_id_at
 from grpc_services.clients import accounts, drafts, enforcement, participants, tweets
 from grpc_services.clients.accounts import Pair, Relation
 from grpc_services.clients.notifications import Kind
@@ -188,6 +189,10 @@ def _find_posts(keys: Collection[Key], tweets_by_id: Mapping[int, Tweet]) -> Ite
         tweet = tweets_by_id.get(key.subject_id)
         if tweet and key.kind == "edited":
             edit_keys.setdefault(tweet.id, {})[key.user_id] = key
+        elif tweet and key.kind == "post":
+            # The bell counts only at insertion, so switching it changes no stored notification.
+            if _kind_for(key.user_id, tweet) is None and _arrived_as_new(tweet):
+                yield key
         elif tweet and key.kind == _kind_for(key.user_id, tweet):
             yield key
     for tweet_id, by_recipient in edit_keys.items():
@@ -196,6 +201,11 @@ def _find_posts(keys: Collection[Key], tweets_by_id: Mapping[int, Tweet]) -> Ite
                 tweet_id, among=by_recipient, before_id=first_id_at(edited_at)
             )
             yield from (by_recipient[id] for id in ids)
+
+
+def _arrived_as_new(tweet: Tweet) -> bool:
+    """Returns False for an old remote post, which arrives when somebody looks it up."""
+    return created_at(tweet.id) - tweet.created_at < timedelta(days=1)
 
 
 def _find_polls(keys: Collection[Key], tweets_by_id: Mapping[int, Tweet]) -> Iterator[Key]:

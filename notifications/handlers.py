@@ -14,6 +14,7 @@ from common.ids import first_id_at
 from common.observability.metrics import NOTIFICATION_LAG
 from grpc_services.clients import accounts
 from messaging.events import (
+    BellSliced,
     ChatRead,
     DomainBlockChanged,
     DraftFailed,
@@ -57,9 +58,20 @@ BATCH_SIZE = 1000
 
 def notify_of_posts(events: Sequence[TweetCreated]) -> None:
     services.refresh(key for event in events for key in keys_of(event))
+    services.ring_bells(
+        {event.id: event.user_id for event in events if services.should_ring(event)}
+    )
     now = time.time()
     for event in events:
         NOTIFICATION_LAG.observe(max(now - event.created_at.timestamp(), 0.0))
+
+
+def ring_more_bells(events: Sequence[BellSliced]) -> None:
+    for event in events:
+        if event.is_recheck:
+            services.recheck_bells([event.tweet_id], after_id=event.after_id or 0)
+        else:
+            services.ring_bells({event.tweet_id: event.author_id}, after_id=event.after_id or 0)
 
 
 def notify_of_edits(events: Sequence[TweetEdited]) -> None:
@@ -75,6 +87,7 @@ def notify_of_edits(events: Sequence[TweetEdited]) -> None:
         for user_id in event.mentioned_ids
     ]
     services.refresh([*mention_keys, *selectors.find_addressed({event.id for event in events})])
+    services.recheck_bells({event.id for event in events})
     for event in events:
         before_id = first_id_at(event.edited_at)
         services.notify_of_edit(event.id, before_id=before_id, mentioned_ids=event.mentioned_ids)
@@ -85,6 +98,7 @@ def notify_of_edits(events: Sequence[TweetEdited]) -> None:
 def refresh_previewed(events: Sequence[PreviewChanged]) -> None:
     """Rechecks the tweets' notifications, because a link preview may have a muted word."""
     services.refresh(selectors.find_addressed({event.tweet_id for event in events}))
+    services.recheck_bells({event.tweet_id for event in events})
 
 
 def notify_of_polls(events: Sequence[PollEnded]) -> None:
@@ -163,6 +177,7 @@ def refresh_follows(
     ]
     pairs = {(event.follower_id, event.following_id) for event in events}
     services.refresh([*follows, *requests, *selectors.find_between(pairs)])
+    services.recheck_bells_between(pairs)
 
 
 def notify_of_acceptances(events: Sequence[FollowAccepted]) -> None:
@@ -298,6 +313,7 @@ HANDLERS: dict[str, Handler] = {
     "notifications.poll_sliced": notify_more_voters,
     "notifications.filtering_sliced": refresh_more_filtered,
     "notifications.edit_sliced": notify_more_of_edits,
+    "notifications.bell_sliced": ring_more_bells,
 }
 
 WORKER = Worker(

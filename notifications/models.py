@@ -18,7 +18,7 @@ KINDS: tuple[Kind, ...] = get_args(Kind)
 # The kinds of a tweet that addresses the recipient. For a direct message, they also store its chat.
 ADDRESSED_KINDS: tuple[Kind, ...] = ("mention", "reply", "quote")
 # The kinds whose tweet the actor wrote.
-POST_KINDS: tuple[Kind, ...] = (*ADDRESSED_KINDS, "edited", "poll")
+POST_KINDS: tuple[Kind, ...] = (*ADDRESSED_KINDS, "edited", "poll", "post")
 NO_CHAT = 0
 
 # The columns of a `Policy`, and their values.
@@ -182,7 +182,7 @@ class Notification(models.Model):
             models.Index(
                 fields=["user_id", "-id"],
                 condition=Q(kind__in=POST_KINDS),
-                name="notifications_of_posts",
+                name="notifications_of_tweets",
             ),
             # Only the list queries filter on `state`. Without that condition, PostgreSQL would also
             # choose this index for one actor's rows, and read all of a flooded recipient's held

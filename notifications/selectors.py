@@ -241,10 +241,10 @@ def get_read_positions(user_id: int) -> ReadPositions:
 
 
 def find_recipients_of_posts(user_ids: Collection[int]) -> list[int]:
-    """Returns the users with a notification, shown or not, of a tweet that addresses them."""
+    """Returns the users with a notification, shown or not, of a mention, reply, quote or bell."""
     # this condition matches a partial index
     posts = Notification.objects.filter(user_id=OuterRef("pk"), kind__in=POST_KINDS)
     inboxes = Inbox.objects.filter(
-        Exists(posts.filter(kind__in=ADDRESSED_KINDS)), user_id__in=user_ids
+        Exists(posts.filter(kind__in=(*ADDRESSED_KINDS, "post"))), user_id__in=user_ids
     )
     return list(inboxes.values_list("user_id", flat=True))

@@ -34,6 +34,8 @@ class Relation(TypedDict):
     followed_by: bool
     requested: bool
     requested_by: bool
+    notifies: bool
+    shows_reposts: bool
     blocking: bool
     muting: bool
     muted_until: str | None

@@ -13,7 +13,19 @@ from django.utils import timezone
 from accounts.models.users import User
 
 
-class Follow(models.Model):
+class FollowChoices(models.Model):
+    """The follower's private choices. Accepting a request copies them to the follow."""
+
+    # the bell: each new tweet of the followed user notifies the follower
+    notifies = models.BooleanField(default=False, db_default=False)
+    # the follower's feed and lists show the followed user's reposts
+    shows_reposts = models.BooleanField(default=True, db_default=True)
+
+    class Meta:
+        abstract = True
+
+
+class Follow(FollowChoices):
     """One user follows another."""
 
     id = models.BigIntegerField(primary_key=True)
@@ -48,6 +60,11 @@ class Follow(models.Model):
         indexes: ClassVar = [
             models.Index(fields=["follower", "-id"], name="accounts_follow_by_follower"),
             models.Index(fields=["following", "-id"], name="accounts_follow_by_following"),
+            models.Index(
+                fields=["following", "follower"],
+                condition=Q(notifies=True),
+                name="accounts_follow_bells",
+            ),
         ]
 
     def __str__(self) -> str:
@@ -82,7 +99,7 @@ class Directed(models.Model):
         return f"{self.user_id} to {self.target_id}"
 
 
-class FollowRequest(Directed):
+class FollowRequest(Directed, FollowChoices):
     """The user asks to follow the target, whose account is locked."""
 
     class Meta(Directed.Meta):

@@ -53,6 +53,7 @@ from accounts.operations.filters import (
     update_filter,
 )
 from accounts.operations.follows import (
+    change_follow,
     follow,
     follow_user,
     list_followers,

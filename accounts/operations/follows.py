@@ -71,6 +71,26 @@ def follow_user(caller: SignedIn, name: str) -> Json:
     )
 
 
+@changes_person(
+    "PATCH /users/{name}/follow",
+    user_with_relation(following=True, notifies=True),
+    tag="follows",
+    body=serializers.FollowChoicesBody,
+    request_example={"notifies": True},
+)
+def change_follow(
+    caller: SignedIn, name: str, notifies: bool | None = None, shows_reposts: bool | None = None
+) -> Json:
+    """Switch the bell for a user, or hide their reposts.
+
+    Only you see these choices, and they end with the follow. The response is a 422 unless you
+    follow the user or have asked to.
+    """
+    return act_on_user(
+        services.change_follow, caller, name, notifies=notifies, shows_reposts=shows_reposts
+    )
+
+
 @changes_person("DELETE /users/{name}/follow", user_with_relation(), tag="follows")
 def unfollow_user(caller: SignedIn, name: str) -> Json:
     """Unfollow a user, and get the user.

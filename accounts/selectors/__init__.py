@@ -31,6 +31,7 @@ from accounts.selectors.follows import (
     get_follows,
     get_tag_follower_ids,
     get_tag_names,
+    list_bells,
     list_follows,
     list_ids,
 )

@@ -175,6 +175,17 @@ def _read_follower_ids(
     return {user_id: sorted(orjson.loads(f"[{ids}]")) for user_id, ids in rows}
 
 
+def list_bells(author_ids: Collection[int], *, after_id: int, limit: int) -> list[tuple[int, int]]:
+    """Returns the first (author, follower) pairs with the bell, for followers above `after_id`."""
+    statement = """
+        SELECT following_id, follower_id FROM accounts_follow
+        WHERE notifies AND following_id = ANY(%(ids)s) AND follower_id > %(after_id)s
+        ORDER BY following_id, follower_id LIMIT %(limit)s
+    """
+    rows = fetch("accounts", statement, ids=list(author_ids), after_id=after_id, limit=limit)
+    return [(author_id, follower_id) for author_id, follower_id in rows]
+
+
 def get_tag_follower_ids(
     tags: Collection[str],
     *,

@@ -38,6 +38,7 @@ from grpc_services.clients import media
 from grpc_services.clients.own_data import Row, serialize_attachment
 from grpc_services.own_data import Source, per_row
 
+_FOLLOW_CHOICES = ("notifies", "shows_reposts")
 _PROFILE_FIELDS = (
     *("username", "email", "display_name", "bio", "website", "location"),
     *("locked", "hides_follows", "bot", "messages_from", "created_at"),
@@ -140,9 +141,11 @@ OWN_DATA = {
     ),
     "apps": Source(select_grants, per_row(_serialize_grant)),
     "profile": Source(lambda id: User.objects.filter(id=id), per_row(_serialize_profile)),
-    "following": _relation_source(Follow, own_side="follower", other_side="following"),
+    "following": _relation_source(
+        Follow, *_FOLLOW_CHOICES, own_side="follower", other_side="following"
+    ),
     "followers": _relation_source(Follow, own_side="following", other_side="follower"),
-    "follow_requests": _relation_source(FollowRequest),
+    "follow_requests": _relation_source(FollowRequest, *_FOLLOW_CHOICES),
     "blocks": _relation_source(Block),
     "domain_blocks": Source(
         lambda id: oldest_of(DomainBlock.objects.all(), "user_id", id),

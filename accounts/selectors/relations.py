@@ -35,28 +35,51 @@ _TABLES = {
 }
 
 
+# The row of a fact is read as one number, which is never 0. For the viewer's own follow or request,
+# further bits hold the choices, so that these need no lookup of their own.
+_NOTIFIES_BIT, _HIDES_REPOSTS_BIT = 2, 4
+_FACTS_WITH_CHOICES = ("following", "requested")
+
+
+def _bits_sql(fact: str) -> str:
+    if fact not in _FACTS_WITH_CHOICES:
+        return "1"
+    return (
+        f"1 + {_NOTIFIES_BIT} * CAST(notifies AS integer) "
+        f"+ {_HIDES_REPOSTS_BIT} * CAST(NOT shows_reposts AS integer)"
+    )
+
+
+def _read_choices(bits: int) -> dict[str, bool]:
+    return {
+        "notifies": bool(bits & _NOTIFIES_BIT),
+        "hides_reposts": bool(bits & _HIDES_REPOSTS_BIT),
+    }
+
+
 def _mute_columns(table: str) -> str:
     return "until, hides_notifications" if table == "accounts_mute" else "NULL, NULL"
 
 
 # The SELECT that finds each fact for a list of pairs.
 _PAIR_SQL_BY_FACT = {
-    fact: f"SELECT '{fact}', viewer_id, person_id, {_mute_columns(table)} "  # noqa: S608 no user input
+    fact: f"SELECT '{fact}', viewer_id, person_id, {_bits_sql(fact)}, {_mute_columns(table)} "  # noqa: S608 no user input
     f"FROM pair JOIN {table} ON {viewer} = viewer_id AND {user} = person_id"
     for fact, (table, viewer, user) in _TABLES.items()
 } | {
     # The subqueries look each user up by an index. With a join instead, PostgreSQL may scan the
     # whole table if there are many users.
-    "suspended": "SELECT 'suspended', viewer_id, person_id, NULL, NULL FROM pair WHERE (SELECT id "
-    "FROM accounts_user WHERE id = person_id AND suspended_at IS NOT NULL) IS NOT NULL",
-    "deleted": "SELECT 'deleted', viewer_id, person_id, NULL, NULL FROM pair "
+    "suspended": "SELECT 'suspended', viewer_id, person_id, 1, NULL, NULL FROM pair "
+    "WHERE (SELECT id FROM accounts_user WHERE id = person_id AND suspended_at IS NOT NULL) "
+    "IS NOT NULL",
+    "deleted": "SELECT 'deleted', viewer_id, person_id, 1, NULL, NULL FROM pair "
     "WHERE (SELECT id FROM accounts_user WHERE id = person_id) IS NULL",
     # "filtering" means that the viewer has muted words.
-    "filtering": "SELECT 'filtering', viewer_id, person_id, NULL, NULL FROM pair "
+    "filtering": "SELECT 'filtering', viewer_id, person_id, 1, NULL, NULL FROM pair "
     "WHERE (SELECT max(id) FROM accounts_filter WHERE user_id = viewer_id) IS NOT NULL",
 }
 _PAIR_SQL_BY_DOMAIN_FACT = {
-    fact: f"SELECT '{fact}', viewer_id, person_id, NULL, NULL FROM pair "  # noqa: S608 no user input
+    fact: f"SELECT '{fact}', viewer_id, person_id, 1, NULL, NULL FROM pair "  # noqa: S608 no user input
     f"WHERE {block_id_sql(blocker=blocker, person=person)} IS NOT NULL"
     for fact, blocker, person in (
         ("domain_blocking", "viewer_id", "person_id"),
@@ -83,7 +106,7 @@ def _lookup_sql(fact: str, column: str) -> str:
 
 
 _MUTES = tuple(_TABLES)[:2]
-_SQL_BY_FLAG = {fact: _lookup_sql(fact, "1") for fact in tuple(_TABLES)[2:]} | {
+_SQL_BY_FLAG = {fact: _lookup_sql(fact, _bits_sql(fact)) for fact in tuple(_TABLES)[2:]} | {
     "filtering": "(SELECT count(*) FROM accounts_filter WHERE user_id = %(viewer_id)s)"
 }
 _SQL_BY_DOMAIN_FLAG = {
@@ -92,6 +115,7 @@ _SQL_BY_DOMAIN_FLAG = {
     "has_remote_viewer": "(SELECT count(handle) FROM accounts_user WHERE id = %(viewer_id)s)",
 }
 _FLAGS = (*_SQL_BY_FLAG, *_SQL_BY_DOMAIN_FLAG)
+_FOLLOWING_INDEX, _REQUESTED_INDEX = map(_FLAGS.index, _FACTS_WITH_CHOICES)
 
 
 @cache
@@ -114,6 +138,8 @@ def get_relations(viewer_id: int, user_ids: Collection[int]) -> dict[int, Relati
     rows = fetch("accounts", statement, viewer_id=viewer_id, ids=list(user_ids))
     for id, until, hides_notifications, their_until, they_hide_notifications, *flags in rows:
         fields: dict[str, Any] = dict.fromkeys(compress(_FLAGS, flags), True)
+        if bits := flags[_FOLLOWING_INDEX] or flags[_REQUESTED_INDEX]:
+            fields |= _read_choices(bits)
         if hides_notifications is not None:
             fields |= _fields("muting", until, hides_notifications)
         if they_hide_notifications is not None:
@@ -147,8 +173,10 @@ def find_relations(pairs: Collection[Pair], *, facts: Collection[str] = ()) -> d
     # The statement for `long_followed_by` embeds the current time, so it cannot be prepared and
     # reused.
     run = execute_with_values if "long_followed_by" in facts else execute_prepared
-    for fact, viewer_id, user_id, *mute in run("accounts", statement, pairs):
+    for fact, viewer_id, user_id, bits, *mute in run("accounts", statement, pairs):
         if fields := _fields(fact, *mute):
+            if fact in _FACTS_WITH_CHOICES:
+                fields |= _read_choices(bits)
             fields_by_pair.setdefault((viewer_id, user_id), {}).update(fields)
     return {pair: _relation_of(**fields) for pair, fields in fields_by_pair.items()}
 

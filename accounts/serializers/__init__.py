@@ -58,6 +58,7 @@ from accounts.serializers.relations import (
     MAX_MUTE_SECONDS,
     FollowAnswer,
     FollowBody,
+    FollowChoicesBody,
     FollowsAnswer,
     MuteBody,
     NoteBody,

@@ -27,6 +27,15 @@ class FollowBody(StrictSerializer):
     following_id = TextField()
 
 
+class FollowChoicesBody(StrictSerializer):
+    notifies = FlagField(required=False, help_text="notifies you of the user's new tweets")
+    shows_reposts = FlagField(
+        required=False, help_text="shows the user's reposts in your feed and lists"
+    )
+
+    needs_one_of = ("notifies", "shows_reposts")
+
+
 class MuteBody(StrictSerializer):
     duration = CountField(
         min_value=1,

@@ -49,7 +49,7 @@ from accounts.services.factors import (
 )
 from accounts.services.filter_groups import delete_filter_group, save_filter_group
 from accounts.services.filters import create_filter, delete_filter, end_filters, update_filter
-from accounts.services.follows import follow, remove_follower, unfollow
+from accounts.services.follows import change_follow, follow, remove_follower, unfollow
 from accounts.services.identities import (
     expire_identities,
     link_identity,

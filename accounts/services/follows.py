@@ -13,13 +13,14 @@ from accounts import permissions
 from accounts.models import Follow, FollowRequest, User
 from accounts.services.pairs import locked_pair
 from common.database.transactions import atomic, with_new_id
-from common.errors import NotFound
+from common.errors import Invalid, NotFound
 from common.ids import created_at, new_ids
 from grpc_services.permissions import reach_other_servers
 from hydration.invalidate import Change, drop_after_commit
 from messaging import outbox
 from messaging.events import (
     FollowAccepted,
+    FollowChanged,
     FollowRefused,
     FollowRequested,
     UserFollowed,
@@ -62,7 +63,7 @@ def _follow(id: int, follower_id: int, following_id: int) -> Follow | None:
             num_following=pair.user.num_following + num_requests, limit=settings.MAX_FOLLOWING
         )
         if not needs_approval:
-            return _create_follows(id, [follower_id], following_id)[0]
+            return _create_follows(id, [Follow(follower_id=follower_id)], following_id)[0]
         FollowRequest(id=id, user_id=follower_id, target_id=following_id).save(force_insert=True)
         outbox.publish(
             FollowRequested(follower_id=follower_id, following_id=following_id, at=timezone.now()),
@@ -78,24 +79,31 @@ def accept(id: int, follower_ids: Sequence[int], following_id: int) -> list[Foll
     before `UserFollowed`, so that users are not notified of a follower whom they have just
     accepted.
     """
-    FollowRequest.objects.filter(target_id=following_id, user_id__in=follower_ids).delete()
+    requests = FollowRequest.objects.filter(target_id=following_id, user_id__in=follower_ids)
+    follows = [
+        Follow(
+            follower_id=request.user_id,
+            notifies=request.notifies,
+            shows_reposts=request.shows_reposts,
+        )
+        for request in sorted(requests, key=lambda request: request.id)
+    ]
+    requests.delete()
     now = timezone.now()
     events = [
         FollowAccepted(follower_id=follower_id, following_id=following_id, at=now)
         for follower_id in follower_ids
     ]
     outbox.publish(*events, service="accounts")
-    return _create_follows(id, follower_ids, following_id)
+    return _create_follows(id, follows, following_id)
 
 
-def _create_follows(id: int, follower_ids: Sequence[int], following_id: int) -> list[Follow]:
-    ids = [id, *new_ids(len(follower_ids) - 1)]
-    follows = [
-        Follow(id=id, follower_id=follower_id, following_id=following_id, created_at=created_at(id))
-        for id, follower_id in zip(ids, follower_ids, strict=True)
-    ]
+def _create_follows(first_id: int, follows: list[Follow], following_id: int) -> list[Follow]:
+    """Completes and saves follows that have only their follower and their choices."""
+    for follow, id in zip(follows, [first_id, *new_ids(len(follows) - 1)], strict=True):
+        follow.id, follow.following_id, follow.created_at = id, following_id, created_at(id)
     Follow.objects.bulk_create(follows)
-    _update_counters(follower_ids, following_id, 1)
+    _update_counters([follow.follower_id for follow in follows], following_id, 1)
     outbox.publish(*map(user_followed, follows), service="accounts")
     return follows
 
@@ -105,6 +113,28 @@ def user_followed(follow: Follow) -> UserFollowed:
     return UserFollowed(
         follower_id=follow.follower_id, following_id=follow.following_id, at=follow.created_at
     )
+
+
+def change_follow(
+    *, user_id: int, target_id: int, notifies: bool | None = None, shows_reposts: bool | None = None
+) -> None:
+    """Sets the choices of a follow or a request. None leaves a choice as it is."""
+    choices = {"notifies": notifies, "shows_reposts": shows_reposts}
+    changes = {name: value for name, value in choices.items() if value is not None}
+    if not changes:
+        return
+
+    with locked_pair(user_id, target_id) as pair:
+        if pair.relation.following:
+            Follow.objects.filter(follower_id=user_id, following_id=target_id).update(**changes)
+        elif pair.relation.requested:
+            FollowRequest.objects.filter(user_id=user_id, target_id=target_id).update(**changes)
+        else:
+            raise Invalid.of_field(
+                next(iter(changes)), "can be set only for a user whom you follow"
+            )
+        event = FollowChanged(follower_id=user_id, following_id=target_id, at=timezone.now())
+        outbox.publish(event, service="accounts")
 
 
 def unfollow(*, follower_id: int, following_id: int) -> None:

@@ -9,7 +9,7 @@ from accounts.models import Note, PeopleList
 from accounts.serializers import MAX_MUTE_SECONDS, FilterBody, ListBody, NoteBody
 from accounts.services.domain_blocks import block_domain
 from accounts.services.filters import create_filter
-from accounts.services.follows import follow
+from accounts.services.follows import change_follow, follow
 from accounts.services.lists import add_member, create_list
 from accounts.services.relations import block, mute, write_note
 from accounts.services.tags import follow_tag
@@ -44,6 +44,13 @@ def _import_relation(
     try:
         if relation.kind == "follows":
             follow(follower_id=user_id, following_id=target_id)
+            # A default in the file does not undo a choice that the user has made here.
+            change_follow(
+                user_id=user_id,
+                target_id=target_id,
+                notifies=relation.notifies or None,
+                shows_reposts=False if relation.hides_reposts else None,
+            )
         elif relation.kind == "blocks":
             block(user_id=user_id, target_id=target_id)
         elif relation.kind == "members":

@@ -30,6 +30,8 @@ def apply(
             line.list_name,
             seconds_until(line.until),
             line.note,
+            line.notifies,
+            line.hides_reposts,
         )
         for line, name in named_lines
     ]

@@ -190,6 +190,8 @@ def _read_row(
     if not (_TRUE_PATTERN.fullmatch(hide_value) or _FALSE_PATTERN.fullmatch(hide_value)):
         yield problem(where, text, "Hide notifications must be true or false")
         return
+    by_title = dict(zip(header.titles, cells, strict=False))
+    notify_value = by_title.get("notifyonnewposts") or "false"
     for cell in _choose_cells(cells, header, kind):
         if match := _match(cell, kind):
             yield ListEntry(
@@ -201,6 +203,8 @@ def _read_row(
                 port=match["port"] or "",
                 url=_find_url(cell, text) if kind == "bookmarks" and settings.FEDERATES else "",
                 hides_notifications=not _FALSE_PATTERN.fullmatch(hide_value),
+                notifies=bool(_TRUE_PATTERN.fullmatch(notify_value)),
+                hides_reposts=bool(_FALSE_PATTERN.fullmatch(by_title.get("showboosts", ""))),
             )
         elif kind == "bookmarks":
             yield problem(where, text, "this is no link to a tweet of this site")

@@ -73,6 +73,8 @@ class ListEntry:
     port: str = ""  # with its colon
     url: str = ""  # bookmarks only, and only on a site that federates
     hides_notifications: bool = True  # mutes only
+    notifies: bool = False  # follows only
+    hides_reposts: bool = False  # follows only
     until: datetime | None = None  # mutes only
     list_name: str = ""  # list members only
     folder: str = ""  # bookmarks only

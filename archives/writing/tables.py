@@ -37,18 +37,22 @@ def _handle(user: Row) -> str:
     return name if "@" in name else f"{name}@{site_host()}"
 
 
+def _flag(value: bool) -> str:
+    return "true" if value else "false"
+
+
 # Keyed by section name.
 TABLES = {
     "following": Table(
         "following_accounts.csv",
-        lambda row: [(_handle(row), "true", "false", "")],
+        lambda row: [(_handle(row), _flag(row["shows_reposts"]), _flag(row["notifies"]), "")],
         ("Account address", "Show boosts", "Notify on new posts", "Languages"),
     ),
     "blocks": Table("blocked_accounts.csv", lambda row: [(_handle(row),)]),
     "domain_blocks": Table("blocked_domains.csv", lambda row: [(row["domain"],)]),
     "mutes": Table(
         "muted_accounts.csv",
-        lambda row: [(_handle(row), str(row["hides_notifications"]).lower())],
+        lambda row: [(_handle(row), _flag(row["hides_notifications"]))],
         ("Account address", "Hide notifications"),
     ),
     "bookmarks": Table(

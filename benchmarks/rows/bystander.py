@@ -3,13 +3,14 @@
 import statistics
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
 
 from django.db import connections
 
 from accounts import services as accounts
 from accounts.models import Follow
 from benchmarks import timelines
-from benchmarks.datasets import LargeAccount
+from benchmarks.datasets import LargeAccount, write_follows, write_users
 from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.rows.delivery import start_delivering
 from benchmarks.samples import Sample, wait_until
@@ -18,11 +19,13 @@ from common.batches import batched
 from feed.handlers import BULK, SLICES
 from messaging.broker import broker
 from messaging.models import OutboxEvent
+from notifications.models import Notification
 from tweets import services as tweets
 from tweets.models import Tweet
 
 ACCOUNT_SIZE = 20_000  # the number of its tweets, and also of its followers
 OLD_TWEETS = 2000
+NUM_BELLS = 10_000
 _DELETE_BATCH_SIZE = 20  # this deletes far faster than the API's rate limit allows
 _RESTORATIONS = 10  # a single restoration ends before there are enough samples
 _MIN_SAMPLES = 20
@@ -78,6 +81,29 @@ def prepare(testbed: Testbed) -> Comparison:
     return Comparison(ours=ours, baseline=baseline, describe=describe)
 
 
+def prepare_bells(testbed: Testbed) -> Comparison:
+    author, *followers = write_users("rung", NUM_BELLS + 1)
+    write_follows([(follower, author) for follower in followers])
+    Follow.objects.filter(following_id=author.id).update(notifies=True)
+    testbed.worker("notifications")
+    notifications = Notification.objects.filter(actor_id=author.id, kind="post")
+    return _compare_with_quiet(
+        testbed,
+        work=lambda: tweets.post_tweet(user_id=author.id, content="The first snow."),
+        has_ended=lambda: notifications.count() == NUM_BELLS,
+    )
+
+
+def _compare_with_quiet(
+    testbed: Testbed, *, work: Callable[[], object], has_ended: Callable[[], bool]
+) -> Comparison:
+    deliver = start_delivering(testbed, poll_seconds=_POLL_SECONDS)
+    return Comparison(
+        ours=lambda: Sample(_measure_during(work, deliver, has_ended)),
+        baseline=lambda: Sample(_measure_during(lambda: None, deliver, _is_quiet)),
+    )
+
+
 def _measure_during(
     work: Callable[[], object], deliver: Callable[[], float], has_ended: Callable[[], bool]
 ) -> float:
@@ -110,4 +136,11 @@ ROW = Row(
     prepare=prepare,
     rounds=1,
     warm_up=False,
+)
+
+BELLS_ROW = replace(
+    ROW,
+    name="bells",
+    quantity=f"tweet → in a follower's GET /feed, p95, while a tweet rings {NUM_BELLS:,} bells",
+    prepare=prepare_bells,
 )

@@ -468,6 +468,8 @@ class RelationStruct(_message.Message):
     DOMAIN_BLOCKING_FIELD_NUMBER: _builtins.int
     DOMAIN_BLOCKED_BY_FIELD_NUMBER: _builtins.int
     HAS_REMOTE_VIEWER_FIELD_NUMBER: _builtins.int
+    NOTIFIES_FIELD_NUMBER: _builtins.int
+    HIDES_REPOSTS_FIELD_NUMBER: _builtins.int
     VIEWER_ID_FIELD_NUMBER: _builtins.int
     SUSPENDED_FIELD_NUMBER: _builtins.int
     DELETED_FIELD_NUMBER: _builtins.int
@@ -502,6 +504,10 @@ class RelationStruct(_message.Message):
     """the user blocks a domain of the viewer"""
     has_remote_viewer: _builtins.bool
     """the viewer is on another server; set only in GetRelationsRes"""
+    notifies: _builtins.bool
+    """the viewer's follow or request has the bell"""
+    hides_reposts: _builtins.bool
+    """the viewer's follow or request hides the user's reposts"""
     viewer_id: _builtins.str
     """The following fields are set only in FindRelationsRes."""
     suspended: _builtins.bool
@@ -527,13 +533,15 @@ class RelationStruct(_message.Message):
         domain_blocking: _builtins.bool = ...,
         domain_blocked_by: _builtins.bool = ...,
         has_remote_viewer: _builtins.bool = ...,
+        notifies: _builtins.bool = ...,
+        hides_reposts: _builtins.bool = ...,
         viewer_id: _builtins.str = ...,
         suspended: _builtins.bool = ...,
         deleted: _builtins.bool = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["blocked_by", b"blocked_by", "blocking", b"blocking", "deleted", b"deleted", "domain_blocked_by", b"domain_blocked_by", "domain_blocking", b"domain_blocking", "filtering", b"filtering", "followed_by", b"followed_by", "following", b"following", "has_remote_viewer", b"has_remote_viewer", "ignored_by", b"ignored_by", "ignoring", b"ignoring", "muted_until_ms", b"muted_until_ms", "muting", b"muting", "requested", b"requested", "requested_by", b"requested_by", "suspended", b"suspended", "user_id", b"user_id", "version", b"version", "viewer_id", b"viewer_id"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["blocked_by", b"blocked_by", "blocking", b"blocking", "deleted", b"deleted", "domain_blocked_by", b"domain_blocked_by", "domain_blocking", b"domain_blocking", "filtering", b"filtering", "followed_by", b"followed_by", "following", b"following", "has_remote_viewer", b"has_remote_viewer", "hides_reposts", b"hides_reposts", "ignored_by", b"ignored_by", "ignoring", b"ignoring", "muted_until_ms", b"muted_until_ms", "muting", b"muting", "notifies", b"notifies", "requested", b"requested", "requested_by", b"requested_by", "suspended", b"suspended", "user_id", b"user_id", "version", b"version", "viewer_id", b"viewer_id"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
@@ -806,6 +814,8 @@ class OldRelationStruct(_message.Message):
     LIST_NAME_FIELD_NUMBER: _builtins.int
     DURATION_FIELD_NUMBER: _builtins.int
     NOTE_FIELD_NUMBER: _builtins.int
+    NOTIFIES_FIELD_NUMBER: _builtins.int
+    HIDES_REPOSTS_FIELD_NUMBER: _builtins.int
     kind: _builtins.str
     """follows, blocks, mutes, members or notes"""
     username: _builtins.str
@@ -816,6 +826,10 @@ class OldRelationStruct(_message.Message):
     duration: _builtins.int
     """a mute's duration in seconds from now; 0 is for ever"""
     note: _builtins.str
+    notifies: _builtins.bool
+    """only for follows"""
+    hides_reposts: _builtins.bool
+    """only for follows"""
     def __init__(
         self,
         *,
@@ -825,10 +839,12 @@ class OldRelationStruct(_message.Message):
         list_name: _builtins.str = ...,
         duration: _builtins.int = ...,
         note: _builtins.str = ...,
+        notifies: _builtins.bool = ...,
+        hides_reposts: _builtins.bool = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["duration", b"duration", "hides_notifications", b"hides_notifications", "kind", b"kind", "list_name", b"list_name", "note", b"note", "username", b"username"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["duration", b"duration", "hides_notifications", b"hides_notifications", "hides_reposts", b"hides_reposts", "kind", b"kind", "list_name", b"list_name", "note", b"note", "notifies", b"notifies", "username", b"username"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
@@ -1547,6 +1563,56 @@ class FollowerIds(_message.Message):
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
 Global___FollowerIds: _TypeAlias = FollowerIds  # noqa: Y015
+
+@_typing.final
+class GetBellsReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_IDS_FIELD_NUMBER: _builtins.int
+    CURSOR_FIELD_NUMBER: _builtins.int
+    cursor: _builtins.int
+    """only followers with an id above this"""
+    @_builtins.property
+    def user_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
+    def __init__(
+        self,
+        *,
+        user_ids: _abc.Iterable[_builtins.str] | None = ...,
+        cursor: _builtins.int = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["cursor", b"cursor", "user_ids", b"user_ids"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___GetBellsReq: _TypeAlias = GetBellsReq  # noqa: Y015
+
+@_typing.final
+class GetBellsRes(_message.Message):
+    """The two lists are parallel: each index describes one follow."""
+
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_IDS_FIELD_NUMBER: _builtins.int
+    FOLLOWER_IDS_FIELD_NUMBER: _builtins.int
+    @_builtins.property
+    def user_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.int]: ...
+    @_builtins.property
+    def follower_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.int]: ...
+    def __init__(
+        self,
+        *,
+        user_ids: _abc.Iterable[_builtins.int] | None = ...,
+        follower_ids: _abc.Iterable[_builtins.int] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["follower_ids", b"follower_ids", "user_ids", b"user_ids"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___GetBellsRes: _TypeAlias = GetBellsRes  # noqa: Y015
 
 @_typing.final
 class GetTagFollowerIdsReq(_message.Message):

@@ -177,6 +177,11 @@ class UserStub:
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetFollowerIdsReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.GetFollowerIdsRes.FromString,
                 _registered_method=True)
+        self.GetBells = channel.unary_unary(
+                '/user_service.User/GetBells',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetBellsReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.GetBellsRes.FromString,
+                _registered_method=True)
         self.GetTagFollowerIds = channel.unary_unary(
                 '/user_service.User/GetTagFollowerIds',
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetTagFollowerIdsReq.SerializeToString,
@@ -429,6 +434,13 @@ class UserServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def GetBells(self, request, context):
+        """Returns the first 1,000 follows of these users that have the bell, by user and follower id.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
     def GetTagFollowerIds(self, request, context):
         """Returns the followers of hashtags for fan-out, in order of user id; limit is 10,000 at most.
         """
@@ -632,6 +644,11 @@ def add_UserServicer_to_server(servicer, server):
                     servicer.GetFollowerIds,
                     request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.GetFollowerIdsReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetFollowerIdsRes.SerializeToString,
+            ),
+            'GetBells': grpc.unary_unary_rpc_method_handler(
+                    servicer.GetBells,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.GetBellsReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetBellsRes.SerializeToString,
             ),
             'GetTagFollowerIds': grpc.unary_unary_rpc_method_handler(
                     servicer.GetTagFollowerIds,
@@ -1437,6 +1454,33 @@ class User:
             '/user_service.User/GetFollowerIds',
             grpc__services_dot_generated_dot_user__service__pb2.GetFollowerIdsReq.SerializeToString,
             grpc__services_dot_generated_dot_user__service__pb2.GetFollowerIdsRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def GetBells(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/GetBells',
+            grpc__services_dot_generated_dot_user__service__pb2.GetBellsReq.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.GetBellsRes.FromString,
             options,
             channel_credentials,
             insecure,

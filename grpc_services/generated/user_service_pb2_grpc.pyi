@@ -102,6 +102,8 @@ class UserStub:
     GetFollowing: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetFollowersReq, _user_service_pb2.GetFollowersRes]
     GetFollowerIds: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetFollowerIdsReq, _user_service_pb2.GetFollowerIdsRes]
     """Returns follower ids for fan-out, in order of follower id; limit is 10,000 at most."""
+    GetBells: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetBellsReq, _user_service_pb2.GetBellsRes]
+    """Returns the first 1,000 follows of these users that have the bell, by user and follower id."""
     GetTagFollowerIds: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetTagFollowerIdsReq, _user_service_pb2.GetTagFollowerIdsRes]
     """Returns the followers of hashtags for fan-out, in order of user id; limit is 10,000 at most."""
     FindFollowedTags: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.FindFollowedTagsReq, _user_service_pb2.FindFollowedTagsRes]
@@ -193,6 +195,8 @@ class UserAsyncStub(UserStub):
     GetFollowing: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetFollowersReq, _user_service_pb2.GetFollowersRes]  # type: ignore[assignment]
     GetFollowerIds: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetFollowerIdsReq, _user_service_pb2.GetFollowerIdsRes]  # type: ignore[assignment]
     """Returns follower ids for fan-out, in order of follower id; limit is 10,000 at most."""
+    GetBells: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetBellsReq, _user_service_pb2.GetBellsRes]  # type: ignore[assignment]
+    """Returns the first 1,000 follows of these users that have the bell, by user and follower id."""
     GetTagFollowerIds: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetTagFollowerIdsReq, _user_service_pb2.GetTagFollowerIdsRes]  # type: ignore[assignment]
     """Returns the followers of hashtags for fan-out, in order of user id; limit is 10,000 at most."""
     FindFollowedTags: _aio.UnaryUnaryMultiCallable[_user_service_pb2.FindFollowedTagsReq, _user_service_pb2.FindFollowedTagsRes]  # type: ignore[assignment]
@@ -449,6 +453,14 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.GetFollowerIdsRes, _abc.Awaitable[_user_service_pb2.GetFollowerIdsRes]]:
         """Returns follower ids for fan-out, in order of follower id; limit is 10,000 at most."""
+
+    @_abc_1.abstractmethod
+    def GetBells(
+        self,
+        request: _user_service_pb2.GetBellsReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.GetBellsRes, _abc.Awaitable[_user_service_pb2.GetBellsRes]]:
+        """Returns the first 1,000 follows of these users that have the bell, by user and follower id."""
 
     @_abc_1.abstractmethod
     def GetTagFollowerIds(

@@ -186,11 +186,12 @@ def serialize_relationship(user: User) -> Relationship:
     `blocked_by` is always false, because users must not learn who blocks them.
     """
     relation = user["relation"]
+    has_follow = relation["following"] or relation["requested"]
     return {
         "id": user["id"],
         "following": relation["following"],
-        "showing_reblogs": relation["following"] or relation["requested"],
-        "notifying": False,
+        "showing_reblogs": has_follow and relation["shows_reposts"],
+        "notifying": relation["notifies"],
         "languages": None,
         "followed_by": relation["followed_by"],
         "blocking": relation["blocking"],

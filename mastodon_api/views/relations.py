@@ -22,9 +22,7 @@ from mastodon_api.views.people import look_up_profiles
 from operations.responses import UserResponse
 
 _DOMAIN_PAGE_SIZES = PageSizes(MAX_LIMIT, MAX_LIMIT)
-# A follow ignores `notify`, `reblogs` and `languages`, and its response has fixed values for them.
 _ACTIONS: dict[str, tuple[Callable[[str], UserResponse], str]] = {
-    "accounts/<id:id>/follow": (accounts.follow_user, "write:follows"),
     "accounts/<id:id>/unfollow": (accounts.unfollow_user, "write:follows"),
     "accounts/<id:id>/remove_from_followers": (accounts.remove_follower, "write:follows"),
     "accounts/<id:id>/block": (accounts.block, "write:blocks"),
@@ -41,6 +39,20 @@ def change_relation(write: Callable[[str], UserResponse], call: Call, id: str) -
 
 for _path, (_write, _scope) in _ACTIONS.items():
     endpoint(f"POST /api/v1/{_path}", scope=_scope)(partial(change_relation, _write))
+
+
+@endpoint("POST /api/v1/accounts/<id:id>/follow", scope="write:follows")
+def follow(call: Call, id: str) -> Relationship:
+    """Ignores `languages`. A repeated follow changes only the choices that it names."""
+    notifies, shows_reposts = call.params.flag("notify"), call.params.flag("reblogs")
+    relationship = change_relation(accounts.follow_user, call, id)
+    if notifies in (None, relationship["notifying"]) and shows_reposts in (
+        None,
+        relationship["showing_reblogs"],
+    ):
+        return relationship
+    change = partial(accounts.change_follow, notifies=notifies, shows_reposts=shows_reposts)
+    return change_relation(change, call, id)
 
 
 @endpoint("POST /api/v1/accounts/<id:id>/mute", scope="write:mutes")

@@ -15,6 +15,7 @@ from messaging.events.federation import (
 from messaging.events.slices import (
     AuthorCheckDeferred,
     AuthorSliced,
+    BellSliced,
     BuildDeferred,
     EditSliced,
     EntryRemovalSliced,
@@ -57,6 +58,7 @@ from messaging.events.users import (
     DomainBlockChanged,
     FiltersChanged,
     FollowAccepted,
+    FollowChanged,
     FollowersRemoved,
     FollowRefused,
     FollowRequested,

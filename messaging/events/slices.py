@@ -176,3 +176,15 @@ class RenamingSliced(Event):
     other_ids: tuple[int, ...] = ()  # the other party of each block; empty for a lost follower
     before_id: int  # uploads with this id or greater are done
     at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class BellSliced(Event):
+    """Tells the notifications service to notify more followers who have switched on the bell."""
+
+    routing_key = "notifications.bell_sliced"
+    tweet_id: int
+    author_id: int
+    after_id: int | None  # followers up to this id are done
+    is_recheck: bool = False  # the tweet has changed, so only stored notifications are refreshed
+    at: datetime

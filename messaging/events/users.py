@@ -233,3 +233,13 @@ class TagFollowed(Event):
     user_id: int
     tag: str  # folded
     at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class FollowChanged(Event):
+    """The follower has switched the bell, or has hidden or shown the followed user's reposts."""
+
+    routing_key = "follow.changed"
+    follower_id: int
+    following_id: int
+    at: datetime

@@ -15,6 +15,7 @@ _TITLES = {
     "reply": "{name} replied to you",
     "quote": "{name} quoted you",
     "message": "{name} sent you a message",
+    "post": "{name} posted",
     "like": "{name} liked your tweet",
     "repost": "{name} reposted your tweet",
     "follow": "{name} followed you",

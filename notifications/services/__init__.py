@@ -1,5 +1,11 @@
 """All database writes of the notifications service."""
 
+from notifications.services.bells import (
+    recheck_bells,
+    recheck_bells_between,
+    ring_bells,
+    should_ring,
+)
 from notifications.services.chats import file_in_chats, mark_chat_read
 from notifications.services.pruning import prune_notifications, prune_read_chats
 from notifications.services.push_keys import get_public_key

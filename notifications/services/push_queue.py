@@ -25,7 +25,8 @@ RETRY_DELAYS = tuple(timedelta(minutes=minutes) for minutes in (0.25, 1, 5, 30, 
 MAX_RUNNING = {"subscription_id": 4, "user_id": 16, "host": 200}
 
 # These kinds push at most once a minute per group, and for at most `_MAX_GROUPS` groups a minute.
-_THROTTLED_KINDS = ("like", "repost", "follow", "follow_request")
+# For `post`, all tweets of one author count as a group.
+_THROTTLED_KINDS = ("like", "repost", "follow", "follow_request", "post")
 _GROUP_SECONDS = 60
 _MAX_GROUPS = 30
 
@@ -78,13 +79,12 @@ def queue_pushes(new_ids: Mapping[Key, int], chat_ids: Mapping[Key, int], device
     pushes, changed_rows = [], {}
     for key, id in new_ids.items():
         kind = "message" if chat_ids.get(key) else key.kind
+        group = f"{kind} {key.actor_id if kind == 'post' else key.subject_id}"
         for subscription in subscriptions_by_user[key.user_id]:
             if not _wants(subscription, kind, key, devices.relations.get(key.user_pair)):
                 continue
             if kind in _THROTTLED_KINDS:
-                if not _record_group_push(
-                    subscription, f"{kind} {key.subject_id}", now.timestamp()
-                ):
+                if not _record_group_push(subscription, group, now.timestamp()):
                     continue
                 changed_rows[subscription.id] = subscription
             pushes.append((key.user_id, subscription.id, id, subscription.host, due_at))

@@ -8,8 +8,15 @@ The key is the line that `test_interface.py` prints. An entry that matches no li
 so the next release empties these tables.
 """
 
+_KINDS = (
+    "mention|reply|quote|like|repost|follow|follow_request|follow_accepted|"
+    "edited|moderation|poll|draft_failed"
+)
+
 CORRECTIONS: dict[str, dict[str, str]] = {
     "http": {
+        f"GET /users/me/notifications > query kinds: form {{'default': '', 'pattern': "
+        f"'^({_KINDS})(,({_KINDS}))*$', 'type': 'string'}} is gone": "The new pattern also accepts `post`.",
         "GET /users/{name}/tweets > query without: pattern was "
         "^(replies|reposts)(,(replies|reposts)){0,1}$, is "
         "^(replies|reposts|messages)(,(replies|reposts|messages)){0,2}$": "The pattern is wider.",

@@ -26,6 +26,7 @@ class _Choice(NamedTuple):
 _CHOICES = {
     "messages": _Choice("Direct messages", ("message",)),
     "mentions": _Choice("Mentions, replies and quotes", ("mention", "reply", "quote")),
+    "posts": _Choice("New tweets of people whose bell you switched on", ("post",)),
     "follows": _Choice(
         "New followers and follow requests", ("follow", "follow_request", "follow_accepted")
     ),

@@ -73,6 +73,7 @@ POST    /users/me/follow-requests/<name>                    401     400    404  
 DELETE  /users/me/follow-requests/<name>                    401     400    200    401        200
 DELETE  /users/me/followers/<name>                          401     400    200    401        200
 POST    /users/<name>/follow                                401     400    200    401        200
+PATCH   /users/<name>/follow                                401     400    422    401        422
 DELETE  /users/<name>/follow                                401     200    200    401        200
 POST    /users/<name>/block                                 401     400    200    401        200
 DELETE  /users/<name>/block                                 401     400    200    401        200
@@ -298,6 +299,7 @@ user_service.User/GetFollowing         UNAUTHENTICATED  found  none   none      
 user_service.User/GetFollowerIds       UNAUTHENTICATED  none   none   none       none
 user_service.User/GetTagFollowerIds    UNAUTHENTICATED  none   none   none       none
 user_service.User/FindFollowedTags     UNAUTHENTICATED  none   none   none       none
+user_service.User/GetBells             UNAUTHENTICATED  none   none   none       none
 user_service.User/GetFollowedTags      UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/GetTweets          UNAUTHENTICATED  found  found  found      found
 tweet_service.Tweet/GetReadableTweets  UNAUTHENTICATED  found  found  found      found

@@ -306,6 +306,7 @@ class Scenario:
             "POST /suspension/actions": {"token": token},
             "POST /suspension/actions/<action_id>/answer": {"token": token, "text": "hello"},
             "POST /follow": {"following_id": str(self.owner.id)},
+            "PATCH /users/<name>/follow": {"notifies": True},
             "PATCH /media/<media_id>": {"alt": "hello"},
             "PATCH /users/me/conversations/<conversation_id>": {"muted": True},
             "POST /threads": body_of("hello"),

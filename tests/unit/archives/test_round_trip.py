@@ -323,3 +323,13 @@ def test_a_tweet_keeps_its_place_below_a_message(alice):
     files = {"tweets.jsonl": reply, "messages.jsonl": own_tweet(1, visibility="mentioned")}
     import_file(alice, own_zip(files))
     assert Tweet.objects.get(visibility="mentioned").num_replies == 1
+
+
+def test_an_archive_carries_the_choices_of_a_follow(owner, bob, carol, sign_in):
+    post(owner, "/users/bob/follow")
+    owner.patch("/users/bob/follow", {"notifies": True, "shows_reposts": False})
+
+    import_file(carol, export(owner))
+
+    relation = sign_in(carol).get("/users/bob").json()["user"]["relation"]
+    assert (relation["notifies"], relation["shows_reposts"]) == (True, False)

@@ -84,3 +84,18 @@ def test_an_edit_resets_nobody_who_was_mentioned_before(
     deliver_all()
 
     assert client.next()["data"].get("id") == str(last)
+
+
+def test_a_hidden_repost_does_not_arrive(process, writer, follower, bob, carol, sign_in):
+    sign_in(bob).patch("/users/alice/follow", {"shows_reposts": False})
+    original_id = Person(carol).post()
+    deliver_all()
+    client = Client(process, bob)
+    assert client.next()["event"] == "subscribed"
+
+    writer.repost(original_id)
+    deliver_all()
+    tweet_id = writer.post()
+    deliver_all()
+
+    assert client.next()["data"]["id"] == str(tweet_id)

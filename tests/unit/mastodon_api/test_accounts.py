@@ -72,7 +72,7 @@ def test_relationships_have_mutes_and_notes_but_no_blockers(
         "notifying",
         "showing_reblogs",
     )
-    assert [followed[name] for name in names] == [True, False, None, "met in Oslo", False, True]
+    assert [followed[name] for name in names] == [True, False, None, "met in Oslo", True, False]
 
 
 @pytest.mark.parametrize(

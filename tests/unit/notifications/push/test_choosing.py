@@ -291,3 +291,11 @@ def test_a_browser_must_renew_its_subscription_and_an_app_need_not(
     left = Subscription.objects.filter(check_at__gt=timezone.now())
     assert {one.endpoint for one in left} == {device.endpoint, phone.endpoint}
     assert Subscription.objects.count() == 2
+
+
+def test_the_bell_pushes_once_a_minute_for_each_author(bob, alices, bobs, device, push_service):
+    Subscription.objects.update(kinds="post")
+    alices.post(f"accounts/{bob.id}/follow", notify=True)
+    bobs.post("statuses", status="Snow")
+    bobs.post("statuses", status="More snow")
+    assert push_service.titles(device) == ["Bob posted"]
