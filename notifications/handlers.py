@@ -68,10 +68,7 @@ def notify_of_posts(events: Sequence[TweetCreated]) -> None:
 
 def ring_more_bells(events: Sequence[BellSliced]) -> None:
     for event in events:
-        if event.is_recheck:
-            services.recheck_bells([event.tweet_id], after_id=event.after_id or 0)
-        else:
-            services.ring_bells({event.tweet_id: event.author_id}, after_id=event.after_id or 0)
+        services.handle_bell_slice(event)
 
 
 def notify_of_edits(events: Sequence[TweetEdited]) -> None:

@@ -22,7 +22,7 @@ from notifications.selectors import find_groups
 
 # Selects the newest rows of one kind. A list merges one such query per selected kind, so it never
 # reads rows of other kinds. The subquery keeps PostgreSQL from choosing the index
-# `notifications_of_posts`, which mixes kinds.
+# `notifications_of_tweets`, which mixes kinds.
 _OF_KIND_SQL = """SELECT * FROM (
     SELECT * FROM {table}
     WHERE user_id = %(user_id)s AND kind = (SELECT '{kind}') AND {id} < %(key)s{condition}

@@ -11,7 +11,7 @@ from notifications import operations as notifications
 _TYPES = MASTODON_TYPES | {"message": "mention"}
 # This site does not have these types of notifications. They are still listed, because apps fail if
 # a type is missing from `alerts`.
-_OTHER_TYPES = ("status", "quoted_update", "admin.sign_up", "admin.report")
+_OTHER_TYPES = ("quoted_update", "admin.sign_up", "admin.report")
 _POLICIES: dict[str, PushPolicy] = {name: name for name in get_args(PushPolicy)}
 
 

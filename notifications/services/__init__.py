@@ -1,6 +1,7 @@
 """All database writes of the notifications service."""
 
 from notifications.services.bells import (
+    handle_bell_slice,
     recheck_bells,
     recheck_bells_between,
     ring_bells,

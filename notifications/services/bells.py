@@ -5,6 +5,7 @@ One queue message writes up to 1,000 notifications, and leaves the rest to `Bell
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping
+from dataclasses import replace
 from functools import partial
 
 from django.utils import timezone
@@ -15,11 +16,11 @@ from grpc_services.clients import tweets
 from grpc_services.clients.accounts import Pair
 from grpc_services.clients.bells import MAX_BELLS, list_bells
 from grpc_services.clients.tweets import MENTIONED
-from messaging.events import BellSliced, TweetCreated
+from messaging.events import BellSliced, NotificationsSliced, TweetCreated
 from messaging.outbox import publish_alone
 from notifications.expected import Key
 from notifications.models import Group
-from notifications.services.slicing import SLICE_SIZE, refresh_caused_by_actor
+from notifications.services.slicing import SLICE_SIZE
 from notifications.services.writing import refresh
 
 _RUNG_PAIRS_SQL = """
@@ -62,26 +63,32 @@ def ring_bells(authors_by_tweet: Mapping[int, int], *, after_id: int = 0) -> Non
     publish_alone(*slices, service="notifications")
 
 
-def recheck_bells(tweet_ids: Collection[int], *, after_id: int = 0) -> None:
-    """Refreshes the notifications of changed tweets, which may have new mentions or muted words."""
-    groups = Group.objects.filter(kind="post", user_id__gt=after_id)
-    rung_ids = groups.filter(subject_id__in=tweet_ids).values_list("subject_id", flat=True)
-    for tweet in tweets.get_tweets(list(rung_ids.distinct())):
-        rows = groups.filter(subject_id=tweet.id).order_by("user_id")
-        user_ids = list(rows.values_list("user_id", flat=True)[:SLICE_SIZE])
-        refresh(Key(id, "post", tweet.id, tweet.user_id) for id in user_ids)
-        if len(user_ids) == SLICE_SIZE:
-            next_slice = BellSliced(
-                tweet_id=tweet.id,
-                author_id=tweet.user_id,
-                after_id=user_ids[-1],
-                is_recheck=True,
-                at=timezone.now(),
-            )
-            publish_alone(next_slice, service="notifications")
+def recheck_bells(tweet_ids: Collection[int]) -> None:
+    """Queues a refresh for changed tweets, which may have new mentions or muted words."""
+    groups = Group.objects.filter(kind="post", subject_id__in=tweet_ids)
+    rung_tweets = tweets.get_tweets(list(groups.values_list("subject_id", flat=True).distinct()))
+    first_slice = partial(BellSliced, after_id=None, is_recheck=True, at=timezone.now())
+    slices = [first_slice(tweet_id=tweet.id, author_id=tweet.user_id) for tweet in rung_tweets]
+    publish_alone(*slices, service="notifications")
+
+
+def handle_bell_slice(event: BellSliced) -> None:
+    tweet_id, after_id = event.tweet_id, event.after_id or 0
+    if not event.is_recheck:
+        ring_bells({tweet_id: event.author_id}, after_id=after_id)
+        return
+
+    groups = Group.objects.filter(subject_id=tweet_id, user_id__gt=after_id, kind="post")
+    user_ids = list(groups.order_by("user_id").values_list("user_id", flat=True)[:SLICE_SIZE])
+    refresh(Key(id, "post", tweet_id, event.author_id) for id in user_ids)
+    if len(user_ids) == SLICE_SIZE:
+        publish_alone(replace(event, after_id=user_ids[-1]), service="notifications")
 
 
 def recheck_bells_between(pairs: Collection[Pair]) -> None:
-    """Hides or shows the notifications of followers-only tweets after a follow ends or begins."""
-    for user_id, actor_id in execute_prepared("notifications", _RUNG_PAIRS_SQL, pairs):
-        refresh_caused_by_actor(actor_id, user_id=user_id)
+    """Queues a refresh after a follow ends or begins, because some tweets are for followers."""
+    slices = [
+        NotificationsSliced(user_id=user_id, actor_id=actor_id, at=timezone.now())
+        for user_id, actor_id in execute_prepared("notifications", _RUNG_PAIRS_SQL, pairs)
+    ]
+    publish_alone(*slices, service="notifications")

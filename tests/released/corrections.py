@@ -16,7 +16,7 @@ _KINDS = (
 CORRECTIONS: dict[str, dict[str, str]] = {
     "http": {
         f"GET /users/me/notifications > query kinds: form {{'default': '', 'pattern': "
-        f"'^({_KINDS})(,({_KINDS}))*$', 'type': 'string'}} is gone": "The new pattern also accepts `post`.",
+        f"'^({_KINDS})(,({_KINDS}))*$', 'type': 'string'}} is gone": "The pattern is wider.",
         "GET /users/{name}/tweets > query without: pattern was "
         "^(replies|reposts)(,(replies|reposts)){0,1}$, is "
         "^(replies|reposts|messages)(,(replies|reposts|messages)){0,2}$": "The pattern is wider.",
