@@ -21,6 +21,8 @@ def serialize_account(row: User) -> Json:
     data = serialize_user(as_public_user(row)) | {
         "email": row.email,
         "messages_from": row.messages_from,
+        "reply_policy": row.reply_policy,
+        "quote_policy": row.quote_policy,
     }
     if settings.FEDERATES:
         data["federates"] = None if row.federates_from is None else row.federates_from > 0

@@ -34,6 +34,8 @@ class Profile(TypedDict, total=False):
     bot: bool
     federates: bool
     messages_from: MessagesFrom
+    reply_policy: str
+    quote_policy: str
     avatar_id: str  # an upload's id; an empty string removes the image
     header_id: str
 

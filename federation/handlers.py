@@ -50,6 +50,10 @@ def publish_edits(batch: Sequence[events.TweetEdited]) -> None:
     publishing.publish_edits({event.id: event.edited_at for event in batch})
 
 
+def publish_detached(batch: Sequence[events.QuoteDetached]) -> None:
+    publishing.publish_edits({event.id: event.at for event in batch}, is_amendment=True)
+
+
 def publish_amendments(batch: Sequence[events.TweetsAmended]) -> None:
     for event in batch:
         publishing.publish_edits(dict.fromkeys(event.ids, event.at), is_amendment=True)
@@ -152,6 +156,7 @@ HANDLERS: dict[str, Handler] = {
     "tweet.reposted": publish_reposts,
     "tweet.edited": publish_edits,
     "tweet.amended": publish_amendments,
+    "tweet.quote_detached": publish_detached,
     "tweet.unliked": sync_likes,
     "tweet.liked": sync_likes,
     "tweet.deleted": publish_deletions,

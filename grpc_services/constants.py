@@ -5,7 +5,7 @@ imported before `manage.py serve` decides where its processes store their metric
 """
 
 from collections.abc import Mapping
-from typing import Any, Literal, get_args
+from typing import Any, Final, Literal, get_args
 
 # Every username matches this pattern. The accounts service has the exact rule.
 USERNAME_PATTERN = r"[A-Za-z0-9_.-]{1,30}"
@@ -24,6 +24,16 @@ MAX_MESSAGE_LENGTH = 2000  # in code points, for a direct message with stored re
 
 # The users who may start a chat with somebody: all, or those whom that user follows.
 MessagesFrom = Literal["everyone", "following"]
+
+# The users who may reply in a thread, and who may quote a tweet. `following` means those whom the
+# author follows. `tweets.permissions` has the exact rules.
+ReplyPolicy = Literal["everyone", "followers", "following", "mentioned"]
+QuotePolicy = Literal["everyone", "followers", "nobody"]
+EVERYONE: Final = "everyone"
+POLICY_CHOICES: dict[str, tuple[str, ...]] = {
+    "reply_policy": get_args(ReplyPolicy),
+    "quote_policy": get_args(QuotePolicy),
+}
 
 # The audiences of a tweet, widest first. `hydration.visibility` has the exact rule.
 # - public: everyone.

@@ -12,6 +12,7 @@ from rest_framework import serializers
 from grpc_services.attributes import ATTRIBUTES
 from grpc_services.clients.accounts import Relation, User
 from grpc_services.clients.tweets import PUBLIC, Tweet, Visibility
+from grpc_services.constants import EVERYONE, POLICY_CHOICES
 from grpc_services.link_previews import as_card
 from hydration.fields import (
     COUNT,
@@ -37,6 +38,7 @@ Json: TypeAlias = dict[str, Any]
 _PATH_HELP = "a path on this site; it may change"
 _MESSAGE_HELP = "only with the visibility `mentioned`"
 _SIGNED_IN_HELP = "only for a signed-in viewer"
+_DEFAULT_HELP = "the default for the author's new tweets, unless it is `everyone`"
 
 
 # Users
@@ -93,6 +95,8 @@ RELATION_EXAMPLE = example(RELATION)
 
 class AuthorSerializer(ShapeSerializer):
     shape = AUTHOR
+    reply_policy = serializers.CharField(required=False, help_text=_DEFAULT_HELP)
+    quote_policy = serializers.CharField(required=False, help_text=_DEFAULT_HELP)
     limited = serializers.BooleanField(
         required=False, help_text="only if moderators keep the author out of public lists"
     )
@@ -116,6 +120,8 @@ class UserSerializer(ShapeSerializer):
     relation = RelationSerializer(required=False, help_text=_SIGNED_IN_HELP)
     email = serializers.EmailField(required=False, help_text="only for the user itself")
     messages_from = serializers.CharField(required=False, help_text="only for the user itself")
+    reply_policy = serializers.CharField(required=False, help_text="only for the user itself")
+    quote_policy = serializers.CharField(required=False, help_text="only for the user itself")
     federates = serializers.BooleanField(
         required=False,
         allow_null=True,
@@ -135,7 +141,10 @@ class UserSerializer(ShapeSerializer):
 
 def serialize_author(user: User) -> Json:
     """Returns an author's JSON. `limited` must be last, where `hydration.visibility` reads it."""
-    return serialize_shape(AUTHOR, user) | ({"limited": True} if user.limited else {})
+    defaults = {
+        name: policy for name in POLICY_CHOICES if (policy := getattr(user, name)) != EVERYONE
+    }
+    return serialize_shape(AUTHOR, user) | defaults | ({"limited": True} if user.limited else {})
 
 
 def serialize_user(user: User, *, relation: Relation | None = None) -> Json:
@@ -274,6 +283,9 @@ FACTS = (
     ),
     Field("quote_of", ID, None, "the quoted tweet", is_nullable=True),
     Field("num_quotes", COUNT, 0),
+    Field("quote_detached", FLAG, False, "the quoted author has taken their tweet out"),
+    Field("reply_policy", TEXT, EVERYONE, "counts only in a thread's first tweet"),
+    Field("quote_policy", TEXT, EVERYONE),
     Field("imported", FLAG, False, "from an archive, or an old post from another server"),
     Field("edited_at", TIME, None, is_nullable=True),
     Field("content_warning", TEXT_OR_EMPTY, ""),

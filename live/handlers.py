@@ -41,6 +41,7 @@ from messaging.events import (
     PollEnded,
     PollVoted,
     PreviewChanged,
+    QuoteDetached,
     TweetCreated,
     TweetDeleted,
     TweetEdited,
@@ -109,6 +110,12 @@ def change_images(events: Sequence[ImagesChanged]) -> Iterator[Record]:
     """Makes clients show the posts anew, as they do after an edit."""
     no_changes: dict[int, set[Any]] = {event.tweet_id: set() for event in events}
     yield from _list_edits(no_changes, no_changes)
+
+
+@_appends_records
+def detach_quotes(events: Sequence[QuoteDetached]) -> Iterator[Record]:
+    counting.note_changed({event.quote_of for event in events})
+    yield from _list_edits({event.id: set() for event in events}, defaultdict(set))
 
 
 def _list_edits(
@@ -349,6 +356,7 @@ HANDLERS: dict[str, Handler] = {
     "poll.voted": note_count_changes,
     "poll.ended": note_count_changes,
     "tweet.preview_changed": note_count_changes,
+    "tweet.quote_detached": detach_quotes,
     "tweet.unreposted": delete_reposts,
     "follow.requested": announce_follow_requests,
     "follow.accepted": announce_follow_requests,

@@ -12,7 +12,12 @@ import orjson
 from common.memoizing import memoize_small
 from mastodon_api.entities.accounts import Account
 from mastodon_api.entities.notifications import serialize_notification
-from mastodon_api.entities.statuses import StatusContext, authors_of, serialize_status
+from mastodon_api.entities.statuses import (
+    StatusContext,
+    authors_of,
+    list_limiting_authors,
+    serialize_status,
+)
 from operations.json_types import Notification, Tweet, UserSummary
 
 # The number of statuses that a process memoizes. Each takes about 3 kB with its tweet.
@@ -43,8 +48,8 @@ class Template(NamedTuple):
 def find_template(tweet: bytes, site: str, viewer_id: str | None) -> Template | None:
     """Returns the template of a tweet's status.
 
-    Returns None if an author is unknown, or if the tweet matches the viewer's filters, which the
-    status must then list.
+    Returns None if an author is unknown, or if the status depends on the viewer's filters or
+    follows.
     """
     template = _make_template(tweet, site, viewer_id and _OTHER_USER_ID)
     if template and viewer_id in template.author_ids:
@@ -56,7 +61,7 @@ def find_template(tweet: bytes, site: str, viewer_id: str | None) -> Template | 
 def _make_template(json: bytes, site: str, viewer_id: str | None) -> Template | None:
     tweet: Tweet = orjson.loads(json)
     authors = list(authors_of(tweet))
-    if None in authors or "filtered" in tweet:
+    if None in authors or _depends_on_viewer(tweet):
         return None
     gaps = _make_gaps(authors)
     return _split_at_gaps(serialize_status(tweet, StatusContext(site, viewer_id, gaps)), gaps)
@@ -68,7 +73,7 @@ def find_notification_template(json: bytes, site: str, viewer_id: str | None) ->
     item: Notification = orjson.loads(json)
     tweet, actor = item["tweet"], item["actors"][0]
     authors = list(authors_of(tweet)) if tweet else []
-    if None in authors or (tweet and "filtered" in tweet):
+    if None in authors or (tweet and _depends_on_viewer(tweet)):
         return None
     gaps = _make_gaps([actor, *authors])
     statuses = (
@@ -77,6 +82,10 @@ def find_notification_template(json: bytes, site: str, viewer_id: str | None) ->
         else {}
     )
     return _split_at_gaps(serialize_notification(item, statuses, gaps[actor["id"]]), gaps)
+
+
+def _depends_on_viewer(tweet: Tweet) -> bool:
+    return "filtered" in tweet or bool(list_limiting_authors(tweet))
 
 
 def _make_gaps(authors: Sequence[UserSummary | None]) -> dict[str, Account]:

@@ -55,3 +55,8 @@ def require_account_id(id: str) -> str:
     if parse_id_unless_username(id) is None:
         raise no_such("user")
     return id
+
+
+# Mastodon's name for each of our quote policies, and the reverse.
+QUOTE_POLICIES = {"everyone": "public", "followers": "followers", "nobody": "nobody"}
+OUR_QUOTE_POLICIES = {theirs: ours for ours, theirs in QUOTE_POLICIES.items()}

@@ -1,6 +1,6 @@
 """Turns tweets into statuses, which need the authors' whole profiles and the viewer's filters.
 
-A page needs at most one service call for the profiles and one for the filters.
+A page needs at most one service call each for the profiles, the filters and the follows.
 """
 
 from collections.abc import Iterable, Sequence
@@ -13,7 +13,13 @@ from common.batches import batched
 from common.errors import Unavailable, no_such
 from mastodon_api.entities.accounts import Account, serialize_account
 from mastodon_api.entities.filters import Filter, serialize_filter
-from mastodon_api.entities.statuses import Status, StatusContext, authors_of, serialize_status
+from mastodon_api.entities.statuses import (
+    Status,
+    StatusContext,
+    authors_of,
+    list_limiting_authors,
+    serialize_status,
+)
 from mastodon_api.expiring_cache import ExpiringCache
 from mastodon_api.json_templates import Template, find_template
 from operations.json_types import Tweet, UserSummary
@@ -76,8 +82,21 @@ def serialize_tweet(viewer: Viewer, tweet: Tweet | None) -> Status:
 def _translate(viewer: Viewer, page: Sequence[Tweet]) -> list[Status]:
     authors = get_accounts((author for tweet in page for author in authors_of(tweet)), viewer.site)
     filters = list_filters() if any("filtered" in tweet for tweet in page) else ()
-    context = StatusContext(viewer.site, viewer.viewer_id, authors, filters)
+    context = StatusContext(
+        viewer.site, viewer.viewer_id, authors, filters, _find_followed(viewer, page)
+    )
     return [serialize_status(tweet, context) for tweet in page]
+
+
+def _find_followed(viewer: Viewer, page: Sequence[Tweet]) -> set[str] | None:
+    ids = {id for tweet in page for id in list_limiting_authors(tweet) if id != viewer.viewer_id}
+    if not (ids and viewer.viewer_id):
+        return None
+    try:
+        users = accounts.look_up_profiles(list(ids))["users"]
+    except Unavailable:
+        return None
+    return {user["id"] for user in users if user["following"]}
 
 
 def get_tweet(id: str) -> Tweet:

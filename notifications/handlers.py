@@ -30,6 +30,7 @@ from messaging.events import (
     PollEnded,
     PollSliced,
     PreviewChanged,
+    QuoteDetached,
     ReportsClosed,
     TweetCreated,
     TweetDeleted,
@@ -96,6 +97,15 @@ def refresh_previewed(events: Sequence[PreviewChanged]) -> None:
     """Rechecks the tweets' notifications, because a link preview may have a muted word."""
     services.refresh(selectors.find_addressed({event.tweet_id for event in events}))
     services.recheck_bells({event.tweet_id for event in events})
+
+
+def forget_detached(events: Sequence[QuoteDetached]) -> None:
+    """Deletes the quoted author's notification, and that of the quoter about an edit."""
+    quote_keys = [Key(event.quote_user_id, "quote", event.id, event.user_id) for event in events]
+    edit_keys = [
+        Key(event.user_id, "edited", event.quote_of, event.quote_user_id) for event in events
+    ]
+    services.refresh([*quote_keys, *selectors.filter_stored(edit_keys)])
 
 
 def notify_of_polls(events: Sequence[PollEnded]) -> None:
@@ -282,6 +292,7 @@ HANDLERS: dict[str, Handler] = {
     "tweet.edited": notify_of_edits,
     "tweet.deleted": forget_tweets,
     "tweet.preview_changed": refresh_previewed,
+    "tweet.quote_detached": forget_detached,
     "poll.ended": notify_of_polls,
     "tweet.liked": refresh_likes,
     "tweet.unliked": refresh_likes,

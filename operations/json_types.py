@@ -22,6 +22,8 @@ class UserSummary(TypedDict):
 
 class Author(UserSummary):
     limited: NotRequired[bool]
+    reply_policy: NotRequired[str]
+    quote_policy: NotRequired[str]
 
 
 class ProfileField(TypedDict):
@@ -62,6 +64,8 @@ class User(UserSummary):
     relation: NotRequired[Relation]
     email: NotRequired[str]
     messages_from: NotRequired[str]
+    reply_policy: NotRequired[str]
+    quote_policy: NotRequired[str]
     federates: NotRequired[bool | None]
     url: NotRequired[str]
     moderator: NotRequired[bool]
@@ -199,6 +203,9 @@ class Tweet(TweetContent):
     num_replies: int
     num_reposts: int
     num_quotes: int
+    quote_detached: bool
+    reply_policy: str
+    quote_policy: str
     link_preview: LinkPreview | None
     poll: Poll | None
     quoted: NotRequired["Tweet | None"]

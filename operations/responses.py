@@ -109,6 +109,10 @@ class ThreadPage(Page):
     tweet: Tweet
     ancestors: list[Tweet | None]
     ancestors_more: bool
+    may_reply: bool | None
+    may_quote: bool | None
+    reply_refusal: str | None
+    quote_refusal: str | None
     replies: list[Tweet]
     more: NotRequired[int]
 

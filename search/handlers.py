@@ -19,6 +19,7 @@ from messaging.events import (
     AuthorCheckDeferred,
     AuthorSliced,
     PreviewChanged,
+    QuoteDetached,
     TweetCreated,
     TweetDeleted,
     TweetEdited,
@@ -70,6 +71,10 @@ def add(events: Sequence[TweetCreated]) -> None:
 
 def write_edited(events: Sequence[TweetEdited]) -> None:
     _write_current({event.id for event in events})
+
+
+def write_detached(events: Sequence[QuoteDetached]) -> None:
+    _write_current([event.id for event in events])
 
 
 def write_amended(events: Sequence[TweetsAmended]) -> None:
@@ -180,6 +185,7 @@ HANDLERS: dict[str, Handler] = {
     "tweet.edited": write_edited,
     "tweet.imported": add_imported,
     "tweet.amended": write_amended,
+    "tweet.quote_detached": write_detached,
     "tweet.deleted": write_tombstones,
     "user.suspended": update_visibility,
     "user.restored": update_visibility,

@@ -16,9 +16,11 @@ from messaging.events import (
     LinkPreviewed,
     MarksChanged,
     MediaChanged,
+    PolicyChanged,
     PollEnded,
     PollVoted,
     PreviewChanged,
+    QuoteDetached,
     RemainsSliced,
     RemovalSliced,
     TweetCreated,
@@ -105,7 +107,11 @@ def store_previews(events: Sequence[LinkPreviewed]) -> None:
         services.store_previews({event.tweet_id: link_previews.load(event.preview)})
 
 
-def drop_changed(events: Sequence[PollEnded] | Sequence[PreviewChanged]) -> None:
+def drop_detached(events: Sequence[QuoteDetached]) -> None:
+    drop(Change(entries={id for event in events for id in (event.id, event.quote_of)}))
+
+
+def drop_changed(events: Sequence[PollEnded | PreviewChanged | PolicyChanged]) -> None:
     drop(Change(entries=[event.tweet_id for event in events]))
 
 
@@ -197,6 +203,8 @@ HANDLERS: dict[str, Handler] = {
     "poll.ended": drop_changed,
     "link.previewed": store_previews,
     "tweet.preview_changed": drop_changed,
+    "tweet.policy_changed": drop_changed,
+    "tweet.quote_detached": drop_detached,
     "tweet.reposted": check_reposted,
     "tweet.unreposted": drop_reposted,
     "user.deleted": remove_users,

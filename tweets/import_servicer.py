@@ -12,7 +12,7 @@ from common.ids import require_id
 from common.times import from_ms
 from grpc_services.attributes import Attributes, attributes_of
 from grpc_services.clients.imports import KNOWN_TWEET, MAX_LINES, TWEET_KEY_PATTERN, ImportedTweet
-from grpc_services.constants import Visibility
+from grpc_services.constants import EVERYONE, QuotePolicy, ReplyPolicy, Visibility
 from grpc_services.generated import tweet_service_pb2 as pb
 from grpc_services.mapping import Mapper
 from grpc_services.requests import check_size, read_ids, read_option
@@ -93,5 +93,11 @@ def _read_tweet(tweet: pb.OldTweetStruct) -> ImportedTweet:
         parent_name=tweet.parent_name,
         quote_url=tweet.quote_url,
         is_pinned=tweet.is_pinned,
+        reply_policy=read_option(
+            "reply_policy", tweet.reply_policy or EVERYONE, get_args(ReplyPolicy)
+        ),
+        quote_policy=read_option(
+            "quote_policy", tweet.quote_policy or EVERYONE, get_args(QuotePolicy)
+        ),
         **attributes_of(_ATTRIBUTES.from_proto(tweet)),
     )

@@ -8,9 +8,10 @@ from collections.abc import Container, Mapping
 
 from common.errors import Forbidden, Invalid, no_such
 from common.permissions import Decision, Rule
+from grpc_services.clients.accounts import Relation
 from grpc_services.clients.contacts import Contact
 from grpc_services.clients.tweets import FOLLOWERS, PUBLIC, UNLISTED, Visibility
-from grpc_services.constants import MENTIONED, narrowest
+from grpc_services.constants import EVERYONE, MENTIONED, narrowest
 
 # Actions that the admin offers to staff, by model. Each also requires the Django permission.
 STAFF_MAY: Mapping[str, Container[str]] = {
@@ -100,6 +101,42 @@ def share_tweet(*, user_id: int, author_id: int, visibility: Visibility) -> Deci
     if user_id == author_id and visibility == FOLLOWERS:
         return True
     return Forbidden("this tweet is not for everyone, so it can be neither reposted nor quoted")
+
+
+_REPLIERS = {
+    "followers": "its author's followers and the people it mentions",
+    "following": "the people whom its author follows or mentions",
+    "mentioned": "the people whom its first tweet mentions",
+}
+
+
+@Rule
+def reply_in_thread(
+    *, policy: str, is_author: bool, is_mentioned: bool, relation: Relation
+) -> Decision:
+    """Applies the policy of a thread's first tweet. `relation` is the replier's to its author."""
+    if policy == EVERYONE or is_author:
+        return True
+    fits = {"followers": relation.following, "following": relation.followed_by}.get(policy, False)
+    if (fits or is_mentioned) and not relation.is_blocked:
+        return True
+    return Forbidden(f"this thread takes replies only from {_REPLIERS[policy]}")
+
+
+@Rule
+def quote_tweet(*, policy: str, is_author: bool, relation: Relation) -> Decision:
+    if policy == EVERYONE or is_author:
+        return True
+    if policy != "followers":
+        return Forbidden("the author lets nobody quote this tweet")
+    is_follower = relation.following and not relation.is_blocked
+    return is_follower or Forbidden("only the author's followers may quote this tweet")
+
+
+@Rule
+def control_tweet(*, user_id: int, author_id: int) -> Decision:
+    """Decides whether a user may change a tweet's policies, or detach it from a quote."""
+    return user_id == author_id or Forbidden("only its author decides about replies and quotes")
 
 
 @Rule

@@ -61,7 +61,7 @@ def serialize_own_page(page: TweetPage, **extra_fields: bytes) -> bytes:
 
 
 def serialize_thread(
-    tweet: ThreadPosition, replies: Page[bytes], *, viewer_id: int | None
+    tweet: ThreadPosition, replies: Page[bytes], rights: Json, *, viewer_id: int | None
 ) -> bytes:
     """Returns the JSON of a tweet with its ancestors and a page of its replies.
 
@@ -76,14 +76,14 @@ def serialize_thread(
     main_tweet, *ancestor_tweets = apply_filters(
         tweets, "threads", viewer_id=viewer_id, may_hide=False
     )
-    return b'{"tweet":%b,"ancestors":%b,"ancestors_more":%b,"replies":%b,"next":%b}' % (
+    return b'{"tweet":%b,"ancestors":%b,"ancestors_more":%b,"replies":%b,%b' % (
         main_tweet.json,
         join_json(
             [ancestor.json if ancestor.is_visible else b"null" for ancestor in ancestor_tweets]
         ),
         orjson.dumps(ancestors.has_more),
         join_json(replies.items),
-        orjson.dumps(format_cursor(replies.next)),
+        orjson.dumps({"next": format_cursor(replies.next), **rights})[1:],
     )
 
 

@@ -1,7 +1,7 @@
 """Renders cards. A card is the HTML of a tweet, and is memoized by the tweet's JSON."""
 
 from collections.abc import Iterable, Sequence
-from typing import Literal
+from typing import Literal, NamedTuple
 
 import orjson
 from django.template.loader import get_template
@@ -13,14 +13,27 @@ from operations.json_types import Tweet
 from web.linked_tweets import add_linked_tweets
 from web.lookups import find_users
 
-UndoAction = Literal["unlike", "undo_repost", "remove_bookmark"]
+UndoAction = Literal["unlike", "undo_repost", "remove_bookmark", "detach"]
 _UNDO_LABELS: dict[UndoAction, str] = {
     "unlike": "Unlike",
     "undo_repost": "Undo repost",
     "remove_bookmark": "Remove bookmark",
+    "detach": "Remove my tweet from it",
 }
 # The number of cards that a process memoizes. Each takes about 6 kB.
 _CACHE_SIZE = 4096
+
+
+class _Role(NamedTuple):
+    """The viewer's part in a tweet. Viewers with the same part share a card."""
+
+    is_own: bool = False
+    quotes_viewer: bool = False
+
+
+def _role_of(viewer_id: int | None, tweet: Tweet) -> _Role:
+    id, quoted = str(viewer_id), tweet.get("quoted")
+    return _Role(tweet["user_id"] == id, quoted is not None and quoted["user_id"] == id)
 
 
 def render_cards(
@@ -69,9 +82,9 @@ def render_card(
     tweet of a thread's page.
     """
     if tweet is None:
-        return _render("web/unavailable.html", b"null", False)
-    is_own = tweet["user_id"] == str(viewer_id)
-    return _render("web/tweet.html", orjson.dumps(tweet), is_own, placement, label, parent_username)
+        return _render("web/unavailable.html", b"null", _Role())
+    role = _role_of(viewer_id, tweet)
+    return _render("web/tweet.html", orjson.dumps(tweet), role, placement, label, parent_username)
 
 
 def render_unavailable(tweet_ids: Iterable[str], undo: UndoAction) -> Markup:
@@ -86,14 +99,14 @@ def render_unavailable(tweet_ids: Iterable[str], undo: UndoAction) -> Markup:
 
 
 def render_actions(tweet: Tweet, *, viewer_id: int | None) -> Markup:
-    return _render("web/actions.html", orjson.dumps(tweet), tweet["user_id"] == str(viewer_id))
+    return _render("web/actions.html", orjson.dumps(tweet), _role_of(viewer_id, tweet))
 
 
 @memoize_small(_CACHE_SIZE)
 def _render(
     template: str,
     json: bytes,
-    is_own: bool,
+    role: _Role,
     placement: str = "",
     label: str = "",
     parent_username: str = "",
@@ -102,7 +115,7 @@ def _render(
     context = {
         "tweet": tweet,
         "is_message": tweet is not None and is_in_chat(tweet),
-        "is_own": is_own,
+        **role._asdict(),
         "in_thread": bool(placement),
         "is_focus": placement == "focus",
         "label": label,

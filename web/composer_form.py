@@ -12,10 +12,11 @@ from django.http import QueryDict
 from accounts import operations as accounts
 from common.errors import OUTAGES, Invalid, Malformed, NotFound, ServiceError, Unauthenticated
 from hydration.shapes import ATTRIBUTE_FIELDS, Json
-from operations.json_types import Tweet
+from operations.responses import ThreadPage
 from tweets import operations as tweets
 from web import languages, recipients, uploading
 from web.composer import FORM_FIELDS, composer_context
+from web.policies import read_policies
 from web.polls import check_poll, read_poll
 from web.recipients import Recipient
 from web.visitors import Request, was_locked
@@ -59,7 +60,7 @@ def read_post(request: Request, attachments: list[Json]) -> Json:
     if attachments:  # the "sensitive" checkbox is visible, so its value takes precedence
         hidden_attributes.pop("sensitive", None)
     filled_options = {name: value for name, value in options.items() if value}
-    return {"content": content} | hidden_attributes | filled_options
+    return {"content": content} | hidden_attributes | filled_options | read_policies(form)
 
 
 def read_destination(request: Request) -> Destination:
@@ -79,8 +80,8 @@ def read_destination(request: Request) -> Destination:
         # Called only as a check: it raises a more specific error if it finds no recipients.
         recipients.split_leading_names(form.get("content", ""), viewer_id)
         raise Invalid.of_field("check", _CHECK_RECIPIENTS_MESSAGE)
-    parent = _find_tweet(destination.reply_to, may_be_gone=True)
-    is_reply = parent and parent["user_id"] in (str(viewer_id), *destination.recipient_ids)
+    parent = _find_thread(destination.reply_to, may_be_gone=True)
+    is_reply = parent and parent["tweet"]["user_id"] in (str(viewer_id), *destination.recipient_ids)
     return destination if is_reply else destination._replace(reply_to="")
 
 
@@ -124,10 +125,15 @@ def form_context(
     draft: Json | None = None,
 ) -> Json:
     """Returns the composer's context with the form's texts, but without attachments and poll."""
-    return composer_context(
+    parent = _find_thread(form.get("reply"), may_be_gone)
+    quoted = _find_thread(form.get("quote"), may_be_gone)
+    refusal = quoted["quote_refusal"] if quoted else None
+    if parent and form.get("visibility") != "mentioned":
+        refusal = refusal or parent["reply_refusal"]
+    return {"refusal": refusal} | composer_context(
         request,
-        reply_to=_find_tweet(form.get("reply"), may_be_gone),
-        quoted=_find_tweet(form.get("quote"), may_be_gone),
+        reply_to=parent["tweet"] if parent else None,
+        quoted=quoted["tweet"] if quoted else None,
         is_locked=is_locked,
         values={name: form[name] for name in FORM_FIELDS if name in form},
         draft=draft,
@@ -182,9 +188,9 @@ def _read_hidden_attributes(form: QueryDict) -> Json:
     raise Malformed.of_field("unshown", "must be a JSON object")
 
 
-def _find_tweet(tweet_id: str | None, may_be_gone: bool) -> Tweet | None:
+def _find_thread(tweet_id: str | None, may_be_gone: bool) -> ThreadPage | None:
     try:
-        return tweets.get_thread(tweet_id, limit=1)["tweet"] if tweet_id else None
+        return tweets.get_thread(tweet_id, limit=1) if tweet_id else None
     except NotFound:
         if may_be_gone:
             return None

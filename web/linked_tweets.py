@@ -49,7 +49,7 @@ def _walk(tweets: Iterable[Tweet | None]) -> Iterator[Tweet]:
 def _find_linked_id(tweet: Tweet) -> str | None:
     """Returns the id in the first link to another tweet of this site, or None for a quote."""
     links = (tweet["entities"] or {}).get("urls")
-    if not links or tweet.get("quote_of"):
+    if not links or tweet.get("quote_of") or tweet.get("quote_detached"):
         return None
     ids = (find_own_tweet_id(tweet["content"][link["start"] : link["end"]]) for link in links)
     own_id = int(tweet["id"])

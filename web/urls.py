@@ -159,6 +159,8 @@ FORMS = {
     "messages/<int:chat_id>": messages.chat,
     "messages/@<str:names>": messages.chat_by_usernames,
     "t/<tweet:tweet_id>/folder": tweets.folder,
+    "t/<tweet:tweet_id>/policy": tweets.policy,
+    "t/<tweet:tweet_id>/detach": tweets.detach,
     "lists": lists.overview,
     "l/<int:list_id>/edit": lists.edit,
     "l/<int:list_id>/delete": lists.delete,

@@ -29,6 +29,7 @@ from accounts.passwords import normalize_password
 from accounts.usernames import MAX_LENGTH, is_reserved, is_username
 from common.database.unique_index import UniqueIndex
 from common.ids import new_id
+from grpc_services.constants import EVERYONE
 
 _LAST_CHARACTER = "\U0010ffff"
 REMOTE_PREFIX = "~"
@@ -224,6 +225,9 @@ class User(AbstractBaseUser, PermissionsMixin):
     bot = models.BooleanField(default=False, db_default=False)
     # who may start a chat with this user: see `grpc_services.constants.MessagesFrom`
     messages_from = models.CharField(max_length=9, default="everyone", db_default="everyone")
+    # the defaults for new tweets
+    reply_policy = models.CharField(max_length=9, default=EVERYONE, db_default=EVERYONE)
+    quote_policy = models.CharField(max_length=9, default=EVERYONE, db_default=EVERYONE)
     # posted minus deleted tweets, updated by the tweets service's worker; briefly negative if a
     # deletion is counted before its creation
     num_tweets = models.BigIntegerField(default=0)

@@ -33,7 +33,8 @@ def get_account_with_preferences(caller: SignedIn) -> Json:
 def _serialize_preferences(user: User, preferences: Json) -> Json:
     """Returns the preferences. A locked account's default visibility is at most `followers`."""
     return preferences | {
-        "visibility": narrowest(preferences["visibility"], FOLLOWERS if user.locked else PUBLIC)
+        "visibility": narrowest(preferences["visibility"], FOLLOWERS if user.locked else PUBLIC),
+        "quote_policy": user.quote_policy,
     }
 
 

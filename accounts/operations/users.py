@@ -8,6 +8,7 @@ from accounts.presentation import serialize_account, serialize_person
 from accounts.profiles import Profile
 from accounts.serializers import ProfilesQuery
 from common.http.lookups import read_ids
+from grpc_services.constants import POLICY_CHOICES
 from hydration.read import load_people
 from hydration.shapes import AUTHOR_EXAMPLE, Json, serialize_user
 from operations import responses
@@ -32,7 +33,7 @@ def get_account(caller: SignedIn) -> Json:
     tag="users",
     scope="write",
     body=serializers.ProfileBody,
-    essential=("hides_follows", "federates"),
+    essential=("hides_follows", "federates", *POLICY_CHOICES),
     response=serializers.UserAnswer,
     returns=responses.UserResponse,
     request_example={"display_name": "Alice", "bio": "Writes."},

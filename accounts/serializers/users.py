@@ -25,6 +25,8 @@ from grpc_services.constants import (
     MAX_PROFILE_FIELDS,
     USERNAME_PATTERN,
     MessagesFrom,
+    QuotePolicy,
+    ReplyPolicy,
 )
 from hydration.shapes import (
     AuthorSerializer,
@@ -74,6 +76,12 @@ class ProfileBody(StrictSerializer):
         get_args(MessagesFrom),
         required=False,
         help_text="the users who may start a chat with you: everyone, or those whom you follow",
+    )
+    reply_policy = OptionField(
+        get_args(ReplyPolicy), required=False, help_text="the default for your new threads"
+    )
+    quote_policy = OptionField(
+        get_args(QuotePolicy), required=False, help_text="the default for your new tweets"
     )
     avatar_id = IdField(
         required=False,

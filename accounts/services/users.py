@@ -18,6 +18,7 @@ from common.errors import Invalid, NotFound
 from common.http.revocation import user_member
 from common.ids import new_id
 from common.privacy import require_privacy_enabled
+from grpc_services.constants import POLICY_CHOICES
 from hydration.invalidate import Change, drop_after_commit, withhold_user
 from messaging import outbox
 from messaging.events import UserDeleted, UserUpdated
@@ -60,6 +61,8 @@ def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Pr
                 # be stale.
                 withhold_user(user_id)
             columns["unlocking"] = not changes["locked"]
+        if not changed_names.isdisjoint(POLICY_CHOICES):
+            withhold_user(user_id)  # the next tweet takes its defaults from the cache
         if changed_names:
             User.objects.filter(id=user_id).update(**columns)
             for name, value in columns.items():

@@ -129,6 +129,8 @@ def _as_post(tweet: Tweet, visibility: str) -> ImportedTweet:
         quote_key=tweet.quote_key,
         quote_url=storable(tweet.quote_url)[:MAX_CONTENT_LENGTH],
         is_pinned=tweet.is_pinned,
+        reply_policy=tweet.reply_policy,
+        quote_policy=tweet.quote_policy,
         **_storable_attributes(tweet),
     )
 
@@ -191,5 +193,6 @@ def _reply_to(post: ImportedTweet, key: str) -> ImportedTweet:
         content="",
         visibility=post.visibility,
         parent_key=post.key,
+        quote_policy=post.quote_policy,
         **attributes_of(post),
     )

@@ -39,6 +39,7 @@ from common.text.storable import storable
 from common.times import parse_time
 from grpc_services.attributes import ATTRIBUTES
 from grpc_services.clients.imports import TWEET_KEY_PATTERN
+from grpc_services.constants import EVERYONE, POLICY_CHOICES
 
 _FORMAT = "microblog-archive"
 _VERSION = 1
@@ -250,6 +251,8 @@ def _read_tweet(entry: Json, context: _ZipContext) -> Tweet:
         created_at=parse_time(entry["created_at"].strip()),
         visibility=keyword_of(entry.get("visibility")) or "mentioned",
         url=context.url_of(id),
+        reply_policy=_read_policy(entry, "reply_policy"),
+        quote_policy=_read_policy(entry, "quote_policy"),
         parent_key=_read_key(entry.get("parent_origin")) or str(parent_id or ""),
         parent_url=None if parent_url is None else text_of(parent_url),
         parent_name=text_of(entry.get("parent_name")),
@@ -283,3 +286,9 @@ def _read_attributes(entry: Json) -> Json:
     return {
         name: read(entry[name]) for name, read in _READERS.items() if entry.get(name) is not None
     }
+
+
+def _read_policy(entry: Json, name: str) -> str:
+    """Older archives have no policies. An unknown value becomes the strictest one."""
+    policy = keyword_of(entry.get(name)) or EVERYONE
+    return policy if policy in POLICY_CHOICES[name] else POLICY_CHOICES[name][-1]

@@ -7,6 +7,7 @@ from typing import IO, Literal, TypeAlias, get_args
 
 from common.media_limits import MAX_ARCHIVE_BYTES, MEGABYTE
 from grpc_services.attributes import Attributes
+from grpc_services.constants import EVERYONE
 
 Kind: TypeAlias = Literal["follows", "blocks", "mutes", "bookmarks", "tweets", "lists", "domains"]
 KINDS: tuple[Kind, ...] = get_args(Kind)
@@ -129,6 +130,8 @@ class Tweet(Attributes):
     quote_key: str = ""
     quote_url: str = ""
     is_pinned: bool = False
+    reply_policy: str = EVERYONE
+    quote_policy: str = EVERYONE
     attachments: tuple[Attachment, ...] = ()
     losses: tuple[str, ...] = ()  # a cause for each part that can't be imported
 

@@ -60,6 +60,9 @@ class TweetStruct(_message.Message):
     IS_PREVIEW_REMOVED_FIELD_NUMBER: _builtins.int
     URL_FIELD_NUMBER: _builtins.int
     URI_FIELD_NUMBER: _builtins.int
+    REPLY_POLICY_FIELD_NUMBER: _builtins.int
+    QUOTE_POLICY_FIELD_NUMBER: _builtins.int
+    QUOTE_DETACHED_FIELD_NUMBER: _builtins.int
     id: _builtins.str
     user_id: _builtins.str
     content: _builtins.str
@@ -120,6 +123,10 @@ class TweetStruct(_message.Message):
     url: _builtins.str
     """A remote post's page and id on its own server. Both are empty in a local tweet."""
     uri: _builtins.str
+    reply_policy: _builtins.str
+    quote_policy: _builtins.str
+    quote_detached: _builtins.bool
+    """the quoted author has taken their tweet out"""
     @_builtins.property
     def entities(self) -> Global___EntitiesStruct: ...
     @_builtins.property
@@ -167,10 +174,13 @@ class TweetStruct(_message.Message):
         is_preview_removed: _builtins.bool = ...,
         url: _builtins.str = ...,
         uri: _builtins.str = ...,
+        reply_policy: _builtins.str | None = ...,
+        quote_policy: _builtins.str | None = ...,
+        quote_detached: _builtins.bool = ...,
     ) -> None: ...
-    _HasFieldArgType: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids", "_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_parent_name", b"_parent_name", "_parent_url", b"_parent_url", "_pinned", b"_pinned", "_reposted", b"_reposted", "addressed_ids", b"addressed_ids", "bookmarked", b"bookmarked", "entities", b"entities", "liked", b"liked", "muted", b"muted", "parent_name", b"parent_name", "parent_url", b"parent_url", "pinned", b"pinned", "reposted", b"reposted"]  # noqa: Y015
+    _HasFieldArgType: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids", "_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_parent_name", b"_parent_name", "_parent_url", b"_parent_url", "_pinned", b"_pinned", "_quote_policy", b"_quote_policy", "_reply_policy", b"_reply_policy", "_reposted", b"_reposted", "addressed_ids", b"addressed_ids", "bookmarked", b"bookmarked", "entities", b"entities", "liked", b"liked", "muted", b"muted", "parent_name", b"parent_name", "parent_url", b"parent_url", "pinned", b"pinned", "quote_policy", b"quote_policy", "reply_policy", b"reply_policy", "reposted", b"reposted"]  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids", "_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_parent_name", b"_parent_name", "_parent_url", b"_parent_url", "_pinned", b"_pinned", "_reposted", b"_reposted", "addressed_ids", b"addressed_ids", "bookmarked", b"bookmarked", "choices", b"choices", "content", b"content", "content_warning", b"content_warning", "created_at_ms", b"created_at_ms", "edited_at_ms", b"edited_at_ms", "entities", b"entities", "entry_id", b"entry_id", "id", b"id", "imported", b"imported", "is_preview_removed", b"is_preview_removed", "language", b"language", "liked", b"liked", "link_preview", b"link_preview", "media", b"media", "muted", b"muted", "num_likes", b"num_likes", "num_quotes", b"num_quotes", "num_replies", b"num_replies", "num_reposts", b"num_reposts", "parent_deleted", b"parent_deleted", "parent_id", b"parent_id", "parent_name", b"parent_name", "parent_url", b"parent_url", "parent_user_id", b"parent_user_id", "pinned", b"pinned", "poll", b"poll", "quote_of", b"quote_of", "quote_user_id", b"quote_user_id", "reposted", b"reposted", "reposted_by_id", b"reposted_by_id", "root_id", b"root_id", "sensitive", b"sensitive", "uri", b"uri", "url", b"url", "user_id", b"user_id", "visibility", b"visibility"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids", "_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_parent_name", b"_parent_name", "_parent_url", b"_parent_url", "_pinned", b"_pinned", "_quote_policy", b"_quote_policy", "_reply_policy", b"_reply_policy", "_reposted", b"_reposted", "addressed_ids", b"addressed_ids", "bookmarked", b"bookmarked", "choices", b"choices", "content", b"content", "content_warning", b"content_warning", "created_at_ms", b"created_at_ms", "edited_at_ms", b"edited_at_ms", "entities", b"entities", "entry_id", b"entry_id", "id", b"id", "imported", b"imported", "is_preview_removed", b"is_preview_removed", "language", b"language", "liked", b"liked", "link_preview", b"link_preview", "media", b"media", "muted", b"muted", "num_likes", b"num_likes", "num_quotes", b"num_quotes", "num_replies", b"num_replies", "num_reposts", b"num_reposts", "parent_deleted", b"parent_deleted", "parent_id", b"parent_id", "parent_name", b"parent_name", "parent_url", b"parent_url", "parent_user_id", b"parent_user_id", "pinned", b"pinned", "poll", b"poll", "quote_detached", b"quote_detached", "quote_of", b"quote_of", "quote_policy", b"quote_policy", "quote_user_id", b"quote_user_id", "reply_policy", b"reply_policy", "reposted", b"reposted", "reposted_by_id", b"reposted_by_id", "root_id", b"root_id", "sensitive", b"sensitive", "uri", b"uri", "url", b"url", "user_id", b"user_id", "visibility", b"visibility"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     _WhichOneofReturnType__addressed_ids: _TypeAlias = _typing.Literal["addressed_ids"]  # noqa: Y015
     _WhichOneofArgType__addressed_ids: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids"]  # noqa: Y015
@@ -186,6 +196,10 @@ class TweetStruct(_message.Message):
     _WhichOneofArgType__parent_url: _TypeAlias = _typing.Literal["_parent_url", b"_parent_url"]  # noqa: Y015
     _WhichOneofReturnType__pinned: _TypeAlias = _typing.Literal["pinned"]  # noqa: Y015
     _WhichOneofArgType__pinned: _TypeAlias = _typing.Literal["_pinned", b"_pinned"]  # noqa: Y015
+    _WhichOneofReturnType__quote_policy: _TypeAlias = _typing.Literal["quote_policy"]  # noqa: Y015
+    _WhichOneofArgType__quote_policy: _TypeAlias = _typing.Literal["_quote_policy", b"_quote_policy"]  # noqa: Y015
+    _WhichOneofReturnType__reply_policy: _TypeAlias = _typing.Literal["reply_policy"]  # noqa: Y015
+    _WhichOneofArgType__reply_policy: _TypeAlias = _typing.Literal["_reply_policy", b"_reply_policy"]  # noqa: Y015
     _WhichOneofReturnType__reposted: _TypeAlias = _typing.Literal["reposted"]  # noqa: Y015
     _WhichOneofArgType__reposted: _TypeAlias = _typing.Literal["_reposted", b"_reposted"]  # noqa: Y015
     @_typing.overload
@@ -202,6 +216,10 @@ class TweetStruct(_message.Message):
     def WhichOneof(self, oneof_group: _WhichOneofArgType__parent_url) -> _WhichOneofReturnType__parent_url | None: ...
     @_typing.overload
     def WhichOneof(self, oneof_group: _WhichOneofArgType__pinned) -> _WhichOneofReturnType__pinned | None: ...
+    @_typing.overload
+    def WhichOneof(self, oneof_group: _WhichOneofArgType__quote_policy) -> _WhichOneofReturnType__quote_policy | None: ...
+    @_typing.overload
+    def WhichOneof(self, oneof_group: _WhichOneofArgType__reply_policy) -> _WhichOneofReturnType__reply_policy | None: ...
     @_typing.overload
     def WhichOneof(self, oneof_group: _WhichOneofArgType__reposted) -> _WhichOneofReturnType__reposted | None: ...
 
@@ -1187,6 +1205,8 @@ class OldTweetStruct(_message.Message):
     PARENT_NAME_FIELD_NUMBER: _builtins.int
     QUOTE_URL_FIELD_NUMBER: _builtins.int
     IS_PINNED_FIELD_NUMBER: _builtins.int
+    REPLY_POLICY_FIELD_NUMBER: _builtins.int
+    QUOTE_POLICY_FIELD_NUMBER: _builtins.int
     key: _builtins.str
     created_at_ms: _builtins.int
     content: _builtins.str
@@ -1203,6 +1223,8 @@ class OldTweetStruct(_message.Message):
     parent_name: _builtins.str
     quote_url: _builtins.str
     is_pinned: _builtins.bool
+    reply_policy: _builtins.str
+    quote_policy: _builtins.str
     @_builtins.property
     def media_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
     def __init__(
@@ -1223,14 +1245,25 @@ class OldTweetStruct(_message.Message):
         parent_name: _builtins.str = ...,
         quote_url: _builtins.str = ...,
         is_pinned: _builtins.bool = ...,
+        reply_policy: _builtins.str | None = ...,
+        quote_policy: _builtins.str | None = ...,
     ) -> None: ...
-    _HasFieldArgType: _TypeAlias = _typing.Literal["_parent_url", b"_parent_url", "parent_url", b"parent_url"]  # noqa: Y015
+    _HasFieldArgType: _TypeAlias = _typing.Literal["_parent_url", b"_parent_url", "_quote_policy", b"_quote_policy", "_reply_policy", b"_reply_policy", "parent_url", b"parent_url", "quote_policy", b"quote_policy", "reply_policy", b"reply_policy"]  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["_parent_url", b"_parent_url", "alias", b"alias", "content", b"content", "content_warning", b"content_warning", "created_at_ms", b"created_at_ms", "is_pinned", b"is_pinned", "key", b"key", "language", b"language", "media_ids", b"media_ids", "parent_key", b"parent_key", "parent_name", b"parent_name", "parent_url", b"parent_url", "quote_key", b"quote_key", "quote_url", b"quote_url", "sensitive", b"sensitive", "visibility", b"visibility"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["_parent_url", b"_parent_url", "_quote_policy", b"_quote_policy", "_reply_policy", b"_reply_policy", "alias", b"alias", "content", b"content", "content_warning", b"content_warning", "created_at_ms", b"created_at_ms", "is_pinned", b"is_pinned", "key", b"key", "language", b"language", "media_ids", b"media_ids", "parent_key", b"parent_key", "parent_name", b"parent_name", "parent_url", b"parent_url", "quote_key", b"quote_key", "quote_policy", b"quote_policy", "quote_url", b"quote_url", "reply_policy", b"reply_policy", "sensitive", b"sensitive", "visibility", b"visibility"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     _WhichOneofReturnType__parent_url: _TypeAlias = _typing.Literal["parent_url"]  # noqa: Y015
     _WhichOneofArgType__parent_url: _TypeAlias = _typing.Literal["_parent_url", b"_parent_url"]  # noqa: Y015
+    _WhichOneofReturnType__quote_policy: _TypeAlias = _typing.Literal["quote_policy"]  # noqa: Y015
+    _WhichOneofArgType__quote_policy: _TypeAlias = _typing.Literal["_quote_policy", b"_quote_policy"]  # noqa: Y015
+    _WhichOneofReturnType__reply_policy: _TypeAlias = _typing.Literal["reply_policy"]  # noqa: Y015
+    _WhichOneofArgType__reply_policy: _TypeAlias = _typing.Literal["_reply_policy", b"_reply_policy"]  # noqa: Y015
+    @_typing.overload
     def WhichOneof(self, oneof_group: _WhichOneofArgType__parent_url) -> _WhichOneofReturnType__parent_url | None: ...
+    @_typing.overload
+    def WhichOneof(self, oneof_group: _WhichOneofArgType__quote_policy) -> _WhichOneofReturnType__quote_policy | None: ...
+    @_typing.overload
+    def WhichOneof(self, oneof_group: _WhichOneofArgType__reply_policy) -> _WhichOneofReturnType__reply_policy | None: ...
 
 Global___OldTweetStruct: _TypeAlias = OldTweetStruct  # noqa: Y015
 

@@ -41,6 +41,8 @@ class UserStruct(_message.Message):
     LAST_TWEETED_ON_FIELD_NUMBER: _builtins.int
     URL_FIELD_NUMBER: _builtins.int
     LIMITED_FIELD_NUMBER: _builtins.int
+    REPLY_POLICY_FIELD_NUMBER: _builtins.int
+    QUOTE_POLICY_FIELD_NUMBER: _builtins.int
     id: _builtins.str
     username: _builtins.str
     display_name: _builtins.str
@@ -66,6 +68,9 @@ class UserStruct(_message.Message):
     """only for a person on another server, whose username is name@host"""
     limited: _builtins.bool
     """moderators have limited the account"""
+    reply_policy: _builtins.str
+    """The defaults for new tweets."""
+    quote_policy: _builtins.str
     @_builtins.property
     def fields(self) -> _containers.RepeatedCompositeFieldContainer[Global___ProfileFieldStruct]: ...
     def __init__(
@@ -90,12 +95,21 @@ class UserStruct(_message.Message):
         last_tweeted_on: _builtins.str = ...,
         url: _builtins.str = ...,
         limited: _builtins.bool = ...,
+        reply_policy: _builtins.str | None = ...,
+        quote_policy: _builtins.str | None = ...,
     ) -> None: ...
-    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    _HasFieldArgType: _TypeAlias = _typing.Literal["_quote_policy", b"_quote_policy", "_reply_policy", b"_reply_policy", "quote_policy", b"quote_policy", "reply_policy", b"reply_policy"]  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["avatar", b"avatar", "bio", b"bio", "bot", b"bot", "created_at_ms", b"created_at_ms", "display_name", b"display_name", "fields", b"fields", "header", b"header", "hides_follows", b"hides_follows", "id", b"id", "last_tweeted_on", b"last_tweeted_on", "limited", b"limited", "location", b"location", "locked", b"locked", "num_followers", b"num_followers", "num_following", b"num_following", "num_tweets", b"num_tweets", "url", b"url", "username", b"username", "website", b"website"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["_quote_policy", b"_quote_policy", "_reply_policy", b"_reply_policy", "avatar", b"avatar", "bio", b"bio", "bot", b"bot", "created_at_ms", b"created_at_ms", "display_name", b"display_name", "fields", b"fields", "header", b"header", "hides_follows", b"hides_follows", "id", b"id", "last_tweeted_on", b"last_tweeted_on", "limited", b"limited", "location", b"location", "locked", b"locked", "num_followers", b"num_followers", "num_following", b"num_following", "num_tweets", b"num_tweets", "quote_policy", b"quote_policy", "reply_policy", b"reply_policy", "url", b"url", "username", b"username", "website", b"website"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
-    def WhichOneof(self, oneof_group: _Never) -> None: ...
+    _WhichOneofReturnType__quote_policy: _TypeAlias = _typing.Literal["quote_policy"]  # noqa: Y015
+    _WhichOneofArgType__quote_policy: _TypeAlias = _typing.Literal["_quote_policy", b"_quote_policy"]  # noqa: Y015
+    _WhichOneofReturnType__reply_policy: _TypeAlias = _typing.Literal["reply_policy"]  # noqa: Y015
+    _WhichOneofArgType__reply_policy: _TypeAlias = _typing.Literal["_reply_policy", b"_reply_policy"]  # noqa: Y015
+    @_typing.overload
+    def WhichOneof(self, oneof_group: _WhichOneofArgType__quote_policy) -> _WhichOneofReturnType__quote_policy | None: ...
+    @_typing.overload
+    def WhichOneof(self, oneof_group: _WhichOneofArgType__reply_policy) -> _WhichOneofReturnType__reply_policy | None: ...
 
 Global___UserStruct: _TypeAlias = UserStruct  # noqa: Y015
 

@@ -7,6 +7,7 @@ from django.conf import settings
 from common.activitypub import user_uri
 from common.text import html
 from hydration.shapes import Json
+from mastodon_api.names import QUOTE_POLICIES
 from operations.json_types import User
 
 # An empty list, for features that this server lacks, such as custom emojis.
@@ -73,7 +74,7 @@ class Source(TypedDict):
     discoverable: bool
     indexable: bool
     attribution_domains: EmptyList
-    quote_policy: Literal["public"]
+    quote_policy: str
 
 
 class Role(TypedDict):
@@ -172,7 +173,7 @@ def serialize_own_account(
         "discoverable": preferences["discoverable"],
         "indexable": True,
         "attribution_domains": [],
-        "quote_policy": "public",
+        "quote_policy": QUOTE_POLICIES[preferences["quote_policy"]],
     }
     account["discoverable"] = preferences["discoverable"]
     # This is Mastodon's default role.

@@ -1,6 +1,6 @@
 """Statuses, which are our tweets, and their polls."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Literal, NotRequired, TypedDict
 
@@ -10,12 +10,13 @@ from common.activitypub import tweet_uri
 from common.ids import created_at
 from common.text import html
 from common.times import format_time
-from grpc_services.constants import FOLLOWERS, MENTIONED, PUBLIC, UNLISTED
+from grpc_services.constants import EVERYONE, MENTIONED, PUBLIC, UNLISTED
 from mastodon_api.entities.accounts import VISIBILITIES, Account, EmptyList, Visibility
 from mastodon_api.entities.cards import PreviewCard, serialize_card
 from mastodon_api.entities.filters import Filter, FilterResult, serialize_filter_results
 from mastodon_api.entities.media import MediaAttachment, serialize_attachment
 from mastodon_api.ids import status_id
+from mastodon_api.names import QUOTE_POLICIES
 from operations.json_types import Author, Tweet, TweetContent
 
 
@@ -50,7 +51,7 @@ class Poll(TypedDict):
 
 
 class Quote(TypedDict):
-    state: Literal["accepted", "deleted"]
+    state: Literal["accepted", "deleted", "revoked"]
     quoted_status: NotRequired["Status | None"]
     quoted_status_id: NotRequired[str]  # replaces `quoted_status` in a nested quote
 
@@ -58,7 +59,7 @@ class Quote(TypedDict):
 class QuoteApproval(TypedDict):
     automatic: list[str]
     manual: EmptyList
-    current_user: Literal["automatic", "denied"]
+    current_user: Literal["automatic", "denied", "unknown"]
 
 
 class Status(TypedDict):
@@ -114,6 +115,8 @@ class StatusContext:
     viewer_id: str | None
     accounts: Mapping[str, Account]  # all users that `authors_of` yields, by id
     filters: Sequence[Filter] = ()
+    # the authors from `list_limiting_authors` whom the viewer follows; None if that is unknown
+    followed_ids: Container[str] | None = None
 
 
 def authors_of(tweet: Tweet) -> Iterator[Author | None]:
@@ -126,6 +129,12 @@ def authors_of(tweet: Tweet) -> Iterator[Author | None]:
         yield tweet["reposted_by"]
     if quoted := tweet.get("quoted"):
         yield quoted["author"]
+
+
+def list_limiting_authors(tweet: Tweet) -> list[str]:
+    """Returns the ids of the author and the quoted author, if they let only followers quote."""
+    both = filter(None, (tweet, tweet.get("quoted")))
+    return [item["user_id"] for item in both if item.get("quote_policy", EVERYONE) == "followers"]
 
 
 def serialize_status(tweet: Tweet, context: StatusContext) -> Status:
@@ -213,8 +222,7 @@ def _serialize_tweet(tweet: Tweet, context: StatusContext) -> Status:
     id, entities, visibility = status_id(tweet["id"]), tweet["entities"], tweet["visibility"]
     assert tweet["author"]  # callers refuse a tweet with an unknown user
     url = f"{site}/@{tweet['author']['username']}/{tweet['id']}"
-    is_own, is_open = tweet["user_id"] == viewer_id, visibility in (PUBLIC, UNLISTED)
-    may_quote = viewer_id is not None and (is_open or (is_own and visibility == FOLLOWERS))
+    is_own = tweet["user_id"] == viewer_id
     status: Status = {
         "id": id,
         "created_at": tweet["created_at"],
@@ -245,11 +253,7 @@ def _serialize_tweet(tweet: Tweet, context: StatusContext) -> Status:
         "card": (preview := tweet.get("link_preview")) and serialize_card(preview, context.site),
         "poll": tweet["poll"] and serialize_poll(tweet, viewer_id),
         "quote": _serialize_quote(tweet, context),
-        "quote_approval": {
-            "automatic": ["public"] if is_open else [],
-            "manual": [],
-            "current_user": "automatic" if may_quote else "denied",
-        },
+        "quote_approval": _serialize_approval(tweet, context),
         "filtered": serialize_filter_results(tweet["filtered"], context.filters)
         if "filtered" in tweet
         else [],
@@ -262,6 +266,30 @@ def _serialize_tweet(tweet: Tweet, context: StatusContext) -> Status:
     if is_own and visibility != MENTIONED:
         status["pinned"] = tweet.get("pinned", False)
     return status
+
+
+def _serialize_approval(tweet: Tweet, context: StatusContext) -> QuoteApproval:
+    policy = (
+        tweet.get("quote_policy", EVERYONE)
+        if tweet["visibility"] in (PUBLIC, UNLISTED)
+        else "nobody"
+    )
+    automatic = [] if policy == "nobody" else [QUOTE_POLICIES[policy]]
+    if context.viewer_id is None or tweet["visibility"] == MENTIONED:
+        may_quote = False
+    elif tweet["user_id"] == context.viewer_id:
+        may_quote = True
+    elif policy != "followers":
+        may_quote = policy == EVERYONE
+    elif context.followed_ids is None:
+        return {"automatic": automatic, "manual": [], "current_user": "unknown"}
+    else:
+        may_quote = tweet["user_id"] in context.followed_ids
+    return {
+        "automatic": automatic,
+        "manual": [],
+        "current_user": "automatic" if may_quote else "denied",
+    }
 
 
 def _serialize_mentions(tweet: Tweet, site: str) -> list[Mention]:
@@ -280,6 +308,8 @@ def _serialize_mentions(tweet: Tweet, site: str) -> list[Mention]:
 
 
 def _serialize_quote(tweet: Tweet, context: StatusContext) -> Quote | None:
+    if tweet.get("quote_detached"):
+        return {"state": "revoked", "quoted_status": None}
     if not tweet["quote_of"]:
         return None
     if "quoted" not in tweet:

@@ -20,7 +20,7 @@ from hydration.shapes import Json
 from mastodon_api.endpoints import Call, InvalidWithDetails, endpoint
 from mastodon_api.entities.accounts import OUR_VISIBILITIES
 from mastodon_api.entities.statuses import Status, spoiler_text_of
-from mastodon_api.names import fetch_mentioned, find_unknown
+from mastodon_api.names import OUR_QUOTE_POLICIES, fetch_mentioned, find_unknown
 from mastodon_api.params import Params, without_none
 from mastodon_api.presentation import get_accounts, get_tweet, serialize_tweet
 from mastodon_api.views.media import find_purpose, read_description, save_description
@@ -52,7 +52,7 @@ def post(call: Call) -> Status | ScheduledStatus:
     is_sensitive = params.flag("sensitive")
     is_sensitive = defaults["sensitive"] if is_sensitive is None else is_sensitive
     fields["sensitive"] = is_sensitive and "media_ids" in fields
-    _check_quote_policy(params, visibility)
+    fields |= without_none(quote_policy=_read_quote_policy(params))
     _check_parent_author_mentioned(call, fields["content"], visibility, parent and parent["author"])
     fetch_mentioned(fields["content"])
     if visibility == MENTIONED:
@@ -100,7 +100,7 @@ def edit(call: Call, id: str) -> Status:
         media_ids=None if media_ids == current_ids else media_ids,
     )
     text = str(changes.get("content", tweet["content"]))
-    _check_quote_policy(params, tweet["visibility"])
+    quote_policy = _read_quote_policy(params)
     _check_parent_author_mentioned(
         call, text, tweet["visibility"], _find_parent_author(tweet, text)
     )
@@ -113,6 +113,8 @@ def edit(call: Call, id: str) -> Status:
         if find_purpose(media_id) is None:
             save_description(media_id, descriptions.pop(media_id))
     edited = tweets.edit(id, check_names=True, **changes)["tweet"]
+    if quote_policy and quote_policy != edited["quote_policy"]:
+        edited = tweets.change_policy(id, quote_policy=quote_policy)["tweet"]
     changed_ids = [media_id for media_id in media_ids if descriptions.get(media_id)]
     updated_media = {
         media_id: save_description(media_id, descriptions[media_id]) for media_id in changed_ids
@@ -138,6 +140,23 @@ def delete(call: Call, id: str) -> Status:
         tweets.delete(id, delete_media="true" if call.params.flag("delete_media") else None)
     status["text"] = _text_for_redraft(tweet)
     return status
+
+
+@endpoint("PUT /api/v1/statuses/<status:id>/interaction_policy", scope="write:statuses")
+def change_policy(call: Call, id: str) -> Status:
+    """Sets who may quote the status. Without a value, it gets the account's default."""
+    policy = _read_quote_policy(call.params) or accounts.get_preferences()["quote_policy"]
+    return serialize_tweet(call, tweets.change_policy(id, quote_policy=policy)["tweet"])
+
+
+@endpoint(
+    "POST /api/v1/statuses/<status:id>/quotes/<status:quote_id>/revoke", scope="write:statuses"
+)
+def revoke_quote(call: Call, id: str, quote_id: str) -> Status:
+    """Returns the quote, or the user's own status if a block hides the quote."""
+    tweets.detach_quote(id, quote_id)
+    quotes = tweets.look_up_tweets(quote_id)["tweets"]
+    return serialize_tweet(call, quotes[0] if quotes else get_tweet(id))
 
 
 def _get_own_tweet(call: Call, id: str, *, may_be_repost: bool = False) -> Tweet:
@@ -224,16 +243,8 @@ def _read_new_poll(params: Params, tweet: Tweet) -> Json | None:
     return {"options": new_poll["options"], "hide_totals": True}
 
 
-def _check_quote_policy(params: Params, visibility: str) -> None:
-    """Refuses a quote policy that limits who may quote a public or unlisted status.
-
-    Any policy is accepted for a restricted status, which other users cannot quote anyway.
-    """
-    policy = params.text("quote_approval_policy")
-    if visibility not in (FOLLOWERS, MENTIONED) and policy not in (None, "public"):
-        problem = "everybody may quote a public or unlisted status here"
-        remedy = "set who can quote to anyone, or post it for followers only"
-        raise Invalid.of_field("quote_approval_policy", f"{problem}; {remedy}")
+def _read_quote_policy(params: Params) -> str | None:
+    return params.option("quote_approval_policy", OUR_QUOTE_POLICIES)
 
 
 def _check_allowed_mentions(call: Call, text: str, visibility: str) -> None:

@@ -9,7 +9,6 @@ from django.core.files.base import ContentFile
 
 from accounts import operations as accounts
 from common.errors import Malformed
-from grpc_services.constants import FOLLOWERS, MENTIONED
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import (
@@ -19,6 +18,7 @@ from mastodon_api.entities.accounts import (
     Visibility,
     serialize_own_account,
 )
+from mastodon_api.names import OUR_QUOTE_POLICIES, QUOTE_POLICIES
 from mastodon_api.params import Params, without_none
 from mastodon_api.views.media import store
 from operations.json_types import Upload
@@ -26,8 +26,6 @@ from operations.json_types import Upload
 _DATA_URI_PATTERN = re.compile(r"data:[^,]*;base64,(.+)", re.DOTALL)
 # Web apps send these for an image that the user has not changed.
 _UNCHANGED_IMAGE_VALUES = ("undefined", "null")
-# Maps each policy to whether it restricts quoting.
-_QUOTE_POLICIES = {"public": False, "followers": True, "nobody": True}
 
 Preferences = TypedDict(
     "Preferences",
@@ -60,6 +58,7 @@ def update(call: Call) -> CredentialAccount:
         locked=params.flag("locked"),
         hides_follows=params.flag("hide_collections"),
         bot=params.flag("bot"),
+        quote_policy=params.nested("source").option("quote_policy", OUR_QUOTE_POLICIES),
         fields=_read_fields(params),
     )
     for purpose in ("avatar", "header"):
@@ -90,7 +89,7 @@ def get_preferences(call: Call) -> Preferences:
         "posting:default:visibility": VISIBILITIES[preferences["visibility"]],
         "posting:default:sensitive": preferences["sensitive"],
         "posting:default:language": preferences["language"] or None,
-        "posting:default:quote_policy": "public",
+        "posting:default:quote_policy": QUOTE_POLICIES[preferences["quote_policy"]],
         "reading:expand:media": "default",
         "reading:expand:spoilers": False,
         "reading:autoplay:gifs": False,
@@ -104,12 +103,6 @@ def _read_preferences(params: Params) -> Json:
     if source.text("language") and not re.fullmatch("[a-z]{2,3}", language or ""):
         raise source.error("language", "must be an ISO 639 code, such as en")
     visibility = source.option("privacy", OUR_VISIBILITIES)
-    if source.option("quote_policy", _QUOTE_POLICIES) and not _is_private(params, visibility):
-        raise source.error(
-            "quote_policy",
-            "everybody may quote a public or unlisted status here; "
-            "let anyone quote, or make followers-only your default visibility",
-        )
     if params.flag("indexable") is False:
         raise params.error(
             "indexable",
@@ -122,16 +115,6 @@ def _read_preferences(params: Params) -> Json:
         language=language,
         discoverable=params.flag("discoverable"),
     )
-
-
-def _is_private(params: Params, visibility: str | None) -> bool:
-    """Returns whether the default visibility will prevent quotes once this request is saved."""
-    was_locked, locked = accounts.get_account()["user"]["locked"], params.flag("locked")
-    if was_locked if locked is None else locked:
-        return True
-    if visibility is None and not was_locked:  # a locked account's stored default is masked
-        visibility = accounts.get_preferences()["visibility"]
-    return visibility in (FOLLOWERS, MENTIONED)
 
 
 def _upload_image(call: Call, purpose: str) -> Upload | None:

@@ -17,6 +17,7 @@ from mastodon_api.entities.accounts import VISIBILITIES, Visibility
 from mastodon_api.entities.media import MediaAttachment, serialize_attachment
 from mastodon_api.entities.statuses import is_sensitive, spoiler_text_of
 from mastodon_api.ids import status_id
+from mastodon_api.names import QUOTE_POLICIES
 from mastodon_api.paging import STATUS_PAGE_SIZES, read_older_page
 from mastodon_api.params import Params
 from tweets import operations as tweets
@@ -41,6 +42,7 @@ class StatusParams(TypedDict):
     poll: PollParams | None
     in_reply_to_id: str | None
     quoted_status_id: str | None
+    quote_approval_policy: str | None
     scheduled_at: None
     idempotency: None
 
@@ -108,6 +110,7 @@ def serialize_scheduled(draft: Json, site: str) -> ScheduledStatus:
             "poll": _serialize_poll(post["poll"]) if "poll" in post else None,
             "in_reply_to_id": draft["reply_to"] and status_id(draft["reply_to"]),
             "quoted_status_id": post.get("quote_of") and status_id(post["quote_of"]),
+            "quote_approval_policy": QUOTE_POLICIES.get(post.get("quote_policy")),
             "scheduled_at": None,
             "idempotency": None,
         },

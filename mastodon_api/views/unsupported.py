@@ -34,14 +34,6 @@ _REFUSED_WRITES = {
     ),
     "POST /api/v1/accounts/<id:id>/pin": ("write:accounts", "profiles feature no other accounts"),
     "POST /api/v2/filters/<id:id>/statuses": ("write:filters", "filters match words, not statuses"),
-    "POST /api/v1/statuses/<status:id>/quotes/<status:quote_id>/revoke": (
-        "write:statuses",
-        "a quote cannot be revoked",
-    ),
-    "PUT /api/v1/statuses/<status:id>/interaction_policy": (
-        "write:statuses",
-        "a status's visibility decides who may quote it; post for followers to prevent quotes",
-    ),
 }
 
 

@@ -254,3 +254,24 @@ class ChatRead(Event):
     chat_id: int
     up_to: int
     at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class PolicyChanged(Event):
+    """The author has changed who may reply to the tweet, or who may quote it."""
+
+    routing_key = "tweet.policy_changed"
+    tweet_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class QuoteDetached(Event):
+    """The quoted author has taken their tweet out of this quote."""
+
+    routing_key = "tweet.quote_detached"
+    id: int
+    user_id: int
+    quote_of: int
+    quote_user_id: int
+    at: datetime

@@ -5,7 +5,7 @@ from django.db import models
 from django.db.models import F, Q
 from django.utils import timezone
 
-from grpc_services.constants import FOLLOWERS, MENTIONED, PUBLIC
+from grpc_services.constants import EVERYONE, FOLLOWERS, MENTIONED, PUBLIC
 from grpc_services.recipients import load as load_recipients
 
 _POSTED = Q(imported=False)
@@ -91,6 +91,11 @@ class Tweet(models.Model):
     quote_of = models.BigIntegerField(null=True, blank=True)
     # the quoted tweet's author
     quote_user_id = models.BigIntegerField(null=True, blank=True)
+    # true if the quoted author has taken their tweet out, which clears the two columns above
+    quote_detached = models.BooleanField(default=False, db_default=False)
+    # see `tweets.policies`; the reply policy counts only in a thread's first tweet
+    reply_policy = models.CharField(max_length=9, default=EVERYONE, db_default=EVERYONE)
+    quote_policy = models.CharField(max_length=9, default=EVERYONE, db_default=EVERYONE)
     # The tweet that a repost shows, or null if this is not a repost. There is no foreign key
     # constraint, because the worker deletes a popular tweet's reposts after the tweet.
     repost_of = models.ForeignKey(

@@ -8,6 +8,7 @@ from tweets.operations.chats import (
     list_conversations,
     mark_conversation_read,
 )
+from tweets.operations.controls import change_policy, detach_quote, leave_quote
 from tweets.operations.details import (
     get_context,
     get_history,

@@ -4,6 +4,8 @@ from collections.abc import Sequence
 from functools import partial
 from typing import Unpack
 
+import orjson
+
 from common.http.filtered_pages import Bounds, LowerBoundsQuery, fill_page
 from common.http.pagination import (
     DEFAULT_LIMIT,
@@ -13,10 +15,12 @@ from common.http.pagination import (
     serialize_cursors,
 )
 from common.ids import require_id
+from grpc_services.clients import accounts
 from hydration.fields import example
 from hydration.people import serialize_people
 from hydration.read import load_people
 from hydration.shapes import Json
+from hydration.visibility import audience_of
 from operations import responses
 from operations.declaring import OptionalAuth, operation
 from tweets import examples, selectors, serializers
@@ -115,7 +119,7 @@ def _list_people(
     return {"users": page.items, **serialize_cursors(page)}
 
 
-@lists_tweets("GET /tweet/{tweet_id}/quotes", query=BoundedQuery)
+@lists_tweets("GET /tweet/{tweet_id}/quotes", query=BoundedQuery, response=serializers.QuotesAnswer)
 def list_quotes(
     caller: OptionalAuth,
     tweet_id: str,
@@ -130,9 +134,20 @@ def list_quotes(
     viewer_id = caller.viewer_id
     tweet = selectors.get_visible_tweet(require_id(tweet_id, "tweet"), viewer_id=viewer_id)
     find = partial(listings.quotes_of, tweet.id)
-    return serialize_page(
-        read_page(find, viewer_id=viewer_id, context="public", cursor=cursor, limit=limit, **lower)
+    page = read_page(
+        find, viewer_id=viewer_id, context="public", cursor=cursor, limit=limit, **lower
     )
+    if viewer_id != tweet.user_id:
+        return serialize_page(page)
+    # A block must not keep the author from detaching a quote that everybody else can read.
+    hidden_quotes = selectors.get_tweets(page.hidden_ids)
+    gone_ids = accounts.find_hidden({quote.user_id for quote in hidden_quotes}).user_ids
+    ids = [
+        str(quote.id)
+        for quote in hidden_quotes
+        if audience_of(quote) is None and quote.user_id not in gone_ids
+    ]
+    return serialize_page(page, unavailable=orjson.dumps(ids))
 
 
 @operation(

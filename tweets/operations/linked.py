@@ -6,14 +6,14 @@ from common.errors import Invalid
 from common.http.lookups import read_ids
 from common.ids import possible_tweet_ids
 from grpc_services.clients import accounts
-from grpc_services.constants import MENTIONED
+from grpc_services.constants import EVERYONE, MENTIONED
 from hydration.filters import apply_filters
 from hydration.read import load
 from hydration.shapes import Json
 from hydration.visibility import NO_RELATION, may_show_linked
 from operations import responses
 from operations.declaring import OptionalAuth, operation
-from tweets import serializers
+from tweets import permissions, serializers
 
 
 @operation(
@@ -27,8 +27,7 @@ def look_up_linked(caller: OptionalAuth, ids: str, linked_by: str) -> Json:
     """Returns the tweet of each link, or null if that tweet must not be embedded.
 
     The result is null if the viewer may not see the tweet, or mutes its author or one of its words,
-    and for a direct message. It is also null if there is a block between the two authors, as for a
-    quote.
+    and for a direct message. It is also null if the link's author may not quote the tweet.
     """
     viewer_id, tweet_ids, linker_ids = caller.viewer_id, ids.split(","), linked_by.split(",")
     if len(tweet_ids) != len(linker_ids):
@@ -61,15 +60,19 @@ def look_up_linked(caller: OptionalAuth, ids: str, linked_by: str) -> Json:
         }
     )
 
-    def is_shown(linker_id: int, author_id: int) -> bool:
-        return may_show_linked(
-            of_viewer=relations.get((viewer_id or 0, author_id), NO_RELATION),
-            of_linker=relations.get((linker_id, author_id), NO_RELATION),
+    def is_shown(linker_id: int, tweet: Json) -> bool:
+        author_id = int(tweet["user_id"])
+        of_viewer = relations.get((viewer_id or 0, author_id), NO_RELATION)
+        of_linker = relations.get((linker_id, author_id), NO_RELATION)
+        may_quote = permissions.quote_tweet.allows(
+            policy=tweet.get("quote_policy", EVERYONE),
+            is_author=linker_id == author_id,
+            relation=of_linker,
         )
+        return may_quote and may_show_linked(of_viewer=of_viewer, of_linker=of_linker)
 
     return {
         "tweets": [
-            tweet if tweet and is_shown(linker_id, int(tweet["user_id"])) else None
-            for linker_id, tweet in links
+            tweet if tweet and is_shown(linker_id, tweet) else None for linker_id, tweet in links
         ]
     }

@@ -48,7 +48,10 @@ SELECT id, user_id, parent_id, root_id, (
     SELECT root_id FROM tweets_gap
     WHERE root_id BETWEEN COALESCE(tweet.root_id, tweet.id) AND COALESCE(tweet.root_id, tweet.id)
     ORDER BY root_id LIMIT 1
-) IS NOT NULL
+) IS NOT NULL, visibility NOT IN ('public', 'unlisted') OR quote_policy <> 'everyone' OR (
+    SELECT 1 FROM tweets_tweet root
+    WHERE root.id = COALESCE(tweet.root_id, tweet.id) AND root.reply_policy = 'everyone'
+) IS NULL
 FROM tweets_tweet tweet
 WHERE id = (SELECT COALESCE(repost_of_id, id) FROM tweets_tweet WHERE id = %(id)s)
 """
@@ -81,6 +84,7 @@ class ThreadPosition(NamedTuple):
     parent_id: int | None
     root_id: int | None
     has_gaps: bool | None  # whether the thread has a `Gap`
+    has_limits: bool = True  # False if all its readers may reply to it and quote it
 
 
 class Reactor(NamedTuple):

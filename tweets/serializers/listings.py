@@ -101,6 +101,14 @@ class OwnTweetsAnswer(TweetsAnswer):
     )
 
 
+class QuotesAnswer(TweetsAnswer):
+    unavailable = serializers.ListField(
+        child=serializers.CharField(),
+        required=False,
+        help_text="only for the tweet's author: ids of public quotes that are hidden from you",
+    )
+
+
 class ProfileTweetsAnswer(TweetsAnswer):
     unavailable = serializers.ListField(
         child=serializers.CharField(),

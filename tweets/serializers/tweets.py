@@ -21,7 +21,14 @@ from common.http.serializers import (
 from common.media_limits import MAX_PER_TWEET
 from grpc_services.clients import polls
 from grpc_services.clients.tweets import Visibility
-from grpc_services.constants import MAX_POLL_OPTIONS, MAX_RECIPIENTS, MIN_POLL_OPTIONS
+from grpc_services.constants import (
+    MAX_POLL_OPTIONS,
+    MAX_RECIPIENTS,
+    MIN_POLL_OPTIONS,
+    POLICY_CHOICES,
+    QuotePolicy,
+    ReplyPolicy,
+)
 from hydration.fields import TEXT_OR_EMPTY, TEXTS, TIME, Field, ShapeSerializer
 from hydration.shapes import (
     ATTACHMENTS,
@@ -133,7 +140,22 @@ class EditBody(StrictSerializer):
     )
 
 
-class PostBody(EditBody):
+class PolicyBody(StrictSerializer):
+    needs_one_of = tuple(POLICY_CHOICES)
+
+    reply_policy = OptionField(
+        get_args(ReplyPolicy),
+        required=False,
+        help_text="who may reply in the thread, besides those whom its first tweet mentions",
+    )
+    quote_policy = OptionField(get_args(QuotePolicy), required=False, help_text="who may quote it")
+
+
+class DetachBody(StrictSerializer):
+    quote_id = IdField()
+
+
+class PostBody(EditBody, PolicyBody):
     needs_one_of = ("content", "media_ids", "quote_of")
 
     content = TextField(default="", allow_blank=True, help_text=_CONTENT_HELP)
@@ -231,6 +253,10 @@ class ThreadAnswer(serializers.Serializer[Any]):
         )
     )
     ancestors_more = serializers.BooleanField(help_text="there are more above the first one")
+    may_reply = serializers.BooleanField(allow_null=True, help_text="null while accounts is down")
+    may_quote = serializers.BooleanField(allow_null=True, help_text="null while accounts is down")
+    reply_refusal = serializers.CharField(allow_null=True, help_text="why you may not reply")
+    quote_refusal = serializers.CharField(allow_null=True, help_text="why you may not quote")
     replies = ReplySerializer(many=True)
     more = serializers.IntegerField(
         required=False, help_text="with `depth`: the replies on later pages, counted up to 1,000"

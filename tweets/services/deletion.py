@@ -21,6 +21,7 @@ from common.database.transactions import atomic
 from common.errors import no_such
 from common.ids import MAX_ID
 from grpc_services.clients.tweets import MENTIONED
+from grpc_services.constants import EVERYONE
 from hydration.invalidate import Change, drop, drop_after_commit
 from messaging.events import RemainsSliced, RemovalSliced, TweetDeleted
 from messaging.outbox import publish, publish_alone
@@ -30,6 +31,7 @@ from tweets.models import (
     Bookmark,
     ChatMember,
     ChatMute,
+    ClosedThread,
     Gap,
     HiddenTrendingTweet,
     Like,
@@ -205,6 +207,11 @@ def _remove(tweet_ids: Collection[int], by_moderator: bool, deletes_media: bool 
         removed_ids = [tweet.id for tweet in tweets]
         Tweet.objects.filter(id__in=removed_ids).delete()
         _leave_gaps(tweets)
+        ClosedThread.objects.bulk_create(
+            ClosedThread(id=tweet.id)
+            for tweet in tweets
+            if tweet.reply_policy != EVERYONE and tweet.last_reply_id
+        )
         if by_moderator:
             prevent_import({tweet.id: tweet.user_id for tweet in tweets})
         file_in_chats([tweet.id for tweet in tweets if tweet.visibility == MENTIONED])

@@ -18,6 +18,7 @@ from messaging.events import DraftFailureCleared
 from messaging.outbox import publish
 from tweets import addressing
 from tweets.models import AddressedDraft, Draft, DraftMedia, TweetMedia
+from tweets.policies import misplaced_reply_policy
 from tweets.selectors.drafts import get_own_draft
 from tweets.services import draft_handles, draft_references, threads
 from tweets.services.draft_audience import set_audience
@@ -207,6 +208,9 @@ def _check_posts(draft: Draft) -> None:
         DraftMedia.objects.filter(draft_id=draft.id or 0).values_list("pk", flat=True)
     )
     for index, post in enumerate(draft.parts):
+        if "reply_policy" in post and (index or draft.reply_to):
+            with threads.errors_of_post(index):
+                raise misplaced_reply_policy()
         ids = list(map(int, post.get("media_ids", ())))
         # Uploads that the draft already has are not claimed again. Otherwise an upload that was
         # removed in the meantime would prevent saving changes to the other posts.

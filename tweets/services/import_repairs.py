@@ -45,7 +45,7 @@ def repair(
     if tweet.visibility != row.visibility:
         return []
     before = copy(row)
-    gains_quote = bool(quoted and not row.quote_of)
+    gains_quote = bool(quoted and not row.quote_of and not row.quote_detached)
     if quoted and gains_quote:
         link_quote(row, quoted)
     current_media = {item.id: item for item in media.load(row.media)}

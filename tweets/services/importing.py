@@ -31,6 +31,7 @@ from messaging.events import TweetImported, TweetsAmended
 from messaging.outbox import publish
 from tweets.entities import find_tags
 from tweets.models import Origin, Tweet, TweetMedia, TweetTag
+from tweets.policies import find_in_limited_threads
 from tweets.selectors.origins import find_known, find_repairable
 from tweets.services import import_repairs, marks
 from tweets.services.import_links import content_of, link_parent, link_quote, mark_as_reply
@@ -101,6 +102,8 @@ def _write(
     rows_by_id = Tweet.objects.lock(list(ids_by_key.values()))
     rows = {key: rows_by_id[id] for key, id in ids_by_key.items() if id in rows_by_id}
     repairable_keys = find_repairable(rows_by_id.values())
+    # An archive could otherwise add replies below the user's own, in a thread that refuses them.
+    limited_ids = find_in_limited_threads(rows_by_id.values(), user_id=user_id)
     last_origin = Origin.objects.filter(user_id=user_id).order_by("-number").first()
     number = last_origin.number if last_origin else 0
     previous = Tweet.objects.filter(id=last_origin.id).first() if last_origin else None
@@ -111,6 +114,7 @@ def _write(
     for tweet in tweets:
         claimed_media = media_by_key.get(tweet.key, {})
         parent, quoted = rows.get(tweet.parent_key), rows.get(tweet.quote_key)
+        parent = None if parent and parent.id in limited_ids else parent
         if row := rows.get(tweet.key) or rows.get(tweet.alias):
             rows[tweet.key] = row
             if tweet.alias and tweet.alias not in ids_by_key:  # an older export lacked it
@@ -232,6 +236,8 @@ def _row(tweet: ImportedTweet, id: int, user_id: int, copies: str) -> Tweet:
         visibility=tweet.visibility,
         recipients=recipients.dump([]) if tweet.visibility == MENTIONED else None,
         media=copies,
+        reply_policy=tweet.reply_policy,
+        quote_policy=tweet.quote_policy,
         **_storable_attributes(tweet),
     )
 

@@ -36,6 +36,7 @@ from messaging.outbox import publish
 from tweets import addressing, permissions, selectors
 from tweets.entities import dump_mentions, entities_of
 from tweets.models import RemoteTweet, SensitiveMark, Tweet, TweetVersion
+from tweets.policies import check_reply
 from tweets.remote_text import build_content
 from tweets.selectors import remote
 from tweets.services import importing, posting, remote_files, remote_images
@@ -102,6 +103,7 @@ def _create(post: RemotePost) -> int:
     source = _Source(post, remote_files.list_files(post))
     tweet = _build_tweet(source, usernames, parent.user_id if parent else None)
     if parent:
+        check_reply(parent, user_id=post.user_id, visibility=post.visibility)
         tweet = replace(tweet, parent_id=parent.id, root_id=parent.root_id or parent.id)
     reaches_member = bool(parent and not parent.url) or not all(map(is_handle, usernames.values()))
     permissions.store_remote_post.check(

@@ -14,11 +14,13 @@ from common.http.throttling import count_items
 from common.ids import new_id, require_id
 from grpc_services.clients.tweets import MENTIONED, PUBLIC, Visibility
 from grpc_services.clients.tweets import Tweet as TweetRecord
+from grpc_services.constants import EVERYONE
 from hydration.shapes import Json
 from hydration.visibility import People
 from tweets import addressing, selectors
 from tweets.length import check_content, check_thread_length
 from tweets.models import Tweet
+from tweets.policies import misplaced_reply_policy
 from tweets.services.chats import file_in_chats
 from tweets.services.idempotency import RecordIds, create_once
 from tweets.services.posting import MEDIA_CONSTRAINTS, upload_in_use_error, write_tweet
@@ -80,6 +82,8 @@ def prepare(
     unsaved_tweets: list[TweetRecord] = []
     for index, post in enumerate(posts):
         with errors_of_post(index):
+            if index and post.get("reply_policy"):
+                raise misplaced_reply_policy()
             tweet = _prepare_post(user_id, post, audience, author)
             if tweet.visibility == MENTIONED and not recipient_ids:
                 tweet = _with_recipients(tweet, previous=unsaved_tweets[-1] if index else None)
@@ -165,7 +169,13 @@ def _options_of(post: Json, audience: ThreadAudience) -> Options:
 
 def _as_reply_to(parent: TweetRecord, tweet: TweetRecord) -> TweetRecord:
     root_id = parent.root_id or parent.id
-    return replace(tweet, parent_id=parent.id, parent_user_id=parent.user_id, root_id=root_id)
+    return replace(
+        tweet,
+        parent_id=parent.id,
+        parent_user_id=parent.user_id,
+        root_id=root_id,
+        reply_policy=EVERYONE,
+    )
 
 
 def _write_post(tweet: TweetRecord) -> TweetRecord:

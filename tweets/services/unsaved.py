@@ -9,9 +9,10 @@ from common.ids import EPOCH, created_at
 from grpc_services.attributes import ATTRIBUTES, AttributeArguments
 from grpc_services.clients import media
 from grpc_services.clients.tweets import MENTIONED, PUBLIC, Tweet, Visibility
-from grpc_services.constants import narrowest
+from grpc_services.constants import EVERYONE, POLICY_CHOICES, narrowest
+from hydration.read import load_people
 from hydration.visibility import People
-from tweets import consent, permissions, selectors
+from tweets import consent, policies, selectors
 from tweets.audience import default_visibility
 from tweets.entities import entities_of, resolve_mentions
 from tweets.polls import PollRequest, start_poll
@@ -26,6 +27,9 @@ class Options(AttributeArguments, total=False):
     media_ids: list[int]
     poll: PollRequest | None
     without_preview: bool
+    # None stands for the author's default.
+    reply_policy: str | None
+    quote_policy: str | None
 
 
 def build_unsaved_tweet(
@@ -58,6 +62,8 @@ def build_unsaved_tweet(
         quote_of=options.get("quote_of"),
         poll=start_poll(poll_request) if (poll_request := options.get("poll")) else None,
         is_preview_removed=bool(options.get("without_preview")),
+        reply_policy=options.get("reply_policy") or EVERYONE,
+        quote_policy=options.get("quote_policy") or EVERYONE,
         **attributes,
     )
 
@@ -74,10 +80,13 @@ def fill_dependent_fields(
 ) -> Tweet:
     """Fills in the fields that depend on other tweets, and on the accounts and media services.
 
-    The tweet's visibility is never wider than `widest`.
+    The tweet's visibility is never wider than `widest`. Every tweet that a member writes passes
+    here, so this function enforces who may reply and quote.
     """
     user_id, parent = tweet.user_id, None
     if tweet.parent_id is not None:
+        if options.get("reply_policy"):
+            raise policies.misplaced_reply_policy()
         parent = selectors.get_visible_tweet(tweet.parent_id, viewer_id=user_id)
         consent.check_reaction(user_id, parent)
         tweet = replace(
@@ -89,10 +98,9 @@ def fill_dependent_fields(
         )
     if tweet.quote_of is not None:
         quoted = selectors.get_visible_tweet(tweet.quote_of, viewer_id=user_id)
-        permissions.share_tweet.check(
-            user_id=user_id, author_id=quoted.user_id, visibility=quoted.visibility
-        )
+        policies.check_quote(quoted, user_id=user_id)
         tweet = replace(tweet, quote_of=quoted.id, quote_user_id=quoted.user_id)
+    author = author or load_people([user_id], viewer_id=user_id)
     visibility = tweet.visibility
     if not (options.get("visibility") or tweet.addressed_ids):
         visibility = default_visibility(user_id, parent=parent, author=author)
@@ -100,6 +108,9 @@ def fill_dependent_fields(
         visibility = narrowest(visibility, widest)
     if visibility != PUBLIC:
         privacy.require_privacy_enabled()
+    if parent:
+        policies.check_reply(parent, user_id=user_id, visibility=visibility)
+    tweet = _with_default_policies(tweet, options, author, visibility)
     mention_text = "" if tweet.addressed_ids else tweet.content
     mentions = resolve_mentions(
         mention_text, author_id=user_id, visibility=visibility, parent=parent
@@ -110,3 +121,14 @@ def fill_dependent_fields(
     if visibility == tweet.visibility and entities == tweet.entities:
         return tweet  # most tweets are unchanged, so skip the copy
     return replace(tweet, visibility=visibility, entities=entities)
+
+
+def _with_default_policies(
+    tweet: Tweet, options: Options, author: People, visibility: Visibility
+) -> Tweet:
+    if visibility == MENTIONED:
+        return replace(tweet, reply_policy=EVERYONE, quote_policy=EVERYONE)
+    names = ["quote_policy"] if tweet.parent_id else POLICY_CHOICES
+    unset_names = [name for name in names if not options.get(name)]
+    limits = policies.get_default_limits(tweet.user_id, unset_names, author) if unset_names else {}
+    return replace(tweet, **limits) if limits else tweet

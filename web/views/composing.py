@@ -53,6 +53,7 @@ def compose(request: Request) -> HttpResponse:
         )
     else:
         context = form_context(request, request.GET, is_locked=is_locked, may_be_gone=False)
+        context["is_refused"] = bool(context["refusal"])
         # A form that a link has prefilled gets its own autosave key. Otherwise it would overwrite
         # the text and audience that were autosaved on the home page.
         if request.GET.keys() & FORM_FIELDS:

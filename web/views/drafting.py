@@ -42,7 +42,7 @@ from web.visitors import Request
 _NEW_POST = "new"
 _OPENED_PATTERN = re.compile(_NEW_POST + "|[0-9a-f]{12}")
 # A new post copies these fields from the previous post.
-_INHERITED_FIELDS = ("content_warning", "language")
+_INHERITED_FIELDS = ("content_warning", "language", "quote_policy")
 _EMPTY_MESSAGE = "write something first"
 _GONE_MESSAGE = (
     "That draft has been posted or deleted meanwhile. Your text is kept in this new one."
@@ -114,7 +114,8 @@ def _save(request: Request, draft: Json, post: Json, destination: Destination) -
     index, is_new = _read_post_index(form, len(posts)), form.get("opened") == _NEW_POST
     submitted_posts = [] if _is_blank(post) else [post]
     stored_post = posts[index] if index < len(posts) else None
-    replaces = stored_post == post or _digest(stored_post) == form.get("opened")
+    is_same = _without_reply_policy(stored_post or {}) == _without_reply_policy(post)
+    replaces = is_same or _digest(stored_post) == form.get("opened")
     before, after = posts[:index], posts[index + replaces :]
     new_posts = [
         *before,
@@ -124,6 +125,11 @@ def _save(request: Request, draft: Json, post: Json, destination: Destination) -
     if not new_posts:
         raise Invalid(_EMPTY_MESSAGE)
 
+    # The form of each post shows the thread's reply policy, which only the first post stores.
+    new_posts = list(map(_without_reply_policy, new_posts))
+    reply_policy = form.get("reply_policy", posts[0].get("reply_policy"))
+    if reply_policy and not destination.reply_to:
+        new_posts[0]["reply_policy"] = reply_policy
     with (
         explaining_errors(is_thread=len(new_posts) > 1),
         recipients.explaining_rejected_recipients(destination.to),
@@ -189,6 +195,7 @@ def _open(request: Request, draft: Json) -> HttpResponse:
     form = {"language": "", **post, "quote": post.get("quote_of")}
     visibility = None if draft["widest_visibility"] else draft["visibility"]
     form |= {"reply": draft["reply_to"], "visibility": visibility}
+    form["reply_policy"] = posts[0].get("reply_policy", "")
     context = form_context(request, form, is_locked=fetch_is_locked(request), draft=draft)
     if ids := draft["recipient_ids"]:
         context["to"] = recipients.from_ids(ids, find_users(ids))
@@ -264,6 +271,10 @@ def _without_uploads_of(others: list[Json], post: Json) -> Json:
         return post
     used_ids = {id for other in others for id in other.get("media_ids", ())}
     return post | {"media_ids": [id for id in post["media_ids"] if id not in used_ids]}
+
+
+def _without_reply_policy(post: Json) -> Json:
+    return {name: value for name, value in post.items() if name != "reply_policy"}
 
 
 def _read_post_index(form: Json, max_index: int) -> int:

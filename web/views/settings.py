@@ -15,6 +15,7 @@ from hydration.shapes import Json
 from operations.json_types import ProfileField
 from web.identities import find_identity, get_identity
 from web.pages import handle_form, page, redirect_back, render_page, signed_in
+from web.policies import read_policies, render_policy_fields
 from web.profile_images import read_images, upload_images
 from web.unsent import form_page
 from web.visitors import Request, remember_locked, renew_avatar, sign_out
@@ -80,7 +81,7 @@ def privacy(request: Request) -> HttpResponse:
         return redirect("/home")
 
     def save() -> HttpResponse:
-        choices: Json = {"locked": "locked" in request.POST}
+        choices: Json = {"locked": "locked" in request.POST, **read_policies(request.POST)}
         if "messages_from" in request.POST:
             choices["messages_from"] = request.POST["messages_from"]
         choices["hides_follows"] = _read_switch(request, "hides_follows")
@@ -94,7 +95,14 @@ def privacy(request: Request) -> HttpResponse:
         return response
 
     user, discoverable = accounts.get_account()["user"], accounts.get_preferences()["discoverable"]
-    return handle_form(request, "settings_privacy.html", save, user=user, discoverable=discoverable)
+    return handle_form(
+        request,
+        "settings_privacy.html",
+        save,
+        user=user,
+        discoverable=discoverable,
+        policy_fields=render_policy_fields(user),
+    )
 
 
 def _read_switch(request: Request, name: str) -> bool | None:

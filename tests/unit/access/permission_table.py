@@ -116,6 +116,8 @@ DELETE  /tweet/<tweet_id>/repost                            401     200    200  
 POST    /tweet/<tweet_id>/bookmark                          401     200    200    401        200
 DELETE  /tweet/<tweet_id>/bookmark                          401     200    200    401        200
 POST    /tweet/<tweet_id>/pin                               401     200    403    401        403
+PATCH   /tweet/<tweet_id>/policy                            401     200    403    401        403
+DELETE  /tweet/<tweet_id>/quotes/<quote_id>                 401     404    403    401        403
 DELETE  /tweet/<tweet_id>/pin                               401     200    200    401        200
 POST    /tweet/<tweet_id>/mute                              401     200    200    401        200
 DELETE  /tweet/<tweet_id>/mute                              401     200    200    401        200
@@ -226,6 +228,8 @@ DELETE  /tweet/<tweet_id>/link-preview                      401     401    404  
 POST    /tweet/<tweet_id>/bookmark                          401     401    404    401        404
 DELETE  /tweet/<tweet_id>/bookmark                          401     401    200    401        200
 POST    /tweet/<tweet_id>/pin                               401     401    404    401        404
+DELETE  /tweet/<tweet_id>/quotes/<quote_id>                 401     401    404    401        404
+PATCH   /tweet/<tweet_id>/policy                            401     401    404    401        404
 DELETE  /tweet/<tweet_id>/pin                               401     401    200    401        200
 POST    /tweet/<tweet_id>/mute                              401     401    404    401        404
 DELETE  /tweet/<tweet_id>/mute                              401     401    200    401        200

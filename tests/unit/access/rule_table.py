@@ -167,6 +167,22 @@ tweets.vote                  user_id=2 author_id=1                    allowed
 tweets.vote                  user_id=1 author_id=1                    forbidden
 tweets.pin_one_more          num_pinned=4 limit=5                     allowed
 tweets.pin_one_more          num_pinned=5 limit=5                     invalid
+tweets.reply_in_thread policy=everyone is_author=no is_mentioned=no relation=barred allowed
+tweets.reply_in_thread policy=mentioned is_author=yes is_mentioned=no relation=stranger allowed
+tweets.reply_in_thread policy=mentioned is_author=no is_mentioned=yes relation=stranger allowed
+tweets.reply_in_thread policy=mentioned is_author=no is_mentioned=yes relation=barred forbidden
+tweets.reply_in_thread policy=mentioned is_author=no is_mentioned=no relation=fan forbidden
+tweets.reply_in_thread policy=followers is_author=no is_mentioned=no relation=fan allowed
+tweets.reply_in_thread policy=followers is_author=no is_mentioned=no relation=idol forbidden
+tweets.reply_in_thread policy=following is_author=no is_mentioned=no relation=idol allowed
+tweets.reply_in_thread policy=following is_author=no is_mentioned=no relation=fan forbidden
+tweets.quote_tweet           policy=everyone is_author=no relation=stranger allowed
+tweets.quote_tweet           policy=followers is_author=no relation=fan allowed
+tweets.quote_tweet           policy=followers is_author=no relation=idol forbidden
+tweets.quote_tweet           policy=nobody is_author=no relation=fan forbidden
+tweets.quote_tweet           policy=nobody is_author=yes relation=stranger allowed
+tweets.control_tweet         user_id=1 author_id=1                    allowed
+tweets.control_tweet         user_id=2 author_id=1                    forbidden
 tweets.share_tweet           user_id=2 author_id=1 visibility=public allowed
 tweets.share_tweet           user_id=2 author_id=1 visibility=unlisted allowed
 tweets.share_tweet           user_id=2 author_id=1 visibility=followers forbidden

@@ -12,6 +12,7 @@ from django.conf import settings
 from common.errors import ServiceError, Unauthenticated
 from common.ids import EPOCH
 from common.permissions import Rule
+from grpc_services.clients.accounts import Relation
 from grpc_services.clients.contacts import Contact
 from grpc_services.clients.sharing import PROFILE
 from grpc_services.clients.tweets import TWEET
@@ -43,6 +44,10 @@ _FACTS: dict[str, Any] = {
     "blocked": replace(_ANYONE, blocked_at=EPOCH),
     "gone": replace(_ANYONE, is_gone=True),
     "wrong_code": Unauthenticated.of_field("code", "is wrong"),
+    "stranger": Relation(),
+    "fan": Relation(following=True),
+    "idol": Relation(followed_by=True),
+    "barred": Relation(blocked_by=True),
     "none": None,
     "yes": True,
     "no": False,

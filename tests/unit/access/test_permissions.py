@@ -255,6 +255,7 @@ class Scenario:
             "<tag>": "snow",
             "<announcement_id>": str(self.announcement.id),
             "<app_id>": "1",
+            "<quote_id>": "1",
             "<passkey_id>": "1",
             "<session_id>": str(self.login.id),
         }
@@ -318,6 +319,7 @@ class Scenario:
             "POST /tweet/<tweet_id>/vote": {"choices": [0]},
             "POST /tweet/<tweet_id>/reply": content,
             "PATCH /tweet/<tweet_id>": content,
+            "PATCH /tweet/<tweet_id>/policy": {"reply_policy": "followers"},
         }
         return json.dumps(bodies[call]) if call in bodies else ""
 

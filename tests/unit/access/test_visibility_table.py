@@ -330,12 +330,14 @@ def ids(value: Any) -> Iterator[str]:
 
 def act(row: str, api: APIClient, tweet: Tweet) -> str:
     """Whether the route takes the tweet."""
-    method, path = row.removesuffix(": quote_of").split()
+    method, path = row.removesuffix(": quote_of").replace("<quote_id>", "1").split()
     body: Any = {"content": "hi"} if method == "PATCH" or path in WITH_CONTENT else {}
     if row.endswith(": quote_of"):
         body["quote_of"] = str(tweet.id)
     if path.endswith("/vote"):
         body["choices"] = [0]
+    if path.endswith("/policy"):
+        body = {"quote_policy": "everyone"}
     send = getattr(api, method.lower())
     answer = send(path.replace("<tweet_id>", str(tweet.id)), body or None)
     return sign(answer, tweet)

@@ -124,6 +124,10 @@ pufm !!!-     !!--      !!--     !!!!      !!!!  !!!!   ----    ----     ----   
     DELETE /tweet/<tweet_id>
     DELETE /tweet/<tweet_id>/link-preview
     POST   /tweet/<tweet_id>/pin
+    PATCH  /tweet/<tweet_id>/policy
+# The quote in this request does not exist.
+---- !!!-     !!--      !!--     !!!!      !!!!  !!!!   ----    ----     ----      401
+    DELETE /tweet/<tweet_id>/quotes/<quote_id>
 
 # RPCs return facts, and the calling service applies the rule.
 pufm pufm     pufm      pufm     pufm      pufm  pufm   pufm    pufm     pufm      pufm

@@ -98,6 +98,7 @@ LEFT_OUT = {
         *("moderation.Note", "moderation.LogEntry", "media.Ban"),
     ],
     "belongs to no account": [
+        "tweets.ClosedThread",
         "accounts.PersonDomain",
         *("accounts.Application", "accounts.FormerUsername", "accounts.SitePage"),
         *("accounts.SiteProfile", "accounts.SiteImage", "accounts.Announcement"),
@@ -333,3 +334,10 @@ def test_an_archive_carries_the_choices_of_a_follow(owner, bob, carol, sign_in):
 
     relation = sign_in(carol).get("/users/bob").json()["user"]["relation"]
     assert (relation["notifies"], relation["shows_reposts"]) == (True, False)
+
+
+def test_an_archive_carries_the_policies_of_a_tweet(owner, bob):
+    post(owner, content="moved", reply_policy="following", quote_policy="nobody")
+    import_file(bob, export(owner))
+    tweet = Tweet.objects.get(user_id=bob.id)
+    assert (tweet.reply_policy, tweet.quote_policy) == ("following", "nobody")

@@ -140,3 +140,10 @@ def test_a_deleted_account_leaves_no_record_of_whom_it_talked_to(fediverse, alic
         pass
 
     assert [model.objects.count() for model in models] == [0] * 4
+
+
+@pytest.mark.parametrize(("policy", "num_replies"), [("following", 1), ("followers", 0)])
+def test_a_remote_reply_must_fit_the_policy(fediverse, dora, follow, as_alice, policy, num_replies):
+    id = as_alice.post("/tweet", {"content": "hi", "reply_policy": policy}).json()["tweet"]["id"]
+    fediverse.publish(dora, inReplyTo=tweet_uri(id))
+    assert len(as_alice.get(f"/tweet/{id}").json()["replies"]) == num_replies

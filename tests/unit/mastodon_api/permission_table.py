@@ -197,9 +197,13 @@ guest  app    owner  other
     PUT    /api/v1/statuses/<id>                                   write:statuses
     DELETE /api/v1/statuses/<id>                                   write:statuses
     POST   /api/v1/statuses/<id>/pin                               write:accounts
+    PUT    /api/v1/statuses/<id>/interaction_policy                write:statuses
 
 401    401    403    200
     POST   /api/v1/polls/<id>/votes                                write:statuses
+
+401    401    404    403
+    POST   /api/v1/statuses/<id>/quotes/<quote_id>/revoke          write:statuses
 
 # This server does not support these features.
 401    401    422    422
@@ -210,6 +214,4 @@ guest  app    owner  other
     POST   /api/v1/accounts/<id>/endorse                           write:accounts
     POST   /api/v1/accounts/<id>/pin                               write:accounts
     POST   /api/v2/filters/<id>/statuses                           write:filters
-    POST   /api/v1/statuses/<id>/quotes/<quote_id>/revoke          write:statuses
-    PUT    /api/v1/statuses/<id>/interaction_policy                write:statuses
 """

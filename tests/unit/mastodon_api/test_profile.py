@@ -48,34 +48,18 @@ def test_the_current_values_can_be_sent_back(alices: AppClient, changes: dict[st
     assert again == saved
 
 
-@pytest.mark.parametrize(
-    ("before", "changes", "status"),
-    [
-        ({}, {"privacy": "private"}, 200),
-        ({}, {"locked": True}, 200),
-        ({"locked": True}, {}, 200),
-        ({"source": {"privacy": "private"}}, {"locked": False}, 200),
-        ({}, {}, 422),
-        ({"source": {"privacy": "private"}}, {"privacy": "unlisted"}, 422),
-        ({"locked": True}, {"locked": False}, 422),
-    ],
-)
-def test_quotes_can_be_restricted_where_nobody_can_quote(
-    alices: AppClient, before: dict[str, Any], changes: dict[str, Any], status: int
-) -> None:
-    alices.patch(UPDATE, **before)
-    source = {"quote_policy": "nobody", "privacy": changes.get("privacy")}
+def test_the_default_quote_policy_applies_to_new_statuses(alices: AppClient) -> None:
+    account = alices.patch(UPDATE, source={"quote_policy": "followers"})
 
-    response = alices.ask("PATCH", UPDATE, source=source, locked=changes.get("locked"))
-
-    assert response.status_code == status
+    assert account["source"]["quote_policy"] == "followers"
+    assert alices.post("statuses", status="Hi")["quote_approval"]["automatic"] == ["followers"]
 
 
 @pytest.mark.parametrize(
     ("changes", "remedy"),
     [
         ({"indexable": False}, "post as unlisted"),
-        ({"source": {"quote_policy": "followers"}}, "let anyone quote"),
+        ({"source": {"quote_policy": "friends"}}, "must be one of public"),
         ({"fields_attributes": [{"name": "", "value": "Green"}]}, "give each field a name"),
         ({"fields_attributes": {"first": {"name": "Tea"}}}, "whole numbers as its indexes"),
         ({"avatar": "data:image/png;base64,A"}, "a data: URI in Base64"),

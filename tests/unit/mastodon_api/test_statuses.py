@@ -70,7 +70,7 @@ def test_errors_name_the_parameter_of_the_app(alices: AppClient) -> None:
     assert alices.refusal("POST", "statuses", status="x", visibility="local")[1].startswith(
         "visibility: "
     )
-    assert alices.refusal("POST", "statuses", status="x", quote_approval_policy="nobody")[0] == 422
+    assert alices.refusal("POST", "statuses", status="x", quote_approval_policy="nope")[0] == 422
 
 
 def test_a_default_applies_but_never_widens_a_reply(alices: AppClient, bobs: AppClient) -> None:

@@ -168,12 +168,12 @@ def test_an_edit_hides_the_totals_until_somebody_has_voted(
     assert problem.startswith("poll[hide_totals]: cannot change after the first vote")
 
 
-def test_a_refused_quote_policy_names_the_remedy(alices: AppClient) -> None:
+def test_a_post_and_an_edit_set_the_quote_policy(alices: AppClient) -> None:
     path = f"statuses/{alices.post('statuses', status='Hello')['id']}"
 
     for request in (("POST", "statuses"), ("PUT", path)):
-        _, problem = alices.refusal(*request, status="Hi", quote_approval_policy="nobody")
-        assert problem.endswith("set who can quote to anyone, or post it for followers only")
+        response = alices.ask(*request, status="Hi", quote_approval_policy="nobody")
+        assert response.json()["quote_approval"]["automatic"] == []
 
 
 def test_a_warning_alone_becomes_the_text(alices: AppClient) -> None:

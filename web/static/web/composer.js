@@ -8,7 +8,7 @@ import { toast } from "./toast.js";
 
 const DEFAULT_LENGTH = 280;
 const DEBOUNCE_MS = 120;
-const AUTOSAVE_FIELDS = ["content", "visibility", "content_warning", "language", "key", "to_names"];
+const AUTOSAVE_FIELDS = ["content", "visibility", "content_warning", "language", "key", "to_names", "reply_policy", "quote_policy"];
 const DIALOG_SUFFIX = "-dialog";
 const CHANGED_MESSAGE = "Not posted yet, because you changed it";
 const MENTION_OR_URL_PATTERN = /[@＠][\w.-]+|https?:\/\/\S+/g;
@@ -29,6 +29,7 @@ function restoreForm(form, key) {
   form.classList.add("used");
   for (const name of AUTOSAVE_FIELDS) {
     const field = form.elements[name];
+    if (!field) continue; // a reply has no reply policy
     const isOffered = !field.options || [...field.options].some(({ value }) => value === autosave[name]);
     if (name in autosave && isOffered) field.value = autosave[name];
   }
@@ -44,7 +45,7 @@ function saveForm(form, key) {
   const attachments = listPictures(form);
   const poll = readPoll(form);
   if (!attachments.length && !poll && (!textarea.value.trim() || textarea.value === textarea.dataset.opening)) return dropAutosave(key);
-  const autosave = Object.fromEntries(AUTOSAVE_FIELDS.map((name) => [name, form.elements[name].value]));
+  const autosave = Object.fromEntries(AUTOSAVE_FIELDS.map((name) => [name, form.elements[name]?.value]));
   writeAutosave(key, { ...autosave, to: readRecipients(form), pictures: attachments, poll, sensitive: form.elements.sensitive.checked, without_preview: form.elements.without_preview?.checked });
 }
 

@@ -17,6 +17,14 @@ const SUCCESS_HANDLERS = {
     toast(`Your ${nounOf(id)} is deleted`);
     handlers.tweet_deleted({ id });
   },
+  policy(id) {
+    toast("Your choice is saved");
+    handlers.tweet_edited({ id });
+  },
+  detach(id) {
+    toast("Your tweet is removed from the quote");
+    handlers.tweet_edited({ id });
+  },
   folder(_, fields) {
     const folder = fields.has("none") ? "" : fields.get("folder").trim();
     if (!folder) return toast("The bookmark is in no folder");

@@ -1,0 +1,39 @@
+"""The pages for who may reply and quote."""
+
+import pytest
+
+from tests.support.timelines import Person
+from tweets.models import Draft, Tweet
+
+
+@pytest.mark.parametrize(
+    ("url", "reason"),
+    [
+        ("/@alice/{}", "takes replies only"),
+        ("/compose?reply={}", "takes replies only"),
+        ("/compose?quote={}", "lets nobody quote"),
+    ],
+)
+def test_the_page_refuses_before_anybody_types(alice, bob, visit, url, reason):
+    form = {"content": "Snow", "reply_policy": "mentioned", "quote_policy": "nobody"}
+    visit(alice).post("/compose", form)
+    html = visit(bob).get(url.format(Tweet.objects.get().id)).content.decode()
+    assert reason in html
+    assert "<textarea" not in html
+
+
+def test_a_later_post_of_a_draft_sets_the_threads_policy(alice, visit):
+    browser = visit(alice)
+    url = browser.post("/compose", {"content": "a", "do": "add", "reply_policy": "following"}).url
+    assert '"following" selected' in browser.get(url).content.decode()
+
+    browser.post(url, {"content": "b", "part": "1", "opened": "new", "reply_policy": "followers"})
+    assert [post.get("reply_policy") for post in Draft.objects.get().parts] == ["followers", None]
+
+
+@pytest.mark.parametrize(("policy", "is_embedded"), [("everyone", True), ("nobody", False)])
+def test_a_link_is_no_way_around_the_quote_policy(alice, bob, visit, settings, policy, is_embedded):
+    settings.SITE_URL = "https://birds.example.com"
+    id = Person(alice).post("A grey heron", quote_policy=policy)
+    Person(bob).post(f"{settings.SITE_URL}/t/{id}")
+    assert (b"A grey heron" in visit(bob).get("/@bob").content) is is_embedded

@@ -1,0 +1,43 @@
+"""The form fields for who may reply and quote."""
+
+from collections.abc import Mapping
+from functools import cache
+from typing import Any
+
+from django.template.loader import render_to_string
+from markupsafe import Markup
+
+POLICY_LABELS = {
+    "reply_policy": {
+        "everyone": "Everyone",
+        "followers": "My followers and people I mention",
+        "following": "People I follow or mention",
+        "mentioned": "Only people I mention",
+    },
+    "quote_policy": {"everyone": "Everyone", "followers": "My followers", "nobody": "Only me"},
+}
+
+
+def read_policies(form: Mapping[str, Any]) -> dict[str, str]:
+    """Returns the policies that the form sets. The operations validate them."""
+    return {name: form[name] for name in POLICY_LABELS if form.get(name)}
+
+
+def render_policy_fields(
+    values: Mapping[str, Any], *, is_reply: bool = False, offers_default: bool = False
+) -> Markup:
+    names = ["quote_policy"] if is_reply else POLICY_LABELS
+    selections = tuple(
+        (name, values[name] if values.get(name) in POLICY_LABELS[name] else "") for name in names
+    )
+    return _render(selections, offers_default)
+
+
+@cache
+def _render(selections: tuple[tuple[str, str], ...], offers_default: bool) -> Markup:
+    context = {
+        "policies": dict(selections),
+        "policy_labels": POLICY_LABELS,
+        "offers_default": offers_default,
+    }
+    return Markup(render_to_string("web/policy_fields.html", context))  # noqa: S704 Jinja2 escapes it
