@@ -21,7 +21,7 @@ from common.errors import Unavailable, no_such
 from common.media_limits import MEGABYTE
 from common.storage.stored_files import open_seekable
 from common.times import format_time, parse_time
-from grpc_services.clients import accounts, own_data
+from grpc_services.clients import own_data
 from grpc_services.clients.own_data import Row
 
 log = logging.getLogger(__name__)
@@ -166,7 +166,7 @@ class Archive:
     @cached_property
     def _site_name(self) -> str:
         try:
-            return accounts.get_site_name()
+            return own_data.get_site_name()
         except Unavailable:  # during an upgrade, the service may not have this call yet
             return settings.SITE_NAME
 

@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from typing import Any, TypeAlias
 
 import orjson
+from django.conf import settings
 
 from common.http.pagination import Page
 from common.ids import parse_id
@@ -11,7 +12,7 @@ from grpc_services.clients import accounts, media, moderation, notifications, tw
 from grpc_services.clients.calls import call, call_batches
 from grpc_services.generated.media_service_pb2 import GetAttachmentsReq
 from grpc_services.generated.own_data_pb2 import OwnDataReq, OwnDataRes
-from grpc_services.generated.user_service_pb2 import CheckPasswordReq
+from grpc_services.generated.user_service_pb2 import CheckPasswordReq, GetSiteNameReq
 
 # A line of the archive. The service that owns the row decides its fields.
 Row: TypeAlias = dict[str, Any]
@@ -40,6 +41,13 @@ def check_password(
         family=family or "",
     )
     call(accounts.stub().CheckPassword, request, accounts.SERVICE)
+
+
+def get_site_name() -> str:
+    return (
+        call(accounts.stub().GetSiteName, GetSiteNameReq(), accounts.SERVICE).name
+        or settings.SITE_NAME
+    )
 
 
 def count(service: str, section: str, *, user_id: int) -> int:
