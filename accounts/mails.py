@@ -148,6 +148,12 @@ TEXTS: Mapping[str, tuple[str, ...]] = {
         "Log in, and add a new factor: {url}/settings/security",
         "If you did not ask for this, write to us: {url}/about/contact",
     ),
+    "auto_deletion": (
+        "Your old tweets on {site} will be deleted",
+        "Automatic deletion was turned on or changed for @{username}. It begins in 24 hours.",
+        "If it was not you, turn it off here, and change your password. A new password alone does "
+        "not stop it: {url}/settings/auto-deletion",
+    ),
     "approved": (
         "Welcome to {site}",
         "Your account @{username} is approved, and you can log in.",

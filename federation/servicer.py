@@ -3,6 +3,7 @@
 import grpc
 
 from common.ids import require_id
+from federation.selectors.health import has_overdue_deliveries
 from federation.services import import_queue
 from grpc_services.clients.calls import MAX_IDS
 from grpc_services.clients.federation import LOOKUP_RESULT
@@ -18,3 +19,8 @@ class FederationServicer(Base):
         check_size("queries", request.queries, MAX_IDS)
         results = import_queue.poll(request.queries, user_id=require_id(request.user_id, "user"))
         return pb.LookUpForImportRes(results=map(LOOKUP_RESULT.to_proto, results))
+
+    def GetBacklog(
+        self, request: pb.GetBacklogReq, context: grpc.ServicerContext
+    ) -> pb.GetBacklogRes:
+        return pb.GetBacklogRes(has_backlog=has_overdue_deliveries())

@@ -63,6 +63,7 @@ NOT_IMPORTED = {
     "follow_requests": "follow requests",
     "muted_threads": "muted threads",
     "muted_chats": "muted chats",
+    "auto_deletion": "the rule for automatic deletion",
     "reports": "reports",
     "moderation": "moderators' actions",
     "featured_hashtags": "featured hashtags",

@@ -23,6 +23,7 @@ SECTIONS = (
     Section("tweets", "bookmarks", "Bookmarks"),
     Section("tweets", "votes", "Polls that you voted in"),
     Section("tweets", "pins", "Pinned tweets"),
+    Section("tweets", "auto_deletion", "Your rule for automatic deletion"),
     Section("accounts", "following", "Following"),
     Section("accounts", "followers", "Followers"),
     Section("accounts", "follow_requests", "Follow requests that you sent"),

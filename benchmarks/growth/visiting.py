@@ -50,6 +50,7 @@ CAPS = {
     "tweets.selectors.profiles.TAG_USES_DEPTH": 200,
     "accounts.selectors.suggestions._MAX_RECENT_FOLLOWS": 200,
     "tweets.services.deletion.BATCH_SIZE": 50,
+    "tweets.selectors.auto_deletion.MAX_PREVIEW_ROWS": 100,
     "notifications.services.requests.BATCH_SIZE": 50,
     "accounts.services.domain_blocks.SLICE_SIZE": 50,
     "accounts.services.domain_blocks.MAX_ENDED_PAIRS": 5,

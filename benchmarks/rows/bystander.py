@@ -4,8 +4,10 @@ import statistics
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
+from datetime import timedelta
 
 from django.db import connections
+from django.utils import timezone
 
 from accounts import services as accounts
 from accounts.models import Follow
@@ -16,12 +18,13 @@ from benchmarks.rows.delivery import start_delivering
 from benchmarks.samples import Sample, wait_until
 from benchmarks.testbed import Testbed
 from common.batches import batched
+from common.ids import first_id_at
 from feed.handlers import BULK, SLICES
 from messaging.broker import broker
 from messaging.models import OutboxEvent
 from notifications.models import Notification
 from tweets import services as tweets
-from tweets.models import Tweet
+from tweets.models import AutoDeletion, Tweet
 
 ACCOUNT_SIZE = 20_000  # the number of its tweets, and also of its followers
 OLD_TWEETS = 2000
@@ -94,6 +97,26 @@ def prepare_bells(testbed: Testbed) -> Comparison:
     )
 
 
+def prepare_auto_deletion(testbed: Testbed) -> Comparison:
+    author, *followers = write_users("expiring", ACCOUNT_SIZE + 1)
+    write_follows([(follower, author) for follower in followers])
+    now = timezone.now()
+    month_ago = now - timedelta(days=30)
+    ids = range(first_id_at(month_ago), first_id_at(month_ago) + ACCOUNT_SIZE)
+    Tweet.objects.bulk_create(
+        (Tweet(id=id, user_id=author.id, content="Snow.", created_at=month_ago) for id in ids),
+        batch_size=2000,
+    )
+    timelines.fill(testbed.redis, [follower.id for follower in followers[::10]])
+    for service in ("tweets", "search", "notifications"):
+        testbed.worker(service)
+    return _compare_with_quiet(
+        testbed,
+        work=AutoDeletion(user_id=author.id, after_days=7, starts_at=now, due_at=now).save,
+        has_ended=lambda: not Tweet.objects.filter(id=ids[-1]).exists() and _is_quiet(),
+    )
+
+
 def _compare_with_quiet(
     testbed: Testbed, *, work: Callable[[], object], has_ended: Callable[[], bool]
 ) -> Comparison:
@@ -143,4 +166,10 @@ BELLS_ROW = replace(
     name="bells",
     quantity=f"tweet → in a follower's GET /feed, p95, while a tweet rings {NUM_BELLS:,} bells",
     prepare=prepare_bells,
+)
+AUTO_DELETION_ROW = replace(
+    ROW,
+    name="bystander_auto",
+    quantity=f"tweet → in a follower's GET /feed, p95, while {ACCOUNT_SIZE:,} old tweets expire",
+    prepare=prepare_auto_deletion,
 )

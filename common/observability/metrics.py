@@ -120,6 +120,11 @@ SCHEDULED_OVERDUE = Gauge(
     "Seconds since the time of the oldest scheduled tweet that is not posted yet",
     multiprocess_mode="livemax",
 )
+AUTO_DELETION_OVERDUE = Gauge(
+    "microblog_auto_deletion_overdue_seconds",
+    "Seconds since the oldest rule of automatic deletion became due",
+    multiprocess_mode="livemax",
+)
 NOTIFICATION_LAG = Histogram(
     "microblog_notification_lag_seconds",
     "Seconds from a tweet's creation until those whom it concerns are notified",

@@ -216,6 +216,14 @@ groups:
           summary: "a scheduled tweet is {{ $value | humanizeDuration }} overdue"
           runbook: docs/runbooks.md#scheduledlate
 
+      - alert: AutoDeletionLate
+        expr: max(microblog_auto_deletion_overdue_seconds) > 172800
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "an automatic deletion is {{ $value | humanizeDuration }} overdue"
+          runbook: docs/runbooks.md#autodeletionlate
+
       - alert: PollsLate
         expr: |
           histogram_quantile(0.95, sum by (le) (

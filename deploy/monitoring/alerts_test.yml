@@ -355,6 +355,19 @@ tests:
               summary: a scheduled tweet is 10m 0s overdue
               runbook: docs/runbooks.md#scheduledlate
 
+  - name: an automatic deletion is days overdue
+    interval: 1m
+    input_series:
+      - { series: 'microblog_auto_deletion_overdue_seconds', values: "259200x20" }
+    alert_rule_test:
+      - alertname: AutoDeletionLate
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: { severity: ticket }
+            exp_annotations:
+              summary: an automatic deletion is 3d 0h 0m 0s overdue
+              runbook: docs/runbooks.md#autodeletionlate
+
   - name: one poll in twenty is ended minutes late
     interval: 1m
     input_series:

@@ -1,11 +1,14 @@
 """Measures the backlogs and the hosts, for metrics and `doctor`."""
 
+from datetime import timedelta
+
 from django.db.models import Count, Min, Q
 from django.utils import timezone
 
 from federation.models import DEAD_AFTER, Delivery, Host, Incoming, Job, Lane, Unverified
 
 _MAX_COUNT = 1_000_000
+_MAX_WAIT = timedelta(seconds=10)
 
 
 def count_backlogs() -> dict[str, int]:
@@ -21,6 +24,11 @@ def measure_waits() -> dict[str, float]:
     now = timezone.now()
     oldest = dict(Lane.objects.filter(due_at__lt=now).values_list("job").annotate(Min("due_at")))
     return {job: (now - oldest.get(job, now)).total_seconds() for job in Job.values}
+
+
+def has_overdue_deliveries() -> bool:
+    """A host that is down causes no backlog here, because its lane is not due until its retry."""
+    return Lane.objects.filter(job=Job.SEND, due_at__lt=timezone.now() - _MAX_WAIT).exists()
 
 
 def host_conditions() -> dict[str, Q]:

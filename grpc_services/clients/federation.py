@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from functools import cache
 
 from grpc_services.channels import channel
-from grpc_services.clients.calls import call_batches
+from grpc_services.clients.calls import call, call_batches
 from grpc_services.generated import federation_service_pb2 as pb
 from grpc_services.generated.federation_service_pb2_grpc import FederationStub
 from grpc_services.mapping import Mapper
@@ -35,6 +35,10 @@ def look_up_for_import(queries: Sequence[str], *, user_id: int) -> list[LookupRe
     return [
         LOOKUP_RESULT.from_proto(result) for response in responses for result in response.results
     ]
+
+
+def has_delivery_backlog() -> bool:
+    return bool(call(stub().GetBacklog, pb.GetBacklogReq(), SERVICE).has_backlog)
 
 
 @cache

@@ -92,3 +92,37 @@ class LookUpForImportRes(_message.Message):
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
 Global___LookUpForImportRes: _TypeAlias = LookUpForImportRes  # noqa: Y015
+
+@_typing.final
+class GetBacklogReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    def __init__(
+        self,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___GetBacklogReq: _TypeAlias = GetBacklogReq  # noqa: Y015
+
+@_typing.final
+class GetBacklogRes(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    HAS_BACKLOG_FIELD_NUMBER: _builtins.int
+    has_backlog: _builtins.bool
+    def __init__(
+        self,
+        *,
+        has_backlog: _builtins.bool = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["has_backlog", b"has_backlog"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___GetBacklogRes: _TypeAlias = GetBacklogRes  # noqa: Y015

@@ -40,6 +40,11 @@ class FederationStub:
                 request_serializer=grpc__services_dot_generated_dot_federation__service__pb2.LookUpForImportReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_federation__service__pb2.LookUpForImportRes.FromString,
                 _registered_method=True)
+        self.GetBacklog = channel.unary_unary(
+                '/federation_service.Federation/GetBacklog',
+                request_serializer=grpc__services_dot_generated_dot_federation__service__pb2.GetBacklogReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_federation__service__pb2.GetBacklogRes.FromString,
+                _registered_method=True)
 
 
 class FederationServicer:
@@ -54,6 +59,13 @@ class FederationServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def GetBacklog(self, request, context):
+        """Returns whether deliveries to other servers are overdue, so that bulk work should wait.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
 
 def add_FederationServicer_to_server(servicer, server):
     rpc_method_handlers = {
@@ -61,6 +73,11 @@ def add_FederationServicer_to_server(servicer, server):
                     servicer.LookUpForImport,
                     request_deserializer=grpc__services_dot_generated_dot_federation__service__pb2.LookUpForImportReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_federation__service__pb2.LookUpForImportRes.SerializeToString,
+            ),
+            'GetBacklog': grpc.unary_unary_rpc_method_handler(
+                    servicer.GetBacklog,
+                    request_deserializer=grpc__services_dot_generated_dot_federation__service__pb2.GetBacklogReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_federation__service__pb2.GetBacklogRes.SerializeToString,
             ),
     }
     generic_handler = grpc.method_handlers_generic_handler(
@@ -91,6 +108,33 @@ class Federation:
             '/federation_service.Federation/LookUpForImport',
             grpc__services_dot_generated_dot_federation__service__pb2.LookUpForImportReq.SerializeToString,
             grpc__services_dot_generated_dot_federation__service__pb2.LookUpForImportRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def GetBacklog(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/federation_service.Federation/GetBacklog',
+            grpc__services_dot_generated_dot_federation__service__pb2.GetBacklogReq.SerializeToString,
+            grpc__services_dot_generated_dot_federation__service__pb2.GetBacklogRes.FromString,
             options,
             channel_credentials,
             insecure,

@@ -37,6 +37,8 @@ class FederationStub:
     """Returns the results that are ready, and queues some of the other queries, the first ones first.
     The caller repeats the call until it has all results; 1,000 queries at most.
     """
+    GetBacklog: _grpc.UnaryUnaryMultiCallable[_federation_service_pb2.GetBacklogReq, _federation_service_pb2.GetBacklogRes]
+    """Returns whether deliveries to other servers are overdue, so that bulk work should wait."""
 
 @_typing.type_check_only
 class FederationAsyncStub(FederationStub):
@@ -47,6 +49,8 @@ class FederationAsyncStub(FederationStub):
     """Returns the results that are ready, and queues some of the other queries, the first ones first.
     The caller repeats the call until it has all results; 1,000 queries at most.
     """
+    GetBacklog: _aio.UnaryUnaryMultiCallable[_federation_service_pb2.GetBacklogReq, _federation_service_pb2.GetBacklogRes]  # type: ignore[assignment]
+    """Returns whether deliveries to other servers are overdue, so that bulk work should wait."""
 
 class FederationServicer(metaclass=_abc_1.ABCMeta):
     """Finds people and posts on other servers. Ids are decimal strings."""
@@ -60,5 +64,13 @@ class FederationServicer(metaclass=_abc_1.ABCMeta):
         """Returns the results that are ready, and queues some of the other queries, the first ones first.
         The caller repeats the call until it has all results; 1,000 queries at most.
         """
+
+    @_abc_1.abstractmethod
+    def GetBacklog(
+        self,
+        request: _federation_service_pb2.GetBacklogReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_federation_service_pb2.GetBacklogRes, _abc.Awaitable[_federation_service_pb2.GetBacklogRes]]:
+        """Returns whether deliveries to other servers are overdue, so that bulk work should wait."""
 
 def add_FederationServicer_to_server(servicer: FederationServicer, server: _typing.Union[_grpc.Server, _aio.Server]) -> None: ...

@@ -152,6 +152,11 @@ class UserStub:
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.AlertModeratorsReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.AlertModeratorsRes.FromString,
                 _registered_method=True)
+        self.WarnOfDeletion = channel.unary_unary(
+                '/user_service.User/WarnOfDeletion',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.WarnOfDeletionReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.MailRes.FromString,
+                _registered_method=True)
         self.RemoveFollows = channel.unary_unary(
                 '/user_service.User/RemoveFollows',
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.RemoveFollowsReq.SerializeToString,
@@ -400,6 +405,13 @@ class UserServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def WarnOfDeletion(self, request, context):
+        """Mails the user that a rule for automatic deletion is being set.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
     def RemoveFollows(self, request, context):
         """Deletes a few hundred follows of a deleted account. Call it until it finds none.
         """
@@ -619,6 +631,11 @@ def add_UserServicer_to_server(servicer, server):
                     servicer.AlertModerators,
                     request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.AlertModeratorsReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_user__service__pb2.AlertModeratorsRes.SerializeToString,
+            ),
+            'WarnOfDeletion': grpc.unary_unary_rpc_method_handler(
+                    servicer.WarnOfDeletion,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.WarnOfDeletionReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.MailRes.SerializeToString,
             ),
             'RemoveFollows': grpc.unary_unary_rpc_method_handler(
                     servicer.RemoveFollows,
@@ -1319,6 +1336,33 @@ class User:
             '/user_service.User/AlertModerators',
             grpc__services_dot_generated_dot_user__service__pb2.AlertModeratorsReq.SerializeToString,
             grpc__services_dot_generated_dot_user__service__pb2.AlertModeratorsRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def WarnOfDeletion(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/WarnOfDeletion',
+            grpc__services_dot_generated_dot_user__service__pb2.WarnOfDeletionReq.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.MailRes.FromString,
             options,
             channel_credentials,
             insecure,

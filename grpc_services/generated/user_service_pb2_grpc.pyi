@@ -93,6 +93,8 @@ class UserStub:
     """Imposes or lifts a moderator's restriction. A lifted restriction is never imposed again."""
     AlertModerators: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.AlertModeratorsReq, _user_service_pb2.AlertModeratorsRes]
     """Mails moderators that reports or appeals about these users are pending; 1,000 ids at most."""
+    WarnOfDeletion: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.WarnOfDeletionReq, _user_service_pb2.MailRes]
+    """Mails the user that a rule for automatic deletion is being set."""
     RemoveFollows: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.RemoveFollowsReq, _user_service_pb2.RemoveFollowsRes]
     """Deletes a few hundred follows of a deleted account. Call it until it finds none."""
     RefreshPictures: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.RefreshPicturesReq, _user_service_pb2.RefreshPicturesRes]
@@ -186,6 +188,8 @@ class UserAsyncStub(UserStub):
     """Imposes or lifts a moderator's restriction. A lifted restriction is never imposed again."""
     AlertModerators: _aio.UnaryUnaryMultiCallable[_user_service_pb2.AlertModeratorsReq, _user_service_pb2.AlertModeratorsRes]  # type: ignore[assignment]
     """Mails moderators that reports or appeals about these users are pending; 1,000 ids at most."""
+    WarnOfDeletion: _aio.UnaryUnaryMultiCallable[_user_service_pb2.WarnOfDeletionReq, _user_service_pb2.MailRes]  # type: ignore[assignment]
+    """Mails the user that a rule for automatic deletion is being set."""
     RemoveFollows: _aio.UnaryUnaryMultiCallable[_user_service_pb2.RemoveFollowsReq, _user_service_pb2.RemoveFollowsRes]  # type: ignore[assignment]
     """Deletes a few hundred follows of a deleted account. Call it until it finds none."""
     RefreshPictures: _aio.UnaryUnaryMultiCallable[_user_service_pb2.RefreshPicturesReq, _user_service_pb2.RefreshPicturesRes]  # type: ignore[assignment]
@@ -414,6 +418,14 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.AlertModeratorsRes, _abc.Awaitable[_user_service_pb2.AlertModeratorsRes]]:
         """Mails moderators that reports or appeals about these users are pending; 1,000 ids at most."""
+
+    @_abc_1.abstractmethod
+    def WarnOfDeletion(
+        self,
+        request: _user_service_pb2.WarnOfDeletionReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.MailRes, _abc.Awaitable[_user_service_pb2.MailRes]]:
+        """Mails the user that a rule for automatic deletion is being set."""
 
     @_abc_1.abstractmethod
     def RemoveFollows(

@@ -1,3 +1,4 @@
+from tweets.models.auto_deletion import AutoDeletion
 from tweets.models.chats import ChatMember, ChatMute, ChatTweet
 from tweets.models.closed_threads import ClosedThread
 from tweets.models.drafts import AddressedDraft, Draft, DraftMedia, DraftReference

@@ -1,5 +1,12 @@
 """The API's operations on tweets: see `operations.declaring`."""
 
+from tweets.operations.auto_deletion import (
+    end_auto_deletion,
+    get_auto_deletion,
+    get_deletion_start,
+    preview_auto_deletion,
+    set_auto_deletion,
+)
 from tweets.operations.chats import (
     change_conversation,
     count_unread_conversations,

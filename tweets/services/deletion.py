@@ -28,6 +28,7 @@ from messaging.outbox import publish, publish_alone
 from tweets import permissions, selectors
 from tweets.entities import find_tags
 from tweets.models import (
+    AutoDeletion,
     Bookmark,
     ChatMember,
     ChatMute,
@@ -164,6 +165,7 @@ def remove_user_batch(user_id: int) -> bool:
         ):
             model.objects.filter(id__in=ids).delete()
             return True
+    AutoDeletion.objects.filter(user_id=user_id).delete()
     return False
 
 

@@ -34,6 +34,7 @@ from tweets.models import Origin, Tweet, TweetMedia, TweetTag
 from tweets.policies import find_in_limited_threads
 from tweets.selectors.origins import find_known, find_repairable
 from tweets.services import import_repairs, marks
+from tweets.services.auto_deletion import restart_grace_periods
 from tweets.services.import_links import content_of, link_parent, link_quote, mark_as_reply
 
 MAX_IMPORTED_TWEETS = 500_000  # per user
@@ -61,6 +62,7 @@ def import_tweets(tweets: Sequence[ImportedTweet], *, user_id: int) -> ImportRes
     if any(tweet.visibility != PUBLIC for tweet in tweets):
         privacy.require_privacy_enabled()
     media_by_key = {tweet.key: _claim(tweet, user_id) for tweet in tweets if tweet.media_ids}
+    restart_grace_periods(user_id=user_id, keep_imported=False)
     for spread in _SPREADS:
         try:
             with atomic("tweets"):

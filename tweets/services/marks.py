@@ -28,7 +28,8 @@ MAX_PINNED = 5
 def bookmark(*, tweet_id: int, user_id: int, folder: str | None = None) -> TweetRecord:
     """Bookmarks the tweet, or moves the bookmark to `folder`. An empty name means no folder."""
     tweet = selectors.get_visible_tweet(tweet_id, viewer_id=user_id)
-    _mark(Bookmark, tweet.id, user_id, {} if folder is None else {"folder": folder})
+    values = {} if folder is None else {"folder": folder}
+    _mark(Bookmark, tweet.id, user_id, values, locks_tweet=tweet.user_id == user_id)
     return replace(tweet, bookmarked=True)
 
 
@@ -49,7 +50,7 @@ def pin(*, tweet_id: int, user_id: int) -> TweetRecord:
     """Pins one of the user's own tweets to their profile. At most `MAX_PINNED` can be pinned."""
     tweet = selectors.get_visible_tweet(tweet_id, viewer_id=user_id)
     permissions.pin_tweet.check(user_id=user_id, author_id=tweet.user_id)
-    _mark(Pin, tweet.id, user_id)
+    _mark(Pin, tweet.id, user_id, locks_tweet=True)
     return replace(tweet, pinned=True)
 
 
@@ -89,9 +90,18 @@ def _mark(
     tweet_id: int,
     user_id: int,
     values: Mapping[str, str] = MappingProxyType({}),
+    *,
+    locks_tweet: bool = False,
 ) -> None:
+    """Stores the mark. With `locks_tweet`, the tweet cannot be deleted at the same time.
+
+    An author's pin or bookmark needs that, because it keeps the tweet from automatic deletion.
+    """
+
     def write(id: int) -> None:
         with atomic("tweets"):
+            if locks_tweet and not Tweet.objects.lock([tweet_id]):
+                raise no_such("tweet")
             if model is Pin:
                 _check_pin(tweet_id, user_id)
             _, is_new = model.objects.update_or_create(
@@ -107,15 +117,10 @@ def _mark(
 
 
 def _check_pin(tweet_id: int, user_id: int) -> None:
-    """Checks the limit of pins under a lock per user, so that concurrent requests count all pins.
-
-    It also locks the tweet, because nobody could remove a pin that outlived its tweet.
-    """
+    """Checks the limit of pins under a lock per user, so that concurrent requests count all."""
     lock("tweets", f"pins of {user_id}")
     other_pins = Pin.objects.filter(user_id=user_id).exclude(tweet_id=tweet_id)
     permissions.pin_one_more.check(num_pinned=other_pins.count(), limit=MAX_PINNED)
-    if not Tweet.objects.lock([tweet_id]):
-        raise no_such("tweet")
 
 
 def _unmark(model: type[Bookmark | Pin | ThreadMute], tweet_id: int, user_id: int) -> None:

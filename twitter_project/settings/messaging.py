@@ -86,6 +86,7 @@ PERIODIC: dict[str, list[str]] = {
         "tweets.services.recounting.recount_tweets",
         "tweets.services.scheduling.post_due_drafts",
         "tweets.services.end_polls",
+        "tweets.services.auto_deletion.delete_old_tweets",
     ],
 }
 if FEDERATION != "off":

@@ -17,7 +17,7 @@ from common.ids import first_id_at
 from messaging.codec import decode
 from messaging.events import RemovalSliced
 from messaging.models import OutboxEvent
-from tweets.models import ChatMember, Draft, Like, Origin, Tweet, Vote
+from tweets.models import AutoDeletion, ChatMember, Draft, Like, Origin, Tweet, Vote
 from tweets.services.deletion import MARK_MODELS
 from upkeep.auditing.checks import Check, CheckedPage, Finding
 
@@ -38,6 +38,7 @@ _KINDS: dict[str, tuple[Callable[[], QuerySet[Any]], str]] = {
     "likes": (lambda: Like.objects.filter(tweet__user_id__isnull=False), "user_id"),
     "origins of imported tweets": (Origin.objects.all, "user_id"),
     "votes": (Vote.objects.all, "user_id"),
+    "a rule for automatic deletion": (AutoDeletion.objects.all, "user_id"),
     "chats": (ChatMember.objects.all, "user_id"),
     "follows": (Follow.objects.all, "follower_id"),
     "followers": (Follow.objects.all, "following_id"),

@@ -23,6 +23,7 @@ from messaging.worker import workers
 from search import pairing as index_pairing
 from search.backends.sqlite.index import restricted_path
 from search.rebuild import rebuild
+from tweets.services.auto_deletion import restart_grace_periods
 from upkeep.auditing import runner
 from upkeep.backups import emptying
 from upkeep.backups.manifest import Manifest
@@ -43,6 +44,7 @@ def recover(manifest: Manifest, report: Report, *, keep_sessions: bool) -> None:
         databases.adopt()
         storage.adopt()
     has_federated = site.pause()
+    restart_grace_periods()  # a user may have removed their rule after the backup
     if not keep_sessions:
         with report.step("Signing everybody out"):
             end_sessions_of_everybody()

@@ -15,6 +15,7 @@ from common.media_limits import MAX_ARCHIVE_BYTES
 from common.storage import uploads
 from web.identities import find_identity
 from web.pages import errors_by_field, is_partial, render_list, render_page, signed_in
+from web.views import auto_deletion
 from web.visitors import Request, acting_after_upload
 
 _PAGE_URL = "/settings/data"
@@ -93,5 +94,10 @@ def _submit(request: Request, form: str, start: Callable[[], None]) -> HttpRespo
 def _render_overview(request: Request, **context: Any) -> HttpResponse:
     jobs = archives.list_jobs(limit=MAX_LIMIT)["jobs"]
     return render_page(
-        request, "settings_data.html", identity=find_identity(), jobs=jobs, **context
+        request,
+        "settings_data.html",
+        identity=find_identity(),
+        jobs=jobs,
+        deletion_rule=auto_deletion.find_rule(),
+        **context,
     )

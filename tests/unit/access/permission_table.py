@@ -145,6 +145,10 @@ POST    /users/me/conversations/<conversation_id>/read      401     200    404  
 
 GET     /users/me/bookmarks                                 401     200    200    401        200
 GET     /users/me/likes                                     401     200    200    401        200
+GET     /users/me/auto-deletion                             401     200    200    401        200
+PUT     /users/me/auto-deletion                             401     200    200    401        200
+DELETE  /users/me/auto-deletion                             401     204    204    401        204
+GET     /users/me/auto-deletion/preview                     401     200    200    401        200
 GET     /tags/<tag>/tweets                                  200     200    200    401        200
 GET     /search/users                                       401     200    200    401        200
 GET     /search/tags                                        401     200    200    401        200
@@ -303,6 +307,7 @@ user_service.User/GetFollowing         UNAUTHENTICATED  found  none   none      
 user_service.User/GetFollowerIds       UNAUTHENTICATED  none   none   none       none
 user_service.User/GetTagFollowerIds    UNAUTHENTICATED  none   none   none       none
 user_service.User/FindFollowedTags     UNAUTHENTICATED  none   none   none       none
+user_service.User/WarnOfDeletion       UNAUTHENTICATED  none   none   none       none
 user_service.User/GetBells             UNAUTHENTICATED  none   none   none       none
 user_service.User/GetFollowedTags      UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/GetTweets          UNAUTHENTICATED  found  found  found      found
@@ -368,6 +373,7 @@ media_service.Media/RemoveMedia        UNAUTHENTICATED  none   none   none      
 media_service.Media/GetFileKeys        UNAUTHENTICATED  found  found  found      found
 media_service.Media/GetAttachments                 UNAUTHENTICATED found found found found
 federation_service.Federation/LookUpForImport      UNAUTHENTICATED none none none none
+federation_service.Federation/GetBacklog           UNAUTHENTICATED none none none none
 notification_service.Notification/FindAddressed    UNAUTHENTICATED found none none none
 notification_service.Notification/GetOwnData       UNAUTHENTICATED none none none none
 notification_service.Notification/GetUnread        UNAUTHENTICATED found none none none

@@ -232,6 +232,8 @@ class Scenario:
     def _address(self, route: str) -> str:
         if route == "/tweets":
             return self.fill("/tweets?ids=<tweet_id>")
+        if route.endswith("/auto-deletion/preview"):
+            return f"{route}?after_days=7"
         if route.endswith("/conversations/lookup"):
             return f"{route}?ids={self.friend.following_id}"
         return f"{route}?q=hello" if route.startswith("/search") else self.fill(route)
@@ -289,6 +291,7 @@ class Scenario:
             "PATCH /users/me": {"bio": "hello"},
             "POST /users/me/export": {"password": PASSWORD},
             "DELETE /users/me": {"password": PASSWORD},
+            "PUT /users/me/auto-deletion": {"after_days": 7, "password": PASSWORD},
             "POST /users/me/password": {"password": PASSWORD, "new_password": "pass1234"},
             "POST /users/<name>/note": {"note": "hello"},
             "POST /users/me/filters": {"phrase": "hail"},

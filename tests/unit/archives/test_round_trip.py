@@ -51,6 +51,7 @@ EXPORTED = {
     "tweets.Bookmark": ["bookmarks"],
     "tweets.Vote": ["votes"],
     "tweets.Pin": ["pins"],
+    "tweets.AutoDeletion": ["auto_deletion"],
     "tweets.ThreadMute": ["muted_threads"],
     "tweets.ChatMute": ["muted_chats"],
     "media.Media": ["media"],
