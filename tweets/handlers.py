@@ -31,10 +31,12 @@ from messaging.events import (
     TweetUnliked,
     TweetUnreposted,
     UserDeleted,
+    UserRestored,
 )
 from messaging.worker import Handler, Worker
 from tweets import services
 from tweets.counting import CountedEvent, increments_of
+from tweets.services.auto_deletion import restart_grace_periods
 
 # Handling one queue message deletes at most this many batches of a deleted account's or tweet's
 # rows. A follow-up message at the end of the queue continues the work, so other events never wait
@@ -105,6 +107,10 @@ def store_previews(events: Sequence[LinkPreviewed]) -> None:
     """
     for event in events:
         services.store_previews({event.tweet_id: link_previews.load(event.preview)})
+
+
+def delay_auto_deletion(events: Sequence[UserRestored]) -> None:
+    restart_grace_periods(user_id__in=[event.id for event in events])
 
 
 def drop_detached(events: Sequence[QuoteDetached]) -> None:
@@ -208,6 +214,7 @@ HANDLERS: dict[str, Handler] = {
     "tweet.reposted": check_reposted,
     "tweet.unreposted": drop_reposted,
     "user.deleted": remove_users,
+    "user.restored": delay_auto_deletion,
     "tweet.images_changed": check_images,
     "media.changed": refresh_media,
     "tweets.marks_changed": drop_marks,

@@ -124,6 +124,11 @@ def reply_in_thread(
 
 
 @Rule
+def reply_without_first_tweet(*, is_closed: bool) -> Decision:
+    return not is_closed or Forbidden("this thread is closed, because its first tweet was deleted")
+
+
+@Rule
 def quote_tweet(*, policy: str, is_author: bool, relation: Relation) -> Decision:
     if policy == EVERYONE or is_author:
         return True

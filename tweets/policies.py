@@ -30,8 +30,8 @@ def check_reply(parent: Tweet, *, user_id: int, visibility: str) -> None:
         return
     root = selectors.find_tweet(parent.root_id) if parent.root_id else parent
     if root is None:
-        if models.ClosedThread.objects.filter(id=parent.root_id or 0).exists():
-            raise Forbidden("this thread is closed, because its first tweet was deleted")
+        is_closed = models.ClosedThread.objects.filter(id=parent.root_id or 0).exists()
+        permissions.reply_without_first_tweet.check(is_closed=is_closed)
         return
     permissions.reply_in_thread.check(
         policy=root.reply_policy,

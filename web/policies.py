@@ -4,17 +4,20 @@ from collections.abc import Mapping
 from functools import cache
 from typing import Any
 
+from django.conf import settings
 from django.template.loader import render_to_string
 from markupsafe import Markup
 
+from web.audiences import PUBLIC_LABEL
+
 POLICY_LABELS = {
     "reply_policy": {
-        "everyone": "Everyone",
+        "everyone": PUBLIC_LABEL,
         "followers": "My followers and people I mention",
         "following": "People I follow or mention",
         "mentioned": "Only people I mention",
     },
-    "quote_policy": {"everyone": "Everyone", "followers": "My followers", "nobody": "Only me"},
+    "quote_policy": {"everyone": PUBLIC_LABEL, "followers": "My followers", "nobody": "Only me"},
 }
 
 
@@ -30,11 +33,14 @@ def render_policy_fields(
     selections = tuple(
         (name, values[name] if values.get(name) in POLICY_LABELS[name] else "") for name in names
     )
-    return _render(selections, offers_default)
+    return _render(selections, offers_default, settings.MEMBERS_ONLY)
 
 
 @cache
-def _render(selections: tuple[tuple[str, str], ...], offers_default: bool) -> Markup:
+def _render(
+    selections: tuple[tuple[str, str], ...], offers_default: bool, members_only: bool
+) -> Markup:
+    """Memoizes the HTML. `members_only` is part of the key, because it changes a label."""
     context = {
         "policies": dict(selections),
         "policy_labels": POLICY_LABELS,

@@ -27,8 +27,10 @@ def measure_waits() -> dict[str, float]:
 
 
 def has_overdue_deliveries() -> bool:
-    """A host that is down causes no backlog here, because its lane is not due until its retry."""
-    return Lane.objects.filter(job=Job.SEND, due_at__lt=timezone.now() - _MAX_WAIT).exists()
+    """Returns whether lanes wait for a worker. A single slow or dead host does not cause that."""
+    now = timezone.now()
+    overdue_lanes = Lane.objects.filter(job=Job.SEND, due_at__lt=now - _MAX_WAIT)
+    return overdue_lanes.exclude(leased_until__gt=now).exists()
 
 
 def host_conditions() -> dict[str, Q]:

@@ -47,7 +47,7 @@ def get_deletion_start(caller: SignedIn) -> Json:
     request_example={"after_days": 90, "password": "pass123"},
     response_example=_EXAMPLE,
 )
-def set_auto_deletion(caller: SignedIn, password: str | None = None, **choices: Any) -> Json:
+def set_auto_deletion(caller: SignedIn, /, password: str | None = None, **choices: Any) -> Json:
     """Delete my old tweets automatically.
 
     Replaces the whole rule. Deleting begins 24 hours later. An account without a password omits
@@ -74,7 +74,7 @@ def end_auto_deletion(caller: SignedIn) -> None:
     response_example={"num_tweets": 120, "num_reposts": 8, "is_more": False},
 )
 def preview_auto_deletion(
-    caller: SignedIn, after_days: int, keep_from_likes: int | None = None, **flags: str
+    caller: SignedIn, /, after_days: int, keep_from_likes: int | None = None, **flags: str
 ) -> Json:
     """Count what a rule would delete today."""
     rule = AutoDeletion(

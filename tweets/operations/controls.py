@@ -20,7 +20,7 @@ from tweets.services import controls
     request_example={"reply_policy": "followers"},
     response_example=examples.tweet_response("policy changed", reply_policy="followers"),
 )
-def change_policy(caller: SignedIn, tweet_id: str, **policies: str) -> bytes:
+def change_policy(caller: SignedIn, /, tweet_id: str, **policies: str) -> bytes:
     """Change who may reply to one's tweet, or who may quote it.
 
     This is not an edit. Existing replies and quotes stay.

@@ -176,6 +176,8 @@ tweets.reply_in_thread policy=followers is_author=no is_mentioned=no relation=fa
 tweets.reply_in_thread policy=followers is_author=no is_mentioned=no relation=idol forbidden
 tweets.reply_in_thread policy=following is_author=no is_mentioned=no relation=idol allowed
 tweets.reply_in_thread policy=following is_author=no is_mentioned=no relation=fan forbidden
+tweets.reply_without_first_tweet is_closed=no                         allowed
+tweets.reply_without_first_tweet is_closed=yes                        forbidden
 tweets.quote_tweet           policy=everyone is_author=no relation=stranger allowed
 tweets.quote_tweet           policy=followers is_author=no relation=fan allowed
 tweets.quote_tweet           policy=followers is_author=no relation=idol forbidden

@@ -62,6 +62,7 @@ def test_get_tweets_returns_every_field(alice: User, bob: User) -> None:
         "parent_url": "https://x.com/zoe/status/7", "parent_name": "zoe",
         "is_preview_removed": True, "url": "https://far.example/1", "uri": "https://far.example/2",
         "num_likes": 1, "num_replies": 2, "num_reposts": 3, "num_quotes": 4, **SAMPLES,
+        "quote_detached": True, "reply_policy": "following", "quote_policy": "nobody",
     }  # fmt: skip
     poll = Poll(options=("yes", "no"), votes=(0, 1), expires_at=when)
     image = Attachment(id=16, kind="image", url="/a.jpg", preview_url="/b.jpg", width=4, height=3)

@@ -69,6 +69,8 @@ TAKEN = {
     "POST statuses/<id>/unpin": "DELETE /tweet/<tweet_id>/pin",
     "POST statuses/<id>/unreblog": "DELETE /tweet/<tweet_id>/repost",
     "POST statuses": "POST /tweet: quote_of",
+    "PUT statuses/<id>/interaction_policy": "PATCH /tweet/<tweet_id>/policy",
+    "POST statuses/<id>/quotes/<quote_id>/revoke": "DELETE /tweet/<tweet_id>/quotes/<quote_id>",
 }
 # These read the status as `GET statuses/<id>` does, and then need a user or its author.
 AFTER_READING = {
@@ -105,7 +107,7 @@ def look(scenario: ours.Scenario, path: str, row: str) -> Ask:
 
 def act(scenario: ours.Scenario, route: str, row: str = "") -> Ask:
     def ask(app: AppClient, tweets: Sequence[Tweet]) -> list[str]:
-        method, path = route.split()
+        method, path = route.replace("<quote_id>", "1").split()
         ours.TAKING_BACK.get(row, ours.nothing)(scenario, tweets)
         signs = []
         for tweet in tweets:

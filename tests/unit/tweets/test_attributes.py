@@ -24,6 +24,7 @@ from tweets.services.scheduling import post_due_drafts
 BODY = {"content": "first", **SAMPLES}
 # The fields of a request that are no attributes, because each has code of its own.
 OTHER_FIELDS = {
+    *("reply_policy", "quote_policy"),
     "content",
     "poll",
     "visibility",

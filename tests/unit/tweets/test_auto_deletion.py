@@ -4,10 +4,12 @@ from datetime import timedelta
 from random import Random
 
 import pytest
+from django.db import connections
 from django.db.models import F
 from django.utils import timezone
 
 from accounts import services as accounts
+from common.database.transactions import alias
 from common.ids import EPOCH, first_id_at
 from tests.support import mailbox
 from tests.support.factories import PASSWORD
@@ -98,6 +100,8 @@ def test_it_pauses_for_a_suspension_and_for_a_backlog(alice, as_alice, drain, mo
 
     drain()
     auto_deletion.delete_old_tweets()
+    assert Tweet.objects.exists()  # the end of the suspension gives another day
+    run_a_day_later()
     assert not Tweet.objects.exists()
 
 
@@ -106,6 +110,39 @@ def test_the_rule_ends_with_its_account(alice, as_alice, drain):
     accounts.delete_user(user_id=alice.id)
     drain()
     assert not AutoDeletion.objects.exists()
+
+
+def test_a_pin_counts_until_the_tweets_are_locked(alice, as_alice):
+    tweet, reads = write_old(alice), []
+
+    def pin_before_the_lock(execute, sql, *arguments):
+        if len(reads) == 1:
+            reads.append(sql)
+            Pin.objects.create(id=1, user_id=alice.id, tweet_id=tweet.id)
+        elif "tweets_pin" in sql:
+            reads.append(sql)
+        return execute(sql, *arguments)
+
+    set_rule(as_alice)
+    with connections[alias("tweets")].execute_wrapper(pin_before_the_lock):
+        run_a_day_later()
+    assert list(Tweet.objects.all()) == [tweet]
+
+
+def test_removing_the_rule_stops_a_batch_that_was_read(alice, as_alice):
+    tweet = write_old(alice)
+    rule = auto_deletion.set_rule(user_id=alice.id, after_days=7)
+    as_alice.delete(PATH)
+    assert auto_deletion.delete_batch(rule, [tweet.id]) == 0
+
+
+def test_the_preview_stops_at_its_limit(alice, bob, as_alice, monkeypatch):
+    monkeypatch.setattr("tweets.selectors.auto_deletion.MAX_PREVIEW_ROWS", 2)
+    write_old(alice, repost_of=write_old(bob))
+    write_old(alice)
+    write_old(alice)
+    preview = as_alice.get(f"{PATH}/preview?after_days=7&keep_reposts=true").json()
+    assert preview == {"num_tweets": 1, "num_reposts": 0, "is_more": True}
 
 
 class Model:

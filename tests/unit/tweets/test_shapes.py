@@ -36,7 +36,7 @@ def tweet(alice: User, bob: User) -> Tweet:
     [
         ("/tweet", shapes.OwnTweetsAnswer),
         ("/tweet/{tweet}", shapes.ThreadAnswer),
-        ("/tweet/{tweet}/quotes", shapes.TweetsAnswer),
+        ("/tweet/{tweet}/quotes", shapes.QuotesAnswer),
         ("/tweet/{tweet}/history", shapes.VersionsAnswer),
         ("/users/alice/tweets", shapes.ProfileTweetsAnswer),
         ("/tags/SNOW/tweets", shapes.TweetsAnswer),
