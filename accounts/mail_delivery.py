@@ -5,9 +5,11 @@ import re
 import smtplib
 from email.header import Header
 from enum import Enum, auto
+from typing import Any
 
 from django.conf import settings
-from django.core.mail import send_mail
+from django.core.mail import EmailMessage
+from django.utils.encoding import iri_to_uri
 
 from common.errors import Unavailable
 from common.smtp import Unconfirmed
@@ -42,7 +44,28 @@ class Outcome(Enum):
     UNCONFIRMED = auto()  # the server may have accepted the mail, but did not confirm it
 
 
-def deliver(subject: str, text: str, *, email: str, username: str) -> Outcome:
+class _UnfoldedMessage(EmailMessage):
+    """Keeps each header on one line, because mail providers may ignore a folded URL."""
+
+    def message(self, *args: Any, **kwargs: Any) -> Any:
+        message = super().message(*args, **kwargs)
+        message.policy = message.policy.clone(max_line_length=998)  # the limit of RFC 5322
+        return message
+
+
+def _build_message(subject: str, text: str, email: str, unsubscribe_url: str) -> EmailMessage:
+    if not unsubscribe_url:
+        return EmailMessage(subject, text, to=[email])
+    headers = {  # RFC 8058
+        "List-Unsubscribe": f"<{iri_to_uri(unsubscribe_url)}>",
+        "List-Unsubscribe-Post": "List-Unsubscribe=One-Click",
+    }
+    return _UnfoldedMessage(subject, text, to=[email], headers=headers)
+
+
+def deliver(
+    subject: str, text: str, *, email: str, username: str, unsubscribe_url: str = ""
+) -> Outcome:
     """Sends one mail, and returns the outcome.
 
     Raises `Unavailable` if the mail server or the site's configuration is at fault.
@@ -51,7 +74,7 @@ def deliver(subject: str, text: str, *, email: str, username: str) -> Outcome:
         log.warning("no mail can reach the address of @%s", username)
         return Outcome.DONE
     try:
-        send_mail(_escape_subject(subject), text, None, [email])
+        _build_message(_escape_subject(subject), text, email, unsubscribe_url).send()
     except Unconfirmed as error:
         log.warning("the mail to @%s may be lost: %s", username, error)
         return Outcome.UNCONFIRMED

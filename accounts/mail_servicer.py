@@ -15,3 +15,12 @@ class MailServicer:
         for user in User.objects.local().filter(id=parse_id(request.user_id) or 0):
             mailing.warn_owner("auto_deletion", user)
         return pb.MailRes()
+
+    def MailUnread(self, request: pb.MailUnreadReq, context: grpc.ServicerContext) -> pb.MailRes:
+        if kind := mailing.UNREAD_KINDS.get((request.has_mentions, request.has_messages)):
+            mailing.queue_unread_mail(
+                kind,
+                user_id=parse_id(request.user_id) or 0,
+                notification_id=parse_id(request.notification_id) or 0,
+            )
+        return pb.MailRes()

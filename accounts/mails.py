@@ -22,6 +22,9 @@ _RELEASE_TEXT = """\
 If @{username} is not your account, take your address off it. You can then register with it:
 
 {url}/release?link={link}"""
+_MENTIONS_TEXT = "@{username} has unread mentions, replies or quotes:\n{url}/notifications"
+_MESSAGES_TEXT = "@{username} has unread direct messages:\n{url}/messages"
+_UNSUBSCRIBE_TEXT = "You turned these e-mails on in your settings. Stop them:\n{unsubscribe_url}"
 _SSO_ONLY_TEXT = """\
 Somebody asked for a new password for @{username}. That account logs in only by single sign-on:
 
@@ -148,6 +151,14 @@ TEXTS: Mapping[str, tuple[str, ...]] = {
         "Log in, and add a new factor: {url}/settings/security",
         "If you did not ask for this, write to us: {url}/about/contact",
     ),
+    "unread_mentions": ("Unread mentions on {site}", _MENTIONS_TEXT, _UNSUBSCRIBE_TEXT),
+    "unread_messages": ("Unread messages on {site}", _MESSAGES_TEXT, _UNSUBSCRIBE_TEXT),
+    "unread_both": (
+        "Unread messages and mentions on {site}",
+        _MESSAGES_TEXT,
+        _MENTIONS_TEXT,
+        _UNSUBSCRIBE_TEXT,
+    ),
     "auto_deletion": (
         "Your old tweets on {site} will be deleted",
         "Automatic deletion was turned on or changed for @{username}. It begins in 24 hours.",
@@ -190,7 +201,13 @@ def send(kind: str, *, email: str, username: str, **values: str) -> Outcome:
         text.format(site=site_name, url=settings.SITE_URL, username=username, **values)
         for text in TEXTS[kind]
     )
-    return deliver(subject, "\n\n".join(paragraphs) + "\n", email=email, username=username)
+    return deliver(
+        subject,
+        "\n\n".join(paragraphs) + "\n",
+        email=email,
+        username=username,
+        unsubscribe_url=values.get("unsubscribe_url", ""),
+    )
 
 
 def make_link(user_id: int, email: str) -> str:

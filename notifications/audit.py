@@ -30,6 +30,7 @@ from notifications.models import (
     AcceptedSender,
     Group,
     Inbox,
+    MailSetting,
     Notification,
     Policy,
     Request,
@@ -51,6 +52,7 @@ _NUM_UNREAD = Coalesce(Subquery(_UNREAD.annotate(counted=Count("id")).values("co
 _USER_COLUMNS: tuple[tuple[QuerySet[Any], str], ...] = (
     (Subscription.objects.all(), "user_id"),
     (Policy.objects.all(), "user_id"),
+    (MailSetting.objects.all(), "user_id"),
     (Request.objects.all(), "user_id"),
     (AcceptedSender.objects.all(), "user_id"),
     (AcceptedSender.objects.all(), "actor_id"),

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from grpc_services.clients import accounts
 from grpc_services.clients.own_data import Row
 from grpc_services.own_data import Source, per_row
-from notifications.models import AcceptedSender, Policy, Subscription
+from notifications.models import AcceptedSender, MailSetting, Policy, Subscription
 
 
 def _serialize_device(subscription: Subscription) -> Row:
@@ -27,6 +27,9 @@ def _serialize_senders(senders: Sequence[AcceptedSender]) -> Iterator[Row]:
 
 
 OWN_DATA = {
+    "mail_settings": Source(
+        lambda id: MailSetting.objects.filter(user_id=id), per_row(lambda setting: setting.choices)
+    ),
     "push_devices": Source(
         lambda id: Subscription.objects.filter(user_id=id), per_row(_serialize_device)
     ),

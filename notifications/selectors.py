@@ -27,7 +27,8 @@ WITH asked (user_id) AS ({rows})
 SELECT user_id,
     (SELECT 1 FROM notifications_inbox WHERE user_id = asked.user_id),
     (SELECT 1 FROM notifications_policy WHERE user_id = asked.user_id),
-    (SELECT 1 FROM notifications_subscription WHERE user_id = asked.user_id LIMIT 1)
+    (SELECT 1 FROM notifications_subscription WHERE user_id = asked.user_id LIMIT 1),
+    (SELECT 1 FROM notifications_mailsetting WHERE user_id = asked.user_id)
 FROM asked
 """
 # Comparing `user_id` with BETWEEN makes the prepared statement use the unique index. With `=`, its
@@ -102,14 +103,16 @@ class Recipients(NamedTuple):
     without_inbox: set[int]
     with_policy: set[int]
     with_devices: set[int]
+    with_mail: set[int]
 
 
 def find_recipients(keys: Iterable[Key]) -> Recipients:
     rows = execute_prepared("notifications", _FIND_RECIPIENTS_SQL, {(key.user_id,) for key in keys})
     return Recipients(
-        without_inbox={id for id, has_inbox, _, _ in rows if not has_inbox},
-        with_policy={id for id, _, has_policy, _ in rows if has_policy},
-        with_devices={id for id, _, _, has_devices in rows if has_devices},
+        without_inbox={id for id, has_inbox, *_ in rows if not has_inbox},
+        with_policy={id for id, _, has_policy, *_ in rows if has_policy},
+        with_devices={id for id, _, _, has_devices, _ in rows if has_devices},
+        with_mail={id for id, *_, wants_mail in rows if wants_mail},
     )
 
 

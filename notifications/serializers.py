@@ -6,7 +6,14 @@ from drf_spectacular.utils import extend_schema_field
 from rest_framework import serializers
 
 from common.http.pagination import BoundedQuery, NumberField, PageQuery, previous_field
-from common.http.serializers import IdField, ListField, OptionField, StrictSerializer, TextField
+from common.http.serializers import (
+    FlagField,
+    IdField,
+    ListField,
+    OptionField,
+    StrictSerializer,
+    TextField,
+)
 from common.ids import ID_PATTERN
 from grpc_services.constants import ApiNotificationKind
 from hydration.shapes import TweetSerializer, UserSerializer
@@ -185,3 +192,16 @@ class AllNotificationRequestsBody(StrictSerializer):
 
 class AnsweredAnswer(serializers.Serializer[Any]):
     answered = serializers.IntegerField(help_text="the number of requests")
+
+
+class MailBody(StrictSerializer):
+    mentions = FlagField(help_text="includes replies and quotes")
+    messages = FlagField()
+
+
+class MailAnswer(MailBody):
+    refusal = serializers.CharField(allow_null=True, help_text="why you cannot get such mail")
+
+
+class UnsubscribeBody(StrictSerializer):
+    link = TextField(max_length=200)

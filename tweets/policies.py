@@ -16,6 +16,7 @@ from grpc_services.clients import accounts
 from grpc_services.clients.accounts import Relation
 from grpc_services.clients.tweets import MENTIONED, Tweet
 from grpc_services.constants import EVERYONE
+from hydration.read import load_people
 from hydration.shapes import Json
 from hydration.visibility import NO_RELATION, People
 from tweets import models, permissions, selectors
@@ -84,12 +85,13 @@ def misplaced_reply_policy() -> Invalid:
     return Invalid.of_field("reply_policy", "can be set only on the first tweet of a thread")
 
 
-def get_default_limits(user_id: int, names: Sequence[str], author: People) -> dict[str, Any]:
+def get_default_limits(user_id: int, names: Sequence[str], author: People | None) -> dict[str, Any]:
     """Returns the author's defaults for these policies, leaving out those that are `everyone`.
 
     During an outage, the defaults may be unknown. It then raises `Unavailable` only if a recent
     tweet has a limit, so that users without limits can go on posting.
     """
+    author = author or load_people([user_id], viewer_id=user_id)
     if user_id in author.users:
         profile = orjson.loads(author.json_of(user_id)) or {}
         return {name: profile[name] for name in names if name in profile}

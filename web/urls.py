@@ -45,6 +45,7 @@ from web.views import (
     threads,
     timelines,
     tweets,
+    unread_mail,
     uploads,
     welcome,
 )
@@ -151,6 +152,7 @@ FORMS = {
     "oauth/authorize/": apps.authorize,
     "forgot": sessions.forgot,
     "release": emails.release,
+    "unsubscribe": unread_mail.unsubscribe,
     "settings/email": emails.email,
     "settings/email/confirm": emails.confirm,
     "compose": composing.compose,
@@ -216,6 +218,7 @@ ACTIONS = {
     "logout": sessions.log_out,
     "settings/email/pending": emails.pending,
     "settings/notifications/renew": push.renew,
+    "settings/notifications/mail": unread_mail.save,
     "notifications/requests/<int:request_id>/<str:action>": notification_requests.decide,
     "settings/sessions/<int:session_id>/end": settings.end_session,
     "settings/security/passkeys/options": security.passkey_options,

@@ -28,6 +28,17 @@ class QueuedMail(models.Model):
         return f"{self.kind} for {self.username}"
 
 
+class LastUnreadMail(models.Model):
+    """The newest mail about a user's unread notifications. It makes a repeated call harmless."""
+
+    user_id = models.BigIntegerField(primary_key=True)
+    notification_id = models.BigIntegerField()
+    queued_at = models.DateTimeField()
+
+    def __str__(self) -> str:
+        return f"last mail to {self.user_id}"
+
+
 class Alert(models.Model):
     """The schedule of one moderator's mails about pending work: see `accounts.services.alerts`."""
 

@@ -9,14 +9,16 @@ from datetime import datetime, timedelta
 from typing import TypeVar
 
 from django.conf import settings
+from django.db.models import Q
 from django.utils import timezone
 
 from accounts import mails
 from accounts.mail_delivery import Outcome
-from accounts.models import QueuedMail, ResetRequest, User
-from common.database.transactions import prune
+from accounts.models import LastUnreadMail, QueuedMail, ResetRequest, User
+from common.database.transactions import atomic, prune
 from common.errors import TooMany
 from common.http.throttling import count_ip_address, count_owner
+from common.unsubscribe_links import make_unsubscribe_url
 from messaging import periodic
 
 # A mail that could not be sent for this long is dropped.
@@ -28,6 +30,17 @@ _LEASE_DURATION = timedelta(
     seconds=settings.EMAIL_CONFIRMATION_SECONDS + 20 * settings.EMAIL_TIMEOUT
 )
 _BATCH_SIZE = 100
+
+# The kind of mail, by whether mentions and whether direct messages are unread.
+UNREAD_KINDS = {
+    (True, False): "unread_mentions",
+    (False, True): "unread_messages",
+    (True, True): "unread_both",
+}
+_UNREAD_LIFETIME = timedelta(hours=1)
+# The notifications service waits an hour between mails. This limit holds even if it is killed after
+# each call. It is shorter, because the clocks of two hosts may differ.
+_MIN_UNREAD_PAUSE = timedelta(minutes=55)
 
 Queued = TypeVar("Queued", QueuedMail, ResetRequest)
 
@@ -56,6 +69,16 @@ def warn_owner(kind: str, user: User) -> None:
         queue_mail(kind, email=user.email, username=user.username, user_id=user.id)
 
 
+def queue_unread_mail(kind: str, *, user_id: int, notification_id: int) -> None:
+    now = timezone.now()
+    is_repeated = Q(notification_id__gte=notification_id) | Q(queued_at__gt=now - _MIN_UNREAD_PAUSE)
+    with atomic("accounts"):
+        user = User.objects.local().lock(user_id).get(user_id)
+        if user and not LastUnreadMail.objects.filter(is_repeated, user_id=user_id).exists():
+            LastUnreadMail(user_id=user_id, notification_id=notification_id, queued_at=now).save()
+            queue_mail(kind, email=user.email, username=user.username, user_id=user_id)
+
+
 @periodic.when(lambda now: QueuedMail.objects.filter(try_at__lte=now).order_by("try_at"))
 def send_mails() -> None:
     """Sends a batch of the queue. The relay calls it, and concurrent relays share the work."""
@@ -63,8 +86,20 @@ def send_mails() -> None:
 
 
 def _send(mail: QueuedMail) -> Outcome:
+    if mail.kind in UNREAD_KINDS.values():
+        return _send_unread(mail)
     link = mails.make_link(mail.user_id, mail.email) if mail.user_id else ""
     return mails.send(mail.kind, email=mail.email, username=mail.username, link=link)
+
+
+def _send_unread(mail: QueuedMail) -> Outcome:
+    """Drops the mail if it is outdated, or if its user is suspended or unconfirmed by now."""
+    user = User.objects.active().filter(id=mail.user_id or 0).first()
+    is_outdated = mail.created_at < timezone.now() - _UNREAD_LIFETIME
+    if user is None or not user.has_trusted_email or is_outdated:
+        return Outcome.DONE
+    url = make_unsubscribe_url(user.id)
+    return mails.send(mail.kind, email=user.email, username=user.username, unsubscribe_url=url)
 
 
 def send_due(model: type[Queued], send: Callable[[Queued], Outcome]) -> None:

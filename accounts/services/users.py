@@ -7,7 +7,7 @@ from django.conf import settings
 from django.utils import timezone
 
 from accounts import permissions
-from accounts.models import Alert, FormerUsername, Identity, QueuedMail, User
+from accounts.models import Alert, FormerUsername, Identity, LastUnreadMail, QueuedMail, User
 from accounts.profiles import Profile, check_profile, dump_fields, is_unchanged
 from accounts.services.admission import withdraw_invitations
 from accounts.services.profile_images import PROFILE_IMAGES, claim_profile_image
@@ -103,6 +103,7 @@ def delete_user(*, user_id: int) -> None:
         User.objects.filter(id=user_id).delete()
         QueuedMail.objects.filter(user_id=user_id).delete()
         Alert.objects.filter(user_id=user_id).delete()
+        LastUnreadMail.objects.filter(user_id=user_id).delete()
         Identity.objects.filter(user_id=user_id).delete()
         withdraw_invitations(user)
         outbox.publish(UserDeleted(id=user_id, at=timezone.now()), service="accounts")

@@ -71,6 +71,7 @@ NOT_IMPORTED = {
     "apps": "allowed apps",
     "app_settings": "settings for apps",
     "push_devices": "devices for push notifications",
+    "mail_settings": "the settings for e-mail",
     "notification_policy": "the filter for notifications",
     "accepted_senders": "accepted notification requests",
 }

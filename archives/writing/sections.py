@@ -41,6 +41,7 @@ SECTIONS = (
     Section("accounts", "apps", "Apps that may use your account"),
     Section("accounts", "app_settings", "Settings for apps"),
     Section("notifications", "push_devices", "Devices that get push notifications"),
+    Section("notifications", "mail_settings", "E-mail about unread notifications"),
     Section("notifications", "notification_policy", "Your filter for notifications"),
     Section("notifications", "accepted_senders", "Accounts whose notifications you accepted"),
     Section("moderation", "reports", "Reports that you sent"),

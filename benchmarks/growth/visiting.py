@@ -37,7 +37,8 @@ from messaging.broker import broker
 from messaging.pairing import storage
 from messaging.watches import watching
 from messaging.worker import workers
-from notifications.models import Push
+from notifications.models import MailSetting, Push
+from notifications.services.mailing import mail_unread
 
 # The work that these constants limit grows with the site until it reaches the limit. They are
 # lowered here, so that both sites reach them.
@@ -220,6 +221,10 @@ def _prepare(case: Case, names: _Placeholders) -> Callable[[], None]:
     if case.method in ("SUSPEND", "RESTORE"):
         user_id = User.objects.get(username=path).id
         return partial(getattr(restrictions, case.method.lower()), user_id=user_id)
+    if case.method == "MAIL":
+        user_id = User.objects.get(username=path).id
+        MailSetting.objects.filter(user_id=user_id).update(due_at=timezone.now())
+        return mail_unread
     if case.method == "EXPIRE":
         return single_sign_on.prepare_expiry(path)
     if path.startswith(single_sign_on.LOGIN_PATH):

@@ -2076,6 +2076,35 @@ class WarnOfDeletionReq(_message.Message):
 Global___WarnOfDeletionReq: _TypeAlias = WarnOfDeletionReq  # noqa: Y015
 
 @_typing.final
+class MailUnreadReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_ID_FIELD_NUMBER: _builtins.int
+    NOTIFICATION_ID_FIELD_NUMBER: _builtins.int
+    HAS_MENTIONS_FIELD_NUMBER: _builtins.int
+    HAS_MESSAGES_FIELD_NUMBER: _builtins.int
+    user_id: _builtins.str
+    notification_id: _builtins.str
+    """the newest one"""
+    has_mentions: _builtins.bool
+    has_messages: _builtins.bool
+    def __init__(
+        self,
+        *,
+        user_id: _builtins.str = ...,
+        notification_id: _builtins.str = ...,
+        has_mentions: _builtins.bool = ...,
+        has_messages: _builtins.bool = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["has_mentions", b"has_mentions", "has_messages", b"has_messages", "notification_id", b"notification_id", "user_id", b"user_id"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___MailUnreadReq: _TypeAlias = MailUnreadReq  # noqa: Y015
+
+@_typing.final
 class MailRes(_message.Message):
     DESCRIPTOR: _descriptor.Descriptor
 

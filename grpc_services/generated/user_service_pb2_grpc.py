@@ -157,6 +157,11 @@ class UserStub:
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.WarnOfDeletionReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.MailRes.FromString,
                 _registered_method=True)
+        self.MailUnread = channel.unary_unary(
+                '/user_service.User/MailUnread',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.MailUnreadReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.MailRes.FromString,
+                _registered_method=True)
         self.RemoveFollows = channel.unary_unary(
                 '/user_service.User/RemoveFollows',
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.RemoveFollowsReq.SerializeToString,
@@ -412,6 +417,13 @@ class UserServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def MailUnread(self, request, context):
+        """Mails the user that notifications are unread, once for each notification_id.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
     def RemoveFollows(self, request, context):
         """Deletes a few hundred follows of a deleted account. Call it until it finds none.
         """
@@ -635,6 +647,11 @@ def add_UserServicer_to_server(servicer, server):
             'WarnOfDeletion': grpc.unary_unary_rpc_method_handler(
                     servicer.WarnOfDeletion,
                     request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.WarnOfDeletionReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.MailRes.SerializeToString,
+            ),
+            'MailUnread': grpc.unary_unary_rpc_method_handler(
+                    servicer.MailUnread,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.MailUnreadReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_user__service__pb2.MailRes.SerializeToString,
             ),
             'RemoveFollows': grpc.unary_unary_rpc_method_handler(
@@ -1362,6 +1379,33 @@ class User:
             target,
             '/user_service.User/WarnOfDeletion',
             grpc__services_dot_generated_dot_user__service__pb2.WarnOfDeletionReq.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.MailRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def MailUnread(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/MailUnread',
+            grpc__services_dot_generated_dot_user__service__pb2.MailUnreadReq.SerializeToString,
             grpc__services_dot_generated_dot_user__service__pb2.MailRes.FromString,
             options,
             channel_credentials,

@@ -95,6 +95,8 @@ class UserStub:
     """Mails moderators that reports or appeals about these users are pending; 1,000 ids at most."""
     WarnOfDeletion: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.WarnOfDeletionReq, _user_service_pb2.MailRes]
     """Mails the user that a rule for automatic deletion is being set."""
+    MailUnread: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.MailUnreadReq, _user_service_pb2.MailRes]
+    """Mails the user that notifications are unread, once for each notification_id."""
     RemoveFollows: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.RemoveFollowsReq, _user_service_pb2.RemoveFollowsRes]
     """Deletes a few hundred follows of a deleted account. Call it until it finds none."""
     RefreshPictures: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.RefreshPicturesReq, _user_service_pb2.RefreshPicturesRes]
@@ -190,6 +192,8 @@ class UserAsyncStub(UserStub):
     """Mails moderators that reports or appeals about these users are pending; 1,000 ids at most."""
     WarnOfDeletion: _aio.UnaryUnaryMultiCallable[_user_service_pb2.WarnOfDeletionReq, _user_service_pb2.MailRes]  # type: ignore[assignment]
     """Mails the user that a rule for automatic deletion is being set."""
+    MailUnread: _aio.UnaryUnaryMultiCallable[_user_service_pb2.MailUnreadReq, _user_service_pb2.MailRes]  # type: ignore[assignment]
+    """Mails the user that notifications are unread, once for each notification_id."""
     RemoveFollows: _aio.UnaryUnaryMultiCallable[_user_service_pb2.RemoveFollowsReq, _user_service_pb2.RemoveFollowsRes]  # type: ignore[assignment]
     """Deletes a few hundred follows of a deleted account. Call it until it finds none."""
     RefreshPictures: _aio.UnaryUnaryMultiCallable[_user_service_pb2.RefreshPicturesReq, _user_service_pb2.RefreshPicturesRes]  # type: ignore[assignment]
@@ -426,6 +430,14 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.MailRes, _abc.Awaitable[_user_service_pb2.MailRes]]:
         """Mails the user that a rule for automatic deletion is being set."""
+
+    @_abc_1.abstractmethod
+    def MailUnread(
+        self,
+        request: _user_service_pb2.MailUnreadReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.MailRes, _abc.Awaitable[_user_service_pb2.MailRes]]:
+        """Mails the user that notifications are unread, once for each notification_id."""
 
     @_abc_1.abstractmethod
     def RemoveFollows(

@@ -9,6 +9,7 @@ from notifications.operations.apps import (
     list_group,
     save_read_position,
 )
+from notifications.operations.mail import get_mail_setting, set_mail_setting, stop_mail
 from notifications.operations.push import (
     change_subscription,
     get_push_key,

@@ -22,6 +22,7 @@ WITH inbox AS (
     SET newest_id = %(id)s, num_unread = num_unread + (%(id)s > read_up_to)::int
     WHERE user_id = %(user_id)s AND newest_id < %(millisecond_start)s AND COALESCE(
         (SELECT 1 FROM notifications_policy WHERE user_id = %(user_id)s),
+        (SELECT 1 FROM notifications_mailsetting WHERE user_id = %(user_id)s),
         (SELECT 1 FROM notifications_subscription WHERE user_id = %(user_id)s LIMIT 1),
         (SELECT 1 FROM notifications_notification WHERE actor_id = %(actor_id)s AND group_id = (
             SELECT id FROM notifications_group WHERE subject_id = %(subject_id)s
@@ -48,8 +49,8 @@ def add_if_plain(key: Key, expected: Expected) -> bool:
     """Inserts the notification if it needs no special handling, and returns whether it did.
 
     The notification must be new, shown, and not about a direct message. Its recipient must have an
-    `Inbox` row, and must not have a notification policy, a push subscription, or another
-    notification from this millisecond or later. The database must be PostgreSQL.
+    `Inbox` row, and must not have a notification policy, a push subscription, a mail setting, or
+    another notification from this millisecond or later. The database must be PostgreSQL.
     """
     if expected.states.get(key) != State.SHOWN or expected.chat_ids.get(key):
         return False

@@ -20,6 +20,7 @@ from notifications.models import (
     AcceptedSender,
     Group,
     Inbox,
+    MailSetting,
     Notification,
     Policy,
     ReadChat,
@@ -102,7 +103,7 @@ def delete_received(user_id: int) -> None:
             Group.objects.filter(id__in=group_ids).delete()  # groups that were already empty
             if len(group_ids) < SLICE_SIZE:
                 AcceptedSender.objects.filter(actor_id=user_id).delete()
-                for model in (AcceptedSender, Request, Policy, ReadChat, Inbox):
+                for model in (AcceptedSender, Request, Policy, ReadChat, MailSetting, Inbox):
                     model.objects.filter(user_id=user_id).delete()
                 return
     publish_alone(NotificationsSliced(user_id=user_id, at=timezone.now()), service="notifications")

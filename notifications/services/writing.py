@@ -31,6 +31,7 @@ from notifications.selectors import (
 )
 from notifications.services.app_ids import end_of_millisecond, next_app_id
 from notifications.services.fast_path import add_if_plain
+from notifications.services.mail_settings import schedule_mails
 from notifications.services.push_queue import find_devices, queue_pushes
 
 # -1 stands for null, because PostgreSQL cannot infer the type of a column of nulls.
@@ -144,6 +145,8 @@ def _write(
         changes.mark_read_in_chats(key for key in target_states if chat_ids.get(key))
         changes.save()
         queue_pushes(changes.new_ids, chat_ids, devices)
+        if not is_repair:
+            schedule_mails(key for key in changes.new_ids if key.user_id in recipients.with_mail)
     return verdicts.keys() - existing.keys()
 
 

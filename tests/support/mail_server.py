@@ -24,6 +24,7 @@ class MailServer:
 
     port: int = 0
     mails: list[EmailMessage] = field(default_factory=list)
+    raw_mails: list[bytes] = field(default_factory=list)
     greetings: list[str] = field(default_factory=list)
     logins: list[tuple[str, bool]] = field(default_factory=list)  # (password, whether TLS was on)
 
@@ -79,6 +80,7 @@ class _Session(BaseRequestHandler):
         while (line := self.lines.readline()) not in (b".\r\n", b""):
             lines.append(line.removeprefix(b"."))
         message = email.message_from_bytes(b"".join(lines), policy=email.policy.default)
+        self.script.raw_mails.append(b"".join(lines))
         self.script.mails.append(message)
         self.script.on_mail(message)
 

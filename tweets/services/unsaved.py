@@ -10,7 +10,6 @@ from grpc_services.attributes import ATTRIBUTES, AttributeArguments
 from grpc_services.clients import media
 from grpc_services.clients.tweets import MENTIONED, PUBLIC, Tweet, Visibility
 from grpc_services.constants import EVERYONE, POLICY_CHOICES, narrowest
-from hydration.read import load_people
 from hydration.visibility import People
 from tweets import consent, policies, selectors
 from tweets.audience import default_visibility
@@ -100,7 +99,6 @@ def fill_dependent_fields(
         quoted = selectors.get_visible_tweet(tweet.quote_of, viewer_id=user_id)
         policies.check_quote(quoted, user_id=user_id)
         tweet = replace(tweet, quote_of=quoted.id, quote_user_id=quoted.user_id)
-    author = author or load_people([user_id], viewer_id=user_id)
     visibility = tweet.visibility
     if not (options.get("visibility") or tweet.addressed_ids):
         visibility = default_visibility(user_id, parent=parent, author=author)
@@ -124,7 +122,7 @@ def fill_dependent_fields(
 
 
 def _with_default_policies(
-    tweet: Tweet, options: Options, author: People, visibility: Visibility
+    tweet: Tweet, options: Options, author: People | None, visibility: Visibility
 ) -> Tweet:
     if visibility == MENTIONED:
         return replace(tweet, reply_policy=EVERYONE, quote_policy=EVERYONE)

@@ -71,6 +71,7 @@ PERIODIC: dict[str, list[str]] = {
         "notifications.services.file_in_chats",
         "notifications.services.check_subscriptions",
         "notifications.services.finish_requests",
+        "notifications.services.mailing.mail_unread",
     ],
     "accounts": [
         "accounts.services.restore_revocations",

@@ -72,6 +72,7 @@ def push_settings(request: Request) -> HttpResponse:
         "settings_notifications.html",
         save,
         is_offered=settings.PUSH,
+        mail=notifications.get_mail_setting(),
         is_on=subscription is not None,
         choices=_CHOICES,
         chosen=chosen_names,

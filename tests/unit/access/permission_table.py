@@ -164,6 +164,8 @@ POST    /users/me/notifications/read-each                   401     200    200  
 DELETE  /users/me/notifications/<notification_id>           401     204    404    401        404
 GET     /users/me/notifications/policy                      401     200    200    401        200
 PATCH   /users/me/notifications/policy                      401     200    200    401        200
+GET     /users/me/notifications/mail                        401     200    200    401        200
+PUT     /users/me/notifications/mail                        401     200    200    401        200
 GET     /users/me/notifications/requests                    401     200    200    401        200
 GET     /users/me/notifications/requests/<request_id>       401     200    404    401        404
 POST    /users/me/notifications/requests/accept             401     200    200    401        200
@@ -307,6 +309,7 @@ user_service.User/GetFollowing         UNAUTHENTICATED  found  none   none      
 user_service.User/GetFollowerIds       UNAUTHENTICATED  none   none   none       none
 user_service.User/GetTagFollowerIds    UNAUTHENTICATED  none   none   none       none
 user_service.User/FindFollowedTags     UNAUTHENTICATED  none   none   none       none
+user_service.User/MailUnread           UNAUTHENTICATED  none   none   none       none
 user_service.User/WarnOfDeletion       UNAUTHENTICATED  none   none   none       none
 user_service.User/GetBells             UNAUTHENTICATED  none   none   none       none
 user_service.User/GetFollowedTags      UNAUTHENTICATED  none   none   none       none

@@ -57,6 +57,7 @@ EXPORTED = {
     "media.Media": ["media"],
     "notifications.Subscription": ["push_devices"],
     "notifications.Policy": ["notification_policy"],
+    "notifications.MailSetting": ["mail_settings"],
     "notifications.AcceptedSender": ["accepted_senders"],
     "moderation.Report": ["reports"],
     "moderation.Action": ["moderation"],
@@ -90,6 +91,7 @@ LEFT_OUT = {
     "expires with its session, and the settings list it until then": ["accounts.Login"],
     "is work in progress": [
         "accounts.DomainChange",
+        "accounts.LastUnreadMail",
         *("accounts.QueuedMail", "tweets.IdempotencyKey", "tweets.Recount", "tweets.Completion"),
         *("accounts.Alert", "archives.Job", "archives.Problem", "notifications.Push"),
         *("messaging.OutboxEvent", "messaging.QueuedMessage", "messaging.RefusedMessage"),
