@@ -9,7 +9,6 @@ from datetime import datetime, timedelta
 from typing import TypeVar
 
 from django.conf import settings
-from django.db.models import Q
 from django.utils import timezone
 
 from accounts import mails
@@ -70,13 +69,17 @@ def warn_owner(kind: str, user: User) -> None:
 
 
 def queue_unread_mail(kind: str, *, user_id: int, notification_id: int) -> None:
+    """Ignores a repeated call, and raises `TooMany` for a new one that comes too soon."""
     now = timezone.now()
-    is_repeated = Q(notification_id__gte=notification_id) | Q(queued_at__gt=now - _MIN_UNREAD_PAUSE)
     with atomic("accounts"):
         user = User.objects.local().lock(user_id).get(user_id)
-        if user and not LastUnreadMail.objects.filter(is_repeated, user_id=user_id).exists():
-            LastUnreadMail(user_id=user_id, notification_id=notification_id, queued_at=now).save()
-            queue_mail(kind, email=user.email, username=user.username, user_id=user_id)
+        last_mail = LastUnreadMail.objects.filter(user_id=user_id).first()
+        if user is None or (last_mail and last_mail.notification_id >= notification_id):
+            return
+        if last_mail and last_mail.queued_at > now - _MIN_UNREAD_PAUSE:
+            raise TooMany("the user has had such a mail within the last hour")
+        LastUnreadMail(user_id=user_id, notification_id=notification_id, queued_at=now).save()
+        queue_mail(kind, email=user.email, username=user.username, user_id=user_id)
 
 
 @periodic.when(lambda now: QueuedMail.objects.filter(try_at__lte=now).order_by("try_at"))

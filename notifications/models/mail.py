@@ -13,7 +13,7 @@ class MailSetting(models.Model):
     due_at = models.DateTimeField(null=True, db_index=True)
     # notifications up to this id were mailed or skipped
     done_up_to = models.BigIntegerField(default=0)
-    # the time of the last mail, its newest notification, and `Inbox.read_up_to` at that time
+    # the time of the last mail, its oldest notification, and `Inbox.read_up_to` at that time
     mailed_at = models.DateTimeField(null=True)
     mailed_id = models.BigIntegerField(default=0)
     read_up_to = models.BigIntegerField(default=0)

@@ -4,17 +4,19 @@ from collections.abc import Sequence
 from datetime import timedelta
 
 import orjson
+from django.db.models import Q
 from django.utils import timezone
 
 from common.database.leasing import lease
 from common.database.queries import find_row
 from common.database.transactions import atomic
+from common.errors import TooMany
 from common.handles import is_handle
 from common.ids import created_at
 from grpc_services.clients import accounts, mails
 from grpc_services.clients.tweets import ThreadMute, find_thread_mutes
 from messaging import periodic
-from notifications.models import ADDRESSED_KINDS, Inbox, MailSetting, Notification, State
+from notifications.models import ADDRESSED_KINDS, NO_CHAT, Inbox, MailSetting, Notification, State
 from notifications.pages import serialize_for_recipients
 from notifications.services.mail_settings import UNREAD_DELAY
 
@@ -46,11 +48,13 @@ def _check_user(setting: MailSetting) -> None:
     user_id, now = setting.user_id, timezone.now()
     row = MailSetting.objects.filter(user_id=user_id)
     inbox = find_row(Inbox, user_id) or Inbox(user_id=user_id)
-    ids = _list_unread(setting, inbox)
-    choices_by_id = _find_mailable(setting, ids)
+    batches = [
+        _list_unread(setting, inbox, name) for name, is_on in setting.choices.items() if is_on
+    ]
+    choices_by_id = _find_mailable(setting, [id for batch in batches for id in batch])
     if not choices_by_id:
-        if len(ids) == BATCH_SIZE:
-            row.update(done_up_to=ids[-1], due_at=now)
+        if last_ids := [batch[-1] for batch in batches if len(batch) == BATCH_SIZE]:
+            row.update(done_up_to=min(last_ids), due_at=now)
         else:
             _finish(inbox)
         return
@@ -64,16 +68,21 @@ def _check_user(setting: MailSetting) -> None:
         return
 
     newest_id, choices = max(choices_by_id), set(choices_by_id.values())
-    mails.mail_unread(
-        user_id=user_id,
-        notification_id=newest_id,
-        has_mentions="mentions" in choices,
-        has_messages="messages" in choices,
+    try:
+        mails.mail_unread(
+            user_id=user_id,
+            notification_id=newest_id,
+            has_mentions="mentions" in choices,
+            has_messages="messages" in choices,
+        )
+    except TooMany:  # the last mail was not recorded here; the lease ends, and the job tries again
+        return
+    _finish(
+        inbox, mailed_at=timezone.now(), mailed_id=min(choices_by_id), read_up_to=inbox.read_up_to
     )
-    _finish(inbox, mailed_at=timezone.now(), mailed_id=newest_id, read_up_to=inbox.read_up_to)
 
 
-def _list_unread(setting: MailSetting, inbox: Inbox) -> list[int]:
+def _list_unread(setting: MailSetting, inbox: Inbox, choice: str) -> list[int]:
     rows = Notification.objects.filter(
         user_id=setting.user_id,
         state=State.SHOWN,
@@ -82,6 +91,8 @@ def _list_unread(setting: MailSetting, inbox: Inbox) -> list[int]:
         id__gt=max(setting.done_up_to, inbox.read_up_to),
         id__lte=inbox.newest_id,
     )
+    is_message = Q(chat_id__gt=NO_CHAT)
+    rows = rows.filter(is_message if choice == "messages" else ~is_message)
     return list(rows.order_by("id").values_list("id", flat=True)[:BATCH_SIZE])
 
 

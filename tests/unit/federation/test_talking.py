@@ -1,12 +1,17 @@
 """Replies, likes, reposts and messages go to the people whom they concern."""
 
+from datetime import timedelta
+
 import pytest
 from django.utils import timezone
 
 from accounts import services as accounts
+from accounts.models import QueuedMail
 from common.activitypub import tweet_uri
 from federation.models import DEAD_AFTER, Addressee, Host, SentFollow, SentLike
 from federation.services.pruning import prune_federation
+from notifications.models import MailSetting
+from notifications.services.mailing import mail_unread
 from tests.support.federating import account_of, tweet_of
 from tests.support.peers import Person
 from tweets.models import DraftReference
@@ -147,3 +152,18 @@ def test_a_remote_reply_must_fit_the_policy(fediverse, dora, follow, as_alice, p
     id = as_alice.post("/tweet", {"content": "hi", "reply_policy": policy}).json()["tweet"]["id"]
     fediverse.publish(dora, inReplyTo=tweet_uri(id))
     assert len(as_alice.get(f"/tweet/{id}").json()["replies"]) == num_replies
+
+
+@pytest.mark.parametrize("is_followed", [True, False])
+def test_only_a_followed_person_causes_a_mail(
+    fediverse, dora, emil, follow, as_alice, monkeypatch, is_followed
+):
+    monkeypatch.setattr("notifications.services.mailing.UNREAD_DELAY", timedelta())
+    as_alice.put("/users/me/notifications/mail", {"mentions": True, "messages": True})
+    id = as_alice.post("/tweet", {"content": "hi"}).json()["tweet"]["id"]
+    fediverse.publish(dora if is_followed else emil, inReplyTo=tweet_uri(id))
+    assert MailSetting.objects.exclude(due_at=None).update(due_at=timezone.now())
+
+    mail_unread()
+
+    assert QueuedMail.objects.exists() is is_followed

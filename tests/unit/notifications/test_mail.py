@@ -95,11 +95,20 @@ def test_a_job_that_keeps_dying_after_its_call_sends_no_flood(bob, wait):
             raise SystemExit
         return execute(sql, *arguments)
 
+    Person(bob).post("@alice hi")
     for _ in range(3):
-        Person(bob).post("@alice hi")
         with connections[alias("notifications")].execute_wrapper(die), pytest.raises(SystemExit):
             wait(minutes=16)
+    Person(bob).post("@alice Tea?", visibility="mentioned")
     assert wait(minutes=3) == [MENTIONS]
+    assert wait(minutes=30) == [MENTIONS, "Unread messages and mentions"]
+
+
+def test_many_replies_do_not_hide_a_message(bob, tweet, wait, monkeypatch):
+    monkeypatch.setattr(mailing, "BATCH_SIZE", 1)
+    Person(bob).reply(tweet.id)
+    Person(bob).post("@alice Tea?", visibility="mentioned")
+    assert wait(minutes=16) == ["Unread messages and mentions"]
 
 
 def test_a_mail_that_is_an_hour_late_is_dropped(alice, smtp):
