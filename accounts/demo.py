@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from django.conf import settings
 from django.db.models import Q
 
-from accounts.demo_password import GRAPH_PREFIX, USERNAMES
+from accounts.demo_password import GRAPH_PREFIX, USERNAMES, email_of
 from accounts.models import User
 
 
@@ -15,7 +15,9 @@ def list_with_public_password() -> list[User]:
     They share one password hash, so the slow check runs only once.
     """
     candidates = User.objects.filter(
-        Q(username__in=USERNAMES) | Q(username__startswith=GRAPH_PREFIX)
+        Q(username__in=USERNAMES)
+        | Q(username__startswith=GRAPH_PREFIX)
+        | Q(renamed_at__isnull=False, email__endswith=email_of(""))
     )
     return [user for user in candidates.order_by("username") if user.has_public_password]
 

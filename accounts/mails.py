@@ -105,6 +105,11 @@ TEXTS: Mapping[str, tuple[str, ...]] = {
         "The account @{username} now has another e-mail address.",
         "If you did not change it, write to us: {url}/about/contact",
     ),
+    "renamed": (
+        "Your username on {site} has changed",
+        "Your account is now @{username}. Log in with this name, or with your e-mail address.",
+        "If you did not change it, a moderator may have. You can ask us: {url}/about/contact",
+    ),
     "two_factor_on": (
         "Two-step log-in is on for {site}",
         "The account @{username} now needs a second factor to log in.",

@@ -3,6 +3,8 @@
 from collections.abc import Container, Mapping
 from typing import Protocol
 
+from django.template.defaultfilters import pluralize
+
 from common.errors import Forbidden, Invalid, Malformed, Unauthenticated, no_such
 from common.permissions import Decision, Rule, may_moderate
 from common.suspension import SUSPENDED_MESSAGE
@@ -342,3 +344,16 @@ def manage(*, by_superuser: bool, target_is_staff: bool) -> Decision:
     if may_moderate(by_superuser=by_superuser, target_is_staff=target_is_staff):
         return True
     return Forbidden("is staff; ask a superuser")
+
+
+@Rule
+def rename(*, was_shared: bool, days_to_wait: int) -> Decision:
+    """Other servers know an account by its name, and would take a renamed one for a stranger."""
+    if was_shared:
+        return Invalid.of_field(
+            "username", "cannot change, because the account has been shared with other servers"
+        )
+    problem = (
+        f"was changed recently, and can change again in {days_to_wait} day{pluralize(days_to_wait)}"
+    )
+    return days_to_wait <= 0 or Invalid.of_field("username", problem)

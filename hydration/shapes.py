@@ -9,6 +9,7 @@ from typing import Any, ClassVar, TypeAlias, get_args
 
 from rest_framework import serializers
 
+from common.times import format_time
 from grpc_services.attributes import ATTRIBUTES
 from grpc_services.clients.accounts import Relation, User
 from grpc_services.clients.tweets import PUBLIC, Tweet, Visibility
@@ -120,6 +121,9 @@ class UserSerializer(ShapeSerializer):
     relation = RelationSerializer(required=False, help_text=_SIGNED_IN_HELP)
     email = serializers.EmailField(required=False, help_text="only for the user itself")
     messages_from = serializers.CharField(required=False, help_text="only for the user itself")
+    renamed_at = serializers.DateTimeField(
+        required=False, help_text="only for 30 days after a change of the username"
+    )
     reply_policy = serializers.CharField(required=False, help_text="only for the user itself")
     quote_policy = serializers.CharField(required=False, help_text="only for the user itself")
     federates = serializers.BooleanField(
@@ -151,6 +155,8 @@ def serialize_user(user: User, *, relation: Relation | None = None) -> Json:
     data = serialize_shape(USER, user)
     if user.url:
         data["url"] = user.url
+    if user.renamed_at:
+        data["renamed_at"] = format_time(user.renamed_at)
     if relation is None:
         return data
     facts = serialize_shape(RELATION, relation)

@@ -14,6 +14,7 @@ from common.ids import parse_id_unless_username
 from common.text.length import MAX_CHARACTERS
 from federation import operations as federation
 from grpc_services.constants import MAX_RECIPIENTS, USERNAME_PATTERN
+from operations.responses import index_by_name
 
 
 def find_username(handle: str, site: str) -> str | None:
@@ -31,11 +32,16 @@ def find_username(handle: str, site: str) -> str | None:
 
 def find_unknown(names: Collection[str]) -> set[str]:
     """Returns the lower-case usernames and handles that belong to nobody whom the user may see."""
+    return set(names) - find_user_ids(names).keys()
+
+
+def find_user_ids(names: Collection[str]) -> dict[str, str]:
+    """Maps lower-case usernames and handles to the ids of the people whom the user may see."""
     valid_names = ",".join(name for name in names if re.fullmatch(USERNAME_PATTERN, name))
-    users = accounts.look_up_users(usernames=valid_names)["users"] if valid_names else []
+    users = index_by_name(accounts.look_up_users(usernames=valid_names)) if valid_names else {}
     if handles := ",".join(filter(None, map(normalize_handle, names))):
-        users += accounts.look_up_users(handles=handles)["users"]
-    return set(names) - {user["username"].lower() for user in users}
+        users |= index_by_name(accounts.look_up_users(handles=handles))
+    return {name: user["id"] for name, user in users.items()}
 
 
 def fetch_mentioned(text: str) -> None:

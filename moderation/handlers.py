@@ -9,14 +9,20 @@ from messaging.events import (
     StaffActed,
     TrendModerated,
     UserDeleted,
+    UserUpdated,
 )
 from messaging.worker import Handler, Worker
 from moderation.services import pruning, recording
+from moderation.services.cases import refresh_usernames
 
 
 def forget_users(events: Sequence[UserDeleted]) -> None:
     for event in events:
         pruning.forget_user(event.id)
+
+
+def rename_cases(events: Sequence[UserUpdated]) -> None:
+    refresh_usernames({event.id for event in events})
 
 
 def alert_moderators(events: Sequence[ModerationRequested]) -> None:
@@ -29,6 +35,7 @@ HANDLERS: dict[str, Handler] = {
     StaffActed.routing_key: recording.record,
     TrendModerated.routing_key: recording.record_trends,
     UserDeleted.routing_key: forget_users,
+    UserUpdated.routing_key: rename_cases,
 }
 
 WORKER = Worker(queue="moderation", handlers=HANDLERS)

@@ -49,6 +49,15 @@ class UserList(TypedDict):
 class AuthorList(TypedDict):
     users: list[Author]
 
+    former_usernames: NotRequired[dict[str, str]]
+
+
+def index_by_name(response: AuthorList) -> dict[str, Author]:
+    """Returns the users by their present names and the requested former ones, in lower case."""
+    by_id = {user["id"]: user for user in response["users"]}
+    former = {name: by_id[id] for name, id in response.get("former_usernames", {}).items()}
+    return {user["username"].lower(): user for user in by_id.values()} | former
+
 
 class UserPage(Page):
     users: list[User]

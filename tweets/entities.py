@@ -110,11 +110,20 @@ def resolve_mentions(
         name: (user.id, user.username) if user and people.may_see(None, author_id=user.id) else None
         for name, user in owners.items()
     }
-    earlier = original.entities.mentions if original else ()
-    targets |= {
-        mention.username.lower(): (mention.user_id, mention.username) for mention in earlier
-    }
+    for name, mention in index_mentions(original).items() if original else ():
+        targets[name] = mention.user_id, mention.username
     return _build_mentions(candidates, targets)
+
+
+def index_mentions(tweet: TweetRecord) -> dict[str, Mention]:
+    """Returns the mentions by stored and by typed name, which may be a former username."""
+    mentions = {}
+    for mention in tweet.entities.mentions:
+        mentions[mention.username.lower()] = mention
+        if not is_handle(mention.username):
+            typed_name = tweet.content[mention.start + 1 : mention.end].partition("@")[0]
+            mentions[typed_name.lower()] = mention
+    return mentions
 
 
 def resolve_old_mentions(tweets: Collection[Tweet]) -> dict[int, tuple[Mention, ...]]:
@@ -133,18 +142,21 @@ def resolve_old_mentions(tweets: Collection[Tweet]) -> dict[int, tuple[Mention, 
     }
     owners = accounts.find_username_owners(set().union(*names.values()))
     named_users = {
-        tweet: [user for name in names[tweet.id] if (user := owners.get(name))] for tweet in tweets
+        tweet: {name: user for name in names[tweet.id] if (user := owners.get(name))}
+        for tweet in tweets
     }
-    pairs = {(tweet.user_id, user.id) for tweet, users in named_users.items() for user in users}
+    pairs = {
+        (tweet.user_id, user.id) for tweet, users in named_users.items() for user in users.values()
+    }
     blocks = accounts.find_relations(pairs, facts=["blocking", "blocked_by"])
     mentions_by_tweet = {}
     for tweet, users in named_users.items():
         withheld = (name for name in names[tweet.id] if name in owners and not owners[name])
         targets: dict[str, _MentionTarget] = dict.fromkeys(withheld)
-        for user in users:
+        for name, user in users.items():
             if user.id < tweet.id:
                 is_blocked = (tweet.user_id, user.id) in blocks
-                targets[user.username.lower()] = None if is_blocked else (user.id, user.username)
+                targets[name] = None if is_blocked else (user.id, user.username)
         if mentions := _build_mentions(candidates[tweet.id], targets):
             mentions_by_tweet[tweet.id] = mentions
     return mentions_by_tweet

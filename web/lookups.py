@@ -13,6 +13,7 @@ from common.text.length import MAX_CHARACTERS
 from federation import operations as federation
 from grpc_services.constants import MAX_RECIPIENTS, USERNAME_PATTERN
 from operations.json_types import Author, Tweet
+from operations.responses import index_by_name
 from tweets import operations as tweets
 
 
@@ -38,7 +39,7 @@ def get_users_named(names: Collection[str]) -> dict[str, Author]:
     responses += [
         accounts.look_up_users(handles=batch) for batch in _comma_separated_batches(handles)
     ]
-    return {user["username"].lower(): user for response in responses for user in response["users"]}
+    return {name: user for response in responses for name, user in index_by_name(response).items()}
 
 
 def fetch_remote_people(names: Sequence[str]) -> None:

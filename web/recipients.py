@@ -69,7 +69,8 @@ def from_texts(
     ]
     people = [Recipient(user["id"], user["username"]) for user in users if user]
     for names in filter(None, later_posts_names):
-        people = [recipient for recipient in people if recipient.username.lower() in names]
+        ids = {user["id"] for user in get_users_named(names[:MAX_RECIPIENTS]).values()}
+        people = [recipient for recipient in people if recipient.id in ids]
     return _without_viewer(people, viewer_id)
 
 

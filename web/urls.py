@@ -177,6 +177,7 @@ FORMS = {
     "settings/filters": filters.overview,
     "settings/filters/<int:filter_id>": filters.edit,
     "settings/password": settings.password,
+    "settings/username": settings.username,
     "settings/sessions": settings.sessions,
     "settings/security/app": security.add_authenticator,
     "settings/security/app/remove": security.remove_authenticator,

@@ -220,7 +220,7 @@ def end_session(request: HttpRequest) -> None:
 
 
 def discard_session(request: HttpRequest) -> None:
-    """Deletes the row of a session that the accounts service has already ended."""
+    """Deletes the row of a session that has ended, or that gets a new row."""
     if secret := request.COOKIES.get(cookie_name(request)):
         caches["process"].delete(_hash_secret(secret))
         Session.objects.filter(key=_hash_secret(secret)).delete()

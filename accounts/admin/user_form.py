@@ -3,14 +3,19 @@
 from typing import Any
 
 from django import forms
+from rest_framework.exceptions import ValidationError
 
 from accounts.profiles import (
     check_profile,
     is_unchanged,
     load_fields,
 )
+from accounts.serializers.sessions import UsernameBody
+from accounts.services import renaming
 from common.admin import MultilineField
-from common.errors import Invalid
+from common.errors import Invalid, ServiceError
+from common.http.exceptions import to_service_error
+from common.http.serializers import validate
 from common.text.lines import in_one_line
 from grpc_services.clients.accounts import ProfileField
 from grpc_services.constants import (
@@ -53,6 +58,14 @@ class UserForm(forms.ModelForm):  # type: ignore[type-arg]
     name_2, value_2 = _name_input(2), _value_input(2)
     name_3, value_3 = _name_input(3), _value_input(3)
     name_4, value_4 = _name_input(4), _value_input(4)
+    new_username = forms.CharField(
+        required=False,
+        initial="",
+        help_text="The present name then leads nowhere, and nobody can take it.",
+    )
+    revoke_former_names = forms.BooleanField(
+        required=False, help_text="They stop leading to this account."
+    )
 
     class Meta:
         field_classes = {"bio": MultilineField}  # noqa: RUF012 Django only reads it
@@ -70,6 +83,16 @@ class UserForm(forms.ModelForm):  # type: ignore[type-arg]
             if isinstance(field.widget, forms.TextInput) and name in self.initial:
                 # Browsers drop line breaks from such an input, which must not count as a change.
                 self.initial[name] = in_one_line(self.initial[name])
+
+    def clean_new_username(self) -> str:
+        if username := self.cleaned_data["new_username"]:
+            try:
+                validate(UsernameBody, {"username": username})
+                renaming.check_may_rename(self.instance, by_staff=True)
+                renaming.check_free(username, user_id=self.instance.id, by_staff=True)
+            except (ValidationError, ServiceError) as error:
+                raise forms.ValidationError(str(to_service_error(error))) from None
+        return str(username)
 
     def clean(self) -> dict[str, Any]:
         super().clean()

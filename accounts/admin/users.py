@@ -18,8 +18,9 @@ from django.http import HttpRequest
 from accounts import permissions, selectors, services
 from accounts.admin.factor_reset import reset_factors
 from accounts.admin.user_form import CUSTOM_FIELD_ROWS, PROFILE_FIELDS, UserForm
-from accounts.models import Follow, User, UserQuerySet
+from accounts.models import Follow, FormerUsername, User, UserQuerySet
 from accounts.profiles import load_fields
+from accounts.services import renaming
 from common.admin import LargeTableAdmin, format_admin_time
 from common.errors import ServiceError
 from common.ids import parse_id_unless_username
@@ -75,12 +76,13 @@ class UserAdmin(LargeTableAdmin):
     actions = ("suspend", "restore", "trust_email", reset_factors)
     fields = (
         *_IDENTITY_FIELDS,
+        *("new_username", "former_names", "revoke_former_names"),
         *PROFILE_FIELDS,
         *CUSTOM_FIELD_ROWS,
         *_ACTIVITY_FIELDS,
         *_PRIVILEGES,
     )
-    readonly_fields = (*_IDENTITY_FIELDS, *_ACTIVITY_FIELDS)
+    readonly_fields = (*_IDENTITY_FIELDS, "former_names", *_ACTIVITY_FIELDS)
 
     @admin.display(description="username")
     def name(self, user: User) -> str:
@@ -121,6 +123,11 @@ class UserAdmin(LargeTableAdmin):
     def custom_fields(self, user: User) -> str:
         return "\n".join(f"{name}: {value}" for name, value in load_fields(user.fields))
 
+    @admin.display
+    def former_names(self, user: User) -> str:
+        rows = FormerUsername.objects.filter(user_id=user.id)
+        return ", ".join(row.username + (" (revoked)" if row.is_revoked else "") for row in rows)
+
     def get_fields(self, request: HttpRequest, obj: User | None = None) -> Any:
         """Lists the page's fields. A read-only page shows the custom profile fields as text.
 
@@ -148,7 +155,13 @@ class UserAdmin(LargeTableAdmin):
             remote_people = queryset.with_handles([term.removeprefix("@")])
             is_remote = settings.FEDERATES and remote_people.exists()
             return remote_people if is_remote else queryset.with_email(term), False
-        return (queryset.with_username_prefix(term.removeprefix("@")) if term else queryset), False
+        if not term:
+            return queryset, False
+        name = term.removeprefix("@")
+        users = queryset.with_username_prefix(name)
+        for former in FormerUsername.objects.filter(hash=FormerUsername.of(name).hash):
+            users |= queryset.filter(id=former.user_id or 0)
+        return users, False
 
     def formfield_for_manytomany(self, db_field: Any, request: HttpRequest, **kwargs: Any) -> Any:
         return super().formfield_for_manytomany(db_field, request, form_class=GroupsField, **kwargs)
@@ -179,6 +192,13 @@ class UserAdmin(LargeTableAdmin):
         """Writes the changed fields only: the row may change while the form is open."""
         assert isinstance(form, UserForm)
         services.update_profile(user_id=obj.id, by_staff=True, **form.collect_profile_changes())
+        if form.cleaned_data["revoke_former_names"]:
+            renaming.revoke_former_names(obj.id)
+        if username := form.cleaned_data["new_username"]:
+            try:
+                renaming.rename_by_staff(user_id=obj.id, username=username)
+            except ServiceError as error:  # somebody took the name just now
+                self.message_user(request, error.message, messages.ERROR)
         flags = [name for name in _FLAGS if name in form.changed_data]
         if flags:
             obj.save(update_fields=flags)

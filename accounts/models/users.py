@@ -198,6 +198,8 @@ class User(AbstractBaseUser, PermissionsMixin):
     new_email = models.EmailField(max_length=254, blank=True, default="", db_default="")
     # Unique ignoring case, and shown as typed. A remote person has `~` and the id instead.
     username = models.CharField(max_length=MAX_LENGTH)
+    # the last change of the username
+    renamed_at = models.DateTimeField(null=True, blank=True)
     # `name@host` for a person on another server, and null for a local user; unique ignoring case
     handle = models.TextField(null=True, blank=True)  # noqa: DJ001
     # a remote person's page on their own server
@@ -205,6 +207,8 @@ class User(AbstractBaseUser, PermissionsMixin):
     # Only tweets with a greater id go to other servers. It is 0 if the user shares nothing, and
     # null until the user has decided.
     federates_from = models.BigIntegerField(null=True, blank=True)
+    # true if the user has declined to share, and never has shared
+    has_never_shared = models.BooleanField(default=False, db_default=False)
     # free text; if it is empty, the username is shown
     display_name = models.CharField(max_length=50, blank=True)
     bio = models.CharField(max_length=160, blank=True)
@@ -309,8 +313,9 @@ class User(AbstractBaseUser, PermissionsMixin):
 
     @property
     def has_public_password(self) -> bool:
+        demo_name = self.email.partition("@")[0] if self.renamed_at else self.username
         return demo_password.is_public(
-            username=self.username, email=self.email, password_hash=self.password
+            username=demo_name, email=self.email, password_hash=self.password
         )
 
     @property
@@ -355,6 +360,11 @@ class User(AbstractBaseUser, PermissionsMixin):
     @property
     def is_remote(self) -> bool:
         return self.handle is not None
+
+    @property
+    def was_shared(self) -> bool:
+        """Whether other servers may know the account."""
+        return self.federates_from is not None and not self.has_never_shared
 
     @property
     def public_name(self) -> str:

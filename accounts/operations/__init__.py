@@ -104,6 +104,7 @@ from accounts.operations.relations import (
     unmute,
     write_note,
 )
+from accounts.operations.renaming import change_username, get_usernames
 from accounts.operations.sessions import (
     change_password,
     confirm_session,

@@ -2,12 +2,15 @@
 
 from typing import Unpack
 
+import orjson
+
 from accounts import selectors, serializers, services
 from accounts.examples import ACCOUNT, PERSON
 from accounts.presentation import serialize_account, serialize_person
 from accounts.profiles import Profile
 from accounts.serializers import ProfilesQuery
 from common.http.lookups import read_ids
+from grpc_services.clients.accounts import User
 from grpc_services.constants import POLICY_CHOICES
 from hydration.read import load_people
 from hydration.shapes import AUTHOR_EXAMPLE, Json, serialize_user
@@ -105,10 +108,17 @@ def look_up_users(
     the users in `usernames` and `handles`, in the order given. Leaves out unknown and suspended
     users, users whom you block, and users who block you.
     """
-    user_ids = list(dict.fromkeys([*read_ids(ids), *_find_ids(usernames), *_find_ids(handles)]))
+    owners = _find_owners(f"{usernames},{handles}".lower().split(","))
+    user_ids = list(dict.fromkeys([*read_ids(ids), *(user.id for user in owners.values())]))
     people = load_people(user_ids, viewer_id=caller.viewer_id, needs_all=True)
     fragments = (people.json_of(id) for id in user_ids if people.may_see(None, author_id=id))
-    return b'{"users":[%b]}' % b",".join(fragments)
+    former = {
+        name: str(user.id)
+        for name, user in owners.items()
+        if name != user.username.lower() and people.may_see(None, author_id=user.id)
+    }
+    rest = b',"former_usernames":%b' % orjson.dumps(former) if former else b""
+    return b'{"users":[%b]%b}' % (b",".join(fragments), rest)
 
 
 @operation("GET", internal=True, scope="read", query=ProfilesQuery, returns=responses.UserList)
@@ -143,9 +153,6 @@ def count_follow_requests(caller: SignedIn) -> Json:
     return {"num_requests": selectors.count_requests(caller.viewer_id)}
 
 
-def _find_ids(usernames: str) -> list[int]:
-    if not usernames:
-        return []
-    names = usernames.lower().split(",")
-    ids = {user.username.lower(): user.id for user in selectors.get_users_named(names)}
-    return [ids[name] for name in names if name in ids]
+def _find_owners(names: list[str]) -> dict[str, User]:
+    owners = selectors.find_username_owners(names)
+    return {name: user for name in names if (user := owners.get(name))}

@@ -87,6 +87,7 @@ from accounts.selectors.totals import count_totals
 from accounts.selectors.users import (
     as_public_user,
     find_deleted_user_ids,
+    find_former_owners,
     find_hidden_users,
     find_user,
     find_user_named,
@@ -97,5 +98,4 @@ from accounts.selectors.users import (
     get_profile_and_preferences,
     get_user,
     get_users,
-    get_users_named,
 )

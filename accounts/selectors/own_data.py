@@ -21,6 +21,7 @@ from accounts.models import (
     FilterGroup,
     Follow,
     FollowRequest,
+    FormerUsername,
     Grant,
     Identity,
     ListMember,
@@ -56,6 +57,7 @@ def _serialize_profile(user: User) -> Row:
         **{name: getattr(user, name) for name in _PROFILE_FIELDS},
         **({"federates": bool(user.federates_from)} if settings.FEDERATES else {}),
         **({"identity": identity} if identity else {}),
+        "former_usernames": FormerUsername.list_held_by(user.id),
         "fields": [{"name": name, "value": value} for name, value in custom_fields],
         **{name: image and serialize_attachment(image) for name, image in images.items()},
     }

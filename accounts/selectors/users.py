@@ -5,11 +5,12 @@ from dataclasses import fields
 from typing import Any
 
 from django.conf import settings
+from django.utils import timezone
 
 from accounts import models, permissions
 from accounts.models import FormerUsername
 from accounts.profiles import load_fields
-from accounts.usernames import is_username
+from accounts.usernames import RENAMING_PAUSE, is_username
 from common.database.queries import fetch, find_row
 from common.database.single_rows import execute_prepared
 from common.database.transactions import execute_with_values, now_us
@@ -39,7 +40,9 @@ WHERE suspended_at IS NULL AND id = %(id)s
 
 # Every mention and every batch of new tweets runs one of these queries. They are raw SQL because
 # the ORM takes longer to build them than PostgreSQL to run them.
-_FORMER_USERNAMES_SQL = "SELECT hash FROM accounts_formerusername WHERE hash IN ({rows})"
+_FORMER_USERNAMES_SQL = (
+    "SELECT hash, user_id, is_revoked FROM accounts_formerusername WHERE hash IN ({rows})"
+)
 _HIDDEN_SQL = """
 WITH asked (user_id) AS ({{rows}}) SELECT user_id FROM asked
 WHERE (SELECT id FROM accounts_user WHERE id = user_id AND {is_visible}) IS NULL
@@ -56,6 +59,8 @@ def _user_from_row(row: Iterable[Any]) -> User:
     columns["fields"] = load_fields(columns["fields"])
     columns["avatar"] = media.load_one(columns["avatar"])
     columns["header"] = media.load_one(columns["header"])
+    if columns["renamed_at"] and columns["renamed_at"] < timezone.now() - RENAMING_PAUSE:
+        columns["renamed_at"] = None
     return User(**columns)
 
 
@@ -99,11 +104,15 @@ def find_user(user_id: int) -> User | None:
 
 
 def find_user_named(username: str) -> User | None:
-    """Finds a local user by username, or a remote person by handle."""
+    """Finds a local user by a present or former username, or a remote person by handle."""
     if not is_username(username) and not is_handle(username):
         return None
     statement = _BY_HANDLE_SQL if "@" in username else _BY_NAME_SQL
-    return next(map(_user_from_row, fetch("accounts", statement, name=username.lower())), None)
+    name = username.lower()
+    for row in fetch("accounts", statement, name=name):
+        return _user_from_row(row)
+    owner_id = find_former_owners([name]).get(name)
+    return find_user(owner_id) if owner_id else None
 
 
 def get_users(user_ids: Collection[int]) -> dict[int, User]:
@@ -114,22 +123,26 @@ def get_users(user_ids: Collection[int]) -> dict[int, User]:
     return {user.id: user for user in map(_user_from_row, rows)}
 
 
-def get_users_named(usernames: Collection[str]) -> list[User]:
-    """Returns the existing users with these usernames or handles, ignoring case, in one query."""
-    return _read_named(_valid_names(usernames))[0]
+def find_username_owners(usernames: Collection[str]) -> dict[str, User | None]:
+    """Maps present and former names and handles, in lower case, to their users.
 
-
-def find_username_owners(usernames: Collection[str]) -> tuple[list[User], set[str]]:
-    """Returns the users with these names, and the withheld names in lower case.
-
-    A name is withheld if a suspended account has it, or a deleted one had it.
+    A name is withheld, and maps to None, if its account is suspended or deleted, or if moderators
+    have taken it away. Names that nobody ever had are left out.
     """
     names = _valid_names(usernames)
     users, suspended = _read_named(names)
-    unclaimed_names = names - suspended - {user.username.lower() for user in users}
-    by_hash = {FormerUsername.of(name).hash: name for name in unclaimed_names}
-    former = execute_with_values("accounts", _FORMER_USERNAMES_SQL, [(hash,) for hash in by_hash])
-    return users, suspended | {by_hash[hash] for (hash,) in former}
+    owners: dict[str, User | None] = dict.fromkeys(suspended)
+    owners |= {user.username.lower(): user for user in users}
+    former = find_former_owners(names - owners.keys())
+    renamed_users = get_users([id for id in former.values() if id])
+    return owners | {name: renamed_users.get(id or 0) for name, id in former.items()}
+
+
+def find_former_owners(names: Iterable[str]) -> dict[str, int | None]:
+    """Maps former usernames, in lower case, to user ids, or to None if they lead nowhere."""
+    by_hash = {FormerUsername.of(name).hash: name.lower() for name in names if is_username(name)}
+    rows = execute_with_values("accounts", _FORMER_USERNAMES_SQL, [(hash,) for hash in by_hash])
+    return {by_hash[hash]: None if is_revoked else user_id for hash, user_id, is_revoked in rows}
 
 
 def _valid_names(usernames: Collection[str]) -> set[str]:
@@ -167,11 +180,13 @@ def get_accounts(user_ids: Collection[int]) -> list[models.User]:
 
 
 def get_accounts_named(usernames: Collection[str]) -> list[models.User]:
-    """Returns the rows for usernames and handles, ignoring case and including suspended users."""
-    return [
+    """Returns the rows for present and former usernames and handles, including suspended users."""
+    rows = [
         *models.User.objects.named_any(_valid_names(usernames)),
         *models.User.objects.with_handles([*filter(is_handle, usernames)]),
     ]
+    former = find_former_owners(_valid_names(usernames) - {row.username.lower() for row in rows})
+    return rows + get_accounts([id for id in former.values() if id])
 
 
 def find_suspended_account(name: str) -> models.User | None:

@@ -83,6 +83,7 @@ from accounts.serializers.sessions import (
     SessionsAnswer,
     SuspensionAnswer,
     TokensAnswer,
+    UsernameBody,
 )
 from accounts.serializers.single_sign_on import (
     BeginSsoBody,

@@ -156,6 +156,11 @@ class LinkBody(StrictSerializer):
     link = TextField(help_text="the value of `link` in the mailed address")
 
 
+class UsernameBody(StrictSerializer):
+    username = UsernameField(max_length=MAX_LENGTH)
+    password = PasswordField(required=False, help_text="required, unless the account has none")
+
+
 class DeleteAccountBody(StrictSerializer):
     password = PasswordField(required=False, help_text="required, unless the account has none")
 

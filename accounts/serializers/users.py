@@ -137,6 +137,12 @@ class UserLookupQuery(serializers.Serializer[Any]):
 class UserLookupAnswer(serializers.Serializer[Any]):
     users = AuthorSerializer(many=True)
 
+    former_usernames = serializers.DictField(
+        child=serializers.CharField(),
+        required=False,
+        help_text="the user id for each requested name, in lower case, that is a former one",
+    )
+
 
 class ProfilesQuery(serializers.Serializer[Any]):
     ids = ListField(child=IdField(), max_length=MAX_IDS)

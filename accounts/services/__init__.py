@@ -122,4 +122,4 @@ from accounts.services.single_sign_on import (
 )
 from accounts.services.site_profile import dismiss_setup, update_site_profile
 from accounts.services.tags import follow_tag, unfollow_tag
-from accounts.services.users import delete_account, delete_user, update_profile
+from accounts.services.users import delete_account, delete_user, forget_private_rows, update_profile

@@ -25,8 +25,9 @@ PREFERENCE_KINDS = ("lists", "muted_words", "hashtags", "domains")
 
 def import_relations(relations: Sequence[ImportedRelation], *, user_id: int) -> list[str]:
     """Imports the relations. Returns an error message for each, which is empty on success."""
-    users = selectors.get_accounts_named([relation.username for relation in relations])
-    ids = {user.public_name.lower(): user.id for user in users}
+    names = [relation.username for relation in relations]
+    ids = selectors.find_former_owners(names)
+    ids |= {user.public_name.lower(): user.id for user in selectors.get_accounts_named(names)}
     lists = dict(PeopleList.objects.filter(user_id=user_id).values_list("name", "id"))
     return [
         _import_relation(relation, user_id, ids.get(relation.username.lower()), lists)

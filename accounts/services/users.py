@@ -46,6 +46,7 @@ def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Pr
         assert user is not None  # the permission check has raised otherwise
         if federates is not None:
             columns["federates_from"] = (user.federates_from or new_id()) if federates else 0
+            columns["has_never_shared"] = not (federates or user.was_shared)
         changed_names = {name for name in columns if getattr(user, name) != columns[name]}
         inputs: Mapping[str, Any] = changes
         new_values = {
@@ -103,8 +104,14 @@ def delete_user(*, user_id: int) -> None:
         User.objects.filter(id=user_id).delete()
         QueuedMail.objects.filter(user_id=user_id).delete()
         Alert.objects.filter(user_id=user_id).delete()
-        LastUnreadMail.objects.filter(user_id=user_id).delete()
-        Identity.objects.filter(user_id=user_id).delete()
+        forget_private_rows(user_id)
         withdraw_invitations(user)
         outbox.publish(UserDeleted(id=user_id, at=timezone.now()), service="accounts")
         drop_after_commit("accounts", Change(users=[user_id]))
+
+
+def forget_private_rows(user_id: int) -> None:
+    """Clears the rows of a deleted account that older versions leave behind."""
+    LastUnreadMail.objects.filter(user_id=user_id).delete()
+    Identity.objects.filter(user_id=user_id).delete()
+    FormerUsername.objects.filter(user_id=user_id).update(user_id=None, username="")

@@ -43,6 +43,7 @@ class UserStruct(_message.Message):
     LIMITED_FIELD_NUMBER: _builtins.int
     REPLY_POLICY_FIELD_NUMBER: _builtins.int
     QUOTE_POLICY_FIELD_NUMBER: _builtins.int
+    RENAMED_AT_MS_FIELD_NUMBER: _builtins.int
     id: _builtins.str
     username: _builtins.str
     display_name: _builtins.str
@@ -71,6 +72,8 @@ class UserStruct(_message.Message):
     reply_policy: _builtins.str
     """The defaults for new tweets."""
     quote_policy: _builtins.str
+    renamed_at_ms: _builtins.int
+    """set for 30 days after a change of the username"""
     @_builtins.property
     def fields(self) -> _containers.RepeatedCompositeFieldContainer[Global___ProfileFieldStruct]: ...
     def __init__(
@@ -97,10 +100,11 @@ class UserStruct(_message.Message):
         limited: _builtins.bool = ...,
         reply_policy: _builtins.str | None = ...,
         quote_policy: _builtins.str | None = ...,
+        renamed_at_ms: _builtins.int = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _typing.Literal["_quote_policy", b"_quote_policy", "_reply_policy", b"_reply_policy", "quote_policy", b"quote_policy", "reply_policy", b"reply_policy"]  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["_quote_policy", b"_quote_policy", "_reply_policy", b"_reply_policy", "avatar", b"avatar", "bio", b"bio", "bot", b"bot", "created_at_ms", b"created_at_ms", "display_name", b"display_name", "fields", b"fields", "header", b"header", "hides_follows", b"hides_follows", "id", b"id", "last_tweeted_on", b"last_tweeted_on", "limited", b"limited", "location", b"location", "locked", b"locked", "num_followers", b"num_followers", "num_following", b"num_following", "num_tweets", b"num_tweets", "quote_policy", b"quote_policy", "reply_policy", b"reply_policy", "url", b"url", "username", b"username", "website", b"website"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["_quote_policy", b"_quote_policy", "_reply_policy", b"_reply_policy", "avatar", b"avatar", "bio", b"bio", "bot", b"bot", "created_at_ms", b"created_at_ms", "display_name", b"display_name", "fields", b"fields", "header", b"header", "hides_follows", b"hides_follows", "id", b"id", "last_tweeted_on", b"last_tweeted_on", "limited", b"limited", "location", b"location", "locked", b"locked", "num_followers", b"num_followers", "num_following", b"num_following", "num_tweets", b"num_tweets", "quote_policy", b"quote_policy", "renamed_at_ms", b"renamed_at_ms", "reply_policy", b"reply_policy", "url", b"url", "username", b"username", "website", b"website"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     _WhichOneofReturnType__quote_policy: _TypeAlias = _typing.Literal["quote_policy"]  # noqa: Y015
     _WhichOneofArgType__quote_policy: _TypeAlias = _typing.Literal["_quote_policy", b"_quote_policy"]  # noqa: Y015
@@ -210,23 +214,51 @@ Global___GetUsersReq: _TypeAlias = GetUsersReq  # noqa: Y015
 class GetUsersRes(_message.Message):
     DESCRIPTOR: _descriptor.Descriptor
 
+    @_typing.final
+    class FormerUsernamesEntry(_message.Message):
+        DESCRIPTOR: _descriptor.Descriptor
+
+        KEY_FIELD_NUMBER: _builtins.int
+        VALUE_FIELD_NUMBER: _builtins.int
+        key: _builtins.str
+        value: _builtins.str
+        def __init__(
+            self,
+            *,
+            key: _builtins.str = ...,
+            value: _builtins.str = ...,
+        ) -> None: ...
+        _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+        def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+        _ClearFieldArgType: _TypeAlias = _typing.Literal["key", b"key", "value", b"value"]  # noqa: Y015
+        def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+        def WhichOneof(self, oneof_group: _Never) -> None: ...
+
     USERS_FIELD_NUMBER: _builtins.int
     WITHHELD_USERNAMES_FIELD_NUMBER: _builtins.int
+    FORMER_USERNAMES_FIELD_NUMBER: _builtins.int
     @_builtins.property
     def users(self) -> _containers.RepeatedCompositeFieldContainer[Global___UserStruct]: ...
     @_builtins.property
     def withheld_usernames(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]:
         """The requested usernames, in lower case, that belong to a suspended or deleted account."""
 
+    @_builtins.property
+    def former_usernames(self) -> _containers.ScalarMap[_builtins.str, _builtins.str]:
+        """The ids of the users who had a requested name before. Such names are also listed as withheld,
+        for older clients.
+        """
+
     def __init__(
         self,
         *,
         users: _abc.Iterable[Global___UserStruct] | None = ...,
         withheld_usernames: _abc.Iterable[_builtins.str] | None = ...,
+        former_usernames: _abc.Mapping[_builtins.str, _builtins.str] | None = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["users", b"users", "withheld_usernames", b"withheld_usernames"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["former_usernames", b"former_usernames", "users", b"users", "withheld_usernames", b"withheld_usernames"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 

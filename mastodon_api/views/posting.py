@@ -20,7 +20,7 @@ from hydration.shapes import Json
 from mastodon_api.endpoints import Call, InvalidWithDetails, endpoint
 from mastodon_api.entities.accounts import OUR_VISIBILITIES
 from mastodon_api.entities.statuses import Status, spoiler_text_of
-from mastodon_api.names import OUR_QUOTE_POLICIES, fetch_mentioned, find_unknown
+from mastodon_api.names import OUR_QUOTE_POLICIES, fetch_mentioned, find_unknown, find_user_ids
 from mastodon_api.params import Params, without_none
 from mastodon_api.presentation import get_accounts, get_tweet, serialize_tweet
 from mastodon_api.views.media import find_purpose, read_description, save_description
@@ -280,7 +280,11 @@ def _check_parent_author_mentioned(
         or visibility not in (FOLLOWERS, MENTIONED)
     ):
         return
-    if parent_author["username"].lower() not in _find_names(text):
+    names = find_mentioned_names(text)
+    if parent_author["username"].lower() in names:
+        return
+    # The text may have another name of the same user.
+    if parent_author["id"] not in find_user_ids(names[:MAX_RECIPIENTS]).values():
         raise Invalid.of_field(
             "status",
             f"must mention @{parent_author['username']}, who can read every reply to their status",

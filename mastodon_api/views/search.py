@@ -106,7 +106,8 @@ def _find_accounts(call: Call, text: str, limits: PageSizes) -> list[Account]:
         and name.lower() not in (user["username"].lower() for user in users)
     ):
         with suppress(NotFound):  # apps find a blocked user this way, to unblock them
-            users.insert(0, accounts.get_user(name)["user"])
+            named_user = accounts.get_user(name)["user"]
+            users = [named_user, *(user for user in users if user["id"] != named_user["id"])]
     users.sort(key=lambda user: user["username"].lower() != words.lower())
     return [serialize_account(user, call.site) for user in users[window]]
 

@@ -9,6 +9,7 @@ from django.utils.text import Truncator
 
 from common.admin import LargeTableAdmin, format_admin_time
 from common.ids import parse_id_unless_username
+from grpc_services.clients import enforcement
 from moderation import permissions
 from moderation.admin.forms import moderator_of
 from moderation.models import Case, LogEntry
@@ -56,6 +57,8 @@ class LogAdmin(LargeTableAdmin):
         if not term:
             return queryset, False
         case_ids = Case.objects.filter(username__iexact=term).values_list("id", flat=True)
-        user_id = parse_id_unless_username(term) or case_ids.first()
+        user_id = (
+            parse_id_unless_username(term) or case_ids.first() or enforcement.find_user_id(term)
+        )
         of_account = Q(user_id=user_id) if user_id else Q()
         return queryset.filter(of_account | Q(moderator=term)), False

@@ -6,7 +6,7 @@ from typing import Any
 from django.contrib import admin, messages
 from django.contrib.admin.views.main import ChangeList
 from django.core.exceptions import PermissionDenied
-from django.db.models import F, OuterRef, QuerySet, Subquery
+from django.db.models import F, OuterRef, Q, QuerySet, Subquery
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.template.defaultfilters import pluralize
@@ -17,6 +17,7 @@ from django.utils.timesince import timesince
 from common.admin import LargeTableAdmin
 from common.errors import ServiceError, Unavailable
 from common.ids import new_id, parse_id_unless_username
+from grpc_services.clients import enforcement
 from moderation import permissions
 from moderation.admin import case_page, messages_page
 from moderation.admin.forms import DecisionForm, moderator_of
@@ -125,7 +126,10 @@ class QueueAdmin(LargeTableAdmin):
         term = search_term.strip().removeprefix("@")
         if id := parse_id_unless_username(term):
             return queryset.filter(id=id), False
-        return (queryset.filter(username__istartswith=term) if term else queryset), False
+        if not term:
+            return queryset, False
+        owner_id = enforcement.find_user_id(term) or 0  # the term may be a former name
+        return queryset.filter(Q(username__istartswith=term) | Q(id=owner_id)), False
 
     def changelist_view(
         self, request: HttpRequest, extra_context: dict[str, Any] | None = None

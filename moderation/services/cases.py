@@ -1,10 +1,13 @@
 """Helpers that lock and update a case, and write the log. They run in the caller's transaction."""
 
+from collections.abc import Collection
+
 from django.db.models import Count, Min
 from django.utils import timezone
 
 from common.database.transactions import lock
 from common.ids import created_at, new_id
+from grpc_services.clients import enforcement
 from messaging.events import ModerationDecided, ModerationRequested
 from messaging.outbox import publish
 from moderation.models import OPEN_APPEAL, Case, LogEntry
@@ -56,3 +59,11 @@ def log(
         publish(
             ModerationDecided(id=entry.id, user_id=user_id, at=timezone.now()), service="moderation"
         )
+
+
+def refresh_usernames(user_ids: Collection[int]) -> None:
+    """Copies the present names into the users' cases."""
+    names = dict(Case.objects.filter(id__in=user_ids).values_list("id", "username"))
+    for id, standing in enforcement.get_standings(names).items():
+        if standing.username != names[id]:
+            Case.objects.filter(id=id).update(username=standing.username)

@@ -9,7 +9,6 @@ from notifications.models.inboxes import (
     AcceptedSender,
     Group,
     Inbox,
-    Kind,
     Notification,
     Policy,
     ReadChat,

@@ -35,7 +35,7 @@ SIGNED_IN = [
     "/lists", "/settings/filters", "/settings/notifications/filter", "/notifications/requests",
     "/settings/email",
     "/settings", "/settings/profile", "/settings/privacy", "/settings/password", "/settings/delete",
-    "/settings/auto-deletion", "/settings/auto-deletion?after_days=30",
+    "/settings/auto-deletion", "/settings/auto-deletion?after_days=30", "/settings/username",
     "/settings/data", "/blocks", "/@bob/block", "/@bob/unfollow",
     "/report", "/@bob/report", "/@bob/report?sent=1", "/settings/moderation",
     "/welcome", "/settings/apps", "/settings/security", "/settings/sessions", "/login/confirm",

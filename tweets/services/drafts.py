@@ -17,6 +17,7 @@ from hydration.visibility import People
 from messaging.events import DraftFailureCleared
 from messaging.outbox import publish
 from tweets import addressing
+from tweets.entities import index_mentions
 from tweets.models import AddressedDraft, Draft, DraftMedia, TweetMedia
 from tweets.policies import misplaced_reply_policy
 from tweets.selectors.drafts import get_own_draft
@@ -223,9 +224,7 @@ def _find_name_owners(tweets: Sequence[Tweet]) -> dict[str, int | None]:
     # In a direct message with stored recipients, @names are plain text.
     tweets = [tweet for tweet in tweets if tweet.addressed_ids is None]
     ids = {
-        mention.username.lower(): mention.user_id
-        for tweet in tweets
-        for mention in tweet.entities.mentions
+        name: mention.user_id for tweet in tweets for name, mention in index_mentions(tweet).items()
     }
     return {name: ids.get(name) for tweet in tweets for name in find_mentioned_names(tweet.content)}
 

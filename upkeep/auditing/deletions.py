@@ -10,7 +10,7 @@ from django.utils import timezone
 import accounts.selectors
 import accounts.services
 import tweets.services
-from accounts.models import Follow, Identity, Login, User
+from accounts.models import Follow, FormerUsername, Identity, LastUnreadMail, Login, User
 from accounts.services.removal import DOMAIN_TABLES, UNCOUNTED_TABLES
 from common.database.transactions import alias
 from common.ids import first_id_at
@@ -44,6 +44,8 @@ _KINDS: dict[str, tuple[Callable[[], QuerySet[Any]], str]] = {
     "followers": (Follow.objects.all, "following_id"),
     "sessions": (Login.objects.all, "user_id"),
     "a link to the provider": (Identity.objects.all, "user_id"),
+    "former usernames": (FormerUsername.objects.all, "user_id"),
+    "a record of mail": (LastUnreadMail.objects.all, "user_id"),
     **{
         f"{model.__name__}.{column}": (model._base_manager.all, column)
         for model, column, _ in UNCOUNTED_TABLES + DOMAIN_TABLES
@@ -66,7 +68,7 @@ def recheck(findings: Sequence[Finding]) -> list[Finding]:
 def repair(findings: Sequence[Finding]) -> None:
     for finding in findings:
         tweets.services.remove_user(finding.id)
-        Identity.objects.filter(user_id=finding.id).delete()  # older versions leave it behind
+        accounts.services.forget_private_rows(finding.id)
         while accounts.services.remove_relations(user_id=finding.id):
             pass
 

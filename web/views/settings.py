@@ -18,7 +18,7 @@ from web.pages import handle_form, page, redirect_back, render_page, signed_in
 from web.policies import read_policies, render_policy_fields
 from web.profile_images import read_images, upload_images
 from web.unsent import form_page
-from web.visitors import Request, remember_locked, renew_avatar, sign_out
+from web.visitors import Request, discard_session, remember_locked, renew_avatar, sign_in, sign_out
 
 _THEMES = {"": "Those of the device", "light": "Light", "dark": "Dark"}
 _TEXT_FIELDS: Final = ("display_name", "bio", "website", "location")
@@ -112,6 +112,28 @@ def _read_switch(request: Request, name: str) -> bool | None:
     value.
     """
     return bool(request.POST[name]) if name in request.POST else None
+
+
+@signed_in
+def username(request: Request) -> HttpResponse:
+    typed_name = request.POST.get("username", "").strip().removeprefix("@")
+
+    def save() -> HttpResponse:
+        session = accounts.change_username(typed_name, password=request.POST.get("password"))
+        messages.success(request, f"You are now @{typed_name}.")
+        response = redirect(f"/@{typed_name}")
+        discard_session(request)  # its tokens have the old name
+        sign_in(request, response, session)
+        return response
+
+    return handle_form(
+        request,
+        "settings_username.html",
+        save,
+        names=accounts.get_usernames(),
+        typed_name=typed_name,
+        identity=get_identity(),
+    )
 
 
 @signed_in

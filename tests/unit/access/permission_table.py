@@ -55,6 +55,7 @@ GET     /site                                               200     200    200  
 GET     /users/me/announcements                             401     200    200    401        200
 POST    /users/me/announcements/<announcement_id>/read      401     204    204    401        204
 POST    /users/me/password                                  401     204    204    401        204
+POST    /users/me/username                                  401     200    200    401        200
 GET     /users/<name>                                       200     200    200    401        200
 GET     /users                                              200     200    200    401        200
 GET     /tweets                                             200     200    200    401        200

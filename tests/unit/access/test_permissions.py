@@ -291,6 +291,7 @@ class Scenario:
             "PATCH /users/me": {"bio": "hello"},
             "POST /users/me/export": {"password": PASSWORD},
             "DELETE /users/me": {"password": PASSWORD},
+            "POST /users/me/username": {"username": "renamed", "password": PASSWORD},
             "PUT /users/me/notifications/mail": {"mentions": True, "messages": True},
             "PUT /users/me/auto-deletion": {"after_days": 7, "password": PASSWORD},
             "POST /users/me/password": {"password": PASSWORD, "new_password": "pass1234"},

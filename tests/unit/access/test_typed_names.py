@@ -81,6 +81,14 @@ class Author:
         is_confirming = page.request["PATH_INFO"] == "/compose"  # it shows the To line first
         return submit(page) if is_confirming else page
 
+    def rename(self, first_names: set[str]) -> None:
+        """Gives these users a new name, and the others their first name back."""
+        User.objects.update(renamed_at=None)
+        for other in self.others:
+            name = f"new_{other.username}" if other.username in first_names else other.username
+            body = {"username": name, "password": PASSWORD}
+            assert other.client.post("/users/me/username", body).status_code == 200
+
     def find_readers(self) -> set[str] | None:
         """Returns the readers of the secret, or None if it was not posted."""
         tweet = Tweet.objects.filter(content__contains="secret").first()
@@ -151,8 +159,13 @@ def test_only_whole_names_make_readers(
     author: Author, write: Way, pytestconfig: pytest.Config
 ) -> None:
     @hypothesis_settings(max_examples=60 if pytestconfig.getoption("--full") else 10)
-    @given(st.lists(words, min_size=1, max_size=3), st.sampled_from([MESSAGE, FOLLOWERS]))
-    def check(typed: list[Word], visibility: str) -> None:
+    @given(
+        st.lists(words, min_size=1, max_size=3),
+        st.sampled_from([MESSAGE, FOLLOWERS]),
+        st.sets(st.sampled_from(NAMES)),
+    )
+    def check(typed: list[Word], visibility: str, renamed: set[str]) -> None:
+        author.rename(renamed)
         Tweet.objects.update(content="earlier")
         Draft.objects.all().delete()
         IdempotencyKey.objects.all().delete()  # the page takes the same text for a repeat

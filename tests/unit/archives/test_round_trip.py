@@ -29,6 +29,7 @@ from tweets.models import Tweet
 EXPORTED = {
     "accounts.User": ["profile"],
     "accounts.Identity": ["profile"],
+    "accounts.FormerUsername": ["profile"],
     "accounts.Follow": ["following", "followers"],
     "accounts.FollowRequest": ["follow_requests"],
     "accounts.Block": ["blocks"],
@@ -103,7 +104,7 @@ LEFT_OUT = {
     "belongs to no account": [
         "tweets.ClosedThread",
         "accounts.PersonDomain",
-        *("accounts.Application", "accounts.FormerUsername", "accounts.SitePage"),
+        *("accounts.Application", "accounts.SitePage"),
         *("accounts.SiteProfile", "accounts.SiteImage", "accounts.Announcement"),
         # These rows record deliveries and other servers. The export has the relations themselves.
         *(model._meta.label for model in apps.get_app_config("federation").get_models()),

@@ -1,0 +1,99 @@
+"""Changes usernames. An account keeps its former names, so no name passes to another account."""
+
+import math
+from datetime import timedelta
+
+from django.db import IntegrityError
+from django.db.models.functions import Lower
+from django.utils import timezone
+
+from accounts import permissions, tokens
+from accounts.models import Application, FormerUsername, User
+from accounts.services.mailing import warn_owner
+from accounts.services.sessions import (
+    CurrentSession,
+    Session,
+    check_own_password,
+    lock_session_owner,
+    start_session,
+)
+from accounts.usernames import MAX_FORMER_NAMES, RENAMING_PAUSE
+from common.database.transactions import atomic
+from common.errors import Conflict, Invalid
+from hydration.invalidate import Change, drop_after_commit
+from messaging import outbox
+from messaging.events import UserUpdated
+
+
+def change_username(
+    current: CurrentSession, *, username: str, password: str | None, ip_address: str
+) -> Session:
+    """Returns new tokens of the same session, because tokens carry the name. Idempotent."""
+    check_own_password(
+        user_id=current.user_id, password=password, ip_address=ip_address, family=current.family
+    )
+    with atomic("accounts"):
+        user = lock_session_owner(current)
+        if username != user.username:
+            check_may_rename(user)
+            _rename(user, username, by_staff=False)
+            if len(FormerUsername.list_held_by(user.id)) > MAX_FORMER_NAMES:
+                problem = f"must be one of your former names, because you have {MAX_FORMER_NAMES}"
+                raise Invalid.of_field("username", problem)
+        if current.family is None:  # an older version began the session
+            return start_session(user)
+    return Session(user=user, tokens=tokens.issue(user, family=current.family))
+
+
+def rename_by_staff(*, user_id: int, username: str) -> None:
+    """Renames the account at any time. Its previous name then leads nowhere."""
+    with atomic("accounts"):
+        for user in User.objects.local().lock(user_id).values():
+            check_may_rename(user, by_staff=True)
+            _rename(user, username, by_staff=True)
+
+
+def revoke_former_names(user_id: int) -> None:
+    FormerUsername.objects.filter(user_id=user_id).update(is_revoked=True)
+
+
+def check_may_rename(user: User, *, by_staff: bool = False) -> None:
+    days = 0
+    if user.renamed_at and not by_staff:
+        days = math.ceil((user.renamed_at + RENAMING_PAUSE - timezone.now()) / timedelta(days=1))
+    permissions.rename.check(was_shared=user.was_shared, days_to_wait=days)
+
+
+def check_free(username: str, *, user_id: int, by_staff: bool) -> None:
+    """Raises `Conflict` unless the user can have the name. Staff can give a revoked name back."""
+    former = FormerUsername.objects.filter(hash=FormerUsername.of(username).hash).first()
+    if (
+        (former and (former.user_id != user_id or (former.is_revoked and not by_staff)))
+        or User.objects.named(username).exclude(id=user_id).exists()
+        or Application.objects.alias(name=Lower("username")).filter(name=username.lower()).exists()
+    ):
+        raise _taken_error()
+
+
+def _rename(user: User, username: str, *, by_staff: bool) -> None:
+    """Runs in the transaction that has locked the user."""
+    former = FormerUsername.of(user.username)
+    former.user_id, former.username, former.is_revoked = user.id, user.username, by_staff
+    user.username, user.renamed_at = username, timezone.now()
+    try:
+        user.save(update_fields=["username", "renamed_at"])
+    except IntegrityError:
+        raise _taken_error() from None
+    # This check comes last, because the write waits for an account that is just giving the name up.
+    check_free(username, user_id=user.id, by_staff=by_staff)
+
+    former.save()
+    FormerUsername.of(username).delete()  # the user takes a name back, or changes only its case
+    warn_owner("renamed", user)
+    drop_after_commit("accounts", Change(users=[user.id]))
+    event = UserUpdated(id=user.id, username=username, display_name=user.name_for_display)
+    outbox.publish(event, service="accounts")
+
+
+def _taken_error() -> Conflict:
+    return Conflict.of_field("username", "is taken; choose another")

@@ -1,0 +1,136 @@
+"""A username can change, and never passes to another account."""
+
+from datetime import timedelta
+
+import pytest
+from django.db.models import F
+from rest_framework.test import APIClient
+
+from accounts import services
+from accounts.demo import list_with_public_password
+from accounts.models import FormerUsername, User
+from moderation.models import Case
+from tests.support.drafts import body_of, later, make_due
+from tests.support.factories import PASSWORD, UserFactory
+from tests.support.races import run_concurrently
+from tests.support.third_party import app_of
+from tests.support.timelines import Person
+from tweets.services.scheduling import post_due_drafts
+
+
+def rename(user, name):
+    return Person(user).client.post("/users/me/username", {"username": name, "password": PASSWORD})
+
+
+def register(name):
+    body = {"username": name, "email": "new@example.com", "password": PASSWORD}
+    return APIClient().post("/users/register", body)
+
+
+def let_a_month_pass():
+    User.objects.update(renamed_at=F("renamed_at") - timedelta(days=30))
+
+
+def test_a_former_name_leads_to_the_account_but_does_not_log_in(alice, api, client):
+    token = rename(alice, "Alicia").json()["token"]
+
+    assert "Alicia" in api.get("/hello", headers={"Authorization": f"Bearer {token}"}).text
+    assert api.get("/users/ALICE").json()["user"]["renamed_at"]
+    assert api.get("/users?usernames=alice").json()["former_usernames"] == {"alice": str(alice.id)}
+    assert client.get("/@alice/replies").url == "/@Alicia/replies"
+    assert "Alicia" in client.get("/@alice/rss", follow=True).text
+    assert api.post("/users/login", {"email": "alice", "password": PASSWORD}).status_code == 401
+    let_a_month_pass()
+    assert "renamed_at" not in api.get("/users/alicia").json()["user"]
+
+
+def test_a_blocked_user_finds_nobody_by_a_former_name(alice, bob, sign_in):
+    Person(alice).block(Person(bob))
+    rename(alice, "alicia")
+    assert sign_in(bob).get("/users/alice").status_code == 404
+    assert sign_in(bob).get("/users?usernames=alice").json() == {"users": []}
+
+
+@pytest.mark.parametrize("name", ["Alice", "alicia"])
+@pytest.mark.parametrize("is_deleted", [False, True])
+def test_nobody_else_gets_a_name(alice, bob, name, is_deleted):
+    rename(alice, "alicia")
+    if is_deleted:
+        services.delete_user(user_id=alice.id)
+        assert set(FormerUsername.objects.values_list("user_id", "username")) == {(None, "")}
+    assert (rename(bob, name).status_code, register(name).status_code) == (409, 409)
+
+
+@pytest.mark.real
+def test_a_name_that_is_being_given_up_is_not_free(transactional_db, alice, bob):
+    jobs = [
+        lambda: rename(alice, "alicia"),
+        lambda: rename(bob, "alice"),
+        lambda: register("alice"),
+    ]
+    assert [response.status_code for response in run_concurrently(jobs)] == [200, 409, 409]
+
+
+def test_one_waits_a_month_holds_five_names_and_can_take_one_back(alice):
+    for number in range(5):
+        assert rename(alice, f"alice{number}").status_code == 200
+        assert "again in 30 days" in rename(alice, "alice").text
+        let_a_month_pass()
+    assert rename(alice, "sixth").status_code == 422
+    assert rename(alice, "alice").status_code == 200
+
+
+@pytest.mark.parametrize(
+    ("choices", "status"), [([False], 200), ([False, True], 422), ([True, False, False], 422)]
+)
+def test_an_account_that_was_ever_shared_keeps_its_name(alice, settings, choices, status):
+    settings.FEDERATES = True
+    for choice in choices:
+        services.update_profile(user_id=alice.id, federates=choice)
+    assert rename(alice, "alicia").status_code == status
+
+
+def test_a_renamed_demo_account_is_still_recognized(alice):
+    rename(alice, "alicia")
+    user = services.set_password(user_id=alice.id, new_password="password")
+    assert user.has_public_password
+    assert len(list_with_public_password()) == 1
+
+
+def test_an_app_can_reply_privately_with_a_former_name(alice, bob):
+    id = str(Person(alice).post())
+    rename(alice, "alicia")
+    reply = app_of(bob).post("statuses", status="@alice hi", visibility="direct", in_reply_to_id=id)
+    assert [mention["id"] for mention in reply["mentions"]] == [str(alice.id)]
+
+
+def test_a_scheduled_message_survives_its_readers_new_name(alice, bob, sign_in):
+    body = body_of("@alice hi", visibility="mentioned", scheduled_at=later(days=1))
+    sign_in(bob).post("/users/me/scheduled", body)
+    rename(alice, "alicia")
+    make_due()
+    post_due_drafts()
+    assert len(sign_in(alice).get("/users/me/conversations").json()["conversations"]) == 1
+
+
+def test_a_name_that_moderators_took_leads_nowhere(alice, bob, api, client, drain):
+    Person(bob).client.post("/reports", {"user_id": str(alice.id), "reason": "spam"})
+    client.force_login(UserFactory.create(is_staff=True, is_superuser=True))
+    url = f"/admin/accounts/user/{alice.id}/change/"
+    assert "is taken" in client.post(url, {"new_username": "bob"}).text
+
+    client.post(url, {"new_username": "user17"})
+    drain()
+    let_a_month_pass()
+
+    assert api.get("/users/alice").status_code == 404
+    assert rename(alice, "alice").status_code == 409
+    assert Case.objects.get().username == "user17"
+    assert url in client.get("/admin/accounts/user/?q=alice").text
+
+
+def test_the_page_keeps_the_visitor_logged_in(alice, client):
+    client.post("/login", {"email": alice.email, "password": PASSWORD})
+    form = {"username": "@alicia", "password": PASSWORD}
+    assert "New username since" in client.post("/settings/username", form, follow=True).text
+    assert "Log out @alicia" in client.get("/settings").text
