@@ -13,7 +13,7 @@ from web.audiences import PUBLIC_LABEL
 POLICY_LABELS = {
     "reply_policy": {
         "everyone": PUBLIC_LABEL,
-        "followers": "My followers and people I mention",
+        "followers": "Followers and people I mention",
         "following": "People I follow or mention",
         "mentioned": "Only people I mention",
     },

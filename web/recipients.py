@@ -77,9 +77,12 @@ def from_texts(
 def thread_mentions_non_recipient(texts: Sequence[str], people: Sequence[Recipient]) -> bool:
     """Returns whether a post of the thread mentions somebody who is not among `people`."""
     mentioned_names = {name for text in texts for name in find_mentioned_names(text)}
-    return len(texts) > 1 and not mentioned_names <= {
-        recipient.username.lower() for recipient in people
-    }
+    if len(texts) == 1:
+        return False
+    other_names = mentioned_names - {recipient.username.lower() for recipient in people}
+    users = get_users_named(list(other_names)[:MAX_RECIPIENTS])  # these may be former names
+    ids = {recipient.id for recipient in people}
+    return any(name not in users or users[name]["id"] not in ids for name in other_names)
 
 
 def read_ticked(form: QueryDict) -> list[Recipient]:

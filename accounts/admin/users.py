@@ -139,6 +139,7 @@ class UserAdmin(LargeTableAdmin):
             *(("id", "name", "url") if obj and obj.is_remote else _IDENTITY_FIELDS),
             *PROFILE_FIELDS,
             "custom_fields",
+            "former_names",
             *_ACTIVITY_FIELDS,
             *_PRIVILEGES,
         )
@@ -193,10 +194,12 @@ class UserAdmin(LargeTableAdmin):
         assert isinstance(form, UserForm)
         services.update_profile(user_id=obj.id, by_staff=True, **form.collect_profile_changes())
         if form.cleaned_data["revoke_former_names"]:
-            renaming.revoke_former_names(obj.id)
+            renaming.revoke_former_names(user_id=obj.id, moderator=str(request.user))
         if username := form.cleaned_data["new_username"]:
             try:
-                renaming.rename_by_staff(user_id=obj.id, username=username)
+                renaming.rename_by_staff(
+                    user_id=obj.id, username=username, moderator=str(request.user)
+                )
             except ServiceError as error:  # somebody took the name just now
                 self.message_user(request, error.message, messages.ERROR)
         flags = [name for name in _FLAGS if name in form.changed_data]

@@ -20,9 +20,10 @@ from accounts.services.sessions import (
 from accounts.usernames import MAX_FORMER_NAMES, RENAMING_PAUSE
 from common.database.transactions import atomic
 from common.errors import Conflict, Invalid
+from common.ids import new_id
 from hydration.invalidate import Change, drop_after_commit
 from messaging import outbox
-from messaging.events import UserUpdated
+from messaging.events import StaffActed, UserUpdated
 
 
 def change_username(
@@ -45,16 +46,28 @@ def change_username(
     return Session(user=user, tokens=tokens.issue(user, family=current.family))
 
 
-def rename_by_staff(*, user_id: int, username: str) -> None:
+def rename_by_staff(*, user_id: int, username: str, moderator: str) -> None:
     """Renames the account at any time. Its previous name then leads nowhere."""
     with atomic("accounts"):
-        for user in User.objects.local().lock(user_id).values():
+        user = User.objects.local().lock(user_id).get(user_id)
+        if user and user.username != username:
             check_may_rename(user, by_staff=True)
             _rename(user, username, by_staff=True)
+            _log("rename", user_id, moderator)
 
 
-def revoke_former_names(user_id: int) -> None:
-    FormerUsername.objects.filter(user_id=user_id).update(is_revoked=True)
+def revoke_former_names(*, user_id: int, moderator: str) -> None:
+    with atomic("accounts"):
+        if FormerUsername.objects.filter(user_id=user_id, is_revoked=False).update(is_revoked=True):
+            _log("revoke_names", user_id, moderator)
+
+
+def _log(kind: str, user_id: int, moderator: str) -> None:
+    """The entry has no names, because the moderators' log outlives the account."""
+    event = StaffActed(
+        id=new_id(), user_id=user_id, moderator=moderator, kind=kind, at=timezone.now()
+    )
+    outbox.publish(event, service="accounts")
 
 
 def check_may_rename(user: User, *, by_staff: bool = False) -> None:

@@ -53,7 +53,7 @@ class StaffActed(Event):
     id: int  # the action's id
     user_id: int
     moderator: str  # a username
-    kind: str  # suspend, restore, remove, remove_media or remove_preview
+    kind: str  # suspend, restore, remove, remove_media, remove_preview, rename or revoke_names
     subject_ids: tuple[int, ...] = ()  # the affected tweets or uploads, or the ended suspensions
     texts: tuple[str, ...] = ()  # the texts of the first few tweets
     media_ids: tuple[int, ...] = ()  # the tweets' uploads

@@ -19,15 +19,17 @@ def record(events: Sequence[StaffActed]) -> None:
             if LogEntry.objects.filter(id=event.id).exists():
                 continue
             account_status = account_statuses.get(event.user_id)
-            if account_status:
-                _write_actions(open_case(event.user_id, account_status.username), event)
+            case = open_case(event.user_id, account_status.username) if account_status else None
+            is_action = event.kind not in ("rename", "revoke_names")  # these are only logged
+            if case and is_action:
+                _write_actions(case, event)
             log(
                 event.kind,
                 ", ".join(map(str, event.subject_ids)),
                 id=event.id,
                 moderator=event.moderator,
                 user_id=event.user_id,
-                notifies=account_status is not None,
+                notifies=case is not None and is_action,
             )
     for action in Action.objects.filter(id__in=[event.id for event in events]).exclude(due_at=None):
         enforce(action)

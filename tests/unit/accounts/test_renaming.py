@@ -9,7 +9,7 @@ from rest_framework.test import APIClient
 from accounts import services
 from accounts.demo import list_with_public_password
 from accounts.models import FormerUsername, User
-from moderation.models import Case
+from moderation.models import Case, LogEntry
 from tests.support.drafts import body_of, later, make_due
 from tests.support.factories import PASSWORD, UserFactory
 from tests.support.races import run_concurrently
@@ -126,6 +126,7 @@ def test_a_name_that_moderators_took_leads_nowhere(alice, bob, api, client, drai
     assert api.get("/users/alice").status_code == 404
     assert rename(alice, "alice").status_code == 409
     assert Case.objects.get().username == "user17"
+    assert LogEntry.objects.get().step == "rename"
     assert url in client.get("/admin/accounts/user/?q=alice").text
 
 

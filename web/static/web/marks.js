@@ -26,7 +26,7 @@ function toggle(button) {
 
 // A press while a request is pending is sent after the response.
 function deferPress(event) {
-  const button = event.target.closest("[aria-pressed]");
+  const button = event.target.closest("[aria-pressed]:is(.like, .bookmark)");
   if (!button || !pendingStates.has(keyOf(button))) return;
   event.preventDefault();
   event.stopImmediatePropagation();
@@ -55,7 +55,7 @@ function describeError(xhr) {
 export function startMarks() {
   document.addEventListener("click", deferPress, true);
   document.addEventListener("htmx:beforeSend", ({ target }) => {
-    const button = target.closest("[aria-pressed]");
+    const button = target.closest("[aria-pressed]:is(.like, .bookmark)");
     if (!button) return;
     toggle(button);
     button.addEventListener("htmx:afterRequest", ({ detail }) => finish(button, detail), { once: true });
