@@ -64,7 +64,7 @@ class UserForm(forms.ModelForm):  # type: ignore[type-arg]
         help_text="The present name then leads nowhere, and nobody can take it.",
     )
     revoke_former_names = forms.BooleanField(
-        required=False, help_text="They stop leading to this account."
+        required=False, initial=False, help_text="They stop leading to this account."
     )
 
     class Meta:

@@ -102,6 +102,8 @@ def find_notice(request: Request) -> Json | None:
 
 
 def remember_no_notice(request: Request, response: HttpResponse) -> None:
+    if "HTTP_SEC_PURPOSE" in request.META:  # a prefetch changes nothing
+        return
     response.set_cookie(
         _CHECKED_COOKIE,
         str(request.viewer_id),

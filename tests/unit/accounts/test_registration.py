@@ -48,6 +48,8 @@ def test_registration_returns_the_account_and_a_session(api: APIClient) -> None:
         "created_at": body["user"]["created_at"],
         "email": "alice@example.com",
         "messages_from": "everyone",
+        "reply_policy": "everyone",
+        "quote_policy": "everyone",
     }
     assert body["user"]["created_at"].endswith("Z")
     assert hello(body["token"]).json() == {"message": "Hello, alice"}

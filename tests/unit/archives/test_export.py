@@ -30,7 +30,7 @@ from moderation.models import Action, Case
 from notifications import own_data as of_notifications
 from notifications.models import AcceptedSender
 from operations.declaring import operations_of
-from tests.support.factories import FollowFactory, TweetFactory
+from tests.support.factories import PASSWORD, FollowFactory, TweetFactory
 from tests.support.fixture_types import Rates, SignIn
 from tests.support.jobs import export, make_export, run_jobs, start_export
 from tests.support.push import ENDPOINT, Device
@@ -91,6 +91,8 @@ def use_everything(owner: APIClient, alice: User, bob: User, bobs: APIClient) ->
     app_of(alice, "push").post("push/subscription", subscription=Device(ENDPOINT).subscription)
     app.patch("/api/v2/notifications/policy", for_limited_accounts="filter")
     AcceptedSender.objects.create(user_id=alice.id, actor_id=bob.id)
+    owner.put("/users/me/auto-deletion", {"after_days": 7, "password": PASSWORD})
+    owner.put("/users/me/notifications/mail", {"mentions": True, "messages": False})
 
 
 def test_it_has_everything_as_text_and_nothing_of_others(

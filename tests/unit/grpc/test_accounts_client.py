@@ -52,6 +52,8 @@ def test_find_user_returns_every_field(alice: UserRow) -> None:
         "num_following": 1, "created_at": datetime(2026, 11, 20, tzinfo=UTC), "locked": True,
         "bot": True, "limited": True, "website": "https://example.com", "location": "Reykjavik",
         "hides_follows": True, "last_tweeted_on": date(2026, 11, 23), "url": "https://a.example/",
+        "reply_policy": "following", "quote_policy": "nobody",
+        "renamed_at": datetime.now(UTC).replace(microsecond=0),
     }  # fmt: skip
     avatar = Attachment(id=7, kind="image", url="/a.jpg", preview_url="/b.jpg", width=4, height=3)
     header = replace(avatar, id=8)

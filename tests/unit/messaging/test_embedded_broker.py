@@ -166,7 +166,7 @@ def test_commits_after_an_acknowledgement_wait_for_the_disk(embedded, recorder):
                 "tweet_counters": 1,
                 "general_tweets": 1,
                 "search_tweets": 2,
-                "notifications": 0,
+                "notifications": 1,  # the bells
                 "live": 0,
             },
         ),

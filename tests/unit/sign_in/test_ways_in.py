@@ -23,6 +23,7 @@ WAYS_IN: dict[str, dict[str, Callable[[Thief], bool] | None]] = {
     "issue": {
         "sessions.start_session": None,
         "sessions.refresh_session": Thief.by_refresh,
+        "renaming.change_username": Thief.by_renaming,
         "apps.open_app_session": Thief.by_app_token,
     },
     "start_session": {
@@ -31,6 +32,7 @@ WAYS_IN: dict[str, dict[str, Callable[[Thief], bool] | None]] = {
         "recovery.reset_password": Thief.by_reset_link,
         "emails.confirm_email": Thief.by_confirming_the_address,
         "factors._activate": Thief.by_adding_a_factor,
+        "renaming.change_username": Thief.by_renaming,
         "registration.register": None,
         "new_identities.register_identity": None,
     },

@@ -63,6 +63,10 @@ class Thief:
         form = {"link": mails.make_link(self.user.id, self.user.email)}
         return client_of(self.session).post("/users/me/email/confirm", form).status_code == 200
 
+    def by_renaming(self) -> bool:
+        form = {"username": "alicia", "password": PASSWORD}
+        return client_of(self.session).post("/users/me/username", form).status_code == 200
+
     def by_adding_a_factor(self) -> bool:
         return (
             client_of(self.session).post("/users/me/factors/authenticator/key").status_code == 200
