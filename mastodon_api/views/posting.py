@@ -52,7 +52,7 @@ def post(call: Call) -> Status | ScheduledStatus:
     is_sensitive = params.flag("sensitive")
     is_sensitive = defaults["sensitive"] if is_sensitive is None else is_sensitive
     fields["sensitive"] = is_sensitive and "media_ids" in fields
-    fields |= without_none(quote_policy=_read_quote_policy(params))
+    fields |= without_none(quote_policy=_read_quote_policy(params, visibility))
     _check_parent_author_mentioned(call, fields["content"], visibility, parent and parent["author"])
     fetch_mentioned(fields["content"])
     if visibility == MENTIONED:
@@ -100,7 +100,7 @@ def edit(call: Call, id: str) -> Status:
         media_ids=None if media_ids == current_ids else media_ids,
     )
     text = str(changes.get("content", tweet["content"]))
-    quote_policy = _read_quote_policy(params)
+    quote_policy = _read_quote_policy(params, tweet["visibility"])
     _check_parent_author_mentioned(
         call, text, tweet["visibility"], _find_parent_author(tweet, text)
     )
@@ -243,8 +243,13 @@ def _read_new_poll(params: Params, tweet: Tweet) -> Json | None:
     return {"options": new_poll["options"], "hide_totals": True}
 
 
-def _read_quote_policy(params: Params) -> str | None:
-    return params.option("quote_approval_policy", OUR_QUOTE_POLICIES)
+def _read_quote_policy(params: Params, visibility: str = PUBLIC) -> str | None:
+    """Ignores an unknown value for a restricted status, which other users cannot quote anyway."""
+    name = params.text("quote_approval_policy")
+    if name and name not in OUR_QUOTE_POLICIES and visibility not in (FOLLOWERS, MENTIONED):
+        problem = f"must be one of {', '.join(OUR_QUOTE_POLICIES)}"
+        raise Invalid.of_field("quote_approval_policy", problem)
+    return OUR_QUOTE_POLICIES.get(name or "")
 
 
 def _check_allowed_mentions(call: Call, text: str, visibility: str) -> None:

@@ -241,7 +241,9 @@ def test_the_composers_own_page_leads_to_the_tweet(open_browser: OpenBrowser) ->
 
 def test_a_draft_keeps_its_audience(open_browser: OpenBrowser) -> None:
     page = open_browser().register().explore().page
-    text, audience = (page.get_by_role("dialog").get_by_label(label) for label in ("What", "Who"))
+    text, audience = (
+        page.get_by_role("dialog").get_by_label(label) for label in ("What", "Who can see it")
+    )
     page.keyboard.press("n")
     text.fill("For few")
     audience.select_option("followers")
