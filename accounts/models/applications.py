@@ -36,3 +36,7 @@ class Application(models.Model):
 
     def __str__(self) -> str:
         return self.username
+
+    @classmethod
+    def select_named(cls, username: str) -> models.QuerySet["Application"]:
+        return cls.objects.alias(name=Lower("username")).filter(name=username.lower())

@@ -7,7 +7,6 @@ from datetime import timedelta
 from django.conf import settings
 from django.contrib.auth.hashers import make_password
 from django.db import IntegrityError
-from django.db.models.functions import Lower
 from django.utils import timezone
 
 from accounts import passwords, permissions, selectors
@@ -241,7 +240,7 @@ def _refuse_taken(email: str, username: str, claims: Claims | None) -> None:
     taken_fields = []
     if User.objects.with_email(email).exists():
         taken_fields.append("email")
-    applications = Application.objects.alias(name=Lower("username")).filter(name=username.lower())
+    applications = Application.select_named(username)
     if claims:
         applications = applications.exclude(issuer=claims.issuer, subject=claims.subject)
     if User.objects.is_taken(username) or applications.exists():

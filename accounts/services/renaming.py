@@ -4,7 +4,6 @@ import math
 from datetime import timedelta
 
 from django.db import IntegrityError
-from django.db.models.functions import Lower
 from django.utils import timezone
 
 from accounts import permissions, tokens
@@ -29,18 +28,19 @@ from messaging.events import StaffActed, UserUpdated
 def change_username(
     current: CurrentSession, *, username: str, password: str | None, ip_address: str
 ) -> Session:
-    """Returns new tokens of the same session, because tokens carry the name. Idempotent."""
+    """Returns new tokens of the same session, because tokens carry the name."""
     check_own_password(
         user_id=current.user_id, password=password, ip_address=ip_address, family=current.family
     )
     with atomic("accounts"):
         user = lock_session_owner(current)
-        if username != user.username:
-            check_may_rename(user)
-            _rename(user, username, by_staff=False)
-            if len(FormerUsername.list_held_by(user.id)) > MAX_FORMER_NAMES:
-                problem = f"must be one of your former names, because you have {MAX_FORMER_NAMES}"
-                raise Invalid.of_field("username", problem)
+        if username == user.username:  # tokens must not be issued without the mail to the owner
+            raise Invalid.of_field("username", "is your username already")
+        check_may_rename(user)
+        _rename(user, username, by_staff=False)
+        if len(FormerUsername.list_held_by(user.id)) > MAX_FORMER_NAMES:
+            problem = f"must be one of your former names, because you have {MAX_FORMER_NAMES}"
+            raise Invalid.of_field("username", problem)
         if current.family is None:  # an older version began the session
             return start_session(user)
     return Session(user=user, tokens=tokens.issue(user, family=current.family))
@@ -83,7 +83,7 @@ def check_free(username: str, *, user_id: int, by_staff: bool) -> None:
     if (
         (former and (former.user_id != user_id or (former.is_revoked and not by_staff)))
         or User.objects.named(username).exclude(id=user_id).exists()
-        or Application.objects.alias(name=Lower("username")).filter(name=username.lower()).exists()
+        or Application.select_named(username).exists()
     ):
         raise _taken_error()
 

@@ -13,6 +13,7 @@ from moderation.models import Case, LogEntry
 from tests.support.drafts import body_of, later, make_due
 from tests.support.factories import PASSWORD, UserFactory
 from tests.support.races import run_concurrently
+from tests.support.responses import assert_refused
 from tests.support.third_party import app_of
 from tests.support.timelines import Person
 from tweets.services.scheduling import post_due_drafts
@@ -42,6 +43,22 @@ def test_a_former_name_leads_to_the_account_but_does_not_log_in(alice, api, clie
     assert api.post("/users/login", {"email": "alice", "password": PASSWORD}).status_code == 401
     let_a_month_pass()
     assert "renamed_at" not in api.get("/users/alicia").json()["user"]
+
+
+def test_an_unchanged_name_gives_no_new_tokens(alice):
+    assert_refused(rename(alice, "alice"), 422, "username")
+
+
+def test_a_suspension_hides_a_former_name_and_keeps_it(alice, api):
+    rename(alice, "alicia")
+
+    services.suspend(user_id=alice.id)
+    assert api.get("/users/alice").status_code == 404
+    assert api.get("/users?usernames=alice").json() == {"users": []}
+    assert register("alice").status_code == 409
+
+    services.restore(user_id=alice.id)
+    assert api.get("/users/alice").json()["user"]["username"] == "alicia"
 
 
 def test_a_blocked_user_finds_nobody_by_a_former_name(alice, bob, sign_in):
