@@ -8,7 +8,7 @@ from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import redirect
 
-from common.errors import Invalid, Malformed, NotFound
+from common.errors import Invalid, Malformed, NotFound, Unavailable
 from hydration.shapes import Json
 from notifications import operations as notifications
 from web.pages import handle_form, signed_in
@@ -72,7 +72,7 @@ def push_settings(request: Request) -> HttpResponse:
         "settings_notifications.html",
         save,
         is_offered=settings.PUSH,
-        mail=notifications.get_mail_setting(),
+        mail=_find_mail_setting(),
         is_on=subscription is not None,
         choices=_CHOICES,
         chosen=chosen_names,
@@ -107,6 +107,14 @@ def _find_subscription() -> Json | None:
     except NotFound:
         return None
     return subscription
+
+
+def _find_mail_setting() -> Json | None:
+    """Returns None while accounts is down, because the form for pushes works without it."""
+    try:
+        return notifications.get_mail_setting()
+    except Unavailable:
+        return None
 
 
 def _is_chosen(choice: _Choice, subscription: Json | None) -> bool:

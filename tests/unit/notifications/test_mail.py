@@ -13,6 +13,7 @@ from accounts.models import LastUnreadMail, QueuedMail, User
 from common.database.transactions import alias
 from notifications.models import MailSetting
 from notifications.services import mailing
+from tests.support.factories import PASSWORD
 from tests.support.timelines import Person
 from tests.unit.accounts.test_mail_delivery import server  # noqa: F401 fixture
 
@@ -155,3 +156,14 @@ def test_its_rows_end_with_the_account(alice, bob, wait, drain):
     accounts.delete_user(user_id=alice.id)
     drain()
     assert (MailSetting.objects.count(), LastUnreadMail.objects.count()) == (0, 0)
+
+
+def test_the_settings_page_opens_while_accounts_is_down(alice, client, accounts_down):
+    client.post("/login", {"email": alice.email, "password": PASSWORD})
+    assert "Update e-mails" in client.get("/settings/notifications").text
+    accounts_down()
+
+    page = client.get("/settings/notifications")
+
+    assert page.status_code == 200
+    assert "Update e-mails" not in page.text
