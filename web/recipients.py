@@ -62,14 +62,13 @@ def from_texts(
 
     If a later post has mentions, it narrows the recipients to the users that it mentions.
     """
-    first_post_names, *later_posts_names = map(find_mentioned_names, texts)
-    users = [
-        parent and parent["author"],
-        *get_users_named(first_post_names[:MAX_RECIPIENTS]).values(),
-    ]
-    people = [Recipient(user["id"], user["username"]) for user in users if user]
+    names_by_post = [find_mentioned_names(text)[:MAX_RECIPIENTS] for text in texts]
+    users = get_users_named({name for names in names_by_post for name in names})
+    first_post_names, *later_posts_names = names_by_post
+    candidates = [parent and parent["author"], *map(users.get, first_post_names)]
+    people = [Recipient(user["id"], user["username"]) for user in candidates if user]
     for names in filter(None, later_posts_names):
-        ids = {user["id"] for user in get_users_named(names[:MAX_RECIPIENTS]).values()}
+        ids = {users[name]["id"] for name in names if name in users}
         people = [recipient for recipient in people if recipient.id in ids]
     return _without_viewer(people, viewer_id)
 

@@ -111,7 +111,7 @@ def choose_members(request: Request) -> HttpResponse:
 def _list_candidates(request: Request, query: str) -> tuple[Sequence[UserSummary], str | None]:
     """Returns the people for the member picker, and the cursor of their next page."""
     if normalize_handle(query):
-        return list(get_users_named([query]).values())[:1], None
+        return list(get_users_named([query]).values()), None
     if query:
         return accounts.search_people(query)["users"], None
     page = accounts.list_following_of(str(request.viewer_id), cursor=request.GET.get("cursor"))
