@@ -63,7 +63,7 @@ NOT_IMPORTED = {
     "follow_requests": "follow requests",
     "muted_threads": "muted threads",
     "muted_chats": "muted chats",
-    "auto_deletion": "the rule for automatic deletion",
+    "auto_deletion": "the settings for automatic deletion",
     "reports": "reports",
     "moderation": "moderators' actions",
     "featured_hashtags": "featured hashtags",
@@ -72,7 +72,7 @@ NOT_IMPORTED = {
     "app_settings": "settings for apps",
     "push_devices": "devices for push notifications",
     "mail_settings": "the settings for e-mail",
-    "notification_policy": "the filter for notifications",
+    "notification_policy": "the filters for notifications",
     "accepted_senders": "accepted notification requests",
 }
 _PROFILE_FIELDS = (
@@ -186,10 +186,7 @@ def _report_skipped_sections(zip: Zip, folder: str) -> Iterator[Problem]:
         if zip.has_content(f"{folder}{name}.jsonl"):
             yield problem(f"{name}.jsonl", "", f"{title} are not imported")
     _, profile = next(zip.read_objects(r"profile\.json", folder), ("", {}))
-    if any(
-        profile.get(name) not in (None, "", [], False, profile.get("username"))
-        for name in _PROFILE_FIELDS
-    ):
+    if _has_settings(profile):
         yield problem("profile.json", "", PROFILE_SKIPPED_MESSAGE)
 
 
@@ -288,6 +285,13 @@ def _read_attributes(entry: Json) -> Json:
     return {
         name: read(entry[name]) for name, read in _READERS.items() if entry.get(name) is not None
     }
+
+
+def _has_settings(profile: Json) -> bool:
+    """Returns whether the profile differs from that of a new account."""
+    defaults: tuple[object, ...] = (None, "", [], False, profile.get("username"))
+    has_limits = any(profile.get(name) not in (None, EVERYONE) for name in POLICY_CHOICES)
+    return has_limits or any(profile.get(name) not in defaults for name in _PROFILE_FIELDS)
 
 
 def _read_policy(entry: Json, name: str) -> str:

@@ -20,8 +20,9 @@ from tests.support.archive_samples import (
     x_file,
     x_tweet,
 )
-from tests.support.factories import UserFactory
+from tests.support.factories import PASSWORD, UserFactory
 from tests.support.factors import enrol
+from tests.support.timelines import Person
 from tests.support.uploads import make_image, post_image
 from tweets.models import Tweet
 
@@ -345,3 +346,17 @@ def test_an_archive_carries_the_policies_of_a_tweet(owner, bob):
     import_file(bob, export(owner))
     tweet = Tweet.objects.get(user_id=bob.id)
     assert (tweet.reply_policy, tweet.quote_policy) == ("following", "nobody")
+
+
+def test_an_export_has_former_names_defaults_and_detached_quotes(owner, bob, sign_in):
+    quoted_id = Person(bob).post()
+    quote_id = owner.post("/tweet", {"quote_of": str(quoted_id)}).json()["tweet"]["id"]
+    sign_in(bob).delete(f"/tweet/{quoted_id}/quotes/{quote_id}")
+    owner.patch("/users/me", {"reply_policy": "following"})
+    owner.post("/users/me/username", {"username": "alicia", "password": PASSWORD})
+
+    archive = jobs.export(owner)
+
+    profile, quote = (json.loads(archive.read(name)) for name in ("profile.json", "tweets.jsonl"))
+    assert (profile["former_usernames"], profile["reply_policy"]) == (["alice"], "following")
+    assert (quote["quote_detached"], quote["quote_of"]) == (True, None)
