@@ -8,7 +8,7 @@ from archives import reading
 from archives.models import Job, Kind, State
 from common.http.multipart import FileField
 from common.http.pagination import PageQuery
-from common.http.serializers import OptionField, StrictSerializer, TextField
+from common.http.serializers import OptionField, OwnPasswordField, StrictSerializer, TextField
 from common.ids import created_at
 from common.media_limits import MAX_ARCHIVE_BYTES
 from common.times import format_time
@@ -19,13 +19,7 @@ EXPORT_PATH = "/users/me/export"
 
 
 class ExportBody(StrictSerializer):
-    password = TextField(
-        trim_whitespace=False,
-        max_length=512,
-        write_only=True,
-        required=False,
-        help_text="required, unless the account has none",
-    )
+    password = OwnPasswordField()
 
 
 class ImportBody(StrictSerializer):

@@ -52,3 +52,11 @@ def lease(
                 leased_rows.append(row)
         rows.filter(pk__in=[row.pk for row in leased_rows]).update(due_at=now + duration)
     return leased_rows
+
+
+def lease_one(rows: QuerySet[Row], *, service: str, duration: timedelta) -> Row | None:
+    """Leases the row that has been due longest, in a table with one row for each owner."""
+    leased_rows = lease(
+        rows, service=service, limit=1, duration=duration, running=(), max_per_value={}
+    )
+    return leased_rows[0] if leased_rows else None

@@ -59,6 +59,19 @@ class TextField(serializers.CharField):
         return super().to_internal_value(with_lf(data))
 
 
+class OwnPasswordField(TextField):
+    """The caller's password, which a service passes on to accounts to confirm an action."""
+
+    def __init__(self) -> None:
+        super().__init__(
+            trim_whitespace=False,
+            max_length=512,
+            write_only=True,
+            required=False,
+            help_text="required, unless the account has none",
+        )
+
+
 class IdField(TextField):
     """Accepts an id in a string."""
 

@@ -7,7 +7,7 @@ import orjson
 from django.db.models import Q
 from django.utils import timezone
 
-from common.database.leasing import lease
+from common.database.leasing import lease_one
 from common.database.queries import find_row
 from common.database.transactions import atomic
 from common.errors import TooMany
@@ -31,17 +31,12 @@ BATCH_SIZE = 200  # notifications of one user
 @periodic.when(lambda now: MailSetting.objects.filter(due_at__lte=now).order_by("due_at"))
 def mail_unread() -> None:
     for _ in range(MAX_USERS):
-        leased_rows = lease(
-            MailSetting.objects.all(),
-            service="notifications",
-            limit=1,
-            duration=LEASE_DURATION,
-            running=(),
-            max_per_value={},
+        setting = lease_one(
+            MailSetting.objects.all(), service="notifications", duration=LEASE_DURATION
         )
-        if not leased_rows:
+        if setting is None:
             return
-        _check_user(leased_rows[0])
+        _check_user(setting)
 
 
 def _check_user(setting: MailSetting) -> None:

@@ -4,7 +4,13 @@ from typing import Any
 
 from rest_framework import serializers
 
-from common.http.serializers import CountField, FlagField, OptionField, StrictSerializer, TextField
+from common.http.serializers import (
+    CountField,
+    FlagField,
+    OptionField,
+    OwnPasswordField,
+    StrictSerializer,
+)
 
 _DAYS: dict[str, Any] = {
     "min_value": 7,
@@ -32,13 +38,7 @@ class _Choices(StrictSerializer):
 
 
 class AutoDeletionBody(_Choices):
-    password = TextField(
-        trim_whitespace=False,
-        max_length=512,
-        write_only=True,
-        required=False,
-        help_text="required, unless the account has none",
-    )
+    password = OwnPasswordField()
 
 
 class DeletionPreviewQuery(serializers.Serializer[Any]):

@@ -12,7 +12,7 @@ from django.conf import settings
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from common.database.leasing import lease
+from common.database.leasing import lease_one
 from common.database.transactions import alias, atomic, lock
 from common.observability.metrics import AUTO_DELETION_OVERDUE
 from grpc_services.clients import accounts, federation, mails
@@ -81,15 +81,7 @@ def _has_backlog() -> bool:
 
 
 def lease_rule() -> AutoDeletion | None:
-    rules = lease(
-        AutoDeletion.objects.all(),
-        service="tweets",
-        limit=1,
-        duration=LEASE_DURATION,
-        running=(),
-        max_per_value={},
-    )
-    return rules[0] if rules else None
+    return lease_one(AutoDeletion.objects.all(), service="tweets", duration=LEASE_DURATION)
 
 
 def _check_owner(rule: AutoDeletion) -> bool:
