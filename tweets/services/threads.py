@@ -15,6 +15,7 @@ from common.ids import new_id, require_id
 from grpc_services.clients.tweets import MENTIONED, PUBLIC, Visibility
 from grpc_services.clients.tweets import Tweet as TweetRecord
 from grpc_services.constants import EVERYONE
+from hydration.read import load_people
 from hydration.shapes import Json
 from hydration.visibility import People
 from tweets import addressing, selectors
@@ -79,6 +80,7 @@ def prepare(
             selectors.get_visible_tweet(audience.reply_to, viewer_id=user_id)
         except NotFound:
             raise _unavailable("reply_to", "the tweet to answer") from None
+    author = author or load_people([user_id], viewer_id=user_id)
     unsaved_tweets: list[TweetRecord] = []
     for index, post in enumerate(posts):
         with errors_of_post(index):
