@@ -8,6 +8,7 @@ from notifications import audit
 from notifications.services import bells
 from tests.support.factories import UserFactory
 from tests.support.third_party import app_of
+from tests.support.timelines import Person
 from tests.support.tweets import write
 from tweets import services as tweets
 
@@ -65,6 +66,25 @@ def test_an_unfollow_hides_only_tweets_for_followers(alice, bob, notified):
     assert notified(bob) == ["post by alice"] * 2
     accounts.unfollow(follower_id=bob.id, following_id=alice.id)
     assert notified(bob) == ["post by alice"]
+
+
+@pytest.mark.parametrize("has_rung", [False, True])
+@pytest.mark.parametrize("change", ["blocks", "is blocked", "mutes", "suspension", "deletion"])
+def test_a_hidden_author_leaves_no_notification(alice, bob, notified, change, has_rung):
+    changes = {
+        "blocks": lambda: accounts.block(user_id=bob.id, target_id=alice.id),
+        "is blocked": lambda: accounts.block(user_id=alice.id, target_id=bob.id),
+        "mutes": lambda: Person(bob).client.post("/users/alice/mute"),
+        "suspension": lambda: accounts.suspend(user_id=alice.id),
+        "deletion": lambda: accounts.delete_user(user_id=alice.id),
+    }
+    tweets.post_tweet(user_id=alice.id, content="Snow")
+    if has_rung:
+        assert notified(bob) == ["post by alice"]
+
+    changes[change]()
+
+    assert notified(bob) == []
 
 
 def test_switching_changes_no_earlier_notification(alice, bob, carol, drain, notified):
