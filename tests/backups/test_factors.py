@@ -7,7 +7,7 @@ import pytest
 
 from tests.backups.installations import Installation
 from tests.formats.people import Site, password_of
-from tests.support.factors import PasskeyDevice, code_of
+from tests.support.factors import PasskeyDevice, code_of, next_code_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.demo, pytest.mark.long]
 
@@ -53,6 +53,6 @@ def test_the_app_the_passkey_and_unused_codes_log_in_after_a_restore(tmp_path: P
         assert try_log_in(site, code="") == 401
         assert try_log_in(site, spent_code) == 401
         assert try_log_in(site, unused_code) == 200
-        assert try_log_in(site, code_of(key, steps_ahead=1)) == 200  # the current one may be spent
+        assert try_log_in(site, next_code_of(key)) == 200
         device.use_in(browser)
         assert browser.get("/settings/security").status_code == 200

@@ -15,7 +15,7 @@ from tests.browser.steps import Toot, add_app, ignore_status, press
 from tests.support import commands
 from tests.support.accessibility import RULES, examine, violations
 from tests.support.browsing import PASSWORD, OpenBrowser, Visitor
-from tests.support.factors import code_of
+from tests.support.factors import code_of, next_code_of
 from tests.support.serving import EMBEDDED_BACKENDS_ENV, FAST_SIGNUP_ENV, Server, start
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow]
@@ -126,7 +126,7 @@ def test_a_member_loses_both_factors_and_returns_by_a_recovery_code(
 
     begin_login(member)
     assert not send_code(page, code_of(key, steps_ahead=10))
-    wait_until(lambda: send_code(page, code_of(key, steps_ahead=1)), 30)  # refused for a second
+    wait_until(lambda: send_code(page, next_code_of(key)), 30)  # refused for a second
     page.wait_for_url("/home")
     begin_login(member)
     press(page, "Use a passkey")
@@ -231,7 +231,7 @@ def test_codes_work_without_scripts(open_phone: OpenBrowser) -> None:
     recovery_codes = page.locator("#codes").inner_text().split()
 
     begin_login(member)
-    assert send_code(page, code_of(key, steps_ahead=1))
+    assert send_code(page, next_code_of(key))
     page.wait_for_url("/home")
     begin_login(member)
     assert send_code(page, recovery_codes[0])
@@ -250,7 +250,7 @@ def test_toot_enters_through_the_second_step_and_the_consent_page(
 
     with toot.logging_in(page, page.evaluate("location.origin")) as url:
         begin_login(member, url)
-        assert send_code(page, code_of(key, steps_ahead=1))
+        assert send_code(page, next_code_of(key))
 
     assert f"@{member.username}" in toot.run("whoami")
 

@@ -17,7 +17,7 @@ from tests.browser.steps import Toot, add_app, ignore_status, press
 from tests.clients.oidc_provider import join, make_person, pass_provider, run_provider, run_site
 from tests.support.accessibility import examine
 from tests.support.browsing import PASSWORD, OpenBrowser, Visitor
-from tests.support.factors import code_of
+from tests.support.factors import next_code_of
 from tests.support.serving import EMBEDDED_BACKENDS_ENV, FAST_SIGNUP_ENV, start
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.long]
@@ -158,7 +158,7 @@ def test_a_member_with_a_factor_links_and_changes_their_address(
     pass_provider(page, person, "Single sign-on")
     look(member, "link")
     link_in_settings(member)
-    page.get_by_label("Code").fill(code_of(key, steps_ahead=1))
+    page.get_by_label("Code").fill(next_code_of(key))
     press(page, "Log in")
     expect_text(page, "Your account is linked to Acme ID.")
     expect(page.get_by_text("Change your password")).to_have_count(0)

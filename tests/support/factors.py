@@ -21,8 +21,28 @@ SITE_URL = "https://testserver"
 _PRESENT, _VERIFIED, _HAS_KEY = 0x01, 0x04, 0x40
 
 
+_shown_codes: dict[str, str] = {}  # the latest current code of each key
+
+
 def code_of(key: str, *, steps_ahead: int = 0) -> str:
     """Returns the code that an app with this key displays."""
+    code = _compute_code(key, steps_ahead)
+    if not steps_ahead:
+        _shown_codes[key] = code
+    return code
+
+
+def next_code_of(key: str) -> str:
+    """Returns an unused code after `code_of`, without waiting for the app's next step.
+
+    It runs ahead only if it must. If the earlier code arrived just after its step had ended, the
+    site takes the app's clock for slow, and refuses a code from the future.
+    """
+    code = _compute_code(key, 0)
+    return _compute_code(key, 1) if code == _shown_codes[key] else code
+
+
+def _compute_code(key: str, steps_ahead: int) -> str:
     return f"{totp(b32decode(key.replace(' ', '')), drift=steps_ahead):06}"
 
 

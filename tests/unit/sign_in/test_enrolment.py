@@ -13,7 +13,7 @@ from accounts import services
 from accounts.models import Login, Passkey, RecoveryCode, User
 from accounts.selectors.unused import is_unused
 from tests.support.factories import PASSWORD
-from tests.support.factors import Enrolment, PasskeyDevice, client_of, code_of, enrol
+from tests.support.factors import Enrolment, PasskeyDevice, client_of, code_of, enrol, next_code_of
 from tests.support.mailbox import deliver
 from tests.support.responses import assert_refused
 from tests.support.sessions import log_in
@@ -62,7 +62,7 @@ def test_the_old_app_works_until_the_new_one_does(app: Enrolment) -> None:
         "recovery_codes": [],
         "session": None,
     }
-    assert log_in_with(code_of(key, steps_ahead=1)).status_code == 200
+    assert log_in_with(next_code_of(key)).status_code == 200
     assert_refused(log_in_with(code_of(app.key, steps_ahead=1)), 401, "code")
 
 

@@ -15,7 +15,7 @@ from accounts.models import (
     User,
 )
 from archives.models import Job
-from tests.support.factors import client_of, code_of
+from tests.support.factors import client_of, code_of, next_code_of
 from tests.support.sessions import log_in
 from tests.support.small_provider import SmallProvider
 from tests.unit.sign_in.steps import age_logins
@@ -42,7 +42,7 @@ def add_app(provider: SmallProvider, browser: Client) -> str:
     provider.visit(browser, "confirm=1", groups=["teachers"])
     [key] = re.findall(r"secret=(\w+)", browser.get("/settings/security/app").text)
     browser.post("/settings/security/app", {"code": code_of(key)})
-    return code_of(key, steps_ahead=1)
+    return next_code_of(key)
 
 
 @pytest.mark.parametrize("path", EFFECTS)
