@@ -86,6 +86,8 @@ class Author:
         User.objects.update(renamed_at=None)
         for other in self.others:
             name = f"new_{other.username}" if other.username in first_names else other.username
+            if User.objects.named(name).exists():
+                continue
             body = {"username": name, "password": PASSWORD}
             assert other.client.post("/users/me/username", body).status_code == 200
 
