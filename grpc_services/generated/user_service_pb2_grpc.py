@@ -419,6 +419,7 @@ class UserServicer:
 
     def MailUnread(self, request, context):
         """Mails the user that notifications are unread, once for each notification_id.
+        RESOURCE_EXHAUSTED if the user has had such a mail within the last 55 minutes.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')

@@ -96,7 +96,9 @@ class UserStub:
     WarnOfDeletion: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.WarnOfDeletionReq, _user_service_pb2.MailRes]
     """Mails the user that a rule for automatic deletion is being set."""
     MailUnread: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.MailUnreadReq, _user_service_pb2.MailRes]
-    """Mails the user that notifications are unread, once for each notification_id."""
+    """Mails the user that notifications are unread, once for each notification_id.
+    RESOURCE_EXHAUSTED if the user has had such a mail within the last 55 minutes.
+    """
     RemoveFollows: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.RemoveFollowsReq, _user_service_pb2.RemoveFollowsRes]
     """Deletes a few hundred follows of a deleted account. Call it until it finds none."""
     RefreshPictures: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.RefreshPicturesReq, _user_service_pb2.RefreshPicturesRes]
@@ -193,7 +195,9 @@ class UserAsyncStub(UserStub):
     WarnOfDeletion: _aio.UnaryUnaryMultiCallable[_user_service_pb2.WarnOfDeletionReq, _user_service_pb2.MailRes]  # type: ignore[assignment]
     """Mails the user that a rule for automatic deletion is being set."""
     MailUnread: _aio.UnaryUnaryMultiCallable[_user_service_pb2.MailUnreadReq, _user_service_pb2.MailRes]  # type: ignore[assignment]
-    """Mails the user that notifications are unread, once for each notification_id."""
+    """Mails the user that notifications are unread, once for each notification_id.
+    RESOURCE_EXHAUSTED if the user has had such a mail within the last 55 minutes.
+    """
     RemoveFollows: _aio.UnaryUnaryMultiCallable[_user_service_pb2.RemoveFollowsReq, _user_service_pb2.RemoveFollowsRes]  # type: ignore[assignment]
     """Deletes a few hundred follows of a deleted account. Call it until it finds none."""
     RefreshPictures: _aio.UnaryUnaryMultiCallable[_user_service_pb2.RefreshPicturesReq, _user_service_pb2.RefreshPicturesRes]  # type: ignore[assignment]
@@ -437,7 +441,9 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _user_service_pb2.MailUnreadReq,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.MailRes, _abc.Awaitable[_user_service_pb2.MailRes]]:
-        """Mails the user that notifications are unread, once for each notification_id."""
+        """Mails the user that notifications are unread, once for each notification_id.
+        RESOURCE_EXHAUSTED if the user has had such a mail within the last 55 minutes.
+        """
 
     @_abc_1.abstractmethod
     def RemoveFollows(

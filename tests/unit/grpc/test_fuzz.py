@@ -101,6 +101,8 @@ def test_any_message_gets_an_expected_status(db: None, name: str) -> None:
         expected = expected | STATUSES_OF_PEOPLE
     if "Remote" in method.name:  # these refuse the local user
         expected = expected | {grpc.StatusCode.PERMISSION_DENIED}
+    if method.name == "MailUnread":  # it refuses a second mail within the hour
+        expected = expected | {grpc.StatusCode.RESOURCE_EXHAUSTED}
     person = tokens.issue(User.objects.get(id=follow.follower_id)).token
 
     @given(body=messages(method.input_type, known) | st.binary(max_size=200))
