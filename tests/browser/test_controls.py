@@ -40,6 +40,7 @@ def test_a_bell_rings_for_a_limited_tweet_whose_quote_is_detached(register, chec
     press(reader, f"Follow @{alice.username}")
     press(reader, "Notify me of new tweets")
     expect(reader.locator("#bell")).to_have_attribute("aria-pressed", "true")
+    expect(reader.get_by_role("link", name="Message", exact=True)).to_be_visible()
     reader.get_by_label("More about").click()
     press(reader, "Hide reposts")
     expect(reader.get_by_text("hide their reposts")).to_be_visible()
