@@ -111,14 +111,15 @@ def look_up_users(
     owners = _find_owners(f"{usernames},{handles}".lower().split(","))
     user_ids = list(dict.fromkeys([*read_ids(ids), *(user.id for user in owners.values())]))
     people = load_people(user_ids, viewer_id=caller.viewer_id, needs_all=True)
-    fragments = (people.json_of(id) for id in user_ids if people.may_see(None, author_id=id))
+    fragments = {id: people.json_of(id) for id in user_ids if people.may_see(None, author_id=id)}
+    # The names are compared with those in the response, because the cache may lag after a renaming.
     former = {
         name: str(user.id)
         for name, user in owners.items()
-        if name != user.username.lower() and people.may_see(None, author_id=user.id)
+        if user.id in fragments and name != orjson.loads(fragments[user.id])["username"].lower()
     }
     rest = b',"former_usernames":%b' % orjson.dumps(former) if former else b""
-    return b'{"users":[%b]%b}' % (b",".join(fragments), rest)
+    return b'{"users":[%b]%b}' % (b",".join(fragments.values()), rest)
 
 
 @operation("GET", internal=True, scope="read", query=ProfilesQuery, returns=responses.UserList)
