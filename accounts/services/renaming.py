@@ -7,7 +7,7 @@ from django.db import IntegrityError
 from django.utils import timezone
 
 from accounts import permissions, tokens
-from accounts.models import Application, FormerUsername, User
+from accounts.models import Application, FormerUsername, Invitation, User
 from accounts.services.mailing import warn_owner
 from accounts.services.sessions import (
     CurrentSession,
@@ -102,6 +102,8 @@ def _rename(user: User, username: str, *, by_staff: bool) -> None:
 
     former.save()
     FormerUsername.of(username).delete()  # the user takes a name back, or changes only its case
+    # Invitations end when their creator loses the right to invite, and are found by the name.
+    Invitation.objects.filter(created_by__iexact=former.username).update(created_by=username)
     warn_owner("renamed", user)
     drop_after_commit("accounts", Change(users=[user.id]))
     event = UserUpdated(id=user.id, username=username, display_name=user.name_for_display)
