@@ -3,7 +3,7 @@
 import re
 import secrets
 from collections.abc import Callable, Mapping
-from contextlib import suppress
+from contextlib import AbstractContextManager, suppress
 from functools import partial
 from typing import Any
 
@@ -138,6 +138,9 @@ def _list_reportable_tweets(
     the blocker, the tweets that everybody can read are included too.
     """
     candidates, name = [], user["username"].lower()
+    if not user["id"]:  # the visitor may have typed a former name
+        with _ignoring_blocks(request), suppress(NotFound):
+            name = accounts.get_user(name)["user"]["username"].lower()
     is_blocking = (user.get("relation") or {}).get("blocking")
     if reported_id:
         with suppress(NotFound):
@@ -150,9 +153,7 @@ def _list_reportable_tweets(
     if not is_hidden:
         candidates += tweets.list_of_user(user["id"], limit=_MAX_OFFERED_TWEETS)["tweets"]
     elif is_blocking:
-        # A public site sends no token, because servers of data format 4 ignore `without_viewer`.
-        token = request.token if settings.MEMBERS_ONLY else None
-        with acting(token=token, address=client_address(request), without_viewer=True):
+        with _ignoring_blocks(request):
             with suppress(NotFound):
                 candidates[:0] = (
                     [tweets.get_thread(reported_id, limit=1)["tweet"]] if reported_id else []
@@ -160,6 +161,12 @@ def _list_reportable_tweets(
             candidates += tweets.list_of_user(user["id"], limit=_MAX_OFFERED_TWEETS)["tweets"]
     users_tweets = {tweet["id"]: tweet for tweet in candidates if _is_named(tweet["author"], name)}
     return list(users_tweets.values())[:_MAX_OFFERED_TWEETS]
+
+
+def _ignoring_blocks(request: Request) -> AbstractContextManager[object]:
+    # A public site sends no token, because servers of data format 4 ignore `without_viewer`.
+    token = request.token if settings.MEMBERS_ONLY else None
+    return acting(token=token, address=client_address(request), without_viewer=True)
 
 
 def _find_chat_id(name: str) -> str | None:

@@ -8,10 +8,12 @@ from rest_framework.test import APIClient
 
 from accounts import services
 from accounts.demo import list_with_public_password
-from accounts.models import FormerUsername, User
+from accounts.models import FormerUsername, Invitation, User
+from hydration.invalidate import Change, drop
 from moderation.models import Case, LogEntry
 from tests.support.drafts import body_of, later, make_due
 from tests.support.factories import PASSWORD, UserFactory
+from tests.support.messages import send
 from tests.support.races import run_concurrently
 from tests.support.responses import assert_refused
 from tests.support.third_party import app_of
@@ -152,3 +154,39 @@ def test_the_page_keeps_the_visitor_logged_in(alice, client):
     form = {"username": "@alicia", "password": PASSWORD}
     assert "New username since" in client.post("/settings/username", form, follow=True).text
     assert "Log out @alicia" in client.get("/settings").text
+
+
+def test_an_app_can_write_to_a_new_name_while_the_cache_has_the_old_one(alice, bob, api):
+    api.get("/users?usernames=alice")
+    rename(alice, "alicia")  # this test never commits, so the cache is not invalidated
+    assert api.get("/users?usernames=alicia").json()["users"][0]["username"] == "alice"
+
+    status = app_of(bob).post("statuses", status="@alicia hello", visibility="direct")
+
+    assert [mention["id"] for mention in status["mentions"]] == [str(alice.id)]
+
+
+@pytest.mark.parametrize("name", ["Alice", "alicia"])
+@pytest.mark.parametrize("end", [services.suspend, services.delete_user])
+def test_invitations_end_with_their_renamed_creator(alice, name, end):
+    Invitation.objects.create(created_by="alice")
+    rename(alice, name)
+    assert Invitation.objects.get().created_by == name
+
+    end(user_id=alice.id)
+
+    assert not Invitation.objects.exists()
+
+
+@pytest.mark.parametrize("is_private", [False, True])
+def test_a_blockers_messages_can_be_reported_by_a_former_name(
+    alice, bob, client, settings, is_private
+):
+    settings.MEMBERS_ONLY = is_private
+    send(Person(bob), "an insult", Person(alice))
+    Person(bob).block(Person(alice))
+    rename(bob, "robert")
+    drop(Change(users=[bob.id], relations=[(alice.id, bob.id)]))
+    client.post("/login", {"email": alice.email, "password": PASSWORD})
+
+    assert "an insult" in client.get("/@bob/report").text
