@@ -170,6 +170,13 @@ TEXTS: Mapping[str, tuple[str, ...]] = {
         "If it was not you, turn it off here, and change your password. A new password alone does "
         "not stop it: {url}/settings/auto-deletion",
     ),
+    "rule_restored": (
+        "Check your automatic deletion on {site}",
+        "The site was restored from a backup in which automatic deletion was on for @{username}. "
+        "Deleting resumes 24 hours after the restore.",
+        "If you turned it off or changed it after that backup, do so again: "
+        "{url}/settings/auto-deletion",
+    ),
     "approved": (
         "Welcome to {site}",
         "Your account @{username} is approved, and you can log in.",

@@ -11,6 +11,7 @@ import pytest
 from django.core.files.base import ContentFile
 from django.core.files.storage import default_storage
 
+from accounts.models import EmailState
 from deploy.local.conditions import wait_until
 from tests.backups.installations import Installation, list_backups
 from tests.backups.test_verifying import change_manifest
@@ -123,6 +124,31 @@ def test_a_newer_version_and_an_open_database_are_refused(
 
 
 @pytest.mark.long
+def test_a_restored_deletion_rule_waits_a_day_and_warns_its_owner(
+    source: Installation, tmp_path: Path
+) -> None:
+    with source.serve() as site:
+        site.log_in("alice")
+        site.do(
+            "alice", "PUT", "/users/me/auto-deletion", after_days=7, password=password_of("alice")
+        )
+    source.query("UPDATE tweets_autodeletion SET due_at = '2020-01-01 00:00:00'")
+    source.query(f"UPDATE accounts_user SET email_state = '{EmailState.CONFIRMED}'")
+    source.succeed("backup", tmp_path / "backups")
+    new = Installation(
+        tmp_path / "new", SITE_URL="http://localhost", EMAIL_URL="smtp://127.0.0.1:1"
+    )
+
+    new.succeed("restore", tmp_path / "backups")
+
+    assert new.query("SELECT due_at > datetime('now', '+23 hours') FROM tweets_autodeletion") == {
+        (1,)
+    }
+    assert new.query("SELECT kind, username FROM accounts_queuedmail") == {
+        ("rule_restored", "alice")
+    }
+
+
 def test_sessions_that_ended_after_the_backup_stay_ended(
     source: Installation, tmp_path: Path
 ) -> None:

@@ -8,11 +8,14 @@ from django.core.management import call_command
 from django.db import connections
 
 from accounts import demo
+from accounts.models import User
+from accounts.services.mailing import warn_owner
 from accounts.services.revocations import (
     end_sessions_of_everybody,
     end_sessions_of_users,
     restore_revocations,
 )
+from common.batches import batched
 from federation.services import site
 from messaging.backends.in_process import InProcessBroker
 from messaging.broker import broker, dead_queue
@@ -23,6 +26,7 @@ from messaging.worker import workers
 from search import pairing as index_pairing
 from search.backends.sqlite.index import restricted_path
 from search.rebuild import rebuild
+from tweets.models import AutoDeletion
 from tweets.services.auto_deletion import restart_grace_periods
 from upkeep.auditing import runner
 from upkeep.backups import emptying
@@ -44,7 +48,7 @@ def recover(manifest: Manifest, report: Report, *, keep_sessions: bool) -> None:
         databases.adopt()
         storage.adopt()
     has_federated = site.pause()
-    restart_grace_periods()  # a user may have removed their rule after the backup
+    _postpone_auto_deletion(report)
     if not keep_sessions:
         with report.step("Signing everybody out"):
             end_sessions_of_everybody()
@@ -75,6 +79,21 @@ def recover(manifest: Manifest, report: Report, *, keep_sessions: bool) -> None:
         report.warn(f"Warning: {finding.text}. Remedy: {finding.remedy}.")
     if has_federated:
         _report_pause(report)
+
+
+def _postpone_auto_deletion(report: Report) -> None:
+    """Warns the owners of deletion rules, because they may have removed them after the backup."""
+    restart_grace_periods()
+    owner_ids = AutoDeletion.objects.values_list("user_id", flat=True)
+    for ids in batched(owner_ids, 500):
+        for owner in User.objects.filter(id__in=ids):
+            warn_owner("rule_restored", owner)
+    if owner_ids:
+        report.warn(
+            f"Accounts that delete their old tweets automatically: {len(owner_ids)}. Deleting "
+            "resumes in 24 hours, even for those who turned it off after the backup. Start the "
+            "site soon, so that they can turn it off again."
+        )
 
 
 def _report_pause(report: Report) -> None:
