@@ -77,7 +77,7 @@ NOT_IMPORTED = {
 }
 _PROFILE_FIELDS = (
     *("display_name", "bio", "website", "location", "fields", "avatar", "header"),
-    *("locked", "hides_follows"),
+    *("locked", "hides_follows", "bot"),
 )
 _MAX_URI_LENGTH = 300  # bounds the memory; a bookmark with a longer URI loses its folder
 _MAX_PINS = 100
@@ -290,7 +290,8 @@ def _read_attributes(entry: Json) -> Json:
 def _has_settings(profile: Json) -> bool:
     """Returns whether the profile differs from that of a new account."""
     defaults: tuple[object, ...] = (None, "", [], False, profile.get("username"))
-    has_limits = any(profile.get(name) not in (None, EVERYONE) for name in POLICY_CHOICES)
+    limits = (*POLICY_CHOICES, "messages_from")
+    has_limits = any(profile.get(name) not in (None, EVERYONE) for name in limits)
     return has_limits or any(profile.get(name) not in defaults for name in _PROFILE_FIELDS)
 
 

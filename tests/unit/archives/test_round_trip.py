@@ -10,6 +10,7 @@ from accounts import services as accounts
 from accounts.models import Identity, Login, Note, Passkey, RecoveryCode
 from archives.importing import applying
 from archives.reading.own_archives import NOT_IMPORTED
+from archives.reading.records import PROFILE_SKIPPED_MESSAGE
 from archives.writing.sections import SECTIONS
 from tests.support import jobs
 from tests.support.archive_samples import (
@@ -360,3 +361,12 @@ def test_an_export_has_former_names_defaults_and_detached_quotes(owner, bob, sig
     profile, quote = (json.loads(archive.read(name)) for name in ("profile.json", "tweets.jsonl"))
     assert (profile["former_usernames"], profile["reply_policy"]) == (["alice"], "following")
     assert (quote["quote_detached"], quote["quote_of"]) == (True, None)
+
+
+@pytest.mark.parametrize(
+    "setting", [{"reply_policy": "following"}, {"messages_from": "following"}, {"bot": True}]
+)
+def test_an_import_reports_a_setting_that_it_leaves_out(owner, bob, setting):
+    post(owner, content="moved")
+    assert owner.patch("/users/me", setting).status_code == 200
+    assert import_file(bob, export(owner)) == (1, [PROFILE_SKIPPED_MESSAGE])
