@@ -11,6 +11,7 @@ from accounts.passwords import MAX_UNNORMALIZED_LENGTH, normalize_password
 from accounts.passwords import MIN_LENGTH as MIN_PASSWORD_LENGTH
 from accounts.usernames import MAX_LENGTH, PLACEHOLDER_DOMAIN, is_reserved, is_username
 from common.http.serializers import (
+    OwnPasswordField,
     StrictSerializer,
     TextField,
 )
@@ -149,7 +150,7 @@ class ResetBody(ProofBody):
 
 class EmailBody(StrictSerializer):
     email = EmailField(max_length=254)
-    password = PasswordField(required=False, help_text="required, unless the account has none")
+    password = OwnPasswordField()
 
 
 class LinkBody(StrictSerializer):
@@ -158,11 +159,11 @@ class LinkBody(StrictSerializer):
 
 class UsernameBody(StrictSerializer):
     username = UsernameField(max_length=MAX_LENGTH)
-    password = PasswordField(required=False, help_text="required, unless the account has none")
+    password = OwnPasswordField()
 
 
 class DeleteAccountBody(StrictSerializer):
-    password = PasswordField(required=False, help_text="required, unless the account has none")
+    password = OwnPasswordField()
 
 
 class SuspensionAnswer(serializers.Serializer[Any]):

@@ -4,8 +4,6 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 from django.contrib.auth.hashers import UNUSABLE_PASSWORD_PREFIX
-from django.db.models import Q
-from django.db.models.functions import Lower
 
 from accounts import attempts, permissions, selectors
 from accounts.attempts import Attempt
@@ -169,15 +167,15 @@ def matching_password(email: str, password: str, ip_address: str) -> Iterator[tu
     """
     if "@" in email[1:]:
         label, account_key = "e-mail address", email
-        users, condition = User.objects.with_email(email), Q(email=email.lower())
+        users = User.objects.with_email(email)
+        applications = Application.objects.filter(email=email.lower())
     else:
         name = email.removeprefix("@")
         label, account_key = "username", placeholder_email(name)
-        users, condition = User.objects.named(name), Q(lower_username=name.lower())
+        users, applications = User.objects.named(name), Application.select_named(name)
     with attempts.limit_attempts(account=account_key, ip_address=ip_address) as attempt:
         user: User | None = users.first()
-        applications = Application.objects.alias(lower_username=Lower("username"))
-        application = applications.filter(condition).last()
+        application = applications.last()
         # Checking an unusable password always fails, but takes as long as checking a real password.
         dummy = User(password=application.password if application else UNUSABLE_PASSWORD_PREFIX)
         if not (user or dummy).check_password(password):

@@ -60,12 +60,12 @@ class TextField(serializers.CharField):
 
 
 class OwnPasswordField(TextField):
-    """The caller's password, which a service passes on to accounts to confirm an action."""
+    """The caller's password, which confirms an action."""
 
     def __init__(self) -> None:
         super().__init__(
             trim_whitespace=False,
-            max_length=512,
+            max_length=512,  # the longest password before Unicode normalization
             write_only=True,
             required=False,
             help_text="required, unless the account has none",
