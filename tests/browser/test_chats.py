@@ -9,6 +9,7 @@ from tests.browser.test_uploading import HAND_OVER, choose
 from tests.support.accessibility import RULES, violations
 from tests.support.browsing import PASSWORD, OpenBrowser, Visitor
 from tests.support.form_files import stripes
+from tests.support.intercepting import intercept
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
@@ -64,7 +65,7 @@ def test_quick_messages_arrive_once_and_in_order(open_browser: OpenBrowser) -> N
     page, texts = alice.page, ["yes", "ok", "ok", "see you at noon then"]
     held: list[Route] = []
     page.goto(url_of(bob))
-    page.route(SEND, lambda route: route.continue_() if held else held.append(route))
+    intercept(page, SEND, lambda route: route.continue_() if held else held.append(route))
 
     with page.expect_request(SEND):
         say(page, *texts)
@@ -228,7 +229,7 @@ def test_refused_messages_wait_and_go_on_without_a_member(open_browser: OpenBrow
     page.goto(url_of(bob, carol))
     say(page, "Hello")
     expect(said(page)).to_have_text(["Hello"])
-    page.route(SEND, lambda route: route.continue_() if held else held.append(route))
+    intercept(page, SEND, lambda route: route.continue_() if held else held.append(route))
     with page.expect_request(SEND):
         say(page, "one", "two")
     box(page).fill("three")

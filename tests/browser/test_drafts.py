@@ -9,6 +9,7 @@ from playwright.sync_api import Page, Route, expect
 
 from tests.browser.test_uploading import AXE, UPLOADS, choose, press
 from tests.support.browsing import OpenBrowser
+from tests.support.intercepting import intercept
 from tests.support.uploading import noise
 
 pytestmark = [pytest.mark.browser, pytest.mark.long]
@@ -71,7 +72,7 @@ def test_a_draft_waits_for_its_picture_and_is_scheduled_in_local_time(
 ) -> None:
     page = open_browser(timezone_id="Asia/Kolkata", locale="en-GB").register().explore().page
     held: list[Route] = []
-    page.route(UPLOADS, lambda route: held.append(route))
+    intercept(page, UPLOADS, lambda route: held.append(route))
     page.locator(".side .compose").click()
     form = page.locator("dialog .composer")
     form.get_by_label("What is happening?").fill("For later")

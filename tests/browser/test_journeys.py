@@ -4,6 +4,7 @@ import pytest
 from playwright.sync_api import Route, expect
 
 from tests.support.browsing import OpenBrowser
+from tests.support.intercepting import intercept
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
@@ -132,7 +133,7 @@ def test_two_quick_presses_both_count(open_browser: OpenBrowser) -> None:
     alice = open_browser().register()
     tweet = alice.post("Like and keep me")
     held: list[Route] = []
-    alice.page.route("**/t/*/*", held.append)
+    intercept(alice.page, "**/t/*/*", held.append)
 
     tweet.get_by_role("button", name="Like").click()
     tweet.get_by_role("button", name="Bookmark").click()
@@ -151,7 +152,7 @@ def test_a_second_press_before_the_answer_takes_the_first_back(open_browser: Ope
     alice = open_browser().register()
     tweet = alice.post("Like me, or not")
     held: list[Route] = []
-    alice.page.route("**/t/*/like", held.append)
+    intercept(alice.page, "**/t/*/like", held.append)
     like = tweet.get_by_role("button", name="Like")
 
     like.click()
@@ -170,7 +171,9 @@ def test_quick_presses_on_two_buttons_end_as_pressed(open_browser: OpenBrowser) 
     alice = open_browser().register()
     tweet = alice.post("Press me")
     held: list[Route] = []
-    alice.page.route("**/t/*/*", lambda it: held.append(it) if len(held) < 2 else it.continue_())
+    intercept(
+        alice.page, "**/t/*/*", lambda it: held.append(it) if len(held) < 2 else it.continue_()
+    )
     like, bookmark = (tweet.get_by_role("button", name=name) for name in ("Like", "Bookmark"))
 
     bookmark.click()

@@ -7,6 +7,7 @@ from tests.browser.test_drafts import check_page
 from tests.browser.test_staying import choose as choose_action
 from tests.browser.test_uploading import choose, png, press, wait_until_ready
 from tests.support.browsing import PASSWORD, OpenBrowser, Visitor
+from tests.support.intercepting import intercept
 from tests.support.media_samples import animated_gif
 from tests.support.uploading import noise
 
@@ -122,7 +123,7 @@ def test_an_edit_is_discarded_only_after_a_question(open_browser: OpenBrowser) -
 @pytest.mark.long
 def test_leaving_warns_while_a_tweet_waits_for_its_upload(alice: Visitor) -> None:
     page, form = alice.page, alice.page.locator("main .composer")
-    page.route("**/compose/media/*", lambda route: None)
+    intercept(page, "**/compose/media/*", lambda route: None)
     form.locator("[name=content]").click()  # unfolds it
     with page.expect_request("**/compose/media/*"):
         choose(form, animated_gif())

@@ -8,6 +8,7 @@ from playwright.sync_api import Locator, Route, expect
 
 from deploy.local.conditions import wait_until
 from tests.support.browsing import PASSWORD, OpenBrowser
+from tests.support.intercepting import intercept
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
@@ -45,7 +46,7 @@ def test_forms_about_a_tweet_leave_the_page_and_its_history(open_browser: OpenBr
 def test_the_dialog_opens_before_its_form_and_back_closes_it(open_browser: OpenBrowser) -> None:
     page = open_browser().register().explore().page
     held: list[Route] = []
-    page.route("**/compose", held.append)
+    intercept(page, "**/compose", held.append)
     dialog = page.get_by_role("dialog")
 
     page.keyboard.press("n")

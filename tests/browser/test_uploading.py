@@ -8,6 +8,7 @@ from playwright.sync_api import FilePayload, Locator, Page, expect
 
 from tests.support.browsing import OpenBrowser, Visitor
 from tests.support.form_files import is_all, stripes
+from tests.support.intercepting import intercept
 from tests.support.media_samples import animated_gif
 
 pytestmark = pytest.mark.browser
@@ -112,7 +113,7 @@ def test_pictures_are_added_described_ordered_kept_and_posted(alice: Visitor) ->
 def test_a_reply_waits_for_an_upload_that_outlives_the_dialog(alice: Visitor) -> None:
     page, form = alice.page, alice.page.locator("dialog .composer")
     opener = alice.post("Show me").locator("[data-compose]")
-    page.route(UPLOADS, lambda route: None)
+    intercept(page, UPLOADS, lambda route: None)
     opener.click()
     choose(form, animated_gif())
     press(form, "Reply")
@@ -133,7 +134,7 @@ def test_a_reply_waits_for_an_upload_that_outlives_the_dialog(alice: Visitor) ->
 def test_a_picture_outlasts_a_busy_site_a_bad_file_and_a_refused_text(alice: Visitor) -> None:
     page, form = alice.page, alice.page.locator("main .composer")
     text = form.locator("[name=content]")
-    page.route(UPLOADS, lambda route: route.fulfill(status=429), times=1)
+    intercept(page, UPLOADS, lambda route: route.fulfill(status=429), times=1)
     choose(form, stripes("red"), b"This is text.")
     press(form, "Post")
     expect(page.locator(".toast")).to_contain_text("an upload has failed", timeout=30_000)

@@ -6,6 +6,7 @@ from playwright.sync_api import Locator, Page, expect
 from common.text.length import measure
 from tests.support.accessibility import violations
 from tests.support.browsing import OpenBrowser, Visitor
+from tests.support.intercepting import intercept
 
 PHONE = {"width": 390, "height": 740}
 LENGTHS = {
@@ -79,7 +80,7 @@ def test_each_tab_has_a_draft_that_outlives_it(alice: Visitor) -> None:
 
 def test_sending_shows_before_the_answer(alice: Visitor) -> None:
     page, text = alice.page, open_composer(alice.page)
-    page.route("**/compose", lambda route: None)
+    intercept(page, "**/compose", lambda route: None)
     text.fill("Guten Tag")
     page.get_by_label("Language").select_option("de")
 
