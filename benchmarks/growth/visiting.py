@@ -23,6 +23,7 @@ from django.utils.module_loading import import_string
 from accounts import mails, tokens
 from accounts.models import DomainChange, User
 from accounts.services import apply_domain_changes, apps, recovery, restrictions
+from accounts.services.registration import create_account
 from archives.models import UNFINISHED_STATES, Job
 from archives.services.running import run_jobs
 from benchmarks.growth import cases, factors, remote, seeding, single_sign_on
@@ -213,6 +214,12 @@ def _measure_writes(writes: Iterable[Case], names: _Placeholders) -> Iterator[Co
         execute("tweets", _VACUUM_SQL, [])
 
 
+def _create_unshared_user(username: str) -> None:
+    """Creates an account that can be renamed. An app's sign-up does not turn on sharing."""
+    email = f"{username}@example.com"
+    create_account(email=email, username=username, password=seeding.PASSWORD, is_by_app=True)
+
+
 def _prepare(case: Case, names: _Placeholders) -> Callable[[], None]:
     """Returns a function that sends the request. Look-ups happen here, and are not measured."""
     person, path, body = (
@@ -221,6 +228,8 @@ def _prepare(case: Case, names: _Placeholders) -> Callable[[], None]:
     if case.method in ("SUSPEND", "RESTORE"):
         user_id = User.objects.get(username=path).id
         return partial(getattr(restrictions, case.method.lower()), user_id=user_id)
+    if case.method == "CREATE":
+        return partial(_create_unshared_user, path)
     if case.method == "MAIL":
         user_id = User.objects.get(username=path).id
         MailSetting.objects.filter(user_id=user_id).update(due_at=timezone.now())
