@@ -109,6 +109,7 @@ TEXTS: Mapping[str, tuple[str, ...]] = {
         "Your username on {site} has changed",
         "Your account is now @{username}. Log in with this name, or with your e-mail address.",
         "If you did not change it, a moderator may have. You can ask us: {url}/about/contact",
+        "If no moderator did, change your password: {url}/settings/password",
     ),
     "two_factor_on": (
         "Two-step log-in is on for {site}",
