@@ -18,5 +18,11 @@ def intercept(
     On a busy machine, a request right after `page.route` can still reach the server.
     """
     page.route(pattern, handler, times=times)
-    page.route(lambda url: url.endswith(_PROBE_PATH), lambda route: route.fulfill(status=204))
+    page.route(_is_probe, lambda route: route.fulfill(status=204))
     wait_until(lambda: page.evaluate(_FETCH_STATUS, _PROBE_PATH) == 204)
+    # The browser releases held requests only when the page has no route left.
+    page.unroute(_is_probe)
+
+
+def _is_probe(url: str) -> bool:
+    return url.endswith(_PROBE_PATH)
