@@ -149,6 +149,7 @@ def test_a_restored_deletion_rule_waits_a_day_and_warns_its_owner(
     }
 
 
+@pytest.mark.long
 def test_sessions_that_ended_after_the_backup_stay_ended(
     source: Installation, tmp_path: Path
 ) -> None:
