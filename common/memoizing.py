@@ -1,4 +1,4 @@
-"""Memoizes functions of tweets, except for the few tweets that would take too much memory."""
+"""Memoizes functions, except for the few arguments that would take too much memory."""
 
 from collections.abc import Callable
 from functools import lru_cache, wraps

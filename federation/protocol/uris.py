@@ -11,6 +11,7 @@ from common.activitypub import tweet_uri, user_uri
 from common.domains import DOMAIN_PATTERN, find_host
 from common.handles import is_handle
 from common.ids import parse_id
+from common.memoizing import memoize_small
 from federation.models import SITE_ID
 
 EVERYONE = "https://www.w3.org/ns/activitystreams#Public"
@@ -66,6 +67,7 @@ def _find_id(uri: str, prefix: str) -> int | None:
     return parse_id(uri[len(prefix) :]) if uri.startswith(prefix) else None
 
 
+@memoize_small(256)  # one activity names the same few URLs many times
 def find_url(text: str) -> str | None:
     """Returns an HTTPS URL in ASCII and without its fragment, or None if it is invalid."""
     if " " in text or not text.isprintable() or len(text.encode()) > MAX_URL_BYTES:
