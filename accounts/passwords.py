@@ -1,16 +1,11 @@
-"""The length of passwords, and the form in which they are hashed."""
+"""Normalizes and hashes passwords, and checks their length."""
 
 import unicodedata
 
 from django.contrib.auth.hashers import make_password
 from django.core.exceptions import ValidationError
 
-# Counted in characters after NFC normalization. The API does not impose any other password rule.
-MIN_LENGTH, MAX_LENGTH = 7, 128
-
-
-# NFC combines at most four characters into one.
-MAX_UNNORMALIZED_LENGTH = 4 * MAX_LENGTH
+from common.password_limits import MAX_LENGTH, MAX_UNNORMALIZED_LENGTH, MIN_LENGTH
 
 
 def normalize_password(password: str) -> str:

@@ -6,9 +6,7 @@ from django.core.validators import EmailValidator
 from rest_framework import serializers
 
 from accounts.models import MAX_REASON_LENGTH, EmailState, Method
-from accounts.passwords import MAX_LENGTH as MAX_PASSWORD_LENGTH
-from accounts.passwords import MAX_UNNORMALIZED_LENGTH, normalize_password
-from accounts.passwords import MIN_LENGTH as MIN_PASSWORD_LENGTH
+from accounts.passwords import normalize_password
 from accounts.usernames import MAX_LENGTH, PLACEHOLDER_DOMAIN, is_reserved, is_username
 from common.http.serializers import (
     OwnPasswordField,
@@ -16,6 +14,9 @@ from common.http.serializers import (
     TextField,
 )
 from common.ids import MAX_USERNAME_DIGITS
+from common.password_limits import MAX_LENGTH as MAX_PASSWORD_LENGTH
+from common.password_limits import MAX_UNNORMALIZED_LENGTH
+from common.password_limits import MIN_LENGTH as MIN_PASSWORD_LENGTH
 from hydration.shapes import UserSerializer
 
 MAX_CODE_LENGTH = 100

@@ -11,6 +11,7 @@ from rest_framework.request import Request
 
 from common.http.json import JSON, StrictJSONParser, read_json
 from common.ids import parse_id
+from common.password_limits import MAX_UNNORMALIZED_LENGTH
 from common.text.invisible import breaks_line, is_invisible
 from common.text.lines import with_lf
 
@@ -65,7 +66,7 @@ class OwnPasswordField(TextField):
     def __init__(self) -> None:
         super().__init__(
             trim_whitespace=False,
-            max_length=512,  # the longest password before Unicode normalization
+            max_length=MAX_UNNORMALIZED_LENGTH,
             write_only=True,
             required=False,
             help_text="required, unless the account has none",

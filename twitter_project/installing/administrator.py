@@ -10,6 +10,7 @@ from django.core.validators import validate_email
 from django.db import connections, router
 
 from accounts import passwords, usernames
+from common import password_limits
 from twitter_project.installing.questions import Questions
 
 # `createsuperuser` reads the same variable.
@@ -83,6 +84,7 @@ def _check_password(name: str, password: str) -> str:
         passwords.LengthValidator().validate(password)
     except ValidationError:
         raise ImproperlyConfigured(
-            f"{name}: must have {passwords.MIN_LENGTH} to {passwords.MAX_LENGTH} characters"
+            f"{name}: must have {password_limits.MIN_LENGTH} to {password_limits.MAX_LENGTH} "
+            "characters"
         ) from None
     return password
