@@ -9,7 +9,7 @@ from accounts.profiles import check_profile
 from accounts.selectors.preferences import find_undiscoverable
 from accounts.services import remote_people
 from common.errors import Malformed
-from common.handles import is_handle
+from common.fediverse.handles import is_handle
 from common.ids import parse_id, require_id
 from grpc_services.clients import sharing
 from grpc_services.clients.remote_people import PROFILE, RelationKind

@@ -1,4 +1,4 @@
-"""The stored mark of a site that has been for members only. See `common.members_only`."""
+"""The stored mark of a site that has been for members only. See `common.site.members_only`."""
 
 from django.conf import settings
 from django.core.management.base import CommandError

@@ -23,8 +23,8 @@ from accounts import services
 from accounts.models import App, AppCode, User
 from accounts.selectors.apps import digest_of
 from accounts.services.apps import CODE_LIFETIME
-from common import scopes
 from common.errors import Invalid, Unauthenticated
+from common.tokens import scopes
 
 _AUTH_METHODS = ["client_secret_post", "client_secret_basic"]
 _RESPONSE_MODES = ("query", "fragment", "form_post")

@@ -14,7 +14,7 @@ from webauthn.helpers import base64url_to_bytes, bytes_to_base64url, structs
 
 from accounts.models import Passkey, User
 from common.errors import Invalid, NotFound
-from common.relying_party import RelyingParty, find_relying_party
+from common.site.relying_party import RelyingParty, find_relying_party
 
 _TIMEOUT_MS = 5 * 60 * 1000
 _MAX_CREDENTIAL_ID_BYTES = 1023  # WebAuthn, section 7.1

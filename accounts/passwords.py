@@ -5,7 +5,7 @@ import unicodedata
 from django.contrib.auth.hashers import make_password
 from django.core.exceptions import ValidationError
 
-from common.password_limits import MAX_LENGTH, MAX_UNNORMALIZED_LENGTH, MIN_LENGTH
+from common.limits.passwords import MAX_LENGTH, MAX_UNNORMALIZED_LENGTH, MIN_LENGTH
 
 
 def normalize_password(password: str) -> str:

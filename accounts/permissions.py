@@ -7,7 +7,7 @@ from django.template.defaultfilters import pluralize
 
 from common.errors import Forbidden, Invalid, Malformed, Unauthenticated, no_such
 from common.permissions import Decision, Rule, may_moderate
-from common.suspension import SUSPENDED_MESSAGE
+from common.tokens.suspension import SUSPENDED_MESSAGE
 
 # Actions that the admin offers to staff, by model. Each also requires the Django permission.
 STAFF_MAY: Mapping[str, Container[str]] = {

@@ -11,7 +11,7 @@ from django.core.files import File
 from django.core.files.storage import default_storage
 
 from common.ids import parse_id
-from common.media_limits import MEGABYTE
+from common.limits.media import MEGABYTE
 from common.storage import uploads
 from common.storage.stored_files import RangeStream
 from common.storage.uploads import storage_access

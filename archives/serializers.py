@@ -10,7 +10,7 @@ from common.http.multipart import FileField
 from common.http.pagination import PageQuery
 from common.http.serializers import OptionField, OwnPasswordField, StrictSerializer, TextField
 from common.ids import created_at
-from common.media_limits import MAX_ARCHIVE_BYTES
+from common.limits.media import MAX_ARCHIVE_BYTES
 from common.times import format_time
 from grpc_services.constants import Visibility
 from operations.declaring import Json

@@ -16,7 +16,7 @@ from benchmarks.push_server import PushServer
 from benchmarks.samples import CheckFailed, Sample
 from benchmarks.server_pids import POSTGRES, REDIS
 from benchmarks.testbed import Testbed
-from common.outgoing import Client
+from common.outgoing.client import Client
 
 _SIZE_TOLERANCE = 0.1
 

@@ -19,7 +19,7 @@ from django.utils.timezone import localtime
 from common.errors import ServiceError
 from common.http import multipart
 from common.http.exceptions import STATUS
-from common.media_limits import MEGABYTE
+from common.limits.media import MEGABYTE
 from common.text.lines import with_lf
 
 # A change list shows at most this many rows in total. Staff find other rows by searching or

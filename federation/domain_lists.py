@@ -7,9 +7,9 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
-from common.domains import find_domain
 from common.errors import Invalid
-from common.media_limits import MEGABYTE
+from common.fediverse.domains import find_domain
+from common.limits.media import MEGABYTE
 from common.text.invisible import to_line
 from common.text.storable import storable
 from federation.models import DomainRule, Severity

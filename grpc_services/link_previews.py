@@ -14,7 +14,7 @@ from urllib.parse import urlsplit
 import orjson
 from django.conf import settings
 
-from common.handles import drop_remote_hosts
+from common.fediverse.handles import drop_remote_hosts
 from common.ids import parse_id
 from common.text.links import find_links_and_private_urls
 

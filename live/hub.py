@@ -22,7 +22,6 @@ from weakref import WeakKeyDictionary
 from django.db import close_old_connections
 
 from common import lifecycle
-from common.backoff import waits
 from common.errors import OUTAGES, Unavailable
 from common.live import presence
 from common.live.counting import read_changed
@@ -36,6 +35,7 @@ from common.live.log import (
     reset_clients_on_outage,
 )
 from common.observability.metrics import LIVE_CONNECTIONS, LIVE_LAG
+from common.resilience.backoff import waits
 from live import reader
 from live.positions import START, EventId, Position
 from live.presentation import MatchedRecord, merge_edits, present, present_counts

@@ -9,12 +9,12 @@ from typing import Any
 
 import redis
 
-from common.backoff import waits
 from common.errors import OUTAGES
 from common.live import keys
 from common.live.log import EXPIRY_SECONDS, Record, decode, new_epoch
 from common.redis.nodes import NodeConnection, nodes, pack
 from common.redis.scripts import Script, read_script
+from common.resilience.backoff import waits
 from live.positions import START, Position
 from messaging import loop_health
 

@@ -9,7 +9,7 @@ from contextlib import suppress
 
 from accounts import operations as accounts
 from common.errors import TooMany, Unavailable, no_such
-from common.handles import find_handles, is_own_host, normalize_handle
+from common.fediverse.handles import find_handles, is_own_host, normalize_handle
 from common.ids import parse_id_unless_username
 from common.text.length import MAX_CHARACTERS
 from federation import operations as federation

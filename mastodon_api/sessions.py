@@ -11,9 +11,9 @@ from hashlib import sha256
 from rest_framework_simplejwt.exceptions import InvalidToken
 
 from accounts import operations as accounts
-from common import scopes
 from common.errors import Forbidden, Unauthenticated
 from common.http.authentication import read_token
+from common.tokens import scopes
 from grpc_services.people import acting, check_rate_limit
 from hydration.shapes import Json
 from mastodon_api.expiring_cache import ExpiringCache

@@ -10,7 +10,6 @@ from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.urls import URLPattern, path
 from rest_framework_simplejwt.exceptions import InvalidToken
 
-from common import scopes
 from common.errors import (
     OUTAGES,
     Invalid,
@@ -24,6 +23,7 @@ from common.http.authentication import read_token
 from common.http.throttling import client_address
 from common.live.dialects import Connect, Delivery
 from common.live.log import DELETED, EDITED, NOTIFICATION, TWEET
+from common.tokens import scopes
 from grpc_services.constants import MASTODON_TYPES
 from grpc_services.people import acting
 from hydration.shapes import Json

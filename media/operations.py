@@ -1,8 +1,8 @@
 """Operations to upload an image or video, to set its alt text, and to preview a link."""
 
-from common import media_limits as limits
 from common.idempotency import key_header
 from common.ids import require_id
+from common.limits import media as limits
 from grpc_services.clients.media import Attachment
 from grpc_services.confirmed_email import check_may_post
 from grpc_services.link_previews import LinkPreview, as_card

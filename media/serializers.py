@@ -4,9 +4,9 @@ from typing import Any
 
 from rest_framework import serializers
 
-from common import media_limits
 from common.http.multipart import FileField
 from common.http.serializers import OptionField, StrictSerializer, TextField
+from common.limits.media import MAX_ALT_LENGTH
 from common.text.length import MAX_CHARACTERS
 from hydration.shapes import AttachmentSerializer, LinkPreviewSerializer
 from media.services.claims import FIELD_BY_PURPOSE
@@ -38,7 +38,7 @@ class _Described(StrictSerializer):
     alt = TextField(
         required=False,
         allow_blank=True,
-        max_length=media_limits.MAX_ALT_LENGTH,
+        max_length=MAX_ALT_LENGTH,
         help_text="a description for people who can't see it",
     )
 

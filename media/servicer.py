@@ -7,7 +7,7 @@ import grpc
 
 from common.errors import Invalid
 from common.ids import parse_id, require_id
-from common.media_limits import MAX_ALT_LENGTH, MAX_IMAGE_BYTES
+from common.limits.media import MAX_ALT_LENGTH, MAX_IMAGE_BYTES
 from common.storage import uploads
 from grpc_services.clients.imports import FILE, UPLOAD, Upload
 from grpc_services.clients.media import dump

@@ -19,11 +19,11 @@ from threading import Thread
 from django.db import close_old_connections, connections, transaction
 from django.utils import timezone
 
-from common.backoff import waits
 from common.database.transactions import aliases
 from common.errors import OUTAGES, Unavailable
 from common.observability import tracing
 from common.observability.metrics import OUTBOX_PUBLISHED
+from common.resilience.backoff import waits
 from messaging import loop_health, periodic, wakeup, watches
 from messaging.backends.in_process import InProcessBroker
 from messaging.broker import Broker, Message, broker

@@ -10,7 +10,7 @@ from django.db.models import Q
 from django.utils import timezone
 
 from common import ids
-from common.handles import MAX_HANDLE_LENGTH
+from common.fediverse.handles import MAX_HANDLE_LENGTH
 
 MAX_TEXT_LENGTH = 1000
 

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from common.http.pagination import DEFAULT_LIMIT, PageQuery, format_cursor, read_cursor
 from common.idempotency import key_header
 from common.ids import require_id
-from common.suspension import read_token
+from common.tokens.suspension import read_token
 from hydration.fields import example, serialize_shape
 from hydration.shapes import AUTHOR_EXAMPLE, TWEET_EXAMPLE, Json
 from moderation import selectors, serializers

@@ -6,7 +6,7 @@ from typing import Any
 
 from rest_framework import serializers
 
-from common.handles import MAX_HANDLE_LENGTH
+from common.fediverse.handles import MAX_HANDLE_LENGTH
 from common.http.serializers import (
     FlagField,
     IdField,

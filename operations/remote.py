@@ -13,7 +13,7 @@ import orjson
 from django.conf import settings
 
 from common.http.throttling import Verdict
-from common.rates import Rate
+from common.limits.rates import Rate
 from grpc_services.channels import channel
 from grpc_services.clients import calls
 from grpc_services.people import caller_metadata, find_verdicts

@@ -3,7 +3,7 @@
 import re
 from datetime import timedelta
 
-from common.handles import is_own_host
+from common.fediverse.handles import is_own_host
 from common.text.mentions import USERNAME
 from search.operators import DAY_PATTERN, read_day
 from search.query import QUOTE_TRANSLATION, QUOTED_PATTERN

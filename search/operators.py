@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from datetime import date, datetime, timedelta
 from typing import NamedTuple
 
-from common.handles import normalize_handle
+from common.fediverse.handles import normalize_handle
 from common.text.emoji import PICTOGRAPH
 from common.text.mentions import USERNAME
 from common.text.tweet_urls import parse_tweet_url

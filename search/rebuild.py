@@ -4,8 +4,8 @@ import logging
 import time
 from collections.abc import Callable, Collection, Sequence
 
-from common.backoff import waits
 from common.errors import Unavailable
+from common.resilience.backoff import waits
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.accounts import HiddenUsers
 from grpc_services.clients.calls import MAX_IDS

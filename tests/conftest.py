@@ -19,12 +19,12 @@ from rest_framework.test import APIClient
 
 from accounts import tokens
 from accounts.models import User
-from common import members_only, site_profile
 from common.http.revocation import revocations
 from common.http.throttling import local_tokens, rate_of
 from common.postgresql import deadlines
 from common.redis.buckets import token_buckets
 from common.redis.client import redis_client
+from common.site import members_only, profile
 from deploy.local import claims
 from messaging.broker import broker, dead_queue
 from messaging.models import SiteId
@@ -126,7 +126,7 @@ def pytest_sessionfinish() -> None:
 def pytest_runtest_setup() -> None:
     """Clears the cached site profile, and the deadline that wsgi.py or a worker has set."""
     deadlines.set_for_process(None)
-    site_profile.invalidate()
+    profile.invalidate()
 
 
 @receiver(connection_created)

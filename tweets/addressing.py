@@ -7,7 +7,7 @@ from django.conf import settings
 
 from common.chat_ids import chat_id_of
 from common.errors import Invalid
-from common.handles import is_foreign
+from common.fediverse.handles import is_foreign
 from common.text.mentions import find_at_words
 from grpc_services.clients.contacts import Contact, get_contacts
 from grpc_services.clients.tweets import MENTIONED, Tweet

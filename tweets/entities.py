@@ -11,7 +11,7 @@ from typing import TypeAlias
 
 import orjson
 
-from common.handles import find_handles, find_words, handle_of, is_foreign, is_handle
+from common.fediverse.handles import find_handles, find_words, handle_of, is_foreign, is_handle
 from common.text.hashtags import find_hashtags
 from common.text.links import find_links_and_private_urls
 from common.text.mentions import AtWord

@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 
 from django.conf import settings
 
-from common.handles import is_handle
+from common.fediverse.handles import is_handle
 from common.text.cutting import cut
 from grpc_services.clients.remote_tweets import MAX_CONTENT_LENGTH, RemotePost
 from grpc_services.clients.tweets import Mention

@@ -8,7 +8,7 @@ from zlib import crc32
 
 import orjson
 
-from common.handles import shorten_host
+from common.fediverse.handles import shorten_host
 from common.times import parse_time
 from hydration.shapes import Json
 from operations.json_types import Attachment, Chat, Entities, Tweet

@@ -3,7 +3,7 @@
 from django.http import HttpRequest
 from django.http.request import split_domain_port
 
-from common.relying_party import find_relying_party
+from common.site.relying_party import find_relying_party
 
 
 def find_passkey_host(request: HttpRequest) -> str | None:

@@ -7,8 +7,8 @@ from django.http import HttpResponse
 from django.shortcuts import redirect
 
 from accounts import operations as accounts
-from common.activitypub import MEDIA_TYPES, tweet_uri, user_uri
 from common.errors import NotFound, ServiceError, Unavailable
+from common.fediverse.ids import MEDIA_TYPES, tweet_uri, user_uri
 from federation import operations as federation
 from operations.json_types import User
 from tweets import operations as tweets

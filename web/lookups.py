@@ -7,7 +7,7 @@ from contextlib import suppress
 from accounts import operations as accounts
 from common.batches import batched
 from common.errors import TooMany, Unauthenticated, Unavailable
-from common.handles import find_handles, normalize_handle
+from common.fediverse.handles import find_handles, normalize_handle
 from common.http.pagination import MAX_LIMIT
 from common.text.length import MAX_CHARACTERS
 from federation import operations as federation

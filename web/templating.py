@@ -15,9 +15,9 @@ from jinja2 import ChainableUndefined, Environment
 from jinja2.ext import Extension
 from jinja2.lexer import TOKEN_DATA, Token, TokenStream
 
-from common import media_limits
-from common.handles import shorten_handle, shorten_host
-from common.site_profile import DEFAULT_DESCRIPTION
+from common.fediverse.handles import shorten_handle, shorten_host
+from common.limits import media
+from common.site.profile import DEFAULT_DESCRIPTION
 from common.text.length import measure
 from common.times import parse_time
 from operations.json_types import Tweet, UserSummary
@@ -108,7 +108,7 @@ def environment(**options: Any) -> Environment:
         jinja.globals[name] = vars(jinja.get_template(f"web/{name}.html").module)[name]
     poll_fields: Any = jinja.globals["poll_fields"]
     jinja.globals["no_poll_fields"] = poll_fields()
-    jinja.globals["limits"] = media_limits
+    jinja.globals["limits"] = media
     jinja.globals["default_description"] = DEFAULT_DESCRIPTION
     jinja.globals |= {"public_label": PUBLIC_LABEL, "unlisted_label": UNLISTED_LABEL}
     return jinja

@@ -5,15 +5,15 @@ from typing import Any
 
 from django.http import QueryDict
 
-from common import media_limits
 from common.errors import Invalid, NotFound, ServiceError, Unauthenticated
+from common.limits.media import MAX_PER_TWEET
 from common.storage import uploads
 from hydration.shapes import Json
 from media import operations as media
 from operations.json_types import Upload
 from web.visitors import Request
 
-_FILE_FIELD_NUMBERS = range(1, media_limits.MAX_PER_TWEET + 1)
+_FILE_FIELD_NUMBERS = range(1, MAX_PER_TWEET + 1)
 
 
 def upload_file(file: Any, **options: Any) -> Upload:
@@ -36,8 +36,8 @@ def list_attachments(form: QueryDict) -> list[Json]:
     pairs = zip(form.getlist("media_id"), form.getlist("media_alt"), strict=False)
     removed = form.getlist("media_removed")
     attachments = [{"id": id, "alt": _clean(alt)} for id, alt in pairs if id not in removed]
-    if len(attachments) > media_limits.MAX_PER_TWEET:
-        raise Invalid(f"a tweet has at most {media_limits.MAX_PER_TWEET} pictures")
+    if len(attachments) > MAX_PER_TWEET:
+        raise Invalid(f"a tweet has at most {MAX_PER_TWEET} pictures")
     return attachments
 
 

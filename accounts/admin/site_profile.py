@@ -11,12 +11,12 @@ from django.urls import URLPattern, path
 from accounts import permissions, services
 from accounts.admin.site_profile_form import SiteProfileForm
 from accounts.models import SiteImage, SiteProfile
-from common import site_profile
 from common.admin import LargeTableAdmin, receive_upload
 from common.database.transactions import on_commit
 from common.errors import Invalid, Unavailable
-from common.media_limits import MAX_VIDEO_BYTES
-from common.palette import DARK, LIGHT, derive_palette
+from common.limits.media import MAX_VIDEO_BYTES
+from common.site import profile as site_profile
+from common.site.palette import DARK, LIGHT, derive_palette
 
 
 @admin.register(SiteProfile)

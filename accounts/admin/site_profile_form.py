@@ -8,9 +8,9 @@ from django.conf import settings
 from django.core.validators import RegexValidator
 
 from accounts.models import SiteProfile
-from common import site_profile
-from common.media_limits import MAX_LOGO_BYTES, MEGABYTE
-from common.palette import COLOUR_PATTERN
+from common.limits.media import MAX_LOGO_BYTES, MEGABYTE
+from common.site import profile
+from common.site.palette import COLOUR_PATTERN
 from common.text.invisible import is_invisible
 
 _MAX_LOGO_SIZE = f"{MAX_LOGO_BYTES // MEGABYTE} MB"
@@ -70,10 +70,8 @@ class SiteProfileForm(forms.ModelForm):  # type: ignore[type-arg]
         labels: ClassVar = {"accent": "Colour"}
         widgets: ClassVar = {
             "name": forms.TextInput({"placeholder": settings.SITE_NAME}),
-            "accent": forms.TextInput(
-                {"placeholder": site_profile.DEFAULT_ACCENT, "data-colour": ""}
-            ),
-            "headline": forms.TextInput({"placeholder": site_profile.DEFAULT_HEADLINE}),
+            "accent": forms.TextInput({"placeholder": profile.DEFAULT_ACCENT, "data-colour": ""}),
+            "headline": forms.TextInput({"placeholder": profile.DEFAULT_HEADLINE}),
             "description": forms.Textarea({"rows": 3}),
         }
         help_texts: ClassVar = {

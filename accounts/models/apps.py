@@ -20,7 +20,7 @@ class App(models.Model):
     name = models.CharField(max_length=MAX_APP_NAME_LENGTH)
     website = models.TextField(blank=True)
     redirect_uris = models.JSONField()
-    # the widest scopes that it may request: names from `common.scopes`, separated by spaces
+    # the widest scopes that it may request: names from `common.tokens.scopes`, separated by spaces
     scope = models.TextField()
     # True once a token has been issued. Such an app is never pruned, because clients store their
     # credentials and do not register again.

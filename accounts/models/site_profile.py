@@ -8,12 +8,12 @@ class SiteProfile(models.Model):
 
     ID = 1
 
-    # An empty field means the default of `common.site_profile`.
+    # An empty field means the default of `common.site.profile`.
     name = models.CharField(max_length=50, blank=True)
     headline = models.CharField(max_length=80, blank=True)
     description = models.CharField(max_length=300, blank=True)
     accent = models.CharField(max_length=7, blank=True)
-    # See `common.members_only`.
+    # See `common.site.members_only`.
     was_members_only = models.BooleanField(default=False, editable=False)
     # hides the superusers' checklist
     is_setup_dismissed = models.BooleanField(default=False, editable=False)

@@ -9,10 +9,10 @@ from django.conf import settings
 from django.core.cache import caches
 from django.utils.http import parse_http_date_safe
 
-from common.breakers import Breaker
 from common.errors import Unavailable
-from common.secure_urls import is_secure_url
-from common.thread_slots import ThreadSlots
+from common.outgoing.secure_urls import is_secure_url
+from common.resilience.breakers import Breaker
+from common.resilience.thread_slots import ThreadSlots
 
 CACHE_SECONDS = 3600
 _REMEDIES = {
@@ -80,7 +80,7 @@ def fetch(
     name: str, url: str, *, authorization: str = "", form: Mapping[str, str] | None = None
 ) -> Document:
     """Requests the issuer or one of its endpoints. Errors begin with `name`."""
-    from common import outgoing  # few sites need an HTTP client in their web processes
+    from common.outgoing import client  # few sites need an HTTP client in their web processes
 
     headers = {"Accept": "application/json", "Accept-Encoding": "gzip"}
     if authorization:
@@ -89,8 +89,8 @@ def fetch(
     busy_error = partial(Unavailable, "too many earlier requests are still waiting")
     try:
         with _slots.take(busy_error), _get_breaker(url).guard():
-            response, fields = outgoing.fetch_json(url, headers, form, **options)
-    except (outgoing.Failed, outgoing.Refused, Unavailable) as error:
+            response, fields = client.fetch_json(url, headers, form, **options)
+    except (client.Failed, client.Refused, Unavailable) as error:
         raise ProviderDown(f"{name}: the request to {url} failed: {error}") from None
 
     if response.status != 200:
@@ -132,6 +132,6 @@ def _explain(fields: Any) -> str:
 
 @cache
 def _get_breaker(url: str) -> Breaker:
-    from common.outgoing import TimedOut
+    from common.outgoing.client import TimedOut
 
     return Breaker("single sign-on", lambda error_class, _: error_class is TimedOut)

@@ -8,7 +8,7 @@ from accounts import permissions, selectors, serializers, services
 from accounts.models import App, Grant
 from accounts.selectors.apps import digest_of
 from common.ids import created_at, require_id
-from common.scopes import DEFAULT
+from common.tokens.scopes import DEFAULT
 from hydration.fields import example, serialize_shape
 from hydration.shapes import Json
 from operations.declaring import NoToken, SignedIn, operation

@@ -5,7 +5,7 @@ from django.conf import settings
 from accounts import mails, selectors, serializers, services
 from accounts.oidc.code_flow import MAX_REQUESTS
 from accounts.operations.shared import serialize_outcome, serialize_session, session_of
-from common.thread_slots import WAIT_SECONDS
+from common.resilience.thread_slots import WAIT_SECONDS
 from common.times import format_time
 from hydration.shapes import Json
 from operations import responses

@@ -6,7 +6,7 @@ from django.conf import settings
 
 from accounts import demo, mails, permissions, selectors, serializers, services
 from accounts.selectors import waiting
-from common import site_profile
+from common.site import profile as site_profile
 from grpc_services.people import acting
 from hydration.shapes import Json
 from operations.declaring import NoToken, OptionalAuth, SignedIn, operation

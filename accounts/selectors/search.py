@@ -10,7 +10,7 @@ from accounts.models import Follow, User
 from accounts.selectors.misspelt import find_misspelt
 from accounts.selectors.people import Person, get_people
 from accounts.selectors.users import find_user_named
-from common.handles import is_handle
+from common.fediverse.handles import is_handle
 from hydration.visibility import NO_RELATION, is_listed
 
 # A short prefix matches many users, so each query reads only this many, in the order of an index.

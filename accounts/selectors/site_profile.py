@@ -2,12 +2,12 @@
 
 from accounts.models import Announcement, SiteImage, SitePage, SiteProfile
 from accounts.selectors.site_pages import render_site_page
-from common import site_profile
+from common.site import profile
 from hydration.shapes import Json
 
 
 def load_site_profile() -> Json:
-    """Returns the stored values, to which `common.site_profile` adds the defaults."""
+    """Returns the stored values, to which `common.site.profile` adds the defaults."""
     fields = SiteProfile.objects.values("name", "headline", "description", "accent").first()
     introductions = SitePage.objects.filter(name__in=(SitePage.Name.FRONT, SitePage.Name.ABOUT))
     return {
@@ -18,8 +18,8 @@ def load_site_profile() -> Json:
     }
 
 
-def get_cached_site_profile() -> site_profile.PublicProfile:
-    return site_profile.get_cached(load_site_profile)
+def get_cached_site_profile() -> profile.PublicProfile:
+    return profile.get_cached(load_site_profile)
 
 
 def find_site_name() -> str | None:

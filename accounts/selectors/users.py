@@ -15,7 +15,7 @@ from common.database.queries import fetch, find_row
 from common.database.single_rows import execute_prepared
 from common.database.transactions import execute_with_values, now_us
 from common.errors import no_such
-from common.handles import is_handle
+from common.fediverse.handles import is_handle
 from common.ids import parse_id_unless_username
 from grpc_services.clients import media
 from grpc_services.clients.accounts import HiddenUsers, User

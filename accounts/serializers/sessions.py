@@ -14,9 +14,9 @@ from common.http.serializers import (
     TextField,
 )
 from common.ids import MAX_USERNAME_DIGITS
-from common.password_limits import MAX_LENGTH as MAX_PASSWORD_LENGTH
-from common.password_limits import MAX_UNNORMALIZED_LENGTH
-from common.password_limits import MIN_LENGTH as MIN_PASSWORD_LENGTH
+from common.limits.passwords import MAX_LENGTH as MAX_PASSWORD_LENGTH
+from common.limits.passwords import MAX_UNNORMALIZED_LENGTH
+from common.limits.passwords import MIN_LENGTH as MIN_PASSWORD_LENGTH
 from hydration.shapes import UserSerializer
 
 MAX_CODE_LENGTH = 100

@@ -7,7 +7,7 @@ from rest_framework import serializers
 from common.http.serializers import (
     TextField,
 )
-from common.site_profile import DEFAULT_IMAGES
+from common.site.profile import DEFAULT_IMAGES
 
 
 class SiteQuery(serializers.Serializer[Any]):

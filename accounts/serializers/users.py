@@ -4,7 +4,7 @@ from typing import Any, get_args
 
 from rest_framework import serializers
 
-from common.handles import HANDLE_PATTERN
+from common.fediverse.handles import HANDLE_PATTERN
 from common.http.lookups import CommaListField, IdsField
 from common.http.pagination import PageQuery
 from common.http.serializers import (

@@ -15,11 +15,11 @@ from accounts import permissions, tokens
 from accounts.models import App, AppCode, Grant, User
 from accounts.selectors.apps import digest_of, get_grant
 from accounts.services.revocations import revoke
-from common import scopes
 from common.database.transactions import atomic, prune, with_new_id
 from common.errors import Invalid, Unauthenticated
 from common.http.revocation import family_member
 from common.ids import first_id_at
+from common.tokens import scopes
 
 # The maximum number of tokens per user, and of client-credentials tokens per app. At the limit, a
 # new token replaces the least recently used token.

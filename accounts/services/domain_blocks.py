@@ -18,9 +18,9 @@ from accounts.services.follows import end_follow, end_request
 from accounts.services.owned import locked_owner
 from common.database.index_order import by_index
 from common.database.transactions import atomic, with_new_id
-from common.domains import MAX_LABELS, extract_domain, list_blockable_domains
 from common.errors import Invalid
-from common.handles import is_own_host
+from common.fediverse.domains import MAX_LABELS, extract_domain, list_blockable_domains
+from common.fediverse.handles import is_own_host
 from grpc_services.clients.accounts import Pair
 from hydration.invalidate import Change, drop, drop_after_commit
 from messaging import outbox, periodic

@@ -34,9 +34,9 @@ from accounts.services.sessions import (
     update_login,
 )
 from accounts.usernames import placeholder_email
-from common import suspension
 from common.errors import Unauthenticated
 from common.permissions import Rule
+from common.tokens import suspension
 
 
 def log_in(
@@ -47,7 +47,7 @@ def log_in(
 
 
 def log_in_suspended(*, email: str, password: str, ip_address: str, code: str = "") -> str:
-    """Authenticates a suspended user, and returns a token for appeals: see `common.suspension`."""
+    """Authenticates a suspended user, and returns a token for appeals (`suspension`)."""
     user, _ = _authenticate(email, password, code, ip_address, permissions.log_in_suspended)
     return suspension.issue_token(user.id)
 

@@ -17,7 +17,7 @@ from accounts.models import LastUnreadMail, QueuedMail, ResetRequest, User
 from common.database.transactions import atomic, prune
 from common.errors import TooMany
 from common.http.throttling import count_ip_address, count_owner
-from common.unsubscribe_links import make_unsubscribe_url
+from common.tokens.unsubscribe_links import make_unsubscribe_url
 from messaging import periodic
 
 # A mail that could not be sent for this long is dropped.

@@ -4,8 +4,8 @@ import hashlib
 from collections.abc import Mapping
 
 from accounts.models import SiteImage, SiteProfile
-from common import site_profile
 from common.database.transactions import atomic
+from common.site import profile as site_profile
 from grpc_services.clients import media
 
 

@@ -6,8 +6,8 @@ from django.core.files import File
 
 from archives import files
 from archives.reading.records import Attachment, Tweet, Unreadable
-from common import media_limits
 from common.errors import Conflict, Invalid
+from common.limits import media
 from common.storage import uploads
 from common.text.storable import storable
 from grpc_services.clients import imports, own_data
@@ -35,7 +35,7 @@ def upload_all(tweet: Tweet, user_id: int) -> tuple[list[imports.Upload], list[s
 
 def list_truncations(tweet: Tweet) -> list[str]:
     """Returns a problem if an alt text is too long and will be truncated."""
-    max_length = media_limits.MAX_ALT_LENGTH
+    max_length = media.MAX_ALT_LENGTH
     is_truncated = any(
         len(storable(attachment.alt)) > max_length for attachment in tweet.attachments
     )
@@ -56,7 +56,7 @@ def group(uploaded: Sequence[imports.Upload], present_ids: Collection[int]) -> l
     for upload in uploaded:
         if not upload.is_image:
             groups.append([upload.id])
-        elif 0 < len(images) < media_limits.MAX_PER_TWEET:
+        elif 0 < len(images) < media.MAX_PER_TWEET:
             images.append(upload.id)
         else:
             groups.append(images := [upload.id])
@@ -78,9 +78,9 @@ def were_any_removed(user_id: int) -> bool:
 
 
 def _upload(attachment: Attachment, user_id: int, *, key: str) -> imports.Upload:
-    if attachment.size > media_limits.MAX_VIDEO_BYTES:
+    if attachment.size > media.MAX_VIDEO_BYTES:
         raise Invalid("it is too large")
-    alt = storable(attachment.alt)[: media_limits.MAX_ALT_LENGTH]
+    alt = storable(attachment.alt)[: media.MAX_ALT_LENGTH]
     with files.temporary_file() as copy:
         attachment.copy_to(copy)
         copy.seek(0)

@@ -22,7 +22,7 @@ from archives.reading.records import (
     Unreadable,
     problem,
 )
-from common.media_limits import MEGABYTE
+from common.limits.media import MEGABYTE
 from common.text.normalizing import to_normal_form
 
 UNKNOWN_FORMAT_MESSAGE = "must be an archive of X, Mastodon or this site (a ZIP), or a list as CSV"

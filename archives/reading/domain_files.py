@@ -6,7 +6,7 @@ from typing import IO
 
 from archives.reading import csv_files
 from archives.reading.records import Preference, Record, problem
-from common.domains import extract_domain
+from common.fediverse.domains import extract_domain
 
 _TITLES = ("domain", "domains", "server", "host", "instance")
 # A handle or a profile's URL does not match, so a list of people never blocks their whole servers.

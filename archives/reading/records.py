@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import IO, Literal, TypeAlias, get_args
 
-from common.media_limits import MAX_ARCHIVE_BYTES, MEGABYTE
+from common.limits.media import MAX_ARCHIVE_BYTES, MEGABYTE
 from grpc_services.attributes import Attributes
 from grpc_services.constants import EVERYONE
 

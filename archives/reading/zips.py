@@ -19,7 +19,7 @@ from archives.reading.records import (
     Unreadable,
     excerpt,
 )
-from common.media_limits import MEGABYTE
+from common.limits.media import MEGABYTE
 
 # macOS packs a second entry with the attributes of each file.
 _MACOS_METADATA_FOLDER = "__macosx/"

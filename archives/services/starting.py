@@ -13,7 +13,7 @@ from common.database.transactions import atomic, lock
 from common.errors import Conflict, Invalid, TooMany, Unavailable
 from common.idempotency import check_key, reused_key
 from common.ids import created_at, first_id_at, new_id
-from common.media_limits import MAX_ARCHIVE_BYTES, MEGABYTE
+from common.limits.media import MAX_ARCHIVE_BYTES, MEGABYTE
 from common.storage import stored_files, uploads
 from grpc_services.clients import own_data
 

@@ -18,7 +18,7 @@ from archives import files
 from archives.writing import tables
 from archives.writing.sections import Section, list_sections
 from common.errors import Unavailable, no_such
-from common.media_limits import MEGABYTE
+from common.limits.media import MEGABYTE
 from common.storage.stored_files import open_seekable
 from common.times import format_time, parse_time
 from grpc_services.clients import own_data

@@ -11,8 +11,8 @@ from django.conf import settings
 from django.test import Client
 
 from benchmarks import activities
-from common import outgoing
-from common.activitypub import MEDIA_TYPE
+from common.fediverse.ids import MEDIA_TYPE
+from common.outgoing import client as outgoing
 from federation.models import Incoming, Refusal
 from federation.protocol import signatures
 from federation.services import receiving

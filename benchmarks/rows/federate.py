@@ -16,7 +16,7 @@ from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.push_server import PushServer
 from benchmarks.samples import wait_until
 from benchmarks.testbed import Testbed
-from common.activitypub import MEDIA_TYPE
+from common.fediverse.ids import MEDIA_TYPE
 from federation.models import Delivery
 from federation.protocol import activities, uris
 from federation.selectors import entries

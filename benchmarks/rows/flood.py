@@ -22,7 +22,7 @@ from benchmarks.push_server import HANGING_PATH
 from benchmarks.rows.post import CLIENT_COUNT, THREADS, WORKERS
 from benchmarks.samples import CheckFailed, Sample, wait_until
 from benchmarks.testbed import Testbed
-from common.activitypub import tweet_uri
+from common.fediverse.ids import tweet_uri
 from federation.models import Unverified
 from federation.services.pool import MAX_POOL_SIZE
 from tweets.models import Like

@@ -15,7 +15,7 @@ from benchmarks.http_load import Connection, bearer, request
 from benchmarks.samples import CheckFailed, Sample
 from benchmarks.server_pids import POSTGRES
 from benchmarks.testbed import Testbed
-from common.media_limits import MEGABYTE, PREVIEW_SIDE
+from common.limits.media import MEGABYTE, PREVIEW_SIDE
 from media.models import Media
 from media.processing.images import QUALITY, fit_size
 

@@ -17,9 +17,9 @@ from benchmarks.http_load import bearer, expect_ok, request
 from benchmarks.samples import CheckFailed
 from benchmarks.server_pids import ELASTICSEARCH, REDIS
 from benchmarks.testbed import Testbed
-from common.backoff import waits
 from common.batches import batched
 from common.errors import Unavailable
+from common.resilience.backoff import waits
 from search.backends.elasticsearch import ElasticsearchIndex
 from search.handlers import BATCH_SIZE, add
 from search.index import Position, current_hour, index

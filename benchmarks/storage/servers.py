@@ -12,8 +12,8 @@ from PIL import Image
 
 from benchmarks import activities
 from benchmarks.activities import build_activity
-from common.activitypub import MEDIA_TYPE
-from common.outgoing import Document
+from common.fediverse.ids import MEDIA_TYPE
+from common.outgoing.client import Document
 from hydration.shapes import Json
 
 _HOST = "social.far.example"
@@ -22,7 +22,7 @@ _TEXT = 4 * "We rowed up to the old bridge, and turned in the fog. " + "#rowing"
 
 
 class Servers:
-    """Takes the place of `common.outgoing.Client`."""
+    """Takes the place of `common.outgoing.client.Client`."""
 
     def __init__(self) -> None:
         image = BytesIO()

@@ -19,8 +19,8 @@ from django.utils import timezone
 
 from benchmarks import federating
 from benchmarks.storage.servers import Servers
-from common import outgoing
 from common.database.transactions import execute
+from common.outgoing import client as outgoing
 from deploy.local import claims
 from federation.models import Actor, Incoming, Lane, Refusal
 from federation.protocol.incoming import read_activity

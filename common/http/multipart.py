@@ -21,10 +21,10 @@ from django.utils.datastructures import MultiValueDict
 from drf_spectacular.types import OpenApiTypes
 from drf_spectacular.utils import extend_schema_field
 
-from common import media_limits as limits
 from common.errors import Invalid, Malformed, ServiceError, TooMany, Unauthenticated
 from common.http import transfers
 from common.http.serializers import TextField
+from common.limits import media as limits
 from common.observability.metrics import UPLOADED_BYTES, UPLOADS_REFUSED
 from common.storage import uploads
 

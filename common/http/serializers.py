@@ -11,7 +11,7 @@ from rest_framework.request import Request
 
 from common.http.json import JSON, StrictJSONParser, read_json
 from common.ids import parse_id
-from common.password_limits import MAX_UNNORMALIZED_LENGTH
+from common.limits.passwords import MAX_UNNORMALIZED_LENGTH
 from common.text.invisible import breaks_line, is_invisible
 from common.text.lines import with_lf
 

@@ -32,7 +32,7 @@ from rest_framework.throttling import BaseThrottle
 from common.addresses import without_port
 from common.errors import Invalid, TooMany
 from common.http.authentication import find_viewer_id
-from common.rates import Rate
+from common.limits.rates import Rate
 from common.redis.buckets import Bucket, give_back, take
 
 # The size of a batch: at most this many tokens, and at most a twentieth of the bucket, so that

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from threading import Semaphore
 
-from common.media_limits import MAX_ARRIVING_UPLOADS
+from common.limits.media import MAX_ARRIVING_UPLOADS
 
 _transfers = Semaphore(MAX_ARRIVING_UPLOADS)
 _waiters: Semaphore | None = None

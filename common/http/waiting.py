@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from threading import Semaphore
 
-from common.thread_slots import ThreadSlots
+from common.resilience.thread_slots import ThreadSlots
 
 PROVIDER_SLOTS = ThreadSlots()  # for the pages that wait for the provider of single sign-on
 _limits = [Semaphore(8)]  # for servers with a thread per request

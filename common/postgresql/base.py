@@ -31,11 +31,11 @@ from django.db.backends.postgresql.operations import DatabaseOperations
 from django.db.utils import DatabaseErrorWrapper
 from psycopg2.errors import ReadOnlySqlTransaction
 
-from common.breakers import Breaker
 from common.database.queries import PreparedStatement
 from common.errors import Unavailable
 from common.postgresql import deadlines, prepared, waiting
 from common.postgresql.schema import SchemaEditor
+from common.resilience.breakers import Breaker
 
 # This is well below the idle timeouts of firewalls and load balancers.
 IDLE_SECONDS = 30.0

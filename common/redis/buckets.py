@@ -25,7 +25,7 @@ import redis.exceptions
 from django.conf import settings
 
 from common.errors import OUTAGES
-from common.rates import Rate
+from common.limits.rates import Rate
 from common.redis.scripts import Script, read_script
 
 # After a failure, Redis is skipped for this long, because each call to a hung server takes seconds.

@@ -9,8 +9,8 @@ from typing import Any
 import hiredis
 import redis
 
-from common.breakers import Breaker
 from common.errors import Unavailable
+from common.resilience.breakers import Breaker
 
 # Replies of a server that temporarily refuses writes: its disk is full, its replicas are gone, it
 # is a replica itself, or a script is running. Inside a script, Redis 6 puts other text before the

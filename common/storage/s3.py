@@ -9,7 +9,7 @@ from botocore.config import Config  # type: ignore[import-untyped]
 from botocore.exceptions import ClientError  # type: ignore[import-untyped]
 from storages.backends.s3 import S3Storage  # type: ignore[import-untyped]
 
-from common.media_limits import MEGABYTE
+from common.limits.media import MEGABYTE
 
 log = logging.getLogger("common.s3")  # operators may filter by this released name
 

@@ -8,7 +8,7 @@ from contextlib import AbstractContextManager
 
 from common.errors import Unavailable
 from common.observability.metrics import STORAGE_FAILURES
-from common.thread_slots import ThreadSlots
+from common.resilience.thread_slots import ThreadSlots
 
 _slots = ThreadSlots()  # stays unlimited if the server has separate threads for files
 

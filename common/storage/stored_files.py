@@ -10,7 +10,7 @@ from typing import Any, BinaryIO
 
 from django.core.files.storage import FileSystemStorage, default_storage
 
-from common.media_limits import MEGABYTE
+from common.limits.media import MEGABYTE
 from common.storage.uploads import storage_access
 
 

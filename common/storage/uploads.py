@@ -28,11 +28,11 @@ from django.conf import settings
 from django.core.files import File
 from django.core.files.storage import FileSystemStorage, default_storage
 
-from common.breakers import Breaker
 from common.errors import ServiceError, Unavailable
 from common.ids import new_id
-from common.media_limits import MEGABYTE
+from common.limits.media import MEGABYTE
 from common.observability.metrics import STORAGE_FAILURES
+from common.resilience.breakers import Breaker
 from common.storage import storage_threads
 
 log = logging.getLogger("common.uploads")  # operators may filter by this released name

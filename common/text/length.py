@@ -6,7 +6,7 @@ federates, the host of a remote handle counts nothing.
 
 import re
 
-from common.handles import drop_remote_hosts
+from common.fediverse.handles import drop_remote_hosts
 from common.text import emoji
 from common.text.lines import with_lf
 from common.text.links import find_links

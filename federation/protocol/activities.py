@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 import orjson
 
-from common.activitypub import tweet_uri, user_uri
+from common.fediverse.ids import tweet_uri, user_uri
 from common.ids import created_at
 from common.times import format_time
 from federation.models import SITE_ID, Delivery, Kind

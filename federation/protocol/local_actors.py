@@ -2,7 +2,7 @@
 
 from django.conf import settings
 
-from common.activitypub import MEDIA_TYPE
+from common.fediverse.ids import MEDIA_TYPE
 from common.text import html
 from federation import permissions
 from federation.models import SITE_ID

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from django.conf import settings
 
-from common.activitypub import tweet_uri, user_uri
+from common.fediverse.ids import tweet_uri, user_uri
 from common.text import html
 from common.times import format_time
 from federation.models import Actor

@@ -9,8 +9,8 @@ from typing import NamedTuple
 
 from django.utils import timezone
 
-from common.activitypub import MEDIA_TYPES
-from common.media_limits import MAX_ALT_LENGTH
+from common.fediverse.ids import MEDIA_TYPES
+from common.limits.media import MAX_ALT_LENGTH
 from common.text import html_text
 from common.text.cutting import cut
 from common.text.invisible import is_invisible

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from itertools import islice
 from typing import NamedTuple
 
-from common.activitypub import MEDIA_TYPES
+from common.fediverse.ids import MEDIA_TYPES
 from common.text.cutting import cut
 from common.text.invisible import to_line
 from common.text.storable import storable

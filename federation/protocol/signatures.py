@@ -20,7 +20,7 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import padding, rsa
 from django.conf import settings
 
-from common.activitypub import MEDIA_TYPE
+from common.fediverse.ids import MEDIA_TYPE
 from federation.protocol import uris
 
 MAX_CLOCK_SKEW = timedelta(hours=1)

@@ -7,9 +7,9 @@ from urllib.parse import urlsplit
 from django.conf import settings
 from django.utils.encoding import iri_to_uri
 
-from common.activitypub import tweet_uri, user_uri
-from common.domains import DOMAIN_PATTERN, find_host
-from common.handles import is_handle
+from common.fediverse.domains import DOMAIN_PATTERN, find_host
+from common.fediverse.handles import is_handle
+from common.fediverse.ids import tweet_uri, user_uri
 from common.ids import parse_id
 from common.memoizing import memoize_small
 from federation.models import SITE_ID

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Mapping
 
-from common.activitypub import tweet_uri
+from common.fediverse.ids import tweet_uri
 from federation import permissions
 from federation.models import Actor, Follower, Key, SharedTweet
 from federation.protocol.notes import SharedEntry

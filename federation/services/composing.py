@@ -4,8 +4,8 @@ import logging
 from collections import defaultdict
 from collections.abc import Collection, Mapping
 
-from common.activitypub import tweet_uri
 from common.errors import OUTAGES, Unavailable
+from common.fediverse.ids import tweet_uri
 from federation.models import Delivery, Kind
 from federation.protocol import activities, local_actors
 from federation.protocol.notes import SharedEntry

@@ -5,7 +5,7 @@ from datetime import timedelta
 from django.utils import timezone
 
 from common.ids import created_at
-from common.media_limits import MAX_IMAGE_BYTES
+from common.limits.media import MAX_IMAGE_BYTES
 from federation.errors import REFUSALS, Dropped, Postponed
 from federation.models import Actor, Download, Job
 from federation.selectors import policies

@@ -12,8 +12,8 @@ from typing import Any, TypeAlias, TypeVar
 
 from django.conf import settings
 
-from common import outgoing
-from common.activitypub import MEDIA_TYPE
+from common.fediverse.ids import MEDIA_TYPE
+from common.outgoing import client as outgoing
 from federation.errors import Dropped, Missing, Postponed, UrlFailed
 from federation.models import SITE_ID
 from federation.protocol import properties, signatures, uris

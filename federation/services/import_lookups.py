@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from django.utils import timezone
 
-from common.handles import is_handle
+from common.fediverse.handles import is_handle
 from federation.errors import REFUSALS, Dropped, Missing, Postponed, UrlFailed
 from federation.models import Actor, Failure, ImportLookup, Job
 from federation.services import looking_up

@@ -12,7 +12,7 @@ from django.db.models import Max
 from django.utils import timezone
 
 from common.database.transactions import atomic
-from common.handles import is_handle
+from common.fediverse.handles import is_handle
 from common.ids import new_id
 from federation.models import Failure, ImportLookup, Job
 from federation.protocol import uris

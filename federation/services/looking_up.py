@@ -1,6 +1,6 @@
 """Finds the remote people and posts for whom users search."""
 
-from common.handles import is_handle
+from common.fediverse.handles import is_handle
 from federation.errors import Missing
 from federation.models import Actor, Job, Lookup
 from federation.protocol.posts import POST_TYPES, read_post

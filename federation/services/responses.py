@@ -5,8 +5,8 @@ from concurrent.futures import Future
 
 from django.db.models import Q
 
-from common import outgoing
 from common.database.transactions import atomic
+from common.outgoing import client
 from federation.models import Delivery, Host, Lane
 from federation.services import hosts, lanes
 
@@ -17,7 +17,7 @@ _MAX_401_RETRIES = 2  # a host that could not fetch our key responds with 401
 _MAX_500_RETRIES = 4
 
 
-def record(delivery: Delivery, host: str, future: Future[outgoing.Response]) -> str:
+def record(delivery: Delivery, host: str, future: Future[client.Response]) -> str:
     """Pauses a host that fails. Returns `sent`, `refused` or `retried`."""
     if error := future.exception():
         hosts.record_failure(host, str(error))

@@ -10,9 +10,9 @@ from typing import Any, Generic, TypeVar
 
 from django.utils import timezone
 
-from common import outgoing
 from common.errors import OUTAGES, Unavailable
 from common.observability.metrics import FEDERATION_ACTIVITIES
+from common.outgoing import client as outgoing
 from federation.errors import Dropped, Postponed
 from federation.models import Job, Waiting
 from federation.selectors.rows import find_first

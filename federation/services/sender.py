@@ -8,9 +8,9 @@ from typing import NamedTuple
 from django.db.models import OuterRef, Subquery, Value
 from django.utils import timezone
 
-from common import outgoing
 from common.batches import batched
 from common.observability.metrics import FEDERATION_DELIVERIES
+from common.outgoing import client as outgoing
 from federation.models import Delivery, Host, Job, Lane
 from federation.protocol import signatures, uris
 from federation.selectors import policies

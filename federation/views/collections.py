@@ -5,8 +5,8 @@ from collections.abc import Collection, Sequence
 from django.conf import settings
 from django.http import HttpRequest, HttpResponse
 
-from common.activitypub import tweet_uri
 from common.errors import no_such
+from common.fediverse.ids import tweet_uri
 from common.ids import parse_id, require_id
 from federation import permissions
 from federation.protocol import activities, notes, uris

@@ -8,11 +8,11 @@ from typing import TypeAlias
 from django.conf import settings
 from django.http import HttpRequest, HttpResponse, JsonResponse
 
-from common.activitypub import MEDIA_TYPE
 from common.errors import OUTAGES, NotFound, Unavailable, no_such
+from common.fediverse.ids import MEDIA_TYPE
 from common.http.exceptions import error_body
 from common.ids import require_id
-from common.members_only import require_checked_mark
+from common.site.members_only import require_checked_mark
 from federation.errors import Refused
 from federation.protocol import activities, signatures, uris
 from federation.protocol.notes import SharedEntry

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from django.conf import settings
 
 from common.batches import batched
-from common.handles import is_handle
+from common.fediverse.handles import is_handle
 from grpc_services.clients import accounts, media, tweets
 from grpc_services.clients.calls import MAX_IDS, call, call_batches
 from grpc_services.generated import media_service_pb2, tweet_service_pb2, user_service_pb2

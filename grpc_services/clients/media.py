@@ -24,7 +24,7 @@ from typing import Any, Literal, TypeAlias
 
 import orjson
 
-from common import media_limits
+from common.limits import media
 from grpc_services.channels import channel
 from grpc_services.clients.calls import call, call_batches
 from grpc_services.generated import media_service_pb2 as pb
@@ -116,7 +116,7 @@ def refresh_copies(
 
 def render_logo(logo: bytes) -> dict[str, bytes]:
     """Returns the site's logo as a PNG of each kind. Raises `Invalid` for an unusable file."""
-    seconds = media_limits.DECODER_WAIT_SECONDS + media_limits.DECODER_IMAGE_SECONDS
+    seconds = media.DECODER_WAIT_SECONDS + media.DECODER_IMAGE_SECONDS
     request = pb.RenderLogoReq(logo=logo)
     return dict(call(stub().RenderLogo, request, SERVICE, extra_seconds=seconds).pngs)
 

@@ -11,7 +11,7 @@
 from collections.abc import Collection
 from typing import Literal, NamedTuple
 
-from common import media_limits
+from common.limits import media as media_limits
 from grpc_services.clients import media, tweets
 from grpc_services.clients.calls import call, call_batches
 from grpc_services.generated import media_service_pb2, tweet_service_pb2

@@ -2,9 +2,9 @@
 
 from typing import Literal, NamedTuple
 
-from common import media_limits
 from common.errors import no_such
-from common.handles import is_handle
+from common.fediverse.handles import is_handle
+from common.limits import media as media_limits
 from grpc_services import permissions
 from grpc_services.clients import accounts, enforcement, media, tweets
 from grpc_services.clients.calls import call

@@ -6,7 +6,7 @@ from typing import Literal
 
 from django.conf import settings
 
-from common.site_profile import image_url
+from common.site.profile import image_url
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.calls import call, call_batches
 from grpc_services.generated import tweet_service_pb2, user_service_pb2

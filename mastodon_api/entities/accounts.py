@@ -4,7 +4,7 @@ from typing import Literal, TypeAlias, TypedDict
 
 from django.conf import settings
 
-from common.activitypub import user_uri
+from common.fediverse.ids import user_uri
 from common.text import html
 from hydration.shapes import Json
 from mastodon_api.names import QUOTE_POLICIES

@@ -4,7 +4,7 @@ from typing import Literal, TypedDict
 
 from django.conf import settings
 
-from common import media_limits
+from common.limits import media
 from grpc_services import constants
 from mastodon_api.entities.accounts import EmptyList
 
@@ -124,17 +124,17 @@ LIMITS: Limits = {
     },
     "statuses": {
         "max_characters": settings.TWEET_LENGTH,
-        "max_media_attachments": media_limits.MAX_PER_TWEET,
+        "max_media_attachments": media.MAX_PER_TWEET,
         "characters_reserved_per_url": 23,
     },
     "media_attachments": {
         "supported_mime_types": MIME_TYPES,
-        "description_limit": media_limits.MAX_ALT_LENGTH,
-        "image_size_limit": media_limits.MAX_IMAGE_BYTES,
-        "image_matrix_limit": media_limits.MAX_MEGAPIXELS * 1_000_000,
-        "video_size_limit": media_limits.MAX_VIDEO_BYTES,
-        "video_frame_rate_limit": media_limits.MAX_FRAME_RATE,
-        "video_matrix_limit": media_limits.MAX_VIDEO_MEGAPIXELS * 1_000_000,
+        "description_limit": media.MAX_ALT_LENGTH,
+        "image_size_limit": media.MAX_IMAGE_BYTES,
+        "image_matrix_limit": media.MAX_MEGAPIXELS * 1_000_000,
+        "video_size_limit": media.MAX_VIDEO_BYTES,
+        "video_frame_rate_limit": media.MAX_FRAME_RATE,
+        "video_matrix_limit": media.MAX_VIDEO_MEGAPIXELS * 1_000_000,
     },
     "polls": {
         "max_options": constants.MAX_POLL_OPTIONS,

@@ -2,7 +2,7 @@
 
 from typing import Literal, NotRequired, TypedDict
 
-from common.media_limits import PREVIEW_SIDE
+from common.limits.media import PREVIEW_SIDE
 from operations.json_types import Attachment, Upload
 
 

@@ -6,7 +6,7 @@ from typing import Literal, NotRequired, TypedDict
 
 from django.conf import settings
 
-from common.activitypub import tweet_uri
+from common.fediverse.ids import tweet_uri
 from common.ids import created_at
 from common.text import html
 from common.times import format_time

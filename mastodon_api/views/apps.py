@@ -7,7 +7,7 @@ from django.core.cache import caches
 
 from accounts import operations as accounts
 from common.errors import Conflict, Forbidden, Invalid, Malformed, Unauthenticated
-from common.scopes import SUBJECTS
+from common.tokens.scopes import SUBJECTS
 from hydration.shapes import Json
 from mastodon_api.endpoints import ANY_SCOPE, Call, endpoint
 from mastodon_api.entities.accounts import serialize_account

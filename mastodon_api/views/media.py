@@ -6,7 +6,7 @@ import time
 from django.core.files import File
 
 from common.errors import Invalid
-from common.media_limits import MAX_ALT_LENGTH
+from common.limits.media import MAX_ALT_LENGTH
 from common.storage import uploads
 from common.text.lines import with_lf
 from hydration.shapes import Json

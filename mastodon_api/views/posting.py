@@ -7,7 +7,7 @@ from typing import Any, cast
 
 from accounts import operations as accounts
 from common.errors import Forbidden, Invalid, no_such
-from common.handles import drop_own_host, find_mentioned_names
+from common.fediverse.handles import drop_own_host, find_mentioned_names
 from common.text.mentions import find_at_words
 from grpc_services.constants import (
     FOLLOWERS,

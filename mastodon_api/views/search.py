@@ -7,12 +7,12 @@ from typing import TypedDict
 from django.conf import settings
 
 from accounts import operations as accounts
-from common import scopes
 from common.errors import NotFound, Unavailable
-from common.handles import is_handle, is_own_host
+from common.fediverse.handles import is_handle, is_own_host
 from common.http.pagination import MAX_LIMIT
 from common.ids import possible_tweet_ids
 from common.text.tweet_urls import parse_profile_url, parse_tweet_url
+from common.tokens import scopes
 from federation import operations as federation
 from grpc_services.constants import PUBLIC, UNLISTED
 from mastodon_api.endpoints import Call, endpoint

@@ -9,10 +9,10 @@ from typing import NotRequired, TypedDict, TypeVar
 from accounts import operations as accounts
 from common.errors import no_such
 from common.http.pagination import MAX_LIMIT
-from common.scopes import covers
 from common.text.folding import fold
 from common.text.html import tag_url
 from common.text.tags import require_hashtag
+from common.tokens.scopes import covers
 from grpc_services.constants import MAX_FEATURED_TAGS
 from hydration.shapes import Json
 from mastodon_api.endpoints import ANY_SCOPE, Call, endpoint

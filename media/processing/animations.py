@@ -9,7 +9,7 @@ from pathlib import Path
 import av
 from PIL import Image, ImageSequence
 
-from common import media_limits as limits
+from common.limits import media as limits
 
 from . import truncation
 from .colours import in_srgb

@@ -15,7 +15,7 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import Any
 
-from common import media_limits as limits
+from common.limits import media as limits
 
 from . import formats, images, logos, opening, truncation
 from .results import DAMAGED_MESSAGE, Crop, Pending, Processed, Refused

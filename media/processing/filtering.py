@@ -9,7 +9,7 @@ from av.filter import Graph
 from av.filter.context import FilterContext
 from PIL import Image
 
-from common import media_limits as limits
+from common.limits import media as limits
 
 TIME_BASE = Fraction(1, 90_000)
 

@@ -9,7 +9,7 @@ from pathlib import Path
 import blurhash
 from PIL import Image, ImageOps
 
-from common import media_limits as limits
+from common.limits import media as limits
 
 from .colours import in_srgb
 from .opening import in_plain_mode, open_image

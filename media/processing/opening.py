@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from PIL import ExifTags, Image, ImageFile, ImageMath, PngImagePlugin, UnidentifiedImageError
 
-from common import media_limits as limits
+from common.limits import media as limits
 
 from . import avifs, pngs, truncation
 from .colours import Colours

@@ -13,7 +13,7 @@ from contextlib import closing, suppress
 from pathlib import Path
 from typing import Any
 
-from common import media_limits as limits
+from common.limits import media as limits
 
 from .results import Busy, Crop, Interrupted, Page, Pending, Processed, Refused
 

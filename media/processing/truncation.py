@@ -5,7 +5,7 @@ import os
 import re
 from pathlib import Path
 
-from common import media_limits as limits
+from common.limits import media as limits
 
 from .results import DAMAGED_MESSAGE, Refused
 

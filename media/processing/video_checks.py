@@ -7,7 +7,7 @@ from pathlib import Path
 import av
 from av.container import InputContainer
 
-from common import media_limits as limits
+from common.limits import media as limits
 
 from . import formats, truncation
 from .results import DAMAGED_MESSAGE, UNKNOWN_TYPE_MESSAGE, Refused

@@ -12,7 +12,7 @@ from av.video.frame import PictureType
 from av.video.reformatter import ColorPrimaries, ColorRange, Colorspace, ColorTrc
 from PIL import Image, ImageStat
 
-from common import media_limits as limits
+from common.limits import media as limits
 
 from . import animations, filtering, formats, images
 from .filtering import TIME_BASE

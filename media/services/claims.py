@@ -6,10 +6,10 @@ from datetime import timedelta
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
-from common import media_limits
 from common.batches import batched
 from common.database.transactions import atomic
 from common.errors import Invalid
+from common.limits.media import MAX_PER_TWEET
 from media import permissions, selectors
 from media.models import Media, State
 from media.services.changes import BATCH_SIZE, change, rename
@@ -51,8 +51,8 @@ def _find_problem(ids: Sequence[int], own_uploads: dict[int, Media], purpose: st
         if media.state != State.READY:
             return media.error or "the video is still being processed; try again when it is ready"
     are_images = all(media.kind == "image" for media in own_uploads.values())
-    if len(ids) > (media_limits.MAX_PER_TWEET if are_images else 1):
-        return f"must be at most {media_limits.MAX_PER_TWEET} images, or one video or animated GIF"
+    if len(ids) > (MAX_PER_TWEET if are_images else 1):
+        return f"must be at most {MAX_PER_TWEET} images, or one video or animated GIF"
     return None
 
 

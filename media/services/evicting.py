@@ -6,7 +6,7 @@ from django.conf import settings
 from django.db.models import F, QuerySet, Sum
 from django.db.models.functions import Greatest
 
-from common.media_limits import MEGABYTE
+from common.limits.media import MEGABYTE
 from common.observability.metrics import ROWS_PRUNED
 from media.models import LINK_PURPOSE, Media, State
 from media.services import links

@@ -11,10 +11,10 @@ from django.conf import settings
 from django.db.models import F, TextField, Value
 from django.db.models.functions import Cast, Concat
 
-from common import outgoing
 from common.database.leasing import lease
 from common.errors import Unavailable
 from common.observability.metrics import LINK_FETCHES
+from common.outgoing import client as outgoing
 from media import files, processing
 from media.models import LinkPreview
 from media.services.link_reading import LinkReader, Steps

@@ -12,8 +12,9 @@ from urllib.parse import quote, unquote, urldefrag, urljoin, urlsplit
 from django.conf import settings
 from django.utils import timezone
 
-from common import media_limits, outgoing
 from common.ids import new_id
+from common.limits import media
+from common.outgoing import client as outgoing
 from grpc_services.clients import enforcement
 from media import processing
 from media.models import LINK_PURPOSE, NO_OWNER, LinkPreview, Media, State
@@ -24,8 +25,8 @@ from media.services.storing import in_progress, store
 
 log = logging.getLogger(__name__)
 
-MAX_PAGE_BYTES = 2 * media_limits.MEGABYTE  # the rest is not read
-MAX_IMAGE_BYTES = 8 * media_limits.MEGABYTE
+MAX_PAGE_BYTES = 2 * media.MEGABYTE  # the rest is not read
+MAX_IMAGE_BYTES = 8 * media.MEGABYTE
 MAX_OEMBED_BYTES = 100_000
 MAX_SECONDS = 60  # no request begins after this time, so that the fetch ends within its lease
 _MAX_URL_LENGTH = 2000  # limits a redirect's target, because each tweet stores a copy of it

@@ -26,7 +26,7 @@ def fetch_previews() -> None:
 @cache
 def _fetcher() -> "Fetcher":
     """Returns this process's fetcher. It is imported late, because aiohttp is slow to import."""
-    from common.outgoing import Client
+    from common.outgoing.client import Client
     from media.services.link_fetcher import Fetcher
 
     return Fetcher(Client())

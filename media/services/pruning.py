@@ -8,8 +8,8 @@ from itertools import islice
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from common import media_limits
 from common.batches import batched
+from common.limits.media import UNUSED_HOURS
 from common.observability.metrics import ROWS_PRUNED
 from common.storage import uploads
 from grpc_services.clients import drafts, moderation
@@ -40,7 +40,7 @@ def _unused(now: datetime | Now) -> QuerySet[Media]:
     """
     return Media.objects.filter(
         state__in=(State.PROCESSING, State.READY, State.FAILED),
-        unused_since__lt=now - timedelta(hours=media_limits.UNUSED_HOURS),
+        unused_since__lt=now - timedelta(hours=UNUSED_HOURS),
         claimed_at=None,
         is_hidden=False,
     ).order_by("state", "unused_since")

@@ -4,7 +4,7 @@ import logging
 from pathlib import Path
 
 from common.errors import Unavailable
-from common.media_limits import PREVIEW_SIDE
+from common.limits.media import PREVIEW_SIDE
 from media import files, processing
 from media.models import Media, State
 from media.services.changes import change

@@ -7,8 +7,8 @@ from contextlib import contextmanager
 
 from django.core.files.base import ContentFile
 
-from common import media_limits
 from common.errors import Invalid, TooMany, Unavailable
+from common.limits import media as media_limits
 from common.storage import uploads
 from grpc_services.clients.remote_images import UploadResult
 from media import processing

@@ -11,11 +11,11 @@ from django.db import IntegrityError
 from django.db.models import Count, F, Q, Sum
 from django.utils import timezone
 
-from common import media_limits as limits
 from common.database.transactions import atomic, lock, with_new_id
 from common.errors import OUTAGES, Invalid, TooMany, Unavailable
 from common.idempotency import check_key, reused_key
 from common.ids import first_id_at
+from common.limits import media as limits
 from common.storage import uploads
 from media import files, processing, selectors
 from media.models import Media, State

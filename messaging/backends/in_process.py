@@ -17,11 +17,11 @@ from django.db import close_old_connections, connections
 from django.db.models import QuerySet
 
 from common import embedded_backends
-from common.backoff import waits
 from common.database.queries import fetch
 from common.database.single_rows import execute_prepared
 from common.database.transactions import alias, execute, on_commit
 from common.errors import OUTAGES, Unavailable
+from common.resilience.backoff import waits
 from messaging import loop_health, watches
 from messaging.broker import Message, dead_queue
 from messaging.models import QueuedMessage

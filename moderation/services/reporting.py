@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from common.database.transactions import atomic, lock, with_new_id
 from common.errors import NotFound, TooMany, no_such
-from common.handles import is_handle
+from common.fediverse.handles import is_handle
 from common.idempotency import check_key, reused_key
 from common.ids import created_at, first_id_at
 from grpc_services.clients import accounts

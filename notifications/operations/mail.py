@@ -1,7 +1,7 @@
 """The choice of mail about unread notifications."""
 
 from common.database.queries import find_row
-from common.unsubscribe_links import read_unsubscribe_link
+from common.tokens.unsubscribe_links import read_unsubscribe_link
 from hydration.shapes import Json
 from notifications.models import MailSetting
 from notifications.serializers import MailAnswer, MailBody, UnsubscribeBody

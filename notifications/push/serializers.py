@@ -9,7 +9,7 @@ from django.conf import settings
 from rest_framework.serializers import ValidationError
 
 from common.http.serializers import FlagField, ListField, OptionField, StrictSerializer, TextField
-from common.public_addresses import may_connect
+from common.outgoing.public_addresses import may_connect
 from grpc_services.constants import PUSH_KINDS, PushPolicy
 from notifications.push import keys
 

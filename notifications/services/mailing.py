@@ -11,7 +11,7 @@ from common.database.leasing import lease_one
 from common.database.queries import find_row
 from common.database.transactions import atomic
 from common.errors import TooMany
-from common.handles import is_handle
+from common.fediverse.handles import is_handle
 from common.ids import created_at
 from grpc_services.clients import accounts, mails
 from grpc_services.clients.tweets import ThreadMute, find_thread_mutes

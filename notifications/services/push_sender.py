@@ -13,9 +13,9 @@ from django.conf import settings
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from common import outgoing
 from common.ids import created_at
 from common.observability.metrics import PUSH_LAG, PUSHES
+from common.outgoing import client as outgoing
 from grpc_services.clients import accounts
 from grpc_services.clients.tweets import ThreadMute, find_thread_mutes
 from hydration.shapes import Json

@@ -25,7 +25,7 @@ def _sender() -> "Sender":
     The imports are lazy, because loading aiohttp would slow the start of sites without
     subscriptions.
     """
-    from common.outgoing import Client
+    from common.outgoing.client import Client
     from notifications.services.push_sender import Sender
 
     return Sender(Client())

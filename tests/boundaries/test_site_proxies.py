@@ -13,7 +13,7 @@ import httpx
 import pytest
 from websocket import create_connection as connect
 
-from common import media_limits as limits
+from common.limits import media as limits
 from deploy.local import ports
 from deploy.local.conditions import wait_until
 from tests.boundaries.test_proxy import STALLED_REQUESTS, THREADS, Echo

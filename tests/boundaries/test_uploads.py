@@ -15,8 +15,8 @@ import httpx
 import psutil
 import pytest
 
-from common import media_limits as limits
 from common.http.multipart import MAX_BYTES
+from common.limits import media as limits
 from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.local.probes import responds

@@ -7,7 +7,7 @@ import pytest
 from django.test import Client
 
 from accounts import services as accounts
-from common.activitypub import user_uri
+from common.fediverse.ids import user_uri
 from federation.models import Refusal
 from tests.clients.running import run
 from tests.support.federating import SITE_URL, share

@@ -18,8 +18,8 @@ from pytest_django import Settings
 
 from accounts import services as accounts
 from accounts.models import User
-from common import outgoing
-from common.activitypub import user_uri
+from common.fediverse.ids import user_uri
+from common.outgoing import client
 from federation.handlers import WORKER
 from federation.models import (
     DomainRule,
@@ -63,7 +63,7 @@ class Network:
     def __init__(self, authority: Authority) -> None:
         self._authority = authority
         self.peers: list[Peer] = []
-        self.client = outgoing.Client(
+        self.client = client.Client(
             may_connect=lambda *address: any(peer.is_at(*address) for peer in self.peers)
         )
         self.restart()

@@ -9,7 +9,7 @@ import pytest
 from django.test import TestCase
 from pytest_django import Settings
 
-from common.outgoing import Client
+from common.outgoing.client import Client
 from deploy.local.conditions import wait_until
 from media.services.link_fetcher import Fetcher
 from tests.support import media_samples

@@ -13,7 +13,7 @@ import pytest
 from cryptography.hazmat.primitives.asymmetric import ec
 from pytest_django import Settings
 
-from common.outgoing import Client
+from common.outgoing.client import Client
 from deploy.local.conditions import wait_until
 from notifications.push.keys import from_text, to_point, to_text
 from notifications.services.push_sender import Sender

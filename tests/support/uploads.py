@@ -10,8 +10,8 @@ from django.utils import timezone
 from PIL import Image
 from rest_framework.test import APIClient
 
-from common import media_limits as limits
 from common.ids import new_id
+from common.limits import media as limits
 from media import files
 from media.models import Media, State
 from media.services import claims, pruning

@@ -18,7 +18,7 @@ from common.http.serializers import (
     StrictSerializer,
     TextField,
 )
-from common.media_limits import MAX_PER_TWEET
+from common.limits.media import MAX_PER_TWEET
 from grpc_services.clients import polls
 from grpc_services.clients.tweets import Visibility
 from grpc_services.constants import (

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 
 from common.errors import Invalid, Unavailable
-from common.handles import find_handles
+from common.fediverse.handles import find_handles
 from grpc_services.clients.enforcement import find_user_ids
 from grpc_services.clients.tweets import Tweet
 from tweets.entities import MAX_MENTIONS

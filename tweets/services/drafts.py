@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from common.database.transactions import atomic, lock, with_new_id
 from common.errors import Conflict, Invalid
-from common.handles import find_mentioned_names
+from common.fediverse.handles import find_mentioned_names
 from common.ids import created_at, first_id_at, new_id
 from grpc_services.clients import media
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC, Tweet

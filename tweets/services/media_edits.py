@@ -8,7 +8,7 @@ from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 
 from common.errors import Invalid, Unavailable
-from common.media_limits import MAX_PER_HISTORY
+from common.limits.media import MAX_PER_HISTORY
 from grpc_services.clients import media
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.tweets import Tweet as TweetRecord

@@ -7,7 +7,7 @@ from typing import Literal
 import orjson
 
 from common.ids import new_id
-from common.media_limits import MAX_PER_TWEET
+from common.limits.media import MAX_PER_TWEET
 from grpc_services.clients import media
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.remote_images import Outcome, WantedImage

@@ -17,7 +17,7 @@ from common import privacy
 from common.chat_ids import chat_id_of
 from common.database.transactions import atomic, violates_constraint, with_new_id
 from common.errors import OUTAGES, no_such
-from common.handles import is_handle
+from common.fediverse.handles import is_handle
 from common.ids import new_id
 from common.postgresql.statements import Row
 from common.times import from_ms, to_ms

@@ -9,7 +9,7 @@ from django.db.models.functions import Coalesce
 from django.utils import timezone
 
 from common.database.transactions import atomic
-from common.handles import is_handle
+from common.fediverse.handles import is_handle
 from common.ids import first_id_at
 from common.observability.metrics import ROWS_PRUNED
 from grpc_services.clients import enforcement, moderation

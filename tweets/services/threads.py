@@ -9,7 +9,7 @@ from django.db import IntegrityError
 
 from common.database.transactions import atomic, violates_constraint, with_new_id
 from common.errors import Forbidden, Invalid, NotFound
-from common.handles import find_mentioned_names
+from common.fediverse.handles import find_mentioned_names
 from common.http.throttling import count_items
 from common.ids import new_id, require_id
 from grpc_services.clients.tweets import MENTIONED, PUBLIC, Visibility

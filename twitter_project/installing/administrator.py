@@ -10,7 +10,7 @@ from django.core.validators import validate_email
 from django.db import connections, router
 
 from accounts import passwords, usernames
-from common import password_limits
+from common.limits import passwords as password_limits
 from twitter_project.installing.questions import Questions
 
 # `createsuperuser` reads the same variable.

@@ -21,9 +21,9 @@ from typing import Any, NamedTuple
 
 from django.conf import settings
 
-from common import media_limits
 from common.http.exceptions import RETRY_AFTER_SECONDS, error_body
 from common.http.streaming import HAS_EVENT_LOOP
+from common.limits import media
 from common.observability.metrics import STORAGE_FAILURES
 from twitter_project.server import request_bodies
 from twitter_project.server.thread_pool import ThreadPool
@@ -44,7 +44,7 @@ STALLED_SECONDS = 30.0
 _READ_SECONDS = 0.01
 _READ_BYTES = 256 * 1024
 # Two spare threads can still send a refusal while `MAX_ARRIVING_UPLOADS` uploads are in progress.
-_UPLOAD_THREADS = media_limits.MAX_ARRIVING_UPLOADS + 2
+_UPLOAD_THREADS = media.MAX_ARRIVING_UPLOADS + 2
 # Each of these threads may hold a connection to the database.
 _FILE_THREADS = 4
 # Further requests for files get 503 while this many wait for a thread or for the storage.

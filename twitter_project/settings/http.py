@@ -5,7 +5,7 @@ from typing import Any
 from django.core.exceptions import ImproperlyConfigured
 from environs import validate
 
-from common.rates import Rate
+from common.limits.rates import Rate
 
 from .addresses import read_origin
 from .environment import env

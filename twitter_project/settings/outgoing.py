@@ -1,4 +1,4 @@
-"""Requests to URLs that users choose: see `common.outgoing`."""
+"""Requests to URLs that users choose: see `common.outgoing.client`."""
 
 from ipaddress import IPv4Network, IPv6Network, ip_network
 

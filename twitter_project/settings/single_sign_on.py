@@ -5,7 +5,7 @@ from urllib.parse import urlsplit
 from django.core.exceptions import ImproperlyConfigured
 from environs import validate
 
-from common.secure_urls import is_secure_url
+from common.outgoing.secure_urls import is_secure_url
 
 from .environment import SERVICES, env
 

@@ -8,7 +8,7 @@ from django.db import Error
 from django.db.models import Count
 
 from accounts.models import Passkey
-from common.relying_party import find_relying_party
+from common.site.relying_party import find_relying_party
 from upkeep.doctor.findings import Finding
 
 _COMPONENT = "second factor"

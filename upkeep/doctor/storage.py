@@ -15,7 +15,7 @@ from django.utils import timezone
 
 from archives.selectors import due_jobs
 from common.errors import Unavailable, one_line
-from common.media_limits import MAX_VIDEO_BYTES, MEGABYTE
+from common.limits.media import MAX_VIDEO_BYTES, MEGABYTE
 from common.storage import uploads
 from media.models import Media, State
 from upkeep.doctor.findings import Finding

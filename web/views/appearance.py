@@ -8,8 +8,8 @@ from django.http import Http404, HttpRequest, HttpResponse, HttpResponseRedirect
 from accounts import operations as accounts
 from common.errors import ServiceError
 from common.http.exceptions import STATUS
-from common.palette import COLOUR_PATTERN, DARK, LIGHT, Palette, derive_palette
-from common.site_profile import DEFAULT_IMAGES, image_url
+from common.site.palette import COLOUR_PATTERN, DARK, LIGHT, Palette, derive_palette
+from common.site.profile import DEFAULT_IMAGES, image_url
 
 _CROSS_ORIGIN = {"Cross-Origin-Resource-Policy": "cross-origin", "Access-Control-Allow-Origin": "*"}
 _IMMUTABLE = {"Cache-Control": "public, max-age=31536000, immutable"}

@@ -12,7 +12,7 @@ from django.utils.http import urlencode
 from django.utils.text import get_text_list
 
 from accounts import operations as accounts
-from common.scopes import SUBJECTS, covers
+from common.tokens.scopes import SUBJECTS, covers
 from web.identities import find_identity
 from web.pages import View, page, redirect_to_login, render_page, signed_in
 from web.visitors import Request, sign_out

@@ -9,7 +9,7 @@ from django.shortcuts import redirect
 
 from accounts import operations as accounts
 from common.errors import NotFound
-from common.handles import MAX_HANDLE_LENGTH, normalize_handle
+from common.fediverse.handles import MAX_HANDLE_LENGTH, normalize_handle
 from common.ids import parse_id
 from grpc_services.constants import MAX_RECIPIENTS
 from hydration.shapes import Json

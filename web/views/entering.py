@@ -11,7 +11,7 @@ from django.shortcuts import redirect
 
 from accounts import operations as accounts
 from common.errors import ServiceError
-from common.handles import is_handle
+from common.fediverse.handles import is_handle
 from common.http.throttling import client_address
 from grpc_services.constants import USERNAME_PATTERN
 from grpc_services.people import acting

@@ -8,7 +8,7 @@ from django.shortcuts import redirect
 
 from accounts import operations as accounts
 from common.errors import Invalid
-from common.handles import drop_own_host
+from common.fediverse.handles import drop_own_host
 from common.text.tweet_urls import parse_profile_url, parse_tweet_url
 from federation import operations as federation
 from operations.json_types import User

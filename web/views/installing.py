@@ -7,8 +7,8 @@ from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
 
 from accounts import operations as accounts
-from common.palette import LIGHT, derive_palette
-from common.site_profile import DEFAULT_ACCENT
+from common.site.palette import LIGHT, derive_palette
+from common.site.profile import DEFAULT_ACCENT
 
 # Each icon's name, size in pixels and purpose. A launcher may crop a "maskable" icon.
 _ICONS = (("192", 192, "any"), ("512", 512, "any"), ("maskable", 512, "maskable"))

@@ -10,7 +10,7 @@ from django.shortcuts import redirect
 
 from accounts import operations as accounts
 from common.errors import Invalid, NotFound, ServiceError, Unauthenticated
-from common.handles import normalize_handle
+from common.fediverse.handles import normalize_handle
 from common.http.multipart import takes_files
 from grpc_services.constants import MAX_MESSAGE_LENGTH, MAX_RECIPIENTS
 from hydration.shapes import Json

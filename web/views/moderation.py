@@ -14,12 +14,12 @@ from django.urls import reverse
 from django.utils import timezone
 
 from accounts import operations as accounts
-from common import suspension
 from common.errors import Invalid, NotFound, Unauthenticated, Unavailable
-from common.handles import is_handle
+from common.fediverse.handles import is_handle
 from common.http.throttling import client_address
 from common.ids import EPOCH, created_at
 from common.times import format_time
+from common.tokens import suspension
 from grpc_services.constants import USERNAME_PATTERN
 from grpc_services.people import acting
 from hydration.shapes import Json

@@ -11,7 +11,7 @@ from archives import operations as archives
 from common.errors import Forbidden, Invalid, NotFound, ServiceError, Unauthenticated
 from common.http.multipart import takes_files
 from common.http.pagination import MAX_LIMIT
-from common.media_limits import MAX_ARCHIVE_BYTES
+from common.limits.media import MAX_ARCHIVE_BYTES
 from common.storage import uploads
 from web.identities import find_identity
 from web.pages import errors_by_field, is_partial, render_list, render_page, signed_in

@@ -9,7 +9,7 @@ from django.shortcuts import redirect
 
 from accounts import operations as accounts
 from common.errors import ServiceError, Unauthenticated, Unavailable
-from common.suspension import SUSPENDED_MESSAGE
+from common.tokens.suspension import SUSPENDED_MESSAGE
 from hydration.shapes import Json
 from web.factors import find_passkey_host, read_proof
 from web.identities import find_identity

@@ -8,9 +8,9 @@ from django.utils.module_loading import import_string
 
 from common.command_options import MAX_PORT, has_port
 from common.database.newer_databases import check_databases
-from common.members_only import check_mark_at_start
 from common.observability import monitor
 from common.postgresql import deadlines
+from common.site.members_only import check_mark_at_start
 from grpc_services.servers import GRPC_SERVICE_NAMES, Server
 from messaging.worker_command import stop_on_signals
 

@@ -10,9 +10,9 @@ from typing import TypeVar
 from pika.adapters.blocking_connection import BlockingChannel
 from pika.exceptions import AMQPConnectionError, AMQPError
 
-from common.backoff import waits
 from common.batches import batched
 from common.errors import Unavailable
+from common.resilience.backoff import waits
 from messaging import loop_health
 from messaging.backends.rabbitmq.connections import connect, reason, url_parameters
 from messaging.backends.rabbitmq.consumer import Consumer, Heartbeats

@@ -14,8 +14,8 @@ from pika.adapters.blocking_connection import BlockingChannel
 from pika.exceptions import AMQPConnectionError, AMQPError
 from pika.spec import Basic, BasicProperties
 
-from common.backoff import waits
 from common.errors import OUTAGES, Unavailable
+from common.resilience.backoff import waits
 from messaging import loop_health
 from messaging.backends.rabbitmq.connections import reason
 from messaging.backends.rabbitmq.messages import make_message, read_delivery

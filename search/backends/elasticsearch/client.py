@@ -9,8 +9,8 @@ from django.conf import settings
 from elasticsearch import ApiError, ConnectionTimeout, Elasticsearch, TransportError
 from elasticsearch.helpers import ScanError
 
-from common.breakers import Breaker
 from common.errors import Unavailable
+from common.resilience.breakers import Breaker
 
 # This is the name of a concrete index until the first rebuild, then an alias.
 INDEX_NAME: str = settings.ELASTICSEARCH_INDEX

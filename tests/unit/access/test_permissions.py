@@ -32,7 +32,7 @@ from accounts.services.recovery import make_link
 from accounts.services.sessions import start_session
 from common.chat_ids import chat_id_of
 from common.http.revocation import revocations
-from common.suspension import issue_token
+from common.tokens.suspension import issue_token
 from grpc_services.clients import polls
 from media.names import name_of
 from messaging.models import OutboxEvent

@@ -8,8 +8,8 @@ from hypothesis import strategies as st
 from hypothesis.stateful import precondition, rule, run_state_machine_as_test
 
 from accounts.models import User
-from common.activitypub import user_uri
 from common.errors import Forbidden, NotFound
+from common.fediverse.ids import user_uri
 from tests.conftest import is_real
 from tests.support import peers
 from tests.support.factories import UserFactory

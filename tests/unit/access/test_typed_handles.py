@@ -5,7 +5,7 @@ from hypothesis import given
 from hypothesis import settings as hypothesis_settings
 from hypothesis import strategies as st
 
-from common.activitypub import user_uri
+from common.fediverse.ids import user_uri
 from tests.support.federating import share
 from tests.support.remote import make_remote_tweet, make_remote_user
 from tests.unit.access.test_typed_names import FOLLOWERS, MESSAGE, Author, every_way, words

@@ -8,7 +8,7 @@ from django.db import OperationalError
 from rest_framework.test import APIClient
 
 from accounts.models import User
-from common.rates import Rate
+from common.limits.rates import Rate
 from common.redis.buckets import token_buckets
 from common.redis.client import redis_client
 from deploy.local.claims import MARK

@@ -23,7 +23,7 @@ from archives.services import pruning
 from archives.writing.sections import SECTIONS, list_sections
 from archives.writing.tables import format_lines
 from common.chat_ids import chat_id_of
-from common.media_limits import MEGABYTE
+from common.limits.media import MEGABYTE
 from media import selectors as of_media
 from moderation import selectors as of_moderation
 from moderation.models import Action, Case

@@ -12,7 +12,7 @@ from archives import files
 from archives.models import Job, Problem
 from archives.services import pruning, running, starting
 from archives.services.running import Runner
-from common.media_limits import MAX_ARCHIVE_BYTES
+from common.limits.media import MAX_ARCHIVE_BYTES
 from tests.support.channels import outage_of
 from tests.support.factories import PASSWORD
 from tests.support.fixture_types import Drain, SignIn

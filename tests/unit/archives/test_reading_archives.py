@@ -12,7 +12,7 @@ import pytest
 
 from archives.reading import Unreadable, count, recognise, zips
 from archives.reading.records import MAX_ENTRIES, MAX_RECORD_LENGTH
-from common.media_limits import MEGABYTE
+from common.limits.media import MEGABYTE
 from tests.support.archive_samples import (
     FOLLOWS,
     as_file,

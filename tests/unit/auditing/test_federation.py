@@ -5,7 +5,7 @@ from django.core.management import CommandError, call_command
 
 from accounts import services as accounts
 from accounts.models import Follow, FollowRequest, User
-from common.activitypub import tweet_uri, user_uri
+from common.fediverse.ids import tweet_uri, user_uri
 from federation.models import Actor, Follower, Holder, Key, ReceivedActivity
 from federation.services.pruning import prune_federation
 from media.models import Media

@@ -4,7 +4,7 @@ from contextlib import closing
 import pytest
 
 from benchmarks.push_server import HANGING_PATH, PushServer, serving
-from common.outgoing import Client, Post
+from common.outgoing.client import Client, Post
 from deploy.local.conditions import wait_until
 
 

@@ -5,9 +5,9 @@ from threading import Event
 
 import pytest
 
-from common import breakers
-from common.breakers import Breaker
 from common.errors import Unavailable
+from common.resilience import breakers
+from common.resilience.breakers import Breaker
 from deploy.local.conditions import wait_until
 
 

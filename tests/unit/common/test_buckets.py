@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from common.rates import Rate
+from common.limits.rates import Rate
 from common.redis import buckets
 from common.redis.buckets import (
     Bucket,

@@ -10,9 +10,9 @@ from typing import NoReturn
 import pytest
 from django.db import OperationalError, connections
 
-from common.breakers import FAILURE_THRESHOLD
 from common.postgresql import deadlines, waiting
 from common.postgresql.base import DatabaseWrapper, breaker
+from common.resilience.breakers import FAILURE_THRESHOLD
 from tests.support.proxy import Proxy
 
 pytestmark = [pytest.mark.real, pytest.mark.django_db]

@@ -5,7 +5,7 @@ from hypothesis import strategies as st
 from pytest_django import Settings
 
 from accounts.usernames import is_username
-from common.handles import drop_own_host, find_mentioned_names
+from common.fediverse.handles import drop_own_host, find_mentioned_names
 from common.text.mentions import find_mentions
 from tests.support.linear import assert_linear
 from tests.support.public_data import read_conformance

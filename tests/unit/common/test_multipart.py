@@ -10,10 +10,10 @@ from django.http import HttpRequest
 from django.test import RequestFactory
 from pytest_django import Settings
 
-from common import media_limits
 from common.errors import Invalid, Malformed, TooMany, Unauthenticated, Unavailable
 from common.http import multipart
 from common.http.multipart import IS_UPLOAD, receive_multipart
+from common.limits import media
 from common.storage import uploads
 from tests.support.uploading import AFTER_FILE, BEFORE_FILE, CONTENT_TYPE
 
@@ -34,7 +34,7 @@ def test_half_a_body_is_no_form_without_a_file() -> None:
 
 
 def test_an_upload_must_keep_up_its_pace(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(media_limits, "UPLOAD_GRACE_SECONDS", -60)
+    monkeypatch.setattr(media, "UPLOAD_GRACE_SECONDS", -60)
 
     with pytest.raises(Malformed, match="too slow"), receive_multipart(arriving(BODY), 1):
         pass
@@ -71,7 +71,7 @@ def test_only_imports_take_more_than_a_video() -> None:
     for path in ("/media", "/compose"):
         assert multipart.find_max_bytes(path) == multipart.MAX_BYTES
     for path in ("/users/me/import", "/settings/data/import"):
-        assert multipart.find_max_bytes(path) > media_limits.MAX_ARCHIVE_BYTES
+        assert multipart.find_max_bytes(path) > media.MAX_ARCHIVE_BYTES
 
 
 def test_an_archive_arrives_alone_and_needs_room(monkeypatch: pytest.MonkeyPatch) -> None:

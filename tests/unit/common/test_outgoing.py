@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 from pytest_django import Settings
 
-from common.outgoing import Client, Failed, Post, Refused, Response
-from common.public_addresses import is_public, may_connect
+from common.outgoing.client import Client, Failed, Post, Refused, Response
+from common.outgoing.public_addresses import is_public, may_connect
 from tests.support.certificates import Authority
 from tests.support.loopback_sites import Route, Site, hang, repeat, respond
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from common.outgoing import Client, Download, Failed, Post
+from common.outgoing.client import Client, Download, Failed, Post
 from tests.support.certificates import Authority
 from tests.support.loopback_sites import Site, respond
 

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from django.contrib.staticfiles import finders
 
-from common.palette import DARK, LIGHT, Theme, contrast, derive_palette
+from common.site.palette import DARK, LIGHT, Theme, contrast, derive_palette
 
 
 @pytest.mark.parametrize(("colour", "ratio"), [("#000000", 21), ("#767676", 4.54), ("#ff0000", 4)])

@@ -6,7 +6,7 @@ import pytest
 from django.urls import resolve
 
 from accounts import services as accounts
-from common.activitypub import tweet_uri, user_uri
+from common.fediverse.ids import tweet_uri, user_uri
 from federation import urls
 from tests.support.federating import HOST, SITE_URL, account_of, share
 from tests.support.peers import (

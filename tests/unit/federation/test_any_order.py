@@ -6,7 +6,7 @@ import pytest
 
 from accounts import services as accounts
 from accounts.models import Follow
-from common.activitypub import tweet_uri, user_uri
+from common.fediverse.ids import tweet_uri, user_uri
 from federation.models import Incoming
 from tests.support.federating import account_of
 from tests.support.peers import edit_of

@@ -10,7 +10,7 @@ from accounts import services as accounts
 from accounts.models import Block, FollowRequest, ListMember, Mute
 from archives.models import UNFINISHED_STATES, Job, Problem
 from archives.services import running
-from common.activitypub import user_uri
+from common.fediverse.ids import user_uri
 from federation.models import Failure, ImportLookup
 from federation.services import import_lookups, import_queue, site
 from grpc_services.clients.federation import look_up_for_import

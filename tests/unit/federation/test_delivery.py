@@ -7,7 +7,7 @@ from django.db.models import F
 from django.utils import timezone
 
 from accounts import services as accounts
-from common.activitypub import tweet_uri
+from common.fediverse.ids import tweet_uri
 from federation.models import (
     Delivery,
     Host,

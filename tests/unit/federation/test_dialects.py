@@ -12,7 +12,7 @@ import pytest
 from django.test import Client
 
 from accounts.models import Block, Follow, User
-from common.activitypub import tweet_uri, user_uri
+from common.fediverse.ids import tweet_uri, user_uri
 from federation.models import Holder
 from tests.support.federating import HOST, SITE_URL, account_of, tweet_of
 from tests.support.loopback_sites import respond

@@ -7,7 +7,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 
 from accounts import services as accounts
 from accounts.models import User
-from common.activitypub import tweet_uri
+from common.fediverse.ids import tweet_uri
 from federation import domain_lists
 from federation.models import (
     DomainRule,

@@ -2,7 +2,7 @@
 
 import pytest
 
-from common.activitypub import user_uri
+from common.fediverse.ids import user_uri
 from tests.support.federating import HOST, account_of, share, tweet_of
 from tests.support.loopback_sites import respond
 from tests.support.peers import serve_json

@@ -2,7 +2,7 @@
 
 import json
 
-from common.activitypub import tweet_uri, user_uri
+from common.fediverse.ids import tweet_uri, user_uri
 from moderation.models import Report, Snapshot
 from tests.support.federating import SITE_URL, account_of, tweet_of
 

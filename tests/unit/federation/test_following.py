@@ -4,8 +4,8 @@ import pytest
 
 from accounts import services as accounts
 from accounts.models import Follow, FollowRequest
-from common.activitypub import user_uri
 from common.errors import Invalid
+from common.fediverse.ids import user_uri
 from federation.models import SentFollow
 from tests.support.federating import account_of, share, tweet_of
 from tests.support.peers import Person

@@ -4,7 +4,7 @@ import pytest
 
 from accounts import services as accounts
 from accounts.models import Block, Follow, FollowRequest
-from common.activitypub import tweet_uri, user_uri
+from common.fediverse.ids import tweet_uri, user_uri
 from federation.models import Follower, Holder, Refresh
 from federation.services import relations
 from notifications.models import Notification

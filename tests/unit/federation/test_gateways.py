@@ -8,8 +8,8 @@ import pytest
 from accounts import services as accounts
 from accounts import tokens
 from accounts.models import User
-from common.activitypub import tweet_uri, user_uri
 from common.errors import NotFound, TooMany
+from common.fediverse.ids import tweet_uri, user_uri
 from common.http import waiting
 from federation import operations
 from federation.models import (

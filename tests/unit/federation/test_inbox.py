@@ -8,7 +8,7 @@ from django.db.models import F
 from django.utils import timezone
 
 from accounts.models import Follow
-from common.activitypub import tweet_uri, user_uri
+from common.fediverse.ids import tweet_uri, user_uri
 from deploy.local.conditions import wait_until
 from federation.models import (
     Actor,

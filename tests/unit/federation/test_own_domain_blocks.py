@@ -12,8 +12,8 @@ from accounts.models import (
     PersonDomain,
 )
 from accounts.services import domain_blocks
-from common.activitypub import tweet_uri, user_uri
 from common.errors import NotFound
+from common.fediverse.ids import tweet_uri, user_uri
 from common.ids import new_id
 from grpc_services.clients import remote_people
 from grpc_services.clients.contacts import has_block

@@ -8,7 +8,7 @@ from django.db.models import F
 from accounts import services as accounts
 from accounts.models import Block, Follow, User
 from accounts.selectors.totals import count_totals
-from common.activitypub import tweet_uri, user_uri
+from common.fediverse.ids import tweet_uri, user_uri
 from common.ids import new_id
 from federation.models import Actor, Lane
 from grpc_services.clients import remote_people

@@ -7,7 +7,7 @@ from django.db.models import F
 
 from accounts import services as accounts
 from accounts.models import User
-from common.activitypub import tweet_uri, user_uri
+from common.fediverse.ids import tweet_uri, user_uri
 from federation.models import Actor, ReceivedActivity
 from federation.services.unused_people import prune_people
 from tests.support.federating import account_of, tweet_of

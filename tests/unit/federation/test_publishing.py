@@ -8,7 +8,7 @@ from django.test.utils import CaptureQueriesContext
 
 from accounts import services as accounts
 from accounts.models import User
-from common.activitypub import tweet_uri, user_uri
+from common.fediverse.ids import tweet_uri, user_uri
 from common.ids import new_id
 from federation import handlers
 from federation.models import (

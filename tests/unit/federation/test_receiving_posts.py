@@ -7,7 +7,7 @@ from django.utils import timezone
 
 from accounts import services as accounts
 from accounts.models import User
-from common.activitypub import tweet_uri, user_uri
+from common.fediverse.ids import tweet_uri, user_uri
 from federation.errors import REASONS
 from federation.models import Refusal
 from tests.support.federating import HOST, SITE_URL, account_of, share, tweet_of

@@ -5,8 +5,8 @@ from itertools import permutations
 import pytest
 from django.core.management import call_command
 
-from common import media_limits
-from common.activitypub import user_uri
+from common.fediverse.ids import user_uri
+from common.limits import media as media_limits
 from federation.models import Download, SiteState
 from federation.services import jobs
 from grpc_services import credentials

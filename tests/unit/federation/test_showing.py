@@ -6,8 +6,8 @@ import pytest
 from django.utils import timezone
 from django.utils.html import strip_tags
 
-from common.activitypub import tweet_uri
-from common.handles import shorten_handle
+from common.fediverse.handles import shorten_handle
+from common.fediverse.ids import tweet_uri
 from common.times import to_ms
 from federation.models import Lookup
 from tests.support.peers import ACTIVITY_JSON

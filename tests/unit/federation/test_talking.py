@@ -7,7 +7,7 @@ from django.utils import timezone
 
 from accounts import services as accounts
 from accounts.models import QueuedMail
-from common.activitypub import tweet_uri
+from common.fediverse.ids import tweet_uri
 from federation.models import DEAD_AFTER, Addressee, Host, SentFollow, SentLike
 from federation.services.pruning import prune_federation
 from notifications.models import MailSetting

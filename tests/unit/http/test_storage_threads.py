@@ -11,8 +11,8 @@ from django.core.exceptions import ImproperlyConfigured
 from django.urls import reverse
 
 from archives.serializers import EXPORT_PATH
-from common import thread_slots
 from common.errors import Unavailable
+from common.resilience import thread_slots
 from common.storage import storage_threads
 from common.storage.uploads import storage_access
 from media.names import ROUTE

@@ -5,7 +5,7 @@ from django.core.exceptions import ImproperlyConfigured
 from django.core.management import CommandError, call_command
 
 from accounts import services as accounts
-from common.activitypub import user_uri
+from common.fediverse.ids import user_uri
 from federation.models import ActorKey, DomainRule, SiteState
 from federation.services import jobs, site
 from tests.support.federating import SITE_URL, share

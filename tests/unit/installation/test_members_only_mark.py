@@ -10,7 +10,7 @@ from pytest_django import Settings
 
 from accounts import members_only_mark
 from accounts.models import SiteProfile, User
-from common import members_only
+from common.site import members_only
 from tests.support.factories import RegistrationFactory, TweetFactory
 from upkeep.doctor.members_only import check_members_only
 

@@ -17,8 +17,8 @@ from django.utils import timezone
 from PIL import Image
 from pytest_django import Settings
 
-from common.media_limits import MEGABYTE
-from common.outgoing import Client
+from common.limits.media import MEGABYTE
+from common.outgoing.client import Client
 from deploy.local.conditions import wait_until
 from media.models import NO_OWNER, LinkPreview, Media
 from media.services import links, previewing

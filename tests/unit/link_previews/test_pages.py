@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from common.media_limits import MEGABYTE
+from common.limits.media import MEGABYTE
 from media import processing
 from media.processing import Page, pool
 from media.services.link_reading import MAX_PAGE_BYTES

@@ -11,7 +11,7 @@ import pytest
 import mastodon_api
 from accounts import services
 from common.http.revocation import revocations
-from common.scopes import SUBJECTS, covers
+from common.tokens.scopes import SUBJECTS, covers
 from operations.declaring import Operation
 from tests.support.rollback import rolled_back
 from tests.support.third_party import AppClient, app_of

@@ -20,7 +20,7 @@ from archives import files as job_files
 from archives.models import Job
 from archives.services import pruning as job_pruning
 from archives.services.starting import start_import as start_job
-from common.media_limits import MEGABYTE
+from common.limits.media import MEGABYTE
 from common.storage import uploads
 from media import files
 from media.models import Media, State

@@ -12,7 +12,7 @@ import psutil
 import pytest
 from PIL import Image
 
-from common import media_limits as limits
+from common.limits import media as limits
 from media import processing
 from media.processing import Busy, Pending, Refused, pool
 from tests.support import media_samples as samples

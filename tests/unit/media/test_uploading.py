@@ -8,8 +8,8 @@ from PIL import Image
 from rest_framework.test import APIClient
 
 from accounts.models import User
-from common import media_limits as limits
 from common.errors import TooMany
+from common.limits import media as limits
 from deploy.local.conditions import wait_until
 from media import files
 from media.models import Media

@@ -15,12 +15,12 @@ from rest_framework.test import APIClient
 
 from accounts import services
 from accounts.models import User
-from common import breakers
 from common.errors import OUTAGES, Unavailable
 from common.http import revocation
 from common.postgresql import deadlines
 from common.postgresql.base import breaker
 from common.redis import connection
+from common.resilience import breakers
 from deploy.local.conditions import wait_until
 from grpc_services.clients import calls
 from messaging import loop_health

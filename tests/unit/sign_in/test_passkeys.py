@@ -12,7 +12,7 @@ from rest_framework.test import APIClient
 from accounts import demo_password, passwords, services
 from accounts.models import Passkey, PendingLogin, RecoveryCode, User
 from accounts.services.recovery import make_link
-from common.relying_party import find_relying_party
+from common.site.relying_party import find_relying_party
 from tests.support.factors import Enrolment, PasskeyDevice, enrol
 from tests.support.fixture_types import Rates
 from tests.support.responses import assert_refused

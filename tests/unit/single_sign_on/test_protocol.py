@@ -19,8 +19,8 @@ from accounts.models import (
     User,
 )
 from accounts.oidc.provider import fetch_configuration
-from common import outgoing
-from common.breakers import FAILURE_THRESHOLD
+from common.outgoing import client as outgoing
+from common.resilience.breakers import FAILURE_THRESHOLD
 from tests.support.loopback_sites import Route, hang, respond
 from tests.support.small_provider import CLIENT_ID, DISCOVERY_PATH, SmallProvider, make_key
 from tests.unit.single_sign_on.steps import (

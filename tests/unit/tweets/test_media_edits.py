@@ -6,7 +6,7 @@ import pytest
 from django.core.management import call_command
 
 from accounts.models import User
-from common import media_limits
+from common.limits import media
 from media.models import Ban, Media, State
 from media.services import changes
 from moderation.models import Snapshot
@@ -94,8 +94,8 @@ def test_a_refused_edit_changes_nothing(author: Person, bob: User) -> None:
 
 
 def test_the_versions_have_a_limit_of_uploads(author: Person) -> None:
-    id, size = author.post(), media_limits.MAX_PER_TWEET
-    for _ in range(media_limits.MAX_PER_HISTORY // size):
+    id, size = author.post(), media.MAX_PER_TWEET
+    for _ in range(media.MAX_PER_HISTORY // size):
         assert edit(author, id, *(upload(author) for _ in range(size))).status_code == 200
 
     assert "20 uploads in all" in edit(author, id, upload(author)).json()["error"]["message"]

@@ -14,7 +14,7 @@ from pytest_django import Settings
 from accounts import mails, members_only_mark
 from accounts.models import SiteImage, SiteProfile, User
 from archives.writing.archive import Archive
-from common import site_profile
+from common.site import profile
 from tests.support.channels import outage_of
 from tests.support.factories import UserFactory
 from tests.support.third_party import AppClient
@@ -188,7 +188,7 @@ def test_an_outage_keeps_the_last_profile(
     assert "Old name" in Client().get("/login").text
     SiteProfile.objects.update(name="New name")  # as another process does
     assert "Old name" in Client().get("/login").text
-    monkeypatch.setattr(site_profile, "CACHE_SECONDS", 0)
+    monkeypatch.setattr(profile, "CACHE_SECONDS", 0)
 
     with outage_of("accounts", settings):
         assert "Old name" in Client().get("/login").text

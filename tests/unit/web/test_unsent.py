@@ -7,8 +7,8 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
 from accounts.models import User
-from common import media_limits
 from common.http import transfers
+from common.limits import media
 from tests.support.factories import PASSWORD
 from tests.unit.web.conftest import Visit
 from tweets.models import Tweet
@@ -45,7 +45,7 @@ def test_a_text_outlives_too_many_uploads(
     alice: User, visit: Visit, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     client = visit(alice)
-    monkeypatch.setattr(media_limits, "MAX_ARRIVING_PER_PERSON", 0)
+    monkeypatch.setattr(media, "MAX_ARRIVING_PER_PERSON", 0)
 
     refused = client.post("/compose", {"content": "Half a thought", "file_1": photo()})
 

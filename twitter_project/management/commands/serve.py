@@ -30,8 +30,8 @@ from common import command_options as types
 from common import lifecycle
 from common.addresses import is_loopback
 from common.database.newer_databases import check_databases
-from common.members_only import check_mark_at_start
 from common.observability import monitor
+from common.site.members_only import check_mark_at_start
 from twitter_project import gc_tuning
 from upkeep import data_lock, embedded_database
 from upkeep.program import PROGRAM

@@ -1,4 +1,4 @@
-"""Parses and resolves the URLs that `common.outgoing` requests."""
+"""Parses and resolves the URLs that `common.outgoing.client` requests."""
 
 import re
 from urllib.parse import quote

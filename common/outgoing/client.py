@@ -28,8 +28,8 @@ from aiohttp.http import HttpProcessingError
 from django.utils.http import parse_http_date_safe
 from yarl import URL
 
-from common import public_addresses
-from common.outgoing_urls import join_urls, parse_url
+from common.outgoing import public_addresses
+from common.outgoing.urls import join_urls, parse_url
 
 T = TypeVar("T")
 

@@ -7,7 +7,7 @@ from urllib.parse import urlsplit
 from django.conf import settings
 from django.http.request import split_domain_port
 
-from common.domains import find_host
+from common.fediverse.domains import find_host
 from common.text.mentions import AtWord, find_at_words
 from common.text.spans import drop_starting_in
 

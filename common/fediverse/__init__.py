@@ -1,0 +1,1 @@
+"""Names the people, posts and domains of other servers."""

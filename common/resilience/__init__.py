@@ -1,0 +1,1 @@
+"""Keeps a slow or failed server from stopping its callers."""

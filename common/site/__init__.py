@@ -1,0 +1,1 @@
+"""Describes this site: its name, its colours and who may read it."""

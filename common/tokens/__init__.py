@@ -1,0 +1,1 @@
+"""Defines the scopes of access tokens, and the tokens for appeals and unsubscribing."""
