@@ -13,7 +13,11 @@ from common.fediverse.handles import is_handle
 from common.ids import parse_id, require_id
 from grpc_services.clients import sharing
 from grpc_services.clients.remote_people import PROFILE, RelationKind
-from grpc_services.constants import MAX_BIO_LENGTH, MAX_DISPLAY_NAME_LENGTH, MAX_PROFILE_FIELDS
+from grpc_services.domain.constants import (
+    MAX_BIO_LENGTH,
+    MAX_DISPLAY_NAME_LENGTH,
+    MAX_PROFILE_FIELDS,
+)
 from grpc_services.generated import user_service_pb2 as pb
 from grpc_services.requests import (
     check_no_nul,

@@ -12,7 +12,7 @@ from common.errors import Invalid
 from common.text.invisible import breaks_line, is_invisible
 from common.text.lines import have_same_lines, in_one_line
 from grpc_services.clients.accounts import ProfileField
-from grpc_services.constants import MessagesFrom
+from grpc_services.domain.constants import MessagesFrom
 
 _NOT_VISIBLE_MESSAGE = "must contain a visible character"
 _BREAKS_LINE_MESSAGE = "must not contain direction marks, control characters or line breaks"

@@ -9,7 +9,7 @@ from archives.services import starting
 from common.http.pagination import DEFAULT_LIMIT, PageQuery, format_cursor, read_cursor
 from common.idempotency import key_header
 from common.ids import created_at, require_id
-from grpc_services.confirmed_email import check_may_post
+from grpc_services.domain.confirmed_email import check_may_post
 from operations.declaring import Json, SignedIn, operation
 
 _IDEMPOTENCY_HEADER = key_header(

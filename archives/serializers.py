@@ -12,7 +12,7 @@ from common.http.serializers import OptionField, OwnPasswordField, StrictSeriali
 from common.ids import created_at
 from common.limits.media import MAX_ARCHIVE_BYTES
 from common.times import format_time
-from grpc_services.constants import Visibility
+from grpc_services.domain.constants import Visibility
 from operations.declaring import Json
 
 EXPORT_PATH = "/users/me/export"

@@ -13,8 +13,8 @@ from common.times import format_time
 from grpc_services.attributes import ATTRIBUTES
 from grpc_services.clients.accounts import Relation, User
 from grpc_services.clients.tweets import PUBLIC, Tweet, Visibility
-from grpc_services.constants import EVERYONE, POLICY_CHOICES
-from grpc_services.link_previews import as_card
+from grpc_services.domain.constants import EVERYONE, POLICY_CHOICES
+from grpc_services.domain.link_previews import as_card
 from hydration.fields import (
     COUNT,
     DAY,

@@ -13,7 +13,7 @@ from common.fediverse.handles import find_handles, is_own_host, normalize_handle
 from common.ids import parse_id_unless_username
 from common.text.length import MAX_CHARACTERS
 from federation import operations as federation
-from grpc_services.constants import MAX_RECIPIENTS, USERNAME_PATTERN
+from grpc_services.domain.constants import MAX_RECIPIENTS, USERNAME_PATTERN
 from operations.responses import index_by_name
 
 

@@ -24,7 +24,7 @@ from common.http.throttling import client_address
 from common.live.dialects import Connect, Delivery
 from common.live.log import DELETED, EDITED, NOTIFICATION, TWEET
 from common.tokens import scopes
-from grpc_services.constants import MASTODON_TYPES
+from grpc_services.domain.constants import MASTODON_TYPES
 from grpc_services.people import acting
 from hydration.shapes import Json
 from mastodon_api.endpoints import (

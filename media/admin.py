@@ -16,7 +16,7 @@ from common.errors import NotFound, Unavailable
 from common.ids import created_at, parse_id
 from grpc_services.clients import enforcement, moderation
 from grpc_services.clients.tweets import MENTIONED
-from grpc_services.staff_content import ContentAdmin
+from grpc_services.domain.staff_content import ContentAdmin
 from media import names, permissions, views
 from media.models import LINK_PURPOSE, Media, State, held_by
 from media.services import bans

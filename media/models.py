@@ -9,7 +9,7 @@ from collections.abc import Collection
 from django.db import models
 from django.db.models import Q
 
-from grpc_services.constants import FOLLOWERS, MENTIONED
+from grpc_services.domain.constants import FOLLOWERS, MENTIONED
 
 # Matches the uploads of restricted tweets.
 RESTRICTED = Q(visibility__in=(FOLLOWERS, MENTIONED))

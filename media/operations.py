@@ -4,8 +4,8 @@ from common.idempotency import key_header
 from common.ids import require_id
 from common.limits import media as limits
 from grpc_services.clients.media import Attachment
-from grpc_services.confirmed_email import check_may_post
-from grpc_services.link_previews import LinkPreview, as_card
+from grpc_services.domain.confirmed_email import check_may_post
+from grpc_services.domain.link_previews import LinkPreview, as_card
 from hydration.fields import serialize_shape
 from hydration.shapes import LINK_PREVIEW
 from media import selectors, serializers

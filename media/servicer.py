@@ -13,7 +13,7 @@ from grpc_services.clients.imports import FILE, UPLOAD, Upload
 from grpc_services.clients.media import dump
 from grpc_services.clients.remote_images import RESULT
 from grpc_services.clients.remote_people import MAX_AVATAR_BYTES, require_remote
-from grpc_services.constants import Visibility
+from grpc_services.domain.constants import Visibility
 from grpc_services.generated import media_service_pb2 as pb
 from grpc_services.generated.media_service_pb2_grpc import MediaServicer as Base
 from grpc_services.generated.own_data_pb2 import OwnDataReq, OwnDataRes

@@ -99,7 +99,7 @@ class Action(Dated):
     # for a removal: the uploads that it bans, and the texts of its first tweets by their ids
     media_ids = models.JSONField(null=True)
     texts = models.JSONField(null=True)
-    # for a removal of previews: the links that it bans, see `grpc_services.link_previews.key_of`
+    # the links that a removal of previews bans: see `grpc_services.domain.link_previews.key_of`
     link_keys = models.JSONField(null=True)
     undone_at = models.DateTimeField(null=True)
     # when a suspension or a limit expires, and whether the accounts service has lifted it since
@@ -201,7 +201,7 @@ class Snapshot(models.Model):
     posted_at = models.DateTimeField(null=True)
     # the tweets that it replies to and quotes: see `services.copying`
     context = models.JSONField(null=True)
-    # the tweet's preview, as JSON: see `grpc_services.link_previews`
+    # the tweet's preview, as JSON: see `grpc_services.domain.link_previews`
     link_preview = models.TextField(default="", db_default="")
 
     class Meta:

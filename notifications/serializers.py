@@ -15,7 +15,7 @@ from common.http.serializers import (
     TextField,
 )
 from common.ids import ID_PATTERN
-from grpc_services.constants import ApiNotificationKind
+from grpc_services.domain.constants import ApiNotificationKind
 from hydration.shapes import TweetSerializer, UserSerializer
 from notifications import models
 

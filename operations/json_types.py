@@ -7,7 +7,7 @@ validates them at run time. `/schema` explains each field, and
 
 from typing import Literal, NotRequired, TypedDict
 
-from grpc_services.constants import ApiNotificationKind
+from grpc_services.domain.constants import ApiNotificationKind
 
 
 class UserSummary(TypedDict):

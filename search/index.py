@@ -55,7 +55,7 @@ class Document:
     content: str
     created_at: datetime
     traits: tuple[str, ...] = ()  # sorted; see `search.traits`
-    # See `grpc_services.other_texts`. None if an earlier version indexed the tweet.
+    # See `grpc_services.domain.other_texts`. None if an earlier version indexed the tweet.
     other_texts: tuple[str, ...] | None = ()
     version: int = CREATED_VERSION
     hidden: bool = False  # its author is suspended, limited or deleted

@@ -10,7 +10,7 @@ from grpc_services.clients import accounts, tweets
 from grpc_services.clients.accounts import HiddenUsers
 from grpc_services.clients.calls import MAX_IDS
 from grpc_services.clients.tweets import PUBLIC, Tweet
-from grpc_services.other_texts import list_other_texts
+from grpc_services.domain.other_texts import list_other_texts
 from search import routing, traits
 from search.index import CREATED_VERSION, Document, Rebuild
 

@@ -7,7 +7,7 @@ version, and `search.outdated` writes it again.
 from collections.abc import Collection
 
 from grpc_services.clients.tweets import Tweet
-from grpc_services.tweet_parts import list_parts
+from grpc_services.domain.tweet_parts import list_parts
 from messaging.events import TweetCreated
 
 # ISO 639's code for an undetermined language.

@@ -19,10 +19,10 @@ from common.admin import MAX_ROWS, LargeTableAdmin, format_admin_time
 from common.database.index_order import newest_of
 from common.errors import Unavailable
 from common.ids import first_id_at, parse_id
-from grpc_services import link_previews
 from grpc_services.clients import enforcement, media, polls
 from grpc_services.clients.tweets import MENTIONED
-from grpc_services.staff_content import ContentAdmin
+from grpc_services.domain import link_previews
+from grpc_services.domain.staff_content import ContentAdmin
 from tweets import permissions, services
 from tweets.models import HiddenTrend, HiddenTrendingTweet, Like, Tweet, TweetQuerySet
 from tweets.models.tweets import TABS

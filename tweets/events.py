@@ -9,13 +9,13 @@ from datetime import datetime
 from typing import Protocol
 
 from common.ids import created_at
-from grpc_services import link_previews
 from grpc_services.clients import media, polls
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.polls import Poll
 from grpc_services.clients.tweets import MENTIONED, Mention
-from grpc_services.other_texts import list_other_texts
-from grpc_services.tweet_parts import list_parts
+from grpc_services.domain import link_previews
+from grpc_services.domain.other_texts import list_other_texts
+from grpc_services.domain.tweet_parts import list_parts
 from messaging.events import TweetCreated, TweetReposted
 from tweets.entities import has_link
 

@@ -12,7 +12,7 @@ from grpc_services.clients.remote_images import WANTED, Outcome
 from grpc_services.clients.remote_people import require_remote
 from grpc_services.clients.sharing import PAGE_SIZE, CollectionKind
 from grpc_services.clients.tweets import ReactionKind
-from grpc_services.constants import MAX_RECIPIENTS, PUBLIC, VISIBILITIES
+from grpc_services.domain.constants import MAX_RECIPIENTS, PUBLIC, VISIBILITIES
 from grpc_services.generated import tweet_service_pb2 as pb
 from grpc_services.requests import check_no_nul, check_size, read_cursor, read_ids, read_option
 from messaging import wakeup

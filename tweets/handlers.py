@@ -7,9 +7,9 @@ of `user.deleted` finds the rows that were committed before the deletion.
 
 from collections.abc import Sequence
 
-from grpc_services import link_previews
 from grpc_services.clients import accounts
 from grpc_services.clients.tweets import MENTIONED
+from grpc_services.domain import link_previews
 from hydration.invalidate import Change, drop
 from messaging.events import (
     ImagesChanged,

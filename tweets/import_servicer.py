@@ -12,7 +12,7 @@ from common.ids import require_id
 from common.times import from_ms
 from grpc_services.attributes import Attributes, attributes_of
 from grpc_services.clients.imports import KNOWN_TWEET, MAX_LINES, TWEET_KEY_PATTERN, ImportedTweet
-from grpc_services.constants import EVERYONE, QuotePolicy, ReplyPolicy, Visibility
+from grpc_services.domain.constants import EVERYONE, QuotePolicy, ReplyPolicy, Visibility
 from grpc_services.generated import tweet_service_pb2 as pb
 from grpc_services.mapping import Mapper
 from grpc_services.requests import check_size, read_ids, read_option

@@ -8,7 +8,7 @@ from common.errors import Invalid
 from common.text.invisible import is_invisible
 from common.text.length import MAX_CHARACTERS, MAX_THREAD_LENGTH, measure
 from common.text.storable import UNSTORABLE
-from grpc_services.constants import MAX_MESSAGE_LENGTH
+from grpc_services.domain.constants import MAX_MESSAGE_LENGTH
 
 
 def check_content(

@@ -3,8 +3,8 @@
 from collections.abc import Collection
 
 from grpc_services.clients.links import Links
-from grpc_services.constants import PUBLIC, UNLISTED
-from grpc_services.link_previews import list_links
+from grpc_services.domain.constants import PUBLIC, UNLISTED
+from grpc_services.domain.link_previews import list_links
 from tweets.models import Tweet
 
 

@@ -15,7 +15,7 @@ from common.errors import Forbidden, Invalid, Unavailable
 from grpc_services.clients import accounts
 from grpc_services.clients.accounts import Relation
 from grpc_services.clients.tweets import MENTIONED, Tweet
-from grpc_services.constants import EVERYONE
+from grpc_services.domain.constants import EVERYONE
 from hydration.read import load_people
 from hydration.shapes import Json
 from hydration.visibility import NO_RELATION, People

@@ -1,10 +1,10 @@
-"""Applies the recipient rules of `grpc_services.recipients` to database rows and queries."""
+"""Applies the recipient rules of `grpc_services.domain.recipients` to database rows and queries."""
 
 from django.db.models import Q
 
 from common.database.queries import Param
 from grpc_services.clients.tweets import MENTIONED
-from grpc_services.recipients import find_chat_id, find_recipients
+from grpc_services.domain.recipients import find_chat_id, find_recipients
 from tweets.entities import load_mentions
 from tweets.models import Tweet
 

@@ -13,7 +13,7 @@ from common.fediverse.handles import is_handle
 from common.text.cutting import cut
 from grpc_services.clients.remote_tweets import MAX_CONTENT_LENGTH, RemotePost
 from grpc_services.clients.tweets import Mention
-from grpc_services.constants import MENTIONED
+from grpc_services.domain.constants import MENTIONED
 from tweets.entities import MAX_MENTIONS
 
 _HANDLE = re.compile(

@@ -23,7 +23,7 @@ from common.http.pagination import MAX_LIMIT
 from common.ids import first_id_at
 from grpc_services.clients import accounts
 from grpc_services.clients.calls import MAX_IDS
-from grpc_services.constants import PUBLIC
+from grpc_services.domain.constants import PUBLIC
 from tweets.selectors.listings import ListedEntry
 
 log = logging.getLogger(__name__)

@@ -12,7 +12,7 @@ from common.errors import NotFound
 from common.ids import parse_id, possible_tweet_ids
 from common.text.tags import require_hashtag
 from common.text.tweet_urls import parse_tweet_url
-from grpc_services.constants import PUBLIC
+from grpc_services.domain.constants import PUBLIC
 from tweets import permissions, services
 from tweets.models import HiddenTrend, HiddenTrendingTweet, Tweet
 

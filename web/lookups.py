@@ -11,7 +11,7 @@ from common.fediverse.handles import find_handles, normalize_handle
 from common.http.pagination import MAX_LIMIT
 from common.text.length import MAX_CHARACTERS
 from federation import operations as federation
-from grpc_services.constants import MAX_RECIPIENTS, USERNAME_PATTERN
+from grpc_services.domain.constants import MAX_RECIPIENTS, USERNAME_PATTERN
 from operations.json_types import Author, Tweet
 from operations.responses import index_by_name
 from tweets import operations as tweets

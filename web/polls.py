@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from common.errors import Invalid
-from grpc_services.constants import MAX_POLL_OPTIONS, MIN_POLL_OPTIONS
+from grpc_services.domain.constants import MAX_POLL_OPTIONS, MIN_POLL_OPTIONS
 from hydration.shapes import Json
 from operations.json_types import Tweet
 

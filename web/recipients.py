@@ -14,7 +14,7 @@ from django.http import QueryDict
 
 from common.errors import Invalid
 from common.fediverse.handles import drop_own_host, find_mentioned_names, normalize_handle
-from grpc_services.constants import MAX_RECIPIENTS
+from grpc_services.domain.constants import MAX_RECIPIENTS
 from operations.json_types import Tweet, UserSummary
 from web.lookups import fetch_remote_people, get_users_named
 

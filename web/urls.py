@@ -8,7 +8,7 @@ from django.urls.converters import StringConverter
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from common.fediverse.handles import HANDLE_PATTERN
-from grpc_services.constants import USERNAME_PATTERN
+from grpc_services.domain.constants import USERNAME_PATTERN
 from web.views import (
     announcements,
     app_links,

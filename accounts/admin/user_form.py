@@ -18,7 +18,7 @@ from common.http.exceptions import to_service_error
 from common.http.serializers import validate
 from common.text.lines import in_one_line
 from grpc_services.clients.accounts import ProfileField
-from grpc_services.constants import (
+from grpc_services.domain.constants import (
     MAX_FIELD_NAME_LENGTH,
     MAX_FIELD_VALUE_LENGTH,
     MAX_PROFILE_FIELDS,

@@ -29,7 +29,7 @@ from accounts.passwords import normalize_password
 from accounts.usernames import MAX_LENGTH, is_reserved, is_username
 from common.database.unique_index import UniqueIndex
 from common.ids import new_id
-from grpc_services.constants import EVERYONE
+from grpc_services.domain.constants import EVERYONE
 
 _LAST_CHARACTER = "\U0010ffff"
 REMOTE_PREFIX = "~"
@@ -227,7 +227,7 @@ class User(AbstractBaseUser, PermissionsMixin):
     hides_follows = models.BooleanField(default=False, db_default=False)
     # the user declares that a program writes the account's tweets
     bot = models.BooleanField(default=False, db_default=False)
-    # who may start a chat with this user: see `grpc_services.constants.MessagesFrom`
+    # who may start a chat with this user: see `grpc_services.domain.constants.MessagesFrom`
     messages_from = models.CharField(max_length=9, default="everyone", db_default="everyone")
     # the defaults for new tweets
     reply_policy = models.CharField(max_length=9, default=EVERYONE, db_default=EVERYONE)

@@ -9,7 +9,7 @@ from common.text.folding import fold
 from common.text.tags import require_hashtag
 from common.times import format_time
 from grpc_services.clients.accounts import User
-from grpc_services.constants import FOLLOWERS, PUBLIC, narrowest
+from grpc_services.domain.constants import FOLLOWERS, PUBLIC, narrowest
 from hydration.shapes import Json, serialize_user
 from operations import responses
 from operations.declaring import OptionalAuth, SignedIn, operation

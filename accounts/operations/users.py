@@ -11,7 +11,7 @@ from accounts.profiles import Profile
 from accounts.serializers import ProfilesQuery
 from common.http.lookups import read_ids
 from grpc_services.clients.accounts import User
-from grpc_services.constants import POLICY_CHOICES
+from grpc_services.domain.constants import POLICY_CHOICES
 from hydration.read import load_people
 from hydration.shapes import AUTHOR_EXAMPLE, Json, serialize_user
 from operations import responses

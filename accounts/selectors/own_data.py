@@ -37,7 +37,7 @@ from common.database.index_order import oldest_of
 from common.ids import created_at
 from grpc_services.clients import media
 from grpc_services.clients.own_data import Row, serialize_attachment
-from grpc_services.constants import POLICY_CHOICES
+from grpc_services.domain.constants import POLICY_CHOICES
 from grpc_services.own_data import Source, per_row
 
 _FOLLOW_CHOICES = ("notifies", "shows_reposts")

@@ -12,7 +12,7 @@ from common.http.serializers import (
     StrictSerializer,
     TextField,
 )
-from grpc_services.constants import VISIBILITIES
+from grpc_services.domain.constants import VISIBILITIES
 
 
 class PreferencesBody(StrictSerializer):

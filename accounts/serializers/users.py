@@ -17,7 +17,7 @@ from common.http.serializers import (
 )
 from grpc_services.clients.accounts import ProfileField
 from grpc_services.clients.calls import MAX_IDS
-from grpc_services.constants import (
+from grpc_services.domain.constants import (
     MAX_BIO_LENGTH,
     MAX_DISPLAY_NAME_LENGTH,
     MAX_FIELD_NAME_LENGTH,

@@ -13,7 +13,7 @@ from accounts.services.pairs import locked_pair
 from common.database.transactions import with_new_id
 from common.errors import Conflict
 from grpc_services.clients.lists import MAX_MEMBERS
-from grpc_services.constants import MAX_LISTS
+from grpc_services.domain.constants import MAX_LISTS
 
 
 def create_list(*, user_id: int, name: str, key: str | None = None) -> PeopleList:

@@ -6,7 +6,7 @@ from accounts import permissions, selectors
 from accounts.models import FeaturedTag
 from accounts.services.owned import locked_owner
 from common.database.transactions import with_new_id
-from grpc_services.constants import MAX_FEATURED_TAGS
+from grpc_services.domain.constants import MAX_FEATURED_TAGS
 
 MAX_DISMISSED = 500
 

@@ -18,7 +18,7 @@ from common.errors import Invalid, NotFound
 from common.http.revocation import user_member
 from common.ids import new_id
 from common.privacy import require_privacy_enabled
-from grpc_services.constants import POLICY_CHOICES
+from grpc_services.domain.constants import POLICY_CHOICES
 from hydration.invalidate import Change, drop_after_commit, withhold_user
 from messaging import outbox
 from messaging.events import UserDeleted, UserUpdated

@@ -15,7 +15,7 @@ from grpc_services.clients import imports
 from grpc_services.clients.accounts import User
 from grpc_services.clients.imports import MAX_CONTENT_LENGTH, ImportedTweet, KnownTweet
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC
-from grpc_services.constants import VISIBILITIES
+from grpc_services.domain.constants import VISIBILITIES
 
 _DELETED_MESSAGE = (
     "you deleted this tweet after the export; to restore it, choose that and import again"

@@ -39,7 +39,7 @@ from common.text.storable import storable
 from common.times import parse_time
 from grpc_services.attributes import ATTRIBUTES
 from grpc_services.clients.imports import TWEET_KEY_PATTERN
-from grpc_services.constants import EVERYONE, POLICY_CHOICES
+from grpc_services.domain.constants import EVERYONE, POLICY_CHOICES
 
 _FORMAT = "microblog-archive"
 _VERSION = 1

@@ -7,7 +7,7 @@ from typing import IO, Literal, TypeAlias, get_args
 
 from common.limits.media import MAX_ARCHIVE_BYTES, MEGABYTE
 from grpc_services.attributes import Attributes
-from grpc_services.constants import EVERYONE
+from grpc_services.domain.constants import EVERYONE
 
 Kind: TypeAlias = Literal["follows", "blocks", "mutes", "bookmarks", "tweets", "lists", "domains"]
 KINDS: tuple[Kind, ...] = get_args(Kind)

@@ -16,7 +16,7 @@ from federation.models import Actor
 from federation.protocol import uris
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.tweets import Tweet
-from grpc_services.constants import MENTIONED, PUBLIC, UNLISTED
+from grpc_services.domain.constants import MENTIONED, PUBLIC, UNLISTED
 from hydration.shapes import Json
 
 _MEDIA_TYPES = {"jpg": "image/jpeg", "png": "image/png", "webp": "image/webp", "mp4": "video/mp4"}

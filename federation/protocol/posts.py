@@ -33,7 +33,7 @@ from grpc_services.clients.remote_tweets import (
     MAX_WARNING_LENGTH,
     RemoteFile,
 )
-from grpc_services.constants import (
+from grpc_services.domain.constants import (
     FOLLOWERS,
     MAX_RECIPIENTS,
     MENTIONED,

@@ -20,9 +20,9 @@ from federation.protocol.properties import (
     list_objects,
 )
 from federation.protocol.texts import as_line, from_short_html
-from grpc_services import constants
 from grpc_services.clients.accounts import ProfileField
 from grpc_services.clients.remote_people import RemoteProfile
+from grpc_services.domain import constants
 from hydration.shapes import Json
 
 ACTOR_TYPES = ("Person", "Service", "Application", "Group", "Organization")

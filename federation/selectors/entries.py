@@ -10,7 +10,7 @@ from federation.selectors import policies
 from grpc_services.clients import accounts, enforcement, remote_tweets, sharing, tweets
 from grpc_services.clients.sharing import LocalProfile
 from grpc_services.clients.tweets import Tweet
-from grpc_services.constants import FOLLOWERS
+from grpc_services.domain.constants import FOLLOWERS
 from hydration.visibility import NO_RELATION, Audience, People, audience_of
 
 # An inbox's followers are checked in batches, until one of them may read the tweet.

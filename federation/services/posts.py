@@ -16,8 +16,8 @@ from federation.services import actors, saving
 from federation.services.fetching import Fetcher, Task
 from grpc_services.clients import remote_tweets, sharing
 from grpc_services.clients.remote_tweets import RemoteFile, RemoteMention, RemotePost
-from grpc_services.constants import MAX_RECIPIENTS, MENTIONED
-from grpc_services.link_previews import list_links
+from grpc_services.domain.constants import MAX_RECIPIENTS, MENTIONED
+from grpc_services.domain.link_previews import list_links
 
 MAX_ANCESTORS = 20
 MAX_WITHDRAWALS_PER_HOST = 10_000

@@ -18,7 +18,7 @@ from federation.selectors.rows import find_first
 from federation.services import actors, posts
 from federation.services.fetching import Fetcher, Task
 from grpc_services.clients import remote_tweets, tweets
-from grpc_services.constants import PUBLIC, UNLISTED
+from grpc_services.domain.constants import PUBLIC, UNLISTED
 
 # A reply waits once, and this long, for a parent that may still come.
 PARENT_WAIT = timedelta(minutes=1)

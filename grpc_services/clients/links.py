@@ -1,4 +1,4 @@
-"""Reads the links to preview from the tweets service: see `grpc_services.link_previews`."""
+"""Reads the links to preview from the tweets service: see `grpc_services.domain.link_previews`."""
 
 from collections.abc import Collection
 from typing import NamedTuple

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from grpc_services.channels import channel
 from grpc_services.clients.calls import call, call_batches
-from grpc_services.constants import NotificationKind
+from grpc_services.domain.constants import NotificationKind
 from grpc_services.generated import notification_service_pb2 as pb
 from grpc_services.generated.notification_service_pb2_grpc import NotificationStub
 

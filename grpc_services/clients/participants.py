@@ -5,11 +5,11 @@ from collections.abc import Collection
 from common.http.pagination import Page
 from grpc_services.clients.calls import call, call_batches
 from grpc_services.clients.tweets import MAX_INVOLVED_USERS, SERVICE, stub
-from grpc_services.constants import FOLLOWERS as FOLLOWERS
-from grpc_services.constants import MENTIONED as MENTIONED
-from grpc_services.constants import PUBLIC as PUBLIC
-from grpc_services.constants import UNLISTED as UNLISTED
-from grpc_services.constants import Visibility as Visibility
+from grpc_services.domain.constants import FOLLOWERS as FOLLOWERS
+from grpc_services.domain.constants import MENTIONED as MENTIONED
+from grpc_services.domain.constants import PUBLIC as PUBLIC
+from grpc_services.domain.constants import UNLISTED as UNLISTED
+from grpc_services.domain.constants import Visibility as Visibility
 from grpc_services.generated import tweet_service_pb2 as pb
 
 

@@ -5,7 +5,7 @@ from datetime import datetime
 
 import orjson
 
-from grpc_services import constants
+from grpc_services.domain import constants
 
 MAX_OPTION_LENGTH = constants.MAX_POLL_OPTION_LENGTH
 DEFAULT_SECONDS = 24 * 3600

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from grpc_services.clients import tweets
 from grpc_services.clients.calls import call, call_batches
-from grpc_services.constants import Visibility
+from grpc_services.domain.constants import Visibility
 from grpc_services.generated import tweet_service_pb2 as pb
 from grpc_services.mapping import Mapper
 

@@ -285,7 +285,7 @@ class BanLinksReq(_message.Message):
     """ends the action's bans permanently"""
     @_builtins.property
     def keys(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]:
-        """see grpc_services/link_previews.py"""
+        """see grpc_services/domain/link_previews.py"""
 
     def __init__(
         self,

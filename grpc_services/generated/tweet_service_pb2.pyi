@@ -110,14 +110,14 @@ class TweetStruct(_message.Message):
     media: _builtins.str
     """JSON, or empty: see grpc_services/clients/media.py"""
     addressed_ids: _builtins.str
-    """The stored recipients of a message, as JSON: see grpc_services/recipients.py"""
+    """The stored recipients of a message, as JSON: see grpc_services/domain/recipients.py"""
     parent_url: _builtins.str
     """These are set in an imported reply whose parent is not on this site. Each is empty if it is
     unknown.
     """
     parent_name: _builtins.str
     link_preview: _builtins.str
-    """JSON, or empty: see grpc_services/link_previews.py"""
+    """JSON, or empty: see grpc_services/domain/link_previews.py"""
     is_preview_removed: _builtins.bool
     """it gets no link preview"""
     url: _builtins.str

@@ -5,7 +5,7 @@ from typing import Literal, TypedDict
 from django.conf import settings
 
 from common.limits import media
-from grpc_services import constants
+from grpc_services.domain import constants
 from mastodon_api.entities.accounts import EmptyList
 
 FeedAccess = Literal["public", "authenticated", "disabled"]

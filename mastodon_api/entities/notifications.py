@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from typing import NotRequired, TypedDict
 
-from grpc_services.constants import mastodon_type_of
+from grpc_services.domain.constants import mastodon_type_of
 from hydration.shapes import Json
 from mastodon_api.entities.accounts import Account
 from mastodon_api.entities.statuses import Status

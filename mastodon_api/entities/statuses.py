@@ -10,7 +10,7 @@ from common.fediverse.ids import tweet_uri
 from common.ids import created_at
 from common.text import html
 from common.times import format_time
-from grpc_services.constants import EVERYONE, MENTIONED, PUBLIC, UNLISTED
+from grpc_services.domain.constants import EVERYONE, MENTIONED, PUBLIC, UNLISTED
 from mastodon_api.entities.accounts import VISIBILITIES, Account, EmptyList, Visibility
 from mastodon_api.entities.cards import PreviewCard, serialize_card
 from mastodon_api.entities.filters import Filter, FilterResult, serialize_filter_results

@@ -5,7 +5,7 @@ from typing import Literal, TypedDict
 from accounts import operations as accounts
 from common.errors import NotFound
 from common.http.pagination import MAX_LIMIT
-from grpc_services.constants import MAX_LISTS
+from grpc_services.domain.constants import MAX_LISTS
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import Account, serialize_account

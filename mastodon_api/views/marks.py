@@ -6,7 +6,7 @@ from typing import cast
 
 from accounts import operations as accounts
 from common.errors import Invalid
-from grpc_services.constants import FOLLOWERS, MENTIONED
+from grpc_services.domain.constants import FOLLOWERS, MENTIONED
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import OUR_VISIBILITIES
 from mastodon_api.entities.statuses import Status

@@ -8,7 +8,7 @@ import orjson
 
 from common.errors import no_such
 from common.ids import parse_id
-from grpc_services.constants import MASTODON_TYPES
+from grpc_services.domain.constants import MASTODON_TYPES
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import Account, serialize_account

@@ -2,7 +2,7 @@
 
 from typing import TypedDict, get_args
 
-from grpc_services.constants import MASTODON_TYPES, PushPolicy
+from grpc_services.domain.constants import MASTODON_TYPES, PushPolicy
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.views.apps import get_push_key

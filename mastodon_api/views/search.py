@@ -14,7 +14,7 @@ from common.ids import possible_tweet_ids
 from common.text.tweet_urls import parse_profile_url, parse_tweet_url
 from common.tokens import scopes
 from federation import operations as federation
-from grpc_services.constants import PUBLIC, UNLISTED
+from grpc_services.domain.constants import PUBLIC, UNLISTED
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import Account, serialize_account
 from mastodon_api.entities.statuses import Status

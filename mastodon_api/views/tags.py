@@ -13,7 +13,7 @@ from common.text.folding import fold
 from common.text.html import tag_url
 from common.text.tags import require_hashtag
 from common.tokens.scopes import covers
-from grpc_services.constants import MAX_FEATURED_TAGS
+from grpc_services.domain.constants import MAX_FEATURED_TAGS
 from hydration.shapes import Json
 from mastodon_api.endpoints import ANY_SCOPE, Call, endpoint
 from mastodon_api.names import require_account_id

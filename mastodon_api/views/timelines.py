@@ -4,7 +4,7 @@ from django.conf import settings
 
 from common.errors import NotFound
 from feed import operations as feed
-from grpc_services.constants import MENTIONED
+from grpc_services.domain.constants import MENTIONED
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.statuses import Status
 from mastodon_api.names import require_account_id

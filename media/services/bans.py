@@ -10,7 +10,7 @@ from django.db.models import Q, QuerySet
 
 from common.batches import batched
 from common.database.transactions import atomic
-from grpc_services.link_previews import key_of
+from grpc_services.domain.link_previews import key_of
 from media import files, permissions
 from media.models import LINK_PURPOSE, Ban, LinkBan, Media
 from media.services.changes import BATCH_SIZE, remove

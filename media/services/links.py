@@ -1,4 +1,4 @@
-"""Records which tweets need which link preview: see `grpc_services.link_previews`.
+"""Records which tweets need which link preview: see `grpc_services.domain.link_previews`.
 
 A *use* is a `LinkUse` row, which connects a tweet to a preview. Code that changes uses locks their
 preview. So a new use either sees the finished preview, or is seen by the worker that finishes it.
@@ -17,10 +17,10 @@ from common.batches import batched
 from common.database.transactions import atomic
 from common.errors import TooMany
 from common.observability.metrics import LINK_FETCHES, ROWS_PRUNED
-from grpc_services import link_previews
 from grpc_services.clients import enforcement
 from grpc_services.clients.links import Links, get_links
-from grpc_services.link_previews import key_of
+from grpc_services.domain import link_previews
+from grpc_services.domain.link_previews import key_of
 from media.models import NO_OWNER, LinkPreview, LinkUse, Media
 from media.selectors import build_previews
 from media.services.bans import without_banned

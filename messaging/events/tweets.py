@@ -20,7 +20,7 @@ class TweetCreated(Event):
     visibility: str = "public"
     mentioned_ids: tuple[int, ...] = ()  # for a direct message, its stored recipients
     language: str = ""
-    has: tuple[str, ...] = ()  # the kinds of content in it: see `grpc_services.tweet_parts`
+    has: tuple[str, ...] = ()  # the kinds of content in it: see `grpc_services.domain.tweet_parts`
     is_sensitive: bool = False  # it is marked as sensitive, or has a content warning
     # its warning, alt texts and poll options; empty for a direct message
     other_texts: tuple[str, ...] = ()
@@ -187,7 +187,7 @@ class LinkChanged(Event):
 class LinkPreviewed(Event):
     routing_key = "link.previewed"
     tweet_id: int
-    preview: str  # see `grpc_services.link_previews`
+    preview: str  # see `grpc_services.domain.link_previews`
     at: datetime
 
 

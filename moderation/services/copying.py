@@ -5,11 +5,11 @@ from typing import Any
 
 from common.errors import NotFound, Unavailable
 from common.times import format_time
-from grpc_services import link_previews
 from grpc_services.clients import accounts, media, tweets
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.tweets import MENTIONED, Tweet
 from grpc_services.clients.versions import EarlierVersion, get_earlier_media, get_earlier_versions
+from grpc_services.domain import link_previews
 from hydration.visibility import audience_of, may_report_under_block
 from moderation.models import Snapshot
 

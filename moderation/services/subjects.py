@@ -7,9 +7,9 @@ from typing import NamedTuple
 from django.utils.text import Truncator
 
 from common.errors import Invalid, Unavailable
-from grpc_services import link_previews
 from grpc_services.clients import tweets
 from grpc_services.clients.versions import get_earlier_media
+from grpc_services.domain import link_previews
 from moderation.models import MAX_TEXT_LENGTH, TWEET_KINDS, Kind, Snapshot
 from moderation.selectors import MAX_TWEETS
 from moderation.services.copying import (

@@ -11,7 +11,7 @@ from django.db import connections, models
 from django.db.models import Q
 
 from common.database.single_rows import execute_prepared
-from grpc_services.constants import NotificationKind as Kind
+from grpc_services.domain.constants import NotificationKind as Kind
 
 KINDS: tuple[Kind, ...] = get_args(Kind)
 # The kinds of a tweet that addresses the recipient. For a direct message, they also store its chat.

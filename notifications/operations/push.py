@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from common.errors import Conflict
 from grpc_services.clients.sessions import Session
-from grpc_services.constants import PushPolicy
+from grpc_services.domain.constants import PushPolicy
 from hydration.shapes import Json
 from notifications import services
 from notifications.models import Subscription

@@ -4,7 +4,7 @@ import orjson
 from django.conf import settings
 
 from common.fediverse.handles import is_handle, shorten_handle
-from grpc_services.constants import mastodon_type_of
+from grpc_services.domain.constants import mastodon_type_of
 from hydration.shapes import Json
 from notifications.models import ADDRESSED_KINDS, Subscription
 

@@ -10,7 +10,7 @@ from rest_framework.serializers import ValidationError
 
 from common.http.serializers import FlagField, ListField, OptionField, StrictSerializer, TextField
 from common.outgoing.public_addresses import may_connect
-from grpc_services.constants import PUSH_KINDS, PushPolicy
+from grpc_services.domain.constants import PUSH_KINDS, PushPolicy
 from notifications.push import keys
 
 MAX_ENDPOINT_LENGTH = 2000

@@ -9,7 +9,7 @@ from django.utils import timezone
 from common.database.transactions import atomic
 from common.errors import NotFound, no_such
 from grpc_services.clients.sessions import Session
-from grpc_services.constants import PushPolicy
+from grpc_services.domain.constants import PushPolicy
 from messaging import periodic
 from notifications.models import Inbox, Subscription
 from notifications.push import app_tokens

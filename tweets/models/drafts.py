@@ -5,7 +5,7 @@ from typing import ClassVar
 from django.db import models
 from django.db.models import Q
 
-from grpc_services.constants import Visibility, narrowest
+from grpc_services.domain.constants import Visibility, narrowest
 
 
 class Draft(models.Model):

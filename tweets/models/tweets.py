@@ -5,8 +5,8 @@ from django.db import models
 from django.db.models import F, Q
 from django.utils import timezone
 
-from grpc_services.constants import EVERYONE, FOLLOWERS, MENTIONED, PUBLIC
-from grpc_services.recipients import load as load_recipients
+from grpc_services.domain.constants import EVERYONE, FOLLOWERS, MENTIONED, PUBLIC
+from grpc_services.domain.recipients import load as load_recipients
 
 _POSTED = Q(imported=False)
 LOCAL_REPLY = Q(root_id__isnull=False, url="")
@@ -58,7 +58,7 @@ class Tweet(models.Model):
     visibility = models.CharField(max_length=9, default=PUBLIC, db_default=PUBLIC)
     # the accounts that the content mentions, as JSON: see `tweets.entities`
     mentions = models.TextField(blank=True, default="", db_default="")
-    # the explicit recipients of a direct message, as JSON: see `grpc_services.recipients`
+    # the explicit recipients of a direct message, as JSON: see `grpc_services.domain.recipients`
     recipients = models.TextField(null=True, blank=True)  # noqa: DJ001 null is not an empty list
     # True if the recipients were copied from the thread's previous post. An edit that mentions
     # somebody replaces them. Null is treated as false.
@@ -67,7 +67,7 @@ class Tweet(models.Model):
     media = models.TextField(blank=True, default="", db_default="")
     # its poll with the numbers of votes, as JSON: see `grpc_services.clients.polls`
     poll = models.TextField(blank=True, default="", db_default="")
-    # a copy of its link's preview, as JSON: see `grpc_services.link_previews`
+    # a copy of its link's preview, as JSON: see `grpc_services.domain.link_previews`
     link_preview = models.TextField(blank=True, default="", db_default="")
     # true if the author or a moderator declined or removed the preview; it is never fetched again
     is_preview_removed = models.BooleanField(default=False, db_default=False)

@@ -15,7 +15,7 @@ from common.http.pagination import (
     serialize_cursors,
 )
 from common.ids import MAX_ID, require_id
-from grpc_services.constants import MAX_RECIPIENTS
+from grpc_services.domain.constants import MAX_RECIPIENTS
 from hydration.shapes import AUTHOR_EXAMPLE, TWEET_EXAMPLE, Json
 from operations import responses
 from operations.declaring import SignedIn, operation

@@ -10,7 +10,7 @@ from common.idempotency import key_header
 from common.ids import parse_id, require_id
 from common.times import format_time, parse_time
 from grpc_services.clients import media
-from grpc_services.confirmed_email import check_may_post
+from grpc_services.domain.confirmed_email import check_may_post
 from hydration.shapes import TWEET_EXAMPLE, Json
 from operations import responses
 from operations.declaring import SignedIn, operation

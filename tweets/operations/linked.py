@@ -6,7 +6,7 @@ from common.errors import Invalid
 from common.http.lookups import read_ids
 from common.ids import possible_tweet_ids
 from grpc_services.clients import accounts
-from grpc_services.constants import EVERYONE, MENTIONED
+from grpc_services.domain.constants import EVERYONE, MENTIONED
 from hydration.filters import apply_filters
 from hydration.read import load
 from hydration.shapes import Json

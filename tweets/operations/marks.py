@@ -7,7 +7,7 @@ import orjson
 
 from common.ids import require_id
 from grpc_services.clients.tweets import Tweet
-from grpc_services.confirmed_email import check_may_post
+from grpc_services.domain.confirmed_email import check_may_post
 from hydration.shapes import Json
 from operations import responses
 from operations.declaring import Declare, Options, SignedIn, operation

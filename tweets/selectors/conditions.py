@@ -4,7 +4,7 @@ from collections.abc import Collection
 
 from django.db.models import Exists, F, OuterRef, Q
 
-from grpc_services.constants import MENTIONED
+from grpc_services.domain.constants import MENTIONED
 from tweets.models import TweetTag
 from tweets.models.tweets import TABS
 

@@ -7,10 +7,10 @@ from typing import Any, NamedTuple
 from common.database.queries import fetch
 from common.database.transactions import execute_with_values
 from common.errors import no_such
-from grpc_services import link_previews, recipients
 from grpc_services.clients import media, polls
 from grpc_services.clients.tweets import MarkKey, Marks
 from grpc_services.clients.tweets import Tweet as TweetRecord
+from grpc_services.domain import link_previews, recipients
 from hydration.read import check_visible, is_visible
 from tweets.entities import entities_of, load_mentions
 from tweets.selectors.polls import find_choices

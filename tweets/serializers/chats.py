@@ -11,7 +11,7 @@ from common.http.serializers import (
     IdField,
     StrictSerializer,
 )
-from grpc_services.constants import MAX_RECIPIENTS
+from grpc_services.domain.constants import MAX_RECIPIENTS
 from hydration.shapes import AuthorSerializer, TweetSerializer
 from tweets.serializers.listings import TweetsAnswer
 

@@ -21,7 +21,7 @@ from common.http.serializers import (
 from common.limits.media import MAX_PER_TWEET
 from grpc_services.clients import polls
 from grpc_services.clients.tweets import Visibility
-from grpc_services.constants import (
+from grpc_services.domain.constants import (
     MAX_POLL_OPTIONS,
     MAX_RECIPIENTS,
     MIN_POLL_OPTIONS,

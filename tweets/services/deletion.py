@@ -21,7 +21,7 @@ from common.database.transactions import atomic
 from common.errors import no_such
 from common.ids import MAX_ID
 from grpc_services.clients.tweets import MENTIONED
-from grpc_services.constants import EVERYONE
+from grpc_services.domain.constants import EVERYONE
 from hydration.invalidate import Change, drop, drop_after_commit
 from messaging.events import RemainsSliced, RemovalSliced, TweetDeleted
 from messaging.outbox import publish, publish_alone

@@ -7,7 +7,7 @@ stored as `visibility`, because processes of data format 3 read only that column
 
 from common.errors import Invalid, NotFound, Unavailable
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC, Visibility
-from grpc_services.constants import narrowest
+from grpc_services.domain.constants import narrowest
 from tweets import selectors
 from tweets.audience import default_visibility
 from tweets.models import Draft

@@ -21,11 +21,11 @@ from common.errors import Invalid, Unavailable
 from common.ids import EPOCH, first_id_at
 from common.text.invisible import is_invisible
 from common.text.storable import storable
-from grpc_services import recipients
 from grpc_services.attributes import attributes_of
 from grpc_services.clients import media
 from grpc_services.clients.imports import MAX_CONTENT_LENGTH, ImportedTweet, ImportResult
 from grpc_services.clients.tweets import MENTIONED, PUBLIC
+from grpc_services.domain import recipients
 from hydration.invalidate import Change, drop_after_commit
 from messaging.events import TweetImported, TweetsAmended
 from messaging.outbox import publish

@@ -1,4 +1,4 @@
-"""A tweet's copy of its link preview: see `grpc_services.link_previews`."""
+"""A tweet's copy of its link preview: see `grpc_services.domain.link_previews`."""
 
 from collections.abc import Collection, Mapping
 from copy import copy
@@ -8,9 +8,9 @@ from django.utils import timezone
 
 from common.database.transactions import atomic
 from common.errors import no_such
-from grpc_services import link_previews
 from grpc_services.clients.tweets import Tweet as TweetRecord
-from grpc_services.link_previews import LinkPreview
+from grpc_services.domain import link_previews
+from grpc_services.domain.link_previews import LinkPreview
 from hydration.invalidate import Change, drop_after_commit
 from messaging.events import LinkChanged, PreviewChanged
 from messaging.outbox import publish, publish_alone

@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from common.batches import batched
 from common.database.transactions import atomic
-from grpc_services import link_previews
+from grpc_services.domain import link_previews
 from hydration.invalidate import Change, drop
 from messaging.events import TweetsAmended
 from messaging.outbox import publish

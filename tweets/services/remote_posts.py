@@ -21,13 +21,13 @@ from common.fediverse.handles import is_handle
 from common.ids import new_id
 from common.postgresql.statements import Row
 from common.times import from_ms, to_ms
-from grpc_services import recipients
 from grpc_services.attributes import attributes_of
 from grpc_services.clients import enforcement, media
 from grpc_services.clients.contacts import get_contacts, has_block
 from grpc_services.clients.remote_tweets import KnownPost, RemotePost
 from grpc_services.clients.tweets import Tweet as TweetRecord
-from grpc_services.constants import FOLLOWERS, MENTIONED, PUBLIC, UNLISTED
+from grpc_services.domain import recipients
+from grpc_services.domain.constants import FOLLOWERS, MENTIONED, PUBLIC, UNLISTED
 from grpc_services.permissions import act_for_remote
 from hydration.invalidate import Change, drop_after_commit
 from hydration.read import is_visible, load_people

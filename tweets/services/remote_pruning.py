@@ -13,7 +13,7 @@ from common.fediverse.handles import is_handle
 from common.ids import first_id_at
 from common.observability.metrics import ROWS_PRUNED
 from grpc_services.clients import enforcement, moderation
-from grpc_services.constants import MENTIONED
+from grpc_services.domain.constants import MENTIONED
 from messaging import periodic
 from messaging.watches import Now
 from tweets.entities import load_mentions

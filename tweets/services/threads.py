@@ -14,7 +14,7 @@ from common.http.throttling import count_items
 from common.ids import new_id, require_id
 from grpc_services.clients.tweets import MENTIONED, PUBLIC, Visibility
 from grpc_services.clients.tweets import Tweet as TweetRecord
-from grpc_services.constants import EVERYONE
+from grpc_services.domain.constants import EVERYONE
 from hydration.read import load_people
 from hydration.shapes import Json
 from hydration.visibility import People

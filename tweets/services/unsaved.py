@@ -9,7 +9,7 @@ from common.ids import EPOCH, created_at
 from grpc_services.attributes import ATTRIBUTES, AttributeArguments
 from grpc_services.clients import media
 from grpc_services.clients.tweets import MENTIONED, PUBLIC, Tweet, Visibility
-from grpc_services.constants import EVERYONE, POLICY_CHOICES, narrowest
+from grpc_services.domain.constants import EVERYONE, POLICY_CHOICES, narrowest
 from hydration.visibility import People
 from tweets import consent, policies, selectors
 from tweets.audience import default_visibility

@@ -3,9 +3,9 @@
 from collections.abc import Collection, Iterator, Sequence
 
 from common.batches import batched
-from grpc_services import link_previews
 from grpc_services.clients import accounts
-from grpc_services.link_previews import LinkPreview
+from grpc_services.domain import link_previews
+from grpc_services.domain.link_previews import LinkPreview
 from media.models import LinkUse
 from media.selectors import build_previews
 from media.services.link_images import apply_suspensions

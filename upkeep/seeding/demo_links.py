@@ -8,7 +8,7 @@ from urllib.parse import urlsplit
 from PIL import Image
 
 from common.ids import new_id
-from grpc_services import link_previews
+from grpc_services.domain import link_previews
 from media.models import LINK_PURPOSE, NO_OWNER, LinkPreview, LinkUse, Media
 from media.selectors import attachment_of, build_preview
 from tweets.models import Tweet

@@ -11,7 +11,7 @@ from accounts import operations as accounts
 from common.errors import NotFound
 from common.fediverse.handles import MAX_HANDLE_LENGTH, normalize_handle
 from common.ids import parse_id
-from grpc_services.constants import MAX_RECIPIENTS
+from grpc_services.domain.constants import MAX_RECIPIENTS
 from hydration.shapes import Json
 from operations.json_types import UserSummary
 from tweets import operations as tweets

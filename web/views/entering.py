@@ -13,7 +13,7 @@ from accounts import operations as accounts
 from common.errors import ServiceError
 from common.fediverse.handles import is_handle
 from common.http.throttling import client_address
-from grpc_services.constants import USERNAME_PATTERN
+from grpc_services.domain.constants import USERNAME_PATTERN
 from grpc_services.people import acting
 from hydration.shapes import Json
 from operations.json_types import User

@@ -6,7 +6,7 @@ from django.shortcuts import redirect
 
 from accounts import operations as accounts
 from feed import operations as feed
-from grpc_services.constants import MAX_LISTS
+from grpc_services.domain.constants import MAX_LISTS
 from hydration.shapes import Json
 from operations.responses import UserPage
 from web.feed_conversations import render_conversations

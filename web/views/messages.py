@@ -12,7 +12,7 @@ from accounts import operations as accounts
 from common.errors import Invalid, NotFound, ServiceError, Unauthenticated
 from common.fediverse.handles import normalize_handle
 from common.http.multipart import takes_files
-from grpc_services.constants import MAX_MESSAGE_LENGTH, MAX_RECIPIENTS
+from grpc_services.domain.constants import MAX_MESSAGE_LENGTH, MAX_RECIPIENTS
 from hydration.shapes import Json
 from operations.json_types import Chat, Tweet
 from operations.responses import MessagePage

@@ -20,7 +20,7 @@ from common.http.throttling import client_address
 from common.ids import EPOCH, created_at
 from common.times import format_time
 from common.tokens import suspension
-from grpc_services.constants import USERNAME_PATTERN
+from grpc_services.domain.constants import USERNAME_PATTERN
 from grpc_services.people import acting
 from hydration.shapes import Json
 from moderation import operations as moderation

@@ -11,7 +11,7 @@ from accounts.models import Filter, ListMember, PeopleList, User
 from common.ids import new_ids
 from grpc_services.clients.filters import CONTEXTS, MAX_FILTERS
 from grpc_services.clients.lists import MAX_MEMBERS
-from grpc_services.constants import MAX_LISTS
+from grpc_services.domain.constants import MAX_LISTS
 from tests.support.factories import UserFactory
 from tests.support.fixture_types import Drain
 from tests.support.races import run_concurrently

@@ -14,8 +14,8 @@ from federation.errors import Dropped
 from federation.protocol import properties, uris
 from federation.protocol.incoming import Activity, read_activity
 from federation.protocol.remote_actors import read_actor, read_webfinger
-from grpc_services import constants
 from grpc_services.clients import remote_people
+from grpc_services.domain import constants
 from tests.support.examples import scaled_examples
 from tests.support.federating import HOST, SITE_URL
 from tests.support.peers import ACTIVITY_JSON, EVERYONE, pem_of, rsa_key

@@ -6,7 +6,7 @@ from accounts import services as accounts
 from common.text.length import measure
 from common.text.tweet_urls import parse_tweet_url
 from grpc_services.clients import remote_people
-from grpc_services.link_previews import list_links
+from grpc_services.domain.link_previews import list_links
 from tests.support.drafts import DRAFTS, body_of, make_due, posted, save, schedule
 from tests.support.federating import share
 from tests.support.remote import make_remote_tweet, make_remote_user

@@ -8,7 +8,6 @@ import pytest
 
 from accounts.models import User
 from common.ids import MAX_ID, new_id
-from grpc_services import link_previews
 from grpc_services.clients import media, participants, polls, tweets
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.polls import Poll
@@ -23,6 +22,7 @@ from grpc_services.clients.tweets import (
     Tweet,
     Url,
 )
+from grpc_services.domain import link_previews
 from grpc_services.generated import tweet_service_pb2 as pb
 from tests.support.attributes import SAMPLES
 from tests.support.factories import TweetFactory

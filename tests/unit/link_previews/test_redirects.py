@@ -8,7 +8,7 @@ from django.test import Client as Browser
 from selectolax.lexbor import LexborHTMLParser
 
 from accounts.models import User
-from grpc_services import link_previews
+from grpc_services.domain import link_previews
 from tests.support.link_previews import TITLE, LinkedSite, card_of, html, page, redirect
 from tests.support.loopback_sites import Route, Site
 from tests.support.third_party import app_of

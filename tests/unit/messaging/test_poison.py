@@ -22,7 +22,7 @@ from pika import BasicProperties
 from common.errors import Unavailable
 from common.ids import MAX_ID
 from deploy.local.conditions import wait_until
-from grpc_services import link_previews
+from grpc_services.domain import link_previews
 from messaging.broker import broker, dead_queue
 from messaging.codec import encode
 from messaging.events import (

@@ -12,7 +12,7 @@ from rest_framework.test import APIClient
 from accounts import services as accounts
 from accounts.models import User
 from common.errors import Unavailable
-from grpc_services.link_previews import LinkPreview
+from grpc_services.domain.link_previews import LinkPreview
 from media.models import Media
 from media.services import changes
 from search import analysis, audit, handlers

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.polls import Poll
-from grpc_services.link_previews import LinkPreview
+from grpc_services.domain.link_previews import LinkPreview
 
 
 def list_other_texts(

@@ -1,0 +1,1 @@
+"""Holds the types and rules that services share, apart from the transport."""
