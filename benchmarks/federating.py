@@ -17,7 +17,7 @@ from common.ids import new_ids
 from federation.handlers import WORKER
 from federation.models import Actor, ActorKey, Follower, SentFollow
 from federation.protocol import uris
-from federation.services import queueing
+from federation.services.delivery import queueing
 from messaging.broker import broker
 from messaging.worker import workers
 

@@ -3,20 +3,11 @@
 from collections.abc import Sequence
 
 from federation.models import Actor, Lane, Lookup, SentBlock
-from federation.services import (
-    downloads,
-    following,
-    hosts,
-    likes,
-    pruning,
-    publishing,
-    queueing,
-    relations,
-    reports,
-    restricting,
-)
-from federation.services.publishing import NewEntry
-from federation.services.queueing import Broadcast
+from federation.services import pruning, reports
+from federation.services.delivery import following, hosts, likes, publishing, queueing, relations
+from federation.services.delivery.publishing import NewEntry
+from federation.services.delivery.queueing import Broadcast
+from federation.services.remote import download_queue, restricting
 from grpc_services.clients import accounts
 from messaging import events
 from messaging.worker import Handler, Worker
@@ -117,7 +108,7 @@ def forward_reports(batch: Sequence[events.ReportForwarded]) -> None:
 
 
 def queue_downloads(batch: Sequence[events.ImagesRequested]) -> None:
-    downloads.queue_posts({event.tweet_id: event.user_id for event in batch})
+    download_queue.queue_posts({event.tweet_id: event.user_id for event in batch})
 
 
 def queue_next_slices(batch: Sequence[events.DeliverySliced]) -> None:
@@ -182,6 +173,6 @@ WORKER = Worker(
         "federation.services.jobs.refresh_people",
         "federation.services.jobs.fetch_images",
         "federation.services.jobs.measure_federation",
-        "federation.services.unused_people.prune_people",
+        "federation.services.remote.unused_people.prune_people",
     ),
 )

@@ -4,7 +4,7 @@ import grpc
 
 from common.ids import require_id
 from federation.selectors.health import has_overdue_deliveries
-from federation.services import import_queue
+from federation.services.remote import import_queue
 from grpc_services.clients.calls import MAX_IDS
 from grpc_services.clients.federation import LOOKUP_RESULT
 from grpc_services.generated import federation_service_pb2 as pb

@@ -15,7 +15,7 @@ from common.fediverse.ids import MEDIA_TYPE
 from common.outgoing import client as outgoing
 from federation.models import Incoming, Refusal
 from federation.protocol import signatures
-from federation.services import receiving
+from federation.services.inbox import receiving
 from federation.services.runner import Runner
 
 PERSON = "dora"

@@ -20,8 +20,9 @@ from common.fediverse.ids import MEDIA_TYPE
 from federation.models import Delivery
 from federation.protocol import activities, uris
 from federation.selectors import entries
-from federation.services import keys, publishing
-from federation.services.sender import Sender
+from federation.services import keys
+from federation.services.delivery import publishing
+from federation.services.delivery.sender import Sender
 
 HOST_COUNT, INBOXES_PER_HOST = 100, 10
 

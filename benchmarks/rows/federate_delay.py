@@ -19,7 +19,7 @@ from common.batches import batched
 from common.database.transactions import atomic, execute
 from common.ids import new_ids
 from federation.models import Delivery, Kind, Lane
-from federation.services import hosts, queueing
+from federation.services.delivery import hosts, queueing
 from messaging.watches import FAST_TICK_SECONDS
 
 HOST_COUNT = 100

@@ -24,7 +24,7 @@ from benchmarks.samples import CheckFailed, Sample, wait_until
 from benchmarks.testbed import Testbed
 from common.fediverse.ids import tweet_uri
 from federation.models import Unverified
-from federation.services.pool import MAX_POOL_SIZE
+from federation.services.inbox.pool import MAX_POOL_SIZE
 from tweets.models import Like
 
 REQUESTS_PER_SECOND = 200

@@ -24,10 +24,11 @@ from common.outgoing import client as outgoing
 from deploy.local import claims
 from federation.models import Actor, Incoming, Lane, Refusal
 from federation.protocol.incoming import read_activity
-from federation.services import actors, admitting, downloading, receiving, refreshing
 from federation.services.fetching import Fetcher
+from federation.services.inbox import admitting, receiving
+from federation.services.remote import actors, downloading, refreshing
+from federation.services.remote.unused_people import prune_people
 from federation.services.runner import Runner
-from federation.services.unused_people import prune_people
 from media.services.claims import confirm_claims
 from media.services.pruning import prune_media
 from messaging import relay

@@ -28,7 +28,8 @@ from federation.models import (
     Severity,
 )
 from federation.selectors import health, policies
-from federation.services import hosts, rules
+from federation.services import rules
+from federation.services.delivery import hosts
 
 
 def register(site: admin.AdminSite) -> None:

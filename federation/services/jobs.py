@@ -13,8 +13,8 @@ from federation.services import lanes, site
 from messaging import periodic
 
 if TYPE_CHECKING:
+    from federation.services.delivery.sender import Sender
     from federation.services.runner import Runner
-    from federation.services.sender import Sender
 
 _RUN_SECONDS = 5.0  # a busy job returns after this time, so that its process can stop
 
@@ -86,16 +86,10 @@ def _run(job: Job) -> None:
 def _get_runner(job: Job) -> "Runner[Any] | Sender":
     """Returns the job's runner. The imports are lazy, so a site without peers loads no aiohttp."""
     from common.outgoing.client import Client
-    from federation.services import (
-        downloading,
-        import_lookups,
-        looking_up,
-        receiving,
-        refreshing,
-        verifying,
-    )
+    from federation.services.delivery.sender import Sender
+    from federation.services.inbox import receiving, verifying
+    from federation.services.remote import downloading, import_lookups, looking_up, refreshing
     from federation.services.runner import Runner, Work
-    from federation.services.sender import Sender
 
     if job == Job.SEND:
         return Sender(Client())

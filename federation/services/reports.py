@@ -9,7 +9,8 @@ from federation.models import SITE_ID, Actor, Follower, Kind
 from federation.protocol.incoming import Activity
 from federation.protocol.notes import SharedEntry
 from federation.selectors import entries, policies
-from federation.services import actors, queueing
+from federation.services.delivery import queueing
+from federation.services.remote import actors
 from grpc_services.clients import moderation, sharing
 
 

@@ -6,7 +6,7 @@ from common.observability.metrics import FEDERATION_REFUSALS
 from federation.errors import Dropped, Refused
 from federation.protocol import properties
 from federation.protocol.signatures import BadSignature, Signature
-from federation.services import admitting
+from federation.services.inbox import admitting
 from federation.views.serving import for_servers, read_signature
 from hydration.shapes import Json
 

@@ -18,7 +18,9 @@ from federation.protocol import activities, signatures, uris
 from federation.protocol.notes import SharedEntry
 from federation.protocol.signatures import BadSignature, Signature
 from federation.selectors import entries
-from federation.services import admitting, hosts, queueing, site
+from federation.services import site
+from federation.services.delivery import hosts, queueing
+from federation.services.inbox import admitting
 from hydration.shapes import Json
 
 log = logging.getLogger(__name__)

@@ -31,7 +31,7 @@ class RulesSliced(Event):
 class DeliverySliced(Event):
     """Tells federation to queue an activity for the next slice of inboxes.
 
-    `federation.services.queueing.Broadcast` explains the fields.
+    `federation.services.delivery.queueing.Broadcast` explains the fields.
     """
 
     routing_key = "federation.delivery_sliced"

@@ -21,7 +21,7 @@ from deploy.local.conditions import wait_until
 from deploy.local.processes import Process, Processes
 from deploy.local.readiness import connect, web_url
 from federation.handlers import WORKER
-from federation.services.pool import MAX_POOL_SIZE, MAX_POOLED_PER_HOST
+from federation.services.inbox.pool import MAX_POOL_SIZE, MAX_POOLED_PER_HOST
 from messaging.broker import aside_queue, broker, dead_queue
 from tests.support.certificates import Authority
 from tests.support.factories import RegistrationFactory

@@ -34,18 +34,11 @@ from federation.models import (
     Refresh,
     Unverified,
 )
-from federation.services import (
-    downloading,
-    import_lookups,
-    lanes,
-    looking_up,
-    receiving,
-    refreshing,
-    rules,
-    verifying,
-)
+from federation.services import lanes, rules
+from federation.services.delivery.sender import Sender
+from federation.services.inbox import receiving, verifying
+from federation.services.remote import downloading, import_lookups, looking_up, refreshing
 from federation.services.runner import Runner
-from federation.services.sender import Sender
 from messaging.broker import aside_queue, broker, dead_queue
 from messaging.worker import workers
 from tests.support.certificates import Authority
@@ -204,7 +197,7 @@ def fediverse(
     for model, page in admin_pages.items():
         monkeypatch.setitem(admin.site._registry, model, page)
     monkeypatch.setenv("SSL_CERT_FILE", peer_authority.file)
-    monkeypatch.setattr("federation.services.pool._full_until", 0.0)
+    monkeypatch.setattr("federation.services.inbox.pool._full_until", 0.0)
     workers.cache_clear()
     for queue in (WORKER.queue, dead_queue(WORKER.queue)):
         if broker().depth(queue):

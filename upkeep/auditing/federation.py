@@ -25,7 +25,8 @@ from federation.models import (
     SentFollow,
     SharedTweet,
 )
-from federation.services import following, keys, publishing, queueing, relations
+from federation.services import keys
+from federation.services.delivery import following, publishing, queueing, relations
 from grpc_services.clients.accounts import Pair
 from upkeep.auditing.checks import Check, CheckedPage, Finding, pages
 

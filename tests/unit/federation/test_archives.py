@@ -12,7 +12,8 @@ from archives.models import UNFINISHED_STATES, Job, Problem
 from archives.services import running
 from common.fediverse.ids import user_uri
 from federation.models import Failure, ImportLookup
-from federation.services import import_lookups, import_queue, site
+from federation.services import site
+from federation.services.remote import import_lookups, import_queue
 from grpc_services.clients.federation import look_up_for_import
 from tests.support import jobs
 from tests.support.federating import account_of, share, tweet_of

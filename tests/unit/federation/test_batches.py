@@ -4,7 +4,8 @@ import pytest
 
 from accounts import services as accounts
 from federation.models import Actor, Incoming
-from federation.services import posts, saving
+from federation.services import saving
+from federation.services.remote import posts
 from grpc_services.clients.remote_tweets import RemotePost
 from tests.support.federating import account_of, tweet_of
 from tweets.models import Tweet

@@ -15,9 +15,7 @@ from federation.models import (
     RuleImport,
 )
 from federation.selectors import policies
-from federation.services import (
-    restricting,
-)
+from federation.services.remote import restricting
 from moderation.models import LogEntry
 from tests.support.factories import UserFactory
 from tests.support.federating import HOST, account_of

@@ -6,7 +6,7 @@ from accounts import services as accounts
 from accounts.models import Block, Follow, FollowRequest
 from common.fediverse.ids import tweet_uri, user_uri
 from federation.models import Follower, Holder, Refresh
-from federation.services import relations
+from federation.services.delivery import relations
 from notifications.models import Notification
 from tests.support.federating import account_of, share
 from tests.support.follows import assert_counters_equal_rows

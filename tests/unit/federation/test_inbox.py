@@ -16,8 +16,10 @@ from federation.models import (
     ReceivedActivity,
     Unverified,
 )
-from federation.services import actors, admitting, fetching, pool, undoable
+from federation.services import fetching
+from federation.services.inbox import admitting, pool, undoable
 from federation.services.pruning import prune_federation
+from federation.services.remote import actors
 from notifications.models import Notification
 from tests.support.channels import outage_of
 from tests.support.federating import account_of

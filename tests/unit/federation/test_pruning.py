@@ -9,7 +9,7 @@ from accounts import services as accounts
 from accounts.models import User
 from common.fediverse.ids import tweet_uri, user_uri
 from federation.models import Actor, ReceivedActivity
-from federation.services.unused_people import prune_people
+from federation.services.remote.unused_people import prune_people
 from tests.support.federating import account_of, tweet_of
 from tweets.models import Gap, RemoteTweet, Tweet
 from tweets.services import remove_tweets

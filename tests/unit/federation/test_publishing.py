@@ -21,7 +21,7 @@ from federation.models import (
     SentBlock,
     SharedTweet,
 )
-from federation.services import queueing
+from federation.services.delivery import queueing
 from federation.services.pruning import prune_federation
 from grpc_services.clients import enforcement
 from messaging.codec import decode

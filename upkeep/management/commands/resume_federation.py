@@ -2,7 +2,8 @@ from typing import Any
 
 from django.core.management.base import BaseCommand
 
-from federation.services import refreshes, site
+from federation.services import site
+from federation.services.remote import refresh_queue
 from upkeep import data_lock
 from upkeep.backups.reporting import describe_count
 
@@ -20,7 +21,7 @@ class Command(BaseCommand):
             self.stdout.write("Federation is not paused, so nothing changes.")
             return
         site.check_settings(state)
-        count = refreshes.resume()
+        count = refresh_queue.resume()
         self.stdout.write(
             f"Federation has resumed as {state.url}. "
             f"The site reads {describe_count(count, 'remote profile')} again.\n"

@@ -18,8 +18,9 @@ from federation.models import Actor, Delivery, Key, Kind, ReceivedActivity
 from federation.protocol.incoming import Activity
 from federation.selectors import entries
 from federation.selectors.entries import has_ever_shared
-from federation.services import actors, following, posts, queueing, relations
+from federation.services.delivery import following, queueing, relations
 from federation.services.fetching import Fetcher, Task
+from federation.services.remote import actors, posts
 from grpc_services.clients import remote_people, remote_tweets, sharing, tweets
 from grpc_services.clients.remote_people import RelationKind
 from grpc_services.clients.sharing import LocalProfile

@@ -6,8 +6,8 @@ from federation.models import Actor, Job, Lookup
 from federation.protocol.posts import POST_TYPES, read_post
 from federation.protocol.properties import get_text, get_type
 from federation.protocol.remote_actors import read_actor
-from federation.services import actors, posts
 from federation.services.fetching import Fetcher, Task
+from federation.services.remote import actors, posts
 from federation.services.runner import Work
 from grpc_services.clients import remote_tweets
 from hydration.shapes import Json

@@ -7,8 +7,8 @@ from django.utils import timezone
 from common.fediverse.handles import is_handle
 from federation.errors import REFUSALS, Dropped, Missing, Postponed, UrlFailed
 from federation.models import Actor, Failure, ImportLookup, Job
-from federation.services import looking_up
 from federation.services.fetching import Fetcher, Task
+from federation.services.remote import looking_up
 from federation.services.runner import Work
 from grpc_services.clients import enforcement, tweets
 

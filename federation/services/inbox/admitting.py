@@ -13,7 +13,9 @@ from federation.protocol.incoming import read_activity
 from federation.protocol.signatures import Signature
 from federation.selectors import policies
 from federation.selectors.rows import find_first
-from federation.services import hosts, lanes, pool, queueing, refusals
+from federation.services import lanes, refusals
+from federation.services.delivery import hosts, queueing
+from federation.services.inbox import pool
 from hydration.shapes import Json
 
 MAX_INCOMING_PER_HOST = 10_000

@@ -8,7 +8,8 @@ from django.db.models import Q
 from common.database.transactions import atomic
 from common.outgoing import client
 from federation.models import Delivery, Host, Lane
-from federation.services import hosts, lanes
+from federation.services import lanes
+from federation.services.delivery import hosts
 
 log = logging.getLogger(__name__)
 

@@ -6,7 +6,7 @@ from common.database.transactions import atomic
 from common.ids import new_id
 from federation import permissions
 from federation.models import Actor, Kind, SentLike
-from federation.services import queueing
+from federation.services.delivery import queueing
 from grpc_services.clients import sharing, tweets
 from grpc_services.clients.tweets import Reaction
 

@@ -11,7 +11,7 @@ from common.ids import new_id
 from federation.models import Actor, ActorRestriction, Severity
 from federation.selectors import policies
 from federation.selectors.policies import Policy
-from federation.services import refreshes
+from federation.services.remote import refresh_queue
 from grpc_services.clients import enforcement, remote_images
 from messaging import outbox
 from messaging.events import RulesSliced
@@ -47,7 +47,7 @@ def apply_rules(actors: Collection[Actor]) -> None:
     for actor in actors:
         is_stale = choose_avatar(actor, host_policies) != actor.stored_avatar_url
         if is_stale and kinds[actor.id] != "suspend":
-            refreshes.queue_avatar(actor)
+            refresh_queue.queue_avatar(actor)
     remote_images.evict([actor.id for actor in actors if _rejects_media(actor, host_policies)])
 
 

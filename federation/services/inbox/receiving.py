@@ -7,15 +7,11 @@ from federation.models import Actor, Incoming, Job
 from federation.protocol.incoming import DELETE_POST, SAVE_POST, Activity
 from federation.selectors import policies
 from federation.selectors.rows import find_first
-from federation.services import (
-    actors,
-    following,
-    receiving_posts,
-    refreshes,
-    reports,
-    undoable,
-)
+from federation.services import reports
+from federation.services.delivery import following
 from federation.services.fetching import Fetcher, Task
+from federation.services.inbox import receiving_posts, undoable
+from federation.services.remote import actors, refresh_queue
 from federation.services.runner import Work
 
 _IS_EARLIER = "signer_id = %(signer_id)s AND awaited_uri = '' AND id < %(id)s ORDER BY id"
@@ -40,7 +36,7 @@ def receive(row: Incoming, fetcher: Fetcher) -> Task[None]:
     elif activity.actor_uri == actor.uri:
         yield from _apply(row, activity, fetcher)
     else:
-        refreshes.follow_hint(activity)
+        refresh_queue.follow_hint(activity)
         raise Dropped("wrong_signer")
     fetch("federation", _DELETE_SQL, id=row.id)
     FEDERATION_ACTIVITIES.labels("applied").inc()
@@ -54,7 +50,7 @@ def _apply(row: Incoming, activity: Activity, fetcher: Fetcher) -> Task[None]:
         case "Delete":
             actors.delete(actor)
         case "Update":
-            refreshes.queue_profile(actor)
+            refresh_queue.queue_profile(actor)
         case "Accept" | "Reject":
             following.apply_response(actor, activity)
         case "Flag":

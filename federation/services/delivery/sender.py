@@ -14,7 +14,8 @@ from common.outgoing import client as outgoing
 from federation.models import Delivery, Host, Job, Lane
 from federation.protocol import signatures, uris
 from federation.selectors import policies
-from federation.services import composing, hosts, keys, lanes, responses
+from federation.services import keys, lanes
+from federation.services.delivery import composing, hosts, responses
 from federation.services.lanes import Leases
 
 MAX_LANES = 500

@@ -4,8 +4,8 @@ from common.errors import Invalid, TooMany
 from federation.errors import Dropped
 from federation.models import Actor, Job, Refresh
 from federation.selectors import policies
-from federation.services import actors, restricting
 from federation.services.fetching import Fetcher, Task
+from federation.services.remote import actors, restricting
 from federation.services.runner import Work
 from grpc_services.clients import accounts, remote_people
 

@@ -13,7 +13,7 @@ from common.database.transactions import atomic
 from common.errors import NotFound
 from common.ids import MAX_ID, new_id
 from federation.models import Actor, Follower, Kind, SentBlock, SentFollow
-from federation.services import following, queueing
+from federation.services.delivery import following, queueing
 from grpc_services.clients import accounts, remote_people, sharing
 from grpc_services.clients.accounts import Pair, Relation
 from grpc_services.clients.sharing import LocalProfile

@@ -24,8 +24,9 @@ from federation.models import (
 )
 from federation.protocol.notes import SharedEntry
 from federation.selectors import entries
-from federation.services import keys, queueing
-from federation.services.queueing import Broadcast
+from federation.services import keys
+from federation.services.delivery import queueing
+from federation.services.delivery.queueing import Broadcast
 from grpc_services.clients import accounts, sharing
 
 # Every batch of new tweets runs these queries. The ORM would take several times as long.

@@ -13,8 +13,9 @@ from federation.models import Actor, ActorKey, BarredActor, Follower, Holder, Re
 from federation.protocol import uris
 from federation.protocol.remote_actors import ActorDocument, read_actor
 from federation.selectors import policies
-from federation.services import queueing, refreshes, restricting
+from federation.services.delivery import queueing
 from federation.services.fetching import Fetcher, Task
+from federation.services.remote import refresh_queue, restricting
 from grpc_services.clients import enforcement, remote_people
 from grpc_services.clients.accounts import ProfileField
 from grpc_services.clients.remote_people import RemoteProfile
@@ -59,7 +60,7 @@ def prepare(actor: Actor, fetcher: Fetcher) -> Task[None]:
     if actor.fetched_at is None:
         yield from refresh(actor, fetcher)
     elif actor.fetched_at < timezone.now() - MAX_PROFILE_AGE:
-        refreshes.queue_check(actor, Refresh.Subject.PROFILE)
+        refresh_queue.queue_check(actor, Refresh.Subject.PROFILE)
     if not actor.handle:
         if BarredActor.objects.filter(uri=actor.uri).exists():
             raise Dropped("not_permitted")
@@ -148,7 +149,7 @@ def _save_account(actor: Actor, handle: str) -> None:
     profile = RemoteProfile(**actor.profile)._replace(fields=fields)
     owner_ids = set(enforcement.find_user_ids([handle]).values())
     for former_owner in Actor.objects.filter(id__in=owner_ids - {actor.id}):
-        refreshes.queue_check(former_owner, Refresh.Subject.PROFILE)  # it may have a new handle
+        refresh_queue.queue_check(former_owner, Refresh.Subject.PROFILE)  # it may have a new handle
     remote_people.save_user(profile, user_id=actor.id, handle=handle)
     actor.handle = handle
     if not Actor.objects.filter(id=actor.id).update(handle=handle):  # it was deleted meanwhile

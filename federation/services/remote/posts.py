@@ -12,8 +12,9 @@ from federation.models import Actor, Severity, Withdrawal
 from federation.protocol import uris
 from federation.protocol.posts import Post, read_post
 from federation.selectors import entries, policies
-from federation.services import actors, saving
+from federation.services import saving
 from federation.services.fetching import Fetcher, Task
+from federation.services.remote import actors
 from grpc_services.clients import remote_tweets, sharing
 from grpc_services.clients.remote_tweets import RemoteFile, RemoteMention, RemotePost
 from grpc_services.domain.constants import MAX_RECIPIENTS, MENTIONED

@@ -12,8 +12,10 @@ from federation.protocol.incoming import DELETE_POST, Activity
 from federation.protocol.properties import get_text, get_type, get_uri
 from federation.protocol.remote_actors import ACTOR_TYPES, ActorDocument, read_actor, read_pem
 from federation.protocol.signatures import Signature
-from federation.services import actors, admitting, hosts, pool, queueing, refreshes
+from federation.services.delivery import hosts, queueing
 from federation.services.fetching import Fetcher, Task
+from federation.services.inbox import admitting, pool
+from federation.services.remote import actors, refresh_queue
 from federation.services.runner import Work
 
 KEY_FETCH_INTERVAL = timedelta(hours=1)
@@ -41,7 +43,7 @@ def verify(row: Unverified, fetcher: Fetcher) -> Task[None]:
     except (Dropped, Postponed) as error:
         _record_fetch(row.key_uri, has_failed=isinstance(error, Postponed))
         if isinstance(error, Missing) and row.activity:  # a deleted actor has no key
-            refreshes.follow_hint(Activity(**row.activity))
+            refresh_queue.follow_hint(Activity(**row.activity))
         raise
 
     # Later requests are verified at once. One transaction keeps them from overtaking these.

@@ -13,7 +13,7 @@ from common.ids import new_id
 from federation.errors import Dropped
 from federation.models import Actor, Kind, SentFollow
 from federation.protocol.incoming import Activity
-from federation.services import queueing
+from federation.services.delivery import queueing
 from grpc_services.clients import accounts, remote_people, sharing
 from grpc_services.clients.accounts import Pair, Relation
 from grpc_services.clients.sharing import LocalProfile

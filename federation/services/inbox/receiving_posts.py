@@ -15,8 +15,8 @@ from federation.protocol.incoming import DELETE_POST, Activity
 from federation.protocol.posts import Post, read_post
 from federation.protocol.properties import get_type
 from federation.selectors.rows import find_first
-from federation.services import actors, posts
 from federation.services.fetching import Fetcher, Task
+from federation.services.remote import actors, posts
 from grpc_services.clients import remote_tweets, tweets
 from grpc_services.domain.constants import PUBLIC, UNLISTED
 

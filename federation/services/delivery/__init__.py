@@ -1,0 +1,1 @@
+"""Queues this site's activities, and sends them to other servers."""

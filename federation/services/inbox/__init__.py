@@ -1,0 +1,1 @@
+"""Admits, verifies and applies the activities that other servers send."""

@@ -1,0 +1,1 @@
+"""Fetches, refreshes and prunes the people and posts of other servers."""
