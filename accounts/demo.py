@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from django.conf import settings
 from django.db.models import Q
 
-from accounts.demo_password import GRAPH_PREFIX, USERNAMES, email_of
+from accounts.auth.demo_password import GRAPH_PREFIX, USERNAMES, email_of
 from accounts.models import User
 
 

@@ -2,10 +2,10 @@
 
 from django.conf import settings
 
+from accounts.auth.tokens import TokenPair
 from accounts.models import EmailState, Login, Passkey, User
 from accounts.selectors import ListedFollow, Person, Suggestion, as_public_user
 from accounts.serializers import FOLLOW
-from accounts.tokens import TokenPair
 from common.http.pagination import Page, format_cursor
 from common.ids import created_at
 from common.times import format_time

@@ -10,7 +10,7 @@ from django.conf import settings
 from django.db import connection
 from django.utils import timezone
 
-from accounts import tokens
+from accounts.auth import tokens
 from accounts.models import Follow, User
 from common.ids import RANDOM_BITS, created_at, first_id_at, new_ids
 from deploy.local.public_data import find_public_data

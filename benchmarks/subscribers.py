@@ -9,7 +9,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from django.utils import timezone
 
 from accounts.models import Grant, User
-from accounts.services import apps
+from accounts.services.auth import apps
 from benchmarks.datasets import write_tweets, write_users
 from common.ids import created_at, new_ids
 from notifications.expected import Key

@@ -17,7 +17,7 @@ from django.test.utils import setup_databases
 from pytest_django import Settings
 from rest_framework.test import APIClient
 
-from accounts import tokens
+from accounts.auth import tokens
 from accounts.models import User
 from common.http.revocation import revocations
 from common.http.throttling import local_tokens, rate_of

@@ -21,7 +21,8 @@ from django.views.decorators.csrf import csrf_protect
 from django_otp import devices_for_user
 from rest_framework_simplejwt.exceptions import InvalidToken
 
-from accounts import attempts, permissions, selectors, services
+from accounts import permissions, selectors, services
+from accounts.auth import attempts
 from accounts.models import Login, Method, User
 from accounts.serializers.sessions import MAX_CODE_LENGTH
 from common.errors import OUTAGES, ServiceError, TooMany, Unauthenticated

@@ -12,7 +12,7 @@ class QueuedMail(models.Model):
     The relay renders the text when it sends the mail, so secret links are never stored here.
     """
 
-    # a key of `accounts.mails.TEXTS`
+    # a key of `accounts.mail.texts.TEXTS`
     kind = models.CharField(max_length=20)
     email = models.CharField(max_length=254)
     # null for a refused application

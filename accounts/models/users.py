@@ -14,7 +14,7 @@ from django.db.models.functions import Lower
 from django.utils import timezone
 from django.utils.crypto import salted_hmac
 
-from accounts import demo_password
+from accounts.auth import demo_password
 from accounts.models.former_usernames import FormerUsername
 from accounts.models.name_words import (
     SEPARATORS,

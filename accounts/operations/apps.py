@@ -6,7 +6,7 @@ from django.conf import settings
 
 from accounts import permissions, selectors, serializers, services
 from accounts.models import App, Grant
-from accounts.selectors.apps import digest_of
+from accounts.selectors.auth.apps import digest_of
 from common.ids import created_at, require_id
 from common.tokens.scopes import DEFAULT
 from hydration.fields import example, serialize_shape
@@ -58,7 +58,7 @@ def register_app(
 @operation("GET", internal=True, body=serializers.OAuthBody)
 def read_app_request(caller: NoToken, parameters: dict[str, str]) -> Json:
     """Returns the data for the consent page."""
-    from accounts.oauth_server import Consent
+    from accounts.auth.oauth_server import Consent
 
     consent = Consent(parameters)
     return {
@@ -70,7 +70,7 @@ def read_app_request(caller: NoToken, parameters: dict[str, str]) -> Json:
 
 @operation("POST", internal=True, body=serializers.DecisionBody)
 def decide_app_request(caller: SignedIn, parameters: dict[str, str], allow: bool) -> Json:
-    from accounts.oauth_server import Consent
+    from accounts.auth.oauth_server import Consent
 
     user = selectors.get_account(caller.viewer_id)
     permissions.allow_app.check(token_epoch=caller.epoch, epoch=user.session_epoch)
@@ -80,7 +80,7 @@ def decide_app_request(caller: SignedIn, parameters: dict[str, str], allow: bool
 @operation("POST", internal=True, rate="login", body=serializers.TokenRequestBody)
 def issue_app_token(caller: NoToken, parameters: dict[str, str], authorization: str) -> Json:
     """Returns the status and the body of the token endpoint's response, even for a refusal."""
-    from accounts.oauth_server import respond_with_token
+    from accounts.auth.oauth_server import respond_with_token
 
     response = respond_with_token(
         parameters, authorization=authorization, ip_address=caller.address
@@ -108,7 +108,7 @@ def revoke_app_token(caller: NoToken, token: str) -> None:
 @operation("POST", internal=True, rate="register", body=serializers.RegisterByAppBody)
 def register_by_app(caller: NoToken, /, token: str, **fields: str) -> Json:
     """Registers an account with the app's own token. Responds as the token endpoint does."""
-    from accounts.oauth_server import issue_token
+    from accounts.auth.oauth_server import issue_token
 
     grant = selectors.get_grant(token)
     permissions.register_by_app.check(

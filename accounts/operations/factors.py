@@ -7,7 +7,7 @@ from accounts import selectors, serializers, services
 from accounts.examples import ACCOUNT, TOKENS
 from accounts.operations.shared import serialize_session, session_of
 from accounts.presentation import serialize_passkey
-from accounts.services.factors import Activation
+from accounts.services.auth.factors import Activation
 from common.ids import require_id
 from hydration.shapes import Json
 from operations.declaring import SignedIn, operation

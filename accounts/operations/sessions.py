@@ -1,6 +1,7 @@
 """Operations for registration, log-in, token refresh, log-out and passwords."""
 
-from accounts import selectors, serializers, services, tokens
+from accounts import selectors, serializers, services
+from accounts.auth import tokens
 from accounts.examples import ACCOUNT, TOKENS
 from accounts.operations.shared import serialize_session, session_of
 from accounts.presentation import serialize_login, serialize_tokens

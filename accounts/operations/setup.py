@@ -2,7 +2,8 @@
 
 from django.conf import settings
 
-from accounts import mails, permissions, selectors, services
+from accounts import permissions, selectors, services
+from accounts.mail import texts
 from accounts.models import User
 from hydration.shapes import Json
 from operations.declaring import SignedIn, operation
@@ -13,7 +14,7 @@ def get_setup(caller: SignedIn) -> Json:
     """Returns whether each step is done. `steps` is None once the checklist has ended."""
     steps = selectors.find_setup_steps(_get_administrator(caller))
     prints_mail = ".console." in settings.EMAIL_BACKEND  # the default in development
-    return {"steps": steps, "sends_email": mails.can_send() and not prints_mail}
+    return {"steps": steps, "sends_email": texts.can_send() and not prints_mail}
 
 
 @operation("POST", internal=True)

@@ -5,8 +5,8 @@ from typing import Any, Unpack
 
 from accounts import selectors, serializers
 from accounts.presentation import serialize_account, serialize_person, serialize_tokens
-from accounts.services.pending_logins import NextStep
-from accounts.services.sessions import CurrentSession, Session
+from accounts.services.auth.pending_logins import NextStep
+from accounts.services.auth.sessions import CurrentSession, Session
 from common.http.pagination import PageQuery
 from hydration.shapes import Json
 from operations import responses

@@ -2,7 +2,8 @@
 
 from django.conf import settings
 
-from accounts import mails, selectors, serializers, services
+from accounts import selectors, serializers, services
+from accounts.mail import texts
 from accounts.oidc.code_flow import MAX_REQUESTS
 from accounts.operations.shared import serialize_outcome, serialize_session, session_of
 from common.resilience.thread_slots import WAIT_SECONDS
@@ -68,7 +69,7 @@ def read_new_identity(caller: NoToken, secret: str) -> Json:
         "email": identity.claims.email,
         "registration": identity.registration,
         "has_old_invitation": identity.has_old_invitation,
-        "sends_email": mails.can_send(),
+        "sends_email": texts.can_send(),
         "has_applied": selectors.select_application(identity.claims).exists(),
     }
 

@@ -4,7 +4,8 @@ from base64 import b64encode
 
 from django.conf import settings
 
-from accounts import demo, mails, permissions, selectors, serializers, services
+from accounts import demo, permissions, selectors, serializers, services
+from accounts.mail import texts
 from accounts.selectors import waiting
 from common.site import profile as site_profile
 from grpc_services.people import acting
@@ -49,7 +50,7 @@ def get_site(caller: OptionalAuth, invitation: str = "") -> Json:
         "password_login": settings.PASSWORD_LOGIN,
         "sso_name": settings.OIDC_NAME if settings.OIDC_ISSUER else None,
         "tweet_length": settings.TWEET_LENGTH,
-        "sends_email": mails.can_send(),
+        "sends_email": texts.can_send(),
         "name": profile.name,
         "headline": profile.headline or site_profile.DEFAULT_HEADLINE,
         "description": profile.description or site_profile.DEFAULT_DESCRIPTION,

@@ -1,10 +1,8 @@
 """Read queries of the accounts service. Their number does not grow with the batch or page size."""
 
 from accounts.selectors.announcements import list_announcements
-from accounts.selectors.apps import get_grant, select_grants
-from accounts.selectors.counters import find_follow_drift, follow_drift, list_num_tweets
-from accounts.selectors.domain_blocks import list_domain_blocks
-from accounts.selectors.factors import (
+from accounts.selectors.auth.apps import get_grant, select_grants
+from accounts.selectors.auth.factors import (
     admin_needs_factor,
     get_factor_ids,
     get_factors,
@@ -12,30 +10,7 @@ from accounts.selectors.factors import (
     has_authenticator,
     has_factor,
 )
-from accounts.selectors.filters import (
-    Group,
-    as_filter,
-    find_filters,
-    get_filter,
-    list_filter_groups,
-    list_filters,
-)
-from accounts.selectors.follows import (
-    ListedFollow,
-    Side,
-    as_follow,
-    find_followed_tags,
-    find_follows_version,
-    get_followed_tags,
-    get_follower_ids,
-    get_follows,
-    get_tag_follower_ids,
-    get_tag_names,
-    list_bells,
-    list_follows,
-    list_ids,
-)
-from accounts.selectors.identities import (
+from accounts.selectors.auth.identities import (
     find_near_expiry,
     get_bypass_facts,
     is_linked,
@@ -43,12 +18,23 @@ from accounts.selectors.identities import (
     select_due_identities,
     select_identity,
 )
-from accounts.selectors.lists import (
-    count_members,
-    get_list,
-    get_member_ids,
-    list_lists,
-    list_members,
+from accounts.selectors.auth.revocations import find_revocations, iter_revocations
+from accounts.selectors.auth.sessions import (
+    find_login,
+    has_passed_first_step,
+    is_confirmed,
+    is_recent,
+    list_logins,
+    login_expiry,
+)
+from accounts.selectors.counters import find_follow_drift, follow_drift, list_num_tweets
+from accounts.selectors.filters import (
+    Group,
+    as_filter,
+    find_filters,
+    get_filter,
+    list_filter_groups,
+    list_filters,
 )
 from accounts.selectors.people import (
     Person,
@@ -63,17 +49,31 @@ from accounts.selectors.people import (
     list_requesters,
 )
 from accounts.selectors.preferences import find_trend_eligible, get_preferences, list_featured_tags
-from accounts.selectors.relations import find_relations, get_relations
-from accounts.selectors.revocations import find_revocations, iter_revocations
-from accounts.selectors.search import find_people
-from accounts.selectors.sessions import (
-    find_login,
-    has_passed_first_step,
-    is_confirmed,
-    is_recent,
-    list_logins,
-    login_expiry,
+from accounts.selectors.relations.domain_blocks import list_domain_blocks
+from accounts.selectors.relations.follows import (
+    ListedFollow,
+    Side,
+    as_follow,
+    find_followed_tags,
+    find_follows_version,
+    get_followed_tags,
+    get_follower_ids,
+    get_follows,
+    get_tag_follower_ids,
+    get_tag_names,
+    list_bells,
+    list_follows,
+    list_ids,
 )
+from accounts.selectors.relations.lists import (
+    count_members,
+    get_list,
+    get_member_ids,
+    list_lists,
+    list_members,
+)
+from accounts.selectors.relations.viewer import find_relations, get_relations
+from accounts.selectors.search import find_people
 from accounts.selectors.setup import find_setup_steps
 from accounts.selectors.site_pages import get_site_pages, list_rules, render_site_page
 from accounts.selectors.site_profile import (

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from django.db.models import Count, Q
 
 from accounts import models
-from accounts.selectors.follows import Side
+from accounts.selectors.relations.follows import Side
 from common.drift import Drift, find_drift
 from common.http.pagination import Page, cut_page
 

@@ -32,7 +32,7 @@ from accounts.models import (
     TagFollow,
     User,
 )
-from accounts.selectors.apps import select_grants
+from accounts.selectors.auth.apps import select_grants
 from common.database.index_order import oldest_of
 from common.ids import created_at
 from grpc_services.clients import media

@@ -14,8 +14,8 @@ from django.utils import timezone
 
 from accounts import permissions
 from accounts.models import Block, DomainBlock, FollowRequest, Mute, Note, PersonDomain
-from accounts.selectors.domain_blocks import has_remote_people
-from accounts.selectors.relations import get_relations
+from accounts.selectors.relations.domain_blocks import has_remote_people
+from accounts.selectors.relations.viewer import get_relations
 from accounts.selectors.users import (
     find_hidden_users,
     find_suspended_account,

@@ -10,10 +10,10 @@ from django.db import connections
 from django.utils import timezone
 
 from accounts.models import Follow
-from accounts.selectors.domain_blocks import has_remote_people
 from accounts.selectors.people import Person
 from accounts.selectors.preferences import find_undiscoverable, get_preferences
-from accounts.selectors.relations import get_relations
+from accounts.selectors.relations.domain_blocks import has_remote_people
+from accounts.selectors.relations.viewer import get_relations
 from accounts.selectors.users import get_users
 from common.caching import once_a_minute
 from common.database.queries import fetch

@@ -3,7 +3,7 @@
 from accounts.services.admission import is_valid_invitation, withdraw_unauthorized_invitations
 from accounts.services.alerts import alert_of_cases, send_alerts
 from accounts.services.announcements import delete_announcement, mark_announcement_read
-from accounts.services.apps import (
+from accounts.services.auth.apps import (
     create_grant,
     open_app_session,
     prune_app_codes,
@@ -13,28 +13,8 @@ from accounts.services.apps import (
     revoke_app_token,
     revoke_token_of_code,
 )
-from accounts.services.counters import (
-    increment_tweets,
-    prune_tweet_counts,
-    repair_follow_counters,
-    repair_num_tweets,
-)
-from accounts.services.domain_blocks import (
-    apply_domain_changes,
-    begin_domain_change,
-    block_domain,
-    unblock_domain,
-)
-from accounts.services.emails import (
-    cancel_email_change,
-    change_email,
-    confirm_email,
-    release_email,
-    resend_confirmation,
-    trust_email,
-)
-from accounts.services.factor_checks import Proof, begin_passkey_check, check_factor
-from accounts.services.factors import (
+from accounts.services.auth.factor_checks import Proof, begin_passkey_check, check_factor
+from accounts.services.auth.factors import (
     add_authenticator,
     add_passkey,
     begin_authenticator,
@@ -47,18 +27,14 @@ from accounts.services.factors import (
     turn_off_two_factor,
     turn_on_two_factor,
 )
-from accounts.services.filter_groups import delete_filter_group, save_filter_group
-from accounts.services.filters import create_filter, delete_filter, end_filters, update_filter
-from accounts.services.follows import change_follow, follow, remove_follower, unfollow
-from accounts.services.identities import (
+from accounts.services.auth.identities import (
     expire_identities,
     link_identity,
     move_applications,
     move_identity,
     unlink_identity,
 )
-from accounts.services.lists import add_member, create_list, delete_list, remove_member, rename_list
-from accounts.services.logging_in import (
+from accounts.services.auth.logging_in import (
     authenticate_for_app,
     begin_login,
     confirm_session,
@@ -68,38 +44,20 @@ from accounts.services.logging_in import (
     log_in_by_passkey,
     log_in_suspended,
 )
-from accounts.services.mailing import prune_mails, send_mails
-from accounts.services.new_identities import get_new_identity, link_by_password, register_identity
-from accounts.services.pending_logins import prune_pending_logins
-from accounts.services.preferences import (
-    dismiss_suggestion,
-    feature_tag,
-    save_position,
-    unfeature_tag,
-    update_preferences,
+from accounts.services.auth.new_identities import (
+    get_new_identity,
+    link_by_password,
+    register_identity,
 )
-from accounts.services.profile_images import refresh_profile_images
-from accounts.services.recovery import forgot_password, get_link_owner, mail_links, reset_password
-from accounts.services.registration import (
-    approve_application,
-    create_account,
-    prune_applications,
-    refuse_application,
-    register,
+from accounts.services.auth.password_reset import (
+    forgot_password,
+    get_link_owner,
+    mail_links,
+    reset_password,
 )
-from accounts.services.relations import (
-    block,
-    end_mutes,
-    mute,
-    unblock,
-    unmute,
-    write_note,
-)
-from accounts.services.removal import remove_relations
-from accounts.services.requests import accept_open_requests, accept_request, refuse_request
-from accounts.services.restrictions import restore, restrict, suspend
-from accounts.services.revocations import prune_revocations, restore_revocations
-from accounts.services.sessions import (
+from accounts.services.auth.pending_logins import prune_pending_logins
+from accounts.services.auth.revocations import prune_revocations, restore_revocations
+from accounts.services.auth.sessions import (
     CurrentSession,
     change_password,
     check_own_password,
@@ -112,7 +70,7 @@ from accounts.services.sessions import (
     refresh_session,
     set_password,
 )
-from accounts.services.single_sign_on import (
+from accounts.services.auth.single_sign_on import (
     Callback,
     begin_sso,
     find_sso_logout_url,
@@ -120,6 +78,67 @@ from accounts.services.single_sign_on import (
     get_sso_intent,
     repeat_sso,
 )
+from accounts.services.counters import (
+    increment_tweets,
+    prune_tweet_counts,
+    repair_follow_counters,
+    repair_num_tweets,
+)
+from accounts.services.emails import (
+    cancel_email_change,
+    change_email,
+    confirm_email,
+    release_email,
+    resend_confirmation,
+    trust_email,
+)
+from accounts.services.filter_groups import delete_filter_group, save_filter_group
+from accounts.services.filters import create_filter, delete_filter, end_filters, update_filter
+from accounts.services.mailing import prune_mails, send_mails
+from accounts.services.preferences import (
+    dismiss_suggestion,
+    feature_tag,
+    save_position,
+    unfeature_tag,
+    update_preferences,
+)
+from accounts.services.profile_images import refresh_profile_images
+from accounts.services.registration import (
+    approve_application,
+    create_account,
+    prune_applications,
+    refuse_application,
+    register,
+)
+from accounts.services.relations.blocks import (
+    block,
+    end_mutes,
+    mute,
+    unblock,
+    unmute,
+    write_note,
+)
+from accounts.services.relations.domain_blocks import (
+    apply_domain_changes,
+    begin_domain_change,
+    block_domain,
+    unblock_domain,
+)
+from accounts.services.relations.follow_requests import (
+    accept_open_requests,
+    accept_request,
+    refuse_request,
+)
+from accounts.services.relations.follows import change_follow, follow, remove_follower, unfollow
+from accounts.services.relations.lists import (
+    add_member,
+    create_list,
+    delete_list,
+    remove_member,
+    rename_list,
+)
+from accounts.services.relations.tag_follows import follow_tag, unfollow_tag
+from accounts.services.removal import remove_relations
+from accounts.services.restrictions import restore, restrict, suspend
 from accounts.services.site_profile import dismiss_setup, update_site_profile
-from accounts.services.tags import follow_tag, unfollow_tag
 from accounts.services.users import delete_account, delete_user, forget_private_rows, update_profile

@@ -9,8 +9,8 @@ from django.db.models.functions import Coalesce, Greatest
 from django.template.defaultfilters import pluralize
 from django.utils import timezone
 
-from accounts import mails
-from accounts.mail_delivery import Outcome
+from accounts.mail import texts
+from accounts.mail.delivery import Outcome
 from accounts.models import Alert, User
 from accounts.selectors.waiting import APPROVE_PERMISSION, VIEW_CASE_PERMISSION, count_waiting
 from messaging import periodic
@@ -53,7 +53,7 @@ def send_alerts() -> None:
 
 
 def _find_staff(permission: str) -> list[int]:
-    if not mails.can_send():
+    if not texts.can_send():
         return []
     staff = User.objects.staff_with(permission)
     return list(staff.values_list("id", flat=True).distinct())
@@ -82,7 +82,7 @@ def _send(user_id: int) -> Outcome | None:
     }
     if not work:
         return None
-    return mails.send(
+    return texts.send(
         "waiting",
         email=user.email,
         username=user.username,

@@ -7,18 +7,19 @@ account.
 
 from django.db import IntegrityError
 
-from accounts import mails, permissions, selectors
+from accounts import permissions, selectors
+from accounts.mail import texts
 from accounts.models import EmailState, User
 from accounts.services.admission import check_domain
-from accounts.services.mailing import check_mail_rate, queue_mail, warn_owner
-from accounts.services.revocations import end_all_sessions
-from accounts.services.sessions import (
+from accounts.services.auth.revocations import end_all_sessions
+from accounts.services.auth.sessions import (
     CurrentSession,
     Session,
     check_own_password,
     lock_session_owner,
     start_session,
 )
+from accounts.services.mailing import check_mail_rate, queue_mail, warn_owner
 from accounts.usernames import placeholder_email
 from common.database.transactions import atomic, violates_constraint
 from common.errors import Conflict, Invalid, Unauthenticated, Unavailable
@@ -79,10 +80,10 @@ def confirm_email(current: CurrentSession, *, link: str) -> Session:
 
     A change of address ends all other sessions, which also invalidates all password reset links.
     """
-    owner_id, fingerprint = mails.read_link(link)
+    owner_id, fingerprint = texts.read_link(link)
     permissions.confirm_email.check(user_id=current.user_id, owner_id=owner_id)
     new_email = selectors.get_account(owner_id).new_email
-    if fingerprint == mails.fingerprint(new_email):
+    if fingerprint == texts.fingerprint(new_email):
         # This user has proved access to the mailbox, so release the address from any other account
         # that has not confirmed it.
         other_account = User.objects.with_email(new_email).first()
@@ -92,18 +93,18 @@ def confirm_email(current: CurrentSession, *, link: str) -> Session:
     with atomic("accounts"):
         user = lock_session_owner(current)
         login = selectors.find_login(user, current.family)
-        if fingerprint == mails.fingerprint(user.new_email):
+        if fingerprint == texts.fingerprint(user.new_email):
             _replace_email(user)
-        elif fingerprint == mails.fingerprint(user.email) and _awaits_confirmation(user):
+        elif fingerprint == texts.fingerprint(user.email) and _awaits_confirmation(user):
             user.email_state = EmailState.CONFIRMED
             user.save(update_fields=["email_state"])
         elif (
-            fingerprint == mails.fingerprint(user.email)
+            fingerprint == texts.fingerprint(user.email)
             and user.email_state == EmailState.CONFIRMED
         ):
             raise Invalid.of_field("link", ALREADY_CONFIRMED_MESSAGE)
         else:
-            raise mails.outdated_link_error()
+            raise texts.outdated_link_error()
         return start_session(user, successor_of=login)
 
 
@@ -119,10 +120,10 @@ def trust_email(*, user_id: int, by_superuser: bool) -> None:
 
 def release_email(*, link: str) -> None:
     """Frees an unconfirmed address. The account keeps its sessions, and logs in by its username."""
-    user_id, fingerprint = mails.read_link(link)
+    user_id, fingerprint = texts.read_link(link)
     user = User.objects.filter(id=user_id).first()
-    if user is None or fingerprint != mails.fingerprint(user.email) or not _release(user):
-        raise mails.outdated_link_error()
+    if user is None or fingerprint != texts.fingerprint(user.email) or not _release(user):
+        raise texts.outdated_link_error()
 
 
 def _release(user: User) -> bool:
@@ -161,5 +162,5 @@ def _queue(kind: str, user: User, email: str) -> None:
 
 
 def _require_mail() -> None:
-    if not mails.can_send():
+    if not texts.can_send():
         raise Unavailable("this site sends no e-mail, so it cannot confirm an address")

@@ -7,12 +7,12 @@ from rest_framework.exceptions import ValidationError
 from accounts import selectors
 from accounts.models import Note, PeopleList
 from accounts.serializers import MAX_MUTE_SECONDS, FilterBody, ListBody, NoteBody
-from accounts.services.domain_blocks import block_domain
 from accounts.services.filters import create_filter
-from accounts.services.follows import change_follow, follow
-from accounts.services.lists import add_member, create_list
-from accounts.services.relations import block, mute, write_note
-from accounts.services.tags import follow_tag
+from accounts.services.relations.blocks import block, mute, write_note
+from accounts.services.relations.domain_blocks import block_domain
+from accounts.services.relations.follows import change_follow, follow
+from accounts.services.relations.lists import add_member, create_list
+from accounts.services.relations.tag_follows import follow_tag
 from common.errors import Conflict, Forbidden, Invalid, NotFound, Unauthenticated, no_such
 from common.http.exceptions import to_service_error
 from common.http.serializers import validate

@@ -11,8 +11,8 @@ from typing import TypeVar
 from django.conf import settings
 from django.utils import timezone
 
-from accounts import mails
-from accounts.mail_delivery import Outcome
+from accounts.mail import texts
+from accounts.mail.delivery import Outcome
 from accounts.models import LastUnreadMail, QueuedMail, ResetRequest, User
 from common.database.transactions import atomic, prune
 from common.errors import TooMany
@@ -58,7 +58,7 @@ def check_mail_rate(*, email: str, username: str, ip_address: str) -> None:
 
 def queue_mail(kind: str, *, email: str, username: str, user_id: int | None = None) -> None:
     """Queues a mail, unless the site is not configured to send e-mail."""
-    if mails.can_send():
+    if texts.can_send():
         QueuedMail.objects.create(kind=kind, email=email, username=username, user_id=user_id)
 
 
@@ -91,8 +91,8 @@ def send_mails() -> None:
 def _send(mail: QueuedMail) -> Outcome:
     if mail.kind in UNREAD_KINDS.values():
         return _send_unread(mail)
-    link = mails.make_link(mail.user_id, mail.email) if mail.user_id else ""
-    return mails.send(mail.kind, email=mail.email, username=mail.username, link=link)
+    link = texts.make_link(mail.user_id, mail.email) if mail.user_id else ""
+    return texts.send(mail.kind, email=mail.email, username=mail.username, link=link)
 
 
 def _send_unread(mail: QueuedMail) -> Outcome:
@@ -102,7 +102,7 @@ def _send_unread(mail: QueuedMail) -> Outcome:
     if user is None or not user.has_trusted_email or is_outdated:
         return Outcome.DONE
     url = make_unsubscribe_url(user.id)
-    return mails.send(mail.kind, email=user.email, username=user.username, unsubscribe_url=url)
+    return texts.send(mail.kind, email=user.email, username=user.username, unsubscribe_url=url)
 
 
 def send_due(model: type[Queued], send: Callable[[Queued], Outcome]) -> None:

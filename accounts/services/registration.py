@@ -14,9 +14,9 @@ from accounts.models import Application, EmailState, FormerUsername, Method, Use
 from accounts.oidc.claims import Claims
 from accounts.services.admission import check_domain, check_invitation, use_invitation
 from accounts.services.alerts import alert_of_application
-from accounts.services.identities import add_identity, reserve_identity
+from accounts.services.auth.identities import add_identity, reserve_identity
+from accounts.services.auth.sessions import Session, start_session
 from accounts.services.mailing import check_mail_rate, queue_mail
-from accounts.services.sessions import Session, start_session
 from common.database.transactions import atomic, prune, violates_constraint, with_new_id
 from common.errors import Conflict, Invalid, NotFound, TooMany
 from common.http.throttling import count_ip_address

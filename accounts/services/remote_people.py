@@ -5,9 +5,9 @@ from django.contrib.auth.hashers import make_password
 from accounts.models import Block, EmailState, Follow, FollowRequest, ListMember, Mute, Note, User
 from accounts.models.users import REMOTE_PREFIX
 from accounts.profiles import dump_fields
-from accounts.services.domain_blocks import save_domains
-from accounts.services.follows import accept, end_follow, end_request, follow
-from accounts.services.relations import begin_block, end_block
+from accounts.services.relations.blocks import begin_block, end_block
+from accounts.services.relations.domain_blocks import save_domains
+from accounts.services.relations.follows import accept, end_follow, end_request, follow
 from accounts.services.users import delete_user, update_profile
 from accounts.usernames import placeholder_email
 from common.database.transactions import atomic, lock, with_new_id

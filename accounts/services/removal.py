@@ -29,7 +29,7 @@ from accounts.models import (
     TagFollow,
     User,
 )
-from accounts.selectors.domain_blocks import has_remote_people
+from accounts.selectors.relations.domain_blocks import has_remote_people
 from common.database.transactions import PRUNE_BATCH_SIZE, atomic, prune
 from messaging import outbox
 from messaging.events import Event, FollowersRemoved, FollowsRemoved

@@ -6,16 +6,17 @@ from datetime import timedelta
 from django.db import IntegrityError
 from django.utils import timezone
 
-from accounts import permissions, tokens
+from accounts import permissions
+from accounts.auth import tokens
 from accounts.models import Application, FormerUsername, Invitation, User
-from accounts.services.mailing import warn_owner
-from accounts.services.sessions import (
+from accounts.services.auth.sessions import (
     CurrentSession,
     Session,
     check_own_password,
     lock_session_owner,
     start_session,
 )
+from accounts.services.mailing import warn_owner
 from accounts.usernames import MAX_FORMER_NAMES, RENAMING_PAUSE
 from common.database.transactions import atomic
 from common.errors import Conflict, Invalid

@@ -9,7 +9,7 @@ from django.utils import timezone
 from accounts import permissions
 from accounts.models import LIMIT, SUSPEND, Restriction, User
 from accounts.services.admission import withdraw_invitations
-from accounts.services.revocations import end_all_sessions
+from accounts.services.auth.revocations import end_all_sessions
 from common.database.transactions import atomic
 from common.errors import NotFound
 from common.ids import new_id

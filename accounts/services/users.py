@@ -10,9 +10,9 @@ from accounts import permissions
 from accounts.models import Alert, FormerUsername, Identity, LastUnreadMail, QueuedMail, User
 from accounts.profiles import Profile, check_profile, dump_fields, is_unchanged
 from accounts.services.admission import withdraw_invitations
+from accounts.services.auth.revocations import revoke
+from accounts.services.auth.sessions import check_own_password
 from accounts.services.profile_images import PROFILE_IMAGES, claim_profile_image
-from accounts.services.revocations import revoke
-from accounts.services.sessions import check_own_password
 from common.database.transactions import atomic
 from common.errors import Invalid, NotFound
 from common.http.revocation import user_member
@@ -29,7 +29,7 @@ def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Pr
 
     Forms send the whole profile, and unchanged texts are not validated, because they may predate
     the current rules. Unlocking an account accepts its pending follow requests: see
-    `accounts.services.requests`.
+    `accounts.services.relations.follow_requests`.
     """
     columns: dict[str, Any] = {**changes}
     federates = columns.pop("federates", None)

@@ -6,8 +6,8 @@ from django_otp.oath import totp
 from django_otp.plugins.otp_totp.models import TOTPDevice
 
 from accounts.models import Method, User
-from accounts.services.recovery_codes import replace_codes
-from accounts.services.sessions import start_session
+from accounts.services.auth.recovery_codes import replace_codes
+from accounts.services.auth.sessions import start_session
 
 PERSON = "guarded"
 

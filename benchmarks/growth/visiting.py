@@ -20,9 +20,11 @@ from django.test import Client
 from django.utils import timezone
 from django.utils.module_loading import import_string
 
-from accounts import mails, tokens
+from accounts.auth import tokens
+from accounts.mail import texts
 from accounts.models import DomainChange, User
-from accounts.services import apply_domain_changes, apps, recovery, restrictions
+from accounts.services import apply_domain_changes, restrictions
+from accounts.services.auth import apps, password_reset
 from accounts.services.registration import create_account
 from archives.models import UNFINISHED_STATES, Job
 from archives.services.running import run_jobs
@@ -54,8 +56,8 @@ CAPS = {
     "tweets.services.deletion.BATCH_SIZE": 50,
     "tweets.selectors.auto_deletion.MAX_PREVIEW_ROWS": 100,
     "notifications.services.requests.BATCH_SIZE": 50,
-    "accounts.services.domain_blocks.SLICE_SIZE": 50,
-    "accounts.services.domain_blocks.MAX_ENDED_PAIRS": 5,
+    "accounts.services.relations.domain_blocks.SLICE_SIZE": 50,
+    "accounts.services.relations.domain_blocks.MAX_ENDED_PAIRS": 5,
     "common.admin.MAX_ROWS": 100,
     "tweets.admin.MAX_ROWS": 100,
 }
@@ -134,8 +136,8 @@ class _Placeholders(dict[str, Any]):
             return _CODE_MAKERS[name]()
         user = User.objects.get(username="joiner")
         if name == "reset":
-            return recovery.make_link(user)
-        return mails.make_link(user.id, {"confirm": user.new_email or user.email}[name])
+            return password_reset.make_link(user)
+        return texts.make_link(user.id, {"confirm": user.new_email or user.email}[name])
 
 
 def main(smallest: int, scale: int, file: Path) -> None:

@@ -8,7 +8,7 @@ has expired.
 
 While Redis is down, processes use the last set that they read. The accounts service also stores the
 revocations in its database and writes them to Redis again every few seconds, so they return if
-Redis loses its data: see `accounts.services.revocations`.
+Redis loses its data: see `accounts.services.auth.revocations`.
 """
 
 import logging

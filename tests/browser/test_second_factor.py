@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect
 
-from accounts import demo_password
+from accounts.auth import demo_password
 from deploy.local import ports
 from deploy.local.conditions import wait_until
 from tests.browser.steps import Toot, add_app, ignore_status, press

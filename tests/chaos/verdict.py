@@ -7,7 +7,7 @@ from threading import Event, Thread
 
 import psycopg2
 
-from accounts.services.recovery_codes import NUM_CODES
+from accounts.services.auth.recovery_codes import NUM_CODES
 from deploy.local.conditions import wait_until
 from grpc_services.clients import polls
 from tests.chaos.ledgers import compare_tweets

@@ -70,7 +70,7 @@ def runs_over_network(item: pytest.Item) -> bool:
 
 def send_token(request: HttpRequest, user: Any = None, token: object = None) -> None:
     """Replaces DRF's `force_authenticate`, which has no effect on a remote server."""
-    from accounts import tokens
+    from accounts.auth import tokens
     from accounts.models import User
 
     if user is not None:

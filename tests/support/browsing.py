@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from playwright.sync_api import Locator, Page, expect
 
-from accounts import demo_password
+from accounts.auth import demo_password
 
 PASSWORD = "pass1234"
 

@@ -10,7 +10,7 @@ from types import MappingProxyType
 from typing import Any
 from urllib.parse import urlencode
 
-from accounts import tokens
+from accounts.auth import tokens
 from accounts.models import User
 from live.hub import hub
 from twitter_project.server.asgi_handler import Handler

@@ -9,7 +9,7 @@ from typing import Any
 from django.utils import timezone
 from rest_framework.test import APIClient
 
-from accounts import tokens
+from accounts.auth import tokens
 from accounts.models import Block, Follow, Mute, TagFollow, User
 from common.database.transactions import aliases
 from common.ids import MAX_ID

@@ -55,7 +55,7 @@ WHITENOISE_ALLOW_ALL_ORIGINS = False  # only our own pages load them
 WHITENOISE_MIMETYPES = {"prefetch_rules.json": "application/speculationrules+json"}
 
 # Rates of requests, enforced by common/http/throttling.py and, for password guesses,
-# accounts/attempts.py.
+# accounts/auth/attempts.py.
 RATES: dict[str, str | None] = {
     scope: env.str(f"{scope.upper()}_RATE", rate)
     for scope, rate in {

@@ -15,7 +15,7 @@ from django.db.models import Max, QuerySet
 from django.utils import timezone
 
 from accounts.models import Follow
-from accounts.services.follows import user_followed
+from accounts.services.relations.follows import user_followed
 from common.database.transactions import alias, aliases, atomic
 from common.ids import created_at, first_id_at
 from messaging.broker import broker

@@ -9,12 +9,12 @@ from django.db import connections
 
 from accounts import demo
 from accounts.models import User
-from accounts.services.mailing import warn_owner
-from accounts.services.revocations import (
+from accounts.services.auth.revocations import (
     end_sessions_of_everybody,
     end_sessions_of_users,
     restore_revocations,
 )
+from accounts.services.mailing import warn_owner
 from common.batches import batched
 from federation.services import site
 from messaging.backends.in_process import InProcessBroker

@@ -13,7 +13,7 @@ from django.core.exceptions import ImproperlyConfigured
 from django.db import Error
 from django.utils import timezone
 
-from accounts import mail_delivery, mails
+from accounts.mail import delivery, texts
 from accounts.models import QueuedMail, ResetRequest
 from common.addresses import is_loopback
 from common.errors import one_line
@@ -25,7 +25,7 @@ _LATE_MINUTES = 15
 
 
 def check_mail() -> Iterator[Finding]:
-    if not mails.can_send() or ".console." in settings.EMAIL_BACKEND:
+    if not texts.can_send() or ".console." in settings.EMAIL_BACKEND:
         text = "no e-mail is sent, so nobody can confirm an address"
         if settings.PASSWORD_LOGIN:
             text += " or reset a password"
@@ -53,7 +53,7 @@ def _check_server(sender: str) -> Iterator[Finding]:
         backend.open()
         refusal = _offer_mail(backend, sender)
     except smtplib.SMTPAuthenticationError as error:
-        response = mail_delivery.format_smtp_response(error.smtp_code, error.smtp_error, sender)
+        response = delivery.format_smtp_response(error.smtp_code, error.smtp_error, sender)
         remedy = "correct the user and password in EMAIL_URL"
         yield Finding("mail", f"{server} refuses the log-in: {response}", remedy)
         return
@@ -84,9 +84,9 @@ def _offer_mail(backend: EmailBackend, sender: str) -> str:
     code, reason = backend.connection.mail(sender)
     recipient = _find_waiting_recipient() or sender
     if code >= 500:
-        return mail_delivery.format_smtp_response(code, reason, recipient)
-    response = mail_delivery.format_smtp_response(*backend.connection.rcpt(recipient), recipient)
-    return response if code < 400 and mail_delivery.is_site_at_fault(response) else ""
+        return delivery.format_smtp_response(code, reason, recipient)
+    response = delivery.format_smtp_response(*backend.connection.rcpt(recipient), recipient)
+    return response if code < 400 and delivery.is_site_at_fault(response) else ""
 
 
 def _find_waiting_recipient() -> str | None:
@@ -99,7 +99,7 @@ def _find_waiting_recipient() -> str | None:
         email = QueuedMail.objects.order_by("created_at").values_list("email", flat=True).first()
     except Error:
         return None
-    return email if email and email.isascii() and mail_delivery.is_deliverable(email) else None
+    return email if email and email.isascii() and delivery.is_deliverable(email) else None
 
 
 def _check_queue() -> Iterator[Finding]:

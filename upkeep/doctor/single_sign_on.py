@@ -16,7 +16,7 @@ from accounts.models import Identity, User
 from accounts.oidc.code_flow import get_redirect_url
 from accounts.oidc.id_tokens import LEEWAY_SECONDS, fetch_keys
 from accounts.oidc.provider import ProviderDown, ProviderError, fetch_configuration
-from accounts.selectors.identities import has_identity, has_user
+from accounts.selectors.auth.identities import has_identity, has_user
 from common.errors import one_line
 from common.permissions import MODERATORS_GROUP
 from upkeep.doctor.findings import Finding

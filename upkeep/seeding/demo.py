@@ -14,7 +14,7 @@ from django.contrib.auth.hashers import make_password
 from django.core.management.base import CommandError
 from rich.progress import Progress
 
-from accounts.demo_password import PASSWORD, email_of
+from accounts.auth.demo_password import PASSWORD, email_of
 from accounts.models import Application, EmailState, Follow, FormerUsername, User
 from common.database.transactions import alias, atomic
 from common.ids import created_at

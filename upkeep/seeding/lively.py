@@ -16,7 +16,7 @@ from django.db import close_old_connections
 
 from accounts import demo
 from accounts import operations as accounts
-from accounts.demo_password import PASSWORD, email_of
+from accounts.auth.demo_password import PASSWORD, email_of
 from accounts.models import User
 from common.errors import OUTAGES, ServiceError, Unauthenticated
 from grpc_services.people import acting

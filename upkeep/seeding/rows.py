@@ -12,9 +12,9 @@ from operator import itemgetter
 
 from django.db.models import F
 
-from accounts import demo_password
+from accounts.auth import demo_password
 from accounts.models import Follow, User
-from accounts.services.follows import user_followed
+from accounts.services.relations.follows import user_followed
 from common.ids import RANDOM_BITS, first_id_at
 from grpc_services.clients import media
 from messaging import outbox

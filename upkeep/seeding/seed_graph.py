@@ -17,7 +17,7 @@ from django.core.management.base import CommandError
 from django.db.models import Min
 from rich.progress import Progress
 
-from accounts.demo_password import GRAPH_PREFIX, email_of
+from accounts.auth.demo_password import GRAPH_PREFIX, email_of
 from accounts.models import Follow, User
 from common.batches import batched
 from common.database.transactions import atomic

@@ -9,7 +9,7 @@ from accounts import selectors, services
 from accounts.models import Identity, User, UserQuerySet
 from accounts.oidc.claims import Claims
 from accounts.oidc.id_tokens import MAX_SUBJECT_LENGTH, is_subject
-from accounts.selectors.identities import has_identity
+from accounts.selectors.auth.identities import has_identity
 from common.errors import Conflict, ServiceError
 
 _BATCH_SIZE = 500

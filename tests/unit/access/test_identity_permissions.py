@@ -9,7 +9,7 @@ from pytest_django import Settings
 
 from accounts.models import Login
 from accounts.oidc.claims import Claims
-from accounts.services.identities import add_identity
+from accounts.services.auth.identities import add_identity
 from tests.unit.access.test_permissions import Scenario, answers, rows
 
 pytestmark = pytest.mark.usefixtures("db")

@@ -17,7 +17,8 @@ from django.utils import timezone
 from pytest_django import Settings
 from rest_framework.test import APIClient
 
-from accounts import mails, services
+from accounts import services
+from accounts.mail import texts
 from accounts.models import (
     Announcement,
     Application,
@@ -28,8 +29,8 @@ from accounts.models import (
     SitePage,
     User,
 )
-from accounts.services.recovery import make_link
-from accounts.services.sessions import start_session
+from accounts.services.auth.password_reset import make_link
+from accounts.services.auth.sessions import start_session
 from common.chat_ids import chat_id_of
 from common.http.revocation import revocations
 from common.tokens.suspension import issue_token
@@ -267,7 +268,7 @@ class Scenario:
 
     def body(self, call: str, role: str, refresh: str) -> str:
         content = {"content": "hello"}
-        link = {"link": mails.make_link(self.owner.id, self.owner.email)}
+        link = {"link": texts.make_link(self.owner.id, self.owner.email)}
         token = issue_token(self.users[role].id) if role == "suspended" else refresh
         bodies: dict[str, Any] = {
             "POST /users/register": {

@@ -10,7 +10,7 @@ from django.conf import settings
 from django.utils import timezone
 from rest_framework.test import APIClient
 
-from accounts import tokens
+from accounts.auth import tokens
 from accounts.models import SpentRefresh, User
 from common.http import revocation
 from common.redis.client import redis_client

@@ -6,10 +6,11 @@ from django.test import Client
 from pytest_django import Settings
 from rest_framework.test import APIClient
 
-from accounts import demo, tokens
-from accounts.demo_password import PASSWORD, USERNAMES
+from accounts import demo
+from accounts.auth import tokens
+from accounts.auth.demo_password import PASSWORD, USERNAMES
 from accounts.models import User
-from accounts.services.revocations import end_sessions_of_users
+from accounts.services.auth.revocations import end_sessions_of_users
 from tests.support.factories import UserFactory
 from tests.support.third_party import app_of
 from upkeep.doctor.demo import check_demo_accounts

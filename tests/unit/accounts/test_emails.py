@@ -8,9 +8,10 @@ from django.utils import timezone
 from pytest_django import Settings
 from rest_framework.test import APIClient
 
-from accounts import mails, services
+from accounts import services
+from accounts.mail import texts as mails
 from accounts.models import QueuedMail, User
-from accounts.services.recovery import make_link
+from accounts.services.auth.password_reset import make_link
 from tests.support.factories import PASSWORD, UserFactory
 from tests.support.fixture_types import Rates, SignIn
 from tests.support.mailbox import deliver, link_in

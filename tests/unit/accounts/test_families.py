@@ -11,7 +11,8 @@ from django.db import connections
 from django.db.models.functions import Now
 from rest_framework.test import APIClient
 
-from accounts import services, tokens
+from accounts import services
+from accounts.auth import tokens
 from accounts.models import SpentRefresh, User
 from common.database.transactions import alias
 from common.http.revocation import revocations

@@ -8,7 +8,7 @@ from rest_framework.test import APIClient
 
 from accounts import services
 from accounts.models import Follow, FollowRequest, User
-from accounts.services import requests
+from accounts.services.relations import follow_requests
 from tests.support.factories import FollowFactory, UserFactory
 from tests.support.fixture_types import SignIn
 from tests.support.follows import assert_counters_equal_rows
@@ -123,8 +123,8 @@ def test_a_follower_can_be_removed(sign_in: SignIn, alice: User, bob: User) -> N
 def test_unlocking_accepts_the_open_requests_in_batches(
     sign_in: SignIn, locked: User, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(requests, "BATCH_SIZE", 2)
-    monkeypatch.setattr(requests, "_MAX_BATCHES", 2)
+    monkeypatch.setattr(follow_requests, "BATCH_SIZE", 2)
+    monkeypatch.setattr(follow_requests, "_MAX_BATCHES", 2)
     fans = UserFactory.create_batch(5)
     for fan in fans:
         services.follow(follower_id=fan.id, following_id=locked.id)

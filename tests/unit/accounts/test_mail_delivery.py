@@ -14,7 +14,7 @@ from django.utils import timezone
 from pytest_django import Settings
 
 from accounts import services
-from accounts.mail_delivery import Outcome
+from accounts.mail.delivery import Outcome
 from accounts.models import QueuedMail, ResetRequest, User
 from accounts.services.mailing import send_due
 from common.errors import Unavailable

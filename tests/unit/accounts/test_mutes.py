@@ -57,7 +57,7 @@ def test_muting_again_replaces_the_earlier_mute(sign_in: SignIn, alice: User, bo
 def test_mutes_that_have_ended_are_deleted_in_batches(
     alice: User, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("accounts.services.relations._BATCH_SIZE", 2)
+    monkeypatch.setattr("accounts.services.relations.blocks._BATCH_SIZE", 2)
     now = timezone.now()
     for until in (None, now, now + timedelta(hours=1), now, now):
         services.mute(user_id=alice.id, target_id=UserFactory.create().id)

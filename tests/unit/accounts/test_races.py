@@ -8,7 +8,8 @@ from typing import Any
 import pytest
 from pytest_django import Settings
 
-from accounts import services, tokens
+from accounts import services
+from accounts.auth import tokens
 from accounts.models import Follow, SpentRefresh, TweetCount, User
 from common.errors import Conflict, NotFound, Unauthenticated
 from grpc_services.clients.accounts import TweetIncrement

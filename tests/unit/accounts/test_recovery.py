@@ -17,7 +17,7 @@ from rest_framework.test import APIClient
 
 from accounts import services
 from accounts.models import QueuedMail, ResetRequest, User
-from accounts.services.recovery import RESET_LINK_LIFETIME, make_link
+from accounts.services.auth.password_reset import RESET_LINK_LIFETIME, make_link
 from common.errors import Unavailable
 from common.http.revocation import revocations
 from tests.support.factories import PASSWORD
@@ -95,7 +95,9 @@ def test_all_sessions_and_links_of_a_user_end_together(
 
 def test_a_link_expires(api: APIClient, alice: User, monkeypatch: pytest.MonkeyPatch) -> None:
     link = make_link(alice)
-    monkeypatch.setattr("accounts.services.recovery.RESET_LINK_LIFETIME", timedelta(seconds=-1))
+    monkeypatch.setattr(
+        "accounts.services.auth.password_reset.RESET_LINK_LIFETIME", timedelta(seconds=-1)
+    )
 
     assert_refused(choose(api, link), 422, "link")
 

@@ -204,7 +204,7 @@ def test_the_slower_of_two_changes_fails_because_its_session_has_ended(alice: Us
     alice.session_epoch = 0
     User.objects.update(session_epoch=1)
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("accounts.services.sessions.check_own_password", lambda **_: alice)
+        patch.setattr("accounts.services.auth.sessions.check_own_password", lambda **_: alice)
         with pytest.raises(Unauthenticated, match="session has ended"):
             services.change_password(
                 user_id=alice.id, password=PASSWORD, new_password="pass1234", ip_address=""

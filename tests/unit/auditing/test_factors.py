@@ -8,7 +8,7 @@ from django_otp.plugins.otp_totp.models import TOTPDevice
 
 from accounts import selectors, services
 from accounts.models import Passkey, User
-from accounts.services.recovery_codes import replace_codes
+from accounts.services.auth.recovery_codes import replace_codes
 from common.ids import new_id
 from tests.support.factors import enrol
 

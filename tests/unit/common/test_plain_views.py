@@ -23,7 +23,7 @@ from rest_framework import exceptions, serializers
 from rest_framework.permissions import AllowAny
 from rest_framework.response import Response
 
-from accounts import tokens
+from accounts.auth import tokens
 from accounts.models import User
 from common import errors
 from common.http import revocation

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from accounts import tokens
+from accounts.auth import tokens
 from accounts.models import User
 from archives import operations as archives
 from grpc_services.people import acting

@@ -7,7 +7,7 @@ from django.utils.html import strip_tags
 
 from accounts import services as accounts
 from accounts.models import User
-from accounts.services.domain_blocks import apply_domain_changes, block_domain
+from accounts.services.relations.domain_blocks import apply_domain_changes, block_domain
 from common.fediverse.ids import tweet_uri, user_uri
 from grpc_services.clients import media
 from moderation.models import Report, Snapshot

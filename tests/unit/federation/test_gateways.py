@@ -6,7 +6,7 @@ import threading
 import pytest
 
 from accounts import services as accounts
-from accounts import tokens
+from accounts.auth import tokens
 from accounts.models import User
 from common.errors import NotFound, TooMany
 from common.fediverse.ids import tweet_uri, user_uri

@@ -11,7 +11,7 @@ from accounts.models import (
     ListMember,
     PersonDomain,
 )
-from accounts.services import domain_blocks
+from accounts.services.relations import domain_blocks
 from common.errors import NotFound
 from common.fediverse.ids import tweet_uri, user_uri
 from common.ids import new_id

@@ -14,7 +14,7 @@ from google.protobuf.message import DecodeError, Message
 from hypothesis import given
 from hypothesis import strategies as st
 
-from accounts import tokens
+from accounts.auth import tokens
 from accounts.models import User
 from grpc_services.channels import Context, InProcessChannel
 from grpc_services.clients.calls import MAX_IDS

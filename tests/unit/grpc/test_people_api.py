@@ -7,8 +7,8 @@ import orjson
 import pytest
 from google.protobuf import descriptor_pool
 
+from accounts.auth.tokens import issue
 from accounts.models import User
-from accounts.tokens import issue
 from common.errors import Malformed
 from grpc_services.channels import channel
 from grpc_services.clients import calls

@@ -3,7 +3,8 @@
 import pytest
 from django.test import Client as HTTPClient
 
-from accounts import services, tokens
+from accounts import services
+from accounts.auth import tokens
 from accounts.models import User
 from common.live import presence, tickets
 from deploy.local.conditions import wait_until

@@ -11,10 +11,11 @@ from django.test import Client
 from django.utils import timezone
 from pytest_django import Settings
 
-from accounts import services, tokens
+from accounts import services
+from accounts.auth import tokens
 from accounts.models import App, AppCode, Grant, User
 from accounts.operations import decide_app_request
-from accounts.services.apps import MAX_GRANTS
+from accounts.services.auth.apps import MAX_GRANTS
 from common.errors import Unauthenticated
 from common.ids import first_id_at
 from grpc_services.people import acting

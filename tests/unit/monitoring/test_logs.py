@@ -17,7 +17,7 @@ from rest_framework.test import APIClient
 from rest_framework.views import APIView
 
 from accounts import operations as accounts
-from accounts import tokens
+from accounts.auth import tokens
 from accounts.models import User
 from common.errors import Unavailable
 from common.observability.logs import Context, JSONFormatter, log_context, redact

@@ -15,7 +15,7 @@ from hypothesis import strategies as st
 from rest_framework.test import APIClient
 
 from accounts import services as accounts
-from accounts import tokens
+from accounts.auth import tokens
 from accounts.models import TweetCount, User
 from common.http.revocation import revocations
 from common.redis.client import redis_client

@@ -12,7 +12,7 @@ from rest_framework.test import APIClient
 
 from accounts import services
 from accounts.models import PendingLogin, RecoveryCode, User
-from accounts.services.recovery import make_link
+from accounts.services.auth.password_reset import make_link
 from tests.support.factories import PASSWORD
 from tests.support.factors import Enrolment, PasskeyDevice, enrol
 from tests.support.fixture_types import Rates

@@ -9,9 +9,10 @@ from django_otp.plugins.otp_totp.models import TOTPDevice
 from pytest_django import Settings
 from rest_framework.test import APIClient
 
-from accounts import demo_password, passwords, services
+from accounts import passwords, services
+from accounts.auth import demo_password
 from accounts.models import Passkey, PendingLogin, RecoveryCode, User
-from accounts.services.recovery import make_link
+from accounts.services.auth.password_reset import make_link
 from common.site.relying_party import find_relying_party
 from tests.support.factors import Enrolment, PasskeyDevice, enrol
 from tests.support.fixture_types import Rates

@@ -7,9 +7,11 @@ from django.test import Client, RequestFactory
 from pytest_django import Settings
 from rest_framework.test import APIClient
 
-from accounts import mails, services, tokens
+from accounts import services
+from accounts.auth import tokens
+from accounts.mail import texts
 from accounts.models import Login, User
-from accounts.selectors.sessions import find_ended_sessions
+from accounts.selectors.auth.sessions import find_ended_sessions
 from accounts.services import removal
 from common.http.devices import describe_device
 from common.http.revocation import revocations
@@ -112,7 +114,7 @@ def test_only_unused_sessions_expire(alice: User, api: APIClient) -> None:
 def test_confirming_the_address_does_not_confirm_the_session(alice: User, app: Enrolment) -> None:
     age_logins(minutes=11)
     User.objects.update(email_state="unconfirmed")
-    link = mails.make_link(alice.id, alice.email)
+    link = texts.make_link(alice.id, alice.email)
     session = app.client.post("/users/me/email/confirm", {"link": link}).json()
     successor, predecessor = list_sessions(session)
     assert successor["started_at"] == predecessor["started_at"]

@@ -6,9 +6,10 @@ from django.core.cache import caches
 from django.test import Client, override_settings
 from rest_framework.test import APIClient
 
-from accounts import mails, services
+from accounts import services
+from accounts.mail import texts
 from accounts.models import Identity, User
-from accounts.services.recovery import make_link
+from accounts.services.auth.password_reset import make_link
 from tests.support.factories import PASSWORD
 from tests.support.factors import PasskeyDevice, client_of
 from tests.support.sessions import log_in, refresh
@@ -60,7 +61,7 @@ class Thief:
 
     def by_confirming_the_address(self) -> bool:
         User.objects.update(email_state="unconfirmed")
-        form = {"link": mails.make_link(self.user.id, self.user.email)}
+        form = {"link": texts.make_link(self.user.id, self.user.email)}
         return client_of(self.session).post("/users/me/email/confirm", form).status_code == 200
 
     def by_renaming(self) -> bool:

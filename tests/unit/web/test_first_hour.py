@@ -4,7 +4,8 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from accounts import mails, services
+from accounts import services
+from accounts.mail import texts
 from accounts.models import Application, User
 from tests.support.factories import PASSWORD, UserFactory
 from tests.support.timelines import Person
@@ -63,7 +64,7 @@ def test_the_site_and_the_admin_take_the_username_or_the_address(alice, name):
 def test_a_second_device_learns_of_the_confirmation(db, visit):
     user = UserFactory.create(email_state="unconfirmed")
     phone, laptop = visit(user), visit(user)
-    link = {"link": mails.make_link(user.id, user.email)}
+    link = {"link": texts.make_link(user.id, user.email)}
     assert "not confirmed yet" in laptop.get("/home").text
 
     phone.post("/settings/email/confirm", link)

@@ -11,7 +11,8 @@ from django.test import Client
 from PIL import Image
 from pytest_django import Settings
 
-from accounts import mails, members_only_mark
+from accounts import members_only_mark
+from accounts.mail import texts
 from accounts.models import SiteImage, SiteProfile, User
 from archives.writing.archive import Archive
 from common.site import profile
@@ -75,7 +76,7 @@ def test_a_mails_subject_has_the_name_as_typed(
 ) -> None:
     save(superuser, name=name)
 
-    mails.send("refused", email="a@example.com", username="a")
+    texts.send("refused", email="a@example.com", username="a")
 
     message = message_from_bytes(mailoutbox[0].message().as_bytes(), policy=policy.default)
     assert message["Subject"].strip() == f"Your application to {name}"

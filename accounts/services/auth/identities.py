@@ -11,10 +11,10 @@ from django.utils import timezone
 from accounts import selectors
 from accounts.models import Application, Identity, User
 from accounts.oidc.claims import Claims
-from accounts.selectors.identities import has_user
+from accounts.selectors.auth.identities import has_user
 from accounts.services.admission import withdraw_unauthorized_invitations
+from accounts.services.auth.revocations import end_all_sessions
 from accounts.services.mailing import warn_owner
-from accounts.services.revocations import end_all_sessions
 from common.database.transactions import atomic, lock
 from common.errors import Conflict, Unauthenticated
 from common.permissions import MODERATORS_GROUP

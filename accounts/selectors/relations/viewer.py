@@ -8,7 +8,7 @@ from typing import Any
 
 from django.utils import timezone
 
-from accounts.selectors.domain_blocks import (
+from accounts.selectors.relations.domain_blocks import (
     BLOCKED_BY_SQL,
     BLOCKING_SQL,
     block_id_sql,

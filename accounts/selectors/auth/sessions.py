@@ -9,7 +9,7 @@ from django.db.models.functions import Coalesce, Concat
 from django.utils import timezone
 
 from accounts.models import Grant, Login, SpentRefresh, User
-from accounts.selectors.factors import has_factor
+from accounts.selectors.auth.factors import has_factor
 from common.database.index_order import newest_of
 from common.http.pagination import Page, cut_page
 from grpc_services.clients.sessions import Session

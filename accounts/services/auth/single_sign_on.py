@@ -15,15 +15,15 @@ from accounts.models import Method, Step, User
 from accounts.oidc import code_flow
 from accounts.oidc.claims import Claims, describe_membership, read_claims
 from accounts.oidc.provider import ProviderDown, ProviderError
-from accounts.services.identities import record_provider_login
-from accounts.services.logging_in import admit_user
-from accounts.services.pending_logins import (
+from accounts.services.auth.identities import record_provider_login
+from accounts.services.auth.logging_in import admit_user
+from accounts.services.auth.pending_logins import (
     NextStep,
     begin_step,
     find_step_details,
     finish_step,
 )
-from accounts.services.sessions import CurrentSession, Session, get_session_owner, update_login
+from accounts.services.auth.sessions import CurrentSession, Session, get_session_owner, update_login
 from common.errors import Invalid, no_such
 from common.observability.metrics import SSO_LOGINS
 

@@ -3,8 +3,8 @@
 from functools import partial
 
 from accounts.models import Follow, FollowRequest, User
-from accounts.services.follows import accept, end_request
-from accounts.services.pairs import locked_pair
+from accounts.services.relations.follows import accept, end_request
+from accounts.services.relations.pairs import locked_pair
 from common.database.transactions import atomic, with_new_id
 from common.errors import NotFound
 from hydration.invalidate import Change, drop_after_commit

@@ -21,8 +21,8 @@ from django.utils import timezone
 
 from accounts import services
 from accounts.models import App, AppCode, User
-from accounts.selectors.apps import digest_of
-from accounts.services.apps import CODE_LIFETIME
+from accounts.selectors.auth.apps import digest_of
+from accounts.services.auth.apps import CODE_LIFETIME
 from common.errors import Invalid, Unauthenticated
 from common.tokens import scopes
 

@@ -10,13 +10,14 @@ from datetime import timedelta
 from django.core import signing
 from django.utils import timezone
 
-from accounts import mails, permissions, selectors
-from accounts.mail_delivery import Outcome
+from accounts import permissions, selectors
+from accounts.mail import texts
+from accounts.mail.delivery import Outcome
 from accounts.models import EmailState, Method, ResetRequest, User
 from accounts.selectors.unused import is_unused
-from accounts.services.factor_checks import Proof, check_second_step
+from accounts.services.auth.factor_checks import Proof, check_second_step
+from accounts.services.auth.sessions import Session, set_password, start_session
 from accounts.services.mailing import send_due
-from accounts.services.sessions import Session, set_password, start_session
 from common.errors import NotFound, TooMany, Unauthenticated, Unavailable
 from common.http.throttling import count_owner
 from messaging import periodic
@@ -28,7 +29,7 @@ _SALT = "accounts.recovery"
 
 def forgot_password(*, email: str) -> None:
     """Queues a reset link, without revealing whether the e-mail address has an account."""
-    if not mails.can_send():
+    if not texts.can_send():
         raise Unavailable("this site sends no e-mail; ask its operators for a new password")
     email = email.lower()
     verdict = count_owner("forgot_account", email)
@@ -64,7 +65,7 @@ def reset_password(
     try:
         user = set_password(user_id=user.id, new_password=new_password, of_epoch=user.session_epoch)
     except (NotFound, Unauthenticated):
-        raise mails.outdated_link_error() from None
+        raise texts.outdated_link_error() from None
     if User.objects.filter(id=user.id, email_state=EmailState.UNCONFIRMED).update(
         email_state=EmailState.CONFIRMED
     ):
@@ -78,10 +79,10 @@ def get_link_owner(link: str) -> User:
         user_id, epoch = signing.loads(link, salt=_SALT, max_age=RESET_LINK_LIFETIME)
         user = selectors.get_account(user_id)
     except (signing.BadSignature, NotFound, Unauthenticated):
-        raise mails.outdated_link_error() from None
+        raise texts.outdated_link_error() from None
     # The account may have been used, or its address released, since the mail was sent.
     if user.session_epoch != epoch or not _may_reset(user):
-        raise mails.outdated_link_error()
+        raise texts.outdated_link_error()
     return user
 
 
@@ -115,5 +116,5 @@ def _mail(request: ResetRequest) -> Outcome:
         kind = "no_reset"
     else:
         kind = "sso_only" if user.has_trusted_email else "sso_only_unconfirmed"
-    links = {"link": mails.make_link(user.id, user.email), "reset_link": make_link(user)}
-    return mails.send(kind, email=user.email, username=user.username, **links)
+    links = {"link": texts.make_link(user.id, user.email), "reset_link": make_link(user)}
+    return texts.send(kind, email=user.email, username=user.username, **links)

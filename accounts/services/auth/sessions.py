@@ -12,12 +12,13 @@ from django.db.models import Exists
 from django.db.models.functions import Now
 from django.utils import timezone
 
-from accounts import attempts, passwords, permissions, selectors, tokens
+from accounts import passwords, permissions, selectors
+from accounts.auth import attempts, tokens
+from accounts.auth.tokens import RefreshClaims, TokenPair
 from accounts.models import FACTOR_METHODS, Login, Method, SpentRefresh, User
 from accounts.models.users import UserQuerySet
-from accounts.services.factor_checks import forget_wrong_codes
-from accounts.services.revocations import end_all_sessions, revoke
-from accounts.tokens import RefreshClaims, TokenPair
+from accounts.services.auth.factor_checks import forget_wrong_codes
+from accounts.services.auth.revocations import end_all_sessions, revoke
 from common.database.transactions import atomic, prune, violates_constraint, with_new_id
 from common.errors import Conflict, Malformed, NotFound, Unauthenticated, no_such
 from common.http.revocation import family_member

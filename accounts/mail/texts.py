@@ -7,7 +7,7 @@ from django.conf import settings
 from django.core import signing
 from django.utils.crypto import salted_hmac
 
-from accounts.mail_delivery import Outcome, deliver
+from accounts.mail.delivery import Outcome, deliver
 from accounts.selectors.site_profile import find_site_name
 from common.errors import Invalid
 

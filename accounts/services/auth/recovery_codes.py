@@ -4,7 +4,7 @@ import secrets
 import textwrap
 
 from accounts.models import RecoveryCode
-from accounts.selectors.apps import digest_of
+from accounts.selectors.auth.apps import digest_of
 
 NUM_CODES = 10
 # Crockford's base 32 omits the letters that people mistake for digits.

@@ -5,26 +5,27 @@ from contextlib import contextmanager
 
 from django.contrib.auth.hashers import UNUSABLE_PASSWORD_PREFIX
 
-from accounts import attempts, permissions, selectors
-from accounts.attempts import Attempt
+from accounts import permissions, selectors
+from accounts.auth import attempts
+from accounts.auth.attempts import Attempt
 from accounts.models import Application, Method, Step, User
 from accounts.oidc.claims import Claims
-from accounts.services.factor_checks import (
+from accounts.services.auth.factor_checks import (
     Proof,
     check_factor,
     check_second_step,
     get_passkey_owner,
     missing_code_error,
 )
-from accounts.services.identities import link_identity
-from accounts.services.pending_logins import (
+from accounts.services.auth.identities import link_identity
+from accounts.services.auth.pending_logins import (
     begin_step,
     expired_step_error,
     find_step_details,
     find_step_owner,
     finish_step,
 )
-from accounts.services.sessions import (
+from accounts.services.auth.sessions import (
     CurrentSession,
     Session,
     confirmation_columns,

@@ -5,8 +5,8 @@ from datetime import timedelta
 from django.utils import timezone
 
 from accounts.models import Block, ListMember, Mute, Note
-from accounts.services.follows import end_follow, end_request
-from accounts.services.pairs import locked_pair
+from accounts.services.relations.follows import end_follow, end_request
+from accounts.services.relations.pairs import locked_pair
 from common.database.transactions import atomic, with_new_id
 from common.privacy import require_privacy_enabled
 from messaging import outbox, periodic

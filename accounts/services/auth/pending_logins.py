@@ -8,7 +8,7 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from accounts.models import PendingLogin, Step, User
-from accounts.selectors.apps import digest_of
+from accounts.selectors.auth.apps import digest_of
 from common.database.transactions import prune
 from common.errors import Unauthenticated
 

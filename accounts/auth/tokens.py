@@ -16,7 +16,7 @@ from django.utils import timezone
 from rest_framework_simplejwt.exceptions import TokenError
 from rest_framework_simplejwt.tokens import RefreshToken
 
-from accounts import mails
+from accounts.mail import texts
 from accounts.models import EmailState, User
 from common.errors import Unauthenticated
 from common.ids import parse_id
@@ -54,7 +54,7 @@ def issue(user: User, *, family: str | None = None, jti: str | None = None) -> T
     refresh["username"] = user.username
     refresh["epoch"] = user.session_epoch
     refresh["family"] = family or uuid.uuid4().hex
-    if user.email_state != EmailState.CONFIRMED and mails.can_send():
+    if user.email_state != EmailState.CONFIRMED and texts.can_send():
         refresh["email_state"] = str(user.email_state)  # lets pages show a reminder without a query
     return TokenPair(token=str(refresh.access_token), refresh=str(refresh))
 

@@ -17,7 +17,7 @@ An account that doesn't exist is rate-limited like any other.
 
 A code that is checked without a password skips the account-wide buckets, or a thief of the password
 could block the owner's recovery codes. These are too long to guess, and the codes of an
-authenticator app have a wait of their own: see `accounts.services.factor_checks`.
+authenticator app have a wait of their own: see `accounts.services.auth.factor_checks`.
 """
 
 import math

@@ -12,12 +12,17 @@ from django_otp.plugins.otp_totp.models import TOTPDevice
 
 from accounts import permissions, selectors
 from accounts.models import Login, Passkey, RecoveryCode, Step, User
-from accounts.services.factor_checks import normalize_code
+from accounts.services.auth.factor_checks import normalize_code
+from accounts.services.auth.pending_logins import begin_step, finish_step
+from accounts.services.auth.recovery_codes import replace_codes
+from accounts.services.auth.revocations import end_all_sessions
+from accounts.services.auth.sessions import (
+    CurrentSession,
+    Session,
+    lock_session_owner,
+    start_session,
+)
 from accounts.services.mailing import warn_owner
-from accounts.services.pending_logins import begin_step, finish_step
-from accounts.services.recovery_codes import replace_codes
-from accounts.services.revocations import end_all_sessions
-from accounts.services.sessions import CurrentSession, Session, lock_session_owner, start_session
 from common.database.transactions import atomic, lock, with_new_id
 from common.errors import Conflict, Invalid, Unavailable, no_such
 
@@ -72,7 +77,7 @@ def add_authenticator(current: CurrentSession, *, code: str) -> Activation | Non
 
 def begin_passkey(current: CurrentSession) -> dict[str, Any]:
     """Returns the options for `navigator.credentials.create`."""
-    from accounts import passkeys
+    from accounts.auth import passkeys
 
     site_name = selectors.get_cached_site_profile().name
     with _adding(current) as user:
@@ -86,7 +91,7 @@ def begin_passkey(current: CurrentSession) -> dict[str, Any]:
 
 
 def add_passkey(current: CurrentSession, *, credential: str, name: str) -> Activation | None:
-    from accounts import passkeys
+    from accounts.auth import passkeys
 
     passkey, challenge = passkeys.verify_creation(credential)
 

@@ -13,9 +13,9 @@ from django.utils import timezone
 
 from accounts import permissions, selectors
 from accounts.models import DomainBlock, DomainChange, ListMember, PersonDomain, User
-from accounts.selectors.domain_blocks import get_domains
-from accounts.services.follows import end_follow, end_request
+from accounts.selectors.relations.domain_blocks import get_domains
 from accounts.services.owned import locked_owner
+from accounts.services.relations.follows import end_follow, end_request
 from common.database.index_order import by_index
 from common.database.transactions import atomic, with_new_id
 from common.errors import Invalid

@@ -6,8 +6,8 @@ from datetime import datetime
 from django.db.models import Q
 
 from accounts.models import Block, User
-from accounts.selectors.domain_blocks import get_domain_block_times
-from accounts.selectors.relations import get_relations
+from accounts.selectors.relations.domain_blocks import get_domain_block_times
+from accounts.selectors.relations.viewer import get_relations
 from common.ids import created_at
 from grpc_services.clients.contacts import Contact
 

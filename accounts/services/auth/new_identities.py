@@ -11,17 +11,17 @@ from accounts import permissions, selectors
 from accounts.models import Method, Step
 from accounts.oidc.claims import Claims
 from accounts.services.admission import is_valid_invitation
-from accounts.services.identities import link_identity
-from accounts.services.logging_in import admit_user, matching_password
-from accounts.services.pending_logins import (
+from accounts.services.auth.identities import link_identity
+from accounts.services.auth.logging_in import admit_user, matching_password
+from accounts.services.auth.pending_logins import (
     NextStep,
     begin_step,
     expired_step_error,
     find_step_details,
     finish_step,
 )
+from accounts.services.auth.sessions import Session, start_session
 from accounts.services.registration import create_account
-from accounts.services.sessions import Session, start_session
 from common.database.transactions import atomic
 
 

@@ -1,6 +1,6 @@
 """Registers third-party apps, and issues and revokes their tokens.
 
-`accounts.oauth_server` decides whether an OAuth request gets a token.
+`accounts.auth.oauth_server` decides whether an OAuth request gets a token.
 """
 
 import re
@@ -11,10 +11,11 @@ from datetime import timedelta
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from accounts import permissions, tokens
+from accounts import permissions
+from accounts.auth import tokens
 from accounts.models import App, AppCode, Grant, User
-from accounts.selectors.apps import digest_of, get_grant
-from accounts.services.revocations import revoke
+from accounts.selectors.auth.apps import digest_of, get_grant
+from accounts.services.auth.revocations import revoke
 from common.database.transactions import atomic, prune, with_new_id
 from common.errors import Invalid, Unauthenticated
 from common.http.revocation import family_member

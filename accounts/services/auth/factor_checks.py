@@ -9,11 +9,11 @@ from typing import Any
 from django.utils import timezone
 from django_otp.plugins.otp_totp.models import TOTPDevice
 
-from accounts import attempts
+from accounts.auth import attempts
 from accounts.models import Method, Passkey, Step, User
+from accounts.services.auth.pending_logins import begin_step, finish_step
+from accounts.services.auth.recovery_codes import spend_code
 from accounts.services.mailing import warn_owner
-from accounts.services.pending_logins import begin_step, finish_step
-from accounts.services.recovery_codes import spend_code
 from common.database.transactions import atomic
 from common.errors import Invalid, TooMany, Unauthenticated
 from common.observability.metrics import FACTOR_CHECKS
@@ -27,7 +27,7 @@ class Proof:
     """Holds the user's second factor. If there is a passkey, the code is ignored."""
 
     code: str = field(default="", repr=False)  # from the authenticator app, or a recovery code
-    passkey: str = field(default="", repr=False)  # a credential: see `accounts.passkeys`
+    passkey: str = field(default="", repr=False)  # a credential: see `accounts.auth.passkeys`
 
     @property
     def method(self) -> Method:
@@ -93,7 +93,7 @@ def check_second_step(user: User, proof: Proof, *, ip_address: str) -> Method:
 
 def begin_passkey_check() -> dict[str, Any]:
     """Returns the options for `navigator.credentials.get`. They reveal nothing about accounts."""
-    from accounts import passkeys
+    from accounts.auth import passkeys
 
     with atomic("accounts"):
         return passkeys.build_request_options(begin_step(Step.USE_PASSKEY))
@@ -101,7 +101,7 @@ def begin_passkey_check() -> dict[str, Any]:
 
 def get_passkey_owner(credential: str) -> User:
     """Returns the user whom the credential names, without verifying it."""
-    from accounts import passkeys
+    from accounts.auth import passkeys
 
     rows = Passkey.objects.filter(credential_id=passkeys.read_assertion(credential).credential_id)
     owner: User | None = User.objects.filter(id__in=rows.values("user_id")).first()
@@ -111,7 +111,7 @@ def get_passkey_owner(credential: str) -> User:
 
 
 def _spend_assertion(user: User, credential: str) -> bool:
-    from accounts import passkeys
+    from accounts.auth import passkeys
 
     credential_id, challenge = passkeys.read_assertion(credential)
     passkey = Passkey.objects.filter(user_id=user.id, credential_id=credential_id).first()

@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from accounts import permissions
 from accounts.models import Follow, FollowRequest, User
-from accounts.services.pairs import locked_pair
+from accounts.services.relations.pairs import locked_pair
 from common.database.transactions import atomic, with_new_id
 from common.errors import Invalid, NotFound
 from common.ids import created_at, new_ids

@@ -9,7 +9,7 @@ from contextlib import contextmanager
 from accounts import permissions, selectors
 from accounts.models import ListMember, PeopleList
 from accounts.services.owned import create_once, locked_owner
-from accounts.services.pairs import locked_pair
+from accounts.services.relations.pairs import locked_pair
 from common.database.transactions import with_new_id
 from common.errors import Conflict
 from grpc_services.clients.lists import MAX_MEMBERS

@@ -1,0 +1,1 @@
+"""Implements tokens, passkeys, OAuth and the limits on log-in attempts."""

@@ -1,0 +1,1 @@
+"""Reads sessions, second factors, identities and the grants of apps."""

@@ -1,0 +1,1 @@
+"""Reads follows, blocks, mutes and lists."""

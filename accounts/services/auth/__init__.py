@@ -1,0 +1,1 @@
+"""Writes sessions, second factors, identities and the grants of apps."""

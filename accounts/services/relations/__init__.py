@@ -1,0 +1,1 @@
+"""Writes follows, blocks, mutes and lists."""
