@@ -20,8 +20,8 @@ from grpc_services.clients.tweets import ThreadMute
 from hydration.read import hydrate_tweets, load_people
 from hydration.shapes import Json
 from tweets import selectors
-from tweets.addressing import find_unreachable
 from tweets.models import ChatMember
+from tweets.rules.addressing import find_unreachable
 from tweets.selectors import chats
 
 # Counting unread chats stops at this number.

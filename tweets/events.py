@@ -17,7 +17,7 @@ from grpc_services.domain import link_previews
 from grpc_services.domain.other_texts import list_other_texts
 from grpc_services.domain.tweet_parts import list_parts
 from messaging.events import TweetCreated, TweetReposted
-from tweets.entities import has_link
+from tweets.text.entities import has_link
 
 
 class TweetData(Protocol):

@@ -18,7 +18,8 @@ from grpc_services.requests import check_no_nul, check_size, read_cursor, read_i
 from messaging import wakeup
 from tweets import services
 from tweets.selectors import listings, profiles, remote
-from tweets.services import remote_images, remote_posts
+from tweets.services.remote import images as remote_images
+from tweets.services.remote.posts import delete_post, save_post
 
 
 class FederationServicer:
@@ -39,7 +40,7 @@ class FederationServicer:
     ) -> pb.KnownPostStruct:
         post = remote_tweets.POST.from_proto(request)
         _check_post(post)
-        return pb.KnownPostStruct(id=str(remote_posts.save_post(post)))
+        return pb.KnownPostStruct(id=str(save_post(post)))
 
     def SaveRemoteTweets(
         self, request: pb.SaveRemoteTweetsReq, context: grpc.ServicerContext
@@ -56,7 +57,7 @@ class FederationServicer:
         self, request: pb.DeleteRemoteTweetReq, context: grpc.ServicerContext
     ) -> pb.DeleteRemoteTweetRes:
         check_no_nul("uri", [request.uri])
-        remote_posts.delete_post(
+        delete_post(
             request.uri, user_id=parse_id(request.user_id) or 0, frees_uri=request.frees_uri
         )
         return pb.DeleteRemoteTweetRes()

@@ -18,7 +18,8 @@ from grpc_services.mapping import Mapper
 from grpc_services.requests import check_size, read_ids, read_option
 from tweets.selectors import origins
 from tweets.serializers import BookmarkBody
-from tweets.services import importing, marks
+from tweets.services import marks
+from tweets.services.importing import saving
 
 _MAX_TIME_MS = 2**43  # far in the future, but still a valid date on every system
 _ATTRIBUTES = Mapper(Attributes, pb.OldTweetStruct)
@@ -29,7 +30,7 @@ class ImportServicer:
         self, request: pb.ImportTweetsReq, context: grpc.ServicerContext
     ) -> pb.ImportTweetsRes:
         check_size("tweets", request.tweets)
-        refusals, unquoted = importing.import_tweets(
+        refusals, unquoted = saving.import_tweets(
             [*map(_read_tweet, request.tweets)], user_id=require_id(request.user_id, "user")
         )
         return pb.ImportTweetsRes(refusals=refusals, unquoted=unquoted)

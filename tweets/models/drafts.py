@@ -18,10 +18,10 @@ class Draft(models.Model):
     parts = models.JSONField()
     # the tweet that the first post replies to, which may have been deleted since
     reply_to = models.BigIntegerField(null=True)
-    # applies to all posts; empty for the default, see `tweets.audience`
+    # applies to all posts; empty for the default, see `tweets.rules.audience`
     visibility = models.CharField(max_length=16, default="")
     # The widest visibility that the draft may be posted with, if the author did not choose a
-    # visibility: see `tweets.services.draft_audience`
+    # visibility: see `tweets.services.drafts.audience`
     widest = models.CharField(max_length=9, default="", db_default="")
     # the recipients of a direct message, in the order given
     recipient_ids = models.JSONField(null=True)

@@ -18,7 +18,7 @@ class RemoteTweet(models.Model):
     user_id = models.BigIntegerField()
     # only a copy with a greater version edits the post
     version = models.BigIntegerField()
-    # its attachments on the other server, as JSON: see `tweets.services.remote_files`
+    # its attachments on the other server, as JSON: see `tweets.services.remote.files`
     files = models.TextField(blank=True, default="")
     # when pruning next looks at the post
     check_at = models.DateTimeField(db_index=True)

@@ -56,7 +56,7 @@ class Tweet(models.Model):
     content = models.TextField(blank=True)
     # who may see the tweet: see `grpc_services.clients.tweets.Visibility`
     visibility = models.CharField(max_length=9, default=PUBLIC, db_default=PUBLIC)
-    # the accounts that the content mentions, as JSON: see `tweets.entities`
+    # the accounts that the content mentions, as JSON: see `tweets.text.entities`
     mentions = models.TextField(blank=True, default="", db_default="")
     # the explicit recipients of a direct message, as JSON: see `grpc_services.domain.recipients`
     recipients = models.TextField(null=True, blank=True)  # noqa: DJ001 null is not an empty list
@@ -93,7 +93,7 @@ class Tweet(models.Model):
     quote_user_id = models.BigIntegerField(null=True, blank=True)
     # true if the quoted author has taken their tweet out, which clears the two columns above
     quote_detached = models.BooleanField(default=False, db_default=False)
-    # see `tweets.policies`; the reply policy counts only in a thread's first tweet
+    # see `tweets.rules.policies`; the reply policy counts only in a thread's first tweet
     reply_policy = models.CharField(max_length=9, default=EVERYONE, db_default=EVERYONE)
     quote_policy = models.CharField(max_length=9, default=EVERYONE, db_default=EVERYONE)
     # The tweet that a repost shows, or null if this is not a repost. There is no foreign key

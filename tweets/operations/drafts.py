@@ -20,7 +20,8 @@ from tweets.operations.shared import Cursor
 from tweets.presentation import serialize_posted_thread
 from tweets.selectors import drafts as selectors
 from tweets.serializers import MessageAnswer
-from tweets.services import drafts, threads
+from tweets.services import threads
+from tweets.services.drafts import saving
 
 _POST_KEY_HEADER = key_header("within two days posts nothing and gets the tweets as they are then")
 _SAVE_KEY_HEADER = key_header(
@@ -197,7 +198,7 @@ def change_draft(caller: SignedIn, draft_id: str, **arguments: Unpack[DraftArgum
     """Change one's draft, or set, move or cancel its time."""
     id = require_id(draft_id, "draft")
     return _draft_response(
-        drafts.change_draft(
+        saving.change_draft(
             draft_id=id, user_id=caller.viewer_id, **_parse_fields(caller, arguments)
         )
     )
@@ -212,7 +213,7 @@ def change_draft(caller: SignedIn, draft_id: str, **arguments: Unpack[DraftArgum
 )
 def delete_draft(caller: SignedIn, draft_id: str) -> Json:
     """Delete one's draft, scheduled or not."""
-    drafts.delete_draft(draft_id=require_id(draft_id, "draft"), user_id=caller.viewer_id)
+    saving.delete_draft(draft_id=require_id(draft_id, "draft"), user_id=caller.viewer_id)
     return {"message": "draft deleted"}
 
 
@@ -229,21 +230,21 @@ def post_draft(caller: SignedIn, draft_id: str, idempotency_key: str | None = No
     """Post one's draft now, which deletes it."""
     id, viewer_id = require_id(draft_id, "draft"), caller.viewer_id
     check_may_post(viewer_id)
-    ids = drafts.post_draft(draft_id=id, user_id=viewer_id, idempotency_key=idempotency_key)
+    ids = saving.post_draft(draft_id=id, user_id=viewer_id, idempotency_key=idempotency_key)
     return serialize_posted_thread(ids, viewer_id=viewer_id)
 
 
 def _save(caller: SignedIn, key: str | None, arguments: DraftArguments) -> Json:
-    draft = drafts.save_draft(
+    draft = saving.save_draft(
         user_id=caller.viewer_id, idempotency_key=key, **_parse_fields(caller, arguments)
     )
     return _draft_response(draft)
 
 
-def _parse_fields(caller: SignedIn, arguments: DraftArguments) -> drafts.DraftFields:
+def _parse_fields(caller: SignedIn, arguments: DraftArguments) -> saving.DraftFields:
     if arguments.get("scheduled_at"):
         check_may_post(caller.viewer_id)
-    fields: drafts.DraftFields = {}
+    fields: saving.DraftFields = {}
     if "parts" in arguments:
         fields["parts"] = arguments["parts"]
     if (reply_to := arguments.get("reply_to")) is not None:

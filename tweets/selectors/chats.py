@@ -9,7 +9,7 @@ from common.database.index_order import newest_of
 from common.errors import no_such
 from common.ids import MAX_ID
 from tweets.models import ChatMember, ChatMute, ChatTweet, Tweet
-from tweets.recipients import chat_of, recipients_of
+from tweets.rules.recipients import chat_of, recipients_of
 from tweets.selectors.listings import ListedEntry
 
 

@@ -10,9 +10,9 @@ from common.database.transactions import alias
 from common.drift import Drift, find_drift
 from common.http.pagination import Page, cut_page
 from grpc_services.clients.tweets import MENTIONED
-from tweets.entities import find_tags
 from tweets.models import Like, Tweet, TweetTag
 from tweets.selectors.origins import find_untagged
+from tweets.text.entities import find_tags
 
 Counter = Literal["num_likes", "num_replies", "num_reposts", "num_quotes"]
 

@@ -11,7 +11,7 @@ from grpc_services.clients import polls
 from grpc_services.clients.polls import Poll
 from grpc_services.clients.tweets import MarkKey
 from tweets.models import Tweet, Vote
-from tweets.polls import is_over
+from tweets.rules.polls import is_over
 
 
 def find_choices(

@@ -24,7 +24,7 @@ from common.ids import MAX_ID
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC, UNLISTED
 from tweets.models import ChatTweet, Tweet, TweetTag
 from tweets.models.tweets import FOLLOWERS_ONLY_WITH_RECIPIENTS, MAY_BE_SELF_MESSAGE, TABS
-from tweets.recipients import addresses_viewer, json_markers
+from tweets.rules.recipients import addresses_viewer, json_markers
 from tweets.selectors.conditions import EXCLUSION_CONDITIONS, IN_OWN_THREAD
 from tweets.selectors.listings import KEY, ListedEntry, fetch_below, select_page
 

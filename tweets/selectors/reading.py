@@ -12,8 +12,8 @@ from grpc_services.clients.tweets import MarkKey, Marks
 from grpc_services.clients.tweets import Tweet as TweetRecord
 from grpc_services.domain import link_previews, recipients
 from hydration.read import check_visible, is_visible
-from tweets.entities import entities_of, load_mentions
 from tweets.selectors.polls import find_choices
+from tweets.text.entities import entities_of, load_mentions
 
 
 class MarkedTweet(NamedTuple):

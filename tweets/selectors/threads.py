@@ -14,7 +14,7 @@ from common.ids import MAX_ID
 from grpc_services.clients.tweets import MENTIONED, ReactionKind, ThreadMute
 from tweets import models
 from tweets.models import Tweet
-from tweets.recipients import chat_of
+from tweets.rules.recipients import chat_of
 from tweets.selectors.listings import select_replies
 
 MAX_ANCESTORS = 40

@@ -11,7 +11,7 @@ from common.database.transactions import alias, execute
 from common.ids import MAX_ID
 from grpc_services.clients.tweets import MENTIONED, Entry, FollowedTag
 from tweets.models import Tweet
-from tweets.recipients import involves_user
+from tweets.rules.recipients import involves_user
 from tweets.selectors.listings import select_tagged
 from tweets.selectors.unions import select_newest
 

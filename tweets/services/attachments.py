@@ -14,9 +14,9 @@ from messaging.events import TweetsAmended
 from messaging.outbox import publish
 from tweets import selectors
 from tweets.models import Tweet, TweetMedia
-from tweets.services import remote_images
 from tweets.services.editing import write_edit
 from tweets.services.media_edits import find_new_descriptions
+from tweets.services.remote import images
 
 # The number of uploads in one transaction.
 BATCH_SIZE = 200
@@ -45,7 +45,7 @@ def _refresh(tweet_ids: Collection[int], media_ids: Collection[int]) -> None:
     banned_ids = lost_ids if settings.FEDERATION == "off" else find_banned(lost_ids)
     with atomic("tweets"):
         rows = Tweet.objects.lock(tweet_ids).values()
-        remote_images.refresh([row for row in rows if row.url], current, banned_ids=banned_ids)
+        images.refresh([row for row in rows if row.url], current, banned_ids=banned_ids)
         tweets = [row for row in rows if not row.url]
         amended_ids = []
         for tweet in tweets:

@@ -23,10 +23,10 @@ from messaging.events import TweetsAmended
 from messaging.outbox import publish
 from messaging.watches import Now
 from tweets import selectors
-from tweets.entities import dump_mentions, find_tags, resolve_old_mentions
 from tweets.models import Completion, Recount, ThreadMute, Tweet
 from tweets.services.chats import file_in_chats
 from tweets.services.hashtags import replace_tags
+from tweets.text.entities import dump_mentions, find_tags, resolve_old_mentions
 
 # Increase this number to backfill all tweets again. That is needed when tweets get new derived data
 # that old rows lack, or that old workers remove. For example, workers of data format 3 remove

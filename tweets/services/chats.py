@@ -15,7 +15,7 @@ from common.database.transactions import atomic, lock
 from messaging.events import ChatRead
 from messaging.outbox import publish
 from tweets.models import ChatMember, ChatMute, ChatTweet, Tweet
-from tweets.recipients import chat_of, recipients_of
+from tweets.rules.recipients import chat_of, recipients_of
 from tweets.selectors.chats import find_misfiled, get_membership
 
 

@@ -11,7 +11,7 @@ from messaging.events import PolicyChanged, QuoteDetached
 from messaging.outbox import publish
 from tweets import permissions, selectors
 from tweets.models import Tweet
-from tweets.policies import misplaced_reply_policy
+from tweets.rules.policies import misplaced_reply_policy
 from tweets.services.counters import decrement_counter
 
 

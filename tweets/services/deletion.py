@@ -26,7 +26,6 @@ from hydration.invalidate import Change, drop, drop_after_commit
 from messaging.events import RemainsSliced, RemovalSliced, TweetDeleted
 from messaging.outbox import publish, publish_alone
 from tweets import permissions, selectors
-from tweets.entities import find_tags
 from tweets.models import (
     AutoDeletion,
     Bookmark,
@@ -48,14 +47,15 @@ from tweets.models import (
     Vote,
 )
 from tweets.models.remote import DELETION_MEMORY, RemoteTweet
-from tweets.recipients import recipients_of
+from tweets.rules.recipients import recipients_of
 from tweets.selectors.versions import list_media_ids
 from tweets.services.chats import file_in_chats
 from tweets.services.counters import decrement_counter
-from tweets.services.drafts import remove_drafts_of
+from tweets.services.drafts.saving import remove_drafts_of
 from tweets.services.likes import unlike_locked
 from tweets.services.polls import remove_votes
 from tweets.services.reposts import delete_entries, undo_reposts_locked
+from tweets.text.entities import find_tags
 
 # The maximum number of rows of a kind that one transaction deletes.
 BATCH_SIZE = 200

@@ -11,8 +11,9 @@ from common.postgresql.statements import Row
 from grpc_services.clients.tweets import Tweet as TweetRecord
 from messaging.events import TweetLiked, TweetUnliked
 from messaging.outbox import publish
-from tweets import consent, selectors
+from tweets import selectors
 from tweets.models import Like, Tweet
+from tweets.rules import consent
 from tweets.services.counters import decrement_counter, write_and_count
 
 

@@ -15,8 +15,8 @@ from hydration.invalidate import Change, drop_after_commit
 from messaging.events import LinkChanged, PreviewChanged
 from messaging.outbox import publish, publish_alone
 from tweets import permissions, selectors
-from tweets.links import find_links
 from tweets.models import Tweet
+from tweets.text.links import find_links
 
 
 def request_previews(tweet_ids: Collection[int]) -> None:

@@ -21,7 +21,7 @@ from messaging.events import PollEnded, PollVoted
 from messaging.outbox import publish
 from tweets import permissions, selectors
 from tweets.models import OpenPoll, Tweet, Vote
-from tweets.polls import check_vote, count_vote, is_over
+from tweets.rules.polls import check_vote, count_vote, is_over
 from tweets.selectors.polls import recount
 
 # The number of polls that one transaction ends.

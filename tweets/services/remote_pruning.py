@@ -16,7 +16,6 @@ from grpc_services.clients import enforcement, moderation
 from grpc_services.domain.constants import MENTIONED
 from messaging import periodic
 from messaging.watches import Now
-from tweets.entities import load_mentions
 from tweets.models import (
     Bookmark,
     DraftReference,
@@ -29,7 +28,8 @@ from tweets.models import (
 )
 from tweets.models.tweets import LOCAL_REPLY
 from tweets.services.deletion import BATCH_SIZE, remove_tweets
-from tweets.services.remote_posts import RETENTION
+from tweets.services.remote.posts import RETENTION
+from tweets.text.entities import load_mentions
 
 # A post with more reposts is kept, without asking whether a member made one of them.
 _MAX_REPOSTS = 100

@@ -14,9 +14,10 @@ from grpc_services.clients.tweets import Tweet as TweetRecord
 from hydration.invalidate import Change, drop_after_commit
 from messaging.events import TweetUnreposted
 from messaging.outbox import publish
-from tweets import consent, permissions, selectors
+from tweets import permissions, selectors
 from tweets.events import tweet_reposted
 from tweets.models import Tweet
+from tweets.rules import consent
 from tweets.services.counters import decrement_counter, write_and_count
 
 

@@ -25,7 +25,8 @@ from messaging.events import DraftFailed
 from messaging.outbox import publish
 from messaging.watches import Now
 from tweets.models import Draft
-from tweets.services import drafts, threads
+from tweets.services import threads
+from tweets.services.drafts import saving
 
 BATCH_SIZE = 100
 # One call ends after this many batches, so that the relay can shut down promptly.
@@ -66,7 +67,7 @@ def _post_batch(due_drafts: Sequence[Draft]) -> None:
     authors = load_people(user_ids - hidden_ids, viewer_id=None)
     for draft in due_drafts:
         if draft.user_id in deleted_ids:
-            drafts.remove_drafts_of(draft.user_id)
+            saving.remove_drafts_of(draft.user_id)
         elif draft.user_id in hidden_ids:
             _fail(draft, "your account was suspended at that time")
     allowed_drafts = (draft for draft in due_drafts if draft.user_id not in hidden_ids)
@@ -92,7 +93,7 @@ def _post_together(batch: Sequence[Draft], authors: People) -> bool:
     Batching matters because many users schedule for the full hour.
     """
     try:
-        unsaved_tweets = {draft.id: drafts.prepare(draft, authors) for draft in batch}
+        unsaved_tweets = {draft.id: saving.prepare(draft, authors) for draft in batch}
         with atomic("tweets"):
             rows = Draft.objects.filter(id__in=unsaved_tweets).order_by("id").select_for_update()
             current_versions = set(rows.values_list("id", "updated_at"))
@@ -108,9 +109,9 @@ def _post_together(batch: Sequence[Draft], authors: People) -> bool:
 
 def _post(draft: Draft, authors: People) -> None:
     try:
-        unsaved_tweets = drafts.prepare(draft, authors)
+        unsaved_tweets = saving.prepare(draft, authors)
         with atomic("tweets"):
-            drafts.replace_by_tweets(draft, unsaved_tweets, is_scheduled=True)
+            saving.replace_by_tweets(draft, unsaved_tweets, is_scheduled=True)
     except Conflict:
         return  # its author or another relay has already posted, changed or deleted the draft
     except (Invalid, Forbidden, NotFound) as refusal:

@@ -18,14 +18,15 @@ from grpc_services.domain.constants import EVERYONE
 from hydration.read import load_people
 from hydration.shapes import Json
 from hydration.visibility import People
-from tweets import addressing, selectors
-from tweets.length import check_content, check_thread_length
+from tweets import selectors
 from tweets.models import Tweet
-from tweets.policies import misplaced_reply_policy
+from tweets.rules import addressing
+from tweets.rules.policies import misplaced_reply_policy
 from tweets.services.chats import file_in_chats
 from tweets.services.idempotency import RecordIds, create_once
 from tweets.services.posting import MEDIA_CONSTRAINTS, upload_in_use_error, write_tweet
 from tweets.services.unsaved import Options, build_unsaved_tweet, fill_dependent_fields, with_id
+from tweets.text.length import check_content, check_thread_length
 
 
 class ThreadAudience(NamedTuple):

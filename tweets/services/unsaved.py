@@ -11,17 +11,18 @@ from grpc_services.clients import media
 from grpc_services.clients.tweets import MENTIONED, PUBLIC, Tweet, Visibility
 from grpc_services.domain.constants import EVERYONE, POLICY_CHOICES, narrowest
 from hydration.visibility import People
-from tweets import consent, policies, selectors
-from tweets.audience import default_visibility
-from tweets.entities import entities_of, resolve_mentions
-from tweets.polls import PollRequest, start_poll
+from tweets import selectors
+from tweets.rules import consent, policies
+from tweets.rules.audience import default_visibility
+from tweets.rules.polls import PollRequest, start_poll
+from tweets.text.entities import entities_of, resolve_mentions
 
 
 class Options(AttributeArguments, total=False):
     """The options of a new tweet besides its content."""
 
     quote_of: int | None  # a repost's id refers to the original tweet
-    visibility: Visibility | None  # None for the default, see `tweets.audience`
+    visibility: Visibility | None  # None for the default, see `tweets.rules.audience`
     recipient_ids: Sequence[int]  # makes it a direct message
     media_ids: list[int]
     poll: PollRequest | None

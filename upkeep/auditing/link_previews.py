@@ -10,9 +10,9 @@ from media.models import LinkUse
 from media.selectors import build_previews
 from media.services.link_images import apply_suspensions
 from media.services.links import refresh_links
-from tweets.links import get_links
 from tweets.models import Tweet
 from tweets.services import store_previews
+from tweets.text.links import get_links
 from upkeep.auditing.checks import Check, CheckedPage, Finding, pages
 
 PAGE_SIZE = 200

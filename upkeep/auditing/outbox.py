@@ -23,9 +23,9 @@ from messaging.events import Event, TweetCreated, TweetReposted, UserFollowed
 from messaging.models import OutboxEvent
 from messaging.outbox import EVENT_RETENTION, publish
 from messaging.relay import relay_all
-from tweets.entities import load_mentions
 from tweets.events import tweet_created, tweet_reposted
 from tweets.models import Tweet
+from tweets.text.entities import load_mentions
 from upkeep.auditing.checks import Check, CheckedPage, Finding, pages
 
 PAGE_SIZE = 1000

@@ -26,8 +26,8 @@ from messaging import outbox
 from messaging.events import TweetCreated, UserDeleted
 from messaging.models import OutboxEvent
 from notifications.expected import NO_SUBJECT, Key, keys_of
-from tweets.entities import dump_mentions
 from tweets.models import Bookmark, Like, Tweet
+from tweets.text.entities import dump_mentions
 from upkeep.program import PROGRAM
 from upkeep.seeding import demo_polls, journal
 from upkeep.seeding.demo_lists import add_list

@@ -7,7 +7,7 @@ from accounts.models import User
 from grpc_services.clients import polls
 from grpc_services.clients.tweets import MENTIONED
 from tweets.models import Tweet, Vote
-from tweets.polls import start_poll
+from tweets.rules.polls import start_poll
 from tweets.services import file_in_chats, repair_polls
 
 _QUESTION = "One free week in spring and a rail pass. Which night train should I take?"

@@ -25,10 +25,10 @@ from messaging.events import (
 )
 from notifications.expected import Key
 from notifications.models import ADDRESSED_KINDS, NO_CHAT, Group, Inbox, Notification
-from tweets.entities import find_tags, load_mentions
 from tweets.events import tweet_created, tweet_reposted
 from tweets.models import Like, Tweet, TweetMedia, TweetTag
-from tweets.recipients import chat_of
+from tweets.rules.recipients import chat_of
+from tweets.text.entities import find_tags, load_mentions
 
 PASSWORD = demo_password.PASSWORD  # also used for the users of `seed_graph`
 

@@ -23,8 +23,8 @@ from common.batches import batched
 from common.database.transactions import atomic
 from common.errors import Invalid
 from common.ids import created_at, new_ids
-from tweets.length import check_content
 from tweets.models import Tweet
+from tweets.text.length import check_content
 from upkeep.seeding.rows import PASSWORD, add_follows, add_tweets, add_users, id_at
 
 T = TypeVar("T")

@@ -50,9 +50,9 @@ from tests.support.uploads import make_image, send_file
 from tests.unit.access import admin_table, permission_table
 from tests.unit.access.permission_table import ROLES
 from tweets.models import HiddenTrend, HiddenTrendingTweet, Like, Tweet
-from tweets.polls import start_poll
+from tweets.rules.polls import start_poll
 from tweets.services import post_tweet
-from tweets.services.drafts import save_draft
+from tweets.services.drafts.saving import save_draft
 
 METHODS = ("GET", "POST", "PUT", "PATCH", "DELETE")
 MADE_UP = "made up"

@@ -38,7 +38,7 @@ from tests.support.timelines import Person
 from tweets import handlers, services, trends
 from tweets.models import Origin, Tweet
 from tweets.selectors import listings, timelines
-from tweets.services import importing
+from tweets.services.importing import saving
 
 THREAD = x_file(
     x_tweet(4, "four", "2021-06-01T12:00:00", reply_to=3),
@@ -84,7 +84,7 @@ def test_the_card_has_the_mark_and_the_text_stays_text(alice, client):
 
 
 def test_a_taken_id_is_drawn_again_even_if_its_tweet_is_deleted(alice, bob, carol, monkeypatch):
-    monkeypatch.setattr(importing, "_SPREADS", (1, 2**22))
+    monkeypatch.setattr(saving, "_SPREADS", (1, 2**22))
     import_file(alice, THREAD)
     import_file(bob, THREAD)
     services.remove_tweets(stored("id", user_id=alice.id))
@@ -188,7 +188,7 @@ def test_a_very_long_tweet_goes_on_in_replies(alice):
 
 
 def test_wrong_dates_empty_tweets_and_too_many_are_named(alice, monkeypatch):
-    monkeypatch.setattr(importing, "MAX_IMPORTED_TWEETS", 1)
+    monkeypatch.setattr(saving, "MAX_IMPORTED_TWEETS", 1)
     lines = [own_tweet(year, created_at=f"{year}-01-01T00:00:00Z") for year in (1900, 9999)]
     used, causes = import_file(
         alice, "".join([*lines, own_tweet(1, " "), own_tweet(2), own_tweet(3)])

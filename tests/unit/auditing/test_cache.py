@@ -14,8 +14,8 @@ from hydration.codec import encode_relation, marks_key, relations_key, tweet_key
 from hydration.read import load
 from tests.support.audit import Audit, Scenario
 from tweets import services
-from tweets.entities import dump_mentions
 from tweets.models import Like, Tweet
+from tweets.text.entities import dump_mentions
 
 
 def test_stale_fragments_are_found_and_dropped(scenario: Scenario, audit: Audit) -> None:

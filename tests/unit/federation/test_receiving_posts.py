@@ -12,9 +12,9 @@ from federation.errors import REASONS
 from federation.models import Refusal
 from tests.support.federating import HOST, SITE_URL, account_of, share, tweet_of
 from tests.support.peers import EVERYONE, Person, edit_of
-from tweets.entities import load_mentions
 from tweets.models import Tweet, TweetVersion
 from tweets.services import remove_tweets
+from tweets.text.entities import load_mentions
 
 
 def kinds_of(client):

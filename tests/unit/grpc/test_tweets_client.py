@@ -27,9 +27,9 @@ from grpc_services.generated import tweet_service_pb2 as pb
 from tests.support.attributes import SAMPLES
 from tests.support.factories import TweetFactory
 from tests.support.tweets import write
-from tweets.entities import dump_mentions
 from tweets.models import Bookmark, Like, Pin, ThreadMute, Vote
 from tweets.models import Tweet as Row
+from tweets.text.entities import dump_mentions
 
 SERVICES = (tweets.SERVICE,)
 

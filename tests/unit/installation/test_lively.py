@@ -9,8 +9,8 @@ from django.core.management import call_command
 from accounts.models import Follow
 from tests.support.factories import UserFactory
 from tests.support.tweets import write
-from tweets.length import check_content
 from tweets.models import Like, Tweet
+from tweets.text.length import check_content
 from upkeep.seeding import demo, lively
 
 

@@ -18,8 +18,8 @@ from notifications.models import Inbox, Notification
 from search.index import index
 from tests.support.factories import UserFactory
 from tests.support.fixture_types import Drain
-from tweets.length import check_content
 from tweets.models import Like, Tweet
+from tweets.text.length import check_content
 from upkeep.seeding import demo, seed_graph
 
 

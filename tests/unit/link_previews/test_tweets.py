@@ -22,9 +22,9 @@ from tests.support.timelines import Person
 from tests.support.uploads import loads, make_image
 from tests.unit.web.conftest import Visit
 from tweets import handlers as tweet_handlers
-from tweets.links import find_links
 from tweets.models import Tweet, TweetVersion
 from tweets.services.scheduling import post_due_drafts
+from tweets.text.links import find_links
 
 
 @pytest.mark.parametrize(

@@ -15,7 +15,7 @@ from tests.support.jobs import export, run_jobs, start_export, start_import
 from tests.support.moderation import report
 from tests.support.uploads import make_image, post_image
 from tweets.models import Tweet
-from tweets.services.importing import EARLIEST_DATE, import_tweets
+from tweets.services.importing.saving import EARLIEST_DATE, import_tweets
 
 
 def test_an_import_does_not_restore_removed_tweets(author, desk):

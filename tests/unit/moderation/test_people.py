@@ -16,7 +16,7 @@ from tests.support.factories import PASSWORD
 from tests.support.moderation import QUEUE, actions_against, report
 from tests.support.timelines import Person
 from tweets.models import Tweet
-from tweets.services.importing import EARLIEST_DATE, import_tweets
+from tweets.services.importing.saving import EARLIEST_DATE, import_tweets
 
 
 def browse(user):

@@ -9,8 +9,8 @@ from messaging.codec import decode
 from messaging.events import TweetEdited
 from messaging.models import OutboxEvent
 from notifications.models import Notification, State
-from tweets.entities import load_mentions
 from tweets.models import Like, Tweet
+from tweets.text.entities import load_mentions
 
 
 class NotificationKey(NamedTuple):

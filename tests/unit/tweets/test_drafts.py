@@ -15,7 +15,7 @@ from tests.support.fixture_types import Drain
 from tests.support.responses import assert_refused
 from tests.support.uploads import make_image
 from tweets.models import Draft, DraftMedia, Tweet
-from tweets.services import drafts
+from tweets.services.drafts import saving as drafts
 from upkeep.auditing import media as media_audit
 
 

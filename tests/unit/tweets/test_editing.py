@@ -14,8 +14,8 @@ from tests.support.fixture_types import Drain
 from tests.support.responses import assert_refused, published
 from tests.support.tweets import write
 from tweets import services
-from tweets.entities import load_mentions
 from tweets.models import Tweet, TweetTag, TweetVersion
+from tweets.text.entities import load_mentions
 
 
 def edit(client: APIClient, tweet: Tweet, **fields: Any) -> Any:

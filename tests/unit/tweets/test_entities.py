@@ -14,7 +14,7 @@ from deploy.local import claims
 from tests.support.factories import UserFactory
 from tests.support.public_data import read_conformance
 from tests.support.responses import assert_refused
-from tweets.entities import entities_of
+from tweets.text.entities import entities_of
 
 
 def post(client: APIClient, content: str) -> Any:

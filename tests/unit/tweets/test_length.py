@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from common.errors import Invalid
 from common.text.length import measure
 from tests.support.linear import assert_linear
-from tweets.length import check_content
+from tweets.text.length import check_content
 
 FAMILY = "👨‍👩‍👧‍👦"
 KISS = "👩‍❤️‍💋‍👩"

@@ -11,7 +11,7 @@ from common.ids import created_at, new_ids
 from grpc_services.domain.constants import FOLLOWERS, MENTIONED, VISIBILITIES
 from grpc_services.domain.recipients import dump
 from tweets.models import ChatTweet, Tweet
-from tweets.recipients import chat_of, recipients_of
+from tweets.rules.recipients import chat_of, recipients_of
 from tweets.selectors import listings, profiles, timelines
 
 pytestmark = pytest.mark.embedded

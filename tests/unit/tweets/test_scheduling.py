@@ -17,7 +17,8 @@ from tests.support.fixture_types import Drain
 from tests.support.races import run_concurrently
 from tests.support.uploads import make_image
 from tweets.models import Draft, OpenPoll, Tweet
-from tweets.services import drafts, threads
+from tweets.services import threads
+from tweets.services.drafts import saving
 from tweets.services.scheduling import post_due_drafts
 
 
@@ -124,7 +125,7 @@ def test_a_text_that_was_replaced_meanwhile_is_not_posted(as_alice: APIClient) -
     read = Draft.objects.get(id=schedule(as_alice, "typo")["id"])
     as_alice.patch(f"{DRAFTS}/{read.id}", body_of("mended"))
     with pytest.raises(Conflict):
-        drafts.replace_by_tweets(read, drafts.prepare(read))
+        saving.replace_by_tweets(read, saving.prepare(read))
 
 
 @pytest.mark.usefixtures("transactional_db")

@@ -16,7 +16,7 @@ from tests.support.form_files import stripes
 from tests.support.timelines import Person
 from tests.unit.web.conftest import Visit
 from tweets.models import Tweet
-from tweets.recipients import recipients_of
+from tweets.rules.recipients import recipients_of
 
 MARKED = 'id="unread-messages">'
 SCRIPT = {"hx-request": "true"}

@@ -33,20 +33,24 @@ from hydration.invalidate import Change, drop_after_commit
 from hydration.read import is_visible, load_people
 from messaging.events import TweetImported
 from messaging.outbox import publish
-from tweets import addressing, permissions, selectors
-from tweets.entities import dump_mentions, entities_of
+from tweets import permissions, selectors
 from tweets.models import RemoteTweet, SensitiveMark, Tweet, TweetVersion
-from tweets.policies import check_reply
-from tweets.remote_text import build_content
+from tweets.rules import addressing
+from tweets.rules.policies import check_reply
 from tweets.selectors import remote
-from tweets.services import importing, posting, remote_files, remote_images
+from tweets.services import posting
 from tweets.services.chats import file_in_chats
 from tweets.services.deletion import remove_tweets
 from tweets.services.editing import write_edit
-from tweets.services.import_links import link_parent
+from tweets.services.importing import saving
+from tweets.services.importing.links import link_parent
 from tweets.services.link_previews import decline_previews
-from tweets.services.remote_files import File
+from tweets.services.remote import files as remote_files
+from tweets.services.remote import images
+from tweets.services.remote.files import File
 from tweets.services.unsaved import build_unsaved_tweet, with_id
+from tweets.text.entities import dump_mentions, entities_of
+from tweets.text.remote_text import build_content
 
 # An older post is stored like an import: it gets an id of its date, and enters no timeline.
 MAX_NEW_AGE = timedelta(days=1)
@@ -121,7 +125,7 @@ def _create(post: RemotePost) -> int:
 def _write_new(tweet: TweetRecord, source: _Source) -> int:
     with atomic("tweets") if source.files else nullcontext():
         id = posting.write_tweet(tweet, source).id
-        remote_images.request_images(source.files, tweet_id=id, user_id=tweet.user_id)
+        images.request_images(source.files, tweet_id=id, user_id=tweet.user_id)
     return id
 
 
@@ -196,7 +200,7 @@ def _build_tweet(
 
 
 def _as_past_time(milliseconds: int) -> datetime:
-    return from_ms(min(max(milliseconds, to_ms(importing.EARLIEST_DATE)), to_ms(timezone.now())))
+    return from_ms(min(max(milliseconds, to_ms(saving.EARLIEST_DATE)), to_ms(timezone.now())))
 
 
 def _write_old(tweet: TweetRecord, source: _Source) -> int:
@@ -205,7 +209,7 @@ def _write_old(tweet: TweetRecord, source: _Source) -> int:
         if tweet.parent_id and not parents:
             raise no_such("tweet")
         # A reply's id must be greater than its parent's, whatever their dates are.
-        id = importing.draw_id(tweet.created_at, [], _ID_SPREAD, after=tweet.parent_id or 0)
+        id = saving.draw_id(tweet.created_at, [], _ID_SPREAD, after=tweet.parent_id or 0)
         tweet = replace(with_id(tweet, id), imported=True)
         for model, values in posting.list_rows(tweet, source):
             model._base_manager.create(**values)
@@ -217,7 +221,7 @@ def _write_old(tweet: TweetRecord, source: _Source) -> int:
             user_id=tweet.user_id, ids=(id,), counting_ids=(*parents,), at=timezone.now()
         )
         publish(event, service="tweets")
-        remote_images.request_images(source.files, tweet_id=id, user_id=tweet.user_id)
+        images.request_images(source.files, tweet_id=id, user_id=tweet.user_id)
     return id
 
 
@@ -255,7 +259,7 @@ def _edit(known_post: KnownPost, post: RemotePost) -> int:
         if row is None:
             return id
         # A post that has ever had an attachment has no link preview.
-        old_files = remote_images.read_files([id])[id] if row.is_preview_removed else []
+        old_files = images.read_files([id])[id] if row.is_preview_removed else []
         copies = () if leaves_parent else media.load(row.media)
         files = remote_files.merge(listed_files, old_files, copies)
         if not source.update(version=post.version, files=remote_files.dump(files)):
@@ -272,8 +276,8 @@ def _edit(known_post: KnownPost, post: RemotePost) -> int:
         media_column = remote_files.dump_media(files, copies)
         _write_changes(row, tweet, media_column)
         if media_column != row.media:
-            remote_images.publish_change(id, old_files, files)
-        remote_images.request_images(files, tweet_id=id, user_id=row.user_id)
+            images.publish_change(id, old_files, files)
+        images.request_images(files, tweet_id=id, user_id=row.user_id)
     return id
 
 

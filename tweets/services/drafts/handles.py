@@ -11,8 +11,8 @@ from common.errors import Invalid, Unavailable
 from common.fediverse.handles import find_handles
 from grpc_services.clients.enforcement import find_user_ids
 from grpc_services.clients.tweets import Tweet
-from tweets.entities import MAX_MENTIONS
 from tweets.models import Draft
+from tweets.text.entities import MAX_MENTIONS
 
 # No @name has a space, so these keys never collide with the other keys of `meanings`.
 _KEY_PREFIX = "owner of "

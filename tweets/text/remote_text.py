@@ -14,7 +14,7 @@ from common.text.cutting import cut
 from grpc_services.clients.remote_tweets import MAX_CONTENT_LENGTH, RemotePost
 from grpc_services.clients.tweets import Mention
 from grpc_services.domain.constants import MENTIONED
-from tweets.entities import MAX_MENTIONS
+from tweets.text.entities import MAX_MENTIONS
 
 _HANDLE = re.compile(
     r"(?<![\w@/=])@([\w.-]{1,64}+@[\w-]++(?:\.[\w-]++)*+(?::[0-9]++)?+)(?!@)", re.ASCII

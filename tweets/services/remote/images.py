@@ -17,9 +17,9 @@ from hydration.invalidate import Change, drop_after_commit
 from messaging.events import ImagesChanged, ImagesRequested, TweetsAmended
 from messaging.outbox import publish
 from tweets.models import RemoteTweet, Tweet, TweetMedia
-from tweets.services import remote_files
 from tweets.services.media_edits import CurrentMedia
-from tweets.services.remote_files import File
+from tweets.services.remote import files as remote_files
+from tweets.services.remote.files import File
 
 
 def request_images(files: Sequence[File], *, tweet_id: int, user_id: int) -> None:

@@ -29,13 +29,14 @@ from grpc_services.domain import recipients
 from hydration.invalidate import Change, drop_after_commit
 from messaging.events import TweetImported, TweetsAmended
 from messaging.outbox import publish
-from tweets.entities import find_tags
 from tweets.models import Origin, Tweet, TweetMedia, TweetTag
-from tweets.policies import find_in_limited_threads
+from tweets.rules.policies import find_in_limited_threads
 from tweets.selectors.origins import find_known, find_repairable
-from tweets.services import import_repairs, marks
+from tweets.services import marks
 from tweets.services.auto_deletion import restart_grace_periods
-from tweets.services.import_links import content_of, link_parent, link_quote, mark_as_reply
+from tweets.services.importing import repairs
+from tweets.services.importing.links import content_of, link_parent, link_quote, mark_as_reply
+from tweets.text.entities import find_tags
 
 MAX_IMPORTED_TWEETS = 500_000  # per user
 EARLIEST_DATE = datetime(2006, 1, 1, tzinfo=UTC)  # Twitter's first year
@@ -177,9 +178,9 @@ def _repair(
     **links: Tweet | None,
 ) -> list[Tweet]:
     """Repairs and saves the row, and updates `root_id` in the batch's other rows to match."""
-    changed_rows = import_repairs.repair(row, tweet, claimed_media, **links)
+    changed_rows = repairs.repair(row, tweet, claimed_media, **links)
     if changed_rows:
-        row.save(update_fields=import_repairs.COLUMNS)
+        row.save(update_fields=repairs.COLUMNS)
         for other in batch_rows:
             if other.root_id == row.id:
                 other.root_id = row.root_id or row.id

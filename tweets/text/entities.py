@@ -29,8 +29,8 @@ from grpc_services.clients.tweets import (
 )
 from grpc_services.clients.tweets import Tweet as TweetRecord
 from hydration.read import load_people
-from tweets import consent
 from tweets.models import Tweet
+from tweets.rules import consent
 
 MAX_MENTIONS = 50
 

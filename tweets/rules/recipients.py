@@ -5,8 +5,8 @@ from django.db.models import Q
 from common.database.queries import Param
 from grpc_services.clients.tweets import MENTIONED
 from grpc_services.domain.recipients import find_chat_id, find_recipients
-from tweets.entities import load_mentions
 from tweets.models import Tweet
+from tweets.text.entities import load_mentions
 
 
 def recipients_of(tweet: Tweet) -> tuple[int, ...]:

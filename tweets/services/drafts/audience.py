@@ -9,8 +9,8 @@ from common.errors import Invalid, NotFound, Unavailable
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC, Visibility
 from grpc_services.domain.constants import narrowest
 from tweets import selectors
-from tweets.audience import default_visibility
 from tweets.models import Draft
+from tweets.rules.audience import default_visibility
 
 
 def set_audience(draft: Draft, *, visibility: str | None, reply_to: int | None) -> None:

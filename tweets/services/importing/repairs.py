@@ -15,11 +15,11 @@ from django.utils import timezone
 
 from grpc_services.clients import media
 from grpc_services.clients.imports import MAX_CONTENT_LENGTH, ImportedTweet
-from tweets.entities import find_tags
 from tweets.models import Gap, ThreadMute, Tweet, TweetMedia
 from tweets.services.editing import save_version
 from tweets.services.hashtags import replace_tags
-from tweets.services.import_links import content_of, link_parent, link_quote, mark_as_reply
+from tweets.services.importing.links import content_of, link_parent, link_quote, mark_as_reply
+from tweets.text.entities import find_tags
 
 # The columns that a repair may change.
 COLUMNS = (

@@ -16,16 +16,17 @@ from hydration.shapes import Json
 from hydration.visibility import People
 from messaging.events import DraftFailureCleared
 from messaging.outbox import publish
-from tweets import addressing
-from tweets.entities import index_mentions
 from tweets.models import AddressedDraft, Draft, DraftMedia, TweetMedia
-from tweets.policies import misplaced_reply_policy
+from tweets.rules import addressing
+from tweets.rules.policies import misplaced_reply_policy
 from tweets.selectors.drafts import get_own_draft
-from tweets.services import draft_handles, draft_references, threads
-from tweets.services.draft_audience import set_audience
+from tweets.services import threads
+from tweets.services.drafts import handles, references
+from tweets.services.drafts.audience import set_audience
 from tweets.services.idempotency import RecordIds, create_once
 from tweets.services.posting import upload_in_use_error
 from tweets.services.threads import ThreadAudience
+from tweets.text.entities import index_mentions
 
 # These limits are per user. Scheduled tweets count as drafts.
 MAX_DRAFTS = 300
@@ -89,7 +90,7 @@ def change_draft(*, draft_id: int, user_id: int, **changes: Unpack[DraftFields])
     _check_time(changes.get("scheduled_at"))
     _apply(draft, changes)
     if not was_scheduled:  # local @names are resolved afresh when the draft is scheduled again
-        draft.meanings = draft_handles.get_owners(draft) or None
+        draft.meanings = handles.get_owners(draft) or None
     # Unscheduling skips the checks, so that it does not depend on other services.
     if draft.scheduled_at or "parts" in changes:
         _check_posts(draft)
@@ -137,7 +138,7 @@ def prepare(draft: Draft, author: People | None = None) -> list[Tweet]:
         recipient_ids=draft.recipient_ids or (),
     )
     tweets = threads.prepare(draft.user_id, draft.parts, audience, author)
-    draft_handles.check_owners(draft, tweets)
+    handles.check_owners(draft, tweets)
     if draft.scheduled_at and draft.meanings and tweets[0].visibility in (FOLLOWERS, MENTIONED):
         for name, user_id in _find_name_owners(tweets).items():
             if draft.meanings.get(name, user_id) != user_id:
@@ -167,7 +168,7 @@ def remove_drafts_of(user_id: int) -> bool:
     with atomic("tweets"):
         DraftMedia.objects.filter(draft_id__in=drafts.values("id")).delete()
         AddressedDraft.objects.filter(draft__in=drafts).delete()
-        draft_references.forget(drafts.values_list("id", flat=True))
+        references.forget(drafts.values_list("id", flat=True))
         drafts.delete()
     return True
 
@@ -201,9 +202,9 @@ def _check_posts(draft: Draft) -> None:
     In both cases it claims the new uploads, so that the media service does not prune them before
     the draft is stored.
     """
-    draft_handles.record_owners(draft)
+    handles.record_owners(draft)
     if draft.scheduled_at:
-        draft.meanings = _find_name_owners(prepare(draft)) | draft_handles.get_owners(draft)
+        draft.meanings = _find_name_owners(prepare(draft)) | handles.get_owners(draft)
         return
     claimed_ids = set(
         DraftMedia.objects.filter(draft_id=draft.id or 0).values_list("pk", flat=True)
@@ -242,7 +243,7 @@ def _store(draft: Draft, *, is_new: bool) -> None:
     elif not is_new:
         AddressedDraft.objects.filter(draft_id=draft.id).delete()
     _hold_media(draft)
-    draft_references.record(draft)
+    references.record(draft)
 
 
 def _find_position(draft: Draft, moment: datetime) -> int:
@@ -291,7 +292,7 @@ def _remove(draft: Draft) -> None:
         AddressedDraft.objects.filter(draft_id=draft.id).delete()
     if draft.media_ids:
         DraftMedia.objects.filter(draft_id=draft.id).delete()
-    draft_references.forget([draft.id])
+    references.forget([draft.id])
     _clear_failure(draft)
 
 

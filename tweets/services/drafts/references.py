@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from django.conf import settings
 
 from tweets.models import Draft, DraftReference
-from tweets.services import draft_handles
+from tweets.services.drafts import handles
 
 
 def record(draft: Draft) -> None:
@@ -16,7 +16,7 @@ def record(draft: Draft) -> None:
         draft.reply_to,
         *(post.get("quote_of") for post in draft.parts),
         *(draft.recipient_ids or ()),
-        *draft_handles.get_owners(draft).values(),
+        *handles.get_owners(draft).values(),
     )
     DraftReference.objects.bulk_create(
         DraftReference(draft_id=draft.id, target_id=int(id)) for id in set(ids) if id

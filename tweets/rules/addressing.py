@@ -11,7 +11,8 @@ from common.fediverse.handles import is_foreign
 from common.text.mentions import find_at_words
 from grpc_services.clients.contacts import Contact, get_contacts
 from grpc_services.clients.tweets import MENTIONED, Tweet
-from tweets import consent, permissions
+from tweets import permissions
+from tweets.rules import consent
 from tweets.selectors.chats import find_writers
 
 # The error is the same whatever the reason, so that the sender does not learn of a block or a

@@ -1,0 +1,1 @@
+"""Saves and repairs the tweets of imported archives."""

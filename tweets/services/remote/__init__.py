@@ -1,0 +1,1 @@
+"""Saves the posts of other servers, with their attachments."""

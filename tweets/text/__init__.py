@@ -1,0 +1,1 @@
+"""Measures a tweet's text, and finds its mentions, hashtags and links."""
