@@ -12,7 +12,6 @@ from elasticsearch.dsl import MetaField, analyzer, connections
 from common.ids import parse_id
 from common.text.tags import hashtags
 from common.times import format_time, parse_time
-from search import analysis
 from search.index import (
     HIDDEN,
     MISSING,
@@ -23,6 +22,7 @@ from search.index import (
     Entry,
     Tombstone,
 )
+from search.text import analysis
 
 connections.configure(**settings.ELASTICSEARCH_DSL)
 
@@ -48,9 +48,9 @@ class TweetDocument(DslDocument):  # type: ignore[misc]  # the package has no ty
     id = fields.KeywordField(ignore_above=_MAX_KEYWORD_LENGTH)
     user_id = fields.KeywordField(ignore_above=_MAX_KEYWORD_LENGTH)
     content = fields.TextField(analyzer=folded)
-    # the tokens of all texts, made by search/analysis.py
+    # the tokens of all texts, made by search/text/analysis.py
     words = fields.TextField(analyzer="whitespace")
-    # the version of search/analysis.py; missing if the document lacks its `other_texts`
+    # the version of search/text/analysis.py; missing if the document lacks its `other_texts`
     analysis = fields.IntegerField()
     created_at = fields.DateField()
     hashtags = fields.KeywordField(ignore_above=_MAX_HASHTAG_LENGTH)

@@ -32,9 +32,10 @@ from messaging.events import (
 )
 from messaging.outbox import publish_alone
 from messaging.worker import Handler, Worker
-from search import routing, traits
+from search import traits
 from search.index import Document, Tombstone, index
-from search.rebuild import read_documents
+from search.indexing import routing
+from search.indexing.rebuild import read_documents
 
 # The number of events, and therefore of documents, in one bulk request.
 BATCH_SIZE = 500
@@ -197,7 +198,7 @@ WORKER = Worker(
     queue="search_tweets",
     handlers=HANDLERS,
     batch=BATCH_SIZE,
-    periodic=("search.outdated.rewrite_outdated",),
+    periodic=("search.indexing.outdated.rewrite_outdated",),
 )
 # Previews have their own queue, because their handler waits for the tweets and accounts services,
 # which must not delay the indexing of new tweets.

@@ -12,7 +12,7 @@ from django.utils.module_loading import import_string
 
 from common.errors import Malformed
 from common.http.pagination import Page
-from search.query import Query
+from search.parsing.query import Query
 
 # Only this many hits of a query are counted and can be paged through.
 RESULT_WINDOW = 10_000
@@ -117,7 +117,7 @@ class Index(Protocol):
 
     @property
     def restricted(self) -> "Index":
-        """The second index, of unlisted and followers-only tweets: see `search.routing`."""
+        """The index of unlisted and followers-only tweets: see `search.indexing.routing`."""
 
     def prepare(self) -> None:
         """Sets the mappings that apply when another program creates the index."""
@@ -165,7 +165,7 @@ class Index(Protocol):
         """
 
     def read_site_id(self) -> str | None:
-        """Returns the site id (see `search.pairing`). A rebuild keeps it."""
+        """Returns the site id (see `search.indexing.pairing`). A rebuild keeps it."""
 
     def write_site_id(self, site_id: str) -> None:
         """Stores the site id, if the index exists.

@@ -14,10 +14,10 @@ from common.ids import possible_tweet_ids
 from common.times import to_ms
 from grpc_services.clients import accounts, tag_follows, tweets
 from hydration.read import load_people
-from search.aliases import expand_aliases
-from search.expressions import Choice, Node, iter_terms, parse_expression
-from search.operators import Term
-from search.query import Condition, Filter, Query, parse
+from search.parsing.aliases import expand_aliases
+from search.parsing.expressions import Choice, Node, iter_terms, parse_expression
+from search.parsing.operators import Term
+from search.parsing.query import Condition, Filter, Query, parse
 from search.restricted_scope import find_readable_ids
 from search.traits import trait
 

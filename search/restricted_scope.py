@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from common.errors import Unavailable
 from hydration.read import load
 from search.index import Position, current_hour, index
-from search.query import Filter, Query
+from search.parsing.query import Filter, Query
 
 # Of the bookmarked tweets that are not public, only the newest are searched.
 MAX_BOOKMARKS = 1000

@@ -22,8 +22,8 @@ from hydration.shapes import FACTS, Json
 from hydration.visibility import People
 from search import cursor as cursors
 from search.index import Hit, HitPage, Position, current_hour, index
-from search.partial_matches import to_any_word_query
-from search.query import Query
+from search.parsing.partial_matches import to_any_word_query
+from search.parsing.query import Query
 from search.resolving import resolve
 
 _INDEXED_FIELDS = ("id", "user_id", "content", "created_at")

@@ -9,8 +9,8 @@ from common.http.pagination import LimitField, NumberField
 from common.http.serializers import TextField
 from hydration.shapes import FACTS, TWEET, TweetSerializer
 from search.cursor import MAX_LENGTH
-from search.expressions import MAX_DEPTH, MAX_TERMS
 from search.index import RESULT_WINDOW
+from search.parsing.expressions import MAX_DEPTH, MAX_TERMS
 
 MAX_QUERY_LENGTH = 500
 

@@ -1,7 +1,7 @@
 """Traits: the facts of a tweet that operators look for, as keywords such as `has:link`.
 
 Every tweet has a trait for its language. A document without traits is therefore from an earlier
-version, and `search.outdated` writes it again.
+version, and `search.indexing.outdated` writes it again.
 """
 
 from collections.abc import Collection

@@ -7,7 +7,7 @@ from django.db import connections
 from accounts.models import User
 from media.models import Media
 from messaging.pairing import databases, storage
-from search import pairing as index
+from search.indexing import pairing as index
 from tweets.models import Tweet
 
 # Each raises `Mismatch` unless the backend belongs to this site.

@@ -17,9 +17,9 @@ from benchmarks import activities
 from common.database.transactions import atomic, execute
 from common.ids import EPOCH_MS, RANDOM_BITS
 from grpc_services.clients import tweets
-from search import analysis
 from search.backends.sqlite.tables import CURRENT_TABLES
 from search.index import index
+from search.text import analysis
 from tweets.services import backfill
 
 ENTRIES_PER_PERSON = 20

@@ -26,7 +26,7 @@ from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.samples import Sample
 from benchmarks.testbed import Testbed
 from search.index import Document, Position, current_hour, index
-from search.partial_matches import to_any_word_query
+from search.parsing.partial_matches import to_any_word_query
 from search.resolving import resolve
 
 DEPTH = 10

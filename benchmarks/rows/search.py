@@ -23,7 +23,7 @@ from common.resilience.backoff import waits
 from search.backends.elasticsearch import ElasticsearchIndex
 from search.handlers import BATCH_SIZE, add
 from search.index import Position, current_hour, index
-from search.query import parse
+from search.parsing.query import parse
 from tweets.models import Tweet
 
 PAGE_SIZE = 20

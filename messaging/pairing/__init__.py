@@ -4,6 +4,6 @@ The site deletes stored files that have no database row, and search documents th
 it were connected to the wrong database, it would delete all of them. So every such deletion first
 compares the ids.
 
-The package is in `messaging` because this app has its tables in every database. `search/pairing.py`
-handles the index.
+The package is in `messaging` because this app has its tables in every database.
+`search/indexing/pairing.py` handles the index.
 """

@@ -10,7 +10,7 @@ from elasticsearch import Elasticsearch
 
 from common.ids import first_id_at
 from search.index import Document, HitPage, Position, current_hour, index
-from search.query import parse
+from search.parsing.query import parse
 
 INDEX: str = settings.ELASTICSEARCH_INDEX
 INDICES = f"{INDEX},{INDEX}-*"  # includes the indexes of rebuilds

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from search import audit
-from search.rebuild import rebuild
+from search.indexing import audit
+from search.indexing.rebuild import rebuild
 from tweets.models import Tweet
 from upkeep.auditing.checks import Check, CheckedPage, Finding
 

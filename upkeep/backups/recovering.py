@@ -23,9 +23,9 @@ from messaging.models import OutboxEvent
 from messaging.pairing import databases, storage
 from messaging.relay import relay_all
 from messaging.worker import workers
-from search import pairing as index_pairing
 from search.backends.sqlite.index import restricted_path
-from search.rebuild import rebuild
+from search.indexing import pairing as index_pairing
+from search.indexing.rebuild import rebuild
 from tweets.models import AutoDeletion
 from tweets.services.auto_deletion import restart_grace_periods
 from upkeep.auditing import runner

@@ -9,8 +9,8 @@ from django.core.management.base import CommandError
 from common.errors import OUTAGES, Unavailable, one_line
 from media import files
 from messaging.pairing import storage
-from search import pairing as index_pairing
 from search.index import index
+from search.indexing import pairing as index_pairing
 from upkeep.backups import emptying, media_loading
 from upkeep.backups.creating import list_known_migrations
 from upkeep.backups.databases import Database, Snapshot, Unreadable, count_accounts, read_identity

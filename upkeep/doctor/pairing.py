@@ -10,7 +10,7 @@ from django.db import connections
 from common.errors import Unavailable
 from messaging.pairing import databases, storage
 from messaging.pairing.rules import Mismatch
-from search import pairing as index
+from search.indexing import pairing as index
 from upkeep.doctor.findings import Finding
 
 _COMPONENT = "site id"

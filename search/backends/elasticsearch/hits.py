@@ -10,7 +10,7 @@ from elasticsearch import ApiError, Elasticsearch
 from search.backends.elasticsearch.client import INDEX_NAME, KEEP_ALIVE, RESTRICTED_INDEX_NAME
 from search.backends.elasticsearch.query import render
 from search.index import RESULT_WINDOW, Hit, HitPage, Position, cursor_expired_error
-from search.query import Query
+from search.parsing.query import Query
 
 # Only these fields are fetched, because other programs' documents may have more, of any size.
 SOURCE_FIELDS = ["id", "user_id", "content", "created_at"]

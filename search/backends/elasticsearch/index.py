@@ -13,7 +13,7 @@ from common.batches import batched
 from common.errors import Unavailable
 from common.http.pagination import Page
 from common.ids import parse_id
-from search import analysis, documents
+from search import documents
 from search.backends.elasticsearch import bulk, sources
 from search.backends.elasticsearch.client import (
     BREAKER,
@@ -27,7 +27,8 @@ from search.backends.elasticsearch.hits import find_hits
 from search.backends.elasticsearch.rebuild import ElasticsearchRebuild
 from search.backends.elasticsearch.starting import retry_until_started
 from search.index import Document, Entry, HitPage, Position
-from search.query import Query
+from search.parsing.query import Query
+from search.text import analysis
 
 _BACKGROUND_TIMEOUT_SECONDS = 30
 # A write is retried if the end of a rebuild interrupts it.

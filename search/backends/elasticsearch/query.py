@@ -11,7 +11,7 @@ from search.index import (
     Position,
     end_of_hour_ms,
 )
-from search.query import Condition, Filter, Phrase, Query
+from search.parsing.query import Condition, Filter, Phrase, Query
 
 
 def render(query: Query, position: Position, name: str) -> dict[str, Any]:

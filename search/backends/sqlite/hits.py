@@ -18,7 +18,7 @@ from search.index import (
     end_of_hour_ms,
     freshness,
 )
-from search.query import Query
+from search.parsing.query import Query
 
 # Each hit is a tuple of its score, its creation time in ms, and its id.
 RankedHits = Sequence[tuple[float, int, int]]

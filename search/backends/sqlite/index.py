@@ -9,7 +9,6 @@ from common import embedded_backends
 from common.batches import batched
 from common.http.pagination import Page, cut_page
 from common.times import from_ms
-from search import analysis
 from search.backends.sqlite.database import Database
 from search.backends.sqlite.hits import Source, find_newest, rank, read_hits
 from search.backends.sqlite.rebuild import SqliteRebuild
@@ -28,7 +27,8 @@ from search.backends.sqlite.tables import (
     read_traits,
 )
 from search.index import RESULT_WINDOW, Document, Entry, HitPage, Position
-from search.query import Query
+from search.parsing.query import Query
+from search.text import analysis
 
 _IS_OUTDATED_SQL = f"""
 deleted_ms IS NULL AND NOT EXISTS (

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 import orjson
 
-from search.query import Filter, Phrase, Query
+from search.parsing.query import Filter, Phrase, Query
 
 _MATCHES_SQL = "entries.id IN (SELECT rowid FROM words WHERE words MATCH ?)"
 

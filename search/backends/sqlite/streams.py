@@ -18,7 +18,7 @@ from search.backends.sqlite.query import (
     render_words,
 )
 from search.index import RESULT_WINDOW
-from search.query import Filter, Query
+from search.parsing.query import Filter, Query
 
 # The time in an id differs from its tweet's creation time by less than this. Tweets from before the
 # epoch of the ids get ids from the epoch's first day.

@@ -9,7 +9,6 @@ import orjson
 
 from common.text.tags import hashtags
 from common.times import to_ms
-from search import analysis
 from search.index import (
     DELETED_VERSION,
     HIDDEN,
@@ -20,6 +19,7 @@ from search.index import (
     Entry,
     Tombstone,
 )
+from search.text import analysis
 
 # Entries in one transaction.
 BATCH_SIZE = 500

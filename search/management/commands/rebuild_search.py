@@ -9,10 +9,10 @@ from rich.progress import BarColumn, Progress, TextColumn, TimeElapsedColumn
 from common.database.newer_databases import check_databases
 from grpc_services.clients.tweets import Tweet
 from messaging.pairing.rules import Mismatch
-from search import pairing
 from search.command_checks import require_search
 from search.index import Superseded
-from search.rebuild import rebuild
+from search.indexing import pairing
+from search.indexing.rebuild import rebuild
 
 
 class Command(BaseCommand):

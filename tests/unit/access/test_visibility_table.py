@@ -17,7 +17,7 @@ from common.ids import MAX_ID, new_id
 from grpc_services.clients import tweets as rpcs
 from grpc_services.clients.tweets import MarkKey, Visibility
 from search.index import index
-from search.rebuild import rebuild
+from search.indexing.rebuild import rebuild
 from tests.support.drafts import refer_to
 from tests.support.factories import FollowFactory, TweetFactory, UserFactory
 from tests.support.fixture_types import SignIn

@@ -8,8 +8,8 @@ from django.utils import timezone
 from accounts.models import User
 from messaging import draining
 from messaging.pairing import storage
-from search import pairing
 from search.index import Tombstone, index
+from search.indexing import pairing
 from tests.support.audit import Audit, Scenario, differences
 from tests.support.fixture_types import Drain
 from tests.support.timelines import Person

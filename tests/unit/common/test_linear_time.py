@@ -10,7 +10,7 @@ from common.observability.logs import redact
 from common.text import length, phrases
 from common.text.normalizing import to_normal_form
 from common.text.tags import find_hashtags
-from search import query
+from search.parsing import query
 from tests.support.linear import assert_linear
 
 READERS = {

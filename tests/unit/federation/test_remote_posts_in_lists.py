@@ -10,9 +10,9 @@ from common.times import to_ms
 from feed import reads, rebuilding
 from grpc_services.clients import accounts, remote_people
 from grpc_services.clients.tweets import FollowedTag
-from search import routing
 from search.index import index
-from search.rebuild import rebuild
+from search.indexing import routing
+from search.indexing.rebuild import rebuild
 from tests.support import peers
 from tests.support.federating import account_of
 from tests.support.live import live_process

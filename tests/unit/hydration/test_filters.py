@@ -18,7 +18,7 @@ from media.models import Media
 from notifications.expected import BATCH_SIZE, Key
 from notifications.services import refresh
 from search.index import index
-from search.rebuild import rebuild
+from search.indexing.rebuild import rebuild
 from tests.support.factories import FollowFactory
 from tests.support.fixture_types import Drain
 from tests.support.timelines import Person, deliver_all

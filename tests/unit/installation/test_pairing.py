@@ -24,9 +24,9 @@ from media.models import Media, State
 from media.services import encoding, pruning
 from messaging.models import SiteId
 from messaging.pairing import databases, storage
-from search import outdated
-from search import pairing as index_pairing
 from search.index import Document, index
+from search.indexing import outdated
+from search.indexing import pairing as index_pairing
 from tests.support.commands import run_each
 from tests.support.factories import TweetFactory
 from tests.support.jobs import make_export

@@ -5,8 +5,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from search import segmentation
-from search.analysis import tokens
+from search.text import segmentation
+from search.text.analysis import tokens
 
 
 def test_only_latin_and_greek_letters_lose_their_accents() -> None:

@@ -18,8 +18,8 @@ from search.backends.elasticsearch.hits import SOURCE_FIELDS, find_hits
 from search.backends.elasticsearch.rebuild import ElasticsearchRebuild
 from search.backends.elasticsearch.starting import retry_until_started
 from search.index import HitPage, Position, current_hour, index
-from search.outdated import rewrite_outdated
-from search.query import parse
+from search.indexing.outdated import rewrite_outdated
+from search.parsing.query import parse
 from tests.support.channels import CLOSED_PORT
 from tests.support.factories import TweetFactory
 from tests.support.search import (

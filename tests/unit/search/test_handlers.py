@@ -29,9 +29,9 @@ from messaging.events import (
 )
 from messaging.relay import relay_all
 from messaging.worker import Delivery
-from search import audit
 from search.handlers import SLICES, WORKER
 from search.index import index
+from search.indexing import audit
 from tests.support.channels import outage_of
 from tests.support.factories import TweetFactory, UserFactory
 from tests.support.fixture_types import Drain

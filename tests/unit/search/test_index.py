@@ -14,7 +14,7 @@ from common.errors import Malformed
 from common.http.pagination import Page
 from search.backends.sqlite import SqliteIndex
 from search.index import RESULT_WINDOW, Position, Tombstone, current_hour, index
-from search.query import Filter, parse
+from search.parsing.query import Filter, parse
 from tests.support.search import Write, document, find, found_ids
 from tests.unit.search.queries import CORPUS, QUERIES
 

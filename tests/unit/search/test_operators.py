@@ -18,8 +18,8 @@ from common.errors import Unavailable
 from common.times import parse_time
 from search import selectors
 from search.backends.sqlite import streams
-from search.operators import read_term, split_terms
-from search.rebuild import read_documents
+from search.indexing.rebuild import read_documents
+from search.parsing.operators import read_term, split_terms
 from tests.support.factories import FollowFactory, TweetFactory, UserFactory
 from tests.support.responses import assert_refused
 from tests.support.search import INDEX, Write, document, tweet_id

@@ -12,9 +12,9 @@ from rest_framework.test import APIClient
 from accounts.models import User
 from common.errors import Invalid
 from common.ids import STATUS_ID_OFFSET
-from search.expressions import MAX_DEPTH, MAX_IN_TERMS, MAX_TERMS
 from search.index import Position, current_hour, index
-from search.rebuild import read_documents
+from search.indexing.rebuild import read_documents
+from search.parsing.expressions import MAX_DEPTH, MAX_IN_TERMS, MAX_TERMS
 from search.resolving import resolve
 from tests.support.factories import TweetFactory
 from tests.support.responses import assert_refused

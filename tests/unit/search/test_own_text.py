@@ -11,10 +11,10 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from common.text.tags import hashtags
-from search import analysis
 from search.backends.sqlite import SqliteIndex
 from search.index import RESULT_WINDOW, HitPage, Position, current_hour, index
-from search.query import parse
+from search.parsing.query import parse
+from search.text import analysis
 from tests.support.examples import scaled_examples
 from tests.support.public_data import read_public_data
 from tests.support.search import Write, document, found_ids

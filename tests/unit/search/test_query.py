@@ -2,7 +2,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from search.query import parse
+from search.parsing.query import parse
 
 
 @pytest.mark.parametrize(

@@ -18,10 +18,10 @@ from common.errors import Unavailable
 from grpc_services.clients import tweets
 from messaging.broker import broker
 from messaging.relay import relay_all
-from search import rebuild as rebuilding
 from search.handlers import WORKER
 from search.index import TOMBSTONE_RETENTION, Superseded, Tombstone, index
-from search.rebuild import rebuild
+from search.indexing import rebuild as rebuilding
+from search.indexing.rebuild import rebuild
 from tests.support.channels import reset_channels
 from tests.support.factories import TweetFactory
 from tests.support.fixture_types import Drain

@@ -11,9 +11,9 @@ from django.utils import timezone
 
 from accounts import services as accounts
 from accounts.models import User
-from search import audit, outdated
 from search.index import MISSING, SURPLUS, index
-from search.rebuild import read_documents, rebuild
+from search.indexing import audit, outdated
+from search.indexing.rebuild import read_documents, rebuild
 from tests.support.channels import outage_of
 from tests.support.factories import TweetFactory
 from tests.support.fixture_types import Drain

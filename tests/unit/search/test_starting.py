@@ -6,7 +6,7 @@ from collections.abc import Iterator
 import pytest
 from elasticsearch import Elasticsearch
 
-from search.rebuild import rebuild
+from search.indexing.rebuild import rebuild
 from tests.support.search import INDEX, allow_shards, create_without_shards
 
 pytestmark = [pytest.mark.real, pytest.mark.usefixtures("empty_index")]

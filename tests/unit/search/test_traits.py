@@ -15,11 +15,13 @@ from common.errors import Unavailable
 from grpc_services.domain.link_previews import LinkPreview
 from media.models import Media
 from media.services import changes
-from search import analysis, audit, handlers
+from search import handlers
 from search.backends.sqlite import SqliteIndex
 from search.backends.sqlite.tables import CURRENT_TABLES
 from search.index import index
-from search.outdated import rewrite_outdated
+from search.indexing import audit
+from search.indexing.outdated import rewrite_outdated
+from search.text import analysis
 from tests.support.factories import TweetFactory
 from tests.support.fixture_types import Drain
 from tests.support.moderation import CaseAdminClient, make_moderator

@@ -9,7 +9,7 @@ from django.test import Client
 
 from accounts.models import User
 from search.index import index
-from search.rebuild import read_documents
+from search.indexing.rebuild import read_documents
 from tests.support.factories import TweetFactory
 from tests.unit.web.conftest import Visit
 

@@ -6,7 +6,7 @@ from django.core.management.base import BaseCommand, CommandError
 from common.database.transactions import alias
 from messaging.pairing import databases, storage
 from messaging.pairing.rules import belongs_to_site
-from search import pairing as index
+from search.indexing import pairing as index
 from upkeep.pairing import lacks_accounts
 
 

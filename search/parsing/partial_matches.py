@@ -7,8 +7,8 @@ rarer words first.
 from dataclasses import replace
 
 from common.text.folding import fold
-from search.expressions import MAX_TERMS
-from search.query import Phrase, Query
+from search.parsing.expressions import MAX_TERMS
+from search.parsing.query import Phrase, Query
 
 # These English words say nothing about a topic, so a tweet that has only them does not match.
 _STOP_WORDS = """

@@ -11,8 +11,9 @@ from grpc_services.clients.accounts import HiddenUsers
 from grpc_services.clients.calls import MAX_IDS
 from grpc_services.clients.tweets import PUBLIC, Tweet
 from grpc_services.domain.other_texts import list_other_texts
-from search import routing, traits
+from search import traits
 from search.index import CREATED_VERSION, Document, Rebuild
+from search.indexing import routing
 
 # The number of tweets per page. It is small enough to look up all their authors in one call.
 PAGE_SIZE = MAX_IDS

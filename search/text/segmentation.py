@@ -2,7 +2,7 @@
 
 - A dot or a colon joins only digits, so the parts of a domain are words.
 - A run of Chinese, Japanese, Korean, Thai, Lao, Khmer or Burmese is one piece: these scripts do not
-  separate all words, so search/analysis.py finds words inside the run.
+  separate all words, so search/text/analysis.py finds words inside the run.
 - An emoji with all its modifiers is one word.
 
 Each character is replaced by a letter for its class. One regular expression over these letters

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import TypeAlias
 
 from common.errors import Invalid
-from search.operators import Term, read_term, split_terms
+from search.parsing.operators import Term, read_term, split_terms
 
 # The limits apply only to a query with `OR` or a negated bracket. Other queries are flat lists.
 MAX_TERMS = 50

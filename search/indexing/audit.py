@@ -8,9 +8,9 @@ from common.batches import batched
 from grpc_services.clients import tweets
 from grpc_services.clients.calls import MAX_IDS
 from grpc_services.clients.tweets import PUBLIC
-from search import routing
 from search.index import SURPLUS, TOMBSTONED, Tombstone
-from search.rebuild import documents_of, read_documents
+from search.indexing import routing
+from search.indexing.rebuild import documents_of, read_documents
 
 __all__ = ["TOMBSTONED", "find", "recheck", "rewrite"]
 

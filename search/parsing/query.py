@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from itertools import groupby
 
 from common.text.tags import Hashtag, find_hashtags
-from search import analysis, spellings, word_forms
+from search.text import analysis, spellings, word_forms
 
 # A quotation mark inside a word is not a delimiter, because it marks a Hebrew abbreviation.
 QUOTED_PATTERN = re.compile(r'(?<!\w)"([^"]*)"(?!\w)')
@@ -31,7 +31,7 @@ class Phrase:
     tokens: tuple[str, ...]
     text: str  # as typed, without a URL's scheme
     forms: tuple[str, ...] = ()  # tokens that may replace a single word outside quotes
-    # the tokens of its alternative spelling: see `search.spellings`
+    # the tokens of its alternative spelling: see `search.text.spellings`
     respelled: tuple[str, ...] = ()
     is_quoted: bool = False
 

@@ -15,9 +15,10 @@ from typing import Any, NamedTuple
 
 from common.text import folding
 from common.text.normalizing import to_normal_form
-from search import segmentation, spellings
+from search.text import segmentation, spellings
 
-# Increase this whenever tokenization changes. `search.outdated` then writes all documents again.
+# Increase this whenever tokenization changes. `search.indexing.outdated` then writes all documents
+# again.
 VERSION = 3
 # Separates a tweet's texts. Queries never contain this token, so a phrase cannot span two texts.
 _TEXT_SEPARATOR = " | "

@@ -9,7 +9,7 @@ from common.fediverse.handles import normalize_handle
 from common.text.emoji import PICTOGRAPH
 from common.text.mentions import USERNAME
 from common.text.tweet_urls import parse_tweet_url
-from search.query import QUOTE_TRANSLATION, QUOTED_PATTERN
+from search.parsing.query import QUOTE_TRANSLATION, QUOTED_PATTERN
 
 DAY_PATTERN = r"[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}"
 # Each regex group is named after its operator. Synonyms such as `before:` and `filter:` come from X

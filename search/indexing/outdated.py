@@ -21,10 +21,11 @@ from common.observability.metrics import SITE_MISMATCHES
 from grpc_services.clients import tweets
 from grpc_services.clients.calls import MAX_IDS
 from messaging.pairing.rules import Mismatch
-from search import analysis, pairing, routing
-from search.audit import recheck, rewrite
 from search.index import CREATED_VERSION, index
-from search.rebuild import documents_of
+from search.indexing import pairing, routing
+from search.indexing.audit import recheck, rewrite
+from search.indexing.rebuild import documents_of
+from search.text import analysis
 
 log = logging.getLogger(__name__)
 

@@ -5,8 +5,8 @@ from datetime import timedelta
 
 from common.fediverse.handles import is_own_host
 from common.text.mentions import USERNAME
-from search.operators import DAY_PATTERN, read_day
-from search.query import QUOTE_TRANSLATION, QUOTED_PATTERN
+from search.parsing.operators import DAY_PATTERN, read_day
+from search.parsing.query import QUOTE_TRANSLATION, QUOTED_PATTERN
 
 # Matches a whole term, also inside brackets. Quoted text is matched first, so it is not rewritten.
 _ALIAS_PATTERN = re.compile(

@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator
 from functools import lru_cache
 
-from search import analysis
+from search.text import analysis
 
 # The endings of Russian nouns and adjectives.
 _RUSSIAN_ENDINGS = (

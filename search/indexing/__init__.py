@@ -1,0 +1,1 @@
+"""Chooses a tweet's index, and rebuilds and checks the indexes."""

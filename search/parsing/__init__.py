@@ -1,0 +1,1 @@
+"""Parses a query into words, operators and expressions."""

@@ -1,0 +1,1 @@
+"""Splits tweets and queries into tokens."""
