@@ -16,7 +16,7 @@ from benchmarks.testbed import Testbed
 from common.batches import batched
 from common.ids import RANDOM_BITS
 from deploy.services import programs
-from feed.keys import timeline
+from feed.storage.keys import timeline
 
 TRIMMED_LENGTH = settings.FEED_SHOWN
 MAX_LENGTH = TRIMMED_LENGTH + 64

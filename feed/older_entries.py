@@ -12,7 +12,8 @@ from functools import cache, partial
 import redis
 
 from common.redis.commands import run
-from feed import expected, keys
+from feed.repair import expected
+from feed.storage import keys
 from grpc_services.clients.tweets import MAX_ENTRIES
 from hydration.leases import fill, take_lease
 

@@ -20,8 +20,8 @@ from common.ids import new_ids
 from common.redis.client import redis_client
 from common.redis.commands import run_all
 from deploy.local.redis_cluster import RedisClusterServers
-from feed import keys
 from feed.handlers import WORKER
+from feed.storage import keys
 
 TWEETS_PER_ROUND = 10
 _NODE_TIMEOUT_SECONDS = 15.0

@@ -10,9 +10,9 @@ from benchmarks.samples import CheckFailed, Measure, Sample
 from benchmarks.server_pids import POSTGRES, RABBITMQ, REDIS
 from benchmarks.testbed import Testbed
 from common.ids import new_ids
-from feed import writes
 from feed.handlers import WORKER
-from feed.writes import Delivery
+from feed.storage import writes
+from feed.storage.writes import Delivery
 from messaging.broker import EXCHANGE, broker
 
 TWEETS_PER_ROUND = 10

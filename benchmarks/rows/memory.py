@@ -5,8 +5,9 @@ from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.samples import CheckFailed, Sample
 from benchmarks.testbed import Testbed
 from common.ids import new_ids
-from feed import keys, rebuilding, writes
-from feed.writes import Delivery
+from feed.repair import rebuilding
+from feed.storage import keys, writes
+from feed.storage.writes import Delivery
 
 TIMELINE_COUNT = 100
 _BYTES_PER_ID = 8

@@ -4,7 +4,8 @@ from benchmarks.datasets import HeavyReader, newest_entries
 from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.samples import CheckFailed, Sample
 from benchmarks.testbed import Testbed
-from feed import reads, timeline
+from feed import timeline
+from feed.storage import reads
 
 FOLLOWED_COUNT = 1000
 TWEET_COUNT = 20_000

@@ -9,8 +9,9 @@ from dataclasses import replace
 from datetime import datetime
 
 from common.text.tags import hashtags
-from feed import expected, writes
-from feed.writes import Delivery
+from feed.repair import expected
+from feed.storage import writes
+from feed.storage.writes import Delivery
 from grpc_services.clients import accounts, tag_follows, tweets
 from grpc_services.clients.accounts import MAX_TAGS
 from grpc_services.clients.tweets import MENTIONED, PUBLIC, Tweet

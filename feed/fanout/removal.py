@@ -15,9 +15,10 @@ from django.utils import timezone
 
 from common.batches import batched
 from common.http.pagination import Page
-from feed import expected, reads, writes
 from feed.fanout import recipients
-from feed.writes import Delivery
+from feed.repair import expected
+from feed.storage import reads, writes
+from feed.storage.writes import Delivery
 from grpc_services.clients import accounts, tag_follows
 from grpc_services.clients.tweets import MAX_ENTRIES, MENTIONED
 from messaging.events import EntryRemovalSliced, TweetDeleted, TweetUnreposted

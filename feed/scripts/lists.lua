@@ -1,4 +1,4 @@
--- Functions for lists of entry ids, for all scripts in this directory. `feed/reads.py` describes a list.
+-- Functions for lists of entry ids, for all scripts in this directory. `feed/storage/reads.py` describes a list.
 
 -- Ids are compared as text, because a Lua number holds 16 digits and an id has up to 19.
 local function is_newer(a, b)

@@ -16,7 +16,7 @@ from deploy.local.conditions import wait_until
 from deploy.local.processes import Process, Processes
 from deploy.local.readiness import grpc_address, wait_for_relay, wait_for_worker, web_url
 from deploy.local.redis_cluster import RedisClusterServers
-from feed import keys
+from feed.storage import keys
 from tests.chaos.load import Person
 from tests.chaos.site import WebServers
 from tests.support.clients import Query

@@ -5,7 +5,7 @@ from collections.abc import Callable
 import pytest
 from django.core.management import call_command
 
-from feed import keys
+from feed.storage import keys
 from tests.support.fixture_types import Drain
 from tests.support.timelines import Person
 

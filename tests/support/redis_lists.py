@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 
 from common.redis.client import redis_client
-from feed import keys, writes
-from feed.writes import Delivery
+from feed.storage import keys, writes
+from feed.storage.writes import Delivery
 
 
 def put(owner_id: int, *items: int | str) -> None:

@@ -2,7 +2,8 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from feed import differences, keys, reads, rebuilding
+from feed.repair import differences, rebuilding
+from feed.storage import keys, reads
 from upkeep.auditing.checks import Check, CheckedPage, Finding
 
 

@@ -29,7 +29,7 @@ def test_a_surplus_entry_is_found_and_repaired(scenario: Scenario, audit: Audit)
 def test_an_entry_out_of_order_is_found_and_repaired(
     scenario: Scenario, audit: Audit, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("feed.differences.ORDER_TOLERANCE", timedelta(0))
+    monkeypatch.setattr("feed.repair.differences.ORDER_TOLERANCE", timedelta(0))
     redis = redis_client()
     redis.lrem(scenario.timeline, 0, str(scenario.tweets[0]))
     redis.lpush(scenario.timeline, scenario.tweets[0])

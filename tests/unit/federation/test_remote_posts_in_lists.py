@@ -7,7 +7,8 @@ from django.core.management import call_command
 from django.utils import timezone
 
 from common.times import to_ms
-from feed import reads, rebuilding
+from feed.repair import rebuilding
+from feed.storage import reads
 from grpc_services.clients import accounts, remote_people
 from grpc_services.clients.tweets import FollowedTag
 from search.index import index

@@ -4,7 +4,7 @@ import pytest
 from django.core.management import call_command
 
 from accounts.models import User
-from feed import reads
+from feed.storage import reads
 from grpc_services.clients import remote_people
 from notifications.models import Inbox, Notification, State
 from tests.support.remote import make_remote_tweet, make_remote_user

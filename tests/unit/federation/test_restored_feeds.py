@@ -1,4 +1,4 @@
-from feed import writes
+from feed.storage import writes
 
 
 def test_a_timeline_from_a_suspension_regains_the_posts(fediverse, alice, dora, follow, feed):

@@ -2,9 +2,10 @@
 
 import pytest
 
-from feed import reads, rebuilding, writes
-from feed.reads import Timeline
-from feed.redis_lists import SLACK
+from feed.repair import rebuilding
+from feed.storage import reads, writes
+from feed.storage.reads import Timeline
+from feed.storage.redis_lists import SLACK
 from tests.support.redis_lists import insert, push, put, raw
 
 pytestmark = pytest.mark.embedded

@@ -3,9 +3,10 @@
 import pytest
 
 from accounts import services as accounts
-from feed import handlers, reads
+from feed import handlers
 from feed.fanout import removal
 from feed.handlers import BULK
+from feed.storage import reads
 from messaging.worker import Delivery
 from tests.support.factories import UserFactory
 from tests.support.timelines import Person, deliver, deliver_all, pending

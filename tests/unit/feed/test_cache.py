@@ -9,7 +9,7 @@ from accounts.models import User
 from common.redis.client import redis_client
 from deploy.local import claims
 from deploy.local.claims import MARK
-from feed import reads
+from feed.storage import reads
 from grpc_services.clients import accounts, tweets
 from hydration import leases
 from hydration.codec import marks_key, tweet_key, user_key

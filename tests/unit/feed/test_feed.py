@@ -8,8 +8,8 @@ import pytest
 from accounts import services as accounts_services
 from common.database.transactions import alias
 from common.ids import new_id
-from feed import reads, writes
 from feed.fanout.deliver import deliver_slices_again
+from feed.storage import reads, writes
 from grpc_services.clients import tweets
 from messaging.codec import decode
 from messaging.events import FanOutSliced

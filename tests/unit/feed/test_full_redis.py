@@ -10,8 +10,8 @@ from django.utils import timezone
 from common.database.transactions import alias
 from common.errors import OUTAGES
 from common.redis.client import redis_client
-from feed import reads, writes
 from feed.fanout.deliver import fan_out
+from feed.storage import reads, writes
 from messaging.events import TweetCreated
 from messaging.models import OutboxEvent
 from tests.support.factories import UserFactory

@@ -6,7 +6,9 @@ from django.test.utils import CaptureQueriesContext
 
 from accounts import services as accounts_services
 from common.redis.client import redis_client
-from feed import expected, keys, older_entries, writes
+from feed import older_entries
+from feed.repair import expected
+from feed.storage import keys, writes
 from tests.support.factories import UserFactory
 from tests.support.timelines import Person, deliver_all
 
@@ -110,7 +112,7 @@ def test_a_block_read_before_a_follow_is_not_cached(
 
     writes.drop_timeline(follower.id)
     follower.feed()
-    monkeypatch.setattr("feed.expected.newest_entries", ask_and_follow)
+    monkeypatch.setattr("feed.repair.expected.newest_entries", ask_and_follow)
     assert page_at(follower, mine[-1]) == tweets[:3]
     assert page_at(follower, mine[-1]) == [other, *tweets[:2]]
 

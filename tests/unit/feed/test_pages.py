@@ -5,8 +5,9 @@ import pytest
 from common.ids import created_at, new_ids
 from common.redis.client import redis_client
 from deploy.local import claims
-from feed import keys, pages, reads, timeline, writes
+from feed import pages, timeline
 from feed.serializers import MAX_OFFSET
+from feed.storage import keys, reads, writes
 from tests.support.redis_lists import raw
 from tests.support.timelines import Person, deliver_all, expected_entries
 from tweets.models import Tweet

@@ -3,8 +3,9 @@
 import pytest
 
 from common.redis.client import redis_client
-from feed import keys, pages, reads
-from feed.reads import Timeline
+from feed import pages
+from feed.storage import keys, reads
+from feed.storage.reads import Timeline
 from tests.support.redis_lists import put
 
 pytestmark = pytest.mark.embedded

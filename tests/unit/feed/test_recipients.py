@@ -6,8 +6,8 @@ from django.test.utils import CaptureQueriesContext
 
 from accounts import services
 from common.database.transactions import alias
-from feed import writes
-from feed.differences import compare
+from feed.repair.differences import compare
+from feed.storage import writes
 from tests.support.redis_lists import raw
 from tests.support.timelines import Person, deliver, deliver_all, expected_entries, pending
 

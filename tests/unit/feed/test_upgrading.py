@@ -6,8 +6,8 @@ from django.utils import timezone
 
 from common.database.transactions import atomic
 from common.redis.client import redis_client
-from feed import reads
-from feed.upgrading import drop_incomplete_timelines
+from feed.repair.upgrading import drop_incomplete_timelines
+from feed.storage import reads
 from messaging.events import PullEnded
 from messaging.outbox import publish
 from tests.support.serving import start
@@ -49,7 +49,7 @@ def test_timelines_are_dropped_again_after_an_hour(writer, follower, outsider, m
     drop_incomplete_timelines()
     assert follower.feed_ids() == [first]
 
-    monkeypatch.setattr("feed.upgrading.OVERLAP_SECONDS", 0)
+    monkeypatch.setattr("feed.repair.upgrading.OVERLAP_SECONDS", 0)
     drop_incomplete_timelines()
 
     assert follower.feed_ids() == [second, first]

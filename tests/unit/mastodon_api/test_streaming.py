@@ -12,7 +12,7 @@ from accounts import services
 from accounts.models import User
 from common.ids import first_id_at
 from feed.announcing import announce
-from feed.writes import Delivery
+from feed.storage.writes import Delivery
 from mastodon_api.entities.notifications import Notification
 from mastodon_api.entities.statuses import Conversation, Status
 from messaging.worker import workers

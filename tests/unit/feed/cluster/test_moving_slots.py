@@ -8,7 +8,7 @@ from django.db import connections
 
 from deploy.local.conditions import wait_until
 from deploy.local.redis_cluster import Node, RedisClusterServers
-from feed import keys
+from feed.storage import keys
 from tests.support.people_on_cluster import expect_all_current
 from tests.support.redis_cluster import Move, count_errors, node_of
 from tests.support.redis_lists import raw

@@ -7,9 +7,9 @@ from datetime import timedelta
 from django.conf import settings
 
 from common.ids import MAX_ID, created_at
-from feed import reads
-from feed.expected import newest_entries, sources_of
 from feed.fanout.deliver import FRESH_SLICE_SECONDS
+from feed.repair.expected import newest_entries, sources_of
+from feed.storage import reads
 from grpc_services.clients import accounts, tweets
 
 # Fan-out leaves entries out of order only if they are less than this apart.

@@ -9,10 +9,10 @@ import redis
 from django.conf import settings
 
 from common.observability.metrics import FEED_REBUILDS
-from feed import keys, reads, writes
-from feed.expected import expected_list
-from feed.reads import Timeline
-from feed.redis_lists import IDLE_SECONDS, script
+from feed.repair.expected import expected_list
+from feed.storage import keys, reads, writes
+from feed.storage.reads import Timeline
+from feed.storage.redis_lists import IDLE_SECONDS, script
 
 _MARKER_BITS = 48
 

@@ -18,7 +18,7 @@ from django.conf import settings
 from common.ids import parse_id
 from common.redis.client import redis_client
 from common.redis.commands import Keys, reply_or_none, run_all
-from feed import keys
+from feed.storage import keys
 
 COMPLETE_MARKER = b"0"
 _BUILD_MARKER_PATTERN = re.compile(rb"-\d+")

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from django.conf import settings
 
-from feed.reads import Timeline
+from feed.storage.reads import Timeline
 from grpc_services.clients import accounts, tag_follows, tweets
 from grpc_services.clients.tweets import FollowedTag
 

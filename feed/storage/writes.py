@@ -1,4 +1,4 @@
-"""Changes timelines in Redis. `feed.reads` describes the format of their lists.
+"""Changes timelines in Redis. `feed.storage.reads` describes the format of their lists.
 
 Each change of a list is one command or script, so readers and other workers see all of it or
 nothing. Changes of many lists are pipelined to the nodes that hold them (`common.redis.commands`).
@@ -20,10 +20,10 @@ from common.redis.commands import Keys, by_node, exchange, reply_or_none, run_al
 from common.redis.lanes import Batch, Command
 from common.redis.replies import classify_failure
 from common.redis.scripts import Script
-from feed import keys
 from feed.announcing import announce, announce_changed
-from feed.outages import independent_steps
-from feed.redis_lists import SLACK, script
+from feed.storage import keys
+from feed.storage.outages import independent_steps
+from feed.storage.redis_lists import SLACK, script
 
 # A follow or unfollow is remembered this long, so that outdated relations and running fan-outs do
 # not undo it.

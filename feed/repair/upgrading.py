@@ -9,9 +9,9 @@ import time
 from common.batches import batched
 from common.redis.client import redis_client
 from common.redis.commands import run, run_all
-from feed import writes
 from feed.announcing import announce_changed
 from feed.fanout import slices
+from feed.storage import writes
 
 _PULLED_KEY = "pulled"
 _FIRST_DROP_KEY = "dropped:{pulled}"  # holds the first drop's time, in the hash's slot

@@ -1,0 +1,1 @@
+"""Builds missing timelines, and compares existing ones with the database."""
