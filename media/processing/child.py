@@ -122,12 +122,12 @@ def _preview(source: Path, folder: Path) -> Path:
 
 def _read_page(source: Path, folder: Path, job: dict[str, Any]) -> Path:
     """Writes the page's data to a file, because it may be too long for a response."""
-    from . import pages
+    from .pages import reading
 
     if job["task"] == "oembed":
-        page = pages.read_oembed(source, job["site_names"])
+        page = reading.read_oembed(source, job["site_names"])
     else:
-        page = pages.read(source, job["charset"], job["url"])
+        page = reading.read(source, job["charset"], job["url"])
     result = folder / "page.json"
     result.write_text(json.dumps(asdict(page)))
     return result

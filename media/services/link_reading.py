@@ -18,7 +18,7 @@ from common.outgoing import client as outgoing
 from grpc_services.clients import enforcement
 from media import processing
 from media.models import LINK_PURPOSE, NO_OWNER, LinkPreview, Media, State
-from media.processing.page_texts import choose_title
+from media.processing.pages.texts import choose_title
 from media.services.bans import without_banned
 from media.services.link_gates import is_gate
 from media.services.storing import in_progress, store

@@ -10,10 +10,12 @@ from urllib.parse import urlsplit
 import webencodings
 from selectolax.lexbor import LexborHTMLParser
 
-from . import charsets, page_data
-from .page_excerpts import Excerpt, take_excerpt
-from .page_texts import MAX_TITLE_LENGTH, choose_description, choose_title
-from .results import Page
+from media.processing.results import Page
+
+from . import charsets
+from . import data as page_data
+from .excerpts import Excerpt, take_excerpt
+from .texts import MAX_TITLE_LENGTH, choose_description, choose_title
 
 MAX_IMAGES = 4
 _MAX_NAMES = 5

@@ -1,0 +1,1 @@
+"""Reads the title, description and image of a linked page."""
