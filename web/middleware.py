@@ -10,7 +10,7 @@ from common.http import multipart
 from common.http.devices import describe_device
 from common.http.throttling import client_address
 from grpc_services.people import acting
-from web import unsent
+from web.forms import unsent
 from web.pages import OUTAGE_ERROR, render_error
 from web.visitors import Request, acting_after_upload, find_token, read_visitor
 

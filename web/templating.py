@@ -21,10 +21,10 @@ from common.site.profile import DEFAULT_DESCRIPTION
 from common.text.length import measure
 from common.times import parse_time
 from operations.json_types import Tweet, UserSummary
-from web import gallery
-from web.audiences import PUBLIC_LABEL, UNLISTED_LABEL
-from web.avatars import avatar_of, draw_banner, drawn_avatar_of
-from web.content import external_link, render_content, render_text, render_unlinked
+from web.display import gallery
+from web.display.audiences import PUBLIC_LABEL, UNLISTED_LABEL
+from web.display.avatars import avatar_of, draw_banner, drawn_avatar_of
+from web.display.content import external_link, render_content, render_text, render_unlinked
 from web.scripts import load_module
 
 _AUDIENCE_LABELS = {

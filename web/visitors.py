@@ -44,7 +44,7 @@ COOKIE_LIFETIME = timedelta(days=400)
 AVATAR_CACHE_SECONDS = 300
 # See `web.recent_searches`.
 SEARCHES_COOKIE, SEARCHES_PATH = "searches", "/explore"
-# Home asks for the superusers' checklist while this cookie exists. See `web.views.setup`.
+# Home asks for the superusers' checklist while this cookie exists. See `web.views.site.setup`.
 SETUP_COOKIE = "setup"
 # Without this cookie, Home checks whether the user has decided on sharing with other servers.
 DECIDED_COOKIE = "sharing_decided"
@@ -86,8 +86,8 @@ class Request(HttpRequest):
     # True if an outage prevents reading or refreshing the access token. The request is then treated
     # as anonymous.
     awaits_token: bool
-    form_path: str  # the page of the submitted form, if `web.unsent` saves its text
-    unsent: QueryDict  # the form that `web.unsent` saved for this page
+    form_path: str  # the page of the submitted form, if `web.forms.unsent` saves its text
+    unsent: QueryDict  # the form that `web.forms.unsent` saved for this page
     position: str  # the page's start position in the live event stream, or empty
     asked_at: int  # when the request arrived, in milliseconds since 1970
     unread: int | None  # the number of unread notifications at that position, if it is known

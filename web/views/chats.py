@@ -15,7 +15,7 @@ from grpc_services.domain.constants import MAX_RECIPIENTS
 from hydration.shapes import Json
 from operations.json_types import UserSummary
 from tweets import operations as tweets
-from web.chats import present_row
+from web.display.chats import present_row
 from web.lookups import get_users_named
 from web.pages import is_partial, redirect_back, render_list, render_page, signed_in
 from web.visitors import Request, remember_unread_chats

@@ -17,10 +17,12 @@ from hydration.shapes import Json
 from media import operations as media
 from operations.json_types import Tweet
 from tweets import operations as tweets
-from web import languages, recipients, uploading
-from web.cards import render_card
-from web.composer import FORM_FIELDS
-from web.composer_form import (
+from web.display.cards import render_card
+from web.display.linked_tweets import add_linked_tweets
+from web.emoji_names import search_emoji
+from web.forms import languages, recipients, uploading
+from web.forms.composer import FORM_FIELDS
+from web.forms.composer_form import (
     Destination,
     fetch_is_locked,
     form_context,
@@ -29,12 +31,10 @@ from web.composer_form import (
     read_post,
     resubmission_context,
 )
-from web.emoji_names import search_emoji
-from web.linked_tweets import add_linked_tweets
+from web.forms.unsent import LOST_FILES_FIELD, form_page
 from web.lookups import fetch_mentioned
 from web.pages import errors_by_field, is_partial, render_page, signed_in
 from web.templating import chat_or_tweet_url
-from web.unsent import LOST_FILES_FIELD, form_page
 from web.views import drafting
 from web.visitors import Request, remember_locked
 

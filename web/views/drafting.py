@@ -19,8 +19,9 @@ from common.text.length import MAX_THREAD_POSTS
 from hydration.shapes import Json
 from media import operations as media
 from tweets import operations as tweets
-from web import recipients, uploading, zones
-from web.composer_form import (
+from web import zones
+from web.forms import recipients, uploading
+from web.forms.composer_form import (
     Destination,
     dump_hidden_attributes,
     fetch_is_locked,
@@ -30,10 +31,10 @@ from web.composer_form import (
     read_post,
     resubmission_context,
 )
-from web.drafts import draft_list_url, draft_url, explaining_errors, present
+from web.forms.drafts import draft_list_url, draft_url, explaining_errors, present
+from web.forms.unsent import LOST_FILES_FIELD, form_page
 from web.lookups import fetch_mentioned, find_users
 from web.pages import errors_by_field, is_partial, render_page
-from web.unsent import LOST_FILES_FIELD, form_page
 from web.views.drafts import publish
 from web.visitors import Request
 

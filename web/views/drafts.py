@@ -14,7 +14,7 @@ from common.times import format_time
 from hydration.shapes import Json
 from tweets import operations as tweets
 from web import zones
-from web.drafts import (
+from web.forms.drafts import (
     draft_list_url,
     draft_url,
     explain,
@@ -24,9 +24,9 @@ from web.drafts import (
     present,
     present_all,
 )
+from web.forms.recipients import Recipient, explain_refusal, explaining_rejected_recipients
 from web.lookups import fetch_mentioned
 from web.pages import handle_form, render_list, signed_in
-from web.recipients import Recipient, explain_refusal, explaining_rejected_recipients
 from web.templating import chat_or_tweet_url
 from web.visitors import Request
 

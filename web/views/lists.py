@@ -9,9 +9,9 @@ from feed import operations as feed
 from grpc_services.domain.constants import MAX_LISTS
 from hydration.shapes import Json
 from operations.responses import UserPage
-from web.feed_conversations import render_conversations
+from web.display.feed_conversations import render_conversations
+from web.forms.unsent import form_page
 from web.pages import handle_form, is_partial, redirect_back, render_list, render_page, signed_in
-from web.unsent import form_page
 from web.visitors import Request
 
 _MAX_NAME_LENGTH = 50

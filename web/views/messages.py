@@ -17,12 +17,12 @@ from hydration.shapes import Json
 from operations.json_types import Chat, Tweet
 from operations.responses import MessagePage
 from tweets import operations as tweets
-from web import uploading
-from web.chats import checksum, present_chat, present_messages
-from web.linked_tweets import add_linked_tweets
+from web.display.chats import checksum, present_chat, present_messages
+from web.display.linked_tweets import add_linked_tweets
+from web.forms import uploading
+from web.forms.unsent import form_page
 from web.lookups import fetch_remote_people, get_users_named
 from web.pages import errors_by_field, is_partial, render_page, signed_in
-from web.unsent import form_page
 from web.views.chats import chat_list_context, find_shared_tweet_id
 from web.visitors import Request, remember_unread_chats
 

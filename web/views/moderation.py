@@ -26,6 +26,7 @@ from hydration.shapes import Json
 from moderation import operations as moderation
 from operations.json_types import Tweet, UserSummary
 from tweets import operations as tweets
+from web.forms.unsent import form_page
 from web.pages import (
     count_moderation_queue,
     find_return_url,
@@ -35,7 +36,6 @@ from web.pages import (
     render_page,
     signed_in,
 )
-from web.unsent import form_page
 from web.visitors import Request, remember_roles
 
 _SUSPENDED_URL = "/suspended"

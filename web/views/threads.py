@@ -15,11 +15,11 @@ from operations.json_types import Tweet
 from operations.responses import ThreadPage
 from tweets import operations as tweets
 from web import federating
-from web.cards import render_card
-from web.chats import present_chat
-from web.composer import composer_context
-from web.linked_tweets import add_linked_tweets
-from web.page_tweets import PageTweet
+from web.display.cards import render_card
+from web.display.chats import present_chat
+from web.display.linked_tweets import add_linked_tweets
+from web.display.page_tweets import PageTweet
+from web.forms.composer import composer_context
 from web.pages import is_partial, page, render_list
 from web.templating import tweet_url
 from web.visitors import Request

@@ -5,8 +5,8 @@ from django.http import HttpResponse, JsonResponse
 from common.errors import Invalid
 from common.http.multipart import takes_files
 from media import operations as media
+from web.forms.uploading import upload_file
 from web.pages import signed_in
-from web.uploading import upload_file
 from web.visitors import Request
 
 

@@ -14,7 +14,7 @@ from tests.unit.mastodon_api.logging_in import PKCE, VERIFIER, allow, ask_for_to
 from tests.unit.mastodon_api.scenario import ENDPOINTS
 from tests.unit.mastodon_api.test_visibility import has_status
 from tests.unit.web.conftest import Visit
-from web.views.apps import describe_scopes
+from web.views.auth.apps import describe_scopes
 
 pytestmark = pytest.mark.django_db
 

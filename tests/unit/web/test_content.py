@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from accounts.models import User
 from tests.unit.web.conftest import Visit
-from web.content import external_link, render_content
+from web.display.content import external_link, render_content
 
 ATTACKS = ["<script>alert(1)</script>", '"><img src=x onerror=alert(1)>', "{{ 7 + 7 }}", "&amp;"]
 

@@ -16,8 +16,8 @@ from tests.support.uploads import make_image
 from tests.unit.web.conftest import Visit
 from tests.unit.web.test_sharing import read_preview
 from tweets.services import post_tweet
-from web import avatars
-from web.cards import render_card
+from web.display import avatars
+from web.display.cards import render_card
 
 
 def post(user: User, **options: Any) -> Tweet:

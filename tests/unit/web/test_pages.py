@@ -14,7 +14,7 @@ from tests.support.channels import network, reset_channels
 from tests.support.factories import PASSWORD, TweetFactory
 from tests.unit.web.conftest import Visit
 from tweets.models import Tweet
-from web.cards import render_card
+from web.display.cards import render_card
 
 
 def read(answer: Any) -> str:

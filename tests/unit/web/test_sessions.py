@@ -20,7 +20,7 @@ from tests.support.channels import outage_of
 from tests.support.factories import PASSWORD, TweetFactory
 from tests.support.uploading import AFTER_FILE, BEFORE_FILE, CONTENT_TYPE
 from tests.unit.web.conftest import Visit
-from web.avatars import drawn_avatar_of
+from web.display.avatars import drawn_avatar_of
 from web.models import Session
 from web.visitors import SESSION_LIFETIME, prune_sessions, read_tokens
 

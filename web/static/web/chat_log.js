@@ -3,7 +3,7 @@ import { outbox } from "./outbox.js";
 import { toast } from "./toast.js";
 import { askUnreadChats, handlers } from "./updates.js";
 
-const TIMESTAMP_GAP_MS = 15 * 60 * 1000; // after such a gap, a message shows its time: see web/chats.py
+const TIMESTAMP_GAP_MS = 15 * 60 * 1000; // after such a gap, a message shows its time: see web/display/chats.py
 const MAX_CATCH_UP_PAGES = 5; // if a gap needs more pages, the older messages are dropped
 const TIMEOUT_MS = 15000;
 const TICK_MS = 5000;

@@ -10,9 +10,9 @@ from django.conf import settings
 from grpc_services.domain.constants import MAX_MESSAGE_LENGTH, POLICY_CHOICES, narrowest
 from hydration.shapes import Json
 from operations.json_types import Tweet
-from web import languages, recipients
-from web.audiences import PUBLIC_LABEL, UNLISTED_LABEL
-from web.policies import render_policy_fields
+from web.display.audiences import PUBLIC_LABEL, UNLISTED_LABEL
+from web.forms import languages, recipients
+from web.forms.policies import render_policy_fields
 from web.visitors import Request, was_locked
 
 # The label of each visibility, from the widest to the narrowest.

@@ -15,8 +15,8 @@ from accounts import operations as accounts
 from common.errors import Forbidden, Invalid, ServiceError, Unauthenticated
 from common.http.waiting import PROVIDER_SLOTS
 from web.pages import View, errors_by_field, page, redirect_within_site, render_page
-from web.views.apps import keeps_opener
-from web.views.entering import (
+from web.views.auth.apps import keeps_opener
+from web.views.auth.entering import (
     Intent,
     build_intent_context,
     format_query,

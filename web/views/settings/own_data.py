@@ -15,7 +15,7 @@ from common.limits.media import MAX_ARCHIVE_BYTES
 from common.storage import uploads
 from web.identities import find_identity
 from web.pages import errors_by_field, is_partial, render_list, render_page, signed_in
-from web.views import auto_deletion
+from web.views.settings import auto_deletion
 from web.visitors import Request, acting_after_upload
 
 _PAGE_URL = "/settings/data"

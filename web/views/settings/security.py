@@ -13,7 +13,7 @@ from django.shortcuts import redirect
 from accounts import operations as accounts
 from common.errors import Conflict, Forbidden, Invalid
 from hydration.shapes import Json
-from web.factors import find_passkey_host, read_proof
+from web.forms.factors import find_passkey_host, read_proof
 from web.identities import get_identity
 from web.pages import (
     View,

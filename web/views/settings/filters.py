@@ -12,8 +12,8 @@ from common.http.pagination import MAX_LIMIT
 from hydration.shapes import Json
 from operations.json_types import Tweet
 from tweets import operations as tweets
+from web.forms.unsent import form_page
 from web.pages import find_return_url, handle_form, redirect_back, signed_in
-from web.unsent import form_page
 from web.views.people import MUTE_DURATIONS
 from web.visitors import Request
 

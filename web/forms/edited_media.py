@@ -6,7 +6,7 @@ from hydration.shapes import Json
 from media import operations as media
 from operations.json_types import Tweet
 from tweets import operations as tweets
-from web import uploading
+from web.forms import uploading
 from web.visitors import Request
 
 

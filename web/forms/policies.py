@@ -8,7 +8,7 @@ from django.conf import settings
 from django.template.loader import render_to_string
 from markupsafe import Markup
 
-from web.audiences import PUBLIC_LABEL
+from web.display.audiences import PUBLIC_LABEL
 
 POLICY_LABELS = {
     "reply_policy": {

@@ -14,11 +14,11 @@ from common.errors import OUTAGES, Invalid, Malformed, NotFound, ServiceError, U
 from hydration.shapes import ATTRIBUTE_FIELDS, Json
 from operations.responses import ThreadPage
 from tweets import operations as tweets
-from web import languages, recipients, uploading
-from web.composer import FORM_FIELDS, composer_context
-from web.policies import read_policies
-from web.polls import check_poll, read_poll
-from web.recipients import Recipient
+from web.forms import languages, recipients, uploading
+from web.forms.composer import FORM_FIELDS, composer_context
+from web.forms.policies import read_policies
+from web.forms.polls import check_poll, read_poll
+from web.forms.recipients import Recipient
 from web.visitors import Request, was_locked
 
 _CHECK_RECIPIENTS_MESSAGE = "not sent yet: check the To line"

@@ -13,11 +13,11 @@ from common.errors import Invalid, NotFound
 from common.http.multipart import takes_files
 from hydration.shapes import Json
 from operations.json_types import ProfileField
+from web.forms.policies import read_policies, render_policy_fields
+from web.forms.profile_images import read_images, upload_images
+from web.forms.unsent import form_page
 from web.identities import find_identity, get_identity
 from web.pages import handle_form, page, redirect_back, render_page, signed_in
-from web.policies import read_policies, render_policy_fields
-from web.profile_images import read_images, upload_images
-from web.unsent import form_page
 from web.visitors import Request, discard_session, remember_locked, renew_avatar, sign_in, sign_out
 
 _THEMES = {"": "Those of the device", "light": "Light", "dark": "Dark"}

@@ -11,7 +11,7 @@ from accounts import operations as accounts
 from common.errors import ServiceError, Unauthenticated, Unavailable
 from common.tokens.suspension import SUSPENDED_MESSAGE
 from hydration.shapes import Json
-from web.factors import find_passkey_host, read_proof
+from web.forms.factors import find_passkey_host, read_proof
 from web.identities import find_identity
 from web.pages import (
     errors_by_field,
@@ -19,8 +19,8 @@ from web.pages import (
     redirect_within_site,
     render_page,
 )
-from web.views.apps import keeps_opener
-from web.views.entering import (
+from web.views.auth.apps import keeps_opener
+from web.views.auth.entering import (
     build_intent_context,
     enter,
     proceed,

@@ -6,8 +6,8 @@ from markupsafe import Markup
 
 from operations.json_types import Tweet
 from operations.responses import FeedPage
-from web.cards import find_parent_authors, render_card
-from web.linked_tweets import add_linked_tweets
+from web.display.cards import find_parent_authors, render_card
+from web.display.linked_tweets import add_linked_tweets
 
 _THREAD_LINK = Markup('<a class="rest" href="/t/{}">Show this thread</a>')
 

@@ -9,7 +9,7 @@ from common.errors import ServiceError
 from common.times import parse_time
 from hydration.shapes import Json
 from operations.json_types import UserSummary
-from web import recipients
+from web.forms import recipients
 from web.lookups import find_users
 
 _FIELD_PATTERN = re.compile(r"(?:parts\[(?P<index>\d+)\]\.?)?(?P<name>\w*): ")

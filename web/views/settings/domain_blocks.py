@@ -7,8 +7,8 @@ from django.shortcuts import redirect
 from accounts import operations as accounts
 from common.errors import no_such
 from common.fediverse.domains import list_blockable_domains
+from web.forms.unsent import form_page
 from web.pages import handle_form, signed_in
-from web.unsent import form_page
 from web.visitors import Request
 
 _PATH = "/settings/servers"

@@ -13,7 +13,7 @@ from common.text.links import find_links_and_private_urls
 from common.text.mentions import find_mentions
 from hydration.shapes import Json
 from operations.json_types import TweetContent, User
-from web.linked_tweets import find_own_tweet_id
+from web.display.linked_tweets import find_own_tweet_id
 from web.lookups import get_users_named
 
 _VISIBLE_URL_LENGTH = 34  # characters

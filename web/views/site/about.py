@@ -21,12 +21,12 @@ from grpc_services.domain.constants import PUBLIC
 from grpc_services.people import acting
 from operations.json_types import Tweet
 from tweets import operations as tweets
-from web.content import render_content
-from web.gallery import embeddable_media, kind_label
+from web.display.content import render_content
+from web.display.gallery import embeddable_media, kind_label
 from web.lookups import get_tweets
 from web.pages import page, render_page
 from web.templating import byline, preview, tweet_url, warning_of
-from web.views import announcements
+from web.views.site import announcements
 from web.visitors import Request
 
 _TITLE_LENGTH = 80

@@ -14,7 +14,7 @@ from common.ids import possible_tweet_ids
 from common.text.tweet_urls import parse_tweet_url
 from operations.json_types import Tweet
 from tweets import operations
-from web.page_tweets import PageTweet
+from web.display.page_tweets import PageTweet
 
 
 def find_own_tweet_id(url: str) -> str | None:

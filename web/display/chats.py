@@ -12,7 +12,7 @@ from common.fediverse.handles import shorten_host
 from common.times import parse_time
 from hydration.shapes import Json
 from operations.json_types import Attachment, Chat, Entities, Tweet
-from web.page_tweets import PageTweet
+from web.display.page_tweets import PageTweet
 
 # After a pause of this length, the next message shows its time. chat_log.js has the same value.
 _TIMESTAMP_GAP = timedelta(minutes=15)

@@ -11,9 +11,9 @@ from common.http.multipart import takes_files
 from common.http.pagination import MAX_LIMIT
 from hydration.shapes import Json
 from tweets import operations as tweets
+from web.forms.profile_images import read_images, upload_images
+from web.forms.unsent import form_page
 from web.pages import handle_form, render_page, signed_in
-from web.profile_images import read_images, upload_images
-from web.unsent import form_page
 from web.visitors import Request, renew_avatar
 
 _NUM_SUGGESTIONS = 8

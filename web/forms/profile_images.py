@@ -6,7 +6,7 @@ from django.http import QueryDict
 
 from common.errors import Invalid
 from operations.json_types import User
-from web.uploading import find_preview_url, upload_file
+from web.forms.uploading import find_preview_url, upload_file
 from web.visitors import Request
 
 _URL_FIELDS: dict[str, Literal["avatar_url", "header_url"]] = {

@@ -10,7 +10,7 @@ from markupsafe import Markup
 from common.memoizing import memoize_small
 from hydration.messages import is_in_chat
 from operations.json_types import Tweet
-from web.linked_tweets import add_linked_tweets
+from web.display.linked_tweets import add_linked_tweets
 from web.lookups import find_users
 
 UndoAction = Literal["unlike", "undo_repost", "remove_bookmark", "detach"]

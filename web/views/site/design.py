@@ -11,9 +11,9 @@ from django.http import HttpResponse
 from common.errors import NotFound
 from hydration.shapes import AUTHOR_EXAMPLE, RELATION_EXAMPLE, TWEET_EXAMPLE, USER_EXAMPLE, Json
 from operations.json_types import Tweet
-from web.avatars import drawn_avatar_of
-from web.cards import render_cards
-from web.composer import composer_context
+from web.display.avatars import drawn_avatar_of
+from web.display.cards import render_cards
+from web.forms.composer import composer_context
 from web.pages import page, render_page
 from web.visitors import Request, Visitor
 

@@ -1,4 +1,4 @@
-"""The default avatars and banners of `web.avatars` as PNG, because apps cannot show SVG."""
+"""The default avatars and banners of `web.display.avatars` as PNG, because apps cannot show SVG."""
 
 import math
 from functools import lru_cache
@@ -6,7 +6,7 @@ from io import BytesIO
 
 from PIL import Image, ImageDraw
 
-from web.avatars import Colour, colours_of, hills_of, shape_of
+from web.display.avatars import Colour, colours_of, hills_of, shape_of
 
 _LINE_COLOUR = "#1b1f24"
 _SCALE = 8  # pixels per SVG unit; the image is then halved, which smooths its edges

@@ -1,0 +1,1 @@
+"""Prepares what the templates show."""

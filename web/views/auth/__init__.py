@@ -1,0 +1,1 @@
+"""Serves the pages for signing up, logging in and authorizing apps."""

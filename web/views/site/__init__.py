@@ -1,0 +1,1 @@
+"""Serves the pages about the site itself, and its manifest and icons."""
