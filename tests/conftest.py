@@ -30,19 +30,27 @@ from messaging.broker import broker, dead_queue
 from messaging.models import SiteId
 from messaging.pairing import databases, storage
 from messaging.worker import workers
-from tests.support import database_sessions, draining
-from tests.support.demo_data import demo_data, empty_data  # noqa: F401 fixtures
+from tests.support import draining
 from tests.support.factories import UserFactory
-from tests.support.federating import _federation_queue, dora, fediverse, peer, peer_authority  # noqa: F401 fixtures
+from tests.support.features.federating import (  # noqa: F401 fixtures
+    _federation_queue,
+    dora,
+    fediverse,
+    peer,
+    peer_authority,
+)
 from tests.support.fixture_types import Drain, Rates, SignIn
 from tests.support.migrated_sqlite import migrate_with_cache
 from tests.support.races import kept_connections  # noqa: F401 fixture
-from tests.support.redis_cluster import redis_cluster  # noqa: F401 fixture, started on demand
-from tests.support.redis_server import own_redis  # noqa: F401 fixture
-from tests.support.s3 import s3, s3_endpoint  # noqa: F401 fixtures
+from tests.support.samples.demo_data import demo_data, empty_data  # noqa: F401 fixtures
+from tests.support.servers import database_sessions
+from tests.support.servers.redis_cluster import redis_cluster  # noqa: F401 fixture, started on demand
+from tests.support.servers.redis_server import own_redis  # noqa: F401 fixture
+from tests.support.servers.s3 import s3, s3_endpoint  # noqa: F401 fixtures
 
 pytest_plugins = [
-    f"tests.support.{name}" for name in ("distribution", "own_data", "selection", "reporting")
+    f"tests.support.plugins.{name}"
+    for name in ("distribution", "own_data", "selection", "reporting")
 ]
 
 # The servers log each request themselves.

@@ -20,8 +20,8 @@ from tests.formats.people import Site
 from tests.formats.reading import Read
 from tests.formats.stored import find_time, unpack
 from tests.support.commands import ROOT
-from tests.support.programs import environment_with
-from tests.support.serving import EMBEDDED_BACKENDS_ENV, Server
+from tests.support.plugins.programs import environment_with
+from tests.support.servers.serving import EMBEDDED_BACKENDS_ENV, Server
 
 CommandResult = subprocess.CompletedProcess[str]
 

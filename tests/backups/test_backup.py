@@ -18,7 +18,7 @@ from pytest_django import Settings
 from media.models import Media, State
 from tests.backups.conftest import OwnSite
 from tests.backups.installations import list_backups, read_manifest
-from tests.support.programs import require_program
+from tests.support.plugins.programs import require_program
 from upkeep import data_lock
 from upkeep.backups import folder as folders
 from upkeep.doctor.configuration import check_restore

@@ -7,7 +7,7 @@ import pytest
 
 from tests.backups.installations import Installation
 from tests.formats.people import Site, password_of
-from tests.support.factors import PasskeyDevice, code_of, next_code_of
+from tests.support.features.factors import PasskeyDevice, code_of, next_code_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.demo, pytest.mark.long]
 

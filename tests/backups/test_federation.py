@@ -15,12 +15,12 @@ from tests.backups.installations import (
     read_manifest,
 )
 from tests.formats import postgresql
-from tests.support.certificates import Authority
-from tests.support.federating import SITE_URL
-from tests.support.loopback_sites import respond
-from tests.support.media_samples import photo
-from tests.support.peers import ACTIVITY_JSON, Peer, Person
-from tests.support.serving import start
+from tests.support.features.federating import SITE_URL
+from tests.support.samples.media import photo
+from tests.support.servers.certificates import Authority
+from tests.support.servers.loopback_sites import respond
+from tests.support.servers.peers import ACTIVITY_JSON, Peer, Person
+from tests.support.servers.serving import start
 
 pytestmark = [pytest.mark.slow, pytest.mark.long]
 

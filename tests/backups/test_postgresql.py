@@ -17,7 +17,7 @@ from deploy.stack import pgbouncer
 from messaging.broker import Message, broker
 from tests.backups.installations import Installation, list_backups, owned_database
 from tests.formats import postgresql
-from tests.support.programs import environment_with, need_default_servers, require_program
+from tests.support.plugins.programs import environment_with, need_default_servers, require_program
 from twitter_project.settings.local_keys import keys
 
 pytestmark = [pytest.mark.slow, pytest.mark.real, pytest.mark.long]

@@ -14,7 +14,7 @@ from tests.backups.installations import Installation, list_backups, owned_databa
 from tests.formats import postgresql
 from tests.formats.people import Site
 from tests.formats.responses import find_losses
-from tests.support import media_samples
+from tests.support.samples import media
 
 pytestmark = [pytest.mark.slow, pytest.mark.long]
 
@@ -30,7 +30,7 @@ def load(site: Site) -> Iterator[list[str]]:
     stop, kept = threading.Event(), []
 
     def post(content: str) -> str:
-        media_id = site.upload("busy", "/media", media_samples.photo((40, 30)))["media"]["id"]
+        media_id = site.upload("busy", "/media", media.photo((40, 30)))["media"]["id"]
         return site.post("busy", content, media_ids=[media_id])
 
     def work() -> None:

@@ -6,7 +6,7 @@ from subprocess import PIPE, Popen
 import pytest
 
 from tests.support.commands import ROOT, make_command
-from tests.support.serving import QUICK_BCRYPT, Server, start
+from tests.support.servers.serving import QUICK_BCRYPT, Server, start
 
 # Imports production's settings with these variables. Returns "started", or the error's first line.
 StartProduction = Callable[[dict[str, str]], str]

@@ -10,7 +10,7 @@ import httpx
 import pytest
 
 from deploy.local.conditions import wait_until
-from tests.support.serving import FAST_SIGNUP_ENV, Server, start, use_wsgi
+from tests.support.servers.serving import FAST_SIGNUP_ENV, Server, start, use_wsgi
 
 THREADS = 4  # of `serve`
 HALF_A_REQUEST = (

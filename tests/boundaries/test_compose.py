@@ -14,7 +14,7 @@ import yaml
 
 from tests.boundaries.test_boundaries import PRODUCTION
 from tests.support.commands import ROOT, run
-from tests.support.programs import environment_with
+from tests.support.plugins.programs import environment_with
 
 # The variables of the manual that `.env` must not change: the Compose file lays out the processes.
 _OF_THE_LAYOUT = re.compile(

@@ -12,7 +12,7 @@ import httpx
 import pytest
 
 from tests.support.commands import ROOT
-from tests.support.serving import FAST_SIGNUP_ENV, Server, start
+from tests.support.servers.serving import FAST_SIGNUP_ENV, Server, start
 
 ALICE = {"email": "alice@example.com", "password": "password"}
 # Runs the Schemathesis command, with the interpreter tuned as in manage.py.

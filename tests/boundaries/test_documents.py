@@ -8,7 +8,7 @@ from pathlib import PurePath
 import pytest
 
 from tests.support.commands import ROOT
-from tests.support.programs import require_program
+from tests.support.plugins.programs import require_program
 
 FILES = subprocess.run(
     [require_program("git"), "ls-files"], cwd=ROOT, capture_output=True, text=True, check=True

@@ -11,9 +11,9 @@ import pytest
 
 from tests.boundaries.test_proxy import THREADS, run_haproxy
 from tests.support.commands import run
-from tests.support.federating import SITE_URL
-from tests.support.peers import ACTIVITY_JSON, Peer, Person
-from tests.support.serving import EMBEDDED_BACKENDS_ENV, Server, start, use_wsgi
+from tests.support.features.federating import SITE_URL
+from tests.support.servers.peers import ACTIVITY_JSON, Peer, Person
+from tests.support.servers.serving import EMBEDDED_BACKENDS_ENV, Server, start, use_wsgi
 
 pytestmark = pytest.mark.slow
 

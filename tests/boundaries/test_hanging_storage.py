@@ -11,10 +11,10 @@ import pytest
 
 from deploy.local.conditions import wait_until
 from tests.support.factories import RegistrationFactory
-from tests.support.proxy import Proxy
-from tests.support.seaweedfs import connect, seaweedfs, variables  # noqa: F401 fixture
-from tests.support.serving import FAST_SIGNUP_ENV, Server, start, use_wsgi
-from tests.support.uploads import tiny_image
+from tests.support.features.uploads import tiny_image
+from tests.support.servers.proxy import Proxy
+from tests.support.servers.seaweedfs import connect, seaweedfs, variables  # noqa: F401 fixture
+from tests.support.servers.serving import FAST_SIGNUP_ENV, Server, start, use_wsgi
 
 pytestmark = pytest.mark.long
 

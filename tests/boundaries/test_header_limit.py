@@ -8,7 +8,7 @@ from pathlib import Path
 import httpx
 import pytest
 
-from tests.support.serving import FAST_SIGNUP_ENV, start, use_wsgi
+from tests.support.servers.serving import FAST_SIGNUP_ENV, start, use_wsgi
 
 LIMIT = 32 * 1024
 PLAIN = b"GET /health HTTP/1.1\r\nHost: localhost\r\n"

@@ -16,7 +16,7 @@ from deploy.local.errors import DeployError
 from deploy.local.processes import ROOT
 from tests.boundaries.test_boundaries import PRODUCTION
 from tests.support.commands import run
-from tests.support.programs import require_program
+from tests.support.plugins.programs import require_program
 
 MANUAL = (ROOT / "docs/operations/several-hosts.md").read_text()
 

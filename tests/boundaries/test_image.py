@@ -17,9 +17,9 @@ from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.local.probes import responds
 from tests.support.commands import ROOT
-from tests.support.pages_with_files import load_files
-from tests.support.programs import require_program
-from tests.support.redis_server import own_redis  # noqa: F401
+from tests.support.plugins.programs import require_program
+from tests.support.servers.redis_server import own_redis  # noqa: F401
+from tests.support.visitors.pages_with_files import load_files
 from twitter_project.settings.local_keys import generate
 
 DOCKERFILE = (ROOT / "Dockerfile").read_text().replace("\\\n", " ")

@@ -11,7 +11,7 @@ import pytest
 from deploy.local import ports
 from deploy.local.processes import Process
 from tests.support.commands import ROOT
-from tests.support.serving import EMBEDDED_BACKENDS_ENV, Server
+from tests.support.servers.serving import EMBEDDED_BACKENDS_ENV, Server
 from upkeep.version import DATA_FORMAT, VERSION
 
 

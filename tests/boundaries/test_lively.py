@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from common.ids import first_id_at
 from deploy.local.conditions import wait_until
-from tests.support.serving import QUICK_BCRYPT, start
+from tests.support.servers.serving import QUICK_BCRYPT, start
 
 
 @pytest.mark.slow

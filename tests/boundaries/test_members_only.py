@@ -6,9 +6,9 @@ import httpx
 import pytest
 from websocket import WebSocketBadStatusException, create_connection
 
-from tests.support.app_session import run_app_session
 from tests.support.commands import run
-from tests.support.serving import EMBEDDED_BACKENDS_ENV, FAST_SIGNUP_ENV, start
+from tests.support.servers.serving import EMBEDDED_BACKENDS_ENV, FAST_SIGNUP_ENV, start
+from tests.support.visitors.app_session import run_app_session
 
 pytestmark = pytest.mark.slow
 

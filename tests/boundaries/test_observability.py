@@ -10,7 +10,7 @@ from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTrace
 
 from deploy.local.conditions import wait_until
 from tests.support.commands import run
-from tests.support.serving import start
+from tests.support.servers.serving import start
 
 _PRINT_LOADED = """
 import sys

@@ -18,12 +18,12 @@ from django_otp.oath import totp
 
 from deploy.local.conditions import wait_until
 from tests.support.commands import ROOT, run
-from tests.support.mail_server import MailServer
-from tests.support.one_server import OneServer, commit_all, one_server, read_commands
-from tests.support.pages_with_files import load_files
-from tests.support.programs import require_program
-from tests.support.site_proxies import describe_installation
-from tests.support.uploading import noise
+from tests.support.plugins.programs import require_program
+from tests.support.servers.mail_server import MailServer
+from tests.support.servers.one_server import OneServer, commit_all, one_server, read_commands
+from tests.support.servers.site_proxies import describe_installation
+from tests.support.visitors.pages_with_files import load_files
+from tests.support.visitors.uploading import noise
 from twitter_project.installing import system_files
 
 [INSTALL] = read_commands("Install")

@@ -17,8 +17,8 @@ from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.local.probes import responds
 from tests.support.commands import ROOT
-from tests.support.programs import require_program
-from tests.support.serving import Server, start
+from tests.support.plugins.programs import require_program
+from tests.support.servers.serving import Server, start
 
 LIMIT = 5
 THREADS = 4  # of `serve`

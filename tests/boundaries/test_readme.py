@@ -6,8 +6,8 @@ import pytest
 from django.conf import settings
 from django.test import Client
 
-from tests.support.readme_session import run, run_for_json, run_session
-from tests.support.serving import Server
+from tests.support.servers.serving import Server
+from tests.support.visitors.readme_session import run, run_for_json, run_session
 
 README = (settings.BASE_DIR / "README.md").read_text()
 

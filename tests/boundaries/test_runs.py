@@ -12,7 +12,7 @@ from deploy.test import describe_system_tests
 from tests.support.commands import ROOT, make_command, run
 
 # Without this plugin, pytest lists a test even if neither backend can run it.
-NOT_LONG = ["-p", "no:tests.support.selection", "-m", "not (long or chaos or hosts or api)"]
+NOT_LONG = ["-p", "no:tests.support.plugins.selection", "-m", "not (long or chaos or hosts or api)"]
 GUIDE_FILES = ("user_flow", "tweet_flow", "feed_flow", "search_flow", "grpc", "full_flow")
 
 Tests = dict[str, set[str]]
@@ -84,7 +84,7 @@ def test_make_test_says_why_the_other_run_cannot_start() -> None:
 def test_a_test_that_needs_a_program_must_have_the_marker_system(tmp_path: Path) -> None:
     (tmp_path / "test_sample.py").write_text(
         "import pytest\n"
-        "from tests.support.programs import require_program\n"
+        "from tests.support.plugins.programs import require_program\n"
         "def test_unmarked(): require_program('sh')\n"
         "@pytest.mark.system\n"
         "def test_marked(): require_program('sh')\n"

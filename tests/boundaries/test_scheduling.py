@@ -8,10 +8,10 @@ import pytest
 
 from common.times import parse_time
 from deploy.local.conditions import wait_until
-from tests.support.drafts import SCHEDULED, body_of, later
 from tests.support.factories import RegistrationFactory
-from tests.support.people import expect
-from tests.support.serving import start
+from tests.support.features.drafts import SCHEDULED, body_of, later
+from tests.support.features.people import expect
+from tests.support.servers.serving import start
 
 
 @pytest.mark.long

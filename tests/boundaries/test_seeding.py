@@ -7,7 +7,7 @@ from pathlib import Path
 import httpx
 import pytest
 
-from tests.support.serving import start
+from tests.support.servers.serving import start
 
 DORA = {"email": "dora@example.org", "username": "dora", "password": "pass123"}
 

@@ -19,7 +19,7 @@ from pytest_django import Settings
 from deploy.local.conditions import wait_until
 from deploy.local.probes import responds
 from tests.support.commands import run
-from tests.support.serving import Server, start
+from tests.support.servers.serving import Server, start
 from upkeep import embedded_database
 
 CLOSED = {

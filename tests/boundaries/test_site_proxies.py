@@ -18,11 +18,11 @@ from deploy.local import ports
 from deploy.local.conditions import wait_until
 from tests.boundaries.test_proxy import STALLED_REQUESTS, THREADS, Echo
 from tests.boundaries.test_uploads import register, upload
-from tests.support import site_proxies
-from tests.support.app_session import run_app_session
 from tests.support.commands import ROOT
-from tests.support.serving import FAST_SIGNUP_ENV, Server, start
-from tests.support.uploading import BEFORE_FILE, CONTENT_TYPE, noise
+from tests.support.servers import site_proxies
+from tests.support.servers.serving import FAST_SIGNUP_ENV, Server, start
+from tests.support.visitors.app_session import run_app_session
+from tests.support.visitors.uploading import BEFORE_FILE, CONTENT_TYPE, noise
 
 pytestmark = pytest.mark.slow
 

@@ -13,7 +13,7 @@ import websocket
 from deploy.local.conditions import wait_until
 from tests.support.factories import RegistrationFactory
 from tests.support.metrics import Metrics
-from tests.support.serving import Server, start
+from tests.support.servers.serving import Server, start
 
 MESSAGES = 2000
 _SMALL_BUFFER = (socket.SOL_SOCKET, socket.SO_RCVBUF, 4096)

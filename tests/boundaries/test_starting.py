@@ -9,7 +9,7 @@ import pytest
 
 from deploy.local.conditions import wait_until
 from tests.support.commands import ROOT, run
-from tests.support.serving import EMBEDDED_BACKENDS_ENV, start
+from tests.support.servers.serving import EMBEDDED_BACKENDS_ENV, start
 
 STARTS = 4
 AT_ONCE = 2

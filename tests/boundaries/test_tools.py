@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.backend_choice import needs_real
 from tests.support.commands import ROOT, run
+from tests.support.plugins.backend_choice import needs_real
 
 
 def test_make_services_needs_the_standard_library_only() -> None:
@@ -109,6 +109,6 @@ def test_tests_without_their_public_data_are_skipped_in_one_line(tmp_path: Path)
 
     assert answer.returncode == 0, answer.stdout
     assert re.findall(r"SKIPPED.+", answer.stdout) == [
-        "SKIPPED [5] tests/support/public_data.py:14: public test data is not here: "
+        "SKIPPED [5] tests/support/samples/public_data.py:14: public test data is not here: "
         "PUBLIC_DATA_DIR names its folder"
     ]

@@ -21,12 +21,12 @@ from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.local.probes import responds
 from tests.boundaries.test_proxy import proxy_to
-from tests.support.archive_samples import x_file, x_tweet
 from tests.support.commands import ROOT
 from tests.support.factories import RegistrationFactory
-from tests.support.programs import need_proc
-from tests.support.serving import EMBEDDED_BACKENDS_ENV, FAST_SIGNUP_ENV, Server, start
-from tests.support.uploading import (
+from tests.support.plugins.programs import need_proc
+from tests.support.samples.archives import x_file, x_tweet
+from tests.support.servers.serving import EMBEDDED_BACKENDS_ENV, FAST_SIGNUP_ENV, Server, start
+from tests.support.visitors.uploading import (
     AFTER_FILE,
     BEFORE_FILE,
     CONTENT_TYPE,

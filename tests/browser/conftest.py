@@ -10,11 +10,11 @@ from playwright.sync_api import Browser, BrowserContext, Page, expect, sync_play
 from deploy.local.readiness import wait_for_worker
 from deploy.services import programs
 from tests.conftest import is_real
-from tests.support.browsing import OpenBrowser, Visitor
 from tests.support.commands import ROOT
-from tests.support.programs import environment_with, require_program
-from tests.support.serving import FAST_SIGNUP_ENV, start
-from tests.support.system import processes, system  # noqa: F401 fixtures
+from tests.support.plugins.programs import environment_with, require_program
+from tests.support.servers.serving import FAST_SIGNUP_ENV, start
+from tests.support.servers.system import processes, system  # noqa: F401 fixtures
+from tests.support.visitors.browsing import OpenBrowser, Visitor
 
 # This applies to all waits and assertions. On a busy machine, a response can take many seconds.
 WAIT_MILLISECONDS = 30_000

@@ -9,9 +9,9 @@ from subprocess import PIPE, Popen
 from playwright.sync_api import Page, expect
 
 from tests.clients.running import ONLY_LOOPBACK, run
-from tests.support.browsing import Visitor
-from tests.support.factors import code_of
-from tests.support.programs import require_program
+from tests.support.features.factors import code_of
+from tests.support.plugins.programs import require_program
+from tests.support.visitors.browsing import Visitor
 
 
 def press(page: Page, name: str, role: str = "button") -> None:

@@ -16,12 +16,12 @@ from deploy.local import ports
 from deploy.local.conditions import wait_until
 from tests.browser.steps import press
 from tests.clients.oidc_provider import make_person, pass_provider, run_provider
-from tests.support.accessibility import RULES, examine
-from tests.support.app_session import fetch_token, register_app
-from tests.support.browsing import PASSWORD, OpenBrowser
-from tests.support.serving import FAST_SIGNUP_ENV, start
-from tests.support.site_proxies import describe_installation, run_caddy
-from tests.support.third_party import authorize_url
+from tests.support.servers.serving import FAST_SIGNUP_ENV, start
+from tests.support.servers.site_proxies import describe_installation, run_caddy
+from tests.support.visitors.accessibility import RULES, examine
+from tests.support.visitors.app_session import fetch_token, register_app
+from tests.support.visitors.browsing import PASSWORD, OpenBrowser
+from tests.support.visitors.third_party import authorize_url
 from twitter_project.installing.system_files import render
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow]

@@ -6,10 +6,10 @@ import pytest
 from playwright.sync_api import Locator, Page, Route, expect
 
 from tests.browser.test_uploading import HAND_OVER, choose
-from tests.support.accessibility import RULES, violations
-from tests.support.browsing import PASSWORD, OpenBrowser, Visitor
-from tests.support.form_files import stripes
-from tests.support.intercepting import intercept
+from tests.support.samples.form_files import stripes
+from tests.support.visitors.accessibility import RULES, violations
+from tests.support.visitors.browsing import PASSWORD, OpenBrowser, Visitor
+from tests.support.visitors.intercepting import intercept
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 

@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from deploy.local.conditions import wait_until
 from tests.browser.steps import press
-from tests.support.browsing import PASSWORD
+from tests.support.visitors.browsing import PASSWORD
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow, pytest.mark.long]
 

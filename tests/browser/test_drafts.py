@@ -8,9 +8,9 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Page, Route, expect
 
 from tests.browser.test_uploading import AXE, UPLOADS, choose, press
-from tests.support.browsing import OpenBrowser
-from tests.support.intercepting import intercept
-from tests.support.uploading import noise
+from tests.support.visitors.browsing import OpenBrowser
+from tests.support.visitors.intercepting import intercept
+from tests.support.visitors.uploading import noise
 
 pytestmark = [pytest.mark.browser, pytest.mark.long]
 

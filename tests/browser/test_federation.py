@@ -9,15 +9,15 @@ import pytest
 from playwright.sync_api import expect
 
 from deploy.local.conditions import wait_until
-from tests.support.accessibility import examine
-from tests.support.browsing import PASSWORD, OpenBrowser
-from tests.support.certificates import Authority
 from tests.support.commands import run
-from tests.support.federating import HOST, SITE_URL
-from tests.support.loopback_sites import respond
-from tests.support.media_samples import photo
-from tests.support.peers import Peer, Person
-from tests.support.serving import EMBEDDED_BACKENDS_ENV, FAST_SIGNUP_ENV, start
+from tests.support.features.federating import HOST, SITE_URL
+from tests.support.samples.media import photo
+from tests.support.servers.certificates import Authority
+from tests.support.servers.loopback_sites import respond
+from tests.support.servers.peers import Peer, Person
+from tests.support.servers.serving import EMBEDDED_BACKENDS_ENV, FAST_SIGNUP_ENV, start
+from tests.support.visitors.accessibility import examine
+from tests.support.visitors.browsing import PASSWORD, OpenBrowser
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow]
 

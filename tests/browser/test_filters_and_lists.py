@@ -3,8 +3,8 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.support.accessibility import RULES, violations
-from tests.support.browsing import OpenBrowser, Visitor
+from tests.support.visitors.accessibility import RULES, violations
+from tests.support.visitors.browsing import OpenBrowser, Visitor
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow, pytest.mark.long]
 

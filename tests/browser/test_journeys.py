@@ -3,8 +3,8 @@
 import pytest
 from playwright.sync_api import Route, expect
 
-from tests.support.browsing import OpenBrowser
-from tests.support.intercepting import intercept
+from tests.support.visitors.browsing import OpenBrowser
+from tests.support.visitors.intercepting import intercept
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 

@@ -6,10 +6,10 @@ from playwright.sync_api import Dialog, Locator, Page, expect
 from tests.browser.test_drafts import check_page
 from tests.browser.test_staying import choose as choose_action
 from tests.browser.test_uploading import choose, png, press, wait_until_ready
-from tests.support.browsing import PASSWORD, OpenBrowser, Visitor
-from tests.support.intercepting import intercept
-from tests.support.media_samples import animated_gif
-from tests.support.uploading import noise
+from tests.support.samples.media import animated_gif
+from tests.support.visitors.browsing import PASSWORD, OpenBrowser, Visitor
+from tests.support.visitors.intercepting import intercept
+from tests.support.visitors.uploading import noise
 
 pytestmark = pytest.mark.browser
 

@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
-from tests.support.accessibility import examine
-from tests.support.browsing import OpenBrowser
-from tests.support.loopback_sites import Exchange, Site, respond
-from tests.support.serving import FAST_SIGNUP_ENV, start
+from tests.support.servers.loopback_sites import Exchange, Site, respond
+from tests.support.servers.serving import FAST_SIGNUP_ENV, start
+from tests.support.visitors.accessibility import examine
+from tests.support.visitors.browsing import OpenBrowser
 from upkeep.seeding.drawings import landscape
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow]

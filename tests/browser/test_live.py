@@ -9,8 +9,8 @@ from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.local.probes import responds
 from deploy.local.processes import Process, Processes
-from tests.support.browsing import OpenBrowser, Visitor
-from tests.support.system import System
+from tests.support.servers.system import System
+from tests.support.visitors.browsing import OpenBrowser, Visitor
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 

@@ -7,9 +7,9 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.support.accessibility import RULES, violations
-from tests.support.browsing import OpenBrowser, Visitor
-from tests.support.uploads import tiny_image
+from tests.support.features.uploads import tiny_image
+from tests.support.visitors.accessibility import RULES, violations
+from tests.support.visitors.browsing import OpenBrowser, Visitor
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow, pytest.mark.long]
 

@@ -6,7 +6,7 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
-from tests.support.browsing import PASSWORD, OpenBrowser
+from tests.support.visitors.browsing import PASSWORD, OpenBrowser
 
 pytestmark = [pytest.mark.browser, pytest.mark.long]
 

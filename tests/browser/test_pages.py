@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 from axe_playwright_python.base import AXE_SCRIPT
 
-from tests.support.accessibility import RULES, violations
-from tests.support.browsing import OpenBrowser
+from tests.support.visitors.accessibility import RULES, violations
+from tests.support.visitors.browsing import OpenBrowser
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow]
 

@@ -7,8 +7,8 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.test_chats import PHONE, box, said, send
-from tests.support.accessibility import examine
-from tests.support.browsing import OpenBrowser
+from tests.support.visitors.accessibility import examine
+from tests.support.visitors.browsing import OpenBrowser
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.browsing import OpenBrowser
+from tests.support.visitors.browsing import OpenBrowser
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.long]
 

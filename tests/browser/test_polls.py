@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.support.browsing import OpenBrowser
+from tests.support.visitors.browsing import OpenBrowser
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow, pytest.mark.long]
 

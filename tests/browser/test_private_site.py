@@ -9,10 +9,10 @@ import pytest
 from PIL import Image, ImageDraw
 from playwright.sync_api import Page, expect
 
-from tests.support.accessibility import examine
-from tests.support.browsing import PASSWORD, OpenBrowser, Visitor
 from tests.support.commands import run
-from tests.support.serving import EMBEDDED_BACKENDS_ENV, FAST_SIGNUP_ENV, start
+from tests.support.servers.serving import EMBEDDED_BACKENDS_ENV, FAST_SIGNUP_ENV, start
+from tests.support.visitors.accessibility import examine
+from tests.support.visitors.browsing import PASSWORD, OpenBrowser, Visitor
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow]
 

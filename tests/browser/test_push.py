@@ -10,9 +10,9 @@ import pytest
 from playwright.sync_api import CDPSession, Page, Worker, expect
 
 from deploy.local.conditions import wait_until
-from tests.support.accessibility import examine
-from tests.support.browsing import OpenBrowser, Visitor
-from tests.support.push import ENDPOINT, Device
+from tests.support.features.push import ENDPOINT, Device
+from tests.support.visitors.accessibility import examine
+from tests.support.visitors.browsing import OpenBrowser, Visitor
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow]
 

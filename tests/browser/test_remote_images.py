@@ -9,10 +9,10 @@ from playwright.sync_api import expect
 
 from deploy.local.conditions import wait_until
 from tests.browser.test_federation import address, emil, follow_alice  # noqa: F401 fixtures
-from tests.support.accessibility import examine
-from tests.support.browsing import PASSWORD
-from tests.support.federating import SITE_URL
-from tests.support.link_previews import image_route
+from tests.support.features.federating import SITE_URL
+from tests.support.features.link_previews import image_route
+from tests.support.visitors.accessibility import examine
+from tests.support.visitors.browsing import PASSWORD
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow]
 

@@ -6,9 +6,9 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser import test_federation
-from tests.support.accessibility import examine
-from tests.support.browsing import PASSWORD, OpenBrowser
-from tests.support.peers import Person
+from tests.support.servers.peers import Person
+from tests.support.visitors.accessibility import examine
+from tests.support.visitors.browsing import PASSWORD, OpenBrowser
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow]
 address, emil = test_federation.address, test_federation.emil

@@ -8,10 +8,10 @@ from playwright.sync_api import expect
 
 from deploy.local.conditions import wait_until
 from tests.clients.running import ONLY_LOOPBACK
-from tests.support.browsing import PASSWORD, OpenBrowser
 from tests.support.commands import run
-from tests.support.federating import SITE_URL
-from tests.support.serving import EMBEDDED_BACKENDS_ENV, FAST_SIGNUP_ENV, Server, start
+from tests.support.features.federating import SITE_URL
+from tests.support.servers.serving import EMBEDDED_BACKENDS_ENV, FAST_SIGNUP_ENV, Server, start
+from tests.support.visitors.browsing import PASSWORD, OpenBrowser
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.long]
 
@@ -19,7 +19,7 @@ HOST = "our.site.very.long.evil.example"
 HANDLE = f"{'alice'.ljust(64, 'm')}@{HOST}"
 SEED = f"""
 from accounts.models import User
-from tests.support.remote import make_remote_tweet, make_remote_user
+from tests.support.features.remote import make_remote_tweet, make_remote_user
 alice = User.objects.get(username="alice")
 poser, other = make_remote_user("{HANDLE}"), make_remote_user("bob@{HOST}")
 make_remote_tweet(poser, "For you", to=[alice], visibility="mentioned")

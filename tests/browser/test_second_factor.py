@@ -13,10 +13,10 @@ from deploy.local import ports
 from deploy.local.conditions import wait_until
 from tests.browser.steps import Toot, add_app, ignore_status, press
 from tests.support import commands
-from tests.support.accessibility import RULES, examine, violations
-from tests.support.browsing import PASSWORD, OpenBrowser, Visitor
-from tests.support.factors import code_of, next_code_of
-from tests.support.serving import EMBEDDED_BACKENDS_ENV, FAST_SIGNUP_ENV, Server, start
+from tests.support.features.factors import code_of, next_code_of
+from tests.support.servers.serving import EMBEDDED_BACKENDS_ENV, FAST_SIGNUP_ENV, Server, start
+from tests.support.visitors.accessibility import RULES, examine, violations
+from tests.support.visitors.browsing import PASSWORD, OpenBrowser, Visitor
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow]
 

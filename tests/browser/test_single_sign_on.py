@@ -15,10 +15,10 @@ from deploy.local.processes import Processes
 from deploy.local.readiness import grpc_address
 from tests.browser.steps import Toot, add_app, ignore_status, press
 from tests.clients.oidc_provider import join, make_person, pass_provider, run_provider, run_site
-from tests.support.accessibility import examine
-from tests.support.browsing import PASSWORD, OpenBrowser, Visitor
-from tests.support.factors import next_code_of
-from tests.support.serving import EMBEDDED_BACKENDS_ENV, FAST_SIGNUP_ENV, start
+from tests.support.features.factors import next_code_of
+from tests.support.servers.serving import EMBEDDED_BACKENDS_ENV, FAST_SIGNUP_ENV, start
+from tests.support.visitors.accessibility import examine
+from tests.support.visitors.browsing import PASSWORD, OpenBrowser, Visitor
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.long]
 

@@ -7,8 +7,8 @@ import pytest
 from playwright.sync_api import Locator, Route, expect
 
 from deploy.local.conditions import wait_until
-from tests.support.browsing import PASSWORD, OpenBrowser
-from tests.support.intercepting import intercept
+from tests.support.visitors.browsing import PASSWORD, OpenBrowser
+from tests.support.visitors.intercepting import intercept
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 

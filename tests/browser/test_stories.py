@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.test_live import follow, load_home, top_of
-from tests.support.browsing import PASSWORD, OpenBrowser, Visitor
+from tests.support.visitors.browsing import PASSWORD, OpenBrowser, Visitor
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 

@@ -5,8 +5,8 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.support.browsing import PASSWORD, OpenBrowser
-from tests.support.drafts import DRAFTS, body_of
+from tests.support.features.drafts import DRAFTS, body_of
+from tests.support.visitors.browsing import PASSWORD, OpenBrowser
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 

@@ -12,14 +12,14 @@ from playwright.sync_api import Page, expect
 from deploy.local.conditions import wait_until
 from tests.browser.conftest import watch_errors
 from tests.browser.test_push import GRANT, SUPPLY_SUBSCRIPTION
-from tests.support.accessibility import examine
-from tests.support.browsing import OpenBrowser, Visitor
-from tests.support.certificates import Authority
 from tests.support.factories import PASSWORD
-from tests.support.loopback_sites import Site
-from tests.support.media_samples import photo
-from tests.support.push import Device
-from tests.support.two_sites import MODERATOR, OurSite, two_sites
+from tests.support.features.push import Device
+from tests.support.samples.media import photo
+from tests.support.servers.certificates import Authority
+from tests.support.servers.loopback_sites import Site
+from tests.support.servers.two_sites import MODERATOR, OurSite, two_sites
+from tests.support.visitors.accessibility import examine
+from tests.support.visitors.browsing import OpenBrowser, Visitor
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.long]
 

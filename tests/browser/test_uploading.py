@@ -6,10 +6,10 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import FilePayload, Locator, Page, expect
 
-from tests.support.browsing import OpenBrowser, Visitor
-from tests.support.form_files import is_all, stripes
-from tests.support.intercepting import intercept
-from tests.support.media_samples import animated_gif
+from tests.support.samples.form_files import is_all, stripes
+from tests.support.samples.media import animated_gif
+from tests.support.visitors.browsing import OpenBrowser, Visitor
+from tests.support.visitors.intercepting import intercept
 
 pytestmark = pytest.mark.browser
 

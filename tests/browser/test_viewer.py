@@ -3,8 +3,8 @@
 import pytest
 from playwright.sync_api import Route, expect
 
-from tests.support.browsing import PASSWORD, OpenBrowser, Visitor
-from tests.support.uploads import tiny_image
+from tests.support.features.uploads import tiny_image
+from tests.support.visitors.browsing import PASSWORD, OpenBrowser, Visitor
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow, pytest.mark.demo]
 

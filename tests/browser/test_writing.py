@@ -4,9 +4,9 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from common.text.length import measure
-from tests.support.accessibility import violations
-from tests.support.browsing import OpenBrowser, Visitor
-from tests.support.intercepting import intercept
+from tests.support.visitors.accessibility import violations
+from tests.support.visitors.browsing import OpenBrowser, Visitor
+from tests.support.visitors.intercepting import intercept
 
 PHONE = {"width": 390, "height": 740}
 LENGTHS = {

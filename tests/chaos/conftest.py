@@ -16,13 +16,13 @@ from deploy.services.servers import PASSWORD, USER, Ports, list_servers
 from tests.chaos.deployment import Deployment, is_ready, process_component, wait_for_all
 from tests.chaos.faults import Targets
 from tests.chaos.outside import Outside
-from tests.support.certificates import Authority
-from tests.support.components import server_component
-from tests.support.own_postgres import postgres_url
-from tests.support.peers import Peer
-from tests.support.programs import require_program
-from tests.support.proxy import Proxy
-from tests.support.redis_cluster import make_cluster
+from tests.support.plugins.programs import require_program
+from tests.support.servers.certificates import Authority
+from tests.support.servers.components import server_component
+from tests.support.servers.own_postgres import postgres_url
+from tests.support.servers.peers import Peer
+from tests.support.servers.proxy import Proxy
+from tests.support.servers.redis_cluster import make_cluster
 
 # The Redis Cluster's node timeout. It is long enough that a stall of the machine does not look like
 # a dead master.

@@ -16,8 +16,8 @@ from deploy.local.processes import Process
 from deploy.services.servers import PASSWORD, USER
 from tests.chaos.faults import Targets
 from tests.chaos.site import START_SECONDS, Site
-from tests.support.components import Component
-from tests.support.system import ENVIRONMENT
+from tests.support.servers.components import Component
+from tests.support.servers.system import ENVIRONMENT
 
 # `httpx.get` would load all root certificates for each request. That takes 50 ms of CPU time in the
 # process whose proxies carry every query of the system. This client keeps no connection open.

@@ -14,9 +14,9 @@ from elasticsearch import Elasticsearch
 
 from deploy.local.redis_cluster import RedisClusterServers
 from deploy.services.launching import BASE_ENVIRONMENT
-from tests.support.components import Component
-from tests.support.programs import require_program
-from tests.support.proxy import Proxy
+from tests.support.plugins.programs import require_program
+from tests.support.servers.components import Component
+from tests.support.servers.proxy import Proxy
 
 
 @dataclass(frozen=True)

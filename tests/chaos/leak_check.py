@@ -14,7 +14,7 @@ from typing import Any
 import httpx
 
 from tests.chaos.setting_up import SetUp
-from tests.support.people import unique_word
+from tests.support.features.people import unique_word
 
 _PAUSE_SECONDS = 1.0
 _TIMEOUT_SECONDS = 5.0

@@ -12,7 +12,7 @@ from typing import Any
 import httpx
 
 from tests.chaos.site import WebServers
-from tests.support.uploading import noise
+from tests.support.visitors.uploading import noise
 from upkeep.seeding.rows import PASSWORD
 
 _PAUSE_SECONDS = (0.02, 0.2)

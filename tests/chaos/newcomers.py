@@ -15,12 +15,12 @@ from typing import Any
 import httpx
 
 from tests.chaos.site import Site
-from tests.support.admin_session import case_path, fill_decision, sign_in_moderator
-from tests.support.archive_samples import x_file, x_tweet
-from tests.support.drafts import DRAFTS, SCHEDULED, body_of, later
 from tests.support.factories import PASSWORD
-from tests.support.factors import code_of
-from tests.support.people import Member, unique_word
+from tests.support.features.drafts import DRAFTS, SCHEDULED, body_of, later
+from tests.support.features.factors import code_of
+from tests.support.features.people import Member, unique_word
+from tests.support.samples.archives import x_file, x_tweet
+from tests.support.visitors.admin_session import case_path, fill_decision, sign_in_moderator
 
 POSTS_PER_THREAD = 3  # also the number of posts in a draft and in an import
 _PAUSE_SECONDS = (0.05, 0.2)

@@ -4,10 +4,10 @@ import httpx
 
 from tests.chaos.load import Ledger
 from tests.chaos.site import Site
-from tests.support import loopback_sites
-from tests.support.certificates import Authority
-from tests.support.loopback_sites import Exchange, respond
-from tests.support.push import Device
+from tests.support.features.push import Device
+from tests.support.servers import loopback_sites
+from tests.support.servers.certificates import Authority
+from tests.support.servers.loopback_sites import Exchange, respond
 from upkeep.seeding.rows import PASSWORD
 
 _SLOW_SECONDS = 0.3  # so that a killed worker often has requests in progress

@@ -12,8 +12,8 @@ import httpx
 
 from deploy.local.conditions import wait_until
 from tests.chaos.load import Ledger
-from tests.support.people import Member, unique_word
-from tests.support.uploading import noise
+from tests.support.features.people import Member, unique_word
+from tests.support.visitors.uploading import noise
 
 # A step of a probe fails if it takes longer than this.
 _STEP_SECONDS = 8.0

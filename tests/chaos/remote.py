@@ -13,7 +13,7 @@ from deploy.local.conditions import wait_until
 from tests.chaos.deployment import HTTP, Deployment
 from tests.chaos.remote_posts import RemotePosts
 from tests.chaos.site import START_SECONDS
-from tests.support.peers import ACTIVITY_JSON, Peer, Person
+from tests.support.servers.peers import ACTIVITY_JSON, Peer, Person
 
 _PEOPLE = 10
 _PAUSE_SECONDS = 0.3

@@ -7,9 +7,9 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from tests.chaos.deployment import Deployment
-from tests.support.loopback_sites import respond
-from tests.support.peers import Person, edit_of
-from tests.support.uploading import noise
+from tests.support.servers.loopback_sites import respond
+from tests.support.servers.peers import Person, edit_of
+from tests.support.visitors.uploading import noise
 
 _POSTS_SQL = """
 SELECT uri, split_part(content, E'\\n', 1),

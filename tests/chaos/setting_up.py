@@ -8,9 +8,9 @@ import httpx
 
 from deploy.local.conditions import wait_until
 from tests.chaos.site import START_SECONDS, WebServers
-from tests.support.app_session import REDIRECT_URI
 from tests.support.factories import RegistrationFactory
-from tests.support.people import Member, expect, unique_word
+from tests.support.features.people import Member, expect, unique_word
+from tests.support.visitors.app_session import REDIRECT_URI
 
 T = TypeVar("T")
 

@@ -12,9 +12,9 @@ from deploy.services.launching import BASE_ENVIRONMENT
 from deploy.services.servers import Ports, Server, list_servers
 from tests.chaos.deployment import Deployment
 from tests.chaos.site import START_SECONDS
-from tests.support.components import Component, server_component
-from tests.support.own_postgres import postgres_url
-from tests.support.programs import require_program
+from tests.support.plugins.programs import require_program
+from tests.support.servers.components import Component, server_component
+from tests.support.servers.own_postgres import postgres_url
 
 NAME = "standby"
 

@@ -18,7 +18,7 @@ from tests.chaos.load import Person
 from tests.chaos.newcomers import Newcomers
 from tests.chaos.people import SHORT_NODES, seed_people
 from tests.chaos.verdict import find_wrong_writes, wait_until_idle
-from tests.support.programs import environment_with, require_program
+from tests.support.plugins.programs import environment_with, require_program
 
 pytestmark = pytest.mark.chaos
 

@@ -34,8 +34,8 @@ from tests.chaos.verdict import (
     find_wrong_writes,
     wait_until_idle,
 )
-from tests.support.components import Supervisor
-from tests.support.peers import Peer
+from tests.support.servers.components import Supervisor
+from tests.support.servers.peers import Peer
 
 pytestmark = pytest.mark.chaos
 

@@ -29,7 +29,7 @@ from tests.chaos.recovery import FOLLOWER_COUNT, Probes, Times, count_lost_secon
 from tests.chaos.setting_up import SetUp
 from tests.chaos.three_hosts import FAULTS, ThreeHosts, describe_roles, web_of
 from tests.chaos.verdict import counting_losses_after_failure, find_wrong_writes, wait_until_idle
-from tests.support.people import unique_word
+from tests.support.features.people import unique_word
 
 pytestmark = pytest.mark.hosts
 

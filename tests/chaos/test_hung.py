@@ -9,8 +9,8 @@ import pytest
 
 from deploy.local.conditions import wait_until
 from tests.chaos.deployment import Deployment
-from tests.support.components import Component
 from tests.support.factories import PASSWORD
+from tests.support.servers.components import Component
 
 pytestmark = pytest.mark.chaos
 

@@ -14,9 +14,9 @@ from tests.chaos.deployment import Deployment, is_ready
 from tests.chaos.newcomers import Newcomers
 from tests.chaos.standby import NAME, Standby, standby_of
 from tests.chaos.verdict import find_wrong_writes, wait_until_idle
-from tests.support.components import Component
 from tests.support.factories import PASSWORD
-from tests.support.own_postgres import postgres_url
+from tests.support.servers.components import Component
+from tests.support.servers.own_postgres import postgres_url
 
 pytestmark = pytest.mark.chaos
 

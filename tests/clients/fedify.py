@@ -13,13 +13,13 @@ import httpx
 from deploy.local import ports
 from deploy.local.conditions import wait_until
 from tests.clients.running import ONLY_LOOPBACK
-from tests.support.certificates import Authority
 from tests.support.factories import RegistrationFactory
-from tests.support.media_samples import photo
-from tests.support.people import expect
-from tests.support.programs import require_program
-from tests.support.proxy import Proxy
-from tests.support.serving import FAST_SIGNUP_ENV, start
+from tests.support.features.people import expect
+from tests.support.plugins.programs import require_program
+from tests.support.samples.media import photo
+from tests.support.servers.certificates import Authority
+from tests.support.servers.proxy import Proxy
+from tests.support.servers.serving import FAST_SIGNUP_ENV, start
 
 TIMEOUT_SECONDS = 60
 _PEER_IP = "127.0.0.21"

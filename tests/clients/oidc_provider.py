@@ -13,8 +13,8 @@ from deploy.local import ports
 from deploy.local.probes import responds
 from deploy.local.processes import Process
 from tests.browser.steps import press
-from tests.support.programs import require_program
-from tests.support.serving import FAST_SIGNUP_ENV, start
+from tests.support.plugins.programs import require_program
+from tests.support.servers.serving import FAST_SIGNUP_ENV, start
 
 Person = dict[str, Any]  # the claims
 

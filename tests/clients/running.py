@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from deploy.local import ports
-from tests.support.programs import environment_with
-from tests.support.serving import FAST_SIGNUP_ENV, start
+from tests.support.plugins.programs import environment_with
+from tests.support.servers.serving import FAST_SIGNUP_ENV, start
 
 PORT_OF_SUITES = 3000  # this port is hard-coded in the tests of toot and Mastodon.py
 ONLY_LOOPBACK = Path(__file__).with_name("loopback")  # for PYTHONPATH

@@ -16,8 +16,8 @@ from deploy.local import ports
 from deploy.local.conditions import wait_until
 from tests.clients.running import ONLY_LOOPBACK, serving
 from tests.support.factories import RegistrationFactory
-from tests.support.people import expect
-from tests.support.programs import require_program
+from tests.support.features.people import expect
+from tests.support.plugins.programs import require_program
 
 pytestmark = [pytest.mark.long, pytest.mark.demo]
 

@@ -13,8 +13,8 @@ from deploy.local import ports
 from notifications.models import Subscription
 from notifications.push.encryption import PushEncryptor
 from tests.clients.running import PORT_OF_SUITES, run, serving
-from tests.support.programs import require_program
-from tests.support.push import ENDPOINT, Device
+from tests.support.features.push import ENDPOINT, Device
+from tests.support.plugins.programs import require_program
 
 pytestmark = [pytest.mark.long, pytest.mark.demo]
 

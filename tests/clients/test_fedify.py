@@ -11,9 +11,9 @@ import pytest
 
 from deploy.local.conditions import wait_until
 from tests.clients.fedify import TIMEOUT_SECONDS, Account, serving_fedify, serving_site
-from tests.support.certificates import Authority
 from tests.support.factories import PASSWORD
-from tests.support.programs import require_program
+from tests.support.plugins.programs import require_program
+from tests.support.servers.certificates import Authority
 
 pytestmark = [pytest.mark.long, pytest.mark.demo]
 

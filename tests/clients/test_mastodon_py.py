@@ -11,7 +11,7 @@ import httpx
 import pytest
 
 from tests.clients.running import ONLY_LOOPBACK, PORT_OF_SUITES, run, serving
-from tests.support.programs import require_program
+from tests.support.plugins.programs import require_program
 
 pytestmark = [pytest.mark.long, pytest.mark.demo]
 

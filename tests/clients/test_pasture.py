@@ -10,9 +10,9 @@ from accounts import services as accounts
 from common.fediverse.ids import user_uri
 from federation.models import Refusal
 from tests.clients.running import run
-from tests.support.federating import SITE_URL, share
-from tests.support.peers import ACTIVITY_JSON, serve_json
-from tests.support.programs import require_program
+from tests.support.features.federating import SITE_URL, share
+from tests.support.plugins.programs import require_program
+from tests.support.servers.peers import ACTIVITY_JSON, serve_json
 from tweets.models import Tweet
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db]

@@ -18,15 +18,15 @@ import pytest
 
 from deploy.local.conditions import wait_until
 from tests.clients.running import ONLY_LOOPBACK, run
-from tests.support.admin_session import case_path
-from tests.support.certificates import Authority
 from tests.support.factories import PASSWORD
-from tests.support.loopback_sites import Site
-from tests.support.media_samples import photo
-from tests.support.programs import require_program
-from tests.support.push import Device
-from tests.support.third_party import EVERYTHING, REDIRECT_URI
-from tests.support.two_sites import MODERATOR, OurSite, two_sites
+from tests.support.features.push import Device
+from tests.support.plugins.programs import require_program
+from tests.support.samples.media import photo
+from tests.support.servers.certificates import Authority
+from tests.support.servers.loopback_sites import Site
+from tests.support.servers.two_sites import MODERATOR, OurSite, two_sites
+from tests.support.visitors.admin_session import case_path
+from tests.support.visitors.third_party import EVERYTHING, REDIRECT_URI
 
 pytestmark = [pytest.mark.long, pytest.mark.demo]
 

@@ -9,7 +9,7 @@ import pytest
 from deploy.local.processes import Processes
 from deploy.local.readiness import wait_for_worker, web_url
 from tests.support.clients import index, timelines  # noqa: F401 fixtures
-from tests.support.system import RUNSERVER, System, process_logs, processes, system  # noqa: F401
+from tests.support.servers.system import RUNSERVER, System, process_logs, processes, system  # noqa: F401
 
 _WORKERS = {"tweets": "run_tweets_worker", "feed": "run_feed_worker", "search": "run_search_worker"}
 

@@ -12,8 +12,8 @@ from django.conf import settings
 from deploy.local import ports
 from deploy.local.rabbitmq_management import call_management_api
 from tests.support.commands import ROOT
-from tests.support.programs import environment_with, need_default_servers
-from tests.support.serving import EMBEDDED_BACKENDS_ENV
+from tests.support.plugins.programs import environment_with, need_default_servers
+from tests.support.servers.serving import EMBEDDED_BACKENDS_ENV
 
 pytestmark = [pytest.mark.e2e, pytest.mark.slow, pytest.mark.long]
 

@@ -6,7 +6,7 @@ from httpx import AsyncClient
 
 from tests.support.conditions import eventually
 from tests.support.factories import RegistrationFactory
-from tests.support.people import (
+from tests.support.features.people import (
     Member,
     expect,
     follow,
@@ -15,7 +15,7 @@ from tests.support.people import (
     search,
     unique_word,
 )
-from tests.support.search import INDEX
+from tests.support.features.search import INDEX
 
 pytestmark = pytest.mark.e2e
 

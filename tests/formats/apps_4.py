@@ -13,7 +13,7 @@ from tests.formats.credentials import Credentials
 from tests.formats.loopback import Servers
 from tests.formats.people import Json, Site, app_of, email_of, password_of
 from tests.formats.writing_4 import in_days
-from tests.support.loopback_sites import respond
+from tests.support.servers.loopback_sites import respond
 
 # Alice and bob read the data of the earlier formats through their apps.
 APP_USERS = ("heidi", "ivan", "judy", "alice", "bob")

@@ -6,9 +6,9 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from tests.formats.people import email_of
-from tests.support import loopback_sites
-from tests.support.certificates import Authority
-from tests.support.mail_server import MailServer
+from tests.support.servers import loopback_sites
+from tests.support.servers.certificates import Authority
+from tests.support.servers.mail_server import MailServer
 
 
 @dataclass(frozen=True)

@@ -8,7 +8,7 @@ from pathlib import Path
 from deploy.local import ports
 from deploy.local.processes import Process
 from tests.formats.people import SITE_URL, Site
-from tests.support.serving import EMBEDDED_BACKENDS_ENV, Server
+from tests.support.servers.serving import EMBEDDED_BACKENDS_ENV, Server
 
 # The data has links and push endpoints that point to servers which must not be contacted.
 NO_OUTGOING_REQUESTS = {"OUTGOING_DENY": "0.0.0.0/0,::/0"}

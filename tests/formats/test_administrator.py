@@ -11,7 +11,7 @@ from tests.formats.people import email_of, password_of
 from tests.formats.starting import NO_OUTGOING_REQUESTS
 from tests.formats.stored import COMMITS
 from tests.formats.test_side_by_side import unpack_code
-from tests.support.factors import code_of
+from tests.support.features.factors import code_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.demo, pytest.mark.long]
 

@@ -9,8 +9,8 @@ from deploy.local.conditions import wait_until
 from deploy.local.processes import Process
 from tests.formats import postgresql
 from tests.formats.stored import unpack
-from tests.support.own_postgres import postgres_url, run_postgres
-from tests.support.serving import EMBEDDED_BACKENDS_ENV
+from tests.support.servers.own_postgres import postgres_url, run_postgres
+from tests.support.servers.serving import EMBEDDED_BACKENDS_ENV
 
 pytestmark = [pytest.mark.real, pytest.mark.long]
 

@@ -12,7 +12,7 @@ from deploy.local.conditions import wait_until
 from deploy.local.processes import Process
 from tests.formats import postgresql
 from tests.formats.stored import unpack
-from tests.support.system import ENVIRONMENT
+from tests.support.servers.system import ENVIRONMENT
 
 BEGUN = "SELECT 1 FROM pg_index WHERE indexrelid = to_regclass('tweets_like_of_tweet')"
 LIKE = """

@@ -24,18 +24,18 @@ from notifications.expected import Key
 from notifications.services import refresh
 from tests.formats.stored import COMMITS, LAST_RELEASE
 from tests.support.commands import ROOT
-from tests.support.drafts import DRAFTS, make_due, save, schedule
 from tests.support.factories import PASSWORD
-from tests.support.factors import client_of
+from tests.support.features.drafts import DRAFTS, make_due, save, schedule
+from tests.support.features.factors import client_of
+from tests.support.features.link_previews import LinkedSite, linked_site  # noqa: F401 fixture
+from tests.support.features.messages import ids_of, readers, send
+from tests.support.features.moderation import CaseAdminClient, actions_against, make_moderator
+from tests.support.features.sessions import log_in
+from tests.support.features.timelines import Person
+from tests.support.features.uploads import loads, make_image
 from tests.support.fixture_types import Drain
-from tests.support.link_previews import LinkedSite, linked_site  # noqa: F401 fixture
-from tests.support.messages import ids_of, readers, send
-from tests.support.moderation import CaseAdminClient, actions_against, make_moderator
-from tests.support.programs import environment_with, need_commit
-from tests.support.sessions import log_in
-from tests.support.third_party import AppClient, app_of
-from tests.support.timelines import Person
-from tests.support.uploads import loads, make_image
+from tests.support.plugins.programs import environment_with, need_commit
+from tests.support.visitors.third_party import AppClient, app_of
 from tweets.models import ChatTweet, Draft, Tweet
 from tweets.services import backfill
 

@@ -18,7 +18,7 @@ from tests.formats.moderating_4 import APPELLANT, APPLICANT, case_of, list_actio
 from tests.formats.people import MODERATOR, Json, Site, email_of, password_of
 from tests.formats.reading import Read
 from tests.formats.writing_4 import IMPORTER, PEOPLE
-from tests.support.push import Device
+from tests.support.features.push import Device
 
 OWN_ACCOUNT = "/api/v1/accounts/verify_credentials"
 # After this time, the waiting push and the waiting mails are due, and none has expired.

@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 
 from deploy.local.conditions import wait_until
 from tests.formats.people import MODERATOR, Json, Site, password_of
-from tests.support import media_samples
+from tests.support.samples import media
 
 # Only this person has an open poll, a scheduled tweet, and a filter and a mute that will expire.
 TRANSIENT = "grace"
@@ -62,7 +62,7 @@ def appeal(site: Site) -> None:
 
 def photo(width: int) -> bytes:
     """Returns a photo. Tests use different widths, so that mixed-up files are detected."""
-    return media_samples.photo((width, 32))
+    return media.photo((width, 32))
 
 
 def upload(site: Site, name: str, content: bytes, **fields: str) -> str:
@@ -74,11 +74,11 @@ def upload(site: Site, name: str, content: bytes, **fields: str) -> str:
 def _post_media(site: Site) -> list[str]:
     images = [
         upload(site, "alice", photo(40), alt="Ein Reiher & <b>"),
-        upload(site, "alice", media_samples.transparent()),
+        upload(site, "alice", media.transparent()),
     ]
     site.do("alice", "PATCH", f"/media/{images[0]}", focus={"x": -0.5, "y": 0.25})
-    video = upload(site, "bob", media_samples.video((64, 48), frames=3), alt="three frames")
-    gif = upload(site, "alice", media_samples.animated_gif((64, 48)))
+    video = upload(site, "bob", media.video((64, 48), frames=3), alt="three frames")
+    gif = upload(site, "alice", media.animated_gif((64, 48)))
     profile = {
         f"{purpose}_id": upload(site, "alice", photo(width), purpose=purpose)
         for purpose, width in (("avatar", 32), ("header", 96))

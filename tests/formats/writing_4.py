@@ -13,7 +13,8 @@ from tests.formats.credentials import Credentials
 from tests.formats.loopback import Servers
 from tests.formats.people import Json, Site, email_of, password_of
 from tests.formats.writing_3 import photo, upload, wait_for_job, x_tweet
-from tests.support import loopback_sites, media_samples
+from tests.support.samples import media
+from tests.support.servers import loopback_sites
 
 PEOPLE = ("heidi", "ivan", "judy")
 IMPORTER = "karl"
@@ -174,7 +175,7 @@ def post_links(site: Site) -> list[str]:
 
     Previews must be turned on, but only after the tweets that link to external hosts are processed.
     """
-    image = media_samples.photo((60, 50))
+    image = media.photo((60, 50))
     with loopback_sites.Site() as linked:
         linked.otherwise = _page(title="A page")
         linked.routes = {

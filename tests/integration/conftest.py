@@ -17,8 +17,8 @@ from tests.support.clients import (  # noqa: F401 fixtures
     tweets_db,
     user_service,
 )
-from tests.support.people import Member, register
-from tests.support.system import System, process_logs, processes, system  # noqa: F401 fixtures
+from tests.support.features.people import Member, register
+from tests.support.servers.system import System, process_logs, processes, system  # noqa: F401 fixtures
 
 
 @pytest.fixture

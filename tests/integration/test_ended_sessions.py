@@ -14,12 +14,12 @@ from deploy.local.conditions import wait_until
 from deploy.local.processes import Processes
 from deploy.local.readiness import web_url
 from deploy.services import lifecycle, programs
-from tests.support.components import Component
 from tests.support.conditions import eventually
 from tests.support.factories import PASSWORD
-from tests.support.people import expect, register
-from tests.support.programs import require_program
-from tests.support.system import RUNSERVER, System
+from tests.support.features.people import expect, register
+from tests.support.plugins.programs import require_program
+from tests.support.servers.components import Component
+from tests.support.servers.system import RUNSERVER, System
 
 pytestmark = [pytest.mark.integration, pytest.mark.system]
 

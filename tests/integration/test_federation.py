@@ -23,12 +23,12 @@ from deploy.local.readiness import connect, web_url
 from federation.handlers import WORKER
 from federation.services.inbox.pool import MAX_POOL_SIZE, MAX_POOLED_PER_HOST
 from messaging.broker import aside_queue, broker, dead_queue
-from tests.support.certificates import Authority
 from tests.support.factories import RegistrationFactory
-from tests.support.loopback_sites import Exchange, hang, respond
-from tests.support.peers import ACTIVITY_JSON, Peer, Person, rsa_key
-from tests.support.people import expect
-from tests.support.system import System
+from tests.support.features.people import expect
+from tests.support.servers.certificates import Authority
+from tests.support.servers.loopback_sites import Exchange, hang, respond
+from tests.support.servers.peers import ACTIVITY_JSON, Peer, Person, rsa_key
+from tests.support.servers.system import System
 
 pytestmark = [pytest.mark.integration, pytest.mark.long]
 

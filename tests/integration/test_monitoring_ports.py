@@ -11,9 +11,9 @@ from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.local.processes import Process
 from deploy.local.readiness import monitor_url
+from tests.support.features.people import Member, post_tweet
 from tests.support.metrics import Metrics
-from tests.support.people import Member, post_tweet
-from tests.support.system import ENVIRONMENT, System
+from tests.support.servers.system import ENVIRONMENT, System
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow]
 

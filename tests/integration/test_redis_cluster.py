@@ -21,8 +21,8 @@ from tests.chaos.load import Person
 from tests.chaos.site import WebServers
 from tests.support.clients import Query
 from tests.support.factories import RegistrationFactory
-from tests.support.redis_cluster import make_cluster, owner
-from tests.support.system import RUNSERVER
+from tests.support.servers.redis_cluster import make_cluster, owner
+from tests.support.servers.system import RUNSERVER
 from upkeep.seeding.rows import PASSWORD
 
 pytestmark = [pytest.mark.integration, pytest.mark.slow, pytest.mark.long]

@@ -14,9 +14,9 @@ from deploy.local.conditions import wait_until
 from deploy.local.processes import Process, Processes
 from deploy.local.readiness import wait_for_relay
 from tests.support.clients import Query
-from tests.support.drafts import SCHEDULED, body_of
-from tests.support.people import expect, register, unique_word
-from tests.support.system import System
+from tests.support.features.drafts import SCHEDULED, body_of
+from tests.support.features.people import expect, register, unique_word
+from tests.support.servers.system import System
 
 pytestmark = [pytest.mark.integration, pytest.mark.long]
 

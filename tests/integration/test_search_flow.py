@@ -6,8 +6,8 @@ from elasticsearch import Elasticsearch
 from httpx import AsyncClient
 
 from common.ids import new_id
-from tests.support.people import Member, expect, post_tweet, unique_word
-from tests.support.search import INDEX
+from tests.support.features.people import Member, expect, post_tweet, unique_word
+from tests.support.features.search import INDEX
 
 pytestmark = pytest.mark.integration
 

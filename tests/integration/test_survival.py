@@ -18,9 +18,9 @@ from deploy.local.processes import Process, Processes
 from deploy.local.readiness import connect, wait_for_relay, wait_for_worker
 from messaging.relay import BATCH_SIZE
 from tests.support.clients import Query
-from tests.support.people import Member, expect, post_tweet
-from tests.support.proxy import rabbitmq_proxy
-from tests.support.system import APPLICATION, System
+from tests.support.features.people import Member, expect, post_tweet
+from tests.support.servers.proxy import rabbitmq_proxy
+from tests.support.servers.system import APPLICATION, System
 
 pytestmark = [pytest.mark.integration, pytest.mark.system]
 

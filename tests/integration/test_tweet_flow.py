@@ -6,7 +6,7 @@ from deploy.local.processes import Process
 from grpc_services.generated import user_service_pb2 as pb
 from grpc_services.generated.user_service_pb2_grpc import UserStub
 from tests.support.clients import Query, Queue
-from tests.support.people import Member, expect, post_tweet
+from tests.support.features.people import Member, expect, post_tweet
 
 pytestmark = pytest.mark.integration
 

@@ -10,7 +10,7 @@ from httpx import AsyncClient
 
 from tests.support.clients import Query
 from tests.support.factories import RegistrationFactory
-from tests.support.people import Member, expect, follow, register
+from tests.support.features.people import Member, expect, follow, register
 
 pytestmark = pytest.mark.integration
 

@@ -18,9 +18,9 @@ from deploy.local.probes import responds
 from deploy.stack import lifecycle
 from deploy.stack.environment import redis_url
 from tests.support.commands import ROOT
-from tests.support.mail_server import receiving_mail
-from tests.support.people import Member, expect
-from tests.support.programs import environment_with, need_default_servers, require_program
+from tests.support.features.people import Member, expect
+from tests.support.plugins.programs import environment_with, need_default_servers, require_program
+from tests.support.servers.mail_server import receiving_mail
 
 PORTS = PORT, _ = 18000, 15051  # below the ephemeral ports
 NAME, REDIS_DB = "stack_test", 9

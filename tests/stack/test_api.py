@@ -42,7 +42,8 @@ def test_the_api_answers_the_same_over_the_network(
                 *(sys.executable, "-m", "pytest", "--ds", "settings.test", "-q", "--tb=short"),
                 *("-p", "no:cacheprovider", "-p", "tests.stack.over_network"),
                 # The data and the gRPC servers are the stack's.
-                *("-p", "no:tests.support.own_data", "-p", "no:tests.support.clean_environment"),
+                *("-p", "no:tests.support.plugins.own_data"),
+                *("-p", "no:tests.support.plugins.clean_environment"),
                 *("--address", f"http://127.0.0.1:{PORT}", *SUITE),
             ],
             cwd=ROOT, env={**os.environ, **environment},  # noqa: TID251 the child inherits it

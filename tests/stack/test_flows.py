@@ -15,11 +15,10 @@ from deploy.stack import lifecycle
 from deploy.stack.environment import redis_url
 from deploy.stack.topology import choose_ports, list_programs
 from tests.stack.conftest import NAME, PORTS, REDIS_DB, Stack, read_feed
-from tests.support.app_session import run_app_session
 from tests.support.commands import run
 from tests.support.conditions import eventually
 from tests.support.factories import PASSWORD, RegistrationFactory
-from tests.support.people import (
+from tests.support.features.people import (
     Member,
     expect,
     follow,
@@ -28,8 +27,9 @@ from tests.support.people import (
     search,
     unique_word,
 )
-from tests.support.readme_session import run_session
-from tests.support.uploading import noise
+from tests.support.visitors.app_session import run_app_session
+from tests.support.visitors.readme_session import run_session
+from tests.support.visitors.uploading import noise
 
 pytestmark = [pytest.mark.e2e, pytest.mark.slow, pytest.mark.every_topology]
 

@@ -17,7 +17,7 @@ from messaging import wakeup
 from tests.stack.conftest import NAME, PORT, REDIS_DB, Stack, command
 from tests.support.commands import ROOT, run
 from tests.support.conditions import eventually
-from tests.support.people import Member, expect, follow, post_tweet, register
+from tests.support.features.people import Member, expect, follow, post_tweet, register
 
 pytestmark = [pytest.mark.e2e, pytest.mark.slow]
 

@@ -15,13 +15,13 @@ import pytest
 from deploy.stack.environment import database_url
 from deploy.stack.topology import name_databases
 from tests.stack.conftest import NAME, Stack
-from tests.support.admin_session import case_path, fill_decision, sign_in_moderator
-from tests.support.archive_samples import x_file, x_tweet
 from tests.support.conditions import eventually
-from tests.support.drafts import DRAFTS, SCHEDULED, body_of, later
 from tests.support.factories import PASSWORD
-from tests.support.mailbox import link_in
-from tests.support.people import expect, register, unique_word
+from tests.support.features.drafts import DRAFTS, SCHEDULED, body_of, later
+from tests.support.features.mailbox import link_in
+from tests.support.features.people import expect, register, unique_word
+from tests.support.samples.archives import x_file, x_tweet
+from tests.support.visitors.admin_session import case_path, fill_decision, sign_in_moderator
 
 pytestmark = [pytest.mark.e2e, pytest.mark.slow, pytest.mark.every_topology]
 

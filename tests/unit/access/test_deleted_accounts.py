@@ -17,7 +17,7 @@ from messaging.models import OutboxEvent
 from messaging.relay import relay_all
 from messaging.worker import workers
 from tests.support.factories import FollowFactory, TweetFactory
-from tests.support.factors import enrol
+from tests.support.features.factors import enrol
 from tests.support.fixture_types import Drain, SignIn
 from tweets import handlers, services
 from tweets.models import Like, Tweet

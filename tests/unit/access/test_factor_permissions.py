@@ -9,7 +9,7 @@ from django.utils import timezone
 from django_otp.plugins.otp_totp.models import TOTPDevice
 
 from accounts.models import Login, Passkey, User
-from tests.support.factors import code_of
+from tests.support.features.factors import code_of
 from tests.unit.access import permission_table
 from tests.unit.access.test_permissions import Scenario, answers, rows
 

@@ -10,8 +10,8 @@ from accounts import services
 from accounts.models import User
 from common.ids import new_id
 from tests.support.factories import TweetFactory, UserFactory
+from tests.support.features.tweets import write
 from tests.support.fixture_types import SignIn
-from tests.support.tweets import write
 from tweets.selectors import profiles
 
 BEYOND_ALL_IDS = "9" * 19

@@ -19,8 +19,8 @@ from mastodon_api.sessions import forget_sessions
 from operations.declaring import Operation, operations_of
 from tests.support.channels import network, reset_channels
 from tests.support.factories import PASSWORD, UserFactory
-from tests.support.factors import SITE_URL
-from tests.support.third_party import AppClient, app_of, register_app
+from tests.support.features.factors import SITE_URL
+from tests.support.visitors.third_party import AppClient, app_of, register_app
 from tests.unit.access.test_permissions import revoke, to_readable, walk_routes
 from tests.unit.single_sign_on.conftest import provider  # noqa: F401 fixture
 from tweets.services import post_tweet

@@ -24,11 +24,11 @@ from accounts.models import User
 from common.chat_ids import chat_id_of
 from grpc_services.clients import own_data
 from tests.conftest import is_real
-from tests.support.drafts import DRAFTS, body_of, later, make_due
 from tests.support.factories import FollowFactory, UserFactory
+from tests.support.features.drafts import DRAFTS, body_of, later, make_due
+from tests.support.features.timelines import Person
+from tests.support.features.tweets import tick
 from tests.support.fixture_types import Drain
-from tests.support.timelines import Person
-from tests.support.tweets import tick
 from tests.unit.access.message_model import Message, World
 from tweets.models import Draft, Tweet
 from tweets.services.scheduling import post_due_drafts

@@ -41,12 +41,12 @@ from moderation.models import Case, LogEntry
 from notifications.expected import Key
 from notifications.models import Notification
 from notifications.services import refresh
-from tests.support.drafts import body_of, later
 from tests.support.factories import PASSWORD, FollowFactory, TweetFactory, UserFactory
-from tests.support.jobs import make_export, start_import
-from tests.support.notifications import add_request
+from tests.support.features.drafts import body_of, later
+from tests.support.features.jobs import make_export, start_import
+from tests.support.features.notifications import add_request
+from tests.support.features.uploads import make_image, send_file
 from tests.support.rollback import rolled_back
-from tests.support.uploads import make_image, send_file
 from tests.unit.access import admin_table, permission_table
 from tests.unit.access.permission_table import ROLES
 from tweets.models import HiddenTrend, HiddenTrendingTweet, Like, Tweet

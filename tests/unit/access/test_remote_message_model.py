@@ -11,12 +11,12 @@ from accounts.models import User
 from common.errors import Forbidden, NotFound
 from common.fediverse.ids import user_uri
 from tests.conftest import is_real
-from tests.support import peers
 from tests.support.factories import UserFactory
-from tests.support.federating import Network, account_of, share
+from tests.support.features.federating import Network, account_of, share
+from tests.support.features.remote import make_remote_tweet
+from tests.support.features.timelines import Person
 from tests.support.fixture_types import Drain
-from tests.support.remote import make_remote_tweet
-from tests.support.timelines import Person
+from tests.support.servers import peers
 from tests.unit.access.message_model import Message
 from tests.unit.access.test_message_model import Messaging, some
 

@@ -6,8 +6,8 @@ from hypothesis import settings as hypothesis_settings
 from hypothesis import strategies as st
 
 from common.fediverse.ids import user_uri
-from tests.support.federating import share
-from tests.support.remote import make_remote_tweet, make_remote_user
+from tests.support.features.federating import share
+from tests.support.features.remote import make_remote_tweet, make_remote_user
 from tests.unit.access.test_typed_names import FOLLOWERS, MESSAGE, Author, every_way, words
 from tests.unit.federation.test_gateways import no_spare_thread  # noqa: F401 fixture
 from tweets import selectors

@@ -13,12 +13,12 @@ from pytest_django import Settings
 
 from accounts import services as accounts
 from accounts.models import User
-from tests.support.drafts import DRAFTS, SCHEDULED, body_of, later, make_due, save
 from tests.support.factories import PASSWORD, UserFactory
-from tests.support.html_forms import submit
-from tests.support.messages import readers, refusal, send
-from tests.support.third_party import app_of
-from tests.support.timelines import Person
+from tests.support.features.drafts import DRAFTS, SCHEDULED, body_of, later, make_due, save
+from tests.support.features.messages import readers, refusal, send
+from tests.support.features.timelines import Person
+from tests.support.visitors.html_forms import submit
+from tests.support.visitors.third_party import app_of
 from tweets.models import Draft, IdempotencyKey, Tweet
 from tweets.services.scheduling import post_due_drafts
 

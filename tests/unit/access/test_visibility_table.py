@@ -18,14 +18,14 @@ from grpc_services.clients import tweets as rpcs
 from grpc_services.clients.tweets import MarkKey, Visibility
 from search.index import index
 from search.indexing.rebuild import rebuild
-from tests.support.drafts import refer_to
 from tests.support.factories import FollowFactory, TweetFactory, UserFactory
+from tests.support.features.drafts import refer_to
+from tests.support.features.moderation import report_tweet
+from tests.support.features.notifications import add_mention, add_request
+from tests.support.features.redis_lists import put
+from tests.support.features.uploads import make_image
 from tests.support.fixture_types import SignIn
-from tests.support.moderation import report_tweet
-from tests.support.notifications import add_mention, add_request
-from tests.support.redis_lists import put
 from tests.support.rollback import rolled_back
-from tests.support.uploads import make_image
 from tests.unit.access.visibility_table import read_table
 from tweets import services, trending_tweets
 from tweets.models import Bookmark, Like, Pin, ThreadMute, Tweet, TweetMedia

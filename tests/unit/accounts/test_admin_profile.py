@@ -9,7 +9,7 @@ from accounts.models import User
 from accounts.profiles import load_fields
 from grpc_services.clients.accounts import ProfileField
 from tests.support.factories import UserFactory
-from tests.support.moderation import make_moderator
+from tests.support.features.moderation import make_moderator
 
 PRONOUNS, SHOP = ProfileField("Pronouns", "she/her"), ProfileField("Shop", "cheap pills")
 

@@ -7,8 +7,8 @@ from django.test import Client
 from accounts.models import User
 from moderation.models import LogEntry
 from tests.support.factories import UserFactory
-from tests.support.timelines import Person
-from tests.support.uploads import make_image
+from tests.support.features.timelines import Person
+from tests.support.features.uploads import make_image
 
 TIME = r'class="readonly">\d+ \w{3} \d{4}, \d\d:\d\d UTC<'
 

@@ -9,9 +9,9 @@ from django.utils import timezone
 from accounts import services
 from accounts.models import Application, Invitation, RefusedDomain, User
 from tests.support.factories import PASSWORD, UserFactory
-from tests.support.jobs import start_import
-from tests.support.moderation import CaseAdminClient, make_moderator
-from tests.support.timelines import Person
+from tests.support.features.jobs import start_import
+from tests.support.features.moderation import CaseAdminClient, make_moderator
+from tests.support.features.timelines import Person
 
 
 def register(api, name="dora", **fields):

@@ -16,10 +16,10 @@ from accounts.models import Application, User
 from common.errors import NotFound
 from messaging.models import OutboxEvent
 from tests.support.factories import PASSWORD, UserFactory
+from tests.support.features.mailbox import deliver, link_in
+from tests.support.features.sessions import log_in
 from tests.support.fixture_types import Rates
-from tests.support.mailbox import deliver, link_in
 from tests.support.responses import assert_refused
-from tests.support.sessions import log_in
 
 pytestmark = pytest.mark.django_db
 

@@ -8,8 +8,8 @@ from pytest_django import Settings
 from accounts import services
 from accounts.models import Block, Follow, FollowRequest, Note, User
 from tests.support.factories import FollowFactory, UserFactory
+from tests.support.features.follows import assert_counters_equal_rows
 from tests.support.fixture_types import SignIn
-from tests.support.follows import assert_counters_equal_rows
 from tests.support.responses import assert_refused, published
 
 

@@ -14,8 +14,8 @@ from accounts.auth import tokens
 from accounts.models import SpentRefresh, User
 from common.http import revocation
 from common.redis.client import redis_client
+from tests.support.features.sessions import claims, hello, refresh, sign
 from tests.support.responses import assert_refused
-from tests.support.sessions import claims, hello, refresh, sign
 from upkeep.doctor.findings import compare_clock
 
 pytestmark = pytest.mark.embedded

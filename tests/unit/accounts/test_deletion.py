@@ -15,8 +15,8 @@ from accounts.models import Block, Follow, FollowRequest, Mute, Note, TagFollow,
 from accounts.services import removal
 from common.database.transactions import atomic
 from tests.support.factories import FollowFactory, UserFactory
+from tests.support.features.follows import assert_counters_equal_rows, remove_all_follows
 from tests.support.fixture_types import SignIn
-from tests.support.follows import assert_counters_equal_rows, remove_all_follows
 from tests.support.races import run_concurrently
 from tests.support.responses import assert_refused
 

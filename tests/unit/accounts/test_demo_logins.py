@@ -12,7 +12,7 @@ from accounts.auth.demo_password import PASSWORD, USERNAMES
 from accounts.models import User
 from accounts.services.auth.revocations import end_sessions_of_users
 from tests.support.factories import UserFactory
-from tests.support.third_party import app_of
+from tests.support.visitors.third_party import app_of
 from upkeep.doctor.demo import check_demo_accounts
 from upkeep.seeding.demo import read
 

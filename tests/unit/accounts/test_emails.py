@@ -13,10 +13,10 @@ from accounts.mail import texts as mails
 from accounts.models import QueuedMail, User
 from accounts.services.auth.password_reset import make_link
 from tests.support.factories import PASSWORD, UserFactory
+from tests.support.features.mailbox import deliver, link_in
+from tests.support.features.sessions import hello, log_in, refresh
 from tests.support.fixture_types import Rates, SignIn
-from tests.support.mailbox import deliver, link_in
 from tests.support.responses import assert_refused
-from tests.support.sessions import hello, log_in, refresh
 from upkeep.doctor.mail import check_mail
 
 pytestmark = pytest.mark.django_db

@@ -16,9 +16,9 @@ from accounts.auth import tokens
 from accounts.models import SpentRefresh, User
 from common.database.transactions import alias
 from common.http.revocation import revocations
+from tests.support.features.sessions import claims, hello, log_in, log_out, refresh, sign
 from tests.support.fixture_types import Rates
 from tests.support.responses import assert_refused
-from tests.support.sessions import claims, hello, log_in, log_out, refresh, sign
 
 
 def age_spent_tokens(seconds: int) -> None:

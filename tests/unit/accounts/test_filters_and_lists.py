@@ -13,10 +13,10 @@ from grpc_services.clients.filters import CONTEXTS, MAX_FILTERS
 from grpc_services.clients.lists import MAX_MEMBERS
 from grpc_services.domain.constants import MAX_LISTS
 from tests.support.factories import UserFactory
+from tests.support.features.timelines import Person
 from tests.support.fixture_types import Drain
 from tests.support.races import run_concurrently
 from tests.support.responses import assert_refused, published
-from tests.support.timelines import Person
 
 FILTERS, LISTS = "/users/me/filters", "/users/me/lists"
 both = pytest.mark.parametrize(("path", "field"), [(FILTERS, "phrase"), (LISTS, "name")])

@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.support.third_party import app_of
-from tests.support.timelines import Person
+from tests.support.features.timelines import Person
+from tests.support.visitors.third_party import app_of
 
 CHOSEN = {"notifies": True, "shows_reposts": False}
 DEFAULTS = {"notifies": False, "shows_reposts": True}

@@ -10,8 +10,8 @@ from accounts import services
 from accounts.models import Follow, FollowRequest, User
 from accounts.services.relations import follow_requests
 from tests.support.factories import FollowFactory, UserFactory
+from tests.support.features.follows import assert_counters_equal_rows
 from tests.support.fixture_types import SignIn
-from tests.support.follows import assert_counters_equal_rows
 from tests.support.responses import assert_refused, published
 
 

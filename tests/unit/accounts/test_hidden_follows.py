@@ -7,7 +7,7 @@ from accounts.models import User
 from accounts.selectors import suggestions
 from grpc_services.clients import accounts
 from tests.support.factories import UserFactory
-from tests.support.timelines import Person
+from tests.support.features.timelines import Person
 from tests.unit.accounts.test_discovery import suggested
 
 pytestmark = pytest.mark.embedded

@@ -7,7 +7,7 @@ from django.test import Client
 from accounts import services
 from accounts.models import Invitation, User
 from tests.support.factories import UserFactory
-from tests.support.moderation import make_moderator
+from tests.support.features.moderation import make_moderator
 
 GROUPS = "/admin/auth/group/"
 

@@ -7,8 +7,8 @@ import pytest
 from accounts.models import User
 from grpc_services.clients import accounts
 from grpc_services.clients.accounts import TweetIncrement
+from tests.support.features.timelines import Person
 from tests.support.fixture_types import Drain
-from tests.support.timelines import Person
 from tweets.models import Tweet
 
 pytestmark = pytest.mark.embedded

@@ -18,8 +18,8 @@ from accounts.mail.delivery import Outcome
 from accounts.models import QueuedMail, ResetRequest, User
 from accounts.services.mailing import send_due
 from common.errors import Unavailable
-from tests.support.certificates import Authority
-from tests.support.mail_server import MailServer
+from tests.support.servers.certificates import Authority
+from tests.support.servers.mail_server import MailServer
 from upkeep.doctor.findings import Finding
 from upkeep.doctor.mail import check_mail
 

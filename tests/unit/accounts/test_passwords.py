@@ -17,10 +17,10 @@ from accounts.models import User
 from accounts.passwords import normalize_password
 from common.http.revocation import revocations
 from tests.support.factories import PASSWORD, UserFactory
+from tests.support.features.sessions import hello, log_in, refresh
 from tests.support.fixture_types import Rates
 from tests.support.linear import assert_linear
 from tests.support.responses import assert_refused
-from tests.support.sessions import hello, log_in, refresh
 
 Change = Callable[[str], str]
 

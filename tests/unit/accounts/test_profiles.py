@@ -14,8 +14,8 @@ from common.errors import NotFound
 from messaging.models import OutboxEvent
 from tests.support.factories import PASSWORD, FollowFactory, TweetFactory, UserFactory
 from tests.support.fixture_types import Drain, SignIn
-from tests.support.invisible_text import BREAKING, INVISIBLE, VISIBLE
 from tests.support.responses import assert_refused, published
+from tests.support.samples.invisible_text import BREAKING, INVISIBLE, VISIBLE
 
 PRONOUNS = {"name": "pronouns", "value": "she"}
 

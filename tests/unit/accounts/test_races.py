@@ -14,7 +14,7 @@ from accounts.models import Follow, SpentRefresh, TweetCount, User
 from common.errors import Conflict, NotFound, Unauthenticated
 from grpc_services.clients.accounts import TweetIncrement
 from tests.support.factories import PASSWORD, FollowFactory, UserFactory
-from tests.support.follows import assert_counters_equal_rows, remove_all_follows
+from tests.support.features.follows import assert_counters_equal_rows, remove_all_follows
 from tests.support.races import kinds, run_concurrently
 from tests.support.responses import published
 

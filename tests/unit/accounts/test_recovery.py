@@ -21,9 +21,9 @@ from accounts.services.auth.password_reset import RESET_LINK_LIFETIME, make_link
 from common.errors import Unavailable
 from common.http.revocation import revocations
 from tests.support.factories import PASSWORD
+from tests.support.features.sessions import hello, log_in, refresh
 from tests.support.fixture_types import Rates, SignIn
 from tests.support.responses import assert_refused
-from tests.support.sessions import hello, log_in, refresh
 
 NEW = "correct horse"
 

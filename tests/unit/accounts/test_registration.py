@@ -10,8 +10,8 @@ from rest_framework.test import APIClient
 from accounts.models import User
 from accounts.usernames import RESERVED_USERNAMES
 from messaging.models import OutboxEvent
+from tests.support.features.sessions import hello
 from tests.support.responses import assert_refused, published
-from tests.support.sessions import hello
 
 pytestmark = pytest.mark.django_db
 

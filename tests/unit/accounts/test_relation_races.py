@@ -10,7 +10,7 @@ from accounts import services
 from accounts.models import Block, Follow, FollowRequest, Mute, User
 from common.errors import NotFound
 from tests.support.factories import UserFactory
-from tests.support.follows import assert_counters_equal_rows
+from tests.support.features.follows import assert_counters_equal_rows
 from tests.support.races import kinds, run_concurrently
 from tests.support.responses import published
 

@@ -11,13 +11,13 @@ from accounts.demo import list_with_public_password
 from accounts.models import FormerUsername, Invitation, User
 from hydration.invalidate import Change, drop
 from moderation.models import Case, LogEntry
-from tests.support.drafts import body_of, later, make_due
 from tests.support.factories import PASSWORD, UserFactory
-from tests.support.messages import send
+from tests.support.features.drafts import body_of, later, make_due
+from tests.support.features.messages import send
+from tests.support.features.timelines import Person
 from tests.support.races import run_concurrently
 from tests.support.responses import assert_refused
-from tests.support.third_party import app_of
-from tests.support.timelines import Person
+from tests.support.visitors.third_party import app_of
 from tweets.services.scheduling import post_due_drafts
 
 

@@ -14,8 +14,8 @@ from common.database.transactions import alias, atomic
 from common.http.revocation import KEY, revocations, user_member
 from common.redis.client import redis_client
 from deploy.local import claims
+from tests.support.features.sessions import hello, log_in, log_out, refresh
 from tests.support.responses import assert_refused
-from tests.support.sessions import hello, log_in, log_out, refresh
 
 pytestmark = pytest.mark.embedded
 

@@ -15,9 +15,9 @@ from accounts import services
 from accounts.models import SpentRefresh, User
 from common.errors import Unauthenticated
 from tests.support.factories import PASSWORD
+from tests.support.features.sessions import claims, hello, log_in, log_out, refresh, sign
 from tests.support.fixture_types import SignIn
 from tests.support.responses import assert_refused
-from tests.support.sessions import claims, hello, log_in, log_out, refresh, sign
 
 LEEWAY: timedelta = settings.SIMPLE_JWT["LEEWAY"]
 

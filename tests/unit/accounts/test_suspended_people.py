@@ -6,7 +6,7 @@ from django.test import Client
 from accounts import services
 from accounts.models import Follow, ListMember
 from tests.support.factories import PASSWORD
-from tests.support.timelines import Person
+from tests.support.features.timelines import Person
 
 
 @pytest.fixture

@@ -6,8 +6,8 @@ from django.core import mail
 from accounts import services
 from accounts.models import Follow, User
 from tests.support.factories import UserFactory
-from tests.support.moderation import CaseAdminClient, make_moderator
-from tests.support.timelines import Person
+from tests.support.features.moderation import CaseAdminClient, make_moderator
+from tests.support.features.timelines import Person
 from tests.unit.accounts.test_recovery import choose, forget, read_link
 
 USES = {

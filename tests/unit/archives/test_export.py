@@ -31,11 +31,11 @@ from notifications import own_data as of_notifications
 from notifications.models import AcceptedSender
 from operations.declaring import operations_of
 from tests.support.factories import PASSWORD, FollowFactory, TweetFactory
+from tests.support.features.jobs import export, make_export, run_jobs, start_export
+from tests.support.features.push import ENDPOINT, Device
+from tests.support.features.uploads import make_image, post_image, tiny_image
 from tests.support.fixture_types import Rates, SignIn
-from tests.support.jobs import export, make_export, run_jobs, start_export
-from tests.support.push import ENDPOINT, Device
-from tests.support.third_party import app_of
-from tests.support.uploads import make_image, post_image, tiny_image
+from tests.support.visitors.third_party import app_of
 from tweets.models import Tweet
 from tweets.selectors import own_data as of_tweets
 

@@ -3,8 +3,8 @@
 import pytest
 
 from common.text.html_text import as_text
-from tests.support.archive_samples import records_of, x_file, x_note, x_tweet, zipped
 from tests.support.linear import assert_linear
+from tests.support.samples.archives import records_of, x_file, x_note, x_tweet, zipped
 
 
 @pytest.mark.parametrize(

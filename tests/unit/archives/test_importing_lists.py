@@ -20,9 +20,9 @@ from accounts.models import (
 )
 from common.errors import NotFound
 from messaging.models import OutboxEvent
-from tests.support.archive_samples import BLOCKS, FOLLOWS, MUTES, import_file, own_zip
 from tests.support.factories import TweetFactory
-from tests.support.jobs import export
+from tests.support.features.jobs import export
+from tests.support.samples.archives import BLOCKS, FOLLOWS, MUTES, import_file, own_zip
 from tweets.models import Bookmark
 
 ELSEWHERE = "this is on another site"

@@ -21,8 +21,10 @@ from messaging.codec import decode
 from messaging.models import OutboxEvent
 from notifications.models import Notification
 from search.index import index
-from tests.support import media_samples
-from tests.support.archive_samples import (
+from tests.support.factories import TweetFactory
+from tests.support.features.timelines import Person
+from tests.support.samples import media as media_samples
+from tests.support.samples.archives import (
     import_file,
     import_with_videos,
     own_tweet,
@@ -33,8 +35,6 @@ from tests.support.archive_samples import (
     x_tweet,
     zipped,
 )
-from tests.support.factories import TweetFactory
-from tests.support.timelines import Person
 from tweets import handlers, services, trends
 from tweets.models import Origin, Tweet
 from tweets.selectors import listings, timelines

@@ -15,9 +15,16 @@ from archives.services.running import Runner
 from common.limits.media import MAX_ARCHIVE_BYTES
 from tests.support.channels import outage_of
 from tests.support.factories import PASSWORD
+from tests.support.features.jobs import (
+    download,
+    export,
+    make_export,
+    run_jobs,
+    start_export,
+    start_import,
+)
+from tests.support.features.uploads import make_image, post_image, stored_keys, tiny_image
 from tests.support.fixture_types import Drain, SignIn
-from tests.support.jobs import download, export, make_export, run_jobs, start_export, start_import
-from tests.support.uploads import make_image, post_image, stored_keys, tiny_image
 
 STRANGERS = "".join(f"nobody{number}\n" for number in range(150)).encode()
 

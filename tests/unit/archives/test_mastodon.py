@@ -6,7 +6,7 @@ from archives.reading import recognise
 from common.text.html_text import as_text
 from grpc_services.clients import media
 from notifications.models import Notification
-from tests.support.archive_samples import (
+from tests.support.samples.archives import (
     ACTOR,
     EVERYONE,
     as_file,
@@ -16,7 +16,7 @@ from tests.support.archive_samples import (
     toot,
     zipped,
 )
-from tests.support.media_samples import photo
+from tests.support.samples.media import photo
 from tweets.models import Tweet
 
 BOB = "https://other.example/users/bob"

@@ -11,13 +11,13 @@ from archives.reading.records import Unreadable
 from common.chat_ids import chat_id_of
 from common.ids import new_ids
 from media.models import Media, State
-from tests.support.archive_samples import import_file
 from tests.support.factories import TweetFactory
+from tests.support.features.jobs import export
+from tests.support.features.timelines import Person
+from tests.support.features.tweets import edit_under_block
+from tests.support.features.uploads import make_image, tiny_image
 from tests.support.fixture_types import Drain
-from tests.support.jobs import export
-from tests.support.timelines import Person
-from tests.support.tweets import edit_under_block
-from tests.support.uploads import make_image, tiny_image
+from tests.support.samples.archives import import_file
 from tests.unit.archives.test_export import lines
 from tweets.models import ChatTweet, Tweet
 from tweets.selectors.own_data import OWN_DATA

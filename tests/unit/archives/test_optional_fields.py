@@ -3,7 +3,7 @@
 import pytest
 
 from archives.reading.records import MISSING_MEDIA_MESSAGE
-from tests.support.archive_samples import (
+from tests.support.samples.archives import (
     ACTOR,
     EVERYONE,
     import_file,

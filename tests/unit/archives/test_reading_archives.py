@@ -13,7 +13,7 @@ import pytest
 from archives.reading import Unreadable, count, recognise, zips
 from archives.reading.records import MAX_ENTRIES, MAX_RECORD_LENGTH
 from common.limits.media import MEGABYTE
-from tests.support.archive_samples import (
+from tests.support.samples.archives import (
     FOLLOWS,
     as_file,
     outbox,

@@ -3,7 +3,7 @@
 import pytest
 
 from archives.reading import Problem, Unreadable, recognise
-from tests.support.archive_samples import BLOCKS, BOOKMARKS, FOLLOWS, MUTES, as_file, records_of
+from tests.support.samples.archives import BLOCKS, BOOKMARKS, FOLLOWS, MUTES, as_file, records_of
 
 SAMPLES = {"follows": FOLLOWS, "mutes": MUTES, "blocks": BLOCKS, "bookmarks": BOOKMARKS}
 

@@ -9,8 +9,9 @@ from media.models import Media
 from media.services import changes
 from messaging import draining
 from moderation.models import Action, Case
-from tests.support import jobs
-from tests.support.archive_samples import (
+from tests.support.features import jobs
+from tests.support.features.timelines import Person
+from tests.support.samples.archives import (
     import_file,
     import_with_videos,
     x_file,
@@ -19,8 +20,7 @@ from tests.support.archive_samples import (
     x_tweet,
     zipped,
 )
-from tests.support.media_samples import photo, video
-from tests.support.timelines import Person
+from tests.support.samples.media import photo, video
 from tweets import services
 from tweets.models import Tweet, TweetVersion
 

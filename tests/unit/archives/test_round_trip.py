@@ -12,8 +12,12 @@ from archives.importing import applying
 from archives.reading.own_archives import NOT_IMPORTED
 from archives.reading.records import PROFILE_SKIPPED_MESSAGE
 from archives.writing.sections import SECTIONS
-from tests.support import jobs
-from tests.support.archive_samples import (
+from tests.support.factories import PASSWORD, UserFactory
+from tests.support.features import jobs
+from tests.support.features.factors import enrol
+from tests.support.features.timelines import Person
+from tests.support.features.uploads import make_image, post_image
+from tests.support.samples.archives import (
     import_file,
     import_with_videos,
     own_tweet,
@@ -21,10 +25,6 @@ from tests.support.archive_samples import (
     x_file,
     x_tweet,
 )
-from tests.support.factories import PASSWORD, UserFactory
-from tests.support.factors import enrol
-from tests.support.timelines import Person
-from tests.support.uploads import make_image, post_image
 from tweets.models import Tweet
 
 # The sections that hold each model's rows.

@@ -10,9 +10,9 @@ from messaging import draining
 from messaging.pairing import storage
 from search.index import Tombstone, index
 from search.indexing import pairing
-from tests.support.audit import Audit, Scenario, differences
+from tests.support.features.audit import Audit, Scenario, differences
+from tests.support.features.timelines import Person
 from tests.support.fixture_types import Drain
-from tests.support.timelines import Person
 
 
 @pytest.fixture(autouse=True)

@@ -7,8 +7,8 @@ from django.core.files.storage import default_storage
 from accounts.models import User
 from archives import files
 from archives.models import Job
-from tests.support.audit import Audit
-from tests.support.jobs import make_export
+from tests.support.features.audit import Audit
+from tests.support.features.jobs import make_export
 
 
 def test_jobs_without_owner_or_file_and_stray_files_go(

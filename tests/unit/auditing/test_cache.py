@@ -12,7 +12,7 @@ from grpc_services.clients.tweets import Mention
 from hydration.audit import find_stale, iter_cached
 from hydration.codec import encode_relation, marks_key, relations_key, tweet_key, user_key
 from hydration.read import load
-from tests.support.audit import Audit, Scenario
+from tests.support.features.audit import Audit, Scenario
 from tweets import services
 from tweets.models import Like, Tweet
 from tweets.text.entities import dump_mentions

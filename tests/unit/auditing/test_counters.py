@@ -5,10 +5,10 @@ from django.core.management import CommandError, call_command
 from pytest_django import DjangoAssertNumQueries
 
 from accounts.models import User
-from tests.support.audit import Audit, Scenario
 from tests.support.factories import FollowFactory, TweetFactory
+from tests.support.features.audit import Audit, Scenario
+from tests.support.features.timelines import Person
 from tests.support.fixture_types import Drain
-from tests.support.timelines import Person
 from tweets.models import Tweet
 from upkeep.auditing import counters
 

@@ -1,7 +1,7 @@
 """The audit's checks `hashtags` and `threads`."""
 
-from tests.support.audit import Audit, Scenario
 from tests.support.factories import TweetFactory
+from tests.support.features.audit import Audit, Scenario
 from tweets.models import Tweet, TweetTag
 
 

@@ -10,7 +10,7 @@ from accounts import selectors, services
 from accounts.models import Passkey, User
 from accounts.services.auth.recovery_codes import replace_codes
 from common.ids import new_id
-from tests.support.factors import enrol
+from tests.support.features.factors import enrol
 
 LACKS_FACTORS = "has two-step log-in on, but no app or passkey"
 HAS_FACTORS = "has two-step log-in off, but passkeys or recovery codes"

@@ -13,10 +13,10 @@ from messaging.broker import broker
 from messaging.pairing import storage
 from messaging.relay import relay_all
 from messaging.worker import workers
-from tests.support.federating import account_of, share
-from tests.support.loopback_sites import respond
-from tests.support.media_samples import photo
-from tests.support.peers import Person
+from tests.support.features.federating import account_of, share
+from tests.support.samples.media import photo
+from tests.support.servers.loopback_sites import respond
+from tests.support.servers.peers import Person
 from tweets.models import Like, Tweet
 
 

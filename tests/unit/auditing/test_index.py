@@ -6,7 +6,7 @@ from django.utils import timezone
 from accounts.services import suspend
 from common.ids import new_id
 from search.index import Document, Tombstone, index
-from tests.support.audit import Audit, Scenario
+from tests.support.features.audit import Audit, Scenario
 from tweets.models import Tweet
 
 

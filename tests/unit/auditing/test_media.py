@@ -14,9 +14,8 @@ from media import files
 from media.models import Media, State
 from media.services import claims, encoding
 from messaging.pairing import storage
-from tests.support.audit import Audit
-from tests.support.fixture_types import Drain, SignIn
-from tests.support.uploads import (
+from tests.support.features.audit import Audit
+from tests.support.features.uploads import (
     loads,
     make_image,
     post_image,
@@ -24,6 +23,7 @@ from tests.support.uploads import (
     stored_keys,
     tiny_image,
 )
+from tests.support.fixture_types import Drain, SignIn
 from upkeep.auditing import runner
 
 

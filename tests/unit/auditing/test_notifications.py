@@ -10,7 +10,7 @@ from common.database.transactions import aliases
 from common.ids import EPOCH
 from messaging.models import OutboxEvent
 from notifications.models import Group, Inbox, Notification, State
-from tests.support.audit import Audit, Scenario
+from tests.support.features.audit import Audit, Scenario
 from tweets.models import Like
 from upkeep.auditing.notifications import CHECK
 

@@ -7,7 +7,7 @@ from django.utils import timezone
 from accounts.models import User
 from messaging.models import OutboxEvent
 from messaging.outbox import EVENT_RETENTION
-from tests.support.audit import Audit, Scenario, differences
+from tests.support.features.audit import Audit, Scenario, differences
 from upkeep.auditing import outbox
 
 CREATING = {source.event.routing_key for source in outbox._SOURCES}

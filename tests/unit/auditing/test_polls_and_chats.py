@@ -3,10 +3,10 @@
 import pytest
 
 from accounts.models import User
-from tests.support.audit import Audit
+from tests.support.features.audit import Audit
+from tests.support.features.polls import ask, read_poll, totals, vote
+from tests.support.features.timelines import Person
 from tests.support.fixture_types import Drain
-from tests.support.polls import ask, read_poll, totals, vote
-from tests.support.timelines import Person
 from tweets.models import ChatTweet, OpenPoll, Tweet, Vote
 
 pytestmark = pytest.mark.embedded

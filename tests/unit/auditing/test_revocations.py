@@ -9,7 +9,7 @@ from accounts import services
 from accounts.models import Revocation
 from common.http.revocation import KEY, user_member
 from common.redis.client import redis_client
-from tests.support.audit import Audit, Scenario
+from tests.support.features.audit import Audit, Scenario
 
 
 @pytest.mark.real

@@ -4,7 +4,7 @@ import pytest
 from django.core.management import CommandError, call_command
 
 from messaging.worker import workers
-from tests.support.audit import Scenario, differences
+from tests.support.features.audit import Scenario, differences
 from upkeep.auditing import runner
 
 # The parts that differ until the workers have handled a new tweet.

@@ -6,7 +6,7 @@ from django.core.management import call_command
 from accounts.services import suspend
 from common.ids import new_id
 from common.redis.client import redis_client
-from tests.support.audit import Audit, Scenario
+from tests.support.features.audit import Audit, Scenario
 
 
 def test_a_missing_entry_is_found_and_repaired(scenario: Scenario, audit: Audit) -> None:

@@ -8,7 +8,7 @@ import pytest
 
 from benchmarks.cpu import Meter, find_parent, is_process, read_trees
 from benchmarks.stopwatch import Stopwatch
-from tests.support.programs import need_proc
+from tests.support.plugins.programs import need_proc
 
 SECONDS = 0.2
 ENOUGH = SECONDS - 0.02  # /proc counts in steps of 10 ms

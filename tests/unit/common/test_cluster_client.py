@@ -13,8 +13,8 @@ from redis.cluster import RedisCluster
 from common.errors import OUTAGES
 from common.redis.client import redis_client
 from deploy.local.redis_cluster import RedisClusterServers, Security
-from tests.support.certificates import Authority
-from tests.support.redis_cluster import make_cluster, on_cluster
+from tests.support.servers.certificates import Authority
+from tests.support.servers.redis_cluster import make_cluster, on_cluster
 from upkeep import doctor, probes
 
 pytestmark = [pytest.mark.real, pytest.mark.slow]

@@ -13,7 +13,7 @@ from django.db import OperationalError, connections
 from common.postgresql import deadlines, waiting
 from common.postgresql.base import DatabaseWrapper, breaker
 from common.resilience.breakers import FAILURE_THRESHOLD
-from tests.support.proxy import Proxy
+from tests.support.servers.proxy import Proxy
 
 pytestmark = [pytest.mark.real, pytest.mark.django_db]
 

@@ -10,7 +10,7 @@ from django.db import connections
 from common.postgresql import base
 from deploy.local.conditions import wait_until
 from tests.support.channels import CLOSED_PORT
-from tests.support.own_postgres import postgres_url, run_postgres
+from tests.support.servers.own_postgres import postgres_url, run_postgres
 from twitter_project.settings.databases import read_database_url
 
 pytestmark = [pytest.mark.django_db, pytest.mark.system]

@@ -5,7 +5,7 @@ import unicodedata
 import pytest
 
 from common.text.invisible import breaks_line, is_invisible
-from tests.support.invisible_text import BREAKING, INVISIBLE, VISIBLE
+from tests.support.samples.invisible_text import BREAKING, INVISIBLE, VISIBLE
 
 
 @pytest.mark.parametrize("text", INVISIBLE)

@@ -7,7 +7,7 @@ from common.text.length import measure
 from common.text.links import find_links, find_links_and_private_urls
 from common.text.mentions import find_mentions
 from tests.support.linear import assert_linear
-from tests.support.public_data import read_conformance
+from tests.support.samples.public_data import read_conformance
 
 
 def links(text: str) -> list[str]:

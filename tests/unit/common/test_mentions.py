@@ -8,7 +8,7 @@ from accounts.usernames import is_username
 from common.fediverse.handles import drop_own_host, find_mentioned_names
 from common.text.mentions import find_mentions
 from tests.support.linear import assert_linear
-from tests.support.public_data import read_conformance
+from tests.support.samples.public_data import read_conformance
 
 
 def mentions(text: str) -> list[str]:

@@ -15,7 +15,7 @@ from common.http import multipart
 from common.http.multipart import IS_UPLOAD, receive_multipart
 from common.limits import media
 from common.storage import uploads
-from tests.support.uploading import AFTER_FILE, BEFORE_FILE, CONTENT_TYPE
+from tests.support.visitors.uploading import AFTER_FILE, BEFORE_FILE, CONTENT_TYPE
 
 BODY = BEFORE_FILE + bytes(100_000) + AFTER_FILE
 

@@ -10,8 +10,8 @@ from pytest_django import Settings
 
 from common.outgoing.client import Client, Failed, Post, Refused, Response
 from common.outgoing.public_addresses import is_public, may_connect
-from tests.support.certificates import Authority
-from tests.support.loopback_sites import Route, Site, hang, repeat, respond
+from tests.support.servers.certificates import Authority
+from tests.support.servers.loopback_sites import Route, Site, hang, repeat, respond
 
 PUBLIC = [
     "1.1.1.1",

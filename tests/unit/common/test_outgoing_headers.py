@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from common.outgoing.client import Client, Download, Failed, Post
-from tests.support.certificates import Authority
-from tests.support.loopback_sites import Site, respond
+from tests.support.servers.certificates import Authority
+from tests.support.servers.loopback_sites import Site, respond
 
 HTML = {"Content-Type": "text/html"}
 ALLOWED = {

@@ -31,9 +31,9 @@ from common.http.authentication import find_viewer_id
 from common.http.revocation import revocations
 from common.http.serializers import StrictSerializer, TextField, read_body
 from common.http.views import PlainView
+from tests.support.features.sessions import claims, sign
 from tests.support.fixture_types import Rates
 from tests.support.plain_views import Call, Served, by_drf
-from tests.support.sessions import claims, sign
 from twitter_project import urls
 
 ERRORS: dict[str, Exception] = {

@@ -20,7 +20,7 @@ from common.postgresql.prepared import MAX_STATEMENTS
 from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.stack import pgbouncer
-from tests.support.programs import need_default_servers, require_program
+from tests.support.plugins.programs import need_default_servers, require_program
 
 AWKWARD = "it's 100% %(id)s \\ $1"
 NEXT = PreparedStatement("SELECT %(number)s + 1")

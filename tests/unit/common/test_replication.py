@@ -13,7 +13,7 @@ from common.redis.commands import run, run_all
 from common.redis.nodes import nodes
 from deploy.local.conditions import wait_until
 from deploy.local.redis_cluster import Node, RedisClusterServers
-from tests.support.redis_cluster import make_cluster, node_of, on_cluster, with_redis
+from tests.support.servers.redis_cluster import make_cluster, node_of, on_cluster, with_redis
 
 pytestmark = [pytest.mark.real, pytest.mark.slow, pytest.mark.long]
 

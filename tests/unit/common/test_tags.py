@@ -5,7 +5,7 @@ from hypothesis import strategies as st
 
 from common.text.tags import find_hashtags, hashtags
 from tests.support.linear import assert_linear
-from tests.support.public_data import read_conformance
+from tests.support.samples.public_data import read_conformance
 
 
 @pytest.mark.parametrize("section", ["hashtags", "hashtags_from_astral"])

@@ -22,8 +22,8 @@ from common.redis.client import redis_client
 from messaging.backends.rabbitmq.broker import RabbitMQBroker
 from messaging.broker import Message
 from search.backends.elasticsearch import ElasticsearchIndex
+from tests.support.servers.tls_servers import Servers, serving
 from tests.support.settings import read_settings
-from tests.support.tls_servers import Servers, serving
 from upkeep import doctor, probes
 
 pytestmark = pytest.mark.django_db

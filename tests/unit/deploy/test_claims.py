@@ -17,7 +17,7 @@ from deploy.local import claims
 from deploy.local.conditions import wait_until
 from deploy.local.errors import DeployError
 from tests.support.commands import run
-from tests.support.own_data import MAX_WORKERS, worker_variables
+from tests.support.plugins.own_data import MAX_WORKERS, worker_variables
 
 pytestmark = pytest.mark.real
 

@@ -11,7 +11,7 @@ import pytest
 
 from deploy.services import installation, programs, unpacking
 from tests.support.commands import ROOT
-from tests.support.programs import require_program
+from tests.support.plugins.programs import require_program
 
 
 @pytest.fixture(scope="module")

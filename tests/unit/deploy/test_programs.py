@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from deploy.services import programs
-from tests.support.programs import require_program
+from tests.support.plugins.programs import require_program
 
 
 def add_program(path: Path) -> Path:

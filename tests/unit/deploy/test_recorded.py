@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from deploy.local import daemons
-from tests.support.programs import require_program
+from tests.support.plugins.programs import require_program
 
 
 @pytest.mark.parametrize("has_proc", [True, False])

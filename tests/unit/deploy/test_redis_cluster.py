@@ -6,7 +6,7 @@ from redis.cluster import ClusterNode, RedisCluster
 from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.local.redis_cluster import SLOT_COUNT, RedisClusterServers
-from tests.support.redis_cluster import make_cluster
+from tests.support.servers.redis_cluster import make_cluster
 
 pytestmark = [pytest.mark.real, pytest.mark.slow, pytest.mark.long]
 

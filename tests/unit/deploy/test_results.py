@@ -9,7 +9,7 @@ from deploy.local.errors import DeployError
 from deploy.results import Results, summarise
 from deploy.runs import EMBEDDED
 from tests.support.commands import run
-from tests.support.reporting import LAST_LINES
+from tests.support.plugins.reporting import LAST_LINES
 
 EXAMPLES = """
 import pytest

@@ -5,9 +5,9 @@ import pytest
 from django.test import Client
 
 from common.observability.metrics import FEDERATION_ACTIVITIES
-from tests.support.federating import share
-from tests.support.moderation import make_moderator
-from tests.support.peers import Person
+from tests.support.features.federating import share
+from tests.support.features.moderation import make_moderator
+from tests.support.servers.peers import Person
 from tests.unit.mastodon_api.conftest import alices  # noqa: F401 fixture
 from tests.unit.web.conftest import visit  # noqa: F401 fixture
 

@@ -8,8 +8,8 @@ from django.urls import resolve
 from accounts import services as accounts
 from common.fediverse.ids import tweet_uri, user_uri
 from federation import urls
-from tests.support.federating import HOST, SITE_URL, account_of, share
-from tests.support.peers import (
+from tests.support.features.federating import HOST, SITE_URL, account_of, share
+from tests.support.servers.peers import (
     rsa_key,
 )
 from tweets.models import Tweet

@@ -8,8 +8,8 @@ from accounts import services as accounts
 from accounts.models import Follow
 from common.fediverse.ids import tweet_uri, user_uri
 from federation.models import Incoming
-from tests.support.federating import account_of
-from tests.support.peers import edit_of
+from tests.support.features.federating import account_of
+from tests.support.servers.peers import edit_of
 from tweets.models import Tweet
 
 

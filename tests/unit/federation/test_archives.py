@@ -15,10 +15,10 @@ from federation.models import Failure, ImportLookup
 from federation.services import site
 from federation.services.remote import import_lookups, import_queue
 from grpc_services.clients.federation import look_up_for_import
-from tests.support import jobs
-from tests.support.federating import account_of, share, tweet_of
-from tests.support.loopback_sites import respond
-from tests.support.peers import Person, serve_json
+from tests.support.features import jobs
+from tests.support.features.federating import account_of, share, tweet_of
+from tests.support.servers.loopback_sites import respond
+from tests.support.servers.peers import Person, serve_json
 from tweets.models import Bookmark, Tweet
 
 

@@ -7,7 +7,7 @@ from federation.models import Actor, Incoming
 from federation.services import saving
 from federation.services.remote import posts
 from grpc_services.clients.remote_tweets import RemotePost
-from tests.support.federating import account_of, tweet_of
+from tests.support.features.federating import account_of, tweet_of
 from tweets.models import Tweet
 
 

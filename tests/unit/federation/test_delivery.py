@@ -15,9 +15,9 @@ from federation.models import (
 )
 from federation.services.pruning import prune_federation
 from tests.support.draining import drain
-from tests.support.federating import account_of
-from tests.support.loopback_sites import hang, respond
-from tests.support.peers import Person
+from tests.support.features.federating import account_of
+from tests.support.servers.loopback_sites import hang, respond
+from tests.support.servers.peers import Person
 
 
 @pytest.fixture(autouse=True)

@@ -14,9 +14,16 @@ from django.test import Client
 from accounts.models import Block, Follow, User
 from common.fediverse.ids import tweet_uri, user_uri
 from federation.models import Holder
-from tests.support.federating import HOST, SITE_URL, account_of, tweet_of
-from tests.support.loopback_sites import respond
-from tests.support.peers import ACTIVITY_JSON, EVERYONE, Person, digest_of, edit_of, serve_json
+from tests.support.features.federating import HOST, SITE_URL, account_of, tweet_of
+from tests.support.servers.loopback_sites import respond
+from tests.support.servers.peers import (
+    ACTIVITY_JSON,
+    EVERYONE,
+    Person,
+    digest_of,
+    edit_of,
+    serve_json,
+)
 from tweets.models import Tweet
 
 STREAMS = "https://www.w3.org/ns/activitystreams"

@@ -18,9 +18,9 @@ from federation.selectors import policies
 from federation.services.remote import restricting
 from moderation.models import LogEntry
 from tests.support.factories import UserFactory
-from tests.support.federating import HOST, account_of
-from tests.support.loopback_sites import respond
-from tests.support.peers import (
+from tests.support.features.federating import HOST, account_of
+from tests.support.servers.loopback_sites import respond
+from tests.support.servers.peers import (
     Person,
 )
 from tweets.models import Like

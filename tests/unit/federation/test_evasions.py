@@ -12,9 +12,9 @@ from common.fediverse.ids import tweet_uri, user_uri
 from grpc_services.clients import media
 from moderation.models import Report, Snapshot
 from tests.support.draining import drain
-from tests.support.federating import account_of, share, tweet_of
-from tests.support.link_previews import LinkedSite, image_route, redirect
-from tests.support.peers import Person, edit_of, serve_json
+from tests.support.features.federating import account_of, share, tweet_of
+from tests.support.features.link_previews import LinkedSite, image_route, redirect
+from tests.support.servers.peers import Person, edit_of, serve_json
 from tests.unit.mastodon_api.conftest import upload
 from tweets import services as tweets
 from tweets.models import Tweet

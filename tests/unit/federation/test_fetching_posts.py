@@ -3,9 +3,9 @@
 import pytest
 
 from common.fediverse.ids import user_uri
-from tests.support.federating import HOST, account_of, share, tweet_of
-from tests.support.loopback_sites import respond
-from tests.support.peers import serve_json
+from tests.support.features.federating import HOST, account_of, share, tweet_of
+from tests.support.servers.loopback_sites import respond
+from tests.support.servers.peers import serve_json
 from tweets.models import Tweet
 
 

@@ -5,7 +5,7 @@ import pytest
 from accounts import services as accounts
 from grpc_services.clients import remote_people
 from tests.support.factories import PASSWORD
-from tests.support.remote import make_remote_user
+from tests.support.features.remote import make_remote_user
 
 
 def follow(user, person):

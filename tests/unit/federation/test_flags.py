@@ -4,7 +4,7 @@ import json
 
 from common.fediverse.ids import tweet_uri, user_uri
 from moderation.models import Report, Snapshot
-from tests.support.federating import SITE_URL, account_of, tweet_of
+from tests.support.features.federating import SITE_URL, account_of, tweet_of
 
 
 def test_a_flag_reports_only_what_its_host_got(fediverse, dora, alice, bob, post):

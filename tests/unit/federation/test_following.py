@@ -7,8 +7,8 @@ from accounts.models import Follow, FollowRequest
 from common.errors import Invalid
 from common.fediverse.ids import user_uri
 from federation.models import SentFollow
-from tests.support.federating import account_of, share, tweet_of
-from tests.support.peers import Person
+from tests.support.features.federating import account_of, share, tweet_of
+from tests.support.servers.peers import Person
 from tweets.models import Tweet
 from upkeep.auditing import federation as audit
 

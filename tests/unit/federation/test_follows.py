@@ -8,10 +8,10 @@ from common.fediverse.ids import tweet_uri, user_uri
 from federation.models import Follower, Holder, Refresh
 from federation.services.delivery import relations
 from notifications.models import Notification
-from tests.support.federating import account_of, share
-from tests.support.follows import assert_counters_equal_rows
-from tests.support.loopback_sites import respond
-from tests.support.peers import Person, verify
+from tests.support.features.federating import account_of, share
+from tests.support.features.follows import assert_counters_equal_rows
+from tests.support.servers.loopback_sites import respond
+from tests.support.servers.peers import Person, verify
 
 
 def test_a_follow_is_accepted_with_a_signed_activity(fediverse, peer, dora, alice):

@@ -17,7 +17,7 @@ from federation.models import (
 )
 from grpc_services.people import acting
 from tests.support.factories import RegistrationFactory
-from tests.support.peers import (
+from tests.support.servers.peers import (
     ACTIVITY_JSON,
     serve_json,
 )

@@ -22,9 +22,9 @@ from federation.services.pruning import prune_federation
 from federation.services.remote import actors
 from notifications.models import Notification
 from tests.support.channels import outage_of
-from tests.support.federating import account_of
-from tests.support.loopback_sites import hang, respond
-from tests.support.peers import Peer, Person, pem_of, rsa_key, serve_json, verify
+from tests.support.features.federating import account_of
+from tests.support.servers.loopback_sites import hang, respond
+from tests.support.servers.peers import Peer, Person, pem_of, rsa_key, serve_json, verify
 from tweets.models import Like, Tweet
 
 

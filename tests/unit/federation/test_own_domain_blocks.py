@@ -21,7 +21,7 @@ from grpc_services.clients.remote_people import RemoteProfile
 from hydration.audiences import load_for_viewers
 from notifications.services import slicing
 from tests.support.draining import drain
-from tests.support.remote import make_remote_tweet, make_remote_user
+from tests.support.features.remote import make_remote_tweet, make_remote_user
 from tweets.models import Like, Tweet
 
 PATH = "/users/me/domain-blocks"

@@ -5,9 +5,9 @@ import pytest
 from accounts import services as accounts
 from accounts.models import DomainBlock
 from archives.reading import Unreadable
-from tests.support import jobs
-from tests.support.archive_samples import import_file, records_of
-from tests.support.remote import make_remote_user
+from tests.support.features import jobs
+from tests.support.features.remote import make_remote_user
+from tests.support.samples.archives import import_file, records_of
 
 
 def domains_of(user):

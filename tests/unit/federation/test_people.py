@@ -14,11 +14,11 @@ from federation.models import Actor, Lane
 from grpc_services.clients import remote_people
 from moderation.models import Case
 from notifications.models import Notification
-from tests.support import jobs
-from tests.support.federating import HOST, account_of
-from tests.support.loopback_sites import respond
-from tests.support.media_samples import photo
-from tests.support.peers import Person
+from tests.support.features import jobs
+from tests.support.features.federating import HOST, account_of
+from tests.support.samples.media import photo
+from tests.support.servers.loopback_sites import respond
+from tests.support.servers.peers import Person
 from tweets.models import Tweet
 
 

@@ -10,7 +10,7 @@ from accounts.models import User
 from common.fediverse.ids import tweet_uri, user_uri
 from federation.models import Actor, ReceivedActivity
 from federation.services.remote.unused_people import prune_people
-from tests.support.federating import account_of, tweet_of
+from tests.support.features.federating import account_of, tweet_of
 from tweets.models import Gap, RemoteTweet, Tweet
 from tweets.services import remove_tweets
 from tweets.services.remote_pruning import prune_remote_posts

@@ -27,9 +27,9 @@ from grpc_services.clients import enforcement
 from messaging.codec import decode
 from messaging.models import OutboxEvent
 from tests.support.draining import drain
-from tests.support.federating import SITE_URL, account_of, share
-from tests.support.media_samples import photo
-from tests.support.peers import EVERYONE, Person, verify
+from tests.support.features.federating import SITE_URL, account_of, share
+from tests.support.samples.media import photo
+from tests.support.servers.peers import EVERYONE, Person, verify
 
 
 @pytest.fixture(autouse=True)

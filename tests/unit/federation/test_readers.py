@@ -17,8 +17,8 @@ from federation.protocol.remote_actors import read_actor, read_webfinger
 from grpc_services.clients import remote_people
 from grpc_services.domain import constants
 from tests.support.examples import scaled_examples
-from tests.support.federating import HOST, SITE_URL
-from tests.support.peers import ACTIVITY_JSON, EVERYONE, pem_of, rsa_key
+from tests.support.features.federating import HOST, SITE_URL
+from tests.support.servers.peers import ACTIVITY_JSON, EVERYONE, pem_of, rsa_key
 
 THEIRS, THIRD = "https://their.example", "https://third.example/1"
 DORA, ALICE, TWEET = f"{THEIRS}/dora", f"{SITE_URL}/ap/users/7", f"{SITE_URL}/ap/tweets/8"

@@ -7,7 +7,7 @@ import pytest
 
 from federation.errors import REASONS, Dropped
 from federation.protocol.posts import read_post
-from tests.support.peers import EVERYONE
+from tests.support.servers.peers import EVERYONE
 
 URL = "https://far.example/1"
 NOTE = {"id": URL, "type": "Note", "attributedTo": "https://far.example/dora", "content": "hi"}

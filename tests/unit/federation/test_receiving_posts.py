@@ -10,8 +10,8 @@ from accounts.models import User
 from common.fediverse.ids import tweet_uri, user_uri
 from federation.errors import REASONS
 from federation.models import Refusal
-from tests.support.federating import HOST, SITE_URL, account_of, share, tweet_of
-from tests.support.peers import EVERYONE, Person, edit_of
+from tests.support.features.federating import HOST, SITE_URL, account_of, share, tweet_of
+from tests.support.servers.peers import EVERYONE, Person, edit_of
 from tweets.models import Tweet, TweetVersion
 from tweets.services import remove_tweets
 from tweets.text.entities import load_mentions

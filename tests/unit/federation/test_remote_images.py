@@ -19,14 +19,14 @@ from media import files
 from media.models import Media
 from media.services import bans, encoding, evicting, pruning, remote_uploads
 from tests.support.draining import drain
-from tests.support.federating import account_of, tweet_of
-from tests.support.link_previews import LinkedSite, card_of, image_route, redirect
-from tests.support.live import live_process
-from tests.support.loopback_sites import respond
-from tests.support.media_samples import animated_gif, photo, video
-from tests.support.peers import edit_of
-from tests.support.remote import make_remote_tweet
-from tests.support.timelines import Person
+from tests.support.features.federating import account_of, tweet_of
+from tests.support.features.link_previews import LinkedSite, card_of, image_route, redirect
+from tests.support.features.live import live_process
+from tests.support.features.remote import make_remote_tweet
+from tests.support.features.timelines import Person
+from tests.support.samples.media import animated_gif, photo, video
+from tests.support.servers.loopback_sites import respond
+from tests.support.servers.peers import edit_of
 from tests.unit.mastodon_api.test_streaming import Socket, deliver_all
 from tweets.models import TweetMedia, TweetVersion
 

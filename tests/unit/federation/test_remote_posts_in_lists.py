@@ -14,11 +14,11 @@ from grpc_services.clients.tweets import FollowedTag
 from search.index import index
 from search.indexing import routing
 from search.indexing.rebuild import rebuild
-from tests.support import peers
-from tests.support.federating import account_of
-from tests.support.live import live_process
-from tests.support.remote import make_remote_tweet, make_remote_user
-from tests.support.timelines import Person
+from tests.support.features.federating import account_of
+from tests.support.features.live import live_process
+from tests.support.features.remote import make_remote_tweet, make_remote_user
+from tests.support.features.timelines import Person
+from tests.support.servers import peers
 from tests.unit.mastodon_api.test_streaming import Socket, deliver_all
 from tests.unit.search.conftest import _prepared_index, empty_index  # noqa: F401 fixtures
 from tweets import trending_tweets, trends

@@ -7,8 +7,8 @@ from accounts.models import User
 from feed.storage import reads
 from grpc_services.clients import remote_people
 from notifications.models import Inbox, Notification, State
-from tests.support.remote import make_remote_tweet, make_remote_user
-from tests.support.timelines import Person
+from tests.support.features.remote import make_remote_tweet, make_remote_user
+from tests.support.features.timelines import Person
 
 
 def list_kinds(user):

@@ -14,10 +14,10 @@ from grpc_services.clients.moderation import ForwardedReport
 from messaging.models import OutboxEvent
 from moderation.models import Report, Snapshot
 from notifications.models import Notification
-from tests.support.federating import account_of
-from tests.support.moderation import CaseAdminClient, make_moderator, report
-from tests.support.remote import make_remote_tweet, make_remote_user
-from tests.support.timelines import Person
+from tests.support.features.federating import account_of
+from tests.support.features.moderation import CaseAdminClient, make_moderator, report
+from tests.support.features.remote import make_remote_tweet, make_remote_user
+from tests.support.features.timelines import Person
 
 HOST = "far.example"
 

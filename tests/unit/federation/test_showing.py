@@ -10,8 +10,8 @@ from common.fediverse.handles import shorten_handle
 from common.fediverse.ids import tweet_uri
 from common.times import to_ms
 from federation.models import Lookup
-from tests.support.peers import ACTIVITY_JSON
-from tests.support.remote import make_remote_tweet, make_remote_user
+from tests.support.features.remote import make_remote_tweet, make_remote_user
+from tests.support.servers.peers import ACTIVITY_JSON
 from tests.unit.federation import test_gateways
 
 no_spare_thread = test_gateways.no_spare_thread

@@ -16,9 +16,9 @@ from hypothesis import strategies as st
 from federation.protocol import signatures
 from federation.protocol.signatures import BadSignature, Request
 from tests.support.examples import scaled_examples
-from tests.support.federating import HOST, SITE_URL
-from tests.support.loopback_sites import Received
-from tests.support.peers import digest_of, pem_of, rsa_key, verify
+from tests.support.features.federating import HOST, SITE_URL
+from tests.support.servers.loopback_sites import Received
+from tests.support.servers.peers import digest_of, pem_of, rsa_key, verify
 
 KEY_URI = "https://their.example/users/dora#main-key"
 BODY = b'{"type": "Like"}'

@@ -3,7 +3,7 @@
 import pytest
 
 from common.errors import Forbidden
-from tests.support.remote import make_remote_tweet, make_remote_user
+from tests.support.features.remote import make_remote_tweet, make_remote_user
 from tweets.models import TweetTag
 
 

@@ -12,8 +12,8 @@ from federation.models import DEAD_AFTER, Addressee, Host, SentFollow, SentLike
 from federation.services.pruning import prune_federation
 from notifications.models import MailSetting
 from notifications.services.mailing import mail_unread
-from tests.support.federating import account_of, tweet_of
-from tests.support.peers import Person
+from tests.support.features.federating import account_of, tweet_of
+from tests.support.servers.peers import Person
 from tweets.models import DraftReference
 
 

@@ -7,9 +7,9 @@ from common.text.length import measure
 from common.text.tweet_urls import parse_tweet_url
 from grpc_services.clients import remote_people
 from grpc_services.domain.link_previews import list_links
-from tests.support.drafts import DRAFTS, body_of, make_due, posted, save, schedule
-from tests.support.federating import share
-from tests.support.remote import make_remote_tweet, make_remote_user
+from tests.support.features.drafts import DRAFTS, body_of, make_due, posted, save, schedule
+from tests.support.features.federating import share
+from tests.support.features.remote import make_remote_tweet, make_remote_user
 from tweets import selectors
 from tweets.models import Draft, Tweet
 from tweets.services.backfill import backfill_tweets

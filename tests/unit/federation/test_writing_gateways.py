@@ -6,9 +6,9 @@ import pytest
 
 from accounts.models import User
 from federation.models import Lookup
-from tests.support.drafts import later, save
-from tests.support.html_forms import submit
-from tests.support.remote import make_remote_tweet
+from tests.support.features.drafts import later, save
+from tests.support.features.remote import make_remote_tweet
+from tests.support.visitors.html_forms import submit
 from tests.unit.federation import test_gateways, test_writing
 from tests.unit.federation.test_writing import HANDLE, REMEDY, recipients
 from tweets.models import Tweet

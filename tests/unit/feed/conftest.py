@@ -1,7 +1,7 @@
 import pytest
 
 from accounts.models import User
-from tests.support.timelines import Person, deliver_all
+from tests.support.features.timelines import Person, deliver_all
 
 
 @pytest.fixture

@@ -6,7 +6,7 @@ from feed.repair import rebuilding
 from feed.storage import reads, writes
 from feed.storage.reads import Timeline
 from feed.storage.redis_lists import SLACK
-from tests.support.redis_lists import insert, push, put, raw
+from tests.support.features.redis_lists import insert, push, put, raw
 
 pytestmark = pytest.mark.embedded
 

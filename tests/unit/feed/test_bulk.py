@@ -9,7 +9,7 @@ from feed.handlers import BULK
 from feed.storage import reads
 from messaging.worker import Delivery
 from tests.support.factories import UserFactory
-from tests.support.timelines import Person, deliver, deliver_all, pending
+from tests.support.features.timelines import Person, deliver, deliver_all, pending
 from tweets import services as tweets
 
 

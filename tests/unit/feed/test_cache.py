@@ -15,8 +15,8 @@ from hydration import leases
 from hydration.codec import marks_key, tweet_key, user_key
 from hydration.invalidate import Change, drop
 from hydration.read import load
-from tests.support.redis_lists import put, raw
-from tests.support.timelines import Person, deliver_all, pending
+from tests.support.features.redis_lists import put, raw
+from tests.support.features.timelines import Person, deliver_all, pending
 from tweets import services
 from tweets.handlers import WORKER as TWEETS_WORKER
 from tweets.models import Tweet

@@ -4,7 +4,7 @@ import random
 
 import pytest
 
-from tests.support.timelines import Person, deliver_all
+from tests.support.features.timelines import Person, deliver_all
 
 # real commits, because the cache is invalidated after them
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("bob_follows_alice")]

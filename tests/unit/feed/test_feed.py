@@ -16,8 +16,8 @@ from messaging.events import FanOutSliced
 from messaging.models import OutboxEvent
 from messaging.worker import Delivery
 from tests.support.factories import UserFactory
-from tests.support.redis_lists import push, raw
-from tests.support.timelines import Person, deliver, deliver_again, deliver_all, pending
+from tests.support.features.redis_lists import push, raw
+from tests.support.features.timelines import Person, deliver, deliver_again, deliver_all, pending
 
 # real commits, because the cache is invalidated after them
 pytestmark = pytest.mark.django_db(transaction=True)

@@ -15,7 +15,7 @@ from feed.storage import reads, writes
 from messaging.events import TweetCreated
 from messaging.models import OutboxEvent
 from tests.support.factories import UserFactory
-from tests.support.timelines import Person, deliver_all
+from tests.support.features.timelines import Person, deliver_all
 
 # real commits, because the cache is invalidated after them
 pytestmark = [

@@ -10,7 +10,7 @@ from feed import older_entries
 from feed.repair import expected
 from feed.storage import keys, writes
 from tests.support.factories import UserFactory
-from tests.support.timelines import Person, deliver_all
+from tests.support.features.timelines import Person, deliver_all
 
 # real commits, because the cache is invalidated after them
 pytestmark = [

@@ -8,8 +8,8 @@ from deploy.local import claims
 from feed import pages, timeline
 from feed.serializers import MAX_OFFSET
 from feed.storage import keys, reads, writes
-from tests.support.redis_lists import raw
-from tests.support.timelines import Person, deliver_all, expected_entries
+from tests.support.features.redis_lists import raw
+from tests.support.features.timelines import Person, deliver_all, expected_entries
 from tweets.models import Tweet
 
 # real commits, because the cache is invalidated after them

@@ -4,8 +4,8 @@ from typing import Any
 
 from accounts.models import User
 from tests.support.factories import FollowFactory, UserFactory
-from tests.support.timelines import Person
-from tests.support.tweets import write
+from tests.support.features.timelines import Person
+from tests.support.features.tweets import write
 
 
 def read(reader: Person, list_id: int, **query: Any) -> tuple[list[int], str | None]:

@@ -6,7 +6,7 @@ from common.redis.client import redis_client
 from feed import pages
 from feed.storage import keys, reads
 from feed.storage.reads import Timeline
-from tests.support.redis_lists import put
+from tests.support.features.redis_lists import put
 
 pytestmark = pytest.mark.embedded
 

@@ -8,8 +8,8 @@ from accounts import services
 from common.database.transactions import alias
 from feed.repair.differences import compare
 from feed.storage import writes
-from tests.support.redis_lists import raw
-from tests.support.timelines import Person, deliver, deliver_all, expected_entries, pending
+from tests.support.features.redis_lists import raw
+from tests.support.features.timelines import Person, deliver, deliver_all, expected_entries, pending
 
 # real commits, because the cache is invalidated after them
 pytestmark = pytest.mark.django_db(transaction=True)

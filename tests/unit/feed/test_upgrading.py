@@ -10,9 +10,9 @@ from feed.repair.upgrading import drop_incomplete_timelines
 from feed.storage import reads
 from messaging.events import PullEnded
 from messaging.outbox import publish
-from tests.support.serving import start
+from tests.support.features.timelines import Person, deliver, deliver_all, pending
+from tests.support.servers.serving import start
 from tests.support.settings import read_settings
-from tests.support.timelines import Person, deliver, deliver_all, pending
 
 pytestmark = pytest.mark.django_db(transaction=True, databases="__all__")
 

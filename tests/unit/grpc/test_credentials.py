@@ -24,7 +24,7 @@ from grpc_services.clients.calls import call
 from grpc_services.generated import user_service_pb2 as pb
 from grpc_services.generated.user_service_pb2_grpc import UserStub
 from grpc_services.servers import GRPC_SERVICE_NAMES, Server
-from tests.support.certificates import DAY, Authority
+from tests.support.servers.certificates import DAY, Authority
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

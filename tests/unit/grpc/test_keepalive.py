@@ -11,7 +11,7 @@ from grpc_services.channels import network_channel
 from grpc_services.generated import user_service_pb2 as pb
 from grpc_services.generated.user_service_pb2_grpc import UserStub
 from grpc_services.servers import Server
-from tests.support.proxy import Proxy
+from tests.support.servers.proxy import Proxy
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.slow]
 

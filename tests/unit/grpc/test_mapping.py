@@ -8,7 +8,7 @@ import pytest
 from grpc_services.clients.tweets import TWEET, Entities, Hashtag
 from grpc_services.generated import tweet_service_pb2 as pb
 from grpc_services.mapping import Mapper
-from tests.support.shown_tweets import shown_tweet
+from tests.support.samples.shown_tweets import shown_tweet
 
 
 @dataclass(frozen=True)

@@ -7,7 +7,7 @@ from django.test import Client
 from accounts.models import User
 from grpc_services.channels import channel
 from grpc_services.generated import people_api_pb2, people_api_pb2_grpc
-from tests.support.factors import enrol
+from tests.support.features.factors import enrol
 from tests.unit.sign_in.steps import (
     CREDENTIALS,
 )

@@ -5,7 +5,7 @@ import pytest
 from accounts.models import Identity, Login, User
 from common.errors import Forbidden, Malformed
 from grpc_services.clients import own_data
-from tests.support.small_provider import SmallProvider
+from tests.support.servers.small_provider import SmallProvider
 from tests.unit.single_sign_on import conftest
 from tests.unit.single_sign_on.steps import is_signed_in, join, link
 

@@ -24,9 +24,9 @@ from grpc_services.clients.tweets import (
 )
 from grpc_services.domain import link_previews
 from grpc_services.generated import tweet_service_pb2 as pb
-from tests.support.attributes import SAMPLES
 from tests.support.factories import TweetFactory
-from tests.support.tweets import write
+from tests.support.features.tweets import write
+from tests.support.samples.attributes import SAMPLES
 from tweets.models import Bookmark, Like, Pin, ThreadMute, Vote
 from tweets.models import Tweet as Row
 from tweets.text.entities import dump_mentions

@@ -20,10 +20,10 @@ from notifications.services import refresh
 from search.index import index
 from search.indexing.rebuild import rebuild
 from tests.support.factories import FollowFactory
+from tests.support.features.timelines import Person, deliver_all
+from tests.support.features.tweets import write
+from tests.support.features.uploads import make_image
 from tests.support.fixture_types import Drain
-from tests.support.timelines import Person, deliver_all
-from tests.support.tweets import write
-from tests.support.uploads import make_image
 from tweets.models import Tweet
 
 # By path: the context of its filters, and the field with its tweets.

@@ -32,7 +32,7 @@ from hydration.shapes import (
     serialize_author,
     serialize_facts,
 )
-from tests.support.shown_tweets import WHEN, shown_tweet
+from tests.support.samples.shown_tweets import WHEN, shown_tweet
 
 
 def user(id: int, username: str) -> User:

@@ -8,7 +8,7 @@ import pytest
 from grpc_services.clients.accounts import Relation
 from grpc_services.clients.tweets import Visibility
 from hydration.visibility import Audience, People, audience_of
-from tests.support.shown_tweets import shown_tweet
+from tests.support.samples.shown_tweets import shown_tweet
 
 ALICE, BOB, CAROL = 1, 2, 3
 LATER = datetime(2099, 1, 1, tzinfo=UTC)

@@ -8,7 +8,7 @@ from accounts import services as accounts
 from common.fediverse.ids import user_uri
 from federation.models import ActorKey, DomainRule, SiteState
 from federation.services import jobs, site
-from tests.support.federating import SITE_URL, share
+from tests.support.features.federating import SITE_URL, share
 from tests.support.settings import read_settings
 
 pytestmark = pytest.mark.django_db

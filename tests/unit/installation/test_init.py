@@ -15,7 +15,7 @@ from django_otp.plugins.otp_totp.models import TOTPDevice
 
 from accounts.models import User
 from tests.support.commands import ROOT
-from tests.support.site_proxies import describe_installation
+from tests.support.servers.site_proxies import describe_installation
 from twitter_project.installing import administrator, existing, new_files, system_files, variables
 from twitter_project.installing.questions import Questions
 

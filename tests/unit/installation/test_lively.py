@@ -8,7 +8,7 @@ from django.core.management import call_command
 
 from accounts.models import Follow
 from tests.support.factories import UserFactory
-from tests.support.tweets import write
+from tests.support.features.tweets import write
 from tweets.models import Like, Tweet
 from tweets.text.length import check_content
 from upkeep.seeding import demo, lively

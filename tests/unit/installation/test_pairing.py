@@ -29,8 +29,8 @@ from search.indexing import outdated
 from search.indexing import pairing as index_pairing
 from tests.support.commands import run_each
 from tests.support.factories import TweetFactory
-from tests.support.jobs import make_export
-from tests.support.uploads import make_image, stored_keys
+from tests.support.features.jobs import make_export
+from tests.support.features.uploads import make_image, stored_keys
 from tweets.models import Tweet
 from upkeep import pairing
 from upkeep.doctor.pairing import check_pairing

@@ -1,8 +1,8 @@
 import pytest
 
 from accounts.models import User
-from tests.support.link_previews import linked_site  # noqa: F401 fixture
-from tests.support.timelines import Person
+from tests.support.features.link_previews import linked_site  # noqa: F401 fixture
+from tests.support.features.timelines import Person
 from tests.unit.media.conftest import staff  # noqa: F401 fixture
 from tests.unit.web.conftest import visit  # noqa: F401 fixture
 

@@ -8,11 +8,11 @@ from pytest_django import Settings
 from accounts.models import User
 from media.models import LinkPreview
 from media.services.links import MAX_FETCHES_PER_HOUR
-from tests.support.drafts import later, make_due
-from tests.support.link_previews import TITLE, LinkedSite, card_of
-from tests.support.loopback_sites import respond
-from tests.support.timelines import Person
-from tests.support.uploads import loads
+from tests.support.features.drafts import later, make_due
+from tests.support.features.link_previews import TITLE, LinkedSite, card_of
+from tests.support.features.timelines import Person
+from tests.support.features.uploads import loads
+from tests.support.servers.loopback_sites import respond
 from tests.unit.link_previews.test_upkeep import add_failures, prune_after
 from tests.unit.web.conftest import Visit
 from tweets.models import Draft, Tweet

@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.support.link_previews import LinkedSite, page, redirect
-from tests.support.timelines import Person
+from tests.support.features.link_previews import LinkedSite, page, redirect
+from tests.support.features.timelines import Person
 
 SIGNED = "/a%2Cb%7e/c%2fd?align=bottom%2Cleft&from=https%3A%2F%2Fa&s=%3d"
 

@@ -24,8 +24,7 @@ from media.models import NO_OWNER, LinkPreview, Media
 from media.services import links, previewing
 from media.services.link_fetcher import CONCURRENCY_LIMIT_BY_FIELD, MAX_ATTEMPTS, Fetcher
 from media.services.link_reading import MAX_IMAGE_BYTES, MAX_PAGE_BYTES
-from tests.support import media_samples
-from tests.support.link_previews import (
+from tests.support.features.link_previews import (
     TITLE,
     LinkedSite,
     card_of,
@@ -34,8 +33,9 @@ from tests.support.link_previews import (
     page,
     redirect,
 )
-from tests.support.loopback_sites import Route, Site, hang, repeat, respond
-from tests.support.timelines import Person
+from tests.support.features.timelines import Person
+from tests.support.samples import media
+from tests.support.servers.loopback_sites import Route, Site, hang, repeat, respond
 
 TITLED = f"<title>{TITLE}</title>".encode()
 HEAD = b"HTTP/1.1 200 OK\r\nContent-Type: text/html\r\n"
@@ -199,11 +199,9 @@ def test_a_page_that_does_not_end_fails_at_the_deadline(
     [
         pytest.param(lambda: blank("JPEG"), (640, 427), id="large photo"),
         pytest.param(
-            lambda: respond(200, media_samples.photo(orientation=6), JPEG), (240, 160), id="turned"
+            lambda: respond(200, media.photo(orientation=6), JPEG), (240, 160), id="turned"
         ),
-        pytest.param(
-            lambda: respond(200, media_samples.animated_gif(), JPEG), (240, 160), id="animation"
-        ),
+        pytest.param(lambda: respond(200, media.animated_gif(), JPEG), (240, 160), id="animation"),
     ],
 )
 def test_a_small_copy_of_the_picture_is_served_by_this_site(
@@ -245,7 +243,7 @@ def test_a_relative_picture_is_found_from_the_last_url(
 
 def blank(format: str, megapixels: int = 6, **options: bool) -> Route:
     """A small file with many pixels."""
-    content = media_samples.encoded(Image.new("L", (megapixels * 500, 2000)), format, **options)
+    content = media.encoded(Image.new("L", (megapixels * 500, 2000)), format, **options)
     return respond(200, content, JPEG)
 
 
@@ -254,12 +252,12 @@ BAD_PICTURES = {
     "a page": page,
     "damaged": lambda: respond(200, b"no picture", JPEG),
     "SVG": lambda: respond(200, b"<svg><script/></svg>", {"Content-Type": "image/svg+xml"}),
-    "too long": lambda: respond(200, media_samples.photo() + bytes(MAX_IMAGE_BYTES), JPEG),
+    "too long": lambda: respond(200, media.photo() + bytes(MAX_IMAGE_BYTES), JPEG),
     "too many pixels": lambda: blank("PNG", 17),
     "too many progressive pixels": lambda: blank("JPEG", 17, progressive=True),
     "a strip": lambda: image_route((60, 2000)),
     "an icon": lambda: image_route((32, 32)),
-    "a video": lambda: respond(200, media_samples.video(), JPEG),
+    "a video": lambda: respond(200, media.video(), JPEG),
 }
 
 

@@ -11,10 +11,15 @@ from media.models import LinkBan, LinkUse, Media
 from media.services.link_images import complete_uses
 from moderation.models import Action, LogEntry
 from notifications.models import Notification
-from tests.support.link_previews import TITLE, LinkedSite, card_of, redirect
-from tests.support.moderation import CaseAdminClient, actions_against, make_moderator, report
-from tests.support.timelines import Person
-from tests.support.uploads import loads
+from tests.support.features.link_previews import TITLE, LinkedSite, card_of, redirect
+from tests.support.features.moderation import (
+    CaseAdminClient,
+    actions_against,
+    make_moderator,
+    report,
+)
+from tests.support.features.timelines import Person
+from tests.support.features.uploads import loads
 from tests.unit.link_previews.test_composing import ask
 from tests.unit.link_previews.test_upkeep import prune_after
 from tests.unit.web.conftest import Visit

@@ -1,8 +1,8 @@
 """If a link gives no preview, the tweet's next link is tried."""
 
-from tests.support.link_previews import LinkedSite, card_of, page
-from tests.support.loopback_sites import respond
-from tests.support.timelines import Person
+from tests.support.features.link_previews import LinkedSite, card_of, page
+from tests.support.features.timelines import Person
+from tests.support.servers.loopback_sites import respond
 from tests.unit.link_previews.test_upkeep import let_pass
 
 PDF = respond(200, b"%PDF-1.7", {"Content-Type": "application/pdf"})

@@ -7,8 +7,8 @@ from pytest_django import Settings
 
 from accounts.models import User
 from common.ids import STATUS_ID_OFFSET
-from tests.support.link_previews import TITLE, LinkedSite, card_of
-from tests.support.timelines import Person
+from tests.support.features.link_previews import TITLE, LinkedSite, card_of
+from tests.support.features.timelines import Person
 from tests.unit.web.conftest import Visit
 
 SITE = "https://example.com"

@@ -11,7 +11,7 @@ from common.limits.media import MEGABYTE
 from media import processing
 from media.processing import Page, pool
 from media.services.link_reading import MAX_PAGE_BYTES
-from tests.support.programs import need_proc
+from tests.support.plugins.programs import need_proc
 
 RUSSIAN = "<title>Привет</title>"
 OG_TITLE = '<meta property="og:title" content="Graph">'

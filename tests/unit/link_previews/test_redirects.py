@@ -9,10 +9,10 @@ from selectolax.lexbor import LexborHTMLParser
 
 from accounts.models import User
 from grpc_services.domain import link_previews
-from tests.support.link_previews import TITLE, LinkedSite, card_of, html, page, redirect
-from tests.support.loopback_sites import Route, Site
-from tests.support.third_party import app_of
-from tests.support.timelines import Person
+from tests.support.features.link_previews import TITLE, LinkedSite, card_of, html, page, redirect
+from tests.support.features.timelines import Person
+from tests.support.servers.loopback_sites import Route, Site
+from tests.support.visitors.third_party import app_of
 from tweets.models import Tweet
 from upkeep.auditing.link_previews import find
 

@@ -9,11 +9,11 @@ from django.test import Client
 from selectolax.lexbor import LexborHTMLParser
 
 from accounts.models import User
-from tests.support.jobs import export
-from tests.support.link_previews import TITLE, LinkedSite, card_of, page
-from tests.support.moderation import CaseAdminClient, make_moderator, report
-from tests.support.third_party import app_of
-from tests.support.timelines import Person
+from tests.support.features.jobs import export
+from tests.support.features.link_previews import TITLE, LinkedSite, card_of, page
+from tests.support.features.moderation import CaseAdminClient, make_moderator, report
+from tests.support.features.timelines import Person
+from tests.support.visitors.third_party import app_of
 from tests.unit.web.conftest import Visit
 
 MARKUP = '"></b><u>&amp;'

@@ -7,10 +7,10 @@ from PIL import Image
 
 from media.models import Media
 from media.services import link_reading
-from tests.support import media_samples
-from tests.support.link_previews import TITLE, LinkedSite, html, image_route, page
-from tests.support.loopback_sites import Route, Site, respond
-from tests.support.timelines import Person
+from tests.support.features.link_previews import TITLE, LinkedSite, html, image_route, page
+from tests.support.features.timelines import Person
+from tests.support.samples import media
+from tests.support.servers.loopback_sites import Route, Site, respond
 
 SITE_NAME = "<meta property=og:site_name content=VideoSite>"
 OEMBED = '<link rel=alternate type="application/json+oembed" href="/oembed?a=1&amp;b=2">'
@@ -156,7 +156,7 @@ def test_no_further_request_begins_when_the_time_is_used_up(
 def test_an_image_may_have_4096_pixels_on_each_side(
     linked_site: LinkedSite, author: Person, format: str, options: dict[str, int]
 ) -> None:
-    content = media_samples.encoded(Image.new("L", (4096, 4096)), format, **options)
+    content = media.encoded(Image.new("L", (4096, 4096)), format, **options)
     image = linked_site.serve(respond(200, content, {"Content-Type": "image/x"}), "/picture")
 
     assert linked_site.preview(author, linked_site.serve(page(image=image)))["width"] == 640
@@ -169,7 +169,7 @@ def test_an_image_may_have_4096_pixels_on_each_side(
 def test_a_link_to_a_picture_gets_a_card(
     linked_site: LinkedSite, author: Person, path: str, title: str
 ) -> None:
-    longer_than_a_page = media_samples.photo() + bytes(link_reading.MAX_PAGE_BYTES)
+    longer_than_a_page = media.photo() + bytes(link_reading.MAX_PAGE_BYTES)
     url = linked_site.serve(respond(200, longer_than_a_page, {"Content-Type": "image/jpeg"}), path)
 
     card = linked_site.preview(author, url)

@@ -13,13 +13,13 @@ from deploy.local.conditions import wait_until
 from media import handlers as media_handlers
 from media.models import NO_OWNER, LinkPreview, LinkUse
 from notifications.models import Notification
-from tests.support.archive_samples import import_file, x_file, x_tweet
 from tests.support.deliveries import Backlog
-from tests.support.drafts import body_of, make_due, save, schedule
-from tests.support.link_previews import TITLE, LinkedSite, card_of, page
-from tests.support.moderation import CaseAdminClient, make_moderator
-from tests.support.timelines import Person
-from tests.support.uploads import loads, make_image
+from tests.support.features.drafts import body_of, make_due, save, schedule
+from tests.support.features.link_previews import TITLE, LinkedSite, card_of, page
+from tests.support.features.moderation import CaseAdminClient, make_moderator
+from tests.support.features.timelines import Person
+from tests.support.features.uploads import loads, make_image
+from tests.support.samples.archives import import_file, x_file, x_tweet
 from tests.unit.web.conftest import Visit
 from tweets import handlers as tweet_handlers
 from tweets.models import Tweet, TweetVersion

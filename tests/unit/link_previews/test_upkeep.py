@@ -17,11 +17,11 @@ from media.services.links import MAX_FETCHES_PER_HOUR, prune_previews
 from media.services.pruning import prune_media
 from messaging import draining
 from messaging.pairing import storage
-from tests.support.audit import differences
-from tests.support.link_previews import TITLE, LinkedSite, card_of, image_route, page
-from tests.support.loopback_sites import respond
-from tests.support.timelines import Person
-from tests.support.uploads import loads, stored_keys
+from tests.support.features.audit import differences
+from tests.support.features.link_previews import TITLE, LinkedSite, card_of, image_route, page
+from tests.support.features.timelines import Person
+from tests.support.features.uploads import loads, stored_keys
+from tests.support.servers.loopback_sites import respond
 from tweets.models import Tweet
 from upkeep.doctor.outgoing import check_link_previews
 

@@ -3,8 +3,8 @@ from collections.abc import Iterator
 import pytest
 
 from accounts.models import User
-from tests.support.live import LiveProcess, live_process
-from tests.support.timelines import Person, deliver_all
+from tests.support.features.live import LiveProcess, live_process
+from tests.support.features.timelines import Person, deliver_all
 
 
 @pytest.fixture

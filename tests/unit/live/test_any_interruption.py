@@ -13,8 +13,8 @@ from deploy.local import claims
 from live.handlers import WORKER
 from messaging.worker import Delivery
 from tests.support.examples import scaled_examples
-from tests.support.live import TIMEOUT_SECONDS, Client, LiveProcess
-from tests.support.scenarios import Scenario, some_actions
+from tests.support.features.live import TIMEOUT_SECONDS, Client, LiveProcess
+from tests.support.features.scenarios import Scenario, some_actions
 
 READER = 1  # bob
 

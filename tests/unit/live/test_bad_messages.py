@@ -6,9 +6,9 @@ import pytest
 
 from accounts.models import User
 from common.http import throttling
+from tests.support.features.live import Client, Closed, LiveProcess
+from tests.support.features.timelines import Person
 from tests.support.fixture_types import Drain
-from tests.support.live import Client, Closed, LiveProcess
-from tests.support.timelines import Person
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,7 @@ from accounts.auth import tokens
 from accounts.models import User
 from common.live import presence, tickets
 from deploy.local.conditions import wait_until
-from tests.support.live import Client, Closed, LiveProcess
+from tests.support.features.live import Client, Closed, LiveProcess
 
 
 @pytest.fixture

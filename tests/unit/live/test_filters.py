@@ -1,7 +1,7 @@
 from accounts.models import User
+from tests.support.features.live import Client, LiveProcess
+from tests.support.features.timelines import Person
 from tests.support.fixture_types import Drain
-from tests.support.live import Client, LiveProcess
-from tests.support.timelines import Person
 
 
 def test_muted_words_hide_and_fold_by_subscription(

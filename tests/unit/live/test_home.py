@@ -1,8 +1,8 @@
 """The subscription `home`: the tweets that come into one's timeline."""
 
 from accounts.models import User
-from tests.support.live import Client, LiveProcess
-from tests.support.timelines import Person, deliver_all
+from tests.support.features.live import Client, LiveProcess
+from tests.support.features.timelines import Person, deliver_all
 
 
 def test_a_followed_authors_tweet_arrives_as_the_feed_shows_it(

@@ -11,8 +11,8 @@ from common.live.log import HOME, TWEET, Record, append
 from common.redis.client import redis_client
 from deploy.local.conditions import wait_until
 from tests.support.channels import outage_of
-from tests.support.live import Client, Closed, LiveProcess
-from tests.support.timelines import Person
+from tests.support.features.live import Client, Closed, LiveProcess
+from tests.support.features.timelines import Person
 
 
 def test_sessions_end_while_counts_cannot_be_read(

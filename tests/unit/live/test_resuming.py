@@ -17,8 +17,8 @@ from live.hub import hub
 from live.positions import START, parse_event_id
 from live.reader import Batch
 from live.subscriber import MAX_MISSED, Subscriber
-from tests.support.live import TIMEOUT_SECONDS, Client, Closed, LiveProcess, live_process
-from tests.support.timelines import Person, deliver, deliver_again, deliver_all, pending
+from tests.support.features.live import TIMEOUT_SECONDS, Client, Closed, LiveProcess, live_process
+from tests.support.features.timelines import Person, deliver, deliver_again, deliver_all, pending
 
 pytestmark = pytest.mark.usefixtures("follower")
 

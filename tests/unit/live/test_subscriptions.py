@@ -12,10 +12,10 @@ from notifications.handlers import WORKER as notifications
 from notifications.services import refresh
 from tests.support.deliveries import handle, pending
 from tests.support.factories import UserFactory
+from tests.support.features.live import Client, LiveProcess
+from tests.support.features.polls import ask, let_expire, totals, vote
+from tests.support.features.timelines import Person
 from tests.support.fixture_types import Drain
-from tests.support.live import Client, LiveProcess
-from tests.support.polls import ask, let_expire, totals, vote
-from tests.support.timelines import Person
 from tweets.models import Like
 from tweets.services import end_polls
 

@@ -9,8 +9,8 @@ from PIL import Image
 from accounts.models import User
 from mastodon_api.presentation import forget_accounts
 from mastodon_api.sessions import forget_sessions
-from tests.support.push import push_service  # noqa: F401 fixture
-from tests.support.third_party import AppClient, app_of, check
+from tests.support.features.push import push_service  # noqa: F401 fixture
+from tests.support.visitors.third_party import AppClient, app_of, check
 from tests.unit.web.conftest import visit  # noqa: F401 fixture
 
 

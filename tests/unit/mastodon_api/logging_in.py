@@ -6,7 +6,7 @@ from urllib.parse import parse_qs, urlsplit
 from django.test import Client
 
 from common.http.revocation import revocations
-from tests.support.third_party import AppClient, authorize_url
+from tests.support.visitors.third_party import AppClient, authorize_url
 
 VERIFY = "apps/verify_credentials"
 OUT_OF_BAND = "urn:ietf:wg:oauth:2.0:oob"

@@ -14,11 +14,11 @@ from mastodon_api.endpoints import DECLARED, Endpoint
 from mastodon_api.ids import tweet_id_of
 from notifications.expected import Key
 from notifications.services import refresh
-from tests.support.drafts import later
 from tests.support.factories import PASSWORD, FollowFactory, UserFactory
-from tests.support.notifications import add_request
-from tests.support.push import ENDPOINT, Device
-from tests.support.third_party import REDIRECT_URI, AppClient, app_of, check, register_app
+from tests.support.features.drafts import later
+from tests.support.features.notifications import add_request
+from tests.support.features.push import ENDPOINT, Device
+from tests.support.visitors.third_party import REDIRECT_URI, AppClient, app_of, check, register_app
 from tests.unit.mastodon_api.conftest import image_file, upload
 
 # Each key is a method and a route, such as `GET /api/v1/lists/<id>`.

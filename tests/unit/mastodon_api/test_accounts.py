@@ -14,9 +14,9 @@ from deploy.local.conditions import wait_until
 from mastodon_api.entities.instance import LIMITS
 from moderation.models import Report
 from tests.support.factories import FollowFactory
+from tests.support.features.people import unique_word
 from tests.support.fixture_types import Drain
-from tests.support.people import unique_word
-from tests.support.third_party import AppClient, check
+from tests.support.visitors.third_party import AppClient, check
 from tests.unit.mastodon_api.conftest import image_file
 
 UPDATE = "accounts/update_credentials"

@@ -5,7 +5,7 @@ from django.test import Client
 
 from accounts.models import SitePage, User
 from tests.support.fixture_types import Drain
-from tests.support.third_party import AppClient
+from tests.support.visitors.third_party import AppClient
 from tests.unit.mastodon_api.conftest import upload
 
 MARKS = ("favourited", "reblogged", "bookmarked", "muted")

@@ -10,7 +10,7 @@ from django.test import TestCase
 from accounts import services as accounts
 from accounts.models import User
 from tests.support.fixture_types import Drain
-from tests.support.third_party import AppClient
+from tests.support.visitors.third_party import AppClient
 
 committing = partial(TestCase.captureOnCommitCallbacks, execute=True)
 

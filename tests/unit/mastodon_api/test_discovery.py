@@ -7,9 +7,9 @@ import pytest
 from accounts.models import User
 from accounts.services import preferences
 from tests.support.factories import FollowFactory, UserFactory
+from tests.support.features.jobs import export
 from tests.support.fixture_types import Drain, SignIn
-from tests.support.jobs import export
-from tests.support.third_party import AppClient, app_of
+from tests.support.visitors.third_party import AppClient, app_of
 from tweets import trending_tweets
 
 

@@ -7,7 +7,7 @@ import pytest
 from accounts import services
 from accounts.models import Filter, FilterGroup, User
 from tests.support.fixture_types import Drain
-from tests.support.third_party import AppClient
+from tests.support.visitors.third_party import AppClient
 
 GROUPS = "/api/v2/filters"
 

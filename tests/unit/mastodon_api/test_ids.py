@@ -5,7 +5,7 @@ from django.test import Client
 
 from accounts.models import User
 from tests.support.factories import TweetFactory
-from tests.support.third_party import AppClient
+from tests.support.visitors.third_party import AppClient
 
 TWEET_ID = 926037324361512170
 STATUS_ID = "2926037324361512170"

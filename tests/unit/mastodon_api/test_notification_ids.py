@@ -10,7 +10,7 @@ from notifications.models import Group, Inbox, Notification
 from notifications.services import refresh
 from tests.support.factories import FollowFactory, UserFactory
 from tests.support.fixture_types import SignIn
-from tests.support.third_party import AppClient
+from tests.support.visitors.third_party import AppClient
 from tests.unit.mastodon_api.test_paging import check_both_ways, walk
 
 GROUPS = "/api/v2/notifications"

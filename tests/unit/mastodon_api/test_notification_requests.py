@@ -7,7 +7,7 @@ import pytest
 from accounts.models import User
 from tests.support.factories import UserFactory
 from tests.support.fixture_types import Drain
-from tests.support.third_party import AppClient
+from tests.support.visitors.third_party import AppClient
 from tests.unit.mastodon_api.test_paging import check_both_ways
 from tweets import services as tweets
 

@@ -4,7 +4,7 @@ import pytest
 
 from accounts.models import User
 from tests.support.fixture_types import Drain, SignIn
-from tests.support.third_party import AppClient
+from tests.support.visitors.third_party import AppClient
 
 GROUPS = "/api/v2/notifications"
 

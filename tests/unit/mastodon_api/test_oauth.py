@@ -20,7 +20,13 @@ from common.errors import Unauthenticated
 from common.ids import first_id_at
 from grpc_services.people import acting
 from tests.support.factories import PASSWORD
-from tests.support.third_party import REDIRECT_URI, AppClient, app_of, authorize_url, register_app
+from tests.support.visitors.third_party import (
+    REDIRECT_URI,
+    AppClient,
+    app_of,
+    authorize_url,
+    register_app,
+)
 from tests.unit.mastodon_api.logging_in import (
     OUT_OF_BAND,
     PKCE,

@@ -9,7 +9,7 @@ from django.test import Client
 
 from accounts.models import User
 from tests.support.fixture_types import Rates
-from tests.support.third_party import AppClient, app_of, authorize_url, check, register_app
+from tests.support.visitors.third_party import AppClient, app_of, authorize_url, check, register_app
 from tests.unit.mastodon_api.logging_in import PKCE, VERIFIER, allow, ask_for_token, works
 from tests.unit.mastodon_api.scenario import ENDPOINTS
 from tests.unit.mastodon_api.test_visibility import has_status

@@ -10,7 +10,7 @@ from accounts import services
 from accounts.models import User
 from tests.support.factories import FollowFactory, TweetFactory, UserFactory
 from tests.support.fixture_types import Drain
-from tests.support.third_party import AppClient, app_of
+from tests.support.visitors.third_party import AppClient, app_of
 from tests.unit.mastodon_api.conftest import upload
 from tweets import services as tweets
 from tweets.models import TweetTag

@@ -8,7 +8,7 @@ from django.test import RequestFactory
 from common.errors import Malformed
 from mastodon_api.params import Params, read_params
 from tests.support.fixture_types import Rates
-from tests.support.third_party import AppClient, check
+from tests.support.visitors.third_party import AppClient, check
 
 FORM = "application/x-www-form-urlencoded"
 

@@ -14,7 +14,7 @@ from common.http.revocation import revocations
 from common.tokens.scopes import SUBJECTS, covers
 from operations.declaring import Operation
 from tests.support.rollback import rolled_back
-from tests.support.third_party import AppClient, app_of
+from tests.support.visitors.third_party import AppClient, app_of
 from tests.unit.mastodon_api.permission_table import TABLE
 from tests.unit.mastodon_api.scenario import ENDPOINTS, Scenario
 

@@ -7,7 +7,7 @@ import pytest
 from django.test.client import BOUNDARY, MULTIPART_CONTENT, encode_multipart
 
 from accounts.models import User
-from tests.support.third_party import AppClient, check
+from tests.support.visitors.third_party import AppClient, check
 from tests.unit.mastodon_api.conftest import image_file
 
 UPDATE = "accounts/update_credentials"

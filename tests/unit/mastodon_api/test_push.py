@@ -13,8 +13,8 @@ from accounts.models import User
 from notifications.models import Subscription
 from notifications.push.keys import from_point, from_text
 from notifications.services.subscriptions import MAX_SUBSCRIPTIONS
-from tests.support.push import ENDPOINT, Device, PushService
-from tests.support.third_party import AppClient, app_of, check
+from tests.support.features.push import ENDPOINT, Device, PushService
+from tests.support.visitors.third_party import AppClient, app_of, check
 
 PATH = "push/subscription"
 MENTIONS = {"alerts": {"mention": True}}

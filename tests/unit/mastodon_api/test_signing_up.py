@@ -5,7 +5,7 @@ from pytest_django import Settings
 
 from accounts.models import Grant
 from tests.support.factories import PASSWORD
-from tests.support.third_party import AppClient, app_of, register_app
+from tests.support.visitors.third_party import AppClient, app_of, register_app
 from tests.unit.mastodon_api.test_oauth import ask_for_token
 
 pytestmark = pytest.mark.django_db

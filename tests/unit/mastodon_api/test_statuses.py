@@ -10,10 +10,10 @@ from django.utils.html import strip_tags
 from accounts import services
 from accounts.models import User
 from mastodon_api.presentation import forget_accounts
-from tests.support.drafts import later
 from tests.support.factories import UserFactory
+from tests.support.features.drafts import later
 from tests.support.fixture_types import Drain, SignIn
-from tests.support.third_party import AppClient, app_of
+from tests.support.visitors.third_party import AppClient, app_of
 from tests.unit.mastodon_api.conftest import upload
 from tweets.models import Tweet
 

@@ -17,8 +17,8 @@ from mastodon_api.entities.notifications import Notification
 from mastodon_api.entities.statuses import Conversation, Status
 from messaging.worker import workers
 from tests.support.deliveries import handle, pending
-from tests.support.live import Connection, LiveProcess, live_process
-from tests.support.third_party import AppClient, app_of, check_numbers, find_problem
+from tests.support.features.live import Connection, LiveProcess, live_process
+from tests.support.visitors.third_party import AppClient, app_of, check_numbers, find_problem
 from tests.unit.mastodon_api.conftest import upload
 
 ENTITIES = {

@@ -8,7 +8,7 @@ from mastodon_api.entities.statuses import Poll, Status
 from mastodon_api.ids import status_id
 from tests.support.fixture_types import SignIn
 from tests.support.rollback import rolled_back
-from tests.support.third_party import AppClient, app_of
+from tests.support.visitors.third_party import AppClient, app_of
 from tests.unit.access import test_visibility_table as ours
 from tests.unit.access.test_visibility_table import clean_index  # noqa: F401 fixture
 from tests.unit.mastodon_api.scenario import ENDPOINTS

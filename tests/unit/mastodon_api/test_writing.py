@@ -5,12 +5,12 @@ from typing import Any
 import pytest
 
 from accounts.models import User
-from tests.support.drafts import later, make_due
+from tests.support.features.drafts import later, make_due
+from tests.support.features.moderation import CaseAdminClient, make_moderator
+from tests.support.features.timelines import Person
+from tests.support.features.uploads import make_image
 from tests.support.fixture_types import Drain
-from tests.support.moderation import CaseAdminClient, make_moderator
-from tests.support.third_party import AppClient, app_of
-from tests.support.timelines import Person
-from tests.support.uploads import make_image
+from tests.support.visitors.third_party import AppClient, app_of
 from tweets.models import Draft, Tweet
 from tweets.services.scheduling import post_due_drafts
 

@@ -27,12 +27,12 @@ from media.models import Media, State
 from media.services import encoding, pruning
 from messaging.models import SiteId
 from messaging.pairing import storage
-from tests.support.archive_samples import x_file, x_tweet
 from tests.support.commands import ROOT
-from tests.support.jobs import run_jobs, start_import
-from tests.support.seaweedfs import ADMIN, UNLISTING, connect, seaweedfs, variables  # noqa: F401
+from tests.support.features.jobs import run_jobs, start_import
+from tests.support.features.uploads import send_file, tiny_image
+from tests.support.samples.archives import x_file, x_tweet
+from tests.support.servers.seaweedfs import ADMIN, UNLISTING, connect, seaweedfs, variables  # noqa: F401
 from tests.support.settings import read_settings
-from tests.support.uploads import send_file, tiny_image
 from upkeep.doctor.findings import Finding
 from upkeep.doctor.storage import check_storage
 

@@ -14,14 +14,14 @@ from grpc_services.clients import media as media_client
 from media import files
 from media.models import Media, State
 from media.services import pruning
-from tests.support.fixture_types import Drain
-from tests.support.uploads import (
+from tests.support.features.uploads import (
     make_image,
     pass_a_day,
     post_image,
     prune,
     stored_keys,
 )
+from tests.support.fixture_types import Drain
 
 
 def test_a_claim_refuses_what_a_tweet_cannot_have(alice: User, bob: User) -> None:

@@ -9,7 +9,7 @@ from accounts.models import User
 from media import files, names
 from media.models import Media, State
 from media.services import pruning
-from tests.support.uploads import (
+from tests.support.features.uploads import (
     loads,
     make_image,
     send_file,

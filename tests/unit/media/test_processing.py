@@ -15,9 +15,9 @@ from PIL import Image
 from common.limits import media as limits
 from media import processing
 from media.processing import Busy, Pending, Refused, pool
-from tests.support import media_samples as samples
-from tests.support.media_samples import COLOURS, card, encoded, half, photo, video
-from tests.support.programs import need_proc
+from tests.support.plugins.programs import need_proc
+from tests.support.samples import media as samples
+from tests.support.samples.media import COLOURS, card, encoded, half, photo, video
 
 FORMATS = ("JPEG", "PNG", "WEBP", "AVIF", "HEIF")
 IMAGES = {

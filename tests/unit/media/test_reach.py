@@ -13,13 +13,13 @@ from media import handlers
 from media.services import claims, pruning, url_rotation
 from messaging.events import TweetDeleted, UserSuspended
 from messaging.models import OutboxEvent
-from tests.support.fixture_types import Drain
-from tests.support.uploads import (
+from tests.support.features.uploads import (
     loads,
     make_image,
     post_image,
     stored_keys,
 )
+from tests.support.fixture_types import Drain
 
 ADMIN = "/admin/media/media/"
 

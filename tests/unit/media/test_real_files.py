@@ -18,8 +18,8 @@ from PIL.PngImagePlugin import PngInfo
 from media import processing
 from media.processing import Pending, Refused
 from media.processing.pngs import HEADER_END, SIGNATURE, pack
-from tests.support import media_samples as samples
-from tests.support.media_samples import COLOURS, card, encoded, half, video
+from tests.support.samples import media as samples
+from tests.support.samples.media import COLOURS, card, encoded, half, video
 
 pytestmark = pytest.mark.slow
 

@@ -15,12 +15,7 @@ from media import files
 from media.models import Media
 from media.processing import Busy, pool, stop_idle_decoders
 from media.services import encoding, pruning
-from tests.support.archive_samples import import_file, own_tweet, own_zip
-from tests.support.fixture_types import Drain, SignIn
-from tests.support.media_samples import encoded
-from tests.support.races import run_concurrently
-from tests.support.settings import read_settings
-from tests.support.uploads import (
+from tests.support.features.uploads import (
     loads,
     make_image,
     post_image,
@@ -28,6 +23,11 @@ from tests.support.uploads import (
     stored_keys,
     tiny_image,
 )
+from tests.support.fixture_types import Drain, SignIn
+from tests.support.races import run_concurrently
+from tests.support.samples.archives import import_file, own_tweet, own_zip
+from tests.support.samples.media import encoded
+from tests.support.settings import read_settings
 
 GIF = tiny_image("red", "green", "blue")
 

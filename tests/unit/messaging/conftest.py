@@ -5,7 +5,7 @@ import pytest
 from messaging.broker import broker, dead_queue
 from messaging.worker import workers
 from tests.conftest import is_real
-from tests.support.rabbitmq import delete_queues_of
+from tests.support.servers.rabbitmq import delete_queues_of
 from tests.unit.messaging.recording import Recorder
 
 

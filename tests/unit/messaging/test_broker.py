@@ -11,7 +11,7 @@ from deploy.local.conditions import wait_until
 from messaging.broker import broker, dead_queue
 from messaging.events import TweetLiked
 from messaging.worker import workers
-from tests.support.rabbitmq import delete_queue, policy
+from tests.support.servers.rabbitmq import delete_queue, policy
 from tests.unit.messaging.recording import JUNK, Recorder, message
 
 pytestmark = pytest.mark.embedded

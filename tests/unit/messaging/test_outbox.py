@@ -17,7 +17,7 @@ from messaging.outbox import EVENT_RETENTION, prune, publish
 from messaging.relay import publish_refused, relay_all, relay_batch
 from messaging.worker import Worker, workers
 from tests.support.publishing import USING, deleted, publish_all
-from tests.support.rabbitmq import delete_queues_of, policy
+from tests.support.servers.rabbitmq import delete_queues_of, policy
 
 pytestmark = pytest.mark.embedded
 

@@ -12,7 +12,7 @@ from deploy.local.conditions import wait_until
 from messaging import loop_health, periodic
 from messaging.models import OutboxEvent
 from tests.support.publishing import publish_all
-from tests.support.relays import relay_running
+from tests.support.servers.relays import relay_running
 
 failures: list[Exception] = []
 calls: list[None] = []

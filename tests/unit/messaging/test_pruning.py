@@ -11,7 +11,7 @@ from pytest_django import Settings
 
 from accounts.models import Mute, Revocation, SpentRefresh, TweetCount
 from deploy.local.conditions import wait_until
-from tests.support.relays import relay_running
+from tests.support.servers.relays import relay_running
 from tweets.models import IdempotencyKey
 
 pytestmark = pytest.mark.embedded

@@ -15,8 +15,8 @@ from messaging.backends.rabbitmq.broker import RabbitMQBroker
 from messaging.broker import Broker, Message, broker, dead_queue
 from messaging.events import TweetLiked
 from tests.support.channels import CLOSED_PORT
-from tests.support.proxy import rabbitmq_proxy
-from tests.support.rabbitmq import BLOCKED, PUBLISH
+from tests.support.servers.proxy import rabbitmq_proxy
+from tests.support.servers.rabbitmq import BLOCKED, PUBLISH
 from tests.unit.messaging.recording import JUNK, Recorder, message
 
 pytestmark = pytest.mark.real

@@ -26,7 +26,7 @@ from messaging.outbox import EVENT_RETENTION
 from messaging.worker import workers
 from tests.support.channels import CLOSED_PORT
 from tests.support.publishing import AT, USING, deleted, publish_all
-from tests.support.relays import relay_running
+from tests.support.servers.relays import relay_running
 
 
 @pytest.fixture

@@ -3,8 +3,8 @@
 import pytest
 
 from accounts.models import User
-from tests.support.moderation import CaseAdminClient, make_moderator
-from tests.support.timelines import Person
+from tests.support.features.moderation import CaseAdminClient, make_moderator
+from tests.support.features.timelines import Person
 
 
 @pytest.fixture

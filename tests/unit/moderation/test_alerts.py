@@ -12,7 +12,7 @@ from accounts.services.alerts import MIN_INTERVAL
 from common.errors import Unavailable
 from tests.support.channels import outage_of
 from tests.support.factories import PASSWORD
-from tests.support.moderation import QUEUE, make_moderator, report
+from tests.support.features.moderation import QUEUE, make_moderator, report
 
 
 @pytest.fixture

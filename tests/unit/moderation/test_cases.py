@@ -12,9 +12,9 @@ from accounts.models import User
 from moderation.models import Action, Report, Snapshot
 from moderation.services.enforcing import enforce, enforce_due_actions
 from tests.support.factories import PASSWORD
-from tests.support.moderation import QUEUE, actions_against, report
-from tests.support.timelines import Person
-from tests.support.uploads import make_image
+from tests.support.features.moderation import QUEUE, actions_against, report
+from tests.support.features.timelines import Person
+from tests.support.features.uploads import make_image
 from tweets.models import Tweet
 
 

@@ -12,7 +12,7 @@ from moderation.models import Action
 from moderation.services.enforcing import enforce, enforce_due_actions
 from search.index import index
 from tests.support.channels import outage_of
-from tests.support.moderation import report
+from tests.support.features.moderation import report
 from tweets import trends
 from tweets.models import Tweet
 

@@ -9,7 +9,7 @@ from messaging.codec import decode
 from messaging.models import OutboxEvent
 from moderation.models import Action, LogEntry
 from moderation.services.recording import record
-from tests.support.uploads import make_image
+from tests.support.features.uploads import make_image
 
 
 @pytest.mark.embedded

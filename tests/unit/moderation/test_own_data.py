@@ -11,9 +11,9 @@ from common.times import format_time
 from grpc_services.clients import enforcement
 from grpc_services.clients.imports import ImportedTweet
 from moderation.models import Action
-from tests.support.jobs import export, run_jobs, start_export, start_import
-from tests.support.moderation import report
-from tests.support.uploads import make_image, post_image
+from tests.support.features.jobs import export, run_jobs, start_export, start_import
+from tests.support.features.moderation import report
+from tests.support.features.uploads import make_image, post_image
 from tweets.models import Tweet
 from tweets.services.importing.saving import EARLIEST_DATE, import_tweets
 

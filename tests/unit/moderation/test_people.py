@@ -13,8 +13,8 @@ from grpc_services.clients.imports import ImportedTweet
 from moderation.models import Snapshot
 from notifications.expected import Key, find_expected
 from tests.support.factories import PASSWORD
-from tests.support.moderation import QUEUE, actions_against, report
-from tests.support.timelines import Person
+from tests.support.features.moderation import QUEUE, actions_against, report
+from tests.support.features.timelines import Person
 from tweets.models import Tweet
 from tweets.services.importing.saving import EARLIEST_DATE, import_tweets
 

@@ -18,10 +18,10 @@ from media.models import Media
 from media.services import claims
 from moderation.models import LogEntry
 from tests.support.factories import TweetFactory, UserFactory
+from tests.support.features.moderation import QUEUE, CaseAdminClient, actions_against, report
+from tests.support.features.timelines import Person
+from tests.support.features.uploads import make_image
 from tests.support.fixture_types import Drain
-from tests.support.moderation import QUEUE, CaseAdminClient, actions_against, report
-from tests.support.timelines import Person
-from tests.support.uploads import make_image
 from tweets.models import Tweet
 from tweets.selectors.own_data import OWN_DATA
 

@@ -12,8 +12,13 @@ from moderation import roles
 from moderation.models import LogEntry
 from moderation.services import reporting
 from tests.support.factories import UserFactory
-from tests.support.moderation import CaseAdminClient, actions_against, make_moderator, report
-from tests.support.timelines import Person
+from tests.support.features.moderation import (
+    CaseAdminClient,
+    actions_against,
+    make_moderator,
+    report,
+)
+from tests.support.features.timelines import Person
 from tweets.models import Tweet
 
 

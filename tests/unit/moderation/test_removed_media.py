@@ -8,10 +8,10 @@ from media import files
 from media.models import Ban, Media
 from media.services import pruning
 from tests.support.factories import PASSWORD
-from tests.support.jobs import export
-from tests.support.moderation import report
-from tests.support.tweets import tick
-from tests.support.uploads import loads, make_image, post_image, send_file
+from tests.support.features.jobs import export
+from tests.support.features.moderation import report
+from tests.support.features.tweets import tick
+from tests.support.features.uploads import loads, make_image, post_image, send_file
 from tweets.models import Origin, TweetVersion
 
 

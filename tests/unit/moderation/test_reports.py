@@ -16,10 +16,10 @@ from moderation.permissions import Moderator
 from moderation.services import deciding, reporting
 from moderation.services.pruning import prune_reports
 from tests.support.factories import UserFactory
-from tests.support.moderation import CaseAdminClient, report
+from tests.support.features.moderation import CaseAdminClient, report
+from tests.support.features.tweets import edit_under_block
+from tests.support.features.uploads import loads, make_image, post_image, stored_keys
 from tests.support.races import kinds, run_concurrently
-from tests.support.tweets import edit_under_block
-from tests.support.uploads import loads, make_image, post_image, stored_keys
 from tweets.models import SensitiveMark, TweetVersion
 
 

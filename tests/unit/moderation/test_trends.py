@@ -7,10 +7,10 @@ from django.test import Client
 from accounts.models import User
 from common.ids import STATUS_ID_OFFSET
 from tests.support.factories import UserFactory
+from tests.support.features.moderation import CaseAdminClient
+from tests.support.features.timelines import Person
 from tests.support.fixture_types import Drain
-from tests.support.moderation import CaseAdminClient
-from tests.support.third_party import app_of
-from tests.support.timelines import Person
+from tests.support.visitors.third_party import app_of
 from tweets import trending_tweets
 from tweets.models import HiddenTrend, HiddenTrendingTweet
 from tweets.trends import Trend

@@ -8,7 +8,7 @@ from moderation.models import Action, LogEntry, Report
 from moderation.services import deciding
 from moderation.services.enforcing import enforce_due_actions
 from tests.support.channels import outage_of
-from tests.support.moderation import actions_against, report
+from tests.support.features.moderation import actions_against, report
 from tweets.models import Tweet
 
 BOTH = "remove suspend"

@@ -26,9 +26,9 @@ from messaging.models import OutboxEvent, QueuedMessage, RefusedMessage
 from search import documents
 from tests.support.channels import CLOSED_PORT, network
 from tests.support.commands import run
-from tests.support.live import Client, live_process
-from tests.support.proxy import rabbitmq_proxy
-from tests.support.rabbitmq import BLOCKED, PUBLISH
+from tests.support.features.live import Client, live_process
+from tests.support.servers.proxy import rabbitmq_proxy
+from tests.support.servers.rabbitmq import BLOCKED, PUBLISH
 from tweets.models import Recount
 from twitter_project.settings.local_keys import keys
 from upkeep import doctor

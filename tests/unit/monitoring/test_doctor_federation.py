@@ -7,8 +7,8 @@ from prometheus_client import REGISTRY
 from accounts import services as accounts
 from federation.models import Host, Lane
 from federation.services import jobs, site
-from tests.support.federating import SITE_URL, share
-from tests.support.loopback_sites import respond
+from tests.support.features.federating import SITE_URL, share
+from tests.support.servers.loopback_sites import respond
 from upkeep.doctor import federation
 from upkeep.doctor.federation import check_federation
 

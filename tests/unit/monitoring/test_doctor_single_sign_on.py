@@ -12,9 +12,9 @@ from pytest_django import Settings
 from accounts.models import Identity, User
 from common.ids import new_id
 from common.permissions import MODERATORS_GROUP
-from tests.support.factors import SITE_URL
-from tests.support.loopback_sites import Exchange, respond
-from tests.support.small_provider import CLIENT_SECRET, DISCOVERY_PATH, SmallProvider
+from tests.support.features.factors import SITE_URL
+from tests.support.servers.loopback_sites import Exchange, respond
+from tests.support.servers.small_provider import CLIENT_SECRET, DISCOVERY_PATH, SmallProvider
 from tests.unit.single_sign_on import conftest
 from upkeep.doctor import run_checks
 from upkeep.doctor.findings import Finding

@@ -14,7 +14,7 @@ from django.conf import settings
 from common.observability import metrics
 from common.redis.cluster_metrics import ClusterMetrics
 from messaging.backlog import Backlog
-from tests.support.programs import require_program
+from tests.support.plugins.programs import require_program
 
 MONITORING: Path = settings.BASE_DIR / "deploy/monitoring"
 RUNBOOKS: str = (settings.BASE_DIR / "docs/runbooks.md").read_text()

@@ -11,7 +11,7 @@ from common.redis.cluster_metrics import ClusterMetrics
 from common.redis.cluster_state import SLOTS, read_state
 from deploy.local.conditions import wait_until
 from deploy.local.redis_cluster import Node, RedisClusterServers
-from tests.support.redis_cluster import make_cluster, on_cluster
+from tests.support.servers.redis_cluster import make_cluster, on_cluster
 from upkeep import doctor, probes
 
 pytestmark = [pytest.mark.real, pytest.mark.slow, pytest.mark.long]

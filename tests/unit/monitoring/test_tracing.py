@@ -25,7 +25,7 @@ from messaging.models import OutboxEvent
 from messaging.relay import relay_all
 from messaging.worker import Delivery, Worker
 from tests.support.channels import network, reset_channels
-from tests.support.factors import enrol
+from tests.support.features.factors import enrol
 from tests.support.fixture_types import Drain, SignIn
 from tests.unit.sign_in.steps import log_in_with
 

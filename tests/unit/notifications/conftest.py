@@ -6,8 +6,8 @@ from rest_framework.test import APIClient
 
 from accounts.models import User
 from tests.support.factories import TweetFactory
+from tests.support.features.push import push_service  # noqa: F401 fixture
 from tests.support.fixture_types import Drain, SignIn
-from tests.support.push import push_service  # noqa: F401 fixture
 from tests.unit.web.conftest import visit  # noqa: F401 fixture
 from tweets.models import Tweet
 

@@ -7,9 +7,9 @@ from accounts import services as accounts
 from notifications import audit
 from notifications.services import bells
 from tests.support.factories import UserFactory
-from tests.support.third_party import app_of
-from tests.support.timelines import Person
-from tests.support.tweets import write
+from tests.support.features.timelines import Person
+from tests.support.features.tweets import write
+from tests.support.visitors.third_party import app_of
 from tweets import services as tweets
 
 

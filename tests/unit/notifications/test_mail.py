@@ -14,7 +14,7 @@ from common.database.transactions import alias
 from notifications.models import MailSetting
 from notifications.services import mailing
 from tests.support.factories import PASSWORD
-from tests.support.timelines import Person
+from tests.support.features.timelines import Person
 from tests.unit.accounts.test_mail_delivery import server  # noqa: F401 fixture
 
 PATH = "/users/me/notifications/mail"

@@ -15,11 +15,11 @@ from notifications.expected import Key
 from notifications.models import AcceptedSender, Inbox, Notification, Policy, Request
 from notifications.services import pruning, requests
 from tests.support.factories import FollowFactory, UserFactory
+from tests.support.features.messages import send
+from tests.support.features.push import PushService
+from tests.support.features.timelines import Person
 from tests.support.fixture_types import Drain
-from tests.support.messages import send
-from tests.support.push import PushService
-from tests.support.third_party import app_of
-from tests.support.timelines import Person
+from tests.support.visitors.third_party import app_of
 from tests.unit.notifications.conftest import Notified
 from upkeep.auditing.notifications import CHECK
 

@@ -32,7 +32,7 @@ from search.backends import elasticsearch
 from tests.support.channels import CLOSED_PORT, network, reset_channels
 from tests.support.factories import PASSWORD, FollowFactory, TweetFactory, UserFactory
 from tests.support.fixture_types import SignIn
-from tests.support.relays import relay_running
+from tests.support.servers.relays import relay_running
 from tweets import trending_tweets, trends
 from tweets.services import like, post_tweet
 from upkeep import probes

@@ -20,9 +20,9 @@ from messaging.models import OutboxEvent
 from messaging.watches import watching
 from moderation.roles import create_group
 from tests.support.factories import PASSWORD
-from tests.support.relays import relay_running
 from tests.support.rollback import rolled_back
-from tests.support.small_provider import SmallProvider
+from tests.support.servers.relays import relay_running
+from tests.support.servers.small_provider import SmallProvider
 from tests.unit.single_sign_on import conftest
 from tests.unit.single_sign_on.steps import NEW_ACCOUNT, arrive, is_signed_in, join
 

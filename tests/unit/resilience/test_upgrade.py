@@ -10,8 +10,8 @@ from common.ids import new_id
 from common.times import format_time
 from messaging.models import OutboxEvent
 from search.index import index
+from tests.support.features.timelines import Person
 from tests.support.fixture_types import Drain
-from tests.support.timelines import Person
 
 pytestmark = pytest.mark.embedded
 

@@ -9,8 +9,8 @@ from accounts.models import User
 from search.index import Entry, index
 from tests.conftest import is_real
 from tests.support.channels import CLOSED_PORT, network, reset_channels
+from tests.support.features.search import INDICES
 from tests.support.fixture_types import SignIn
-from tests.support.search import INDICES
 
 
 @pytest.fixture(scope="session")

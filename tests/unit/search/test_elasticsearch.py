@@ -22,7 +22,7 @@ from search.indexing.outdated import rewrite_outdated
 from search.parsing.query import parse
 from tests.support.channels import CLOSED_PORT
 from tests.support.factories import TweetFactory
-from tests.support.search import (
+from tests.support.features.search import (
     INDEX,
     Write,
     allow_shards,

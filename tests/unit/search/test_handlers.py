@@ -34,9 +34,9 @@ from search.index import index
 from search.indexing import audit
 from tests.support.channels import outage_of
 from tests.support.factories import TweetFactory, UserFactory
+from tests.support.features.search import INDEX, Write, document, found_ids
 from tests.support.fixture_types import Drain
-from tests.support.proxy import Proxy
-from tests.support.search import INDEX, Write, document, found_ids
+from tests.support.servers.proxy import Proxy
 from tweets.events import tweet_created
 
 # Handles events. Returns the tags of those that become dead letters.

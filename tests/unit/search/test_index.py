@@ -15,7 +15,7 @@ from common.http.pagination import Page
 from search.backends.sqlite import SqliteIndex
 from search.index import RESULT_WINDOW, Position, Tombstone, current_hour, index
 from search.parsing.query import Filter, parse
-from tests.support.search import Write, document, find, found_ids
+from tests.support.features.search import Write, document, find, found_ids
 from tests.unit.search.queries import CORPUS, QUERIES
 
 pytestmark = pytest.mark.embedded

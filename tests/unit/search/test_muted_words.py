@@ -6,8 +6,8 @@ import pytest
 
 from accounts.models import User
 from accounts.services import create_filter
-from tests.support.search import Write, document
-from tests.support.timelines import Person
+from tests.support.features.search import Write, document
+from tests.support.features.timelines import Person
 
 pytestmark = pytest.mark.embedded
 

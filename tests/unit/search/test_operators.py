@@ -21,9 +21,9 @@ from search.backends.sqlite import streams
 from search.indexing.rebuild import read_documents
 from search.parsing.operators import read_term, split_terms
 from tests.support.factories import FollowFactory, TweetFactory, UserFactory
+from tests.support.features.search import INDEX, Write, document, tweet_id
+from tests.support.features.uploads import make_image
 from tests.support.responses import assert_refused
-from tests.support.search import INDEX, Write, document, tweet_id
-from tests.support.uploads import make_image
 from tests.unit.search.operator_queries import BOOKMARKED, QUERIES, TWEETS
 from tweets import services as tweets
 from tweets.models import Tweet

@@ -17,8 +17,8 @@ from search.indexing.rebuild import read_documents
 from search.parsing.expressions import MAX_DEPTH, MAX_IN_TERMS, MAX_TERMS
 from search.resolving import resolve
 from tests.support.factories import TweetFactory
+from tests.support.features.search import Write
 from tests.support.responses import assert_refused
-from tests.support.search import Write
 
 pytestmark = pytest.mark.embedded
 

@@ -16,8 +16,8 @@ from search.index import RESULT_WINDOW, HitPage, Position, current_hour, index
 from search.parsing.query import parse
 from search.text import analysis
 from tests.support.examples import scaled_examples
-from tests.support.public_data import read_public_data
-from tests.support.search import Write, document, found_ids
+from tests.support.features.search import Write, document, found_ids
+from tests.support.samples.public_data import read_public_data
 
 pytestmark = pytest.mark.slow
 

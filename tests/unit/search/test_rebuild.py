@@ -24,9 +24,9 @@ from search.indexing import rebuild as rebuilding
 from search.indexing.rebuild import rebuild
 from tests.support.channels import reset_channels
 from tests.support.factories import TweetFactory
+from tests.support.features.search import INDEX, INDICES, Write, document, found_ids
 from tests.support.fixture_types import Drain
-from tests.support.proxy import Proxy
-from tests.support.search import INDEX, INDICES, Write, document, found_ids
+from tests.support.servers.proxy import Proxy
 from tweets.models import Tweet
 from tweets.services import post_tweet, remove_tweets
 

@@ -16,9 +16,9 @@ from search.indexing import audit, outdated
 from search.indexing.rebuild import read_documents, rebuild
 from tests.support.channels import outage_of
 from tests.support.factories import TweetFactory
+from tests.support.features.timelines import Person
 from tests.support.fixture_types import Drain
-from tests.support.third_party import app_of
-from tests.support.timelines import Person
+from tests.support.visitors.third_party import app_of
 from tweets.models import Tweet
 
 Search = Callable[..., dict[str, Any]]

@@ -19,8 +19,8 @@ from search import cursor as cursors
 from search.index import Position
 from tests.support.channels import CLOSED_PORT
 from tests.support.factories import TweetFactory
+from tests.support.features.search import Write, document
 from tests.support.fixture_types import Drain, SignIn
-from tests.support.search import Write, document
 from tweets.models import Tweet
 from tweets.services import remove_tweets
 

@@ -7,7 +7,7 @@ import pytest
 from elasticsearch import Elasticsearch
 
 from search.indexing.rebuild import rebuild
-from tests.support.search import INDEX, allow_shards, create_without_shards
+from tests.support.features.search import INDEX, allow_shards, create_without_shards
 
 pytestmark = [pytest.mark.real, pytest.mark.usefixtures("empty_index")]
 

@@ -23,10 +23,10 @@ from search.indexing import audit
 from search.indexing.outdated import rewrite_outdated
 from search.text import analysis
 from tests.support.factories import TweetFactory
+from tests.support.features.moderation import CaseAdminClient, make_moderator
+from tests.support.features.search import document
+from tests.support.features.uploads import make_image
 from tests.support.fixture_types import Drain
-from tests.support.moderation import CaseAdminClient, make_moderator
-from tests.support.search import document
-from tests.support.uploads import make_image
 from tweets.events import tweet_created
 from tweets.services.backfill import backfill_tweets
 from tweets.services.link_previews import remove_previews, store_previews

@@ -4,7 +4,7 @@ import pytest
 from pytest_django import Settings
 
 from accounts.models import User
-from tests.support.factors import SITE_URL, Enrolment, PasskeyDevice, enrol
+from tests.support.features.factors import SITE_URL, Enrolment, PasskeyDevice, enrol
 from tests.unit.sign_in.steps import (
     begin_login,
 )

@@ -14,11 +14,11 @@ from accounts import services
 from accounts.models import PendingLogin, RecoveryCode, User
 from accounts.services.auth.password_reset import make_link
 from tests.support.factories import PASSWORD
-from tests.support.factors import Enrolment, PasskeyDevice, enrol
+from tests.support.features.factors import Enrolment, PasskeyDevice, enrol
+from tests.support.features.mailbox import deliver
+from tests.support.features.sessions import log_in
 from tests.support.fixture_types import Rates
-from tests.support.mailbox import deliver
 from tests.support.responses import assert_refused
-from tests.support.sessions import log_in
 from tests.unit.sign_in.steps import (
     CREDENTIALS,
     begin_login,

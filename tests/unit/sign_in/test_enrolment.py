@@ -13,10 +13,17 @@ from accounts import services
 from accounts.models import Login, Passkey, RecoveryCode, User
 from accounts.selectors.unused import is_unused
 from tests.support.factories import PASSWORD
-from tests.support.factors import Enrolment, PasskeyDevice, client_of, code_of, enrol, next_code_of
-from tests.support.mailbox import deliver
+from tests.support.features.factors import (
+    Enrolment,
+    PasskeyDevice,
+    client_of,
+    code_of,
+    enrol,
+    next_code_of,
+)
+from tests.support.features.mailbox import deliver
+from tests.support.features.sessions import log_in
 from tests.support.responses import assert_refused
-from tests.support.sessions import log_in
 from tests.unit.sign_in.steps import (
     age_logins,
     begin_login,

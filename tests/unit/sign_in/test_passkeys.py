@@ -14,10 +14,10 @@ from accounts.auth import demo_password
 from accounts.models import Passkey, PendingLogin, RecoveryCode, User
 from accounts.services.auth.password_reset import make_link
 from common.site.relying_party import find_relying_party
-from tests.support.factors import Enrolment, PasskeyDevice, enrol
+from tests.support.features.factors import Enrolment, PasskeyDevice, enrol
+from tests.support.features.sessions import log_in
 from tests.support.fixture_types import Rates
 from tests.support.responses import assert_refused
-from tests.support.sessions import log_in
 from tests.unit.sign_in.steps import (
     age_logins,
     begin_login,

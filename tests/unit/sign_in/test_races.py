@@ -5,7 +5,7 @@ from functools import partial
 import pytest
 
 from accounts import services
-from tests.support.factors import Enrolment, PasskeyDevice
+from tests.support.features.factors import Enrolment, PasskeyDevice
 from tests.support.races import kinds, run_concurrently
 from tests.unit.sign_in.steps import (
     CREDENTIALS,

@@ -17,10 +17,10 @@ from common.http.devices import describe_device
 from common.http.revocation import revocations
 from grpc_services.clients.sessions import Session
 from tests.support.factories import PASSWORD
-from tests.support.factors import Enrolment, client_of, enrol
+from tests.support.features.factors import Enrolment, client_of, enrol
+from tests.support.features.sessions import hello, log_in, log_out, refresh
 from tests.support.responses import assert_refused
-from tests.support.sessions import hello, log_in, log_out, refresh
-from tests.support.third_party import AppClient, register_app
+from tests.support.visitors.third_party import AppClient, register_app
 from tests.unit.sign_in.steps import (
     CREDENTIALS,
     age_logins,

@@ -16,11 +16,11 @@ from rest_framework.test import APIClient
 from accounts import services
 from accounts.models import Login, Passkey, PendingLogin, RecoveryCode, User
 from tests.support.factories import PASSWORD
-from tests.support.factors import Enrolment, client_of, code_of, enrol
+from tests.support.features.factors import Enrolment, client_of, code_of, enrol
+from tests.support.features.mailbox import deliver
+from tests.support.features.sessions import log_in, refresh
 from tests.support.fixture_types import Rates
-from tests.support.mailbox import deliver
 from tests.support.responses import assert_refused
-from tests.support.sessions import log_in, refresh
 from tests.unit.sign_in.steps import (
     age_logins,
     begin_login,

@@ -11,7 +11,7 @@ import pytest
 from pytest_django import Settings
 
 from accounts.models import User
-from tests.support.factors import enrol
+from tests.support.features.factors import enrol
 from tests.unit.sign_in.thief import Thief
 
 ROOT = Path(__file__).parents[3]

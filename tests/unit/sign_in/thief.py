@@ -11,10 +11,10 @@ from accounts.mail import texts
 from accounts.models import Identity, User
 from accounts.services.auth.password_reset import make_link
 from tests.support.factories import PASSWORD
-from tests.support.factors import PasskeyDevice, client_of
-from tests.support.sessions import log_in, refresh
-from tests.support.small_provider import DORA, SmallProvider
-from tests.support.third_party import AppClient, app_of, authorize_url, register_app
+from tests.support.features.factors import PasskeyDevice, client_of
+from tests.support.features.sessions import log_in, refresh
+from tests.support.servers.small_provider import DORA, SmallProvider
+from tests.support.visitors.third_party import AppClient, app_of, authorize_url, register_app
 from tests.unit.sign_in.steps import (
     CREDENTIALS,
     begin_login,

@@ -9,8 +9,8 @@ from pytest_django import Settings
 
 from common.database.transactions import alias
 from moderation.roles import create_group
-from tests.support.factors import SITE_URL
-from tests.support.small_provider import SmallProvider
+from tests.support.features.factors import SITE_URL
+from tests.support.servers.small_provider import SmallProvider
 from tests.unit.single_sign_on.steps import join
 
 

@@ -6,7 +6,7 @@ from django.test import Client
 
 from accounts import services
 from tests.support.factories import PASSWORD
-from tests.support.small_provider import SmallProvider
+from tests.support.servers.small_provider import SmallProvider
 from tests.unit.sign_in import steps
 
 ACCOUNT_PAGE = "/login/sso/account"

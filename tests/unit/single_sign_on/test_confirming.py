@@ -15,9 +15,9 @@ from accounts.models import (
     User,
 )
 from archives.models import Job
-from tests.support.factors import client_of, code_of, next_code_of
-from tests.support.sessions import log_in
-from tests.support.small_provider import SmallProvider
+from tests.support.features.factors import client_of, code_of, next_code_of
+from tests.support.features.sessions import log_in
+from tests.support.servers.small_provider import SmallProvider
 from tests.unit.sign_in.steps import age_logins
 from tests.unit.single_sign_on.steps import (
     arrive,

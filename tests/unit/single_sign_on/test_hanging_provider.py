@@ -6,9 +6,9 @@ from pathlib import Path
 import httpx
 import pytest
 
-from tests.support import serving
-from tests.support.loopback_sites import hang
-from tests.support.small_provider import DISCOVERY_PATH, SmallProvider
+from tests.support.servers import serving
+from tests.support.servers.loopback_sites import hang
+from tests.support.servers.small_provider import DISCOVERY_PATH, SmallProvider
 
 pytestmark = [pytest.mark.slow, pytest.mark.embedded]
 

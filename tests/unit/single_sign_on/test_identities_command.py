@@ -13,8 +13,8 @@ from accounts.models import (
     Identity,
     User,
 )
-from tests.support.mailbox import deliver, link_in
-from tests.support.small_provider import SmallProvider
+from tests.support.features.mailbox import deliver, link_in
+from tests.support.servers.small_provider import SmallProvider
 from tests.unit.single_sign_on.steps import (
     arrive,
     is_signed_in,

@@ -15,8 +15,8 @@ from accounts.models import (
     User,
 )
 from common.errors import Conflict
-from tests.support.mailbox import deliver, link_in
-from tests.support.small_provider import SmallProvider
+from tests.support.features.mailbox import deliver, link_in
+from tests.support.servers.small_provider import SmallProvider
 from tests.unit.single_sign_on.steps import (
     ACCOUNT_PAGE,
     NEW_ACCOUNT,

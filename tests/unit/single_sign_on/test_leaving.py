@@ -16,9 +16,9 @@ from accounts.models import (
     User,
 )
 from common.permissions import MODERATORS_GROUP
-from tests.support.loopback_sites import respond
-from tests.support.small_provider import SmallProvider
-from tests.support.third_party import app_of
+from tests.support.servers.loopback_sites import respond
+from tests.support.servers.small_provider import SmallProvider
+from tests.support.visitors.third_party import app_of
 from tests.unit.single_sign_on.steps import (
     arrive,
     is_signed_in,

@@ -15,10 +15,10 @@ from accounts.models import (
 )
 from common.errors import Conflict
 from tests.support.factories import PASSWORD
-from tests.support.factors import PasskeyDevice, code_of, enrol
-from tests.support.mailbox import deliver
-from tests.support.sessions import log_in
-from tests.support.small_provider import SmallProvider
+from tests.support.features.factors import PasskeyDevice, code_of, enrol
+from tests.support.features.mailbox import deliver
+from tests.support.features.sessions import log_in
+from tests.support.servers.small_provider import SmallProvider
 from tests.unit.sign_in.steps import begin_login
 from tests.unit.sign_in.thief import Thief
 from tests.unit.single_sign_on.steps import (

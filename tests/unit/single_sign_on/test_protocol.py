@@ -21,8 +21,8 @@ from accounts.models import (
 from accounts.oidc.provider import fetch_configuration
 from common.outgoing import client as outgoing
 from common.resilience.breakers import FAILURE_THRESHOLD
-from tests.support.loopback_sites import Route, hang, respond
-from tests.support.small_provider import CLIENT_ID, DISCOVERY_PATH, SmallProvider, make_key
+from tests.support.servers.loopback_sites import Route, hang, respond
+from tests.support.servers.small_provider import CLIENT_ID, DISCOVERY_PATH, SmallProvider, make_key
 from tests.unit.single_sign_on.steps import (
     arrive,
     is_signed_in,

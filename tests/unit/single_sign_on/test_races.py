@@ -10,7 +10,7 @@ from accounts import services
 from accounts.models import Identity, User
 from tests.support.factories import PASSWORD
 from tests.support.races import kinds, run_concurrently
-from tests.support.small_provider import SmallProvider
+from tests.support.servers.small_provider import SmallProvider
 from tests.unit.single_sign_on.steps import arrive
 
 pytestmark = [

@@ -7,9 +7,9 @@ from django.core.exceptions import ImproperlyConfigured
 from pytest_django import Settings
 
 from accounts.oidc.provider import ProviderDown, fetch_configuration
-from tests.support.certificates import Authority
+from tests.support.servers.certificates import Authority
+from tests.support.servers.small_provider import CLIENT_ID, CLIENT_SECRET, SmallProvider
 from tests.support.settings import read_settings
-from tests.support.small_provider import CLIENT_ID, CLIENT_SECRET, SmallProvider
 
 PROVIDER = {
     "OIDC_ISSUER": "https://id.example/school/",

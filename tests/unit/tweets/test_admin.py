@@ -16,8 +16,8 @@ from common import admin as common_admin
 from common.database.transactions import alias
 from common.ids import first_id_at
 from tests.support.factories import TweetFactory, UserFactory
+from tests.support.features.tweets import write
 from tests.support.responses import published
-from tests.support.tweets import write
 from tweets import admin as tweets_admin
 from tweets import services
 from tweets.models import Like, Tweet

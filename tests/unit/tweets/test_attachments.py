@@ -10,9 +10,9 @@ from hydration.shapes import AttachmentSerializer
 from media.models import Media
 from media.services import changes
 from tests.support.factories import FollowFactory
+from tests.support.features.uploads import make_image
 from tests.support.fixture_types import Drain
 from tests.support.responses import assert_shaped
-from tests.support.uploads import make_image
 from tweets.models import Tweet, TweetMedia
 
 

@@ -13,10 +13,10 @@ from rest_framework.test import APIClient
 from common.database.transactions import alias
 from grpc_services.attributes import ATTRIBUTES, AttributeArguments
 from hydration.shapes import FACTS
-from tests.support.attributes import SAMPLES, attributes_in
-from tests.support.drafts import DRAFTS, body_of, make_due, save, schedule
+from tests.support.features.drafts import DRAFTS, body_of, make_due, save, schedule
+from tests.support.features.jobs import export, run_jobs, start_import
 from tests.support.fixture_types import Drain
-from tests.support.jobs import export, run_jobs, start_import
+from tests.support.samples.attributes import SAMPLES, attributes_in
 from tweets.models import Tweet, TweetVersion
 from tweets.serializers import EditBody, PostBody
 from tweets.services.scheduling import post_due_drafts
@@ -41,7 +41,7 @@ DECLARED: dict[str, Collection[str]] = {
     "tweets/models/tweets.py:TweetVersion": [column.name for column in TweetVersion._meta.fields],
     "tweets/serializers/tweets.py:EditBody": list(EditBody().fields),
     "hydration/shapes.py:FACTS": [fact.name for fact in FACTS],
-    "tests/support/attributes.py:SAMPLES": SAMPLES,
+    "tests/support/samples/attributes.py:SAMPLES": SAMPLES,
 }
 
 

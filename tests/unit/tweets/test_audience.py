@@ -8,8 +8,8 @@ from rest_framework.test import APIClient
 from accounts.models import User
 from common.redis.client import redis_client
 from deploy.local import claims
+from tests.support.features.tweets import write
 from tests.support.responses import assert_refused
-from tests.support.tweets import write
 from tweets.models import Tweet
 
 

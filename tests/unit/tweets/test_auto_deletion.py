@@ -11,8 +11,8 @@ from django.utils import timezone
 from accounts import services as accounts
 from common.database.transactions import alias
 from common.ids import EPOCH, first_id_at
-from tests.support import mailbox
 from tests.support.factories import PASSWORD
+from tests.support.features import mailbox
 from tweets import services
 from tweets.models import AutoDeletion, OpenPoll, Pin, Tweet
 from tweets.services import auto_deletion

@@ -8,8 +8,8 @@ from rest_framework.test import APIClient
 
 from accounts.models import User
 from tests.support.factories import UserFactory
+from tests.support.features.tweets import write
 from tests.support.responses import published
-from tests.support.tweets import write
 from tweets.models import Completion, ThreadMute, Tweet, TweetTag
 from tweets.services import backfill, complete_old_tweets
 

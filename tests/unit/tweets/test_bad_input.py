@@ -8,8 +8,8 @@ from rest_framework.test import APIClient
 
 from common.ids import MAX_ID
 from messaging.models import OutboxEvent
-from tests.support.invisible_text import BREAKING, INVISIBLE
 from tests.support.responses import assert_refused
+from tests.support.samples.invisible_text import BREAKING, INVISIBLE
 from tweets.models import Bookmark, IdempotencyKey, Like, Pin, ThreadMute, Tweet, TweetVersion
 
 # The calls that take a body. {tweet} is a tweet's id.

@@ -15,11 +15,11 @@ from accounts.models import User
 from common.batches import batched
 from common.chat_ids import chat_id_of
 from grpc_services.clients import own_data
-from tests.support.drafts import make_due, save, schedule
 from tests.support.factories import PASSWORD, TweetFactory, UserFactory
+from tests.support.features.drafts import make_due, save, schedule
+from tests.support.features.timelines import Person
 from tests.support.fixture_types import Drain
 from tests.support.races import run_concurrently
-from tests.support.timelines import Person
 from tweets.models import AddressedDraft, ChatMember, ChatMute, ChatTweet, Completion, Draft, Tweet
 from tweets.services import backfill, complete_old_tweets, file_in_chats
 from tweets.services.scheduling import post_due_drafts

@@ -6,9 +6,9 @@ import pytest
 
 from accounts.models import User
 from tests.support.channels import outage_of
-from tests.support.drafts import DRAFTS, make_due, save, schedule
-from tests.support.messages import refusal, send
-from tests.support.timelines import Person
+from tests.support.features.drafts import DRAFTS, make_due, save, schedule
+from tests.support.features.messages import refusal, send
+from tests.support.features.timelines import Person
 from tweets.models import Draft, Tweet
 from tweets.services.scheduling import post_due_drafts
 

@@ -9,11 +9,11 @@ from rest_framework.test import APIClient
 from accounts.models import User
 from media.models import Media, State
 from media.services.pruning import prune_media
-from tests.support.drafts import DRAFTS, SCHEDULED, body_of, later, posted, save, schedule
 from tests.support.factories import PASSWORD
+from tests.support.features.drafts import DRAFTS, SCHEDULED, body_of, later, posted, save, schedule
+from tests.support.features.uploads import make_image
 from tests.support.fixture_types import Drain
 from tests.support.responses import assert_refused
-from tests.support.uploads import make_image
 from tweets.models import Draft, DraftMedia, Tweet
 from tweets.services.drafts import saving as drafts
 from upkeep.auditing import media as media_audit

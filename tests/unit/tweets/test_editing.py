@@ -10,9 +10,9 @@ from accounts import services as accounts_services
 from accounts.models import User
 from search.index import index
 from tests.support.factories import UserFactory
+from tests.support.features.tweets import write
 from tests.support.fixture_types import Drain
 from tests.support.responses import assert_refused, published
-from tests.support.tweets import write
 from tweets import services
 from tweets.models import Tweet, TweetTag, TweetVersion
 from tweets.text.entities import load_mentions

@@ -12,8 +12,8 @@ from common.ids import new_id
 from common.redis.client import redis_client
 from deploy.local import claims
 from tests.support.factories import UserFactory
-from tests.support.public_data import read_conformance
 from tests.support.responses import assert_refused
+from tests.support.samples.public_data import read_conformance
 from tweets.text.entities import entities_of
 
 

@@ -14,9 +14,9 @@ from accounts import services as accounts_services
 from accounts.models import User
 from common.ids import first_id_at
 from tests.support.factories import UserFactory
+from tests.support.features.timelines import Person
+from tests.support.features.tweets import write
 from tests.support.responses import assert_refused
-from tests.support.timelines import Person
-from tests.support.tweets import write
 from tweets import services, trends
 from tweets.models import TweetTag
 from tweets.trends import Trend

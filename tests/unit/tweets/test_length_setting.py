@@ -14,8 +14,8 @@ from grpc_services.clients.calls import MAX_IDS
 from grpc_services.generated.tweet_service_pb2 import GetTweetsReq
 from grpc_services.servers import MAX_MESSAGE_BYTES
 from tests.support.commands import run
-from tests.support.drafts import DRAFTS, body_of, make_due, posted, save, schedule
 from tests.support.factories import TweetFactory
+from tests.support.features.drafts import DRAFTS, body_of, make_due, posted, save, schedule
 from tests.support.fixture_types import Drain, SignIn
 from tests.unit.web.conftest import Visit
 from tweets.services.scheduling import post_due_drafts

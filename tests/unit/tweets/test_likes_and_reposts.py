@@ -10,9 +10,9 @@ from accounts.models import User
 from messaging.codec import decode
 from messaging.models import OutboxEvent
 from tests.support.factories import FollowFactory, UserFactory
+from tests.support.features.tweets import tick
 from tests.support.fixture_types import SignIn
 from tests.support.responses import assert_refused, published
-from tests.support.tweets import tick
 from tweets import services
 from tweets.models import Like, Tweet
 

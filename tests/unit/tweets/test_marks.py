@@ -9,8 +9,8 @@ from accounts.models import User
 from accounts.services import block
 from grpc_services.clients.tweets import ThreadMute as Muted
 from tests.support.factories import TweetFactory
+from tests.support.features.tweets import write
 from tests.support.responses import assert_refused, published
-from tests.support.tweets import write
 from tweets import selectors, services
 from tweets.models import Bookmark, Pin, ThreadMute, Tweet
 

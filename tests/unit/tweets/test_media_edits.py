@@ -11,10 +11,10 @@ from media.models import Ban, Media, State
 from media.services import changes
 from moderation.models import Snapshot
 from search.index import index
+from tests.support.features.moderation import CaseAdminClient, make_moderator, report
+from tests.support.features.timelines import Person
+from tests.support.features.uploads import loads, make_image, pass_a_day, prune
 from tests.support.fixture_types import Drain
-from tests.support.moderation import CaseAdminClient, make_moderator, report
-from tests.support.timelines import Person
-from tests.support.uploads import loads, make_image, pass_a_day, prune
 from tests.unit.access.test_visibility_table import clean_index  # noqa: F401 fixture
 from tests.unit.moderation.test_own_data import grant_appeal
 from tweets.models import TweetMedia, TweetVersion

@@ -3,9 +3,9 @@
 import pytest
 
 from notifications.models import Notification
-from tests.support.drafts import later
-from tests.support.third_party import app_of
-from tests.support.timelines import Person
+from tests.support.features.drafts import later
+from tests.support.features.timelines import Person
+from tests.support.visitors.third_party import app_of
 
 
 @pytest.fixture

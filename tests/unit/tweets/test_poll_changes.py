@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from accounts.services import delete_user
 from grpc_services.clients import polls
-from tests.support.timelines import Person
+from tests.support.features.timelines import Person
 from tweets.models import Tweet, Vote
 
 

@@ -15,11 +15,11 @@ from deploy.local.readiness import wait_for_relay
 from messaging.models import OutboxEvent
 from notifications.models import Notification
 from tests.support.factories import UserFactory
-from tests.support.polls import ask, let_expire, read_poll, totals, vote
+from tests.support.features.polls import ask, let_expire, read_poll, totals, vote
+from tests.support.features.timelines import Person
 from tests.support.races import run_concurrently
 from tests.support.responses import published
-from tests.support.system import ENVIRONMENT
-from tests.support.timelines import Person
+from tests.support.servers.system import ENVIRONMENT
 from tweets import services
 from tweets.models import OpenPoll, Vote
 

@@ -12,10 +12,10 @@ from hydration.read import load
 from notifications.models import Notification
 from notifications.services import notify_of_poll
 from tests.support.factories import PASSWORD, UserFactory
+from tests.support.features.polls import OPTIONS, ask, let_expire, read_poll, totals, vote
+from tests.support.features.timelines import Person
 from tests.support.fixture_types import Drain
-from tests.support.polls import OPTIONS, ask, let_expire, read_poll, totals, vote
 from tests.support.responses import assert_refused, published
-from tests.support.timelines import Person
 from tweets.models import OpenPoll, Vote
 from tweets.services import end_polls
 

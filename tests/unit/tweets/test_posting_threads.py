@@ -6,10 +6,10 @@ import pytest
 from rest_framework.test import APIClient
 
 from accounts.models import User
-from tests.support.drafts import SCHEDULED, body_of, later, posted
+from tests.support.features.drafts import SCHEDULED, body_of, later, posted
+from tests.support.features.uploads import make_image, post_image
 from tests.support.fixture_types import Rates
 from tests.support.responses import assert_refused, published
-from tests.support.uploads import make_image, post_image
 from tweets.models import Tweet
 
 

@@ -15,8 +15,8 @@ from common.redis.client import redis_client
 from deploy.local import claims
 from messaging.events import TweetCreated
 from tests.support.factories import TweetFactory, UserFactory
+from tests.support.features.tweets import tick, write
 from tests.support.responses import assert_refused
-from tests.support.tweets import tick, write
 from tweets import selectors, services
 from tweets.models import Tweet
 from tweets.services.counters import write_reply

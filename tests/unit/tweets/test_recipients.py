@@ -13,13 +13,13 @@ from common.chat_ids import chat_id_of
 from common.database.transactions import atomic
 from common.redis.client import redis_client
 from hydration.codec import tweet_key
-from tests.support.drafts import DRAFTS, body_of, later, make_due, save, schedule
 from tests.support.factories import UserFactory
+from tests.support.features.drafts import DRAFTS, body_of, later, make_due, save, schedule
+from tests.support.features.messages import history, ids_of, readers, refusal, send
+from tests.support.features.timelines import Person
+from tests.support.features.tweets import tick
+from tests.support.features.uploads import loads, make_image
 from tests.support.fixture_types import Drain
-from tests.support.messages import history, ids_of, readers, refusal, send
-from tests.support.timelines import Person
-from tests.support.tweets import tick
-from tests.support.uploads import loads, make_image
 from tweets.models import AddressedDraft, Draft, Tweet, TweetVersion
 from tweets.services.scheduling import post_due_drafts
 

@@ -15,9 +15,9 @@ from accounts import services as accounts
 from accounts.models import User
 from common.database.transactions import alias, in_transaction
 from common.errors import Unavailable
-from tests.support.archive_samples import import_file, own_tweet, own_zip
 from tests.support.factories import TweetFactory
-from tests.support.timelines import Person
+from tests.support.features.timelines import Person
+from tests.support.samples.archives import import_file, own_tweet, own_zip
 from tests.unit.tweets.test_worker import deliveries, num_tweets
 from tweets import services
 from tweets.handlers import WORKER

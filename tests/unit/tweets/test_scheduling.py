@@ -12,10 +12,10 @@ from accounts import services as accounts
 from accounts.models import User
 from common.errors import Conflict, Unavailable
 from tests.support.channels import outage_of
-from tests.support.drafts import DRAFTS, body_of, later, make_due, posted, schedule
+from tests.support.features.drafts import DRAFTS, body_of, later, make_due, posted, schedule
+from tests.support.features.uploads import make_image
 from tests.support.fixture_types import Drain
 from tests.support.races import run_concurrently
-from tests.support.uploads import make_image
 from tweets.models import Draft, OpenPoll, Tweet
 from tweets.services import threads
 from tweets.services.drafts import saving

@@ -10,7 +10,7 @@ from rest_framework.test import APIClient
 from accounts.models import Block, User
 from common.database.transactions import alias
 from common.ids import created_at, new_id, new_ids
-from tests.support.tweets import write
+from tests.support.features.tweets import write
 from tweets import services
 from tweets.models import Tweet
 

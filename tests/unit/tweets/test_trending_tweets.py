@@ -11,7 +11,7 @@ from accounts import services as accounts
 from accounts.models import User
 from common.ids import first_id_at
 from tests.support.factories import TweetFactory, UserFactory
-from tests.support.timelines import Person
+from tests.support.features.timelines import Person
 from tweets import trending_tweets
 
 pytestmark = pytest.mark.embedded

@@ -9,7 +9,7 @@ from django.utils import timezone
 from accounts import services
 from accounts.models import Announcement, AnnouncementRead, User
 from tests.support.fixture_types import Drain, SignIn
-from tests.support.third_party import app_of
+from tests.support.visitors.third_party import app_of
 from tests.unit.web.conftest import Visit
 
 ADMIN, API = "/admin/accounts/announcement/", "/users/me/announcements"

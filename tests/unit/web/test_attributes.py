@@ -7,11 +7,11 @@ import pytest
 from rest_framework.test import APIClient
 
 from accounts.models import User
-from tests.support.attributes import SAMPLES, attributes_in
-from tests.support.drafts import DRAFTS, body_of, save
+from tests.support.features.drafts import DRAFTS, body_of, save
+from tests.support.features.uploads import make_image
 from tests.support.fixture_types import SignIn
-from tests.support.html_forms import submit
-from tests.support.uploads import make_image
+from tests.support.samples.attributes import SAMPLES, attributes_in
+from tests.support.visitors.html_forms import submit
 from tests.unit.web.conftest import Visit
 from tweets.models import Draft, Tweet
 

@@ -3,8 +3,8 @@
 import pytest
 
 from accounts.models import User
-from tests.support.messages import send
-from tests.support.timelines import Person
+from tests.support.features.messages import send
+from tests.support.features.timelines import Person
 from tests.unit.web.conftest import Visit
 from tweets.models import Tweet
 

@@ -11,9 +11,9 @@ from django.test.utils import CaptureQueriesContext
 from accounts import services
 from accounts.models import User
 from tests.support.factories import UserFactory
+from tests.support.features.timelines import Person
 from tests.support.fixture_types import Drain
-from tests.support.form_files import stripes
-from tests.support.timelines import Person
+from tests.support.samples.form_files import stripes
 from tests.unit.web.conftest import Visit
 from tweets.models import Tweet
 from tweets.rules.recipients import recipients_of

@@ -10,10 +10,10 @@ from django.test import Client
 
 from accounts.models import User
 from common.errors import Invalid
-from tests.support.drafts import make_due, posted
 from tests.support.factories import TweetFactory
+from tests.support.features.drafts import make_due, posted
+from tests.support.features.uploads import make_image
 from tests.support.fixture_types import Drain
-from tests.support.uploads import make_image
 from tests.unit.web.conftest import Visit
 from tweets.models import Draft, Tweet
 from tweets.services.scheduling import post_due_drafts

@@ -8,10 +8,10 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from accounts.models import User
 from grpc_services.clients.media import load
 from media.models import Media
-from tests.support.form_files import stripes
-from tests.support.polls import read_poll, vote
-from tests.support.timelines import Person
-from tests.support.uploads import make_image
+from tests.support.features.polls import read_poll, vote
+from tests.support.features.timelines import Person
+from tests.support.features.uploads import make_image
+from tests.support.samples.form_files import stripes
 from tests.unit.web.conftest import Visit
 from tweets.models import Tweet, TweetVersion
 

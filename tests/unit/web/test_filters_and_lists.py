@@ -1,8 +1,8 @@
 """The pages of muted words and lists, without scripts."""
 
 from accounts.models import Filter, ListMember, PeopleList, User
-from tests.support.timelines import Person
-from tests.support.tweets import write
+from tests.support.features.timelines import Person
+from tests.support.features.tweets import write
 from tests.unit.web.conftest import Visit
 
 PAGE = "/settings/filters"

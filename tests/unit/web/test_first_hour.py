@@ -8,8 +8,8 @@ from accounts import services
 from accounts.mail import texts
 from accounts.models import Application, User
 from tests.support.factories import PASSWORD, UserFactory
-from tests.support.timelines import Person
-from tests.support.uploads import tiny_image
+from tests.support.features.timelines import Person
+from tests.support.features.uploads import tiny_image
 
 FORM = {"username": "dora", "email": "dora@example.com", "password": PASSWORD}
 

@@ -11,8 +11,8 @@ from accounts.models import User
 from accounts.services import update_profile
 from grpc_services.clients.tweets import Tweet
 from hydration.shapes import AUTHOR_EXAMPLE, TWEET_EXAMPLE
+from tests.support.features.uploads import make_image
 from tests.support.fixture_types import Drain
-from tests.support.uploads import make_image
 from tests.unit.web.conftest import Visit
 from tests.unit.web.test_sharing import read_preview
 from tweets.services import post_tweet

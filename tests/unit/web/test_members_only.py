@@ -6,7 +6,7 @@ from pytest_django import Settings
 
 from accounts.models import User
 from tests.support.factories import TweetFactory
-from tests.support.third_party import AppClient, app_of
+from tests.support.visitors.third_party import AppClient, app_of
 from tests.unit.web.conftest import Visit
 
 

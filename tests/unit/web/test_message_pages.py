@@ -4,7 +4,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 
 from accounts.models import User
 from accounts.services import block
-from tests.support.form_files import stripes
+from tests.support.samples.form_files import stripes
 from tests.unit.web.conftest import Visit
 from tweets.models import Tweet
 

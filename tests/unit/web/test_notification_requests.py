@@ -5,8 +5,8 @@ from django.test import Client
 
 from accounts.models import User
 from notifications.models import Request
+from tests.support.features.timelines import Person
 from tests.support.fixture_types import Drain
-from tests.support.timelines import Person
 from tests.unit.web.conftest import Visit
 
 FILTER, REQUESTS = "/settings/notifications/filter", "/notifications/requests"

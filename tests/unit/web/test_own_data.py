@@ -7,10 +7,10 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 
 from accounts.models import User
 from archives.models import Job
-from tests.support.archive_samples import own_tweet
 from tests.support.factories import PASSWORD
-from tests.support.jobs import run_jobs
-from tests.support.uploads import tiny_image
+from tests.support.features.jobs import run_jobs
+from tests.support.features.uploads import tiny_image
+from tests.support.samples.archives import own_tweet
 from tests.unit.web.conftest import Visit
 from tweets.models import Tweet
 

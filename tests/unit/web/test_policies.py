@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support.timelines import Person
+from tests.support.features.timelines import Person
 from tweets.models import Draft, Tweet
 
 

@@ -4,8 +4,8 @@ import pytest
 from django.test import Client
 
 from accounts.models import User
-from tests.support.polls import ask, read_poll, vote
-from tests.support.timelines import Person
+from tests.support.features.polls import ask, read_poll, vote
+from tests.support.features.timelines import Person
 from tests.unit.web.conftest import Visit
 from tweets.models import Tweet
 

@@ -3,8 +3,8 @@
 import pytest
 
 from accounts.models import User
+from tests.support.features.timelines import Person
 from tests.support.fixture_types import Drain
-from tests.support.timelines import Person
 from tests.unit.web.conftest import Visit
 
 PREFETCH = {"Sec-Purpose": "prefetch"}

@@ -4,7 +4,7 @@ import pytest
 from django.test import Client
 
 from accounts.models import User
-from tests.support.timelines import Person
+from tests.support.features.timelines import Person
 from tests.unit.web.conftest import Visit
 from tweets import trending_tweets
 

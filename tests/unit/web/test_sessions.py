@@ -18,7 +18,7 @@ from accounts.models import SpentRefresh, User
 from common.http.revocation import revocations
 from tests.support.channels import outage_of
 from tests.support.factories import PASSWORD, TweetFactory
-from tests.support.uploading import AFTER_FILE, BEFORE_FILE, CONTENT_TYPE
+from tests.support.visitors.uploading import AFTER_FILE, BEFORE_FILE, CONTENT_TYPE
 from tests.unit.web.conftest import Visit
 from web.display.avatars import drawn_avatar_of
 from web.models import Session

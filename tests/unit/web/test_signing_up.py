@@ -6,7 +6,7 @@ from pytest_django import Settings
 
 from accounts.models import SitePage, User
 from tests.support.factories import PASSWORD
-from tests.support.mailbox import deliver, link_in
+from tests.support.features.mailbox import deliver, link_in
 from tests.unit.web.conftest import Visit
 
 pytestmark = pytest.mark.django_db

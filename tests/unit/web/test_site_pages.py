@@ -7,7 +7,7 @@ from selectolax.lexbor import LexborHTMLParser
 
 from accounts.models import SitePage
 from common.text import markdown
-from tests.support.third_party import AppClient
+from tests.support.visitors.third_party import AppClient
 
 pytestmark = pytest.mark.django_db
 

@@ -18,7 +18,7 @@ from archives.writing.archive import Archive
 from common.site import profile
 from tests.support.channels import outage_of
 from tests.support.factories import UserFactory
-from tests.support.third_party import AppClient
+from tests.support.visitors.third_party import AppClient
 
 FORM = "/admin/accounts/siteprofile/"
 MARKUP, ESCAPED = "<q>Oars</q> & {url}", "&lt;q&gt;Oars&lt;/q&gt; &amp; {url}"

@@ -6,8 +6,8 @@ from django.test import Client
 from accounts import services
 from accounts.models import User
 from tests.support.factories import PASSWORD, TweetFactory
+from tests.support.features.timelines import Person
 from tests.support.fixture_types import Drain
-from tests.support.timelines import Person
 from tests.unit.web.conftest import Visit
 
 

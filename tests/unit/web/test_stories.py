@@ -6,7 +6,7 @@ import pytest
 
 from accounts.models import User
 from common.http.pagination import DEFAULT_LIMIT
-from tests.support.timelines import Person
+from tests.support.features.timelines import Person
 from tests.unit.web.conftest import Visit
 
 pytestmark = pytest.mark.django_db(transaction=True)

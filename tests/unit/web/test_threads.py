@@ -6,7 +6,7 @@ import pytest
 from django.test import Client
 
 from accounts.models import User
-from tests.support.tweets import tick, write
+from tests.support.features.tweets import tick, write
 from tests.unit.tweets.test_conversations import say, talk
 from tests.unit.web.conftest import Visit
 from tweets import services

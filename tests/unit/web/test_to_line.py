@@ -8,10 +8,10 @@ import pytest
 from django.test import Client
 
 from accounts.models import User
-from tests.support import drafts
 from tests.support.factories import UserFactory
-from tests.support.html_forms import submit
-from tests.support.timelines import Person
+from tests.support.features import drafts
+from tests.support.features.timelines import Person
+from tests.support.visitors.html_forms import submit
 from tests.unit.web.conftest import Visit
 from tweets.models import Draft, Tweet
 from tweets.services.scheduling import post_due_drafts

@@ -6,8 +6,8 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
 from accounts.models import User
-from tests.support.form_files import stripes
-from tests.support.media_samples import animated_gif
+from tests.support.samples.form_files import stripes
+from tests.support.samples.media import animated_gif
 from tests.unit.web.conftest import Visit
 from tweets.models import Tweet
 

@@ -9,10 +9,10 @@ from django.db import connections
 from deploy.local.conditions import wait_until
 from deploy.local.redis_cluster import Node, RedisClusterServers
 from feed.storage import keys
-from tests.support.people_on_cluster import expect_all_current
-from tests.support.redis_cluster import Move, count_errors, node_of
-from tests.support.redis_lists import raw
-from tests.support.timelines import Person, deliver, deliver_all, pending
+from tests.support.features.people_on_cluster import expect_all_current
+from tests.support.features.redis_lists import raw
+from tests.support.features.timelines import Person, deliver, deliver_all, pending
+from tests.support.servers.redis_cluster import Move, count_errors, node_of
 from upkeep.auditing import cache as cache_audit
 
 # real commits, because the cache is invalidated after them

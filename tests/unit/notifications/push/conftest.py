@@ -5,8 +5,8 @@ from django.utils import timezone
 from accounts import services as accounts
 from accounts.models import User
 from notifications.models import Push
-from tests.support.push import Device, PushService
-from tests.support.third_party import AppClient, app_of
+from tests.support.features.push import Device, PushService
+from tests.support.visitors.third_party import AppClient, app_of
 from tests.unit.web.conftest import Visit
 
 PAGE = "/settings/notifications"

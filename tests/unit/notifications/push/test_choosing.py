@@ -16,10 +16,10 @@ from notifications import services
 from notifications.models import Group, Inbox, Notification, Push, Subscription
 from notifications.push.selectors import BROWSER_LIFETIME
 from tests.support.factories import PASSWORD, UserFactory
+from tests.support.features.push import Device, PushService
+from tests.support.features.timelines import Person
 from tests.support.fixture_types import Drain
-from tests.support.push import Device, PushService
-from tests.support.third_party import AppClient, app_of
-from tests.support.timelines import Person
+from tests.support.visitors.third_party import AppClient, app_of
 from tests.unit.notifications.push.conftest import MENTIONED, PAGE, subscribe
 from tests.unit.web.conftest import Visit
 

@@ -3,10 +3,10 @@
 from accounts import services as accounts
 from accounts.models import LIMIT, User
 from common.ids import new_id
-from tests.support.push import Device, PushService
-from tests.support.third_party import AppClient, app_of
-from tests.support.timelines import Person
-from tests.support.uploads import make_image
+from tests.support.features.push import Device, PushService
+from tests.support.features.timelines import Person
+from tests.support.features.uploads import make_image
+from tests.support.visitors.third_party import AppClient, app_of
 from tests.unit.notifications.push.conftest import MENTIONED
 
 

@@ -13,10 +13,10 @@ from grpc_services.clients import own_data
 from notifications.models import Push, Subscription
 from notifications.services.push_queue import MAX_RUNNING, RETRY_DELAYS, lease_pushes
 from tests.support.factories import PASSWORD
+from tests.support.features.push import Device, PushService
 from tests.support.fixture_types import Drain
-from tests.support.loopback_sites import hang, respond
-from tests.support.push import Device, PushService
-from tests.support.third_party import AppClient
+from tests.support.servers.loopback_sites import hang, respond
+from tests.support.visitors.third_party import AppClient
 from tests.unit.notifications.push.conftest import MENTIONED, make_due, subscribe
 from tests.unit.web.conftest import Visit
 from upkeep.doctor.outgoing import check_push

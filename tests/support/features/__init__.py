@@ -1,0 +1,1 @@
+"""Holds the steps and fixtures of each feature's tests."""

@@ -1,0 +1,1 @@
+"""Holds the pytest plugins that choose, distribute and report the tests."""

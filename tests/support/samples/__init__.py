@@ -1,0 +1,1 @@
+"""Makes the files and data that tests use as input."""

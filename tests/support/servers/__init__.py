@@ -1,0 +1,1 @@
+"""Starts the servers and processes that tests talk to."""

@@ -1,0 +1,44 @@
+"""A PostgreSQL server for one test, which may change its settings."""
+
+import shutil
+import tempfile
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import replace
+from pathlib import Path
+
+from deploy.local import ports
+from deploy.local.conditions import wait_until
+from deploy.services.servers import DATABASE, PASSWORD, USER, Ports, list_servers
+from tests.support.plugins.programs import require_program
+from tests.support.servers.components import server_component
+
+
+@contextmanager
+def run_postgres(*settings: str) -> Iterator[int]:
+    """Runs the server, and yields its port. A setting has the form `name=value`."""
+    require_program("postgres")
+    folder = Path(tempfile.mkdtemp(prefix="microblog-postgres-", dir="/var/tmp"))
+    folder.chmod(0o755)  # lets PostgreSQL's user enter the folder
+    server_ports = Ports(postgres=ports.find_free())
+    [server] = [
+        candidate
+        for candidate in list_servers(folder, clone=folder, server_ports=server_ports)
+        if candidate.name == "postgres"
+    ]
+    options = [word for setting in settings for word in ("-c", setting)]
+    component = server_component(
+        replace(server, command=lambda: [*server.command(), *options]), folder
+    )
+    try:
+        component.start()
+        wait_until(server.is_ready, seconds=60)
+        yield server_ports.postgres
+    finally:
+        component.end()
+        shutil.rmtree(folder, ignore_errors=True)
+
+
+def postgres_url(*ports: int) -> str:
+    hosts = ",".join(f"127.0.0.1:{port}" for port in ports)
+    return f"postgres://{USER}:{PASSWORD}@{hosts}/{DATABASE}"

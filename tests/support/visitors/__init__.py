@@ -1,0 +1,1 @@
+"""Acts as the people and programs that visit a site."""
