@@ -7,7 +7,7 @@ A `PlainView` skips DRF's request, which costs CPU: it wraps Django's request, l
 attributes one by one, and negotiates a parser, a renderer and a version although the API has one of
 each. DRF still dispatches, checks permissions and throttles, calls the exception handler and
 finalizes the response. Both kinds of view send the same bytes, which
-`tests/unit/common/test_plain_views.py` checks.
+`tests/unit/common/http/test_plain_views.py` checks.
 """
 
 from typing import Any, NoReturn

@@ -8,7 +8,7 @@ from deploy.local.conditions import wait_until
 from tests.backups.installations import Installation
 from tests.backups.test_factors import SITE_URL, open_browser
 from tests.support.servers.small_provider import SmallProvider
-from tests.unit.single_sign_on.steps import ACCOUNT_PAGE, NEW_ACCOUNT
+from tests.unit.accounts.auth.single_sign_on.steps import ACCOUNT_PAGE, NEW_ACCOUNT
 
 pytestmark = [pytest.mark.slow, pytest.mark.demo, pytest.mark.long]
 

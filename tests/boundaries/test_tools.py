@@ -100,7 +100,7 @@ def test_pytest_says_why_it_selects_nothing() -> None:
 
 
 def test_tests_without_their_public_data_are_skipped_in_one_line(tmp_path: Path) -> None:
-    files = ["tests/unit/common/test_mentions.py", "tests/unit/common/test_tags.py"]
+    files = ["tests/unit/common/text/test_mentions.py", "tests/unit/common/text/test_tags.py"]
 
     answer = run(
         *("-m", "pytest", *files, "-k", "twitter_text"),

@@ -17,7 +17,11 @@ from tests.support.commands import ROOT
 
 NAME, REDIS_DB = "stack_api_test", 10
 PORTS = PORT, _ = 18300, 15151
-SUITE = [f"tests/unit/{service}" for service in ("accounts", "tweets", "feed", "search")]
+SUITE = [
+    *(f"tests/unit/{service}" for service in ("accounts", "tweets", "feed", "search")),
+    # These tests change the site's settings, which the stack's processes would not see.
+    *(f"--ignore=tests/unit/accounts/auth/{folder}" for folder in ("factors", "single_sign_on")),
+]
 
 
 @pytest.mark.api

@@ -22,7 +22,7 @@ from tests.support.factories import PASSWORD, UserFactory
 from tests.support.features.factors import SITE_URL
 from tests.support.visitors.third_party import AppClient, app_of, register_app
 from tests.unit.access.test_permissions import revoke, to_readable, walk_routes
-from tests.unit.single_sign_on.conftest import provider  # noqa: F401 fixture
+from tests.unit.accounts.auth.single_sign_on.conftest import provider  # noqa: F401 fixture
 from tweets.services import post_tweet
 
 # Every name and text of the members contains this word.

@@ -8,7 +8,7 @@ from accounts.models import User
 from grpc_services.channels import channel
 from grpc_services.generated import people_api_pb2, people_api_pb2_grpc
 from tests.support.features.factors import enrol
-from tests.unit.sign_in.steps import (
+from tests.unit.accounts.auth.factors.steps import (
     CREDENTIALS,
 )
 

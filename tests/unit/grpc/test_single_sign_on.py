@@ -6,8 +6,8 @@ from accounts.models import Identity, Login, User
 from common.errors import Forbidden, Malformed
 from grpc_services.clients import own_data
 from tests.support.servers.small_provider import SmallProvider
-from tests.unit.single_sign_on import conftest
-from tests.unit.single_sign_on.steps import is_signed_in, join, link
+from tests.unit.accounts.auth.single_sign_on import conftest
+from tests.unit.accounts.auth.single_sign_on.steps import is_signed_in, join, link
 
 SERVICES = ("accounts", "notifications")
 

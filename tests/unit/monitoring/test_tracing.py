@@ -27,7 +27,7 @@ from messaging.worker import Delivery, Worker
 from tests.support.channels import network, reset_channels
 from tests.support.features.factors import enrol
 from tests.support.fixture_types import Drain, SignIn
-from tests.unit.sign_in.steps import log_in_with
+from tests.unit.accounts.auth.factors.steps import log_in_with
 
 pytestmark = [pytest.mark.real, pytest.mark.django_db(transaction=True)]
 

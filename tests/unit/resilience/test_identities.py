@@ -23,8 +23,8 @@ from tests.support.factories import PASSWORD
 from tests.support.rollback import rolled_back
 from tests.support.servers.relays import relay_running
 from tests.support.servers.small_provider import SmallProvider
-from tests.unit.single_sign_on import conftest
-from tests.unit.single_sign_on.steps import NEW_ACCOUNT, arrive, is_signed_in, join
+from tests.unit.accounts.auth.single_sign_on import conftest
+from tests.unit.accounts.auth.single_sign_on.steps import NEW_ACCOUNT, arrive, is_signed_in, join
 
 pytestmark = pytest.mark.embedded
 

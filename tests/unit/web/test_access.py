@@ -10,7 +10,7 @@ from tests.support.factories import PASSWORD, TweetFactory
 from tests.support.features.factors import SITE_URL
 from tests.support.rollback import rolled_back
 from tests.support.visitors.third_party import authorize_url, register_app
-from tests.unit.single_sign_on.conftest import provider  # noqa: F401 fixture
+from tests.unit.accounts.auth.single_sign_on.conftest import provider  # noqa: F401 fixture
 from tests.unit.web.conftest import Visit
 from web import urls
 
