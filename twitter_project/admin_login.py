@@ -29,7 +29,7 @@ from common.errors import OUTAGES, ServiceError, TooMany, Unauthenticated
 from common.http.authentication import read_token
 from common.http.throttling import client_address
 from grpc_services.people import acting
-from web.pages import redirect_within_site
+from web.pages.redirects import redirect_within_site
 from web.visitors import find_token, sign_out
 
 _FACTOR_LIFETIME = timedelta(hours=12)

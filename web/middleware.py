@@ -11,7 +11,7 @@ from common.http.devices import describe_device
 from common.http.throttling import client_address
 from grpc_services.people import acting
 from web.forms import unsent
-from web.pages import OUTAGE_ERROR, render_error
+from web.pages.errors import OUTAGE_ERROR, render_error
 from web.visitors import Request, acting_after_upload, find_token, read_visitor
 
 _OTHER_ACCOUNT_ERROR = Forbidden(
@@ -31,14 +31,15 @@ class Sessions:
     def __call__(self, django_request: HttpRequest) -> HttpResponseBase:
         request = cast(Request, django_request)
         request.visitor = request.viewer_id = request.token = None
-        request.position, request.unread = "", None
-        request.awaits_token, request.form_path = False, ""
-        request.asked_at = time.time_ns() // 1_000_000
+        request.is_session_unavailable = False
+        request.form_path = request.live_position = ""
+        request.num_unread = None
+        request.received_at_ms = time.time_ns() // 1_000_000
         try:
             token = request.token = find_token(request)
         except (ServiceError, *OUTAGES):
-            token, request.awaits_token = None, True
-        if request.awaits_token and "X-Visitor" in request.headers:
+            token, request.is_session_unavailable = None, True
+        if request.is_session_unavailable and "X-Visitor" in request.headers:
             return render_error(request, OUTAGE_ERROR)  # the script leaves its page unchanged
         if token:
             request.visitor = read_visitor(token)

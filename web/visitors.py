@@ -85,12 +85,14 @@ class Request(HttpRequest):
     token: str | None  # the visitor's access token, which is never sent to the browser
     # True if an outage prevents reading or refreshing the access token. The request is then treated
     # as anonymous.
-    awaits_token: bool
+    is_session_unavailable: bool
     form_path: str  # the page of the submitted form, if `web.forms.unsent` saves its text
-    unsent: QueryDict  # the form that `web.forms.unsent` saved for this page
-    position: str  # the page's start position in the live event stream, or empty
-    asked_at: int  # when the request arrived, in milliseconds since 1970
-    unread: int | None  # the number of unread notifications at that position, if it is known
+    saved_form: QueryDict  # the form that `web.forms.unsent` saved for this page
+    live_position: str  # the point in the event stream at which live updates start, or empty
+    num_unread: int | None  # the number of unread notifications at that point, if it is known
+    # When the request arrived, in milliseconds since 1970. live.js ignores older events, because
+    # the page already shows them.
+    received_at_ms: int
 
 
 def cookie_name(request: HttpRequest) -> str:

@@ -7,6 +7,7 @@ from typing import Any, Literal, TypedDict
 import orjson
 
 from common.errors import no_such
+from common.http.query_flags import QUERY_FALSE, QUERY_TRUE
 from common.ids import parse_id
 from grpc_services.domain.constants import MASTODON_TYPES
 from hydration.shapes import Json
@@ -44,7 +45,7 @@ class Count(TypedDict):
 @endpoint("GET /api/v1/notifications", scope="read:notifications")
 def list_single(call: Call) -> list[Notification]:
     read = partial(notifications.list_for_app.with_raw_items, "notifications")
-    items, site, viewer_id = _read_items(call, "false", read), call.site, call.viewer_id
+    items, site, viewer_id = _read_items(call, QUERY_FALSE, read), call.site, call.viewer_id
     templates = [find_notification_template(item, site, viewer_id) for item in items]
     return fill_templates(templates, site) or serialize_notifications(
         call, list(map(orjson.loads, items))
@@ -69,7 +70,7 @@ def clear(call: Call) -> None:
 
 @endpoint("GET /api/v1/notifications/unread_count", scope="read:notifications")
 def count_single(call: Call) -> Count:
-    return _count(call, "false")
+    return _count(call, QUERY_FALSE)
 
 
 @endpoint("GET /api/v2/notifications/unread_count", scope="read:notifications")
@@ -81,14 +82,14 @@ def count_groups(call: Call) -> Count:
 def list_groups(call: Call) -> GroupedNotifications:
     grouped = _read_grouped(call)
     items = _read_items(call, grouped, notifications.list_for_app)
-    return _serialize_groups(call, items, is_grouped=grouped == "true")
+    return _serialize_groups(call, items, is_grouped=grouped == QUERY_TRUE)
 
 
 @endpoint("GET /api/v2/notifications/<str:key>", scope="read:notifications")
 def get_group(call: Call, key: str) -> GroupedNotifications:
     newest = _get_newest(call, key)
     cursor = str(int(newest["id"]) + 1)
-    items = notifications.list_notifications(newest["kind"], "true", cursor, limit=1)[
+    items = notifications.list_notifications(newest["kind"], QUERY_TRUE, cursor, limit=1)[
         "notifications"
     ]
     is_grouped = not key.startswith("ungrouped-") and bool(items)
@@ -109,7 +110,7 @@ def list_actors(call: Call, key: str) -> list[Account]:
 @endpoint("POST /api/v2/notifications/<str:key>/dismiss", scope="write:notifications")
 def dismiss_group(call: Call, key: str) -> None:
     notifications.delete(
-        _get_newest(call, key)["id"], "false" if key.startswith("ungrouped-") else "true"
+        _get_newest(call, key)["id"], QUERY_FALSE if key.startswith("ungrouped-") else QUERY_TRUE
     )
 
 
@@ -142,14 +143,14 @@ def _read_grouped(call: Call) -> _Flag:
     """Returns whether to group. A request to group any groupable type groups all of them."""
     types = call.params.texts("grouped_types")
     is_grouped = not types or not GROUPED_KINDS.keys().isdisjoint(types)
-    return "true" if is_grouped and not call.params.text("account_id") else "false"
+    return QUERY_TRUE if is_grouped and not call.params.text("account_id") else QUERY_FALSE
 
 
 def _read_items(call: Call, grouped: _Flag, read: Callable[..., Mapping[str, Any]]) -> list[Any]:
     kinds, actor_id = _read_kinds(call), call.params.id("account_id")
     if not kinds or actor_id == "0":
         return []
-    with_held = "true" if call.params.flag("include_filtered") else None
+    with_held = QUERY_TRUE if call.params.flag("include_filtered") else None
     selection: Json = {"kinds": kinds, "grouped": grouped, "actor_id": actor_id}
     page = read_page(call, read, OTHER_PAGE_SIZES, with_held=with_held, **selection)
     return list(page["notifications"])

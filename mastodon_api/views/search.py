@@ -10,6 +10,7 @@ from accounts import operations as accounts
 from common.errors import NotFound, Unavailable
 from common.fediverse.handles import is_handle, is_own_host
 from common.http.pagination import MAX_LIMIT
+from common.http.query_flags import QUERY_FALSE, QUERY_TRUE
 from common.ids import possible_tweet_ids
 from common.text.tweet_urls import parse_profile_url, parse_tweet_url
 from common.tokens import scopes
@@ -96,13 +97,13 @@ def _find_accounts(call: Call, text: str, limits: PageSizes) -> list[Account]:
     if not 0 < len(words) <= _MAX_NAME_LENGTH:
         return []
 
-    following = "true" if call.params.flag("following") else "false"
+    following = QUERY_TRUE if call.params.flag("following") else QUERY_FALSE
     users = []
     if call.viewer_id:
         users = accounts.search_people(words, min(window.stop, MAX_LIMIT), following)["users"]
     if (
         name
-        and following == "false"
+        and following == QUERY_FALSE
         and name.lower() not in (user["username"].lower() for user in users)
     ):
         with suppress(NotFound):  # apps find a blocked user this way, to unblock them
@@ -127,7 +128,7 @@ def _find_remote(call: Call, query: str) -> tuple[list[User], list[Tweet]]:
     if only_followed or not call.params.flag("resolve"):
         if not is_handle(query) or len(query) > _MAX_NAME_LENGTH:
             return [], []
-        following = "true" if only_followed else "false"
+        following = QUERY_TRUE if only_followed else QUERY_FALSE
         return accounts.search_people(query, MAX_LIMIT, following)["users"], []
     user_id, tweet_id = federation.find_remote(query)
     if tweet_id:

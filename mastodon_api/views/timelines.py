@@ -3,6 +3,7 @@
 from django.conf import settings
 
 from common.errors import NotFound
+from common.http.query_flags import QUERY_TRUE
 from feed import operations as feed
 from grpc_services.domain.constants import MENTIONED
 from mastodon_api.endpoints import Call, endpoint
@@ -27,7 +28,9 @@ def list_timeline(call: Call, id: str) -> list[Status]:
 def public(call: Call) -> list[Status]:
     if call.params.flag("remote"):
         return []
-    return read_statuses(call, tweets.list_public, only=_read_media_filter(call), threads="true")
+    return read_statuses(
+        call, tweets.list_public, only=_read_media_filter(call), threads=QUERY_TRUE
+    )
 
 
 @endpoint("GET /api/v1/timelines/tag/<str:name>", scope="read:statuses")

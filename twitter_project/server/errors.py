@@ -10,7 +10,7 @@ from common import errors
 from common.http import exceptions
 from twitter_project.server.headers import WEB_HEADERS
 from web.middleware import Sessions
-from web.pages import render_error
+from web.pages.errors import render_error
 from web.visitors import Request
 
 

@@ -44,7 +44,7 @@ def present_row(chat: Chat) -> Json:
 def present_chat(chat: Chat) -> Json:
     """Prepares the open chat. Divides its members by whether the visitor can write to them."""
     users, unreachable_ids = chat["users"], chat["unreachable_ids"]
-    member_ids = sorted({*(user["id"] for user in users), *unreachable_ids})
+    member_ids = list_member_ids(chat)
     return chat | {
         "member_ids": member_ids,
         "num_gone": len(member_ids) - len(users),
@@ -52,6 +52,11 @@ def present_chat(chat: Chat) -> Json:
         "reachable": [user for user in users if user["id"] not in unreachable_ids],
         "unreachable": [user for user in users if user["id"] in unreachable_ids],
     }
+
+
+def list_member_ids(chat: Chat) -> list[str]:
+    """Returns the ids of the other members, including the suspended and deleted ones."""
+    return sorted({*(user["id"] for user in chat["users"]), *chat["unreachable_ids"]})
 
 
 def _name_hosts(chat: Chat) -> str:

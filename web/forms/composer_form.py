@@ -39,10 +39,9 @@ class Destination(NamedTuple):
 def read_post(request: Request, attachments: list[Json]) -> Json:
     """Returns the form's tweet as API arguments, without its audience and parent.
 
-    Uploads the form's files, and appends them to `attachments`.
+    It also saves the attachments' alt texts.
     """
     form = request.POST
-    uploading.attach_files(request, attachments)
     uploading.save_alt_texts(attachments)
     poll = read_poll(form)
     check_poll(poll)

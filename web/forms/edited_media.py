@@ -33,19 +33,22 @@ def list_rows(tweet: Tweet, form: QueryDict) -> list[Json]:
     ]
 
 
-def read_changes(request: Request, tweet: Tweet, rows: list[Json]) -> Json:
-    """Returns the media arguments for `tweets.edit`.
+def upload_rows(request: Request) -> uploading.UploadedFiles:
+    """Uploads the edit form's files. The result's attachments are rows for attachments.html."""
+    if "lists_media" not in request.POST:
+        return uploading.UploadedFiles(attachments=[], errors=[])
+    uploaded = uploading.upload_files(request)
+    rows = [
+        attachment | {"preview_url": uploading.find_preview_url(attachment["id"])}
+        for attachment in uploaded.attachments
+    ]
+    return uploading.UploadedFiles(rows, uploaded.errors)
 
-    It also uploads the form's files, appends them to `rows`, and saves their alt texts.
-    """
+
+def read_changes(request: Request, tweet: Tweet, rows: list[Json]) -> Json:
+    """Returns the media arguments for `tweets.edit`, and saves the alt texts of new attachments."""
     if "lists_media" not in request.POST:
         return {}
-    try:
-        uploading.attach_files(request, rows)
-    finally:
-        for row in rows:
-            if "preview_url" not in row:
-                row["preview_url"] = uploading.find_preview_url(row["id"])
     ids, current_ids = (
         [row["id"] for row in rows],
         [attachment["id"] for attachment in tweet["media"]],

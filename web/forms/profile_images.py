@@ -5,6 +5,7 @@ from typing import Literal
 from django.http import QueryDict
 
 from common.errors import Invalid
+from hydration.shapes import Json
 from operations.json_types import User
 from web.forms.uploading import find_preview_url, upload_file
 from web.visitors import Request
@@ -15,34 +16,39 @@ _URL_FIELDS: dict[str, Literal["avatar_url", "header_url"]] = {
 }
 
 
-def read_images(form: QueryDict, user: User) -> dict[str, str]:
-    """Returns the uploads' ids under "avatar" and "header", and sets their URLs in `user`.
+class ProfileImages:
+    """The images that the visitor has chosen in a profile form."""
 
-    An empty id removes the image.
-    """
-    image_ids = {}
-    for purpose in _URL_FIELDS:
-        if f"{purpose}_removed" in form:
-            image_ids[purpose] = ""
-        elif media_id := form.get(f"{purpose}_id"):
-            image_ids[purpose] = media_id
-            user[_URL_FIELDS[purpose]] = find_preview_url(media_id)
-    return image_ids
+    def __init__(self, form: QueryDict, user: User) -> None:
+        # The uploads' ids under "avatar" and "header". An empty id removes the image.
+        self.ids: dict[str, str] = {}
+        self.preview = user.copy()  # the user with the URLs of the chosen images
+        for purpose in _URL_FIELDS:
+            if f"{purpose}_removed" in form:
+                self.ids[purpose] = ""
+            elif media_id := form.get(f"{purpose}_id"):
+                self._choose(purpose, media_id, find_preview_url(media_id))
 
+    def upload(self, request: Request) -> None:
+        """Uploads and chooses the files of a form without JavaScript.
 
-def upload_images(request: Request, image_ids: dict[str, str], user: User) -> None:
-    """Uploads the files of a form without JavaScript, and updates `image_ids` and `user`.
+        The images are cropped around their centre.
+        """
+        errors = {}
+        for purpose in request.FILES.keys() & _URL_FIELDS:
+            try:
+                upload = upload_file(request.FILES[purpose], purpose=purpose)
+            except Invalid as error:
+                errors[f"{purpose}_id"] = [error.message]
+            else:
+                self._choose(purpose, upload["id"], upload["preview_url"])
+        if errors:
+            raise Invalid("", fields=errors)
 
-    The images are cropped around their centre.
-    """
-    errors = {}
-    for purpose in request.FILES.keys() & _URL_FIELDS:
-        try:
-            upload = upload_file(request.FILES[purpose], purpose=purpose)
-        except Invalid as error:
-            errors[f"{purpose}_id"] = [error.message]
-        else:
-            image_ids[purpose] = upload["id"]
-            user[_URL_FIELDS[purpose]] = upload["preview_url"]
-    if errors:
-        raise Invalid("", fields=errors)
+    def as_changes(self) -> Json:
+        """Returns the arguments for `accounts.update_profile`."""
+        return {f"{purpose}_id": id for purpose, id in self.ids.items()}
+
+    def _choose(self, purpose: str, media_id: str, preview_url: str | None) -> None:
+        self.ids[purpose] = media_id
+        self.preview[_URL_FIELDS[purpose]] = preview_url

@@ -15,7 +15,9 @@ from django.urls import is_valid_path
 
 from common.errors import ServiceError, TooMany, Unauthenticated
 from common.http import multipart
-from web.pages import RETRYABLE_STATUSES, is_partial, render_error, render_page, signed_in
+from web.pages.decorators import signed_in
+from web.pages.errors import RETRYABLE_STATUSES, render_error
+from web.pages.rendering import is_partial, render_page
 from web.visitors import Request
 
 _COOKIE = "unsent"
@@ -29,28 +31,33 @@ _SESSION_ENDED_MESSAGE = "Your session has ended. Log in in another tab, then se
 
 
 def form_page(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
-    """Decorates a view like `signed_in`, and restores a saved form in `request.unsent`."""
+    """Decorates a view like `signed_in`, and restores a saved form in `request.saved_form`."""
 
     @signed_in
     def signed_in_view(request: Request, **kwargs: Any) -> HttpResponse:
-        if LOST_FILES_FIELD in request.unsent and request.method != "POST":
+        if LOST_FILES_FIELD in request.saved_form and request.method != "POST":
             messages.info(request, _LOST_FILES_MESSAGE)
         return view(request, **kwargs)
 
     @wraps(view)
     def wrapper(request: Request, **kwargs: Any) -> HttpResponse:
         request.form_path = request.path
-        request.unsent = QueryDict() if is_partial(request) else _read(request)
+        request.saved_form = QueryDict() if is_partial(request) else _read(request)
         response = signed_in_view(request, **kwargs)
         if _must_save_form(request, response):
             if request.method == "POST":
                 return _save_form(request, request.POST, response)
-        elif request.unsent:
+        elif request.saved_form:
             response.delete_cookie(_COOKIE)
         return response
 
     vars(wrapper)["keeps_text"] = True
     return wrapper
+
+
+def submitted_or_saved_form(request: Request) -> QueryDict:
+    """Returns the submitted form, or else the one that `form_page` restored. It may be empty."""
+    return request.POST or request.saved_form
 
 
 def refuse_upload(request: Request, error: ServiceError) -> HttpResponse:
@@ -66,7 +73,7 @@ def refuse_upload(request: Request, error: ServiceError) -> HttpResponse:
     if not form:
         return render_error(request, error)
     form[LOST_FILES_FIELD] = "yes"
-    if isinstance(error, Unauthenticated) and not request.awaits_token:
+    if isinstance(error, Unauthenticated) and not request.is_session_unavailable:
         request.form_path = request.path
         return _save_form(request, form, render_error(request, error))
     value = _dump(request, form)

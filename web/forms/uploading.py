@@ -1,5 +1,6 @@
 """Uploads the files of forms. A redisplayed form refers to the uploads by their ids."""
 
+from dataclasses import dataclass
 from hashlib import sha256
 from typing import Any
 
@@ -14,6 +15,21 @@ from operations.json_types import Upload
 from web.visitors import Request
 
 _FILE_FIELD_NUMBERS = range(1, MAX_PER_TWEET + 1)
+
+
+@dataclass(frozen=True, slots=True)
+class UploadedFiles:
+    """The result of uploading a form's files.
+
+    A view keeps the attachments before it raises an error, so that the redisplayed form has them.
+    """
+
+    attachments: list[Json]
+    errors: list[ServiceError]
+
+    def raise_first_error(self) -> None:
+        if self.errors:
+            raise self.errors[0]
 
 
 def upload_file(file: Any, **options: Any) -> Upload:
@@ -41,11 +57,9 @@ def list_attachments(form: QueryDict) -> list[Json]:
     return attachments
 
 
-def attach_files(request: Request, attachments: list[Json]) -> None:
-    """Uploads the form's files, and appends them to `attachments`.
-
-    If an upload fails, the other files are still tried, and then the first error is raised.
-    """
+def upload_files(request: Request) -> UploadedFiles:
+    """Uploads the form's files. If an upload fails, the other files are still tried."""
+    attachments: list[Json] = []
     errors: list[ServiceError] = []
     for number in _FILE_FIELD_NUMBERS:
         file = request.FILES.get(f"file_{number}")
@@ -61,8 +75,7 @@ def attach_files(request: Request, attachments: list[Json]) -> None:
             errors.append(type(error)(f"“{file.name}”: {error.message}"))
         else:
             attachments.append({"id": upload["id"], "alt": alt})
-    if errors:
-        raise errors[0]
+    return UploadedFiles(attachments, errors)
 
 
 def save_alt_texts(attachments: list[Json]) -> None:

@@ -17,7 +17,9 @@ from operations.json_types import UserSummary
 from tweets import operations as tweets
 from web.display.chats import present_row
 from web.lookups import get_users_named
-from web.pages import is_partial, redirect_back, render_list, render_page, signed_in
+from web.pages.decorators import signed_in
+from web.pages.redirects import redirect_back
+from web.pages.rendering import is_partial, render_list, render_page
 from web.visitors import Request, remember_unread_chats
 
 _MAX_NAME_QUERY_LENGTH = 50

@@ -33,7 +33,9 @@ from web.forms.composer_form import (
 )
 from web.forms.unsent import LOST_FILES_FIELD, form_page
 from web.lookups import fetch_mentioned
-from web.pages import errors_by_field, is_partial, render_page, signed_in
+from web.pages.decorators import signed_in
+from web.pages.errors import errors_by_field
+from web.pages.rendering import is_partial, render_page
 from web.templating import chat_or_tweet_url
 from web.views import drafting
 from web.visitors import Request, remember_locked
@@ -47,9 +49,9 @@ def compose(request: Request) -> HttpResponse:
     if request.method == "POST":
         return _post(request)
     is_locked = fetch_is_locked(request)
-    if unsent := request.unsent:
+    if form := request.saved_form:
         context = resubmission_context(
-            request, unsent, uploading.list_attachments(unsent), is_locked=is_locked
+            request, form, uploading.list_attachments(form), is_locked=is_locked
         )
     else:
         context = form_context(request, request.GET, is_locked=is_locked, may_be_gone=False)
@@ -127,14 +129,16 @@ def _post(request: Request) -> HttpResponse:
             request, "compose.html", **resubmission_context(request, form, attachments)
         )
     try:
+        uploaded = uploading.upload_files(request)
+        attachments += uploaded.attachments
+        uploaded.raise_first_error()
         fields = read_post(request, attachments)
         destination = read_destination(request)
         if not destination.to:
             fetch_mentioned(fields["content"])
         with recipients.explaining_rejected_recipients(destination.to):
-            response = (drafting.start_draft if form.get("do") else _post_now)(
-                request, fields, destination
-            )
+            submit = drafting.start_draft if form.get("do") else _post_now
+            response = submit(request, fields, destination)
     except Unauthenticated:
         raise
     except ServiceError as error:

@@ -32,9 +32,10 @@ from web.forms.composer_form import (
     resubmission_context,
 )
 from web.forms.drafts import draft_list_url, draft_url, explaining_errors, present
-from web.forms.unsent import LOST_FILES_FIELD, form_page
+from web.forms.unsent import LOST_FILES_FIELD, form_page, submitted_or_saved_form
 from web.lookups import fetch_mentioned, find_users
-from web.pages import errors_by_field, is_partial, render_page
+from web.pages.errors import errors_by_field
+from web.pages.rendering import is_partial, render_page
 from web.views.drafts import publish
 from web.visitors import Request
 
@@ -56,7 +57,7 @@ _CONFLICT_MESSAGE = (
 @takes_files
 @form_page
 def edit(request: Request, draft_id: str) -> HttpResponse:
-    form = request.POST or request.unsent
+    form = submitted_or_saved_form(request)
     if not form:
         return _open(request, tweets.get_draft(draft_id)["draft"])
     draft, attachments = _find_draft(draft_id), uploading.list_attachments(form)
@@ -65,8 +66,13 @@ def edit(request: Request, draft_id: str) -> HttpResponse:
             request, draft, form, resubmission_context(request, form, attachments, draft=draft)
         )
     try:
-        is_removed = form.get("do") == "remove"
-        post = {"content": ""} if is_removed else read_post(request, attachments)
+        if form.get("do") == "remove":
+            post: Json = {"content": ""}
+        else:
+            uploaded = uploading.upload_files(request)
+            attachments += uploaded.attachments
+            uploaded.raise_first_error()
+            post = read_post(request, attachments)
         destination = read_destination(request)
         if not destination.to:
             fetch_mentioned(post["content"])

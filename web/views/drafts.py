@@ -26,7 +26,9 @@ from web.forms.drafts import (
 )
 from web.forms.recipients import Recipient, explain_refusal, explaining_rejected_recipients
 from web.lookups import fetch_mentioned
-from web.pages import handle_form, render_list, signed_in
+from web.pages.decorators import signed_in
+from web.pages.rendering import render_list
+from web.pages.submitting import handle_form
 from web.templating import chat_or_tweet_url
 from web.visitors import Request
 

@@ -9,6 +9,7 @@ from django.shortcuts import redirect
 from accounts import operations as accounts
 from common.errors import Invalid
 from common.fediverse.handles import drop_own_host
+from common.http.query_flags import QUERY_TRUE
 from common.text.tweet_urls import parse_profile_url, parse_tweet_url
 from federation import operations as federation
 from operations.json_types import User
@@ -16,7 +17,9 @@ from operations.responses import TweetPage
 from search import operations as search
 from tweets import operations as tweets
 from web import federating, recent_searches, zones
-from web.pages import errors_by_field, is_partial, page, redirect_to_login, render_page
+from web.pages.decorators import page
+from web.pages.errors import errors_by_field, redirect_to_login
+from web.pages.rendering import is_partial, render_page
 from web.views.timelines import render_tweets
 from web.visitors import Request
 
@@ -94,7 +97,7 @@ def _render_results(request: Request, query: str) -> HttpResponse:
         return render_page(request, "search.html", **context)
     try:
         results = search.search(
-            query, cursor=cursor, sort=tab, partial="true", time_zone=context["zone"]
+            query, cursor=cursor, sort=tab, partial=QUERY_TRUE, time_zone=context["zone"]
         )
     except Invalid as error:
         if is_partial(request):

@@ -5,13 +5,17 @@ from django.http import HttpResponse
 from django.shortcuts import redirect
 
 from accounts import operations as accounts
+from common.http.query_flags import QUERY_TRUE
 from feed import operations as feed
 from grpc_services.domain.constants import MAX_LISTS
 from hydration.shapes import Json
 from operations.responses import UserPage
 from web.display.feed_conversations import render_conversations
-from web.forms.unsent import form_page
-from web.pages import handle_form, is_partial, redirect_back, render_list, render_page, signed_in
+from web.forms.unsent import form_page, submitted_or_saved_form
+from web.pages.decorators import signed_in
+from web.pages.redirects import redirect_back
+from web.pages.rendering import is_partial, render_list, render_page
+from web.pages.submitting import handle_form
 from web.visitors import Request
 
 _MAX_NAME_LENGTH = 50
@@ -19,7 +23,7 @@ _MAX_NAME_LENGTH = 50
 
 @form_page
 def overview(request: Request) -> HttpResponse:
-    name = (request.POST or request.unsent).get("name", "")
+    name = submitted_or_saved_form(request).get("name", "")
 
     def save() -> HttpResponse:
         return redirect(f"/l/{accounts.create_list(name)['list']['id']}/members")
@@ -50,7 +54,7 @@ def members(request: Request, list_id: int) -> HttpResponse:
         page = accounts.list_following_of(str(request.viewer_id), cursor=cursor)
     else:
         source = "members"
-        page = accounts.list_members(people_list["id"], cursor=cursor, with_suspended="true")
+        page = accounts.list_members(people_list["id"], cursor=cursor, with_suspended=QUERY_TRUE)
         if not page["users"] and not cursor:
             return redirect(f"{request.path}?following")
 
@@ -90,7 +94,7 @@ def change_member(request: Request, list_id: int, name: str) -> HttpResponse:
 @form_page
 def edit(request: Request, list_id: int) -> HttpResponse:
     people_list = accounts.get_list(str(list_id))["list"]
-    name = (request.POST or request.unsent).get("name", people_list["name"])
+    name = submitted_or_saved_form(request).get("name", people_list["name"])
 
     def save() -> HttpResponse:
         accounts.rename_list(people_list["id"], name)
@@ -118,7 +122,7 @@ def choose_for_user(request: Request, name: str) -> HttpResponse:
     """Lets the visitor choose which lists contain a user, and optionally create a new list."""
     user = accounts.get_user(name)["user"]
     current_ids = {people_list["id"] for people_list in _read_lists(member_id=user["id"])}
-    form = request.POST or request.unsent
+    form = submitted_or_saved_form(request)
     chosen_ids = set(form.getlist("lists")) if form else current_ids
     new_name = form.get("name", "").strip()
 

@@ -5,7 +5,7 @@ from rest_framework_simplejwt.exceptions import InvalidToken
 from common.errors import Unauthenticated
 from common.http.streaming import can_stream
 from common.live import tickets
-from web.pages import signed_in
+from web.pages.decorators import signed_in
 from web.visitors import Request
 
 

@@ -2,9 +2,8 @@
 
 import random
 from collections.abc import Collection, Sequence
-from hashlib import sha256
+from dataclasses import dataclass
 
-import orjson
 from django.http import HttpResponse, JsonResponse
 from django.shortcuts import redirect
 
@@ -15,38 +14,65 @@ from common.http.multipart import takes_files
 from grpc_services.domain.constants import MAX_MESSAGE_LENGTH, MAX_RECIPIENTS
 from hydration.shapes import Json
 from operations.json_types import Chat, Tweet
-from operations.responses import MessagePage
 from tweets import operations as tweets
-from web.display.chats import checksum, present_chat, present_messages
+from web.display.chats import checksum, list_member_ids, present_chat, present_messages
 from web.display.linked_tweets import add_linked_tweets
 from web.forms import uploading
-from web.forms.unsent import form_page
+from web.forms.direct_messages import send_message
+from web.forms.unsent import form_page, submitted_or_saved_form
 from web.lookups import fetch_remote_people, get_users_named
-from web.pages import errors_by_field, is_partial, render_page, signed_in
+from web.pages.decorators import signed_in
+from web.pages.errors import first_message
+from web.pages.rendering import is_partial, render_page
 from web.views.chats import chat_list_context, find_shared_tweet_id
 from web.visitors import Request, remember_unread_chats
 
 _PAGE_SIZE = 30
 
 
+@dataclass(frozen=True, slots=True)
+class _OpenChat:
+    """A chat with the requested page of its messages. The API calls a chat a conversation."""
+
+    chat: Chat
+    messages: Sequence[Tweet] = ()  # newest first
+    next_cursor: str | None = None
+    exists: bool = True
+
+
 @takes_files
 @form_page
 def chat_by_usernames(request: Request, names: str) -> HttpResponse:
-    """Opens the chat with these people, which is empty if it does not exist yet."""
-    if _is_sending(request):
-        return _open_chat_with(request, request.POST["to"].split(","))
-    user_ids = _get_user_ids(names.split(",")) - {str(request.viewer_id)}
+    """Serves the chat with these people, which is empty if it does not exist yet."""
+    user_ids: Collection[str] = _read_recipient_ids(request)
+    if not user_ids:
+        user_ids = _get_user_ids(names.split(",")) - {str(request.viewer_id)}
     if not user_ids:
         return redirect("/messages/new")
-    return _open_chat_with(request, user_ids)
+    open_chat = _load_by_members(request, user_ids)
+
+    is_plain_visit = request.method != "POST" and not request.saved_form and not is_partial(request)
+    if open_chat.exists and is_plain_visit:
+        tweet_id = find_shared_tweet_id(request)
+        query = f"?tweet={tweet_id}" if tweet_id else ""
+        return redirect(f"/messages/{open_chat.chat['id']}{query}")
+    _mark_read(request, open_chat)
+    if _is_sending(request):
+        return _send_from_page(request, open_chat)
+    return _display_chat(request, open_chat)
 
 
 @takes_files
 @form_page
 def chat(request: Request, chat_id: int) -> HttpResponse:
+    if recipient_ids := _read_recipient_ids(request):
+        open_chat = _load_by_members(request, recipient_ids)
+    else:
+        open_chat = _load_by_id(request, str(chat_id))
+    _mark_read(request, open_chat)
     if _is_sending(request):
-        return _open_chat_with(request, request.POST["to"].split(","))
-    return _open_chat(request, _read_page(request, str(chat_id)))
+        return _send_from_page(request, open_chat)
+    return _display_chat(request, open_chat)
 
 
 @signed_in
@@ -56,7 +82,11 @@ def send(request: Request) -> HttpResponse:
     It does not need `form_page`: the script stores the message until it is sent, even if the
     session ends.
     """
-    tweet = _send(request, request.POST.get("to", "").split(","), [])
+    form = request.POST
+    attachments = uploading.list_attachments(form)
+    uploaded = uploading.upload_files(request)
+    uploaded.raise_first_error()
+    tweet = send_message(form, form.get("to", "").split(","), attachments + uploaded.attachments)
     return JsonResponse({"id": tweet["id"]})
 
 
@@ -85,75 +115,98 @@ def _get_user_ids(names: Sequence[str]) -> set[str]:
 def _is_sending(request: Request) -> bool:
     """Returns whether the request submits a direct message.
 
-    The callers then find the chat by its members, so the text is not lost if the chat was deleted.
-    """
-    return "to" in request.POST and "carry" not in request.POST
-
-
-def _open_chat_with(request: Request, user_ids: Collection[str]) -> HttpResponse:
-    chat = tweets.find_conversation(",".join(user_ids))["conversation"]
-    try:
-        response = _read_page(request, chat["id"])
-    except NotFound:
-        return _render_or_send(request, chat)
-    if request.method != "POST" and not request.unsent and not is_partial(request):
-        tweet_id = find_shared_tweet_id(request)
-        return redirect(f"/messages/{chat['id']}" + (f"?tweet={tweet_id}" if tweet_id else ""))
-    return _open_chat(request, response)
-
-
-def _read_page(request: Request, chat_id: str) -> MessagePage:
-    return tweets.get_conversation(chat_id, cursor=request.GET.get("cursor"), limit=_PAGE_SIZE)
-
-
-def _open_chat(request: Request, response: MessagePage) -> HttpResponse:
-    """Marks the chat as read if this is its first page, and then calls `_render_or_send`.
-
-    A muted chat is always marked, because its `unread` flag is False even if it has new messages.
-    """
-    cursor = request.GET.get("cursor")
-    chat, page = response["conversation"], response["tweets"]
-    if (chat["unread"] or chat["muted"]) and page and not cursor:
-        tweets.mark_conversation_read(chat["id"], page[0]["id"])
-    return _render_or_send(request, chat, page, response["next"])
-
-
-def _render_or_send(
-    request: Request, conversation: Chat, page: Sequence[Tweet] = (), cursor: str | None = None
-) -> HttpResponse:
-    """Sends the submitted direct message, or renders the chat if there is none or it fails.
-
     A form with the field `carry` brings its text from another chat. That text only fills this
     chat's form, and is not sent.
     """
-    chat, form = present_chat(conversation), request.POST or request.unsent
-    attachments: list[Json] = []
-    error = ""
-    try:
-        if request.method != "POST":
-            attachments = uploading.list_attachments(form)
-        elif "carry" in form:
-            attachments = uploading.list_attachments(form)
-            uploading.attach_files(request, attachments)
-        else:
-            # Prefer the form's ids, because a username in the URL may have passed to another
-            # account since the form was rendered.
-            recipient_ids = form.get("to", ",".join(chat["member_ids"])).split(",")
-            tweet = _send(request, recipient_ids, attachments)
-            return redirect(f"/messages/{tweet['conversation_id']}")
-    except ServiceError as refusal:
-        if isinstance(refusal, Unauthenticated) or is_partial(request):
-            raise
-        error = next(iter(errors_by_field(refusal).values()))[0]
+    return request.method == "POST" and "carry" not in request.POST
 
-    add_linked_tweets(page)
+
+def _read_recipient_ids(request: Request) -> list[str]:
+    """Returns the recipients that the submitted message names, or else an empty list.
+
+    They take precedence over the URL. Its chat may have been deleted since the form was rendered,
+    or one of its usernames may have passed to another account.
+    """
+    return request.POST["to"].split(",") if _is_sending(request) and "to" in request.POST else []
+
+
+def _load_by_members(request: Request, user_ids: Collection[str]) -> _OpenChat:
+    chat = tweets.find_conversation(",".join(user_ids))["conversation"]
+    try:
+        return _load_by_id(request, chat["id"])
+    except NotFound:
+        return _OpenChat(chat, exists=False)
+
+
+def _load_by_id(request: Request, chat_id: str) -> _OpenChat:
+    page = tweets.get_conversation(chat_id, cursor=request.GET.get("cursor"), limit=_PAGE_SIZE)
+    return _OpenChat(page["conversation"], page["tweets"], page["next"])
+
+
+def _mark_read(request: Request, open_chat: _OpenChat) -> None:
+    """Marks the chat as read if this is its first page.
+
+    A muted chat is always marked, because its `unread` flag is False even if it has new messages.
+    """
+    chat, messages = open_chat.chat, open_chat.messages
+    if (chat["unread"] or chat["muted"]) and messages and not request.GET.get("cursor"):
+        tweets.mark_conversation_read(chat["id"], messages[0]["id"])
+
+
+def _send_from_page(request: Request, open_chat: _OpenChat) -> HttpResponse:
+    """Sends the submitted message, and redirects to its chat. Redisplays the form on an error."""
+    member_ids = ",".join(list_member_ids(open_chat.chat))
+    recipient_ids = request.POST.get("to", member_ids).split(",")
+    attachments: list[Json] = []
+    try:
+        attachments = uploading.list_attachments(request.POST)
+        uploaded = uploading.upload_files(request)
+        attachments += uploaded.attachments
+        uploaded.raise_first_error()
+        tweet = send_message(request.POST, recipient_ids, attachments)
+    except ServiceError as error:
+        return _render_refusal(request, open_chat, attachments, error)
+    return redirect(f"/messages/{tweet['conversation_id']}")
+
+
+def _display_chat(request: Request, open_chat: _OpenChat) -> HttpResponse:
+    """Renders the chat, with the attachments of a saved form or of one from another chat."""
+    attachments: list[Json] = []
+    try:
+        attachments = uploading.list_attachments(submitted_or_saved_form(request))
+        if request.method == "POST":
+            uploaded = uploading.upload_files(request)
+            attachments += uploaded.attachments
+            uploaded.raise_first_error()
+    except ServiceError as error:
+        return _render_refusal(request, open_chat, attachments, error)
+    return _render_chat(request, open_chat, attachments)
+
+
+def _render_refusal(
+    request: Request, open_chat: _OpenChat, attachments: list[Json], error: ServiceError
+) -> HttpResponse:
+    """Renders the chat with the error. Raises it instead for a script or an ended session."""
+    if isinstance(error, Unauthenticated) or is_partial(request):
+        raise error
+    return _render_chat(request, open_chat, attachments, error=first_message(error))
+
+
+def _render_chat(
+    request: Request, open_chat: _OpenChat, attachments: list[Json], *, error: str = ""
+) -> HttpResponse:
+    chat, form = present_chat(open_chat.chat), submitted_or_saved_form(request)
+    add_linked_tweets(open_chat.messages)
     revealed_ids = request.GET.get("reveal", "").split(",")
     context: Json = {
         "chat": chat,
         "chat_messages": present_messages(
-            conversation, page, viewer_id=str(request.viewer_id), revealed_ids=revealed_ids
+            open_chat.chat,
+            open_chat.messages,
+            viewer_id=str(request.viewer_id),
+            revealed_ids=revealed_ids,
         ),
-        "cursor": cursor,
+        "cursor": open_chat.next_cursor,
         "is_newest": not request.GET.get("cursor"),
         "can_add_members": 0 < len(chat["reachable"]) < MAX_RECIPIENTS,
         "checksum": checksum,
@@ -179,33 +232,3 @@ def _shared_tweet_url(request: Request) -> str:
     """Returns the shared tweet's URL for the form. Sending the URL does not grant access."""
     tweet_id = find_shared_tweet_id(request)
     return request.build_absolute_uri(f"/t/{tweet_id}") if tweet_id else ""
-
-
-def _send(request: Request, recipient_ids: list[str], attachments: list[Json]) -> Tweet:
-    """Sends the form's direct message. Submitting the same form twice sends it only once.
-
-    It appends the uploads to `attachments`, so that the caller can redisplay them after an error.
-    """
-    form = request.POST
-    attachments += uploading.list_attachments(form)
-    uploading.attach_files(request, attachments)
-    uploading.save_alt_texts(attachments)
-    content = form.get("content", "").replace("\r\n", "\n").strip()
-    if not content and not attachments:
-        raise Invalid("write a message, or add a picture")
-    options: Json = {"recipient_ids": recipient_ids}
-    if attachments:
-        options |= {
-            "media_ids": [attachment["id"] for attachment in attachments],
-            "sensitive": "sensitive" in form,
-        }
-    key = form.get("key") and sha256(orjson.dumps([form["key"], content, options])).hexdigest()
-    try:
-        tweet = tweets.post(content, idempotency_key=key or None, **options)["tweet"]
-    except Invalid as error:
-        if "content" in error.fields:
-            raise Invalid(f"the message {error.fields['content'][0]}") from error
-        if any(field.startswith("recipient_ids[") for field in error.fields):
-            raise Invalid("somebody in this chat can't get your messages now") from error
-        raise
-    return tweet

@@ -8,7 +8,7 @@ from functools import partial
 from typing import Any
 
 from django.conf import settings
-from django.http import HttpResponse, QueryDict
+from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils import timezone
@@ -26,16 +26,11 @@ from hydration.shapes import Json
 from moderation import operations as moderation
 from operations.json_types import Tweet, UserSummary
 from tweets import operations as tweets
-from web.forms.unsent import form_page
-from web.pages import (
-    count_moderation_queue,
-    find_return_url,
-    handle_form,
-    is_partial,
-    page,
-    render_page,
-    signed_in,
-)
+from web.forms.unsent import form_page, submitted_or_saved_form
+from web.pages.decorators import page, signed_in
+from web.pages.redirects import find_return_url
+from web.pages.rendering import count_moderation_queue, is_partial, render_page
+from web.pages.submitting import handle_form
 from web.visitors import Request, remember_roles
 
 _SUSPENDED_URL = "/suspended"
@@ -81,7 +76,7 @@ def report(request: Request, name: str) -> HttpResponse:
         user: Mapping[str, Any] = accounts.get_user(name)["user"]
     except NotFound:  # the user may have blocked the visitor
         user = {"id": None, "username": name}
-    form = request.POST or request.unsent or request.GET
+    form = submitted_or_saved_form(request) or request.GET
     context: Json = {"user": user, "back": f"/@{name}" if user["id"] else "/report"}
     if "sent" in request.GET:
         return render_page(request, "reported.html", **context)
@@ -269,7 +264,7 @@ def _render_decisions(
     request: Request, read: Callable[..., Json], appeal: Callable[..., Json], **context: object
 ) -> HttpResponse:
     actions = read(cursor=request.GET.get("cursor") or None)
-    form = request.POST or (request.unsent if request.visitor else QueryDict())
+    form = submitted_or_saved_form(request) if request.visitor else request.POST
     action_id, text = form.get("action_id", ""), form.get("text", "")
 
     def save() -> HttpResponse:

@@ -7,8 +7,12 @@ from django.http import HttpResponse
 from django.shortcuts import redirect
 
 from common.errors import NotFound
+from common.http.query_flags import QUERY_TRUE
 from notifications import operations as notifications
-from web.pages import handle_form, redirect_back, render_list, signed_in
+from web.pages.decorators import signed_in
+from web.pages.redirects import redirect_back
+from web.pages.rendering import render_list
+from web.pages.submitting import handle_form
 from web.views.notifications import present_items
 from web.visitors import Request
 
@@ -72,7 +76,7 @@ def held_notifications(request: Request, request_id: int) -> HttpResponse:
     """Lists the held notifications of one request, without accepting the request."""
     held_request = notifications.get_request(str(request_id))["request"]
     page = notifications.list_notifications(
-        actor_id=held_request["actor"]["id"], held="true", cursor=request.GET.get("cursor")
+        actor_id=held_request["actor"]["id"], held=QUERY_TRUE, cursor=request.GET.get("cursor")
     )
     return render_list(
         request,

@@ -4,7 +4,9 @@ from django.http import HttpResponse
 
 from common.errors import Conflict, Invalid
 from tweets import operations as tweets
-from web.pages import is_partial, redirect_back, render_page, signed_in
+from web.pages.decorators import signed_in
+from web.pages.redirects import redirect_back
+from web.pages.rendering import is_partial, render_page
 from web.templating import tweet_url
 from web.visitors import Request
 

@@ -20,7 +20,8 @@ from web.display.chats import present_chat
 from web.display.linked_tweets import add_linked_tweets
 from web.display.page_tweets import PageTweet
 from web.forms.composer import composer_context
-from web.pages import is_partial, page, render_list
+from web.pages.decorators import page
+from web.pages.rendering import is_partial, render_list
 from web.templating import tweet_url
 from web.visitors import Request
 

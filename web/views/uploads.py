@@ -6,7 +6,7 @@ from common.errors import Invalid
 from common.http.multipart import takes_files
 from media import operations as media
 from web.forms.uploading import upload_file
-from web.pages import signed_in
+from web.pages.decorators import signed_in
 from web.visitors import Request
 
 

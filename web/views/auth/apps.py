@@ -14,7 +14,9 @@ from django.utils.text import get_text_list
 from accounts import operations as accounts
 from common.tokens.scopes import SUBJECTS, covers
 from web.identities import find_identity
-from web.pages import View, page, redirect_to_login, render_page, signed_in
+from web.pages.decorators import View, page, signed_in
+from web.pages.errors import redirect_to_login
+from web.pages.rendering import render_page
 from web.visitors import Request, sign_out
 
 _CONSENT_PATH = "/oauth/authorize"

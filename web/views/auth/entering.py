@@ -18,7 +18,7 @@ from grpc_services.people import acting
 from hydration.shapes import Json
 from operations.json_types import User
 from operations.responses import SessionResponse
-from web.pages import redirect_within_site
+from web.pages.redirects import redirect_within_site
 from web.views.moderation import enter_suspended
 from web.visitors import Request, end_session, sign_in
 

@@ -13,12 +13,10 @@ from common.tokens.suspension import SUSPENDED_MESSAGE
 from hydration.shapes import Json
 from web.forms.factors import find_passkey_host, read_proof
 from web.identities import find_identity
-from web.pages import (
-    errors_by_field,
-    page,
-    redirect_within_site,
-    render_page,
-)
+from web.pages.decorators import page
+from web.pages.errors import errors_by_field
+from web.pages.redirects import redirect_within_site
+from web.pages.rendering import render_page
 from web.views.auth.apps import keeps_opener
 from web.views.auth.entering import (
     build_intent_context,

@@ -14,7 +14,10 @@ from django.utils.text import capfirst
 from accounts import operations as accounts
 from common.errors import Forbidden, Invalid, ServiceError, Unauthenticated
 from common.http.waiting import PROVIDER_SLOTS
-from web.pages import View, errors_by_field, page, redirect_within_site, render_page
+from web.pages.decorators import View, page
+from web.pages.errors import errors_by_field
+from web.pages.redirects import redirect_within_site
+from web.pages.rendering import render_page
 from web.views.auth.apps import keeps_opener
 from web.views.auth.entering import (
     Intent,

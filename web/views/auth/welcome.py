@@ -1,19 +1,18 @@
 """The onboarding pages: a new user chooses a name and an avatar, and then people to follow."""
 
-from collections.abc import Mapping
-from typing import Any
-
 from django.http import HttpResponse
 from django.shortcuts import redirect
 
 from accounts import operations as accounts
 from common.http.multipart import takes_files
 from common.http.pagination import MAX_LIMIT
-from hydration.shapes import Json
+from operations.json_types import Author
 from tweets import operations as tweets
-from web.forms.profile_images import read_images, upload_images
-from web.forms.unsent import form_page
-from web.pages import handle_form, render_page, signed_in
+from web.forms.profile_images import ProfileImages
+from web.forms.unsent import form_page, submitted_or_saved_form
+from web.pages.decorators import signed_in
+from web.pages.rendering import render_page
+from web.pages.submitting import handle_form
 from web.visitors import Request, renew_avatar
 
 _NUM_SUGGESTIONS = 8
@@ -23,42 +22,40 @@ _NUM_SUGGESTIONS = 8
 @form_page
 def profile(request: Request) -> HttpResponse:
     user = accounts.get_account()["user"]
-    form = request.POST or request.unsent
+    form = submitted_or_saved_form(request)
     has_name = user["display_name"] != user["username"]
     name = form.get("display_name", user["display_name"] if has_name else "")
-    image_ids = read_images(form, user)
+    images = ProfileImages(form, user)
 
     def save() -> HttpResponse:
-        upload_images(request, image_ids, user)
-        changes: Json = {f"{purpose}_id": id for purpose, id in image_ids.items()}
-        accounts.update_profile(display_name=name, **changes)
+        images.upload(request)
+        accounts.update_profile(display_name=name, **images.as_changes())
         response = redirect("/welcome/people")
         renew_avatar(response)
         return response
 
-    return handle_form(request, "welcome.html", save, user=user, chosen=image_ids, name=name)
+    return handle_form(
+        request, "welcome.html", save, user=images.preview, chosen=images.ids, name=name
+    )
 
 
 @signed_in
 def people(request: Request) -> HttpResponse:
-    suggestions: list[Mapping[str, Any]] = [
-        *accounts.suggest(limit=_NUM_SUGGESTIONS)["suggestions"]
-    ]
-    if len(suggestions) < _NUM_SUGGESTIONS:
-        suggestions += _find_authors(
-            {str(request.viewer_id), *(suggestion["user"]["id"] for suggestion in suggestions)}
-        )
-    return render_page(request, "welcome_people.html", offered=suggestions[:_NUM_SUGGESTIONS])
+    suggestions = accounts.suggest(limit=_NUM_SUGGESTIONS)["suggestions"][:_NUM_SUGGESTIONS]
+    authors: list[Author] = []
+    if num_missing := _NUM_SUGGESTIONS - len(suggestions):
+        suggested_ids = {suggestion["user"]["id"] for suggestion in suggestions}
+        authors = _list_authors_to_follow({str(request.viewer_id), *suggested_ids})[:num_missing]
+    return render_page(request, "welcome_people.html", suggestions=suggestions, authors=authors)
 
 
-def _find_authors(excluded_ids: set[str]) -> list[Json]:
-    """Suggests the newest tweets' authors, for sites with too few follows for suggestions."""
+def _list_authors_to_follow(excluded_ids: set[str]) -> list[Author]:
+    """Lists the newest tweets' authors whom the visitor does not follow yet.
+
+    They fill the page on a site that has too few follows for suggestions.
+    """
     follows = accounts.list_following(limit=MAX_LIMIT)["result"]
-    excluded_ids |= {follow["following_id"] for follow in follows}
+    skipped_ids = excluded_ids | {follow["following_id"] for follow in follows}
     newest = tweets.list_public(limit=MAX_LIMIT)["tweets"]
     authors = {tweet["user_id"]: tweet["author"] for tweet in newest if tweet["author"]}
-    return [
-        {"user": author | {"relation": {"following": False}}}
-        for id, author in authors.items()
-        if id not in excluded_ids
-    ]
+    return [author for id, author in authors.items() if id not in skipped_ids]

@@ -14,10 +14,13 @@ from common.http.multipart import takes_files
 from hydration.shapes import Json
 from operations.json_types import ProfileField
 from web.forms.policies import read_policies, render_policy_fields
-from web.forms.profile_images import read_images, upload_images
-from web.forms.unsent import form_page
+from web.forms.profile_images import ProfileImages
+from web.forms.unsent import form_page, submitted_or_saved_form
 from web.identities import find_identity, get_identity
-from web.pages import handle_form, page, redirect_back, render_page, signed_in
+from web.pages.decorators import page, signed_in
+from web.pages.redirects import redirect_back
+from web.pages.rendering import render_page
+from web.pages.submitting import handle_form
 from web.visitors import Request, discard_session, remember_locked, renew_avatar, sign_in, sign_out
 
 _THEMES = {"": "Those of the device", "light": "Light", "dark": "Dark"}
@@ -43,7 +46,7 @@ def overview(request: Request) -> HttpResponse:
 @form_page
 def profile(request: Request) -> HttpResponse:
     user = accounts.get_account()["user"]
-    if form := request.POST or request.unsent:
+    if form := submitted_or_saved_form(request):
         names, values = form.getlist("field_name"), form.getlist("field_value")
         pairs = zip_longest(names, values, fillvalue="")
         fields = [ProfileField(name=name, value=value) for name, value in pairs if name or value]
@@ -52,14 +55,14 @@ def profile(request: Request) -> HttpResponse:
         if user["website"] and "://" not in user["website"]:
             user["website"] = f"https://{user['website']}"
         user |= {"fields": fields, "bot": "bot" in form}
-    image_ids = read_images(form, user)
+    images = ProfileImages(form, user)
 
     def save() -> HttpResponse:
-        upload_images(request, image_ids, user)
+        images.upload(request)
         if not all(field["name"] for field in user["fields"]):
             raise Invalid("", fields={"fields": ["give each fact a name"]})
         changes: Json = {key: user[key] for key in _TEXT_FIELDS}
-        changes |= {f"{purpose}_id": id for purpose, id in image_ids.items()}
+        changes |= images.as_changes()
         accounts.update_profile(**changes | {"fields": user["fields"], "bot": user["bot"]})
         messages.success(request, "Your profile is saved.")
         response = redirect(f"/@{user['username']}")
@@ -68,7 +71,12 @@ def profile(request: Request) -> HttpResponse:
 
     empty_rows = range(_MAX_FIELDS - len(user["fields"]))
     return handle_form(
-        request, "settings_profile.html", save, user=user, chosen=image_ids, empty_fields=empty_rows
+        request,
+        "settings_profile.html",
+        save,
+        user=images.preview,
+        chosen=images.ids,
+        empty_fields=empty_rows,
     )
 
 

@@ -12,7 +12,10 @@ from common.errors import Invalid, Malformed, TooMany, Unavailable
 from hydration.shapes import Json
 from tweets import operations as tweets
 from web.identities import get_identity
-from web.pages import errors_by_field, handle_form, render_page, signed_in
+from web.pages.decorators import signed_in
+from web.pages.errors import errors_by_field
+from web.pages.rendering import render_page
+from web.pages.submitting import handle_form
 from web.visitors import Request
 
 _PAGE_URL = "/settings/auto-deletion"

@@ -7,8 +7,9 @@ from django.shortcuts import redirect
 from accounts import operations as accounts
 from common.errors import no_such
 from common.fediverse.domains import list_blockable_domains
-from web.forms.unsent import form_page
-from web.pages import handle_form, signed_in
+from web.forms.unsent import form_page, submitted_or_saved_form
+from web.pages.decorators import signed_in
+from web.pages.submitting import handle_form
 from web.visitors import Request
 
 _PATH = "/settings/servers"
@@ -18,7 +19,7 @@ _PAGE_SIZE = 100
 @form_page
 def overview(request: Request) -> HttpResponse:
     """Lists the blocks below a form for another."""
-    domain = (request.POST or request.unsent).get("domain", "")
+    domain = submitted_or_saved_form(request).get("domain", "")
 
     def save() -> HttpResponse:
         _change(request, domain)

@@ -7,7 +7,8 @@ from django.shortcuts import redirect
 from accounts import operations as accounts
 from common.errors import Invalid, TooMany
 from web.identities import get_identity
-from web.pages import handle_form, page, signed_in
+from web.pages.decorators import page, signed_in
+from web.pages.submitting import handle_form
 from web.visitors import Request, end_session, sign_in
 
 

@@ -12,8 +12,10 @@ from common.http.pagination import MAX_LIMIT
 from hydration.shapes import Json
 from operations.json_types import Tweet
 from tweets import operations as tweets
-from web.forms.unsent import form_page
-from web.pages import find_return_url, handle_form, redirect_back, signed_in
+from web.forms.unsent import form_page, submitted_or_saved_form
+from web.pages.decorators import signed_in
+from web.pages.redirects import find_return_url, redirect_back
+from web.pages.submitting import handle_form
 from web.views.people import MUTE_DURATIONS
 from web.visitors import Request
 
@@ -88,14 +90,14 @@ def _form_context(request: Request, stored_filter: Json) -> Json:
     """Returns the context of `filter_fields.html`."""
     keep_option = {_KEEP_DURATION: "As before"} if stored_filter.get("until") else {}
     return {
-        "form": _read_form(request) if request.POST or request.unsent else stored_filter,
+        "form": _read_form(request) if submitted_or_saved_form(request) else stored_filter,
         "places": _CONTEXT_LABELS,
         "durations": (keep_option | MUTE_DURATIONS).items(),
     }
 
 
 def _read_form(request: Request) -> Json:
-    form = request.POST or request.unsent
+    form = submitted_or_saved_form(request)
     return {
         "phrase": form.get("phrase", ""),
         "whole_word": "whole_word" in form,

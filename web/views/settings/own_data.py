@@ -14,7 +14,9 @@ from common.http.pagination import MAX_LIMIT
 from common.limits.media import MAX_ARCHIVE_BYTES
 from common.storage import uploads
 from web.identities import find_identity
-from web.pages import errors_by_field, is_partial, render_list, render_page, signed_in
+from web.pages.decorators import signed_in
+from web.pages.errors import errors_by_field
+from web.pages.rendering import is_partial, render_list, render_page
 from web.views.settings import auto_deletion
 from web.visitors import Request, acting_after_upload
 

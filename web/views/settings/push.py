@@ -11,7 +11,8 @@ from django.shortcuts import redirect
 from common.errors import Invalid, Malformed, NotFound, Unavailable
 from hydration.shapes import Json
 from notifications import operations as notifications
-from web.pages import handle_form, signed_in
+from web.pages.decorators import signed_in
+from web.pages.submitting import handle_form
 from web.visitors import Request
 
 _PAGE_URL = "/settings/notifications"

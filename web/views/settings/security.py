@@ -15,15 +15,11 @@ from common.errors import Conflict, Forbidden, Invalid
 from hydration.shapes import Json
 from web.forms.factors import find_passkey_host, read_proof
 from web.identities import get_identity
-from web.pages import (
-    View,
-    errors_by_field,
-    handle_form,
-    redirect_back,
-    redirect_within_site,
-    render_page,
-    signed_in,
-)
+from web.pages.decorators import View, signed_in
+from web.pages.errors import errors_by_field
+from web.pages.redirects import redirect_back, redirect_within_site
+from web.pages.rendering import render_page
+from web.pages.submitting import handle_form
 from web.visitors import Request, end_session, sign_in
 
 _OVERVIEW_PATH = "/settings/security"

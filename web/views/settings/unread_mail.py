@@ -7,7 +7,8 @@ from django.views.decorators.csrf import csrf_exempt
 
 from common.errors import Invalid, Malformed
 from notifications import operations as notifications
-from web.pages import page, render_page, signed_in
+from web.pages.decorators import page, signed_in
+from web.pages.rendering import render_page
 from web.visitors import Request
 
 

@@ -24,7 +24,8 @@ from tweets import operations as tweets
 from web.display.content import render_content
 from web.display.gallery import embeddable_media, kind_label
 from web.lookups import get_tweets
-from web.pages import page, render_page
+from web.pages.decorators import page
+from web.pages.rendering import render_page
 from web.templating import byline, preview, tweet_url, warning_of
 from web.views.site import announcements
 from web.visitors import Request

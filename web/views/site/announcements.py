@@ -8,7 +8,7 @@ from django.shortcuts import redirect
 from accounts import operations as accounts
 from common.errors import NotFound, TooMany, Unauthenticated, Unavailable
 from hydration.shapes import Json
-from web.pages import signed_in
+from web.pages.decorators import signed_in
 from web.visitors import Request
 
 

@@ -14,7 +14,8 @@ from operations.json_types import Tweet
 from web.display.avatars import drawn_avatar_of
 from web.display.cards import render_cards
 from web.forms.composer import composer_context
-from web.pages import page, render_page
+from web.pages.decorators import page
+from web.pages.rendering import render_page
 from web.visitors import Request, Visitor
 
 _SAMPLE_VISITOR = Visitor(1, "you")

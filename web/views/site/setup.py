@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from accounts import operations as accounts
 from common.errors import Forbidden, Unavailable
-from web.pages import signed_in
+from web.pages.decorators import signed_in
 from web.visitors import SETUP_COOKIE, Request
 
 

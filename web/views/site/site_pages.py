@@ -4,7 +4,8 @@ from django.http import HttpResponse
 
 from accounts import operations as accounts
 from common.text import plain_pages
-from web.pages import page, render_page
+from web.pages.decorators import page
+from web.pages.rendering import render_page
 from web.visitors import Request
 
 

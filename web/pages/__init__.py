@@ -1,0 +1,1 @@
+"""The code that all views share: decorators, rendering, error pages, forms and redirects."""

@@ -1,0 +1,99 @@
+"""Turns the errors of operations into error pages, or into redirects to the log-in page."""
+
+from collections.abc import Mapping
+from contextlib import suppress
+from typing import Any
+from urllib.parse import quote
+
+from django.http import HttpResponse, HttpResponseRedirect
+from django.utils.text import capfirst
+
+from common.errors import OUTAGES, NotFound, ServiceError, TooMany, Unauthenticated, Unavailable
+from common.http.exceptions import STATUS
+from common.http.multipart import MULTIPART
+from web.pages.rendering import is_partial, render_page
+from web.visitors import (
+    Request,
+    cookie_name,
+    discard_session,
+    forget_account,
+)
+
+# The heading and the text of an error page. Other errors show their own message.
+_ERROR_TEXTS: dict[type[ServiceError], tuple[str, str]] = {
+    NotFound: ("There is nothing here", "It may have been deleted, or is not for everyone."),
+    TooMany: ("That was a little fast", "Wait a moment, then try again."),
+    Unavailable: ("A part of the site is down", "Nothing is lost. Try again in a moment."),
+}
+# A request that failed with one of these statuses may succeed later.
+RETRYABLE_STATUSES = (STATUS[TooMany], STATUS[Unavailable])
+OUTAGE_ERROR = Unavailable("a part of the site is down: try again in a moment")
+
+
+def render_error(request: Request, error: ServiceError) -> HttpResponse:
+    if isinstance(error, Unauthenticated) and request.is_session_unavailable:
+        error = OUTAGE_ERROR
+    if isinstance(error, Unauthenticated):
+        return _leave_ended_session(request)
+    status = STATUS[type(error)]
+    if is_partial(request):  # the script shows the reason on the open page
+        reason = capfirst(first_message(error))
+        response = HttpResponse(status=status, headers={"X-Reason": quote(reason, safe=" ,:;")})
+        if isinstance(error, TooMany):
+            response["Retry-After"] = error.retry_after
+        return response
+    heading, text = _ERROR_TEXTS.get(type(error), ("That did not work", error.message))
+    can_retry = request.form_path and request.method == "POST" and status in RETRYABLE_STATUSES
+    form_fields = list(request.POST.lists()) if can_retry else []
+    # The profile of a user who blocks the visitor looks like a missing page. The visitor must still
+    # be able to report that user, so every 404 under a profile offers a report link.
+    offers_report = isinstance(error, NotFound) and request.path.startswith("/@")
+    return render_page(
+        request,
+        "error.html",
+        status=status,
+        heading=heading,
+        text=text,
+        sent=form_fields,
+        # The retry must be multipart too, because the texts may be too long for a URL-encoded form.
+        is_upload=request.content_type == MULTIPART,
+        offers_report=offers_report,
+    )
+
+
+def _leave_ended_session(request: Request) -> HttpResponse:
+    """Forgets a session that was ended elsewhere, so that the log-in page does not redirect back.
+
+    The response to a script leaves the cookies alone, because it may arrive after a page has set
+    those of a new session. Turning two-step log-in on causes that race.
+    """
+    response = redirect_to_login(request)
+    if is_partial(request):
+        with suppress(*OUTAGES):
+            discard_session(request)
+    else:
+        response.delete_cookie(cookie_name(request))
+        forget_account(response)
+    return response
+
+
+def redirect_to_login(request: Request) -> HttpResponse:
+    """Redirects to the log-in page, which then leads back to the requested page or the form."""
+    if request.is_session_unavailable:
+        return render_error(request, OUTAGE_ERROR)
+    if is_partial(request):
+        return HttpResponse(status=401)
+    is_post = request.method == "POST"
+    target = (request.form_path or "/home") if is_post else request.get_full_path()
+    return HttpResponseRedirect(f"/login?next={quote(target, safe='/')}")
+
+
+def first_message(error: ServiceError) -> str:
+    """Returns the message of the error's first field, or else the error's own message."""
+    field_messages = next(iter(errors_by_field(error).values()))
+    return str(field_messages[0])
+
+
+def errors_by_field(error: ServiceError, field: str = "form") -> Mapping[str, Any]:
+    """Returns the error's messages by field. A message without a field goes under `field`."""
+    return error.fields or {field: [error.message]}
