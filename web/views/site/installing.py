@@ -68,4 +68,4 @@ def offline(request: HttpRequest) -> HttpResponse:
 
 @cache
 def _read_worker() -> bytes:
-    return (Path(__file__).parent.parent / "service_worker.js").read_bytes()
+    return (Path(__file__).parents[2] / "service_worker.js").read_bytes()
