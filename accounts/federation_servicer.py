@@ -36,7 +36,7 @@ class FederationServicer:
         profiles = (
             sharing.LocalProfile(
                 user=selectors.as_public_user(row),
-                federates_from=row.federates_from or 0,
+                federates_from=row.sharing_start_id,
                 is_suspended=not row.is_active,
                 is_discoverable=row.id not in undiscoverable_ids and not row.limited,
             )

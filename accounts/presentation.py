@@ -25,7 +25,7 @@ def serialize_account(row: User) -> Json:
         "quote_policy": row.quote_policy,
     }
     if settings.FEDERATES:
-        data["federates"] = None if row.federates_from is None else row.federates_from > 0
+        data["federates"] = row.is_sharing if row.has_decided_on_sharing else None
     if row.is_administrator:
         data["administrator"] = True
     return data | {"moderator": True} if row.is_moderator else data

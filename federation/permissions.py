@@ -23,7 +23,7 @@ def talk_to_host(*, mode: str, is_allowed: bool, is_suspended: bool) -> Decision
 
 @Rule
 def share_profile(profile: LocalProfile | None) -> Decision:
-    return profile is not None and profile.federates_from > 0 and not profile.is_suspended
+    return profile is not None and profile.is_sharing and not profile.is_suspended
 
 
 @Rule
@@ -36,7 +36,7 @@ def share_entry(entry: Tweet, profiles: Mapping[int, LocalProfile]) -> Decision:
     if not entry.url:
         owner_ids[entry.id] = entry.user_id
     has_consent = all(
-        share_profile.allows(profiles.get(user_id)) and id > profiles[user_id].federates_from
+        share_profile.allows(profiles.get(user_id)) and id > profiles[user_id].sharing_start_id
         for id, user_id in owner_ids.items()
     )
     return has_consent and (bool(entry.url) or not entry.imported)

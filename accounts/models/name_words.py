@@ -1,4 +1,4 @@
-"""SQL expressions for searching the words of users' names.
+"""SQL expressions for searching users' names by their prefixes and words.
 
 PostgreSQL has an index on `Words`. SQLite scans all users instead.
 """
@@ -17,6 +17,19 @@ class Names(models.Func):
     template = "(%(expressions)s)"
     arg_joiner = " || ' ' || "
     output_field = models.TextField()
+
+
+USER_NAMES = Names("username", "display_name")
+
+
+class Bytewise(models.Func):
+    """Compares texts by their bytes, so texts with the same prefix form one range of an index."""
+
+    template = '%(expressions)s COLLATE "C"'
+
+    def as_sqlite(self, compiler: Any, connection: Any, **context: Any) -> Any:
+        """Omits the collation, because SQLite compares bytes by default."""
+        return super().as_sql(compiler, connection, template="%(expressions)s", **context)
 
 
 class FirstWord(models.Func):

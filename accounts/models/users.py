@@ -1,15 +1,13 @@
-"""The user model, with its queryset and manager."""
+"""The user model, with its manager. Its queryset is in `accounts.models.user_queries`."""
 
-import re
-from collections.abc import Collection
 from typing import Any, ClassVar
 
 from django.conf import settings
 from django.contrib.auth.hashers import check_password, make_password
 from django.contrib.auth.models import AbstractBaseUser, BaseUserManager, PermissionsMixin
 from django.core.exceptions import ValidationError
-from django.db import connections, models
-from django.db.models import Func, Q, Value
+from django.db import models
+from django.db.models import Q
 from django.db.models.functions import Lower
 from django.utils import timezone
 from django.utils.crypto import salted_hmac
@@ -17,24 +15,22 @@ from django.utils.crypto import salted_hmac
 from accounts.auth import demo_password
 from accounts.models.former_usernames import FormerUsername
 from accounts.models.name_words import (
-    SEPARATORS,
+    USER_NAMES,
+    Bytewise,
     FirstWord,
-    HasPrefixes,
     LastWord,
-    Names,
     WordIndex,
     Words,
 )
+from accounts.models.user_queries import UserQuerySet
 from accounts.passwords import normalize_password
 from accounts.usernames import MAX_LENGTH, is_reserved, is_username
 from common.database.unique_index import UniqueIndex
 from common.ids import new_id
 from grpc_services.domain.constants import EVERYONE
 
-_LAST_CHARACTER = "\U0010ffff"
-REMOTE_PREFIX = "~"
-_NAMES = Names("username", "display_name")
-_SEPARATOR_PATTERN = f"[{re.escape(SEPARATORS)}]"
+# The value of `User.federates_from` for a user who shares nothing with other servers.
+NOT_SHARING = 0
 
 
 class EmailState(models.TextChoices):
@@ -45,113 +41,6 @@ class EmailState(models.TextChoices):
     UNCONFIRMED = "unconfirmed"
     # The address's owner removed it from the account: see `accounts.usernames.placeholder_email`.
     RELEASED = "released"
-
-
-class Bytewise(Func):
-    """Compares texts by their bytes, so texts with the same prefix form one range of an index."""
-
-    template = '%(expressions)s COLLATE "C"'
-
-    def as_sqlite(self, compiler: Any, connection: Any, **context: Any) -> Any:
-        """Omits the collation, because SQLite compares bytes by default."""
-        return super().as_sql(compiler, connection, template="%(expressions)s", **context)
-
-
-class UserQuerySet(models.QuerySet["User"]):
-    def active(self) -> "UserQuerySet":
-        """Excludes suspended users."""
-        return self.filter(suspended_at=None)
-
-    def local(self) -> "UserQuerySet":
-        """Excludes people on other servers."""
-        return self.filter(handle=None)
-
-    def with_handles(self, handles: Collection[str]) -> "UserQuerySet":
-        """Matches remote people, ignoring case."""
-        return self.alias(lower_handle=Lower("handle")).filter(
-            handle__isnull=False, lower_handle__in=[handle.lower() for handle in handles]
-        )
-
-    def with_handle_prefix(self, prefix: str) -> "UserQuerySet":
-        """Matches the start of a remote person's handle, ignoring case."""
-        return self.alias(lower_handle=Bytewise(Lower("handle"))).filter(
-            handle__isnull=False,
-            lower_handle__gte=prefix.lower(),
-            lower_handle__lt=prefix.lower() + _LAST_CHARACTER,
-        )
-
-    def staff_with(self, permission: str) -> "UserQuerySet":
-        """Selects the active staff who have the permission. A user can appear more than once."""
-        app, _, name = permission.partition(".")
-        has_permission = Q(is_superuser=True)
-        for path in ("groups__permissions", "user_permissions"):
-            has_permission |= Q(
-                **{f"{path}__codename": name, f"{path}__content_type__app_label": app}
-            )
-        return self.active().filter(has_permission, is_staff=True)
-
-    def named(self, username: str) -> "UserQuerySet":
-        """Matches a local user's name, ignoring case."""
-        if username.startswith(REMOTE_PREFIX):
-            return self.none()
-        return self.alias(lower_username=Lower("username")).filter(lower_username=username.lower())
-
-    def named_any(self, lower_names: Collection[str]) -> "UserQuerySet":
-        return self.alias(lower_username=Lower("username")).filter(lower_username__in=lower_names)
-
-    def with_email(self, email: str) -> "UserQuerySet":
-        """Matches the e-mail address, ignoring case."""
-        return self.alias(lower_email=Lower("email")).filter(lower_email=email.lower())
-
-    def lock(self, *ids: int) -> dict[int, "User"]:
-        """Locks the users' rows until the transaction ends, and returns the existing users by id.
-
-        Every transaction that locks several users calls this method. Always locking in the order of
-        ids prevents deadlocks.
-        """
-        rows = self.select_for_update(no_key=True).filter(id__in=ids).order_by("id")
-        return {user.id: user for user in rows}
-
-    def with_username_prefix(self, prefix: str) -> "UserQuerySet":
-        """Matches the start of the username, ignoring case.
-
-        The range lets the unique index serve the query in any collation, since no ASCII name sorts
-        after a run of z. The `startswith` condition then removes the names in that range that lack
-        the prefix.
-        """
-        low = prefix.lower()
-        return self.alias(lower_username=Lower("username")).filter(
-            lower_username__gte=low,
-            lower_username__lte=low + "z" * MAX_LENGTH,
-            lower_username__startswith=low,
-        )
-
-    def with_display_name_prefix(self, prefix: str) -> "UserQuerySet":
-        """Matches the start of the display name, ignoring case."""
-        return self.alias(lower_display_name=Bytewise(Lower("display_name"))).filter(
-            lower_display_name__gte=Lower(Value(prefix)),
-            lower_display_name__lt=Lower(Value(prefix + _LAST_CHARACTER)),
-        )
-
-    def with_words(self, text: str, *, uses_index: bool = True) -> "UserQuerySet":
-        """Matches if each word of `text` is a prefix of a word in the user's names.
-
-        It searches the username and the display name, ignoring case.
-        """
-        prefixes = [word for word in re.split(_SEPARATOR_PATTERN, text) if word]
-        # A single letter matches too much of the index, and symbols are not in it.
-        if not re.search(r"[^\W_][^ ._-]", text):
-            return self.none()
-        users = self.alias(names=_NAMES)
-        if uses_index and connections[self.db].vendor == "postgresql":
-            users = users.filter(HasPrefixes(Words(_NAMES), prefixes))
-        for prefix in prefixes:
-            users = users.filter(names__iregex=f"(^|{_SEPARATOR_PATTERN}){re.escape(prefix)}")
-        return users
-
-    def containing(self, text: str) -> "UserQuerySet":
-        """Matches anywhere in the username or display name. This cannot use an index."""
-        return self.alias(names=_NAMES).filter(names__iregex=re.escape(text))
 
 
 class UserManager(BaseUserManager["User"].from_queryset(UserQuerySet)):  # type: ignore[misc]
@@ -204,8 +93,8 @@ class User(AbstractBaseUser, PermissionsMixin):
     handle = models.TextField(null=True, blank=True)  # noqa: DJ001
     # a remote person's page on their own server
     url = models.TextField(blank=True, default="", db_default="")
-    # Only tweets with a greater id go to other servers. It is 0 if the user shares nothing, and
-    # null until the user has decided.
+    # Null until the user has decided on sharing, then `NOT_SHARING` or the id at which sharing
+    # began. Read it through `has_decided_on_sharing`, `is_sharing` and `sharing_start_id`.
     federates_from = models.BigIntegerField(null=True, blank=True)
     # true if the user has declined to share, and never has shared
     has_never_shared = models.BooleanField(default=False, db_default=False)
@@ -279,19 +168,19 @@ class User(AbstractBaseUser, PermissionsMixin):
                 condition=Q(handle__isnull=False),
                 name="accounts_user_handle_unique",
             ),
-            # This index serves `with_handle_prefix`
+            # This index serves `UserQuerySet.with_handle_prefix`
             models.Index(
                 Bytewise(Lower("handle")),
                 condition=Q(handle__isnull=False),
                 name="accounts_user_handle_prefix",
             ),
-            # This index serves `with_display_name_prefix`
+            # This index serves `UserQuerySet.with_display_name_prefix`
             models.Index(Bytewise(Lower("display_name")), name="accounts_user_display_name"),
             # This index serves `accounts.selectors.misspelt`
             models.Index(Lower(FirstWord("display_name")), name="accounts_user_first_word"),
             models.Index(Lower(LastWord("display_name")), name="accounts_user_last_word"),
-            # This index serves `with_words`
-            WordIndex(Words(_NAMES), name="accounts_user_name_words"),
+            # This index serves `UserQuerySet.with_words`
+            WordIndex(Words(USER_NAMES), name="accounts_user_name_words"),
             # Speeds up the admin's filters, which match few rows
             models.Index(
                 fields=["-id"],
@@ -362,9 +251,23 @@ class User(AbstractBaseUser, PermissionsMixin):
         return self.handle is not None
 
     @property
+    def has_decided_on_sharing(self) -> bool:
+        return self.federates_from is not None
+
+    @property
+    def is_sharing(self) -> bool:
+        """Whether the user shares their profile and new tweets with other servers."""
+        return self.federates_from not in (None, NOT_SHARING)
+
+    @property
+    def sharing_start_id(self) -> int:
+        """Only tweets with a greater id go to other servers. It is 0 unless `is_sharing`."""
+        return self.federates_from or NOT_SHARING
+
+    @property
     def was_shared(self) -> bool:
         """Whether other servers may know the account."""
-        return self.federates_from is not None and not self.has_never_shared
+        return self.has_decided_on_sharing and not self.has_never_shared
 
     @property
     def public_name(self) -> str:

@@ -13,8 +13,8 @@ from django.conf import settings
 from django.db.models.functions import Lower
 
 from accounts.models import Follow, User
-from accounts.models.name_words import SEPARATORS, FirstWord, IsAmong, LastWord
-from accounts.models.users import Bytewise, UserQuerySet
+from accounts.models.name_words import SEPARATORS, Bytewise, FirstWord, IsAmong, LastWord
+from accounts.models.user_queries import UserQuerySet
 from accounts.usernames import MAX_LENGTH
 
 # Shorter texts are not looked up, because too many names are only one edit away from them.

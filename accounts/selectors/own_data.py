@@ -55,7 +55,7 @@ def _serialize_profile(user: User) -> Row:
     return {
         "id": str(user.id),
         **{name: getattr(user, name) for name in _PROFILE_FIELDS},
-        **({"federates": bool(user.federates_from)} if settings.FEDERATES else {}),
+        **({"federates": user.is_sharing} if settings.FEDERATES else {}),
         **({"identity": identity} if identity else {}),
         "former_usernames": FormerUsername.list_held_by(user.id),
         "fields": [{"name": name, "value": value} for name, value in custom_fields],

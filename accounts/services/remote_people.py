@@ -3,7 +3,7 @@
 from django.contrib.auth.hashers import make_password
 
 from accounts.models import Block, EmailState, Follow, FollowRequest, ListMember, Mute, Note, User
-from accounts.models.users import REMOTE_PREFIX
+from accounts.models.user_queries import REMOTE_PREFIX
 from accounts.profiles import dump_fields
 from accounts.services.relations.blocks import begin_block, end_block
 from accounts.services.relations.domain_blocks import save_domains

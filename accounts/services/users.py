@@ -7,7 +7,15 @@ from django.conf import settings
 from django.utils import timezone
 
 from accounts import permissions
-from accounts.models import Alert, FormerUsername, Identity, LastUnreadMail, QueuedMail, User
+from accounts.models import (
+    NOT_SHARING,
+    Alert,
+    FormerUsername,
+    Identity,
+    LastUnreadMail,
+    QueuedMail,
+    User,
+)
 from accounts.profiles import Profile, check_profile, dump_fields, is_unchanged
 from accounts.services.admission import withdraw_invitations
 from accounts.services.auth.revocations import revoke
@@ -45,7 +53,10 @@ def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Pr
         permissions.edit_profile.check(user, by_staff=by_staff)
         assert user is not None  # the permission check has raised otherwise
         if federates is not None:
-            columns["federates_from"] = (user.federates_from or new_id()) if federates else 0
+            if not federates:
+                columns["federates_from"] = NOT_SHARING
+            else:
+                columns["federates_from"] = user.sharing_start_id if user.is_sharing else new_id()
             columns["has_never_shared"] = not (federates or user.was_shared)
         changed_names = {name for name in columns if getattr(user, name) != columns[name]}
         inputs: Mapping[str, Any] = changes

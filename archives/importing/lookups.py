@@ -55,7 +55,7 @@ def _refuse_follows(lines: Sequence[ListEntry], user_id: int) -> dict[Record, Lo
     """Spares other servers the requests if the user cannot follow anybody there."""
     profile = sharing.find_profile(user_id) if lines else None
     try:
-        reach_other_servers.check(federates=bool(profile and profile.federates_from))
+        reach_other_servers.check(federates=bool(profile and profile.is_sharing))
     except Invalid as error:
         return {line: LookupResult(query=line.handle, failure=error.message) for line in lines}
     return {}

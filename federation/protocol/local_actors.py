@@ -29,7 +29,7 @@ def serialize_user(profile: LocalProfile, pem: str) -> Json:
     actor = _serialize_actor(user.id, user.username, pem)
     actor["url"] = html.profile_url(user.username, site)
     if not permissions.share_profile.allows(profile):
-        return actor | {"suspended": profile.is_suspended and profile.federates_from > 0}
+        return actor | {"suspended": profile.is_suspended and profile.is_sharing}
     extras = (("Website", user.website), ("Location", user.location))
     images = {"icon": user.avatar_url, "image": user.header_url}
     return actor | {

@@ -70,7 +70,7 @@ def list_reply_uris(reply_ids: Collection[int]) -> list[str]:
 
 
 def has_ever_shared(profile: LocalProfile) -> bool:
-    return bool(profile.federates_from) or Key.objects.filter(user_id=profile.user.id).exists()
+    return profile.is_sharing or Key.objects.filter(user_id=profile.user.id).exists()
 
 
 def find_entry(entry_id: int) -> SharedEntry | None:

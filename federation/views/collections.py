@@ -44,7 +44,7 @@ def outbox(request: HttpRequest, user_id: str = "") -> HttpResponse:
             request, totalItems=profile.user.num_tweets, first=uris.of_page(_uri_of(request))
         )
     ids = sharing.list_collection("public", profile.user.id, _read_cursor(request))
-    ids = [id for id in ids if id > profile.federates_from]
+    ids = [id for id in ids if id > profile.sharing_start_id]
     items = [*map(activities.serialize_entry, _read_own(reader, ids))]
     return respond(_serialize_page(_uri_of(request), _read_cursor(request), ids, items))
 

@@ -32,7 +32,7 @@ def _get_actor(resource: str) -> tuple[int, str]:
     user_id = enforcement.find_user_id(name) if name else uris.find_user_id(resource)
     profile = sharing.find_profile(user_id) if user_id else None
     # A suspended user stays known, because servers confirm the handle when they read the actor.
-    if profile is None or not profile.federates_from:
+    if profile is None or not profile.is_sharing:
         raise no_such("user")
     return profile.user.id, profile.user.username
 

@@ -20,9 +20,19 @@ CollectionKind = Literal["public", "pinned", "replies"]
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LocalProfile:
     user: accounts.User
-    federates_from: int  # only tweets with a greater id may leave the site; 0 means none
+    federates_from: int  # the gRPC field; read it through `is_sharing` and `sharing_start_id`
     is_suspended: bool
     is_discoverable: bool
+
+    @property
+    def is_sharing(self) -> bool:
+        """Whether the user shares their profile and new tweets with other servers."""
+        return self.federates_from > 0
+
+    @property
+    def sharing_start_id(self) -> int:
+        """Only tweets with a greater id may leave the site. It is 0 unless `is_sharing`."""
+        return self.federates_from
 
 
 PROFILE = Mapper(

@@ -16,7 +16,7 @@ from accounts import passwords, permissions, selectors
 from accounts.auth import attempts, tokens
 from accounts.auth.tokens import RefreshClaims, TokenPair
 from accounts.models import FACTOR_METHODS, Login, Method, SpentRefresh, User
-from accounts.models.users import UserQuerySet
+from accounts.models.user_queries import UserQuerySet
 from accounts.services.auth.factor_checks import forget_wrong_codes
 from accounts.services.auth.revocations import end_all_sessions, revoke
 from common.database.transactions import atomic, prune, violates_constraint, with_new_id

@@ -44,10 +44,10 @@ def _follow(id: int, follower_id: int, following_id: int) -> Follow | None:
         permissions.follow.check(blocking=pair.relation.blocking)
         permissions.follow_across_servers.check(
             is_remote=pair.user.is_remote,
-            target_federates=bool(pair.target.federates_from),
+            target_federates=pair.target.is_sharing,
         )
         if pair.target.is_remote:
-            reach_other_servers.check(federates=bool(pair.user.federates_from))
+            reach_other_servers.check(federates=pair.user.is_sharing)
         # Only a remote person's own server accepts a request, whatever their profile says.
         needs_approval = pair.target.locked or pair.target.is_remote
         if pair.relation.following:

@@ -63,7 +63,7 @@ def _serialize(
         return activities.serialize_edit(entry, row.version) if entry else None
     if row.kind in _ENTRY_KINDS:
         return activities.serialize_entry(entry) if entry else None
-    if row.kind in _CONSENT_KINDS and not (profile and profile.federates_from):
+    if row.kind in _CONSENT_KINDS and not (profile and profile.is_sharing):
         return None
     if row.kind == Kind.FLAG:
         return _serialize_flag(row)

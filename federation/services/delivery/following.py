@@ -41,7 +41,7 @@ def sync(pairs: Collection[Pair]) -> None:
 def _sync(profile: LocalProfile, actor: Actor, row: SentFollow | None, relation: Relation) -> bool:
     """Returns whether something has changed."""
     user_id, exists = profile.user.id, relation.following or relation.requested
-    has_consent = profile.federates_from and (row is None or row.id > profile.federates_from)
+    has_consent = profile.is_sharing and (row is None or row.id > profile.sharing_start_id)
     if exists and not has_consent:
         _end_in_accounts(actor, user_id)
         exists = False
@@ -57,7 +57,7 @@ def _sync(profile: LocalProfile, actor: Actor, row: SentFollow | None, relation:
             SentFollow.objects.filter(id=row.id).update(is_accepted=True)
         if row or not exists:
             return False
-        columns = {"id": new_id(after=profile.federates_from), "is_accepted": relation.following}
+        columns = {"id": new_id(after=profile.sharing_start_id), "is_accepted": relation.following}
         row, is_new = actor.followers.get_or_create(user_id=user_id, defaults=columns)
         if is_new:
             queueing.add_holding_host(user_id, actor)

@@ -167,7 +167,7 @@ def find_held(user_ids: Collection[int]) -> set[int]:
 def publish_profile(user_id: int) -> None:
     """Queues an `Update`. After the user has stopped sharing, it does so only once."""
     profile = sharing.find_profile(user_id)
-    is_withdrawn = not (profile and profile.federates_from)
+    is_withdrawn = not (profile and profile.is_sharing)
     with atomic("federation"):
         key = Key.objects.filter(user_id=user_id, is_profile_withdrawn=not is_withdrawn)
         has_changed = key.update(is_profile_withdrawn=is_withdrawn)

@@ -78,7 +78,7 @@ def _send_block(actor: Actor, profile: LocalProfile | None) -> bool:
         block, is_new = SentBlock.objects.select_for_update().get_or_create(
             user_id=user_id, actor=actor, defaults={"id": new_id(), "is_withheld": True}
         )
-        if not block.is_withheld or not profile.federates_from:
+        if not block.is_withheld or not profile.is_sharing:
             return is_new
         SentBlock.objects.filter(id=block.id).update(is_withheld=False)
         queueing.add_holding_host(user_id, actor)
@@ -106,7 +106,9 @@ def apply_consent(user_id: int) -> None:
     profile = sharing.find_profile(user_id)
     if profile is None:
         return
-    follows = Follower.objects.filter(user_id=user_id, id__lt=profile.federates_from or MAX_ID)
+    # Follows with a lower id lack the user's consent.
+    first_valid_id = profile.sharing_start_id if profile.is_sharing else MAX_ID
+    follows = Follower.objects.filter(user_id=user_id, id__lt=first_valid_id)
     follow_pairs = set(follows.values_list("actor_id", "user_id")[:_SLICE_SIZE])
     for actor_id, _ in follow_pairs:
         with suppress(NotFound):
@@ -115,15 +117,13 @@ def apply_consent(user_id: int) -> None:
             )
     sync_follows(follow_pairs)
 
-    own_follows = SentFollow.objects.filter(
-        user_id=user_id, id__lt=profile.federates_from or MAX_ID
-    )
+    own_follows = SentFollow.objects.filter(user_id=user_id, id__lt=first_valid_id)
     own_pairs = set(own_follows.values_list("user_id", "actor_id")[:_SLICE_SIZE])
     following.sync(own_pairs)
 
     blocks = SentBlock.objects.filter(user_id=user_id, is_withheld=True)
     block_pairs = set(
-        blocks.values_list("actor_id", "user_id")[:_SLICE_SIZE] if profile.federates_from else ()
+        blocks.values_list("actor_id", "user_id")[:_SLICE_SIZE] if profile.is_sharing else ()
     )
     sync_blocks(block_pairs)
     if _SLICE_SIZE in (len(follow_pairs), len(own_pairs), len(block_pairs)):

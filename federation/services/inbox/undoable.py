@@ -103,7 +103,7 @@ def _get_concerned_user(actor: Actor, activity: Activity) -> LocalProfile:
 
 def _add_follower(actor: Actor, follow: Activity, profile: LocalProfile) -> None:
     """Replaces an earlier row, so that a repeated `Follow` gets an `Accept`, too."""
-    user_id, id = profile.user.id, new_id(after=profile.federates_from)
+    user_id, id = profile.user.id, new_id(after=profile.sharing_start_id)
     with atomic("federation"):
         actor.follows.filter(user_id=user_id).delete()
         actor.follows.create(id=id, user_id=user_id, inbox=actor.inbox, follow_uri=follow.uri)

@@ -1,0 +1,122 @@
+"""The queryset of users, which finds them by name, handle, e-mail address or role."""
+
+import re
+from collections.abc import Collection
+from typing import TYPE_CHECKING
+
+from django.db import connections, models
+from django.db.models import Q, Value
+from django.db.models.functions import Lower
+
+from accounts.models.name_words import (
+    SEPARATORS,
+    USER_NAMES,
+    Bytewise,
+    HasPrefixes,
+    Words,
+)
+from accounts.usernames import MAX_LENGTH
+
+if TYPE_CHECKING:
+    from accounts.models.users import User
+
+_LAST_CHARACTER = "\U0010ffff"
+REMOTE_PREFIX = "~"
+_SEPARATOR_PATTERN = f"[{re.escape(SEPARATORS)}]"
+
+
+class UserQuerySet(models.QuerySet["User"]):
+    def active(self) -> "UserQuerySet":
+        """Excludes suspended users."""
+        return self.filter(suspended_at=None)
+
+    def local(self) -> "UserQuerySet":
+        """Excludes people on other servers."""
+        return self.filter(handle=None)
+
+    def with_handles(self, handles: Collection[str]) -> "UserQuerySet":
+        """Matches remote people, ignoring case."""
+        return self.alias(lower_handle=Lower("handle")).filter(
+            handle__isnull=False, lower_handle__in=[handle.lower() for handle in handles]
+        )
+
+    def with_handle_prefix(self, prefix: str) -> "UserQuerySet":
+        """Matches the start of a remote person's handle, ignoring case."""
+        return self.alias(lower_handle=Bytewise(Lower("handle"))).filter(
+            handle__isnull=False,
+            lower_handle__gte=prefix.lower(),
+            lower_handle__lt=prefix.lower() + _LAST_CHARACTER,
+        )
+
+    def staff_with(self, permission: str) -> "UserQuerySet":
+        """Selects the active staff who have the permission. A user can appear more than once."""
+        app, _, name = permission.partition(".")
+        has_permission = Q(is_superuser=True)
+        for path in ("groups__permissions", "user_permissions"):
+            has_permission |= Q(
+                **{f"{path}__codename": name, f"{path}__content_type__app_label": app}
+            )
+        return self.active().filter(has_permission, is_staff=True)
+
+    def named(self, username: str) -> "UserQuerySet":
+        """Matches a local user's name, ignoring case."""
+        if username.startswith(REMOTE_PREFIX):
+            return self.none()
+        return self.alias(lower_username=Lower("username")).filter(lower_username=username.lower())
+
+    def named_any(self, lower_names: Collection[str]) -> "UserQuerySet":
+        return self.alias(lower_username=Lower("username")).filter(lower_username__in=lower_names)
+
+    def with_email(self, email: str) -> "UserQuerySet":
+        """Matches the e-mail address, ignoring case."""
+        return self.alias(lower_email=Lower("email")).filter(lower_email=email.lower())
+
+    def lock(self, *ids: int) -> dict[int, "User"]:
+        """Locks the users' rows until the transaction ends, and returns the existing users by id.
+
+        Every transaction that locks several users calls this method. Always locking in the order of
+        ids prevents deadlocks.
+        """
+        rows = self.select_for_update(no_key=True).filter(id__in=ids).order_by("id")
+        return {user.id: user for user in rows}
+
+    def with_username_prefix(self, prefix: str) -> "UserQuerySet":
+        """Matches the start of the username, ignoring case.
+
+        The range lets the unique index serve the query in any collation, since no ASCII name sorts
+        after a run of z. The `startswith` condition then removes the names in that range that lack
+        the prefix.
+        """
+        low = prefix.lower()
+        return self.alias(lower_username=Lower("username")).filter(
+            lower_username__gte=low,
+            lower_username__lte=low + "z" * MAX_LENGTH,
+            lower_username__startswith=low,
+        )
+
+    def with_display_name_prefix(self, prefix: str) -> "UserQuerySet":
+        """Matches the start of the display name, ignoring case."""
+        return self.alias(lower_display_name=Bytewise(Lower("display_name"))).filter(
+            lower_display_name__gte=Lower(Value(prefix)),
+            lower_display_name__lt=Lower(Value(prefix + _LAST_CHARACTER)),
+        )
+
+    def with_words(self, text: str, *, uses_index: bool = True) -> "UserQuerySet":
+        """Matches if each word of `text` is a prefix of a word in the user's names.
+
+        It searches the username and the display name, ignoring case.
+        """
+        prefixes = [word for word in re.split(_SEPARATOR_PATTERN, text) if word]
+        # A single letter matches too much of the index, and symbols are not in it.
+        if not re.search(r"[^\W_][^ ._-]", text):
+            return self.none()
+        users = self.alias(names=USER_NAMES)
+        if uses_index and connections[self.db].vendor == "postgresql":
+            users = users.filter(HasPrefixes(Words(USER_NAMES), prefixes))
+        for prefix in prefixes:
+            users = users.filter(names__iregex=f"(^|{_SEPARATOR_PATTERN}){re.escape(prefix)}")
+        return users
+
+    def containing(self, text: str) -> "UserQuerySet":
+        """Matches anywhere in the username or display name. This cannot use an index."""
+        return self.alias(names=USER_NAMES).filter(names__iregex=re.escape(text))
