@@ -32,7 +32,7 @@ _COMMAND_SERIALIZER = CommandBody()
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Command:
     topics: Collection[str]  # all subscriptions from now on
-    watched: Collection[int]  # all tweets that the client shows
+    watched_tweet_ids: Collection[int]  # all tweets that the client shows
     resume: EventId | None
 
 
@@ -40,14 +40,18 @@ def apply_command(subscriber: Subscriber, content: bytes) -> Command:
     """Validates the message and registers its subscriptions. Runs in a thread."""
     count_message(subscriber.viewer_id)
     body: Any = _COMMAND_SERIALIZER.run_validation(read_json(content))
-    topics = set(subscriber.topics) - parse_topics(body["unsubscribe"])
+    topics = set(subscriber.subscriptions) - parse_topics(body["unsubscribe"])
     added_topics = parse_topics(body["subscribe"]) - topics
     _check_visible(added_topics, subscriber.viewer_id)
     topics |= added_topics
     check_topic_count(topics)
     presence.connect(subscriber.id, user_id=subscriber.viewer_id, topics=topics)
-    watched_ids = subscriber.watched if body["watch"] is None else parse_watched(body["watch"])
-    return Command(topics=topics, watched=watched_ids, resume=read_last_id(body["resume"]))
+    watched_ids = (
+        subscriber.watched_tweet_ids if body["watch"] is None else parse_watched(body["watch"])
+    )
+    return Command(
+        topics=topics, watched_tweet_ids=watched_ids, resume=read_last_id(body["resume"])
+    )
 
 
 def parse_watched(ids: Iterable[str]) -> set[int]:

@@ -54,10 +54,10 @@ class LiveConsumer(AsyncWebsocketConsumer):
 
     def _apply(self, command: Command) -> None:
         if self.send_task is None:
-            self.subscriber.follow(command.topics, command.watched)
+            self.subscriber.set_subscriptions(command.topics, command.watched_tweet_ids)
             self._start(command.resume)
             return
-        self.hub.subscribe(self.subscriber, command.topics, command.watched)
+        self.hub.subscribe(self.subscriber, command.topics, command.watched_tweet_ids)
         if command.resume is not None:
             self.hub.reset(self.subscriber)  # too late to resume: newer events were already sent
 

@@ -72,7 +72,7 @@ class Hub:
 
     def start(self) -> None:
         loop = asyncio.get_running_loop()
-        threading.Thread(target=self._follow, args=(loop,), name="live log", daemon=True).start()
+        threading.Thread(target=self._tail_log, args=(loop,), name="live log", daemon=True).start()
         every_second = (self._ping, self._end_connections, self._send_counts, self._send_edits)
         steps = dict.fromkeys(every_second, 1) | {self._extend_presence: TICK_SECONDS}
         self._tasks = [asyncio.create_task(self._repeat(*step)) for step in steps.items()]
@@ -114,10 +114,10 @@ class Hub:
         self, subscriber: Subscriber, topics: Collection[str], watched_ids: Collection[int]
     ) -> None:
         """Replaces the subscriptions. The events of new topics follow the confirmation."""
-        is_new = topics != subscriber.topics
+        is_new = topics != subscriber.subscriptions
         has_joined = subscriber in self._subscribers  # false again after it has left
         self._remove(subscriber)
-        subscriber.follow(topics, watched_ids)
+        subscriber.set_subscriptions(topics, watched_ids)
         if has_joined:
             self._add(subscriber)
         if is_new:
@@ -130,7 +130,7 @@ class Hub:
     def _add(self, subscriber: Subscriber) -> None:
         self._subscribers.add(subscriber)
         LIVE_CONNECTIONS.set(len(self._subscribers))
-        for topic in subscriber.interests:
+        for topic in subscriber.routing_topics:
             self._by_topic[topic].add(subscriber)
         self._by_user[subscriber.viewer_id].add(subscriber)
 
@@ -139,7 +139,7 @@ class Hub:
             return
         self._subscribers.discard(subscriber)
         LIVE_CONNECTIONS.set(len(self._subscribers))
-        for topic in subscriber.interests:
+        for topic in subscriber.routing_topics:
             _discard(self._by_topic, topic, subscriber)
         _discard(self._by_user, subscriber.viewer_id, subscriber)
 
@@ -164,9 +164,9 @@ class Hub:
 
     # The log
 
-    def _follow(self, loop: asyncio.AbstractEventLoop) -> None:
+    def _tail_log(self, loop: asyncio.AbstractEventLoop) -> None:
         """Reads the log in a thread, and passes each batch to the event loop."""
-        for batch in reader.follow(self._stop):
+        for batch in reader.tail(self._stop):
             if self._stop.is_set():
                 return
             try:
@@ -269,14 +269,14 @@ class Hub:
 
     async def _send_counts(self) -> None:
         """Sends the counts of watched tweets that changed."""
-        if any(subscriber.watched for subscriber in self._subscribers):
+        if any(subscriber.watched_tweet_ids for subscriber in self._subscribers):
             changed_ids, self._counted_at = await self.run(read_changed, self._counted_at)
             for id in changed_ids:
                 for subscriber in self._by_topic.get(f"watch:{id}", ()):
-                    subscriber.uncounted.add(id)
+                    subscriber.stale_count_ids.add(id)
         watchers: defaultdict[int, set[Subscriber]] = defaultdict(set)
         for subscriber in self._subscribers:
-            for id in () if subscriber.is_held else subscriber.uncounted:
+            for id in () if subscriber.is_held else subscriber.stale_count_ids:
                 watchers[id].add(subscriber)
         for subscriber, data in await self.run(present_counts, watchers):
             subscriber.put_now(
@@ -284,7 +284,7 @@ class Hub:
             )
         for id, subscribers in watchers.items():
             for subscriber in subscribers:
-                subscriber.uncounted.discard(id)
+                subscriber.stale_count_ids.discard(id)
 
     async def _send_edits(self) -> None:
         """Sends one event with the current state of each tweet whose edits were held back."""
@@ -296,7 +296,7 @@ class Hub:
     async def _ping(self) -> None:
         now = time.monotonic()
         for subscriber in self._subscribers:
-            if now - subscriber.put_at >= PING_SECONDS and not subscriber.is_held:
+            if now - subscriber.last_queued_at >= PING_SECONDS and not subscriber.is_held:
                 subscriber.put_now(Event("ping", id=self._delivered_id))
 
     async def _end_connections(self) -> None:
@@ -312,12 +312,12 @@ class Hub:
 
 
 def _event_for_all_topics(name: str, subscriber: Subscriber, id: EventId | None = None) -> Event:
-    return Event(name, topics=tuple(sorted(subscriber.topics)), id=id)
+    return Event(name, topics=tuple(sorted(subscriber.subscriptions)), id=id)
 
 
 def _topics_of(record: Record, subscriber: Subscriber) -> tuple[str, ...]:
     """Returns the record's topics that concern the client."""
-    return tuple(filter(subscriber.interests.__contains__, record.topics))
+    return tuple(filter(subscriber.routing_topics.__contains__, record.topics))
 
 
 def _discard(index: "defaultdict[Any, set[Subscriber]]", key: Any, subscriber: Subscriber) -> None:
@@ -342,7 +342,7 @@ def _extend_presence(subscribers: Sequence[Subscriber]) -> None:
     with reset_clients_on_outage():
         presence.extend(
             [
-                (subscriber.id, subscriber.viewer_id, set(subscriber.topics))
+                (subscriber.id, subscriber.viewer_id, set(subscriber.subscriptions))
                 for subscriber in subscribers
             ]
         )

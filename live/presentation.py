@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 import orjson
 
-from common.live.dialects import Delivery
+from common.live.gateway_protocols import Delivery
 from common.live.log import (
     DELETED,
     EDITED,
@@ -96,7 +96,7 @@ def present(matches: Sequence[MatchedRecord]) -> list[tuple[Subscriber, Event]]:
         shared_events: dict[tuple[bytes, Topics], Event] = {}  # equal events share their text
         for subscriber, topics in subscribers.items():
             if EVERYTHING in topics:
-                topics = tuple(sorted(subscriber.topics))
+                topics = tuple(sorted(subscriber.subscriptions))
             if record.event in (TWEET, EDITED):
                 key = (record.subject_id, subscriber.viewer_id)
                 tweet = tweets.get(key)
@@ -115,8 +115,8 @@ def present(matches: Sequence[MatchedRecord]) -> list[tuple[Subscriber, Event]]:
                 user = requesters.get((subscriber.viewer_id, record.subject_id))
                 data = _dump(user=user) if user else None
             elif record.event == RESET and record.subject_id == NOTHING_LOST and subscriber.client:
-                # Dialects do not have a reload event. Nothing was lost, so the client can simply
-                # continue.
+                # A gateway's protocol has no reload event. Nothing was lost, so the client can
+                # simply continue.
                 data = None
             else:
                 data = _serialize_record(record)
@@ -128,7 +128,7 @@ def present(matches: Sequence[MatchedRecord]) -> list[tuple[Subscriber, Event]]:
 
 
 def _translate(events: list[tuple[Subscriber, Event]]) -> list[tuple[Subscriber, Event]]:
-    """Adds the translated frames to the events of dialect clients, in one batch per dialect."""
+    """Adds the translated frames to the events of gateways' clients, in one batch per protocol."""
     batches: dict[Callable[..., list[Sequence[str]]], dict[int, Delivery]] = {}
     for index, (subscriber, event) in enumerate(events):
         if client := subscriber.client:

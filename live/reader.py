@@ -40,7 +40,7 @@ class Batch:
     is_last: bool  # the log had no further records
 
 
-def follow(stop: threading.Event) -> Iterator[Batch]:
+def tail(stop: threading.Event) -> Iterator[Batch]:
     """Yields a batch at least every second, until `stop` is set.
 
     The first batches have all retained records. It waits during an outage of Redis.

@@ -11,7 +11,7 @@ from functools import cached_property
 import orjson
 
 from common.http.authentication import Session
-from common.live.dialects import Client
+from common.live.gateway_protocols import Client
 from common.live.log import EVERYTHING
 from common.observability.metrics import LIVE_ENDED
 from live.positions import START, EventId
@@ -31,7 +31,7 @@ class Event:
     data: bytes = b"{}"  # JSON
     topics: tuple[str, ...] = ()  # the client's subscriptions that match it
     id: EventId | None = None  # if None, the client's previous event id is repeated
-    frames: Sequence[str] = ()  # for a client of a dialect, in place of `text`
+    frames: Sequence[str] = ()  # replaces `text` in a gateway's protocol
 
     @cached_property
     def text(self) -> str:
@@ -62,27 +62,31 @@ class Subscriber:
     ) -> None:
         self.id = secrets.token_hex(8)
         self.session = session
-        self.client = client  # set only for a dialect
+        self.client = client  # set only if the client uses a gateway's protocol
         self.viewer_id = session.viewer.id
-        self.topics: Collection[str] = ()  # its subscriptions
-        self.watched: Collection[int] = ()  # the tweets that it shows
-        self.uncounted: set[int] = set()  # watched tweets whose current counts have not been sent
-        self.interests: Collection[str] = ()  # the topics of records that concern it
-        self.follow(topics, watched_ids)
+        self.subscriptions: Collection[str] = ()  # the topics that the client has asked for
+        self.watched_tweet_ids: Collection[int] = ()  # the tweets that the client shows
+        # The watched tweets whose current counts have not been sent.
+        self.stale_count_ids: set[int] = set()
+        # The hub delivers the log's records with these topics. They follow from the subscriptions
+        # and the watched tweets.
+        self.routing_topics: Collection[str] = ()
+        self.set_subscriptions(topics, watched_ids)
         self.last_id = EventId("", START)  # the id of the last event that was sent
         self._queue: deque[Event] = deque()
         self._held_events: list[Event] | None = []  # buffers events while `join` replays
         self._arrived = asyncio.Event()
         self._end: ConnectionEnded | None = None
-        self.put_at = time.monotonic()
+        self.last_queued_at = time.monotonic()  # the hub pings a client that has been idle
 
-    def follow(self, topics: Collection[str], watched_ids: Collection[int]) -> None:
+    def set_subscriptions(self, topics: Collection[str], watched_ids: Collection[int]) -> None:
         """Replaces the topics and watched tweets. Remove the subscriber from the hub first."""
-        new_ids = set(watched_ids).difference(self.watched)
-        self.uncounted = new_ids | self.uncounted.intersection(watched_ids)
-        self.topics, self.watched = frozenset(topics), frozenset(watched_ids)
-        self.followed_at = time.monotonic()
-        self.interests = {EVERYTHING, *topics, *(f"watch:{id}" for id in watched_ids)}
+        new_ids = set(watched_ids).difference(self.watched_tweet_ids)
+        self.stale_count_ids = new_ids | self.stale_count_ids.intersection(watched_ids)
+        self.subscriptions = frozenset(topics)
+        self.watched_tweet_ids = frozenset(watched_ids)
+        self.subscribed_at = time.monotonic()
+        self.routing_topics = {EVERYTHING, *topics, *(f"watch:{id}" for id in watched_ids)}
 
     @property
     def is_held(self) -> bool:
@@ -117,7 +121,7 @@ class Subscriber:
         if self._end:
             return
         self._queue.append(event)
-        self.put_at = time.monotonic()
+        self.last_queued_at = time.monotonic()
         self._arrived.set()
         self._end_if_full(len(self._queue))
 

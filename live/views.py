@@ -96,7 +96,9 @@ def check_streaming(request: HttpRequest) -> None:
 
 def admit(subscriber: Subscriber) -> None:
     """Registers the connection. Raises `TooMany` if the user already has too many."""
-    if not presence.connect(subscriber.id, user_id=subscriber.viewer_id, topics=subscriber.topics):
+    if not presence.connect(
+        subscriber.id, user_id=subscriber.viewer_id, topics=subscriber.subscriptions
+    ):
         raise TooMany(
             f"you have {presence.MAX_CONNECTIONS} live connections: close one first",
             retry_after=presence.CONNECTION_SECONDS,

@@ -1,4 +1,4 @@
-"""Mastodon's streaming API, as a dialect of live updates: see `common.live.dialects`."""
+"""Mastodon's streaming API, on top of live updates: see `common.live.gateway_protocols`."""
 
 import time
 from collections.abc import Collection, Iterator, Sequence
@@ -21,7 +21,7 @@ from common.errors import (
 )
 from common.http.authentication import read_token
 from common.http.throttling import client_address
-from common.live.dialects import Connect, Delivery
+from common.live.gateway_protocols import Connect, Delivery
 from common.live.log import DELETED, EDITED, NOTIFICATION, TWEET
 from common.tokens import scopes
 from grpc_services.domain.constants import MASTODON_TYPES

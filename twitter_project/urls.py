@@ -56,7 +56,7 @@ def _list_mastodon_routes() -> list[Any]:
     """
     patterns = []
     if "live" in settings.SERVICES:
-        connect = import_string("live.dialects.connect")
+        connect = import_string("live.gateway_protocols.connect")
         patterns += import_string("mastodon_api.streaming.routes")(connect)
     if "web" in settings.SERVICES:
         patterns += import_string("mastodon_api.urls.api_patterns")

@@ -3,7 +3,7 @@
 from typing import Any
 
 from live.consumers import LiveConsumer
-from live.dialects import DialectConsumer
+from live.gateway_protocols import GatewayConsumer
 from twitter_project.server.threaded_wsgi import Receive, Scope, Send, ThreadedWSGI, encode_headers
 
 
@@ -12,7 +12,7 @@ class Handler:
         """`threads` is the number of threads for HTTP requests and WebSocket handshakes."""
         self._http = ThreadedWSGI(wsgi_application, threads)
         self._connect: Any = LiveConsumer.as_asgi()
-        self._connect_in_dialect: Any = DialectConsumer.as_asgi()
+        self._connect_for_gateway: Any = GatewayConsumer.as_asgi()
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] == "http":
@@ -25,7 +25,7 @@ class Handler:
         status, headers, content = await self._http.get_response(scope)
         subscriber = getattr(content, "subscriber", None)
         if subscriber is not None:
-            connect = self._connect_in_dialect if subscriber.client else self._connect
+            connect = self._connect_for_gateway if subscriber.client else self._connect
             await connect({**scope, "subscriber": subscriber}, receive, send)
             return
         response_head = {"status": status, "headers": encode_headers(headers)}

@@ -47,7 +47,7 @@ def epoch_after_a_restart() -> str:
 def test_a_restart_of_redis_is_noticed_after_an_earlier_loss(
     lose_records: Callable[[], None],
 ) -> None:
-    with closing(reader.follow(threading.Event())) as batches:
+    with closing(reader.tail(threading.Event())) as batches:
         [(position, _)] = next(batches).records
         wait_until(lambda: time.time() * 1000 > position.ms + 1)  # or an emptied log repeats the id
         lose_records()
@@ -59,7 +59,7 @@ def test_a_restart_of_redis_is_noticed_after_an_earlier_loss(
 
 
 def test_a_restart_of_redis_is_noticed_after_a_loss_that_no_reader_saw() -> None:
-    with closing(reader.follow(threading.Event())) as batches:
+    with closing(reader.tail(threading.Event())) as batches:
         next(batches)
 
     begin_an_epoch()

@@ -165,7 +165,7 @@ def test_a_reset_does_not_overtake_the_events_that_a_client_missed(
 
     async def return_while_an_epoch_begins() -> list[str]:
         [connected] = hub()._subscribers
-        returned = Subscriber(connected.session, connected.topics)
+        returned = Subscriber(connected.session, connected.subscriptions)
         await asyncio.gather(hub().join(returned, before), hub()._handle_batch(emptied))
         return [(await returned.next()).name for _ in range(3)]
 
@@ -226,13 +226,13 @@ def test_the_answer_to_an_early_message_names_where_to_resume(
     process: LiveProcess, bob: User, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The client's second message arrives while the server still reads the log."""
-    follow = reader.follow
+    tail = reader.tail
 
-    def follow_later(stop: threading.Event) -> Iterator[Batch]:
+    def tail_later(stop: threading.Event) -> Iterator[Batch]:
         wait_until(lambda: bool(presence.find_subscribed(["tag:snow"])))
-        return follow(stop)
+        return tail(stop)
 
-    monkeypatch.setattr(reader, "follow", follow_later)
+    monkeypatch.setattr(reader, "tail", tail_later)
     client = Client(process, bob)
     client.say(subscribe=["tag:snow"])
 

@@ -1,8 +1,8 @@
-"""Serves clients that use a dialect: another streaming protocol, such as Mastodon's.
+"""Serves clients that use a gateway's streaming protocol, such as Mastodon's.
 
-See `common.live.dialects`. A dialect cannot resume, so if events are lost, the connection is closed
-and the client has to reload. A change to a timeline does not close it, because visibility is
-checked separately for each event.
+See `common.live.gateway_protocols`. These clients cannot resume, so if events are lost, the
+connection is closed and the client has to reload. A change to a timeline does not close it, because
+visibility is checked separately for each event.
 """
 
 import time
@@ -13,7 +13,7 @@ from django.http import HttpRequest, StreamingHttpResponse
 
 from common.errors import OUTAGES, ServiceError
 from common.live import presence
-from common.live.dialects import Client
+from common.live.gateway_protocols import Client
 from common.live.log import RESET
 from live.commands import count_message
 from live.consumers import LiveConsumer
@@ -22,9 +22,11 @@ from live.subscriber import ConnectionEnded, Event, Subscriber
 from live.views import admit, check_streaming
 
 _REFRESH_SECONDS = 60  # how often a client's topics are read again
+# A comment line keeps the connection open, and shows the client that it is alive.
+_SSE_COMMENT = b":\n"
 
 
-class DialectStream(StreamingHttpResponse):
+class GatewayStream(StreamingHttpResponse):
     """A stream of server-sent events. A WebSocket consumer uses only its `subscriber`."""
 
     def __init__(self, subscriber: Subscriber) -> None:
@@ -32,15 +34,15 @@ class DialectStream(StreamingHttpResponse):
         self.subscriber = subscriber
 
 
-def connect(request: HttpRequest, client: Client) -> DialectStream:
+def connect(request: HttpRequest, client: Client) -> GatewayStream:
     """Opens a client's stream. Any origin may connect, because cookies are ignored."""
     check_streaming(request)
     subscriber = Subscriber(client.session, client.find_topics(), client=client)
     admit(subscriber)
-    return DialectStream(subscriber)
+    return GatewayStream(subscriber)
 
 
-class DialectConsumer(LiveConsumer):
+class GatewayConsumer(LiveConsumer):
     async def connect(self) -> None:
         self.subscriber = self.scope["subscriber"]  # type: ignore[typeddict-item]
         self.hub = hub()
@@ -67,8 +69,9 @@ async def _stream(subscriber: Subscriber) -> AsyncIterator[bytes]:
         await current_hub.join(subscriber, None)
         while True:
             event = await _next_event(current_hub, subscriber)
-            # An SSE comment line keeps the connection open, and shows the client that it is alive.
-            if text := ":\n" if event.name in ("subscribed", "ping") else "".join(event.frames):
+            if event.name in ("subscribed", "ping"):
+                yield _SSE_COMMENT
+            elif text := "".join(event.frames):
                 yield text.encode()
     except ConnectionEnded:
         pass
@@ -81,11 +84,11 @@ async def _next_event(current_hub: Hub, subscriber: Subscriber) -> Event:
 
     The hub's pings wake an idle connection, too.
     """
-    if time.monotonic() > subscriber.followed_at + _REFRESH_SECONDS:
-        topics = previous_topics = subscriber.topics
+    if time.monotonic() > subscriber.subscribed_at + _REFRESH_SECONDS:
+        topics = previous_topics = subscriber.subscriptions
         with suppress(ServiceError, *OUTAGES):
             topics = await current_hub.run(_register, subscriber)
-        if subscriber.topics is previous_topics:  # the client has not changed them meanwhile
+        if subscriber.subscriptions is previous_topics:  # the client has not changed them meanwhile
             current_hub.subscribe(subscriber, topics, ())
     event = await subscriber.next()
     if event.name == RESET:

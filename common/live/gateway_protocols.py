@@ -1,8 +1,8 @@
-"""A dialect is an alternative protocol for live updates, such as Mastodon's streaming API.
+"""The types with which a gateway offers live updates in its own protocol, such as Mastodon's.
 
-A gateway implements these types, and `live.dialects` keeps the connections. Neither imports the
-other: `twitter_project.urls` joins them. The hub, the visibility rules, and the limits are
-the same as in our own protocol.
+A gateway implements these types, and `live.gateway_protocols` keeps the connections. Neither
+imports the other: `twitter_project.urls` joins them. The hub, the visibility rules, and the limits
+are the same as in our own protocol.
 """
 
 from collections.abc import Callable, Collection, Sequence
