@@ -4,6 +4,7 @@ Every writer first locks the `Case` of the affected user.
 """
 
 from datetime import datetime
+from typing import Final
 
 from django.db import models
 from django.db.models import Q
@@ -40,6 +41,13 @@ TWEET_KINDS = (Kind.SENSITIVE, Kind.REMOVE, Kind.REMOVE_PREVIEW)
 # Lifting these actions does not bring the removed content back.
 REMOVAL_KINDS = (Kind.REMOVE, Kind.REMOVE_MEDIA)
 ACCOUNT_KINDS = (Kind.LIMIT, Kind.SUSPEND)  # these can be temporary
+# The stored columns call an appeal an answer. Queries use these names, and other code uses the
+# properties `Case.num_appeals`, `Action.appeal_text` and `Action.appealed_at`.
+NUM_APPEALS_COLUMN: Final = "num_answers"
+APPEAL_TEXT_COLUMN: Final = "answer"
+APPEALED_AT_COLUMN: Final = "answered_at"
+# The cases in which an appeal waits for a moderator.
+HAS_OPEN_APPEALS = Q(num_answers__gt=0)
 # The actions whose appeal waits for a moderator.
 OPEN_APPEAL = Q(answered_at__isnull=False, upheld_at=None, undone_at=None)
 _BY_HOST = Q(reporter_host__isnull=False)
@@ -66,6 +74,11 @@ class Case(models.Model):
 
     def __str__(self) -> str:
         return f"@{self.username}"
+
+    @property
+    def num_appeals(self) -> int:
+        """The number of open appeals."""
+        return self.num_answers
 
     @property
     def main_reason(self) -> str:
@@ -138,8 +151,20 @@ class Action(Dated):
         return sorted((self.texts or {}).items(), key=lambda pair: -int(pair[0]))
 
     @property
+    def appeal_text(self) -> str:
+        return self.answer
+
+    @property
+    def appealed_at(self) -> datetime | None:
+        return self.answered_at
+
+    @property
     def has_open_appeal(self) -> bool:
-        return bool(self.answered_at and not self.upheld_at and not self.undone_at)
+        return bool(self.appealed_at and not self.upheld_at and not self.undone_at)
+
+    def save_appeal(self, text: str) -> None:
+        self.answer, self.answered_at = text, timezone.now()
+        self.save(update_fields=[APPEAL_TEXT_COLUMN, APPEALED_AT_COLUMN])
 
 
 class Report(Dated):

@@ -13,7 +13,15 @@ from grpc_services.clients.moderation import ForwardedReport
 from grpc_services.clients.own_data import Row
 from grpc_services.own_data import Source, per_row
 from hydration.fields import serialize_shape
-from moderation.models import Action, Case, Kind, Report, ReportedMedia, Snapshot
+from moderation.models import (
+    NUM_APPEALS_COLUMN,
+    Action,
+    Case,
+    Kind,
+    Report,
+    ReportedMedia,
+    Snapshot,
+)
 from moderation.serializers import ACTION, REPORT, serialize_report
 
 # The maximum number of tweets that one action concerns.
@@ -77,7 +85,7 @@ def list_reports(reporter_id: int, *, cursor: int | None, limit: int) -> Page[Re
 def count_waiting(*, except_id: int | None) -> tuple[int, int]:
     """Counts the accounts with open reports, and the open appeals."""
     cases = Case.objects.exclude(waiting_since=None).exclude(id=except_id or 0)
-    rows = cases.order_by("waiting_since").values_list("num_reports", "num_answers")
+    rows = cases.order_by("waiting_since").values_list("num_reports", NUM_APPEALS_COLUMN)
     numbers = list(rows[:_MAX_COUNT])
     return sum(reports > 0 for reports, _ in numbers), sum(appeals for _, appeals in numbers)
 

@@ -21,9 +21,19 @@ from grpc_services.clients import enforcement
 from moderation import permissions
 from moderation.admin import case_page, messages_page
 from moderation.admin.forms import DecisionForm, moderator_of
-from moderation.models import OPEN_APPEAL, Action, Case, Reason, Snapshot
+from moderation.models import (
+    APPEAL_TEXT_COLUMN,
+    APPEALED_AT_COLUMN,
+    HAS_OPEN_APPEALS,
+    OPEN_APPEAL,
+    Action,
+    Case,
+    Reason,
+    Snapshot,
+)
 
 _EXCERPT_LENGTH = 140
+_WITH_APPEAL = "answered"  # the value of `state` in the queue's URL
 
 
 class StateFilter(admin.SimpleListFilter):
@@ -35,7 +45,7 @@ class StateFilter(admin.SimpleListFilter):
     def lookups(
         self, request: HttpRequest, model_admin: "admin.ModelAdmin[Case]"
     ) -> Sequence[tuple[str, str]]:
-        return [("answered", "With an appeal"), ("closed", "Closed")]
+        return [(_WITH_APPEAL, "With an appeal"), ("closed", "Closed")]
 
     def choices(self, changelist: ChangeList) -> Iterator[Any]:
         default, *others = super().choices(changelist)
@@ -46,8 +56,8 @@ class StateFilter(admin.SimpleListFilter):
         if self.value() == "closed":
             return queryset.filter(waiting_since=None)
         waiting_cases = queryset.exclude(waiting_since=None)
-        if self.value() == "answered":
-            return waiting_cases.filter(num_answers__gt=0)
+        if self.value() == _WITH_APPEAL:
+            return waiting_cases.filter(HAS_OPEN_APPEALS)
         return queryset if request.GET.get("q") else waiting_cases
 
 
@@ -67,9 +77,11 @@ class Queue(ChangeList):
         texts = dict(reported_cases.values_list("id", Subquery(copies.values("text")[:1])))
         # This is a separate query because a subquery with a limit would make PostgreSQL scan all
         # actions for each case.
-        appeal_case_ids = [case.id for case in cases if case.num_answers]
+        appeal_case_ids = [case.id for case in cases if case.num_appeals]
         appeals = Action.objects.filter(OPEN_APPEAL, case__in=appeal_case_ids)
-        appeal_texts = dict(appeals.order_by("answered_at").values_list("case_id", "answer"))
+        appeal_texts = dict(
+            appeals.order_by(APPEALED_AT_COLUMN).values_list("case_id", APPEAL_TEXT_COLUMN)
+        )
         for case in cases:
             case.reported_text, case.appeal = texts.get(case.id), appeal_texts.get(case.id)
         self.result_list = cases
@@ -100,8 +112,8 @@ class QueueAdmin(LargeTableAdmin):
         if case.num_reports:
             reasons = "; ".join(Reason(reason).label for reason in case.reasons.split(", "))
             work.append(f"{case.num_reports} report{pluralize(case.num_reports)}: {reasons}.")
-        if case.num_answers:
-            work.append(f"{case.num_answers} appeal{pluralize(case.num_answers)}.")
+        if case.num_appeals:
+            work.append(f"{case.num_appeals} appeal{pluralize(case.num_appeals)}.")
         return " ".join(work)
 
     @admin.display(description="waiting for")

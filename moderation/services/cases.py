@@ -10,7 +10,7 @@ from common.ids import created_at, new_id
 from grpc_services.clients import enforcement
 from messaging.events import ModerationDecided, ModerationRequested
 from messaging.outbox import publish
-from moderation.models import OPEN_APPEAL, Case, LogEntry
+from moderation.models import APPEALED_AT_COLUMN, OPEN_APPEAL, Case, LogEntry
 
 
 def lock_case(user_id: int) -> None:
@@ -33,7 +33,7 @@ def recount_open_reports_and_appeals(case: Case) -> None:
         .order_by("-number", "reason")
     )
     appeals = case.actions.filter(OPEN_APPEAL).aggregate(
-        number=Count("answered_at"), first=Min("answered_at")
+        number=Count(APPEALED_AT_COLUMN), first=Min(APPEALED_AT_COLUMN)
     )
     times = [appeals["first"], *(created_at(row["first_id"]) for row in reports)]
     Case.objects.filter(id=case.id).update(

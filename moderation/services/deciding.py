@@ -135,7 +135,7 @@ def _close_appeal(
             recount_open_reports_and_appeals(action.case)
             _log(moderator, step, action, "; ".join(filter(None, [action.kind, response])))
         action.refresh_from_db()
-    if action.answered_at is None:
+    if action.appealed_at is None:
         raise Conflict("this decision has no appeal")
     if (step == "grant") != bool(action.undone_at):
         raise Conflict("another moderator has just decided on this appeal; read that first")
@@ -155,14 +155,13 @@ def appeal(*, user_id: int, action_id: int, text: str) -> Action:
         action = selectors.actions_visible_to(user_id).filter(id=action_id).first()
         if action is None:
             raise no_such("action")
-        if action.answer == text:
+        if action.appeal_text == text:
             return action
-        if action.answered_at:
+        if action.appealed_at:
             raise Conflict("you have already appealed against this decision")
         if action.undone_at:
             raise Conflict("this decision was undone, so it needs no appeal")
-        action.answer, action.answered_at = text, timezone.now()
-        action.save(update_fields=["answer", "answered_at"])
+        action.save_appeal(text)
         recount_open_reports_and_appeals(action.case)
         request_moderators(user_id)
     return action
