@@ -1,6 +1,7 @@
 """Finds rows left over from deleted accounts: tweets, reposts, likes, marks and relations."""
 
-from collections.abc import Callable, Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any, cast
 
@@ -26,32 +27,43 @@ PAGE_SIZE = 1000
 # slice, so a removal without such a recent event has stopped.
 _MAX_SLICE_DURATION = timedelta(minutes=5)
 
-# Maps each kind to its rows and their user column. Likes and reposts of deleted tweets are left
-# out, because the deletion of the tweet removes them.
-_KINDS: dict[str, tuple[Callable[[], QuerySet[Any]], str]] = {
-    "tweets": (Tweet.objects.tweets, "user_id"),
-    "drafts": (Draft.objects.all, "user_id"),
-    "reposts": (
-        lambda: Tweet.objects.reposts().filter(repost_of__user_id__isnull=False),
-        "user_id",
-    ),
-    "likes": (lambda: Like.objects.filter(tweet__user_id__isnull=False), "user_id"),
-    "origins of imported tweets": (Origin.objects.all, "user_id"),
-    "votes": (Vote.objects.all, "user_id"),
-    "a rule for automatic deletion": (AutoDeletion.objects.all, "user_id"),
-    "chats": (ChatMember.objects.all, "user_id"),
-    "follows": (Follow.objects.all, "follower_id"),
-    "followers": (Follow.objects.all, "following_id"),
-    "sessions": (Login.objects.all, "user_id"),
-    "a link to the provider": (Identity.objects.all, "user_id"),
-    "former usernames": (FormerUsername.objects.all, "user_id"),
-    "a record of mail": (LastUnreadMail.objects.all, "user_id"),
-    **{
-        f"{model.__name__}.{column}": (model._base_manager.all, column)
-        for model, column, _ in UNCOUNTED_TABLES + DOMAIN_TABLES
-    },
-    **{model.__name__: (model._base_manager.all, "user_id") for model in MARK_MODELS},
-}
+
+@dataclass(frozen=True, slots=True)
+class _UserRows:
+    """One kind of row that must be deleted with its user."""
+
+    label: str  # completes the finding "user 7 is deleted but has …"
+    rows: QuerySet[Any]
+    user_column: str = "user_id"
+
+
+def _list_user_rows() -> list[_UserRows]:
+    # Likes and reposts of deleted tweets are left out, because the tweet's deletion removes them.
+    reposts = Tweet.objects.reposts().filter(repost_of__user_id__isnull=False)
+    likes = Like.objects.filter(tweet__user_id__isnull=False)
+    kinds = [
+        _UserRows("tweets", Tweet.objects.tweets()),
+        _UserRows("drafts", Draft.objects.all()),
+        _UserRows("reposts", reposts),
+        _UserRows("likes", likes),
+        _UserRows("origins of imported tweets", Origin.objects.all()),
+        _UserRows("votes", Vote.objects.all()),
+        _UserRows("a rule for automatic deletion", AutoDeletion.objects.all()),
+        _UserRows("chats", ChatMember.objects.all()),
+        _UserRows("follows", Follow.objects.all(), "follower_id"),
+        _UserRows("followers", Follow.objects.all(), "following_id"),
+        _UserRows("sessions", Login.objects.all()),
+        _UserRows("a link to the provider", Identity.objects.all()),
+        _UserRows("former usernames", FormerUsername.objects.all()),
+        _UserRows("a record of mail", LastUnreadMail.objects.all()),
+    ]
+
+    # The services list their other tables themselves, so those are labelled by their models.
+    for model, column, _ in UNCOUNTED_TABLES + DOMAIN_TABLES:
+        kinds.append(_UserRows(f"{model.__name__}.{column}", model._base_manager.all(), column))
+    for model in MARK_MODELS:
+        kinds.append(_UserRows(model.__name__, model._base_manager.all()))
+    return kinds
 
 
 def find() -> Iterator[CheckedPage]:
@@ -75,7 +87,7 @@ def repair(findings: Sequence[Finding]) -> None:
 
 def _next_user_ids(after_id: int) -> list[int]:
     """Returns the next users, by id, who have a tweet, repost, like, mark or relation."""
-    tables = {(rows().model, user_column) for rows, user_column in _KINDS.values()}
+    tables = {(kind.rows.model, kind.user_column) for kind in _list_user_rows()}
     user_ids: set[int] = set()
     for model, user_column in tables:
         rows = model._base_manager.filter(**{f"{user_column}__gt": after_id}).order_by(user_column)
@@ -108,9 +120,9 @@ def _findings(user_ids: Collection[int]) -> list[Finding]:
 
 def _find_remaining_kinds(user_id: int) -> list[str]:
     return [
-        kind
-        for kind, (rows, user_column) in _KINDS.items()
-        if rows().filter(**{user_column: user_id}).exists()
+        kind.label
+        for kind in _list_user_rows()
+        if kind.rows.filter(**{kind.user_column: user_id}).exists()
     ]
 
 
