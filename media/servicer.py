@@ -76,7 +76,11 @@ class MediaServicer(Base):
     def RemoveMedia(
         self, request: pb.RemoveMediaReq, context: grpc.ServicerContext
     ) -> pb.RemoveMediaRes:
-        (bans.lift if request.is_lifted else bans.remove_and_ban)(read_ids("ids", request.ids))
+        ids = read_ids("ids", request.ids)
+        if request.is_lifted:
+            bans.lift(ids)
+        else:
+            bans.remove_and_ban(ids)
         return pb.RemoveMediaRes()
 
     def BanLinks(self, request: pb.BanLinksReq, context: grpc.ServicerContext) -> pb.BanLinksRes:

@@ -120,9 +120,8 @@ def _serialize_items(
     entries = apply_filters(entries, "notifications", viewer_id=user_id, may_hide=False)
     tweets = {tweet.entry_id: tweet for tweet in entries}
     actor_ids = list(dict.fromkeys(id for item in items for id in item.actor_ids))
-    users = (serialize_authors if with_brief_actors else serialize_people)(
-        actor_ids, viewer_id=user_id
-    )
+    serialize_actors = serialize_authors if with_brief_actors else serialize_people
+    users = serialize_actors(actor_ids, viewer_id=user_id)
     people = {int(user["id"]): user for user in users}
     json_by_id = {}
     for item in items:

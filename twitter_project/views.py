@@ -1,4 +1,4 @@
-"""Views that belong to no service: pages, the API's schema, static files, health checks."""
+"""Views that belong to no service: the API's docs and schema, static files, health checks."""
 
 import threading
 from functools import cache, wraps

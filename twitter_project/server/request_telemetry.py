@@ -27,7 +27,8 @@ def observe(request: HttpRequest, get_response: Handler) -> HttpResponseBase:
     """Counts, traces and logs the request under the id that its response has in X-Request-ID."""
     request_id = _request_id(request)
     with log_context(request_id, request):
-        response = (_trace if tracing.is_on() else _measure)(request, get_response)
+        respond = _trace if tracing.is_on() else _measure
+        response = respond(request, get_response)
     response.headers["X-Request-ID"] = request_id
     return response
 

@@ -24,13 +24,17 @@ def route_middleware(*middleware: Callable[..., Any]) -> Decorator:
 
     def decorate(view: View) -> View:
         for factory in reversed(middleware):
-            has_hooks = isinstance(factory, type) and issubclass(factory, MiddlewareMixin)
-            view = (decorator_from_middleware if has_hooks else _wrap_with_middleware)(factory)(
-                view
-            )
+            decorator = _as_decorator(factory)
+            view = decorator(view)
         return view
 
     return decorate
+
+
+def _as_decorator(factory: Callable[..., Any]) -> Decorator:
+    if isinstance(factory, type) and issubclass(factory, MiddlewareMixin):  # it has hooks
+        return decorator_from_middleware(factory)
+    return _wrap_with_middleware(factory)
 
 
 def _wrap_with_middleware(factory: Callable[..., Any]) -> Decorator:
@@ -42,10 +46,8 @@ def _wrap_with_middleware(factory: Callable[..., Any]) -> Decorator:
     def decorate(view: View) -> View:
         @wraps(view)
         def wrapper(request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
-            response: HttpResponseBase = factory(
-                lambda inner_request: view(inner_request, *args, **kwargs)
-            )(request)
-            return response
+            handler: Handler = factory(lambda inner_request: view(inner_request, *args, **kwargs))
+            return handler(request)
 
         return wrapper
 

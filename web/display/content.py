@@ -35,9 +35,9 @@ def render_text(text: str, usernames: Collection[str]) -> SafeString:
     """Renders a text without stored entities, such as a bio. Links only the given usernames."""
 
     def mention(link: Json, text: str) -> str:
-        return (_render_mention if link["username"].lower() in usernames else _render_isolated)(
-            link, text
-        )
+        if link["username"].lower() in usernames:
+            return _render_mention(link, text)
+        return _render_isolated(link, text)
 
     html = "".join(
         _render_pieces(text, _find_entities(text), _LINK_RENDERERS | {"mentions": mention})

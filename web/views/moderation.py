@@ -142,7 +142,9 @@ def _list_reportable_tweets(
             candidates.append(tweets.get_thread(reported_id, limit=1)["tweet"])
     chat_id = candidates[0].get("conversation_id") if candidates else None
     is_hidden = not user["id"] or is_blocking
-    if chat_id := chat_id or (_find_chat_id(name) if is_hidden else None):
+    if not chat_id and is_hidden:
+        chat_id = _find_chat_id(name)
+    if chat_id:
         with suppress(NotFound):
             candidates += tweets.get_conversation(chat_id, limit=_CHAT_SEARCH_LIMIT)["tweets"]
     if not is_hidden:
