@@ -13,7 +13,8 @@ from grpc_services.domain.confirmed_email import check_may_post
 from operations.declaring import Json, SignedIn, operation
 
 _IDEMPOTENCY_HEADER = key_header(
-    "starts no second job and gets the first one, as long as that exists"
+    "A request repeated with the same key starts no second job and gets the first "
+    "one, as long as that exists."
 )
 _MOVE_SECONDS = 600  # extra time for the call, because S3 moves a file by copying it
 
@@ -60,7 +61,7 @@ def start_export(
         user_id=caller.viewer_id,
         username=caller.username,
         password=password,
-        family=caller.family,
+        family=caller.token_family,
         ip_address=caller.address,
         key=idempotency_key,
     )
@@ -82,6 +83,7 @@ def send_export(request: HttpRequest) -> HttpResponseBase:
     response=serializers.JobAnswer,
     is_unfinished=_is_unfinished,
     extra_seconds=_MOVE_SECONDS,
+    # An older server must refuse this argument. If it ignored it, it would restore deleted tweets.
     essential="deleted_tweets",
     errors=[409],
     request_example={"file": "(the bytes of following_accounts.csv)"},

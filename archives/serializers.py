@@ -72,6 +72,7 @@ class JobSerializer(serializers.Serializer[Any]):
     expires_at = serializers.DateTimeField(help_text="then the job and its file are deleted")
 
 
+# Each `…Answer` class describes the body of a response. Its name is public in `/schema`.
 class JobAnswer(serializers.Serializer[Any]):
     job = JobSerializer()
 

@@ -8,8 +8,8 @@ KEY_HEADER = "Idempotency-Key"
 MAX_KEY_LENGTH = 255
 
 
-def key_header(promise: str) -> OpenApiParameter:
-    """Describes the header for an operation. `promise` says what a repeated request does."""
+def key_header(on_repeat: str) -> OpenApiParameter:
+    """Describes the header for an operation. `on_repeat` is a sentence about a repeated key."""
     return OpenApiParameter(
         KEY_HEADER,
         {
@@ -20,8 +20,8 @@ def key_header(promise: str) -> OpenApiParameter:
         },
         OpenApiParameter.HEADER,
         description=(
-            f"Up to {MAX_KEY_LENGTH} characters that the client chooses. A request repeated with "
-            f"the same key {promise}. The same key with another request is refused (422)."
+            f"Up to {MAX_KEY_LENGTH} characters that the client chooses. {on_repeat} "
+            "The same key with another request is refused (422)."
         ),
     )
 

@@ -33,7 +33,12 @@ _WAITING = {"kind": "video", "state": "processing", "url": None, "preview_url": 
     "POST /media",
     scope="write",
     id="upload_media",
-    headers=[key_header("makes no second upload and gets the first one, as long as that exists")],
+    headers=[
+        key_header(
+            "A request repeated with the same key makes no second upload and gets the first "
+            "one, as long as that exists."
+        )
+    ],
     body=serializers.UploadBody,
     response=serializers.MediaAnswer,
     returns=responses.UploadResponse,

@@ -48,7 +48,7 @@ def change_email(caller: SignedIn, email: str, password: str | None = None) -> J
         user_id=caller.viewer_id,
         email=email,
         password=password,
-        family=caller.family,
+        family=caller.token_family,
         ip_address=caller.address,
     )
     return serialize_email(user)

@@ -43,7 +43,7 @@ def get_factors(caller: SignedIn) -> Json:
         "passkeys": list(map(serialize_passkey, factors.passkeys)),
         "num_recovery_codes": factors.num_recovery_codes,
         "admin_needs_factor": selectors.admin_needs_factor(user),
-        "confirmed": selectors.is_confirmed(user, caller.family),
+        "confirmed": selectors.is_confirmed(user, caller.token_family),
     }
 
 

@@ -37,7 +37,12 @@ def list_filters(caller: SignedIn, cursor: str | None = None, limit: int = DEFAU
     "POST /users/me/filters",
     scope="write",
     body=serializers.FilterBody,
-    headers=[key_header("answers with the same filter, as long as that exists")],
+    headers=[
+        key_header(
+            "A request repeated with the same key answers with the same filter, as long as "
+            "that exists."
+        )
+    ],
     response=serializers.FilterAnswer,
     errors=[409],
     request_example={"phrase": "world cup", "action": "warn"},

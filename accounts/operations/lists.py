@@ -49,7 +49,12 @@ def list_lists(
     tag="people",
     scope="write",
     body=serializers.ListBody,
-    headers=[key_header("answers with the same list, as long as that exists")],
+    headers=[
+        key_header(
+            "A request repeated with the same key answers with the same list, as long as that"
+            " exists."
+        )
+    ],
     response=serializers.ListAnswer,
     errors=[409],
     request_example={"name": _LIST_EXAMPLE["name"]},

@@ -255,7 +255,7 @@ def list_sessions(caller: SignedIn, cursor: str | None = None, limit: int = DEFA
     """
     user = selectors.get_account(caller.viewer_id)
     page = selectors.list_logins(user, cursor=read_cursor(cursor), limit=limit)
-    sessions = [serialize_login(login, current_family=caller.family) for login in page.items]
+    sessions = [serialize_login(login, current_family=caller.token_family) for login in page.items]
     return {"sessions": sessions, "next": format_cursor(page.next)}
 
 

@@ -66,7 +66,7 @@ def act_on_any_user(
 
 
 def session_of(caller: SignedIn) -> CurrentSession:
-    return CurrentSession(caller.viewer_id, caller.epoch, caller.family)
+    return CurrentSession(caller.viewer_id, caller.epoch, caller.token_family)
 
 
 def serialize_session(session: Session) -> Json:

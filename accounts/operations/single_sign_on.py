@@ -114,8 +114,8 @@ def get_identity(caller: SignedIn) -> Json:
     return {
         "is_linked": selectors.is_linked(user),
         "lacks_password": not user.has_usable_password(),
-        "has_passed_first_step": selectors.has_passed_first_step(user, caller.family),
-        "is_confirmed": selectors.is_confirmed(user, caller.family),
+        "has_passed_first_step": selectors.has_passed_first_step(user, caller.token_family),
+        "is_confirmed": selectors.is_confirmed(user, caller.token_family),
     }
 
 

@@ -66,7 +66,10 @@ def delete_account(caller: SignedIn, password: str | None = None) -> None:
     An account without a password omits it, and needs a confirmed session.
     """
     services.delete_account(
-        user_id=caller.viewer_id, password=password, family=caller.family, ip_address=caller.address
+        user_id=caller.viewer_id,
+        password=password,
+        family=caller.token_family,
+        ip_address=caller.address,
     )
 
 

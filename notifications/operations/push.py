@@ -64,9 +64,9 @@ def unsubscribe(caller: SignedIn) -> None:
 
 
 def _session_of(caller: SignedIn) -> Session:
-    if caller.epoch is None or caller.family is None:  # the token is from an older version
+    if caller.epoch is None or caller.token_family is None:  # the token is from an older version
         raise Conflict("this session is too old for push notifications: log in again")
-    return Session(caller.viewer_id, caller.epoch, caller.family)
+    return Session(caller.viewer_id, caller.epoch, caller.token_family)
 
 
 def _serialize_subscription(subscription: Subscription) -> Json:

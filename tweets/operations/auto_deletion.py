@@ -55,7 +55,7 @@ def set_auto_deletion(caller: SignedIn, /, password: str | None = None, **choice
     """
     user_id = caller.viewer_id
     check_password(
-        user_id=user_id, password=password, ip_address=caller.address, family=caller.family
+        user_id=user_id, password=password, ip_address=caller.address, family=caller.token_family
     )
     return _serialize(auto_deletion.set_rule(user_id=user_id, **choices))
 

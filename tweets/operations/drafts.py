@@ -23,9 +23,13 @@ from tweets.serializers import MessageAnswer
 from tweets.services import threads
 from tweets.services.drafts import saving
 
-_POST_KEY_HEADER = key_header("within two days posts nothing and gets the tweets as they are then")
+_POST_KEY_HEADER = key_header(
+    "A request repeated with the same key within two days posts nothing and gets the "
+    "tweets as they are then."
+)
 _SAVE_KEY_HEADER = key_header(
-    "within two days saves nothing and gets the draft, or 404 if it is gone"
+    "A request repeated with the same key within two days saves nothing and gets the "
+    "draft, or 404 if it is gone."
 )
 
 _THREAD_EXAMPLE = {
