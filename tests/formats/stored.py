@@ -16,7 +16,7 @@ Vendor = Literal["sqlite", "postgresql"]
 # The released commit that wrote each format.
 COMMITS = {1: "5a240d1", 2: "6b9abea", 3: "ccb0bc92", 4: "e7013a62"}
 # A later release may have the same format as an earlier one.
-LAST_RELEASE = COMMITS[4]
+LAST_RELEASE = "e3b9fbb3"
 # The formats that also have a backup, which their own `manage.py backup` wrote.
 BACKED_UP = [format for format in COMMITS if format >= 4]
 BACKED_UP_ENV = {"SITE_NAME": "Tea, Inc"}  # the `.env` in these backups

@@ -116,9 +116,7 @@ def _describe_streaming() -> Json:
     Events are not described, because they contain the same entities as other responses.
     """
     routes = {str(route.pattern): route.callback for route in streaming.routes(connect=None)}
-    methods = vars(streaming.AppClient)
-    handle_message = methods.get("handle_message") or methods["obey"]  # its name in e7013a62
-    schema = find_parameters(*routes.values(), find_token, handle_message)
+    schema = find_parameters(*routes.values(), find_token, streaming.AppClient.handle_message)
     streams = {"enum": list(filter(_is_stream, _STREAMS))}
     parameters = {"properties": schema["properties"] | {"stream": streams}}
     operation = {"authentication": ["any scope"], "parameters": parameters, "responses": {}}

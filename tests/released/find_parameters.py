@@ -23,9 +23,8 @@ _READERS: dict[str, Json] = {
     "texts": {"type": "array"},
     "flag": {"type": "boolean"},
 }
-# In the released commit e7013a62, these methods are called `part`, `parts` and `refuse`.
-_NESTING_SUFFIXES = {"nested": "", "nested_list": "[]", "part": "", "parts": "[]"}
-_OTHER_METHODS = ("error", "refuse", "has_list")
+_NESTING_SUFFIXES = {"nested": "", "nested_list": "[]"}
+_OTHER_METHODS = ("error", "has_list")
 _FILES = object()  # stands for `request.FILES`
 
 # The values that an expression may have. An unknown value is left out.

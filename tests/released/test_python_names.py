@@ -36,6 +36,7 @@ CALLS = {
     "messaging.worker:Worker": (0, "queue", "handlers"),
     "tests.support.races:at_once": (1,),
     "tweets.examples:one": (1,),
+    "tweets.examples:tweet_response": (1,),
     "tweets.operations:like": (1,),
     "tweets.operations:unlike": (1,),
     "twitter_project.settings.environment:ignore": (2,),
@@ -50,8 +51,13 @@ NAMES = (
     "grpc_services.clients.tweets:Marks",
     "grpc_services.clients.tweets:Tweet",
     "messaging.worker_command:WorkerCommand",
+    "operations.json_types:Tweet",
+    "operations.json_types:TweetContent",
+    "operations.json_types:User",
+    "operations.responses:UndoResponse",
     "tweets.handlers:HANDLERS",
     "tweets.serializers:EditBody",
+    "tweets.serializers:TakenBackAnswer",
     "twitter_project.settings.environment:env",
 )
 EARLIER_OPTIONS = ("answer", "asks", "shows")

@@ -1,4 +1,4 @@
-# Written by `python -m tests.released.make e7013a62`. Do not edit.
+# Written by `python -m tests.released.make e3b9fbb3`. Do not edit.
 make audit-deps:
   PYTHON: {}
 make bench:
@@ -24,6 +24,8 @@ make check-imports:
 make check-lint:
   PYTHON: {}
 make check-migrations:
+  PYTHON: {}
+make check-names:
   PYTHON: {}
 make check-protos:
   PYTHON: {}
@@ -85,6 +87,10 @@ make test:
   PYTHON: {}
 make test-clients:
   PYTHON: {}
+make test-system:
+  COVERAGE: {}
+  FULL: {}
+  PYTHON: {}
 manage.py adopt:
   --force: {values: 0 to 0}
   argument 1:
@@ -94,7 +100,7 @@ manage.py adopt:
 manage.py audit:
   --allow-mass-deletion: {values: 0 to 0}
   --only:
-    accepts: [outbox, dead letters, deletions, moderation, counters, hashtags, threads, polls, chats, notifications, media, link_previews, archives, timelines, search, cache, revocations, pulling]
+    accepts: [outbox, dead letters, deletions, moderation, counters, hashtags, threads, polls, chats, notifications, media, link_previews, archives, timelines, search, cache, revocations, factors, pulling]
     repeatable: true
     values: 1 to 1
   --repair: {values: 0 to 0}
@@ -141,7 +147,7 @@ manage.py dead_letters send-back:
     accepts: ['1', '3600', '65535', '1000000']
     values: 1 to 1
   argument 1:
-    accepts: [tweet_counters, general_tweets, feed_slices, feed_bulk, search_tweets, search_slices, notifications, media, media_slices, moderation, archives, live]
+    accepts: [tweet_counters, general_tweets, feed_slices, feed_bulk, search_tweets, search_slices, search_previews, notifications, media, media_slices, moderation, archives, live]
     required: true
     values: 1 to 1
 manage.py dead_letters show:
@@ -149,7 +155,7 @@ manage.py dead_letters show:
     accepts: ['1', '3600', '65535', '1000000']
     values: 1 to 1
   argument 1:
-    accepts: [tweet_counters, general_tweets, feed_slices, feed_bulk, search_tweets, search_slices, notifications, media, media_slices, moderation, archives, live]
+    accepts: [tweet_counters, general_tweets, feed_slices, feed_bulk, search_tweets, search_slices, search_previews, notifications, media, media_slices, moderation, archives, live]
     required: true
     values: 1 to 1
 manage.py delete_account:
@@ -162,6 +168,27 @@ manage.py enrol_staff:
 manage.py export_account:
   argument 1: {required: true, values: 1 to 1}
   argument 2: {required: true, values: 1 to 1}
+manage.py identities:
+  argument 1:
+    accepts: [list, link, unlink, move]
+    required: true
+    values: 1 to many
+manage.py identities link:
+  argument 1: {required: true, values: 1 to 1}
+  argument 2: {required: true, values: 1 to 1}
+manage.py identities list:
+  --unlinked: {values: 0 to 0}
+manage.py identities move:
+  argument 1: {required: true, values: 1 to 1}
+manage.py identities unlink:
+  --all:
+    excludes: []
+    required: true
+    values: 0 to 0
+  argument 1:
+    excludes: [--all]
+    required: true
+    values: 0 to 1
 manage.py init:
   --admin-email: {values: 1 to 1}
   --admin-username: {values: 1 to 1}
@@ -169,6 +196,9 @@ manage.py init:
   --domain: {values: 1 to 1}
   --email-from: {values: 1 to 1}
   --email-url: {values: 1 to 1}
+  --federation: {values: 1 to 1}
+  --members-only: {values: 0 to 0}
+  --no-members-only: {values: 0 to 0}
   --port:
     accepts: ['0', '1', '3600', '65535']
     values: 1 to 1
@@ -190,6 +220,8 @@ manage.py migrate:
   argument 2: {values: 0 to 1}
 manage.py migrate_databases:
   --check: {values: 0 to 0}
+manage.py open_site:
+  --yes: {values: 0 to 0}
 manage.py prune_accounts: {}
 manage.py prune_tweets: {}
 manage.py rebuild_feed:
@@ -203,7 +235,10 @@ manage.py reconcile_counters:
   --wait:
     accepts: ['0', '0.5', '1', '3600']
     values: 1 to 1
+manage.py reset_second_factor:
+  argument 1: {required: true, values: 1 to 1}
 manage.py restore:
+  --allow-missing-files: {values: 0 to 0}
   --allow-proxy: {values: 0 to 0}
   --backup: {values: 1 to 1}
   --check:
@@ -216,6 +251,7 @@ manage.py restore:
   --no-undo: {values: 0 to 0}
   --replace: {values: 0 to 0}
   argument 1: {required: true, values: 1 to 1}
+manage.py resume_federation: {}
 manage.py run_feed_worker: {}
 manage.py run_grpc_server:
   --listen: {values: 1 to 1}
@@ -352,3 +388,4 @@ python -m deploy.test:
   --coverage: {values: 0 to 0}
   --full: {values: 0 to 0}
   --no-services: {values: 0 to 0}
+  --system: {values: 0 to 0}

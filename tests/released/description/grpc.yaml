@@ -1,10 +1,34 @@
-# Written by `python -m tests.released.make e7013a62`. Do not edit.
+# Written by `python -m tests.released.make e3b9fbb3`. Do not edit.
+federation_service.Federation: service
+federation_service.Federation.GetBacklog: federation_service.GetBacklogReq -> federation_service.GetBacklogRes
+federation_service.Federation.LookUpForImport: federation_service.LookUpForImportReq -> federation_service.LookUpForImportRes
+federation_service.GetBacklogReq: message
+federation_service.GetBacklogRes: message
+federation_service.GetBacklogRes.has_backlog: bool = 1
+federation_service.LookUpForImportReq: message
+federation_service.LookUpForImportReq.queries: repeated string = 2
+federation_service.LookUpForImportReq.user_id: string = 1
+federation_service.LookUpForImportRes: message
+federation_service.LookUpForImportRes.results: repeated federation_service.LookupResultStruct = 1
+federation_service.LookupResultStruct: message
+federation_service.LookupResultStruct.failure: string = 4
+federation_service.LookupResultStruct.handle: string = 2
+federation_service.LookupResultStruct.query: string = 1
+federation_service.LookupResultStruct.tweet_id: string = 3
+federation_service.proto: package federation_service
 media_service.AttachmentsRes: message
 media_service.AttachmentsRes.attachments: string = 1
+media_service.BanLinksReq: message
+media_service.BanLinksReq.action_id: string = 1
+media_service.BanLinksReq.is_lifted: bool = 3
+media_service.BanLinksReq.keys: repeated string = 2
+media_service.BanLinksRes: message
 media_service.ClaimReq: message
 media_service.ClaimReq.ids: repeated string = 1
 media_service.ClaimReq.owner_id: string = 2
 media_service.ClaimReq.purpose: string = 3
+media_service.EvictRemoteImagesReq: message
+media_service.EvictRemoteImagesReq.user_ids: repeated string = 1
 media_service.FileKeysRes: message
 media_service.FileKeysRes.KeysEntry: message
 media_service.FileKeysRes.KeysEntry.key: string = 1
@@ -24,17 +48,49 @@ media_service.ImportUploadRes: message
 media_service.ImportUploadRes.id: string = 1
 media_service.ImportUploadRes.is_image: bool = 2
 media_service.ImportUploadRes.is_ready: bool = 3
+media_service.KeepForHistoryReq: message
+media_service.KeepForHistoryReq.ids: repeated string = 1
+media_service.KeepForHistoryReq.tweet_id: string = 2
+media_service.KeepForHistoryReq.visibility: string = 3
+media_service.KeepForHistoryRes: message
 media_service.Media: service
+media_service.Media.BanLinks: media_service.BanLinksReq -> media_service.BanLinksRes
 media_service.Media.Claim: media_service.ClaimReq -> media_service.AttachmentsRes
+media_service.Media.EvictRemoteImages: media_service.EvictRemoteImagesReq -> media_service.MediaIds
+media_service.Media.FindBannedMedia: media_service.GetAttachmentsReq -> media_service.MediaIds
 media_service.Media.GetAttachments: media_service.GetAttachmentsReq -> media_service.AttachmentsRes
 media_service.Media.GetFileKeys: media_service.GetAttachmentsReq -> media_service.FileKeysRes
 media_service.Media.GetOwnData: own_data.OwnDataReq -> own_data.OwnDataRes
 media_service.Media.ImportUpload: media_service.ImportUploadReq -> media_service.ImportUploadRes
+media_service.Media.KeepForHistory: media_service.KeepForHistoryReq -> media_service.KeepForHistoryRes
 media_service.Media.RemoveMedia: media_service.RemoveMediaReq -> media_service.RemoveMediaRes
+media_service.Media.RenderLogo: media_service.RenderLogoReq -> media_service.RenderLogoRes
+media_service.Media.UploadRemoteAvatar: media_service.UploadRemoteAvatarReq -> media_service.ImportUploadRes
+media_service.Media.UploadRemoteImage: media_service.UploadRemoteImageReq -> media_service.UploadRemoteImageRes
+media_service.MediaIds: message
+media_service.MediaIds.ids: repeated string = 1
 media_service.RemoveMediaReq: message
 media_service.RemoveMediaReq.ids: repeated string = 1
 media_service.RemoveMediaReq.is_lifted: bool = 2
 media_service.RemoveMediaRes: message
+media_service.RenderLogoReq: message
+media_service.RenderLogoReq.logo: bytes = 1
+media_service.RenderLogoRes: message
+media_service.RenderLogoRes.PngsEntry: message
+media_service.RenderLogoRes.PngsEntry.key: string = 1
+media_service.RenderLogoRes.PngsEntry.value: bytes = 2
+media_service.RenderLogoRes.pngs: repeated media_service.RenderLogoRes.PngsEntry = 1
+media_service.UploadRemoteAvatarReq: message
+media_service.UploadRemoteAvatarReq.image: bytes = 2
+media_service.UploadRemoteAvatarReq.owner_id: string = 1
+media_service.UploadRemoteImageReq: message
+media_service.UploadRemoteImageReq.image: bytes = 3
+media_service.UploadRemoteImageReq.key: uint64 = 2
+media_service.UploadRemoteImageReq.may_be_animated: bool = 4
+media_service.UploadRemoteImageReq.owner_id: string = 1
+media_service.UploadRemoteImageRes: message
+media_service.UploadRemoteImageRes.media_id: uint64 = 2
+media_service.UploadRemoteImageRes.state: string = 1
 media_service.proto: package media_service
 moderation_service.CountWaitingReq: message
 moderation_service.CountWaitingReq.except_id: string = 1
@@ -45,10 +101,34 @@ moderation_service.FindReportedMediaReq: message
 moderation_service.FindReportedMediaReq.media_ids: repeated string = 1
 moderation_service.FindReportedMediaRes: message
 moderation_service.FindReportedMediaRes.media_ids: repeated string = 1
+moderation_service.FindReportedReq: message
+moderation_service.FindReportedReq.ids: repeated string = 1
+moderation_service.FindReportedRes: message
+moderation_service.FindReportedRes.ids: repeated string = 1
+moderation_service.ForwardedReportStruct: message
+moderation_service.ForwardedReportStruct.comment: string = 4
+moderation_service.ForwardedReportStruct.id: string = 1
+moderation_service.ForwardedReportStruct.tweet_ids: repeated string = 3
+moderation_service.ForwardedReportStruct.user_id: string = 2
+moderation_service.GetForwardedReportsReq: message
+moderation_service.GetForwardedReportsReq.ids: repeated string = 1
+moderation_service.GetForwardedReportsRes: message
+moderation_service.GetForwardedReportsRes.reports: repeated moderation_service.ForwardedReportStruct = 1
 moderation_service.Moderation: service
 moderation_service.Moderation.CountWaiting: moderation_service.CountWaitingReq -> moderation_service.CountWaitingRes
 moderation_service.Moderation.FindReportedMedia: moderation_service.FindReportedMediaReq -> moderation_service.FindReportedMediaRes
+moderation_service.Moderation.FindReportedTweets: moderation_service.FindReportedReq -> moderation_service.FindReportedRes
+moderation_service.Moderation.FindReportedUsers: moderation_service.FindReportedReq -> moderation_service.FindReportedRes
+moderation_service.Moderation.GetForwardedReports: moderation_service.GetForwardedReportsReq -> moderation_service.GetForwardedReportsRes
 moderation_service.Moderation.GetOwnData: own_data.OwnDataReq -> own_data.OwnDataRes
+moderation_service.Moderation.ReceiveReport: moderation_service.ReceiveReportReq -> moderation_service.ReceiveReportRes
+moderation_service.ReceiveReportReq: message
+moderation_service.ReceiveReportReq.comment: string = 5
+moderation_service.ReceiveReportReq.host: string = 1
+moderation_service.ReceiveReportReq.key: string = 2
+moderation_service.ReceiveReportReq.tweet_ids: repeated string = 4
+moderation_service.ReceiveReportReq.user_id: string = 3
+moderation_service.ReceiveReportRes: message
 moderation_service.proto: package moderation_service
 notification_service.FindAddressedReq: message
 notification_service.FindAddressedReq.user_ids: repeated string = 1
@@ -242,6 +322,7 @@ people_api.UpdateProfileReq.bio: optional string = 2
 people_api.UpdateProfileReq.bot: optional bool = 7
 people_api.UpdateProfileReq.display_name: optional string = 1
 people_api.UpdateProfileReq.fields: people_api.ProfileFields = 5
+people_api.UpdateProfileReq.hides_follows: optional bool = 9
 people_api.UpdateProfileReq.location: optional string = 4
 people_api.UpdateProfileReq.locked: optional bool = 6
 people_api.UpdateProfileReq.messages_from: optional string = 8
@@ -249,6 +330,17 @@ people_api.UpdateProfileReq.website: optional string = 3
 people_api.proto: package people_api
 tweet_service.AmongIds: message
 tweet_service.AmongIds.ids: repeated string = 1
+tweet_service.AttachRemoteImageReq: message
+tweet_service.AttachRemoteImageReq.key: uint64 = 2
+tweet_service.AttachRemoteImageReq.media_id: string = 4
+tweet_service.AttachRemoteImageReq.outcome: string = 3
+tweet_service.AttachRemoteImageReq.tweet_id: string = 1
+tweet_service.AttachRemoteImageRes: message
+tweet_service.DeleteRemoteTweetReq: message
+tweet_service.DeleteRemoteTweetReq.frees_uri: bool = 3
+tweet_service.DeleteRemoteTweetReq.uri: string = 2
+tweet_service.DeleteRemoteTweetReq.user_id: string = 1
+tweet_service.DeleteRemoteTweetRes: message
 tweet_service.EarlierVersionStruct: message
 tweet_service.EarlierVersionStruct.content: string = 3
 tweet_service.EarlierVersionStruct.content_warning: string = 4
@@ -275,6 +367,11 @@ tweet_service.FindMarksReq: message
 tweet_service.FindMarksReq.pairs: repeated tweet_service.MarksStruct = 1
 tweet_service.FindMarksRes: message
 tweet_service.FindMarksRes.marks: repeated tweet_service.MarksStruct = 1
+tweet_service.FindRemoteTweetsReq: message
+tweet_service.FindRemoteTweetsReq.ids: repeated string = 2
+tweet_service.FindRemoteTweetsReq.uris: repeated string = 1
+tweet_service.FindRemoteTweetsRes: message
+tweet_service.FindRemoteTweetsRes.posts: repeated tweet_service.KnownPostStruct = 1
 tweet_service.FindThreadMutesReq: message
 tweet_service.FindThreadMutesReq.pairs: repeated tweet_service.ThreadMuteStruct = 1
 tweet_service.FindThreadMutesRes: message
@@ -286,6 +383,8 @@ tweet_service.FindUndoneReq.user_ids: repeated fixed64 = 3
 tweet_service.FindUndoneRes: message
 tweet_service.FindUndoneRes.tweet_ids: repeated fixed64 = 1
 tweet_service.FindUndoneRes.user_ids: repeated fixed64 = 2
+tweet_service.FindUsersWithContentReq: message
+tweet_service.FindUsersWithContentReq.user_ids: repeated string = 1
 tweet_service.FollowedTag: message
 tweet_service.FollowedTag.after_id: string = 2
 tweet_service.FollowedTag.tag: string = 1
@@ -303,6 +402,11 @@ tweet_service.GetBookmarkedIdsReq: message
 tweet_service.GetBookmarkedIdsReq.user_id: string = 1
 tweet_service.GetBookmarkedIdsRes: message
 tweet_service.GetBookmarkedIdsRes.tweet_ids: repeated string = 1
+tweet_service.GetEarlierMediaRes: message
+tweet_service.GetEarlierMediaRes.TweetIdsEntry: message
+tweet_service.GetEarlierMediaRes.TweetIdsEntry.key: string = 1
+tweet_service.GetEarlierMediaRes.TweetIdsEntry.value: string = 2
+tweet_service.GetEarlierMediaRes.tweet_ids: repeated tweet_service.GetEarlierMediaRes.TweetIdsEntry = 1
 tweet_service.GetEarlierVersionsReq: message
 tweet_service.GetEarlierVersionsReq.tweet_ids: repeated string = 1
 tweet_service.GetEarlierVersionsReq.viewer_id: string = 2
@@ -357,6 +461,11 @@ tweet_service.ImportTweetsRes.RefusalsEntry.key: string = 1
 tweet_service.ImportTweetsRes.RefusalsEntry.value: string = 2
 tweet_service.ImportTweetsRes.refusals: repeated tweet_service.ImportTweetsRes.RefusalsEntry = 1
 tweet_service.ImportTweetsRes.unquoted: repeated string = 2
+tweet_service.KnownPostStruct: message
+tweet_service.KnownPostStruct.id: string = 1
+tweet_service.KnownPostStruct.uri: string = 2
+tweet_service.KnownPostStruct.user_id: string = 3
+tweet_service.KnownPostStruct.version: int64 = 4
 tweet_service.KnownTweetStruct: message
 tweet_service.KnownTweetStruct.id: string = 2
 tweet_service.KnownTweetStruct.is_repairable: bool = 4
@@ -364,14 +473,23 @@ tweet_service.KnownTweetStruct.key: string = 1
 tweet_service.KnownTweetStruct.media_ids: repeated string = 3
 tweet_service.KnownTweetStruct.visibility: string = 5
 tweet_service.LinkStruct: message
+tweet_service.LinkStruct.later_urls: repeated string = 4
 tweet_service.LinkStruct.tweet_id: string = 1
 tweet_service.LinkStruct.url: string = 3
 tweet_service.LinkStruct.user_id: string = 2
+tweet_service.ListCollectionReq: message
+tweet_service.ListCollectionReq.cursor: string = 3
+tweet_service.ListCollectionReq.kind: string = 1
+tweet_service.ListCollectionReq.owner_id: string = 2
 tweet_service.ListTweetsReq: message
 tweet_service.ListTweetsReq.after_id: string = 1
 tweet_service.ListTweetsReq.limit: int32 = 2
 tweet_service.ListTweetsRes: message
 tweet_service.ListTweetsRes.tweets: repeated tweet_service.TweetStruct = 1
+tweet_service.ListWantedImagesReq: message
+tweet_service.ListWantedImagesReq.tweet_id: string = 1
+tweet_service.ListWantedImagesRes: message
+tweet_service.ListWantedImagesRes.images: repeated tweet_service.WantedImageStruct = 1
 tweet_service.MarkSensitiveReq: message
 tweet_service.MarkSensitiveReq.action_id: string = 1
 tweet_service.MarkSensitiveReq.is_lifted: bool = 3
@@ -404,25 +522,74 @@ tweet_service.OldTweetStruct.parent_key: string = 5
 tweet_service.OldTweetStruct.parent_name: string = 13
 tweet_service.OldTweetStruct.parent_url: optional string = 12
 tweet_service.OldTweetStruct.quote_key: string = 6
+tweet_service.OldTweetStruct.quote_policy: optional string = 17
 tweet_service.OldTweetStruct.quote_url: string = 14
+tweet_service.OldTweetStruct.reply_policy: optional string = 16
 tweet_service.OldTweetStruct.sensitive: bool = 8
 tweet_service.OldTweetStruct.visibility: string = 4
+tweet_service.RemoteFileStruct: message
+tweet_service.RemoteFileStruct.alt: string = 2
+tweet_service.RemoteFileStruct.is_image: bool = 3
+tweet_service.RemoteFileStruct.url: string = 1
+tweet_service.RemoteMentionStruct: message
+tweet_service.RemoteMentionStruct.is_unavailable: bool = 3
+tweet_service.RemoteMentionStruct.name: string = 2
+tweet_service.RemoteMentionStruct.user_id: uint64 = 1
+tweet_service.RemotePostStruct: message
+tweet_service.RemotePostStruct.content_warning: string = 13
+tweet_service.RemotePostStruct.files: repeated tweet_service.RemoteFileStruct = 9
+tweet_service.RemotePostStruct.is_wanted: bool = 12
+tweet_service.RemotePostStruct.language: string = 15
+tweet_service.RemotePostStruct.mentions: repeated tweet_service.RemoteMentionStruct = 8
+tweet_service.RemotePostStruct.parent_id: uint64 = 10
+tweet_service.RemotePostStruct.parent_url: string = 11
+tweet_service.RemotePostStruct.published_ms: int64 = 6
+tweet_service.RemotePostStruct.sensitive: bool = 14
+tweet_service.RemotePostStruct.text: string = 4
+tweet_service.RemotePostStruct.uri: string = 2
+tweet_service.RemotePostStruct.url: string = 3
+tweet_service.RemotePostStruct.user_id: uint64 = 1
+tweet_service.RemotePostStruct.version: int64 = 7
+tweet_service.RemotePostStruct.visibility: string = 5
+tweet_service.RemotePostStruct.without_preview: bool = 16
+tweet_service.RemovePreviewsReq: message
+tweet_service.RemovePreviewsReq.tweet_ids: repeated string = 1
+tweet_service.RemovePreviewsRes: message
 tweet_service.RemoveTweetsReq: message
+tweet_service.RemoveTweetsReq.is_lifted: bool = 3
 tweet_service.RemoveTweetsReq.tweet_ids: repeated string = 1
 tweet_service.RemoveTweetsReq.user_id: string = 2
 tweet_service.RemoveTweetsRes: message
+tweet_service.SaveRemoteTweetsReq: message
+tweet_service.SaveRemoteTweetsReq.posts: repeated tweet_service.RemotePostStruct = 1
+tweet_service.SaveRemoteTweetsRes: message
+tweet_service.SaveRemoteTweetsRes.IdsEntry: message
+tweet_service.SaveRemoteTweetsRes.IdsEntry.key: uint32 = 1
+tweet_service.SaveRemoteTweetsRes.IdsEntry.value: string = 2
+tweet_service.SaveRemoteTweetsRes.ids: repeated tweet_service.SaveRemoteTweetsRes.IdsEntry = 1
+tweet_service.SetRemoteReactionReq: message
+tweet_service.SetRemoteReactionReq.is_undone: bool = 4
+tweet_service.SetRemoteReactionReq.kind: string = 3
+tweet_service.SetRemoteReactionReq.tweet_id: string = 2
+tweet_service.SetRemoteReactionReq.user_id: string = 1
+tweet_service.SetRemoteReactionRes: message
 tweet_service.ThreadMuteStruct: message
 tweet_service.ThreadMuteStruct.tweet_id: string = 1
 tweet_service.ThreadMuteStruct.user_id: string = 2
 tweet_service.Tweet: service
+tweet_service.Tweet.AttachRemoteImage: tweet_service.AttachRemoteImageReq -> tweet_service.AttachRemoteImageRes
+tweet_service.Tweet.DeleteRemoteTweet: tweet_service.DeleteRemoteTweetReq -> tweet_service.DeleteRemoteTweetRes
 tweet_service.Tweet.FindDraftedMedia: tweet_service.AmongIds -> tweet_service.AmongIds
 tweet_service.Tweet.FindFailedDrafts: tweet_service.AmongIds -> tweet_service.AmongIds
 tweet_service.Tweet.FindImported: tweet_service.FindImportedReq -> tweet_service.FindImportedRes
 tweet_service.Tweet.FindMarks: tweet_service.FindMarksReq -> tweet_service.FindMarksRes
+tweet_service.Tweet.FindRemoteTweets: tweet_service.FindRemoteTweetsReq -> tweet_service.FindRemoteTweetsRes
 tweet_service.Tweet.FindThreadMutes: tweet_service.FindThreadMutesReq -> tweet_service.FindThreadMutesRes
 tweet_service.Tweet.FindUndone: tweet_service.FindUndoneReq -> tweet_service.FindUndoneRes
+tweet_service.Tweet.FindUsersWithContent: tweet_service.FindUsersWithContentReq -> tweet_service.AmongIds
 tweet_service.Tweet.GetAuthorTweets: tweet_service.GetAuthorTweetsReq -> tweet_service.GetAuthorTweetsRes
 tweet_service.Tweet.GetBookmarkedIds: tweet_service.GetBookmarkedIdsReq -> tweet_service.GetBookmarkedIdsRes
+tweet_service.Tweet.GetEarlierMedia: tweet_service.GetEarlierVersionsReq -> tweet_service.GetEarlierMediaRes
 tweet_service.Tweet.GetEarlierVersions: tweet_service.GetEarlierVersionsReq -> tweet_service.GetEarlierVersionsRes
 tweet_service.Tweet.GetInvolvedIds: tweet_service.GetInvolvedIdsReq -> tweet_service.GetInvolvedIdsRes
 tweet_service.Tweet.GetLinks: tweet_service.GetLinksReq -> tweet_service.GetLinksRes
@@ -434,9 +601,15 @@ tweet_service.Tweet.GetTweetsByMedia: tweet_service.GetTweetsByMediaReq -> tweet
 tweet_service.Tweet.GetVoterIds: tweet_service.GetVoterIdsReq -> tweet_service.GetVoterIdsRes
 tweet_service.Tweet.ImportBookmarks: tweet_service.ImportBookmarksReq -> tweet_service.ImportBookmarksRes
 tweet_service.Tweet.ImportTweets: tweet_service.ImportTweetsReq -> tweet_service.ImportTweetsRes
+tweet_service.Tweet.ListCollection: tweet_service.ListCollectionReq -> tweet_service.AmongIds
 tweet_service.Tweet.ListTweets: tweet_service.ListTweetsReq -> tweet_service.ListTweetsRes
+tweet_service.Tweet.ListWantedImages: tweet_service.ListWantedImagesReq -> tweet_service.ListWantedImagesRes
 tweet_service.Tweet.MarkSensitive: tweet_service.MarkSensitiveReq -> tweet_service.MarkSensitiveRes
+tweet_service.Tweet.RemovePreviews: tweet_service.RemovePreviewsReq -> tweet_service.RemovePreviewsRes
 tweet_service.Tweet.RemoveTweets: tweet_service.RemoveTweetsReq -> tweet_service.RemoveTweetsRes
+tweet_service.Tweet.SaveRemoteTweet: tweet_service.RemotePostStruct -> tweet_service.KnownPostStruct
+tweet_service.Tweet.SaveRemoteTweets: tweet_service.SaveRemoteTweetsReq -> tweet_service.SaveRemoteTweetsRes
+tweet_service.Tweet.SetRemoteReaction: tweet_service.SetRemoteReactionReq -> tweet_service.SetRemoteReactionRes
 tweet_service.TweetStruct: message
 tweet_service.TweetStruct.addressed_ids: optional string = 80
 tweet_service.TweetStruct.bookmarked: optional bool = 14
@@ -449,6 +622,7 @@ tweet_service.TweetStruct.entities: tweet_service.EntitiesStruct = 25
 tweet_service.TweetStruct.entry_id: string = 10
 tweet_service.TweetStruct.id: string = 1
 tweet_service.TweetStruct.imported: bool = 75
+tweet_service.TweetStruct.is_preview_removed: bool = 84
 tweet_service.TweetStruct.language: string = 24
 tweet_service.TweetStruct.liked: optional bool = 12
 tweet_service.TweetStruct.link_preview: string = 83
@@ -465,24 +639,35 @@ tweet_service.TweetStruct.parent_url: optional string = 81
 tweet_service.TweetStruct.parent_user_id: string = 18
 tweet_service.TweetStruct.pinned: optional bool = 15
 tweet_service.TweetStruct.poll: string = 60
+tweet_service.TweetStruct.quote_detached: bool = 89
 tweet_service.TweetStruct.quote_of: string = 19
+tweet_service.TweetStruct.quote_policy: optional string = 88
 tweet_service.TweetStruct.quote_user_id: string = 27
+tweet_service.TweetStruct.reply_policy: optional string = 87
 tweet_service.TweetStruct.reposted: optional bool = 13
 tweet_service.TweetStruct.reposted_by_id: string = 11
 tweet_service.TweetStruct.root_id: string = 26
 tweet_service.TweetStruct.sensitive: bool = 23
+tweet_service.TweetStruct.uri: string = 86
+tweet_service.TweetStruct.url: string = 85
 tweet_service.TweetStruct.user_id: string = 2
 tweet_service.TweetStruct.visibility: string = 17
 tweet_service.UrlStruct: message
 tweet_service.UrlStruct.end: int32 = 3
 tweet_service.UrlStruct.start: int32 = 2
 tweet_service.UrlStruct.url: string = 1
+tweet_service.WantedImageStruct: message
+tweet_service.WantedImageStruct.key: uint64 = 1
+tweet_service.WantedImageStruct.may_be_animated: bool = 3
+tweet_service.WantedImageStruct.url: string = 2
 tweet_service.proto: package tweet_service
 user_service.AlertModeratorsReq: message
 user_service.AlertModeratorsReq.user_ids: repeated string = 1
 user_service.AlertModeratorsRes: message
 user_service.CheckPasswordReq: message
 user_service.CheckPasswordReq.address: string = 3
+user_service.CheckPasswordReq.family: string = 5
+user_service.CheckPasswordReq.omits_password: bool = 4
 user_service.CheckPasswordReq.password: string = 2
 user_service.CheckPasswordReq.user_id: string = 1
 user_service.CheckPasswordRes: message
@@ -490,8 +675,11 @@ user_service.ContactStruct: message
 user_service.ContactStruct.blocked_at_ms: int64 = 3
 user_service.ContactStruct.following: bool = 5
 user_service.ContactStruct.is_gone: bool = 2
+user_service.ContactStruct.is_remote: bool = 6
 user_service.ContactStruct.refuses_new_chats: bool = 4
 user_service.ContactStruct.user_id: string = 1
+user_service.DeleteRemoteUserReq: message
+user_service.DeleteRemoteUserReq.user_id: string = 1
 user_service.FilterStruct: message
 user_service.FilterStruct.action: string = 6
 user_service.FilterStruct.contexts: repeated string = 5
@@ -504,6 +692,10 @@ user_service.FindDeletedReq: message
 user_service.FindDeletedReq.user_ids: repeated string = 1
 user_service.FindDeletedRes: message
 user_service.FindDeletedRes.user_ids: repeated string = 1
+user_service.FindDiscoverableReq: message
+user_service.FindDiscoverableReq.user_ids: repeated string = 1
+user_service.FindDiscoverableRes: message
+user_service.FindDiscoverableRes.user_ids: repeated string = 1
 user_service.FindFollowedTagsReq: message
 user_service.FindFollowedTagsReq.tags: repeated string = 1
 user_service.FindFollowedTagsRes: message
@@ -531,6 +723,12 @@ user_service.FollowedTagStruct.tag: string = 2
 user_service.FollowerIds: message
 user_service.FollowerIds.follower_ids: repeated fixed64 = 2
 user_service.FollowerIds.user_id: string = 1
+user_service.GetBellsReq: message
+user_service.GetBellsReq.cursor: fixed64 = 2
+user_service.GetBellsReq.user_ids: repeated string = 1
+user_service.GetBellsRes: message
+user_service.GetBellsRes.follower_ids: repeated fixed64 = 2
+user_service.GetBellsRes.user_ids: repeated fixed64 = 1
 user_service.GetContactsRes: message
 user_service.GetContactsRes.contacts: repeated user_service.ContactStruct = 1
 user_service.GetFiltersReq: message
@@ -564,11 +762,19 @@ user_service.GetListMemberIdsReq.list_id: string = 1
 user_service.GetListMemberIdsReq.user_id: string = 2
 user_service.GetListMemberIdsRes: message
 user_service.GetListMemberIdsRes.member_ids: repeated fixed64 = 1
+user_service.GetLocalProfilesReq: message
+user_service.GetLocalProfilesReq.user_ids: repeated string = 1
+user_service.GetLocalProfilesRes: message
+user_service.GetLocalProfilesRes.profiles: repeated user_service.LocalProfileStruct = 1
 user_service.GetRelationsReq: message
 user_service.GetRelationsReq.user_ids: repeated string = 2
 user_service.GetRelationsReq.viewer_id: string = 1
 user_service.GetRelationsRes: message
 user_service.GetRelationsRes.relations: repeated user_service.RelationStruct = 1
+user_service.GetSiteNameReq: message
+user_service.GetSiteNameRes: message
+user_service.GetSiteNameRes.icon_digest: string = 2
+user_service.GetSiteNameRes.name: string = 1
 user_service.GetStandingsReq: message
 user_service.GetStandingsReq.user_ids: repeated string = 1
 user_service.GetStandingsReq.usernames: repeated string = 2
@@ -594,6 +800,10 @@ user_service.GetUsersReq: message
 user_service.GetUsersReq.user_ids: repeated string = 1
 user_service.GetUsersReq.usernames: repeated string = 2
 user_service.GetUsersRes: message
+user_service.GetUsersRes.FormerUsernamesEntry: message
+user_service.GetUsersRes.FormerUsernamesEntry.key: string = 1
+user_service.GetUsersRes.FormerUsernamesEntry.value: string = 2
+user_service.GetUsersRes.former_usernames: repeated user_service.GetUsersRes.FormerUsernamesEntry = 3
 user_service.GetUsersRes.users: repeated user_service.UserStruct = 1
 user_service.GetUsersRes.withheld_usernames: repeated string = 2
 user_service.ImportPreferencesReq: message
@@ -613,12 +823,24 @@ user_service.IncrementTweetsBatchRes.unknown_user_ids: repeated string = 1
 user_service.IncrementTweetsReq: message
 user_service.IncrementTweetsReq.delta: sint64 = 2
 user_service.IncrementTweetsReq.idempotency_key: string = 3
+user_service.IncrementTweetsReq.tweeted_on: string = 4
 user_service.IncrementTweetsReq.user_id: string = 1
 user_service.IncrementTweetsRes: message
 user_service.IncrementTweetsRes.success: bool = 1
 user_service.ListTweetCountsReq: message
 user_service.ListTweetCountsReq.after_id: string = 1
 user_service.ListTweetCountsReq.limit: int32 = 2
+user_service.LocalProfileStruct: message
+user_service.LocalProfileStruct.federates_from: int64 = 2
+user_service.LocalProfileStruct.is_discoverable: bool = 4
+user_service.LocalProfileStruct.is_suspended: bool = 3
+user_service.LocalProfileStruct.user: user_service.UserStruct = 1
+user_service.MailRes: message
+user_service.MailUnreadReq: message
+user_service.MailUnreadReq.has_mentions: bool = 3
+user_service.MailUnreadReq.has_messages: bool = 4
+user_service.MailUnreadReq.notification_id: string = 2
+user_service.MailUnreadReq.user_id: string = 1
 user_service.OldPreferenceStruct: message
 user_service.OldPreferenceStruct.action: string = 5
 user_service.OldPreferenceStruct.contexts: repeated string = 4
@@ -629,13 +851,17 @@ user_service.OldPreferenceStruct.whole_word: bool = 3
 user_service.OldRelationStruct: message
 user_service.OldRelationStruct.duration: uint64 = 5
 user_service.OldRelationStruct.hides_notifications: bool = 3
+user_service.OldRelationStruct.hides_reposts: bool = 8
 user_service.OldRelationStruct.kind: string = 1
 user_service.OldRelationStruct.list_name: string = 4
 user_service.OldRelationStruct.note: string = 6
+user_service.OldRelationStruct.notifies: bool = 7
 user_service.OldRelationStruct.username: string = 2
 user_service.ProfileFieldStruct: message
 user_service.ProfileFieldStruct.name: string = 1
 user_service.ProfileFieldStruct.value: string = 2
+user_service.PruneRemoteUserRes: message
+user_service.PruneRemoteUserRes.is_deleted: bool = 1
 user_service.RefreshPicturesReq: message
 user_service.RefreshPicturesReq.user_ids: repeated string = 1
 user_service.RefreshPicturesRes: message
@@ -643,19 +869,34 @@ user_service.RelationStruct: message
 user_service.RelationStruct.blocked_by: bool = 8
 user_service.RelationStruct.blocking: bool = 7
 user_service.RelationStruct.deleted: bool = 15
+user_service.RelationStruct.domain_blocked_by: bool = 17
+user_service.RelationStruct.domain_blocking: bool = 16
 user_service.RelationStruct.filtering: bool = 50
 user_service.RelationStruct.followed_by: bool = 3
 user_service.RelationStruct.following: bool = 2
+user_service.RelationStruct.has_remote_viewer: bool = 18
+user_service.RelationStruct.hides_reposts: bool = 20
 user_service.RelationStruct.ignored_by: bool = 12
 user_service.RelationStruct.ignoring: bool = 11
 user_service.RelationStruct.muted_until_ms: int64 = 10
 user_service.RelationStruct.muting: bool = 9
+user_service.RelationStruct.notifies: bool = 19
 user_service.RelationStruct.requested: bool = 5
 user_service.RelationStruct.requested_by: bool = 6
 user_service.RelationStruct.suspended: bool = 14
 user_service.RelationStruct.user_id: string = 1
 user_service.RelationStruct.version: int64 = 4
 user_service.RelationStruct.viewer_id: string = 13
+user_service.RemoteProfileStruct: message
+user_service.RemoteProfileStruct.bio: string = 5
+user_service.RemoteProfileStruct.bot: bool = 8
+user_service.RemoteProfileStruct.display_name: string = 4
+user_service.RemoteProfileStruct.fields: repeated user_service.ProfileFieldStruct = 6
+user_service.RemoteProfileStruct.handle: string = 2
+user_service.RemoteProfileStruct.locked: bool = 7
+user_service.RemoteProfileStruct.url: string = 3
+user_service.RemoteProfileStruct.user_id: string = 1
+user_service.RemoteUserRes: message
 user_service.RemoveFollowsReq: message
 user_service.RemoveFollowsReq.user_id: string = 1
 user_service.RemoveFollowsRes: message
@@ -672,6 +913,14 @@ user_service.SessionStruct.family: string = 3
 user_service.SessionStruct.user_id: string = 1
 user_service.SessionsStruct: message
 user_service.SessionsStruct.sessions: repeated user_service.SessionStruct = 1
+user_service.SetRemoteAvatarReq: message
+user_service.SetRemoteAvatarReq.media_id: string = 2
+user_service.SetRemoteAvatarReq.user_id: string = 1
+user_service.SetRemoteRelationReq: message
+user_service.SetRemoteRelationReq.is_undone: bool = 4
+user_service.SetRemoteRelationReq.kind: string = 3
+user_service.SetRemoteRelationReq.target_id: string = 2
+user_service.SetRemoteRelationReq.user_id: string = 1
 user_service.StandingStruct: message
 user_service.StandingStruct.is_limited: bool = 5
 user_service.StandingStruct.is_staff: bool = 3
@@ -689,11 +938,14 @@ user_service.User: service
 user_service.User.AlertModerators: user_service.AlertModeratorsReq -> user_service.AlertModeratorsRes
 user_service.User.CheckPassword: user_service.CheckPasswordReq -> user_service.CheckPasswordRes
 user_service.User.CorrectTweetCounts: user_service.TweetCounts -> user_service.TweetCounts
+user_service.User.DeleteRemoteUser: user_service.DeleteRemoteUserReq -> user_service.RemoteUserRes
 user_service.User.FindDeleted: user_service.FindDeletedReq -> user_service.FindDeletedRes
+user_service.User.FindDiscoverable: user_service.FindDiscoverableReq -> user_service.FindDiscoverableRes
 user_service.User.FindEndedSessions: user_service.SessionsStruct -> user_service.SessionsStruct
 user_service.User.FindFollowedTags: user_service.FindFollowedTagsReq -> user_service.FindFollowedTagsRes
 user_service.User.FindHidden: user_service.FindHiddenReq -> user_service.FindHiddenRes
 user_service.User.FindRelations: user_service.FindRelationsReq -> user_service.FindRelationsRes
+user_service.User.GetBells: user_service.GetBellsReq -> user_service.GetBellsRes
 user_service.User.GetContacts: user_service.GetRelationsReq -> user_service.GetContactsRes
 user_service.User.GetFilters: user_service.GetFiltersReq -> user_service.GetFiltersRes
 user_service.User.GetFollowedTags: user_service.GetFollowedTagsReq -> user_service.GetFollowedTagsRes
@@ -701,8 +953,10 @@ user_service.User.GetFollowerIds: user_service.GetFollowerIdsReq -> user_service
 user_service.User.GetFollowers: user_service.GetFollowersReq -> user_service.GetFollowersRes
 user_service.User.GetFollowing: user_service.GetFollowersReq -> user_service.GetFollowersRes
 user_service.User.GetListMemberIds: user_service.GetListMemberIdsReq -> user_service.GetListMemberIdsRes
+user_service.User.GetLocalProfiles: user_service.GetLocalProfilesReq -> user_service.GetLocalProfilesRes
 user_service.User.GetOwnData: own_data.OwnDataReq -> own_data.OwnDataRes
 user_service.User.GetRelations: user_service.GetRelationsReq -> user_service.GetRelationsRes
+user_service.User.GetSiteName: user_service.GetSiteNameReq -> user_service.GetSiteNameRes
 user_service.User.GetStandings: user_service.GetStandingsReq -> user_service.GetStandingsRes
 user_service.User.GetTagFollowerIds: user_service.GetTagFollowerIdsReq -> user_service.GetTagFollowerIdsRes
 user_service.User.GetUser: user_service.GetUserReq -> user_service.GetUserRes
@@ -712,9 +966,15 @@ user_service.User.ImportRelations: user_service.ImportRelationsReq -> user_servi
 user_service.User.IncrementTweets: user_service.IncrementTweetsReq -> user_service.IncrementTweetsRes
 user_service.User.IncrementTweetsBatch: user_service.IncrementTweetsBatchReq -> user_service.IncrementTweetsBatchRes
 user_service.User.ListTweetCounts: user_service.ListTweetCountsReq -> user_service.TweetCounts
+user_service.User.MailUnread: user_service.MailUnreadReq -> user_service.MailRes
+user_service.User.PruneRemoteUser: user_service.DeleteRemoteUserReq -> user_service.PruneRemoteUserRes
 user_service.User.RefreshPictures: user_service.RefreshPicturesReq -> user_service.RefreshPicturesRes
 user_service.User.RemoveFollows: user_service.RemoveFollowsReq -> user_service.RemoveFollowsRes
 user_service.User.Restrict: user_service.RestrictReq -> user_service.RestrictRes
+user_service.User.SaveRemoteUser: user_service.RemoteProfileStruct -> user_service.RemoteUserRes
+user_service.User.SetRemoteAvatar: user_service.SetRemoteAvatarReq -> user_service.RemoteUserRes
+user_service.User.SetRemoteRelation: user_service.SetRemoteRelationReq -> user_service.RemoteUserRes
+user_service.User.WarnOfDeletion: user_service.WarnOfDeletionReq -> user_service.MailRes
 user_service.UserStruct: message
 user_service.UserStruct.avatar: string = 14
 user_service.UserStruct.bio: string = 4
@@ -723,13 +983,21 @@ user_service.UserStruct.created_at_ms: int64 = 8
 user_service.UserStruct.display_name: string = 3
 user_service.UserStruct.fields: repeated user_service.ProfileFieldStruct = 13
 user_service.UserStruct.header: string = 15
+user_service.UserStruct.hides_follows: bool = 16
 user_service.UserStruct.id: string = 1
+user_service.UserStruct.last_tweeted_on: string = 17
 user_service.UserStruct.limited: bool = 45
 user_service.UserStruct.location: string = 12
 user_service.UserStruct.locked: bool = 9
 user_service.UserStruct.num_followers: int64 = 6
 user_service.UserStruct.num_following: int64 = 7
 user_service.UserStruct.num_tweets: int64 = 5
+user_service.UserStruct.quote_policy: optional string = 20
+user_service.UserStruct.renamed_at_ms: int64 = 21
+user_service.UserStruct.reply_policy: optional string = 19
+user_service.UserStruct.url: string = 18
 user_service.UserStruct.username: string = 2
 user_service.UserStruct.website: string = 11
+user_service.WarnOfDeletionReq: message
+user_service.WarnOfDeletionReq.user_id: string = 1
 user_service.proto: package user_service

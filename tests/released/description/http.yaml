@@ -1,4 +1,4 @@
-# Written by `python -m tests.released.make e7013a62`. Do not edit.
+# Written by `python -m tests.released.make e3b9fbb3`. Do not edit.
 authentication:
   token: {bearerFormat: JWT, scheme: bearer, type: http}
 operations:
@@ -51,6 +51,10 @@ operations:
     parameters:
       properties:
         path 1: {type: string}
+        query delete_media:
+          enum: ['true', 'false']
+          minLength: 1
+          type: string
     responses:
       '200':
         application/json: {$ref: MessageAnswer}
@@ -111,6 +115,18 @@ operations:
         application/json: {$ref: TakenBackAnswer}
       errors:
         application/json: {$ref: Error}
+  DELETE /tweet/{tweet_id}/quotes/{quote_id}:
+    authentication: [token]
+    id: detach_quote
+    parameters:
+      properties:
+        path 1: {type: string}
+        path 2: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: MessageAnswer}
+      errors:
+        application/json: {$ref: Error}
   DELETE /tweet/{tweet_id}/repost:
     authentication: [token]
     id: undo_repost
@@ -143,6 +159,13 @@ operations:
       '204': {}
       errors:
         application/json: {$ref: Error}
+  DELETE /users/me/auto-deletion:
+    authentication: [token]
+    id: end_auto_deletion
+    responses:
+      '204': {}
+      errors:
+        application/json: {$ref: Error}
   DELETE /users/me/drafts/{draft_id}:
     authentication: [token]
     id: delete_draft
@@ -160,6 +183,30 @@ operations:
     responses:
       '200':
         application/json: {$ref: EmailAnswer}
+      errors:
+        application/json: {$ref: Error}
+  DELETE /users/me/factors:
+    authentication: [token]
+    id: turn_off_two_factor
+    responses:
+      '204': {}
+      errors:
+        application/json: {$ref: Error}
+  DELETE /users/me/factors/authenticator:
+    authentication: [token]
+    id: remove_authenticator
+    responses:
+      '204': {}
+      errors:
+        application/json: {$ref: Error}
+  DELETE /users/me/factors/passkeys/{passkey_id}:
+    authentication: [token]
+    id: remove_passkey
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '204': {}
       errors:
         application/json: {$ref: Error}
   DELETE /users/me/filters/{filter_id}:
@@ -222,6 +269,16 @@ operations:
   DELETE /users/me/sessions:
     authentication: [token]
     id: end_sessions
+    responses:
+      '204': {}
+      errors:
+        application/json: {$ref: Error}
+  DELETE /users/me/sessions/{session_id}:
+    authentication: [token]
+    id: end_session
+    parameters:
+      properties:
+        path 1: {type: string}
     responses:
       '204': {}
       errors:
@@ -429,6 +486,10 @@ operations:
           minLength: 1
           type: string
         query since: {minLength: 1, pattern: '^(0|[1-9][0-9]{0,18})$', type: string}
+        query threads:
+          enum: ['true', 'false']
+          minLength: 1
+          type: string
     responses:
       '200':
         application/json: {$ref: TweetsAnswer}
@@ -556,6 +617,10 @@ operations:
           enum: [media]
           minLength: 1
           type: string
+        query origin:
+          enum: [local, remote]
+          minLength: 1
+          type: string
         query since: {minLength: 1, pattern: '^(0|[1-9][0-9]{0,18})$', type: string}
     responses:
       '200':
@@ -568,6 +633,21 @@ operations:
     responses:
       '200':
         application/json: {$ref: TrendsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /trends/tweets:
+    authentication: [none, token]
+    id: list_trending_tweets
+    parameters:
+      properties:
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: TweetsAnswer}
       errors:
         application/json: {$ref: Error}
   GET /tweet:
@@ -654,7 +734,7 @@ operations:
         query since: {minLength: 1, pattern: '^(0|[1-9][0-9]{0,18})$', type: string}
     responses:
       '200':
-        application/json: {$ref: TweetsAnswer}
+        application/json: {$ref: QuotesAnswer}
       errors:
         application/json: {$ref: Error}
   GET /tweet/{tweet_id}/reposts:
@@ -690,6 +770,7 @@ operations:
     id: look_up_users
     parameters:
       properties:
+        query handles: {minLength: 1, pattern: '^[A-Za-z0-9_.-]{1,64}@[A-Za-z0-9.-]{1,253}(?::[0-9]{1,5})?(,[A-Za-z0-9_.-]{1,64}@[A-Za-z0-9.-]{1,253}(?::[0-9]{1,5})?){0,99}$', type: string}
         query ids: {minLength: 1, pattern: '^[1-9][0-9]{0,18}(,[1-9][0-9]{0,18}){0,99}$', type: string}
         query usernames: {minLength: 1, pattern: '^[A-Za-z0-9_.-]{1,30}(,[A-Za-z0-9_.-]{1,30}){0,99}$', type: string}
     responses:
@@ -705,12 +786,69 @@ operations:
         application/json: {$ref: UserAnswer}
       errors:
         application/json: {$ref: Error}
+  GET /users/me/announcements:
+    authentication: [token]
+    id: list_announcements
+    responses:
+      '200':
+        application/json: {$ref: AnnouncementsAnswer}
+      errors:
+        application/json: {$ref: Error}
   GET /users/me/apps:
     authentication: [token]
     id: list_apps
     responses:
       '200':
         application/json: {$ref: AllowedAppsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/auto-deletion:
+    authentication: [token]
+    id: get_auto_deletion
+    responses:
+      '200':
+        application/json: {$ref: AutoDeletionAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/auto-deletion/preview:
+    authentication: [token]
+    id: preview_auto_deletion
+    parameters:
+      properties:
+        query after_days: {maximum: 3650, minimum: 7, type: integer}
+        query keep_bookmarked:
+          enum: ['true', 'false']
+          minLength: 1
+          type: string
+        query keep_from_likes: {maximum: 1000000000, minimum: 1, type: integer}
+        query keep_imported:
+          enum: ['true', 'false']
+          minLength: 1
+          type: string
+        query keep_media:
+          enum: ['true', 'false']
+          minLength: 1
+          type: string
+        query keep_messages:
+          enum: ['true', 'false']
+          minLength: 1
+          type: string
+        query keep_pinned:
+          enum: ['true', 'false']
+          minLength: 1
+          type: string
+        query keep_polls:
+          enum: ['true', 'false']
+          minLength: 1
+          type: string
+        query keep_reposts:
+          enum: ['true', 'false']
+          minLength: 1
+          type: string
+      required: [query after_days]
+    responses:
+      '200':
+        application/json: {$ref: DeletionPreviewAnswer}
       errors:
         application/json: {$ref: Error}
   GET /users/me/blocks:
@@ -846,6 +984,14 @@ operations:
         application/zip: {format: binary, type: string}
       '206':
         application/zip: {format: binary, type: string}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/factors:
+    authentication: [token]
+    id: get_factors
+    responses:
+      '200':
+        application/json: {$ref: FactorsAnswer}
       errors:
         application/json: {$ref: Error}
   GET /users/me/filters:
@@ -1023,9 +1169,14 @@ operations:
           enum: ['true', 'false']
           minLength: 1
           type: string
+        query held:
+          default: 'false'
+          enum: ['true', 'false']
+          minLength: 1
+          type: string
         query kinds:
           oneOf:
-          - {default: '', pattern: '^(mention|reply|quote|like|repost|follow|follow_request|follow_accepted|edited|moderation|poll|draft_failed)(,(mention|reply|quote|like|repost|follow|follow_request|follow_accepted|edited|moderation|poll|draft_failed))*$',
+          - {default: '', pattern: '^(mention|reply|quote|like|repost|follow|follow_request|follow_accepted|edited|moderation|poll|draft_failed|post)(,(mention|reply|quote|like|repost|follow|follow_request|follow_accepted|edited|moderation|poll|draft_failed|post))*$',
             type: string}
           - {maxLength: 0, type: string}
         query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
@@ -1038,6 +1189,50 @@ operations:
     responses:
       '200':
         application/json: {$ref: NotificationsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/notifications/mail:
+    authentication: [token]
+    id: get_mail_setting
+    responses:
+      '200':
+        application/json: {$ref: MailAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/notifications/policy:
+    authentication: [token]
+    id: get_notification_policy
+    responses:
+      '200':
+        application/json: {$ref: NotificationPolicyAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/notifications/requests:
+    authentication: [token]
+    id: list_notification_requests
+    parameters:
+      properties:
+        query after: {minLength: 1, pattern: '^(0|[1-9][0-9]{0,18})$', type: string}
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+        query since: {minLength: 1, pattern: '^(0|[1-9][0-9]{0,18})$', type: string}
+    responses:
+      '200':
+        application/json: {$ref: NotificationRequestsAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/notifications/requests/{request_id}:
+    authentication: [token]
+    id: get_notification_request
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: NotificationRequestAnswer}
       errors:
         application/json: {$ref: Error}
   GET /users/me/notifications/unread:
@@ -1081,6 +1276,21 @@ operations:
     responses:
       '200':
         application/json: {$ref: ScheduledAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /users/me/sessions:
+    authentication: [token]
+    id: list_sessions
+    parameters:
+      properties:
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: SessionsAnswer}
       errors:
         application/json: {$ref: Error}
   GET /users/me/suggestions:
@@ -1168,7 +1378,7 @@ operations:
           minLength: 1
           type: string
         query since: {minLength: 1, pattern: '^(0|[1-9][0-9]{0,18})$', type: string}
-        query without: {minLength: 1, pattern: '^(replies|reposts)(,(replies|reposts)){0,1}$', type: string}
+        query without: {minLength: 1, pattern: '^(replies|reposts|messages)(,(replies|reposts|messages)){0,2}$', type: string}
     responses:
       '200':
         application/json: {$ref: ProfileTweetsAnswer}
@@ -1235,6 +1445,21 @@ operations:
         application/json: {$ref: TweetAnswer}
       errors:
         application/json: {$ref: Error}
+  PATCH /tweet/{tweet_id}/policy:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: PatchedPolicyBody}
+      required: true
+    id: change_tweet_policy
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: TweetAnswer}
+      errors:
+        application/json: {$ref: Error}
   PATCH /users/me:
     authentication: [token]
     body:
@@ -1292,6 +1517,33 @@ operations:
         application/json: {$ref: FilterAnswer}
       errors:
         application/json: {$ref: Error}
+  PATCH /users/me/notifications/policy:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: PatchedNotificationPolicyBody}
+      required: false
+    id: change_notification_policy
+    responses:
+      '200':
+        application/json: {$ref: NotificationPolicyAnswer}
+      errors:
+        application/json: {$ref: Error}
+  PATCH /users/{name}/follow:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: PatchedFollowChoicesBody}
+      required: true
+    id: change_follow
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: UserAnswer}
+      errors:
+        application/json: {$ref: Error}
   POST /follow:
     authentication: [token]
     body:
@@ -1331,6 +1583,20 @@ operations:
         application/json: {$ref: MediaAnswer}
       '202':
         application/json: {$ref: MediaAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /media/link-previews:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: LinkPreviewBody}
+      required: true
+    id: preview_link
+    responses:
+      '200':
+        application/json: {$ref: LinkPreviewAnswer}
+      '202':
+        application/json: {$ref: LinkPreviewAnswer}
       errors:
         application/json: {$ref: Error}
   POST /reports:
@@ -1563,6 +1829,27 @@ operations:
       '204': {}
       errors:
         application/json: {$ref: Error}
+  POST /users/me/announcements/{announcement_id}/read:
+    authentication: [token]
+    id: mark_announcement_read
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '204': {}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/me/confirm:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: ConfirmSessionBody}
+      required: true
+    id: confirm_session
+    responses:
+      '204': {}
+      errors:
+        application/json: {$ref: Error}
   POST /users/me/conversations/{conversation_id}/read:
     authentication: [token]
     body:
@@ -1641,7 +1928,7 @@ operations:
     body:
       content:
         application/json: {$ref: ExportBody}
-      required: true
+      required: false
     id: start_export
     parameters:
       properties:
@@ -1651,6 +1938,42 @@ operations:
         application/json: {$ref: JobAnswer}
       '202':
         application/json: {$ref: JobAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/me/factors:
+    authentication: [token]
+    id: turn_on_two_factor
+    responses:
+      '200':
+        application/json: {$ref: ActivationAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/me/factors/authenticator:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: FirstCodeBody}
+      required: true
+    id: add_authenticator
+    responses:
+      '200':
+        application/json: {$ref: ActivationAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/me/factors/authenticator/key:
+    authentication: [token]
+    id: begin_authenticator
+    responses:
+      '200':
+        application/json: {$ref: AuthenticatorKeyAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/me/factors/recovery-codes:
+    authentication: [token]
+    id: replace_recovery_codes
+    responses:
+      '200':
+        application/json: {$ref: RecoveryCodesAnswer}
       errors:
         application/json: {$ref: Error}
   POST /users/me/filters:
@@ -1750,6 +2073,41 @@ operations:
         application/json: {$ref: UnreadAnswer}
       errors:
         application/json: {$ref: Error}
+  POST /users/me/notifications/requests/accept:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: NotificationRequestsBody}
+      required: true
+    id: accept_notification_requests
+    responses:
+      '200':
+        application/json: {$ref: AnsweredAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/me/notifications/requests/dismiss:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: NotificationRequestsBody}
+      required: true
+    id: dismiss_notification_requests
+    responses:
+      '200':
+        application/json: {$ref: AnsweredAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/me/notifications/requests/dismiss-all:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: AllNotificationRequestsBody}
+      required: true
+    id: dismiss_all_notification_requests
+    responses:
+      '204': {}
+      errors:
+        application/json: {$ref: Error}
   POST /users/me/password:
     authentication: [token]
     body:
@@ -1774,6 +2132,18 @@ operations:
     responses:
       '200':
         application/json: {$ref: DraftAnswer}
+      errors:
+        application/json: {$ref: Error}
+  POST /users/me/username:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: UsernameBody}
+      required: true
+    id: change_username
+    responses:
+      '200':
+        application/json: {$ref: SessionAnswer}
       errors:
         application/json: {$ref: Error}
   POST /users/refresh:
@@ -1866,6 +2236,30 @@ operations:
         application/json: {$ref: UserAnswer}
       errors:
         application/json: {$ref: Error}
+  PUT /users/me/auto-deletion:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: AutoDeletionBody}
+      required: true
+    id: set_auto_deletion
+    responses:
+      '200':
+        application/json: {$ref: AutoDeletionAnswer}
+      errors:
+        application/json: {$ref: Error}
+  PUT /users/me/notifications/mail:
+    authentication: [token]
+    body:
+      content:
+        application/json: {$ref: MailBody}
+      required: true
+    id: set_mail_setting
+    responses:
+      '200':
+        application/json: {$ref: MailAnswer}
+      errors:
+        application/json: {$ref: Error}
 schemas:
   Action:
     properties:
@@ -1911,6 +2305,23 @@ schemas:
         type: [string, 'null']
     required: [actions, next]
     type: object
+  ActivationAnswer:
+    properties:
+      recovery_codes:
+        items: {minLength: 1, type: string}
+        type: array
+      session:
+        oneOf:
+        - {$ref: SessionAnswer}
+        - {type: 'null'}
+    required: [recovery_codes, session]
+    type: object
+  AllNotificationRequestsBody:
+    additionalProperties: false
+    properties:
+      up_to: {minLength: 1, type: string}
+    required: [up_to]
+    type: object
   AllowedApp:
     properties:
       allowed_at: {format: date-time, type: string}
@@ -1932,11 +2343,36 @@ schemas:
         type: array
     required: [apps]
     type: object
+  Announcement:
+    properties:
+      ends_at:
+        format: date-time
+        type: [string, 'null']
+      html: {minLength: 1, type: string}
+      id: {minLength: 1, type: string}
+      read: {type: boolean}
+      starts_at: {format: date-time, type: string}
+      text: {minLength: 1, type: string}
+      updated_at: {format: date-time, type: string}
+    required: [ends_at, html, id, read, starts_at, text, updated_at]
+    type: object
+  AnnouncementsAnswer:
+    properties:
+      announcements:
+        items: {$ref: Announcement}
+        type: array
+    required: [announcements]
+    type: object
   AnswerBody:
     additionalProperties: false
     properties:
       text: {maxLength: 1000, minLength: 1, type: string}
     required: [text]
+    type: object
+  AnsweredAnswer:
+    properties:
+      answered: {type: integer}
+    required: [answered]
     type: object
   ApplicationAnswer:
     properties:
@@ -1961,6 +2397,12 @@ schemas:
       width: {type: integer}
     required: [alt, blurhash, duration, focus, height, id, kind, preview_url, url, width]
     type: object
+  AuthenticatorKeyAnswer:
+    properties:
+      key: {minLength: 1, type: string}
+      link: {minLength: 1, type: string}
+    required: [key, link]
+    type: object
   Author:
     properties:
       avatar_url:
@@ -1970,8 +2412,54 @@ schemas:
       id: {minLength: 1, type: string}
       limited: {type: boolean}
       locked: {type: boolean}
+      quote_policy: {minLength: 1, type: string}
+      reply_policy: {minLength: 1, type: string}
       username: {minLength: 1, type: string}
     required: [avatar_url, display_name, id, locked, username]
+    type: object
+  AutoDeletion:
+    additionalProperties: false
+    properties:
+      after_days: {maximum: 3650, minimum: 7, type: integer}
+      keep_bookmarked: {default: true, type: boolean}
+      keep_from_likes:
+        maximum: 1000000000
+        minimum: 1
+        type: [integer, 'null']
+      keep_imported: {default: true, type: boolean}
+      keep_media: {default: false, type: boolean}
+      keep_messages: {default: true, type: boolean}
+      keep_pinned: {default: true, type: boolean}
+      keep_polls: {default: false, type: boolean}
+      keep_reposts: {default: false, type: boolean}
+      starts_at: {format: date-time, type: string}
+    required: [after_days, starts_at]
+    type: object
+  AutoDeletionAnswer:
+    properties:
+      auto_deletion:
+        oneOf:
+        - {$ref: AutoDeletion}
+        - {type: 'null'}
+    required: [auto_deletion]
+    type: object
+  AutoDeletionBody:
+    additionalProperties: false
+    properties:
+      after_days: {maximum: 3650, minimum: 7, type: integer}
+      keep_bookmarked: {default: true, type: boolean}
+      keep_from_likes:
+        maximum: 1000000000
+        minimum: 1
+        type: [integer, 'null']
+      keep_imported: {default: true, type: boolean}
+      keep_media: {default: false, type: boolean}
+      keep_messages: {default: true, type: boolean}
+      keep_pinned: {default: true, type: boolean}
+      keep_polls: {default: false, type: boolean}
+      keep_reposts: {default: false, type: boolean}
+      password: {maxLength: 512, minLength: 1, type: string, writeOnly: true}
+    required: [after_days]
     type: object
   BookmarkBody:
     additionalProperties: false
@@ -2038,6 +2526,17 @@ schemas:
       previous: {minLength: 1, type: string}
     required: [conversations, next]
     type: object
+  ConfirmSessionBody:
+    additionalProperties: false
+    anyOf:
+    - required: [password]
+    - required: [passkey]
+    - required: [code]
+    properties:
+      code: {maxLength: 100, type: string}
+      passkey: {maxLength: 30000, type: string}
+      password: {maxLength: 512, minLength: 1, type: string, writeOnly: true}
+    type: object
   ContextsEnum:
     enum: [home, notifications, threads, public]
     type: string
@@ -2045,11 +2544,17 @@ schemas:
     additionalProperties: false
     properties:
       password: {maxLength: 512, minLength: 1, type: string, writeOnly: true}
-    required: [password]
     type: object
   DeletedTweetsEnum:
     enum: [restore, skip]
     type: string
+  DeletionPreviewAnswer:
+    properties:
+      is_more: {type: boolean}
+      num_reposts: {type: integer}
+      num_tweets: {type: integer}
+    required: [is_more, num_reposts, num_tweets]
+    type: object
   Download:
     properties:
       run: {type: integer}
@@ -2123,7 +2628,7 @@ schemas:
     properties:
       email: {maxLength: 254, minLength: 1, type: string}
       password: {maxLength: 512, minLength: 1, type: string, writeOnly: true}
-    required: [email, password]
+    required: [email]
     type: object
   EmailStateEnum:
     enum: [confirmed, assumed, unconfirmed, released]
@@ -2161,7 +2666,18 @@ schemas:
     additionalProperties: false
     properties:
       password: {maxLength: 512, minLength: 1, type: string, writeOnly: true}
-    required: [password]
+    type: object
+  FactorsAnswer:
+    properties:
+      admin_needs_factor: {type: boolean}
+      authenticator: {type: boolean}
+      confirmed: {type: boolean}
+      num_recovery_codes: {type: integer}
+      passkeys:
+        items: {$ref: Passkey}
+        type: array
+      two_factor: {type: boolean}
+    required: [admin_needs_factor, authenticator, confirmed, num_recovery_codes, passkeys, two_factor]
     type: object
   Feed:
     properties:
@@ -2234,6 +2750,12 @@ schemas:
         minLength: 1
         type: [string, 'null']
     required: [filters, next]
+    type: object
+  FirstCodeBody:
+    additionalProperties: false
+    properties:
+      code: {maxLength: 100, minLength: 1, type: string}
+    required: [code]
     type: object
   FocalPoint:
     properties:
@@ -2359,7 +2881,7 @@ schemas:
     required: [file]
     type: object
   ImportBodyKindEnum:
-    enum: [follows, blocks, mutes, bookmarks, tweets, lists]
+    enum: [follows, blocks, mutes, bookmarks, tweets, lists, domains]
     type: string
   Job:
     properties:
@@ -2427,6 +2949,21 @@ schemas:
       width: {type: integer}
     required: [blurhash, description, height, host, image_url, title, url, width]
     type: object
+  LinkPreviewAnswer:
+    properties:
+      link_preview:
+        oneOf:
+        - {$ref: LinkPreview}
+        - {type: 'null'}
+      state: {minLength: 1, type: string}
+    required: [link_preview, state]
+    type: object
+  LinkPreviewBody:
+    additionalProperties: false
+    properties:
+      content: {maxLength: 4000, minLength: 1, type: string}
+    required: [content]
+    type: object
   ListAnswer:
     properties:
       list: {$ref: PeopleList}
@@ -2452,6 +2989,18 @@ schemas:
         type: array
     required: [next, tweets]
     type: object
+  ListedSession:
+    properties:
+      current: {type: boolean}
+      device:
+        minLength: 1
+        type: [string, 'null']
+      id: {minLength: 1, type: string}
+      method: {minLength: 1, type: string}
+      started_at: {format: date-time, type: string}
+      used_at: {format: date-time, type: string}
+    required: [current, device, id, method, started_at, used_at]
+    type: object
   ListsAnswer:
     properties:
       lists:
@@ -2465,9 +3014,27 @@ schemas:
   LoginBody:
     additionalProperties: false
     properties:
+      code: {maxLength: 100, type: string}
       email: {maxLength: 254, minLength: 1, type: string}
       password: {maxLength: 512, minLength: 1, type: string, writeOnly: true}
     required: [email, password]
+    type: object
+  MailAnswer:
+    additionalProperties: false
+    properties:
+      mentions: {type: boolean}
+      messages: {type: boolean}
+      refusal:
+        minLength: 1
+        type: [string, 'null']
+    required: [mentions, messages, refusal]
+    type: object
+  MailBody:
+    additionalProperties: false
+    properties:
+      mentions: {type: boolean}
+      messages: {type: boolean}
+    required: [mentions, messages]
     type: object
   MediaAnswer:
     properties:
@@ -2508,8 +3075,10 @@ schemas:
       actors:
         items: {$ref: User}
         type: array
+      app_id: {minLength: 1, type: string}
       count: {type: integer}
       created_at: {format: date-time, type: string}
+      held: {type: boolean}
       id: {minLength: 1, type: string}
       kind: {$ref: NotificationKindEnum}
       read: {type: boolean}
@@ -2517,11 +3086,64 @@ schemas:
         oneOf:
         - {$ref: Tweet}
         - {type: 'null'}
-    required: [actors, count, created_at, id, kind, read, tweet]
+    required: [actors, app_id, count, created_at, id, kind, read, tweet]
     type: object
   NotificationKindEnum:
-    enum: [mention, reply, quote, like, repost, follow, follow_request, follow_accepted, edited, moderation, poll, draft_failed]
+    enum: [mention, reply, quote, like, repost, follow, follow_request, follow_accepted, edited, moderation, poll, draft_failed, post]
     type: string
+  NotificationPolicy:
+    properties:
+      limited_accounts: {$ref: VerdictEnum}
+      messages: {$ref: VerdictEnum}
+      new_accounts: {$ref: VerdictEnum}
+      not_followers: {$ref: VerdictEnum}
+      not_following: {$ref: VerdictEnum}
+    required: [limited_accounts, messages, new_accounts, not_followers, not_following]
+    type: object
+  NotificationPolicyAnswer:
+    properties:
+      policy: {$ref: NotificationPolicy}
+      waiting: {$ref: WaitingNotifications}
+    required: [policy, waiting]
+    type: object
+  NotificationRequest:
+    properties:
+      actor: {$ref: User}
+      count: {type: integer}
+      created_at: {format: date-time, type: string}
+      id: {minLength: 1, type: string}
+      tweet:
+        oneOf:
+        - {$ref: Tweet}
+        - {type: 'null'}
+      updated_at: {format: date-time, type: string}
+    required: [actor, count, created_at, id, tweet, updated_at]
+    type: object
+  NotificationRequestAnswer:
+    properties:
+      request: {$ref: NotificationRequest}
+    required: [request]
+    type: object
+  NotificationRequestsAnswer:
+    properties:
+      next:
+        minLength: 1
+        type: [string, 'null']
+      previous: {minLength: 1, type: string}
+      requests:
+        items: {$ref: NotificationRequest}
+        type: array
+    required: [next, requests]
+    type: object
+  NotificationRequestsBody:
+    additionalProperties: false
+    properties:
+      ids:
+        items: {minLength: 1, type: string}
+        maxItems: 100
+        type: array
+    required: [ids]
+    type: object
   NotificationsAnswer:
     properties:
       next:
@@ -2545,6 +3167,7 @@ schemas:
         format: date-time
         type: [string, 'null']
       created_at: {format: date-time, type: string}
+      forwarded: {type: boolean}
       id: {minLength: 1, type: string}
       reason: {minLength: 1, type: string}
       text: {type: string}
@@ -2570,6 +3193,7 @@ schemas:
     anyOf:
     - required: [content]
     - required: [media_ids]
+    - required: [quote_of]
     properties:
       content: {default: '', maxLength: 4000, type: string}
       content_warning: {maxLength: 100, type: string}
@@ -2580,7 +3204,25 @@ schemas:
         type: array
       poll: {$ref: PollBody}
       quote_of: {minLength: 1, type: string}
+      quote_policy:
+        allOf:
+        - {$ref: QuotePolicyEnum}
+      reply_policy:
+        allOf:
+        - {$ref: ReplyPolicyEnum}
       sensitive: {type: boolean}
+      without_preview: {type: boolean}
+    type: object
+  Passkey:
+    properties:
+      created_at: {format: date-time, type: string}
+      host: {minLength: 1, type: string}
+      id: {minLength: 1, type: string}
+      name: {minLength: 1, type: string}
+      used_at:
+        format: date-time
+        type: [string, 'null']
+    required: [created_at, host, id, name, used_at]
     type: object
   PasswordBody:
     additionalProperties: false
@@ -2618,13 +3260,19 @@ schemas:
   PatchedEditBody:
     additionalProperties: false
     properties:
+      check_names: {type: boolean}
       content: {type: string}
       content_warning: {maxLength: 100, type: string}
       keep_recipients: {type: boolean}
       language: {type: string}
+      media_ids:
+        items: {minLength: 1, type: string}
+        maxItems: 4
+        type: array
       poll: {$ref: PollBody}
       reset_votes: {type: boolean}
       sensitive: {type: boolean}
+      without_preview: {type: boolean}
     type: object
   PatchedFilterChangesBody:
     additionalProperties: false
@@ -2641,6 +3289,15 @@ schemas:
       phrase: {maxLength: 100, minLength: 1, type: string}
       whole_word: {type: boolean}
     type: object
+  PatchedFollowChoicesBody:
+    additionalProperties: false
+    anyOf:
+    - required: [notifies]
+    - required: [shows_reposts]
+    properties:
+      notifies: {type: boolean}
+      shows_reposts: {type: boolean}
+    type: object
   PatchedListChangesBody:
     additionalProperties: false
     properties:
@@ -2654,6 +3311,38 @@ schemas:
         allOf:
         - {$ref: FocusBody}
     type: object
+  PatchedNotificationPolicyBody:
+    additionalProperties: false
+    properties:
+      limited_accounts:
+        allOf:
+        - {$ref: VerdictEnum}
+      messages:
+        allOf:
+        - {$ref: VerdictEnum}
+      new_accounts:
+        allOf:
+        - {$ref: VerdictEnum}
+      not_followers:
+        allOf:
+        - {$ref: VerdictEnum}
+      not_following:
+        allOf:
+        - {$ref: VerdictEnum}
+    type: object
+  PatchedPolicyBody:
+    additionalProperties: false
+    anyOf:
+    - required: [reply_policy]
+    - required: [quote_policy]
+    properties:
+      quote_policy:
+        allOf:
+        - {$ref: QuotePolicyEnum}
+      reply_policy:
+        allOf:
+        - {$ref: ReplyPolicyEnum}
+    type: object
   PatchedProfileBody:
     additionalProperties: false
     properties:
@@ -2661,16 +3350,24 @@ schemas:
       bio: {maxLength: 160, type: string}
       bot: {type: boolean}
       display_name: {maxLength: 50, type: string}
+      federates: {type: boolean}
       fields:
         items: {$ref: ProfileFieldBody}
         maxItems: 4
         type: array
       header_id: {type: string}
+      hides_follows: {type: boolean}
       location: {maxLength: 30, type: string}
       locked: {type: boolean}
       messages_from:
         allOf:
         - {$ref: MessagesFromEnum}
+      quote_policy:
+        allOf:
+        - {$ref: QuotePolicyEnum}
+      reply_policy:
+        allOf:
+        - {$ref: ReplyPolicyEnum}
       website: {maxLength: 200, type: string}
     type: object
   PeopleAnswer:
@@ -2731,6 +3428,7 @@ schemas:
     anyOf:
     - required: [content]
     - required: [media_ids]
+    - required: [quote_of]
     properties:
       content: {default: '', type: string}
       content_warning: {maxLength: 100, type: string}
@@ -2741,15 +3439,22 @@ schemas:
         type: array
       poll: {$ref: PollBody}
       quote_of: {minLength: 1, type: string}
+      quote_policy:
+        allOf:
+        - {$ref: QuotePolicyEnum}
       recipient_ids:
         items: {minLength: 1, type: string}
         maxItems: 50
         minItems: 1
         type: array
+      reply_policy:
+        allOf:
+        - {$ref: ReplyPolicyEnum}
       sensitive: {type: boolean}
       visibility:
         allOf:
         - {$ref: VisibilityEnum}
+      without_preview: {type: boolean}
     type: object
   PostedAnswer:
     properties:
@@ -2779,14 +3484,14 @@ schemas:
   ProfileField:
     properties:
       name: {minLength: 1, type: string}
-      value: {minLength: 1, type: string}
+      value: {type: string}
     required: [name, value]
     type: object
   ProfileFieldBody:
     additionalProperties: false
     properties:
       name: {maxLength: 50, minLength: 1, type: string}
-      value: {maxLength: 200, minLength: 1, type: string}
+      value: {maxLength: 200, type: string}
     required: [name, value]
     type: object
   ProfileTweetsAnswer:
@@ -2809,12 +3514,16 @@ schemas:
   PurposeEnum:
     enum: [tweet, avatar, header]
     type: string
+  QuotePolicyEnum:
+    enum: [everyone, followers, nobody]
+    type: string
   Quoted:
     properties:
       author:
         oneOf:
         - {$ref: Author}
         - {type: 'null'}
+      bookmarked: {type: boolean}
       content: {type: string}
       content_warning: {type: string}
       created_at: {format: date-time, type: string}
@@ -2825,6 +3534,7 @@ schemas:
       id: {minLength: 1, type: string}
       imported: {type: boolean}
       language: {type: string}
+      liked: {type: boolean}
       link_preview:
         oneOf:
         - {$ref: LinkPreview}
@@ -2832,6 +3542,7 @@ schemas:
       media:
         items: {$ref: Attachment}
         type: array
+      muted: {type: boolean}
       num_likes: {type: integer}
       num_quotes: {type: integer}
       num_replies: {type: integer}
@@ -2847,18 +3558,39 @@ schemas:
       parent_user_id:
         minLength: 1
         type: [string, 'null']
+      pinned: {type: boolean}
       poll:
         oneOf:
         - {$ref: Poll}
         - {type: 'null'}
+      quote_detached: {type: boolean}
       quote_of:
         minLength: 1
         type: [string, 'null']
+      quote_policy: {minLength: 1, type: string}
+      reply_policy: {minLength: 1, type: string}
+      reposted: {type: boolean}
       sensitive: {type: boolean}
+      uri: {minLength: 1, type: string}
+      url: {minLength: 1, type: string}
       user_id: {minLength: 1, type: string}
       visibility: {$ref: VisibilityEnum}
     required: [author, content, content_warning, created_at, edited_at, entities, id, imported, language, link_preview, media, num_likes, num_quotes, num_replies, num_reposts, parent_deleted, parent_id,
-      parent_name, parent_url, parent_user_id, poll, quote_of, sensitive, user_id, visibility]
+      parent_name, parent_url, parent_user_id, poll, quote_detached, quote_of, quote_policy, reply_policy, sensitive, user_id, visibility]
+    type: object
+  QuotesAnswer:
+    properties:
+      next:
+        minLength: 1
+        type: [string, 'null']
+      previous: {minLength: 1, type: string}
+      tweets:
+        items: {$ref: Tweet}
+        type: array
+      unavailable:
+        items: {minLength: 1, type: string}
+        type: array
+    required: [next, tweets]
     type: object
   ReadBody:
     additionalProperties: false
@@ -2896,6 +3628,13 @@ schemas:
   ReasonEnum:
     enum: [spam, abuse, violence, sensitive, impersonation, illegal, other]
     type: string
+  RecoveryCodesAnswer:
+    properties:
+      recovery_codes:
+        items: {minLength: 1, type: string}
+        type: array
+    required: [recovery_codes]
+    type: object
   RefreshBody:
     additionalProperties: false
     properties:
@@ -2918,6 +3657,7 @@ schemas:
   Relation:
     properties:
       blocking: {type: boolean}
+      domain_blocking: {type: boolean}
       followed_by: {type: boolean}
       following: {type: boolean}
       hides_notifications: {type: boolean}
@@ -2926,9 +3666,11 @@ schemas:
         type: [string, 'null']
       muting: {type: boolean}
       note: {type: string}
+      notifies: {type: boolean}
       requested: {type: boolean}
       requested_by: {type: boolean}
-    required: [blocking, followed_by, following, muted_until, muting, requested, requested_by]
+      shows_reposts: {type: boolean}
+    required: [blocking, followed_by, following, muted_until, muting, notifies, requested, requested_by, shows_reposts]
     type: object
   RemovedTweet:
     properties:
@@ -2990,9 +3732,11 @@ schemas:
         oneOf:
         - {$ref: Poll}
         - {type: 'null'}
+      quote_detached: {type: boolean}
       quote_of:
         minLength: 1
         type: [string, 'null']
+      quote_policy: {minLength: 1, type: string}
       quoted:
         oneOf:
         - {$ref: Quoted}
@@ -3006,20 +3750,27 @@ schemas:
       replies:
         items: {$ref: Reply}
         type: array
+      reply_policy: {minLength: 1, type: string}
       reposted: {type: boolean}
       reposted_by:
         oneOf:
         - {$ref: Author}
         - {type: 'null'}
       sensitive: {type: boolean}
+      uri: {minLength: 1, type: string}
+      url: {minLength: 1, type: string}
       user_id: {minLength: 1, type: string}
       visibility: {$ref: VisibilityEnum}
     required: [author, content, content_warning, created_at, edited_at, entities, id, imported, language, link_preview, media, num_likes, num_quotes, num_replies, num_reposts, parent_deleted, parent_id,
-      parent_name, parent_url, parent_user_id, poll, quote_of, sensitive, user_id, visibility]
+      parent_name, parent_url, parent_user_id, poll, quote_detached, quote_of, quote_policy, reply_policy, sensitive, user_id, visibility]
     type: object
+  ReplyPolicyEnum:
+    enum: [everyone, followers, following, mentioned]
+    type: string
   Report:
     properties:
       created_at: {format: date-time, type: string}
+      forwarded: {type: boolean}
       id: {minLength: 1, type: string}
       reason: {minLength: 1, type: string}
       text: {type: string}
@@ -3036,6 +3787,7 @@ schemas:
     - required: [user_id]
     - required: [username]
     properties:
+      forward: {type: boolean}
       reason: {$ref: ReasonEnum}
       text: {maxLength: 1000, type: string}
       tweet_ids:
@@ -3043,7 +3795,7 @@ schemas:
         maxItems: 20
         type: array
       user_id: {minLength: 1, type: string}
-      username: {maxLength: 30, minLength: 1, type: string}
+      username: {maxLength: 324, minLength: 1, type: string}
     required: [reason]
     type: object
   ReportsAnswer:
@@ -3068,8 +3820,10 @@ schemas:
   ResetBody:
     additionalProperties: false
     properties:
+      code: {maxLength: 100, type: string}
       link: {minLength: 1, type: string}
       new_password: {maxLength: 128, minLength: 7, type: string, writeOnly: true}
+      passkey: {maxLength: 30000, type: string}
     required: [link, new_password]
     type: object
   Result:
@@ -3139,7 +3893,12 @@ schemas:
         oneOf:
         - {$ref: Poll}
         - {type: 'null'}
+      quote_detached:
+        type: [boolean, 'null']
       quote_of:
+        minLength: 1
+        type: [string, 'null']
+      quote_policy:
         minLength: 1
         type: [string, 'null']
       quoted:
@@ -3152,6 +3911,9 @@ schemas:
       recipients:
         items: {$ref: Author}
         type: array
+      reply_policy:
+        minLength: 1
+        type: [string, 'null']
       reposted: {type: boolean}
       reposted_by:
         oneOf:
@@ -3160,6 +3922,8 @@ schemas:
       score: {format: double, type: number}
       sensitive:
         type: [boolean, 'null']
+      uri: {minLength: 1, type: string}
+      url: {minLength: 1, type: string}
       user_id:
         minLength: 1
         type: [string, 'null']
@@ -3168,7 +3932,7 @@ schemas:
         - {$ref: VisibilityEnum}
         - {$ref: NullEnum}
     required: [author, content, content_warning, created_at, edited_at, entities, id, imported, language, link_preview, media, num_likes, num_quotes, num_replies, num_reposts, parent_deleted, parent_id,
-      parent_name, parent_url, parent_user_id, poll, quote_of, score, sensitive, user_id, visibility]
+      parent_name, parent_url, parent_user_id, poll, quote_detached, quote_of, quote_policy, reply_policy, score, sensitive, user_id, visibility]
     type: object
   ScheduleBody:
     additionalProperties: false
@@ -3186,6 +3950,9 @@ schemas:
       reply_to: {minLength: 1, type: string}
       scheduled_at: {minLength: 1, type: string}
       visibility:
+        allOf:
+        - {$ref: VisibilityEnum}
+      widest_visibility:
         allOf:
         - {$ref: VisibilityEnum}
     required: [parts, scheduled_at]
@@ -3226,16 +3993,45 @@ schemas:
       user: {$ref: User}
     required: [refresh, token, user]
     type: object
+  SessionsAnswer:
+    properties:
+      next:
+        minLength: 1
+        type: [string, 'null']
+      sessions:
+        items: {$ref: ListedSession}
+        type: array
+    required: [next, sessions]
+    type: object
   SiteAnswer:
     properties:
+      accent: {minLength: 1, type: string}
+      description: {minLength: 1, type: string}
+      headline: {minLength: 1, type: string}
+      images:
+        additionalProperties: {minLength: 1, type: string}
+        type: object
       is_demo: {type: boolean}
       is_invited: {type: boolean}
+      members_only: {type: boolean}
+      name: {minLength: 1, type: string}
       pages:
         additionalProperties: {minLength: 1, type: string}
         type: object
+      pages_html:
+        additionalProperties: {minLength: 1, type: string}
+        type: object
+      password_login: {type: boolean}
       registration: {$ref: RegistrationEnum}
+      rules:
+        items: {minLength: 1, type: string}
+        type: array
       sends_email: {type: boolean}
-    required: [is_demo, pages, registration, sends_email]
+      sso_name:
+        minLength: 1
+        type: [string, 'null']
+      tweet_length: {type: integer}
+    required: [accent, description, headline, images, is_demo, members_only, name, pages, pages_html, password_login, registration, rules, sends_email, sso_name, tweet_length]
     type: object
   Suggestion:
     properties:
@@ -3310,15 +4106,25 @@ schemas:
           - {type: 'null'}
         type: array
       ancestors_more: {type: boolean}
+      may_quote:
+        type: [boolean, 'null']
+      may_reply:
+        type: [boolean, 'null']
       more: {type: integer}
       next:
+        minLength: 1
+        type: [string, 'null']
+      quote_refusal:
         minLength: 1
         type: [string, 'null']
       replies:
         items: {$ref: Reply}
         type: array
+      reply_refusal:
+        minLength: 1
+        type: [string, 'null']
       tweet: {$ref: Tweet}
-    required: [ancestors, ancestors_more, next, replies, tweet]
+    required: [ancestors, ancestors_more, may_quote, may_reply, next, quote_refusal, replies, reply_refusal, tweet]
     type: object
   ThreadBody:
     additionalProperties: false
@@ -3412,9 +4218,11 @@ schemas:
         oneOf:
         - {$ref: Poll}
         - {type: 'null'}
+      quote_detached: {type: boolean}
       quote_of:
         minLength: 1
         type: [string, 'null']
+      quote_policy: {minLength: 1, type: string}
       quoted:
         oneOf:
         - {$ref: Quoted}
@@ -3425,16 +4233,19 @@ schemas:
       recipients:
         items: {$ref: Author}
         type: array
+      reply_policy: {minLength: 1, type: string}
       reposted: {type: boolean}
       reposted_by:
         oneOf:
         - {$ref: Author}
         - {type: 'null'}
       sensitive: {type: boolean}
+      uri: {minLength: 1, type: string}
+      url: {minLength: 1, type: string}
       user_id: {minLength: 1, type: string}
       visibility: {$ref: VisibilityEnum}
     required: [author, content, content_warning, created_at, edited_at, entities, id, imported, language, link_preview, media, num_likes, num_quotes, num_replies, num_reposts, parent_deleted, parent_id,
-      parent_name, parent_url, parent_user_id, poll, quote_of, sensitive, user_id, visibility]
+      parent_name, parent_url, parent_user_id, poll, quote_detached, quote_of, quote_policy, reply_policy, sensitive, user_id, visibility]
     type: object
   TweetAnswer:
     properties:
@@ -3519,6 +4330,7 @@ schemas:
     type: object
   User:
     properties:
+      administrator: {type: boolean}
       avatar_url:
         minLength: 1
         type: [string, 'null']
@@ -3527,6 +4339,8 @@ schemas:
       created_at: {format: date-time, type: string}
       display_name: {minLength: 1, type: string}
       email: {format: email, minLength: 1, type: string}
+      federates:
+        type: [boolean, 'null']
       fields:
         items: {$ref: ProfileField}
         type: array
@@ -3535,7 +4349,11 @@ schemas:
       header_url:
         minLength: 1
         type: [string, 'null']
+      hides_follows: {type: boolean}
       id: {minLength: 1, type: string}
+      last_tweeted_on:
+        format: date
+        type: [string, 'null']
       location: {type: string}
       locked: {type: boolean}
       messages_from: {minLength: 1, type: string}
@@ -3543,13 +4361,17 @@ schemas:
       num_followers: {type: integer}
       num_following: {type: integer}
       num_tweets: {type: integer}
+      quote_policy: {minLength: 1, type: string}
       relation:
         allOf:
         - {$ref: Relation}
+      renamed_at: {format: date-time, type: string}
+      reply_policy: {minLength: 1, type: string}
       suspended: {type: boolean}
+      url: {minLength: 1, type: string}
       username: {minLength: 1, type: string}
       website: {type: string}
-    required: [avatar_url, bio, bot, created_at, display_name, fields, header_url, id, location, locked, num_followers, num_following, num_tweets, username, website]
+    required: [avatar_url, bio, bot, created_at, display_name, fields, header_url, hides_follows, id, last_tweeted_on, location, locked, num_followers, num_following, num_tweets, username, website]
     type: object
   UserAnswer:
     properties:
@@ -3558,10 +4380,20 @@ schemas:
     type: object
   UserLookupAnswer:
     properties:
+      former_usernames:
+        additionalProperties: {minLength: 1, type: string}
+        type: object
       users:
         items: {$ref: Author}
         type: array
     required: [users]
+    type: object
+  UsernameBody:
+    additionalProperties: false
+    properties:
+      password: {maxLength: 512, minLength: 1, type: string, writeOnly: true}
+      username: {maxLength: 30, minLength: 1, type: string}
+    required: [username]
     type: object
   UsersAnswer:
     properties:
@@ -3573,6 +4405,9 @@ schemas:
         type: array
     required: [next, users]
     type: object
+  VerdictEnum:
+    enum: [show, hold, drop]
+    type: string
   Version:
     properties:
       content: {type: string}
@@ -3582,12 +4417,15 @@ schemas:
         type: array
       entities: {$ref: Entities}
       language: {type: string}
+      media:
+        items: {$ref: Attachment}
+        type: array
       poll_options:
         items: {minLength: 1, type: string}
         type: array
       sensitive: {type: boolean}
       written_at: {format: date-time, type: string}
-    required: [content, content_warning, descriptions, entities, language, poll_options, sensitive, written_at]
+    required: [content, content_warning, descriptions, entities, language, media, poll_options, sensitive, written_at]
     type: object
   VersionsAnswer:
     properties:
@@ -3619,4 +4457,10 @@ schemas:
       applications: {type: integer}
       reports: {type: integer}
     required: [appeals, applications, reports]
+    type: object
+  WaitingNotifications:
+    properties:
+      notifications: {type: integer}
+      requests: {type: integer}
+    required: [notifications, requests]
     type: object

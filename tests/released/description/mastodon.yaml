@@ -1,7 +1,20 @@
-# Written by `python -m tests.released.make e7013a62`. Do not edit.
+# Written by `python -m tests.released.make e3b9fbb3`. Do not edit.
 operations:
+  DELETE /api/v1/announcements/{id}/reactions/{name}:
+    authentication: ['write:favourites']
+    responses:
+      '200':
+        form 1: {}
   DELETE /api/v1/conversations/{id}:
     authentication: ['write:conversations']
+    responses:
+      '200':
+        form 1: {}
+  DELETE /api/v1/domain_blocks:
+    authentication: ['write:blocks']
+    parameters:
+      properties:
+        domain: {}
     responses:
       '200':
         form 1: {}
@@ -52,9 +65,17 @@ operations:
         form 1: {}
   DELETE /api/v1/statuses/{id}:
     authentication: ['write:statuses']
+    parameters:
+      properties:
+        delete_media: {type: boolean}
     responses:
       '200':
         form 1: {$ref: Status}
+  DELETE /api/v1/suggestions/{id}:
+    authentication: ['write:accounts']
+    responses:
+      '200':
+        form 1: {}
   DELETE /api/v2/filters/keywords/{id}:
     authentication: ['write:filters']
     responses:
@@ -115,6 +136,9 @@ operations:
               items: {type: string}
               type: array
             revocation_endpoint: {type: string}
+            revocation_endpoint_auth_methods_supported:
+              items: {type: string}
+              type: array
             scopes_supported:
               items: {type: string}
               type: array
@@ -122,6 +146,7 @@ operations:
             token_endpoint_auth_methods_supported:
               items: {type: string}
               type: array
+            userinfo_endpoint: {type: string}
           type: object
   GET /api/v1/accounts:
     authentication: ['read:accounts']
@@ -176,6 +201,7 @@ operations:
         limit: {type: integer}
         offset: {type: integer}
         q: {}
+        resolve: {type: boolean}
       required: [q]
     responses:
       '200':
@@ -239,6 +265,7 @@ operations:
     authentication: ['read:statuses']
     parameters:
       properties:
+        exclude_direct: {type: boolean}
         exclude_reblogs: {type: boolean}
         exclude_replies: {type: boolean}
         limit: {type: integer}
@@ -254,11 +281,11 @@ operations:
           items: {$ref: Status}
           type: array
   GET /api/v1/announcements:
-    authentication: [read]
+    authentication: [any scope]
     responses:
       '200':
         form 1:
-          items: {type: 'null'}
+          items: {$ref: Announcement}
           type: array
   GET /api/v1/apps/verify_credentials:
     authentication: [any scope]
@@ -318,10 +345,14 @@ operations:
           type: array
   GET /api/v1/domain_blocks:
     authentication: ['read:blocks']
+    parameters:
+      properties:
+        limit: {type: integer}
+        max_id: {type: integer}
     responses:
       '200':
         form 1:
-          items: {type: 'null'}
+          items: {type: string}
           type: array
   GET /api/v1/endorsements:
     authentication: ['read:accounts']
@@ -355,7 +386,7 @@ operations:
     responses:
       '200':
         form 1:
-          items: {type: 'null'}
+          items: {$ref: Tag}
           type: array
   GET /api/v1/filters:
     authentication: ['read:filters']
@@ -469,6 +500,13 @@ operations:
             content: {type: string}
             updated_at: {type: string}
           type: object
+  GET /api/v1/instance/languages:
+    authentication: [none]
+    responses:
+      '200':
+        form 1:
+          items: {$ref: Language}
+          type: array
   GET /api/v1/instance/peers:
     authentication: [none]
     responses:
@@ -476,6 +514,16 @@ operations:
         form 1:
           items: {type: 'null'}
           type: array
+  GET /api/v1/instance/privacy_policy:
+    authentication: [none]
+    responses:
+      '200':
+        form 1: {$ref: ExtendedDescription}
+        sample:
+          properties:
+            content: {type: string}
+            updated_at: {type: string}
+          type: object
   GET /api/v1/instance/rules:
     authentication: [none]
     responses:
@@ -483,6 +531,18 @@ operations:
         form 1:
           items: {$ref: Rule}
           type: array
+  GET /api/v1/instance/translation_languages:
+    authentication: [none]
+    responses:
+      '200':
+        form 1:
+          additionalProperties:
+            items: {type: string}
+            type: array
+          type: object
+        sample:
+          properties: {}
+          type: object
   GET /api/v1/lists:
     authentication: ['read:lists']
     responses:
@@ -528,7 +588,7 @@ operations:
     responses:
       '200':
         form 1:
-          items: {$ref: Account}
+          items: {$ref: MutedAccount}
           type: array
   GET /api/v1/notifications:
     authentication: ['read:notifications']
@@ -536,6 +596,7 @@ operations:
       properties:
         account_id: {type: integer}
         exclude_types: {type: array}
+        include_filtered: {type: boolean}
         limit: {type: integer}
         max_id: {type: integer}
         min_id: {type: integer}
@@ -546,17 +607,39 @@ operations:
         form 1:
           items: {$ref: Notification}
           type: array
-  GET /api/v1/notifications/requests:
+  GET /api/v1/notifications/policy:
     authentication: ['read:notifications']
     responses:
       '200':
+        form 1: {$ref: NotificationPolicyV1}
+  GET /api/v1/notifications/requests:
+    authentication: ['read:notifications']
+    parameters:
+      properties:
+        limit: {type: integer}
+        max_id: {type: integer}
+        min_id: {type: integer}
+        since_id: {type: integer}
+    responses:
+      '200':
         form 1:
-          items: {type: 'null'}
+          items: {$ref: NotificationRequest}
           type: array
+  GET /api/v1/notifications/requests/merged:
+    authentication: ['read:notifications']
+    responses:
+      '200':
+        form 1: {$ref: Merged}
+  GET /api/v1/notifications/requests/{id}:
+    authentication: ['read:notifications']
+    responses:
+      '200':
+        form 1: {$ref: NotificationRequest}
   GET /api/v1/notifications/unread_count:
     authentication: ['read:notifications']
     parameters:
       properties:
+        account_id: {type: integer}
         exclude_types: {type: array}
         limit: {type: integer}
         types: {type: array}
@@ -709,7 +792,7 @@ operations:
           items: {$ref: Account}
           type: array
   GET /api/v1/tags/{name}:
-    authentication: [read]
+    authentication: [any scope]
     responses:
       '200':
         form 1: {$ref: Tag}
@@ -761,6 +844,7 @@ operations:
         all: {type: array}
         any: {type: array}
         limit: {type: integer}
+        local: {type: boolean}
         max_id: {type: integer}
         min_id: {type: integer}
         none: {type: array}
@@ -773,7 +857,7 @@ operations:
           items: {$ref: Status}
           type: array
   GET /api/v1/trends:
-    authentication: [read]
+    authentication: [any scope]
     parameters:
       properties:
         limit: {type: integer}
@@ -792,13 +876,18 @@ operations:
           type: array
   GET /api/v1/trends/statuses:
     authentication: [none]
+    parameters:
+      properties:
+        access_token: {}
+        limit: {type: integer}
+        offset: {type: integer}
     responses:
       '200':
         form 1:
-          items: {type: 'null'}
+          items: {$ref: Status}
           type: array
   GET /api/v1/trends/tags:
-    authentication: [read]
+    authentication: [any scope]
     parameters:
       properties:
         limit: {type: integer}
@@ -966,6 +1055,7 @@ operations:
         account_id: {type: integer}
         exclude_types: {type: array}
         grouped_types: {type: array}
+        include_filtered: {type: boolean}
         limit: {type: integer}
         max_id: {type: integer}
         min_id: {type: integer}
@@ -974,11 +1064,16 @@ operations:
     responses:
       '200':
         form 1: {$ref: GroupedNotifications}
+  GET /api/v2/notifications/policy:
+    authentication: ['read:notifications']
+    responses:
+      '200':
+        form 1: {$ref: NotificationPolicy}
   GET /api/v2/notifications/unread_count:
     authentication: ['read:notifications']
     parameters:
       properties:
-        account_id: {}
+        account_id: {type: integer}
         exclude_types: {type: array}
         grouped_types: {type: array}
         limit: {type: integer}
@@ -1011,6 +1106,7 @@ operations:
         limit: {type: integer}
         offset: {type: integer}
         q: {}
+        resolve: {type: boolean}
         type:
           enum: [accounts, hashtags, statuses]
       required: [q]
@@ -1069,6 +1165,11 @@ operations:
   GET /oauth/authorize:
     authentication: [none]
     responses: {}
+  GET /oauth/userinfo:
+    authentication: [profile]
+    responses:
+      '200':
+        form 1: {$ref: UserInfo}
   PATCH /api/v1/accounts/update_credentials:
     authentication: ['write:accounts']
     parameters:
@@ -1087,11 +1188,42 @@ operations:
         source[language]: {}
         source[privacy]:
           enum: [direct, private, public, unlisted]
-        source[quote_policy]: {}
+        source[quote_policy]:
+          enum: [followers, nobody, public]
         source[sensitive]: {type: boolean}
     responses:
       '200':
         form 1: {$ref: CredentialAccount}
+  PATCH /api/v1/notifications/policy:
+    authentication: ['write:notifications']
+    parameters:
+      properties:
+        filter_new_accounts: {type: boolean}
+        filter_not_followers: {type: boolean}
+        filter_not_following: {type: boolean}
+        filter_private_mentions: {type: boolean}
+    responses:
+      '200':
+        form 1: {$ref: NotificationPolicyV1}
+  PATCH /api/v2/notifications/policy:
+    authentication: ['write:notifications']
+    parameters:
+      properties:
+        for_bots:
+          enum: [accept, drop, filter]
+        for_limited_accounts:
+          enum: [accept, drop, filter]
+        for_new_accounts:
+          enum: [accept, drop, filter]
+        for_not_followers:
+          enum: [accept, drop, filter]
+        for_not_following:
+          enum: [accept, drop, filter]
+        for_private_mentions:
+          enum: [accept, drop, filter]
+    responses:
+      '200':
+        form 1: {$ref: NotificationPolicy}
   POST /api/v1/accounts:
     authentication: ['write:accounts']
     parameters:
@@ -1117,6 +1249,10 @@ operations:
         form 1: {}
   POST /api/v1/accounts/{id}/follow:
     authentication: ['write:follows']
+    parameters:
+      properties:
+        notify: {type: boolean}
+        reblogs: {type: boolean}
     responses:
       '200':
         form 1: {$ref: Relationship}
@@ -1152,6 +1288,11 @@ operations:
     responses:
       '200':
         form 1: {$ref: Relationship}
+  POST /api/v1/accounts/{id}/unendorse:
+    authentication: ['write:accounts']
+    responses:
+      '200':
+        form 1: {$ref: Relationship}
   POST /api/v1/accounts/{id}/unfollow:
     authentication: ['write:follows']
     responses:
@@ -1162,6 +1303,16 @@ operations:
     responses:
       '200':
         form 1: {$ref: Relationship}
+  POST /api/v1/accounts/{id}/unpin:
+    authentication: ['write:accounts']
+    responses:
+      '200':
+        form 1: {$ref: Relationship}
+  POST /api/v1/announcements/{id}/dismiss:
+    authentication: ['write:accounts']
+    responses:
+      '200':
+        form 1: {}
   POST /api/v1/apps:
     authentication: [none]
     parameters:
@@ -1186,6 +1337,9 @@ operations:
         form 1: {$ref: Conversation}
   POST /api/v1/domain_blocks:
     authentication: ['write:blocks']
+    parameters:
+      properties:
+        domain: {}
     responses:
       '200':
         form 1: {}
@@ -1264,6 +1418,36 @@ operations:
     responses:
       '200':
         form 1: {}
+  POST /api/v1/notifications/requests/accept:
+    authentication: ['write:notifications']
+    parameters:
+      properties:
+        id:
+          items: {type: integer}
+          type: array
+    responses:
+      '200':
+        form 1: {}
+  POST /api/v1/notifications/requests/dismiss:
+    authentication: ['write:notifications']
+    parameters:
+      properties:
+        id:
+          items: {type: integer}
+          type: array
+    responses:
+      '200':
+        form 1: {}
+  POST /api/v1/notifications/requests/{id}/accept:
+    authentication: ['write:notifications']
+    responses:
+      '200':
+        form 1: {}
+  POST /api/v1/notifications/requests/{id}/dismiss:
+    authentication: ['write:notifications']
+    responses:
+      '200':
+        form 1: {}
   POST /api/v1/notifications/{id}/dismiss:
     authentication: ['write:notifications']
     responses:
@@ -1290,6 +1474,7 @@ operations:
         data[alerts][poll]: {type: boolean}
         data[alerts][quote]: {type: boolean}
         data[alerts][reblog]: {type: boolean}
+        data[alerts][status]: {type: boolean}
         data[alerts][update]: {type: boolean}
         data[policy]:
           enum: [all, followed, follower, none]
@@ -1310,6 +1495,7 @@ operations:
         account_id: {type: integer}
         category: {}
         comment: {}
+        forward: {type: boolean}
         rule_ids:
           items: {type: integer}
           type: array
@@ -1323,6 +1509,9 @@ operations:
     authentication: ['write:statuses']
     parameters:
       properties:
+        allowed_mentions:
+          items: {type: integer}
+          type: array
         in_reply_to_id: {type: integer}
         language: {}
         media_ids:
@@ -1368,7 +1557,7 @@ operations:
     authentication: ['write:statuses']
     responses:
       '200':
-        form 1: {}
+        form 1: {$ref: Status}
   POST /api/v1/statuses/{id}/reblog:
     authentication: ['write:statuses']
     parameters:
@@ -1500,6 +1689,16 @@ operations:
       '200':
         form 1: {$ref: Token}
         form 2: {$ref: OAuthError}
+  POST /oauth/userinfo:
+    authentication: [profile]
+    responses:
+      '200':
+        form 1: {$ref: UserInfo}
+  PUT /api/v1/announcements/{id}/reactions/{name}:
+    authentication: ['write:favourites']
+    responses:
+      '200':
+        form 1: {}
   PUT /api/v1/filters/{id}:
     authentication: ['write:filters']
     parameters:
@@ -1530,6 +1729,17 @@ operations:
     responses:
       '200':
         form 1: {$ref: MediaAttachment}
+  PUT /api/v1/notifications/policy:
+    authentication: ['write:notifications']
+    parameters:
+      properties:
+        filter_new_accounts: {type: boolean}
+        filter_not_followers: {type: boolean}
+        filter_not_following: {type: boolean}
+        filter_private_mentions: {type: boolean}
+    responses:
+      '200':
+        form 1: {$ref: NotificationPolicyV1}
   PUT /api/v1/push/subscription:
     authentication: [push]
     parameters:
@@ -1541,6 +1751,7 @@ operations:
         data[alerts][poll]: {type: boolean}
         data[alerts][quote]: {type: boolean}
         data[alerts][reblog]: {type: boolean}
+        data[alerts][status]: {type: boolean}
         data[alerts][update]: {type: boolean}
         data[policy]:
           enum: [all, followed, follower, none]
@@ -1573,6 +1784,7 @@ operations:
         poll[hide_totals]: {type: boolean}
         poll[multiple]: {type: boolean}
         poll[options]: {type: array}
+        quote_approval_policy: {}
         sensitive: {type: boolean}
         spoiler_text: {}
         status: {}
@@ -1581,9 +1793,12 @@ operations:
         form 1: {$ref: Status}
   PUT /api/v1/statuses/{id}/interaction_policy:
     authentication: ['write:statuses']
+    parameters:
+      properties:
+        quote_approval_policy: {}
     responses:
       '200':
-        form 1: {}
+        form 1: {$ref: Status}
   PUT /api/v2/filters/keywords/{id}:
     authentication: ['write:filters']
     parameters:
@@ -1609,6 +1824,25 @@ operations:
     responses:
       '200':
         form 1: {$ref: Filter}
+  PUT /api/v2/notifications/policy:
+    authentication: ['write:notifications']
+    parameters:
+      properties:
+        for_bots:
+          enum: [accept, drop, filter]
+        for_limited_accounts:
+          enum: [accept, drop, filter]
+        for_new_accounts:
+          enum: [accept, drop, filter]
+        for_not_followers:
+          enum: [accept, drop, filter]
+        for_not_following:
+          enum: [accept, drop, filter]
+        for_private_mentions:
+          enum: [accept, drop, filter]
+    responses:
+      '200':
+        form 1: {$ref: NotificationPolicy}
 schemas:
   Account:
     properties:
@@ -1636,7 +1870,10 @@ schemas:
       hide_collections: {type: boolean}
       id: {type: string}
       indexable: {type: boolean}
-      last_status_at: {type: 'null'}
+      last_status_at:
+        anyOf:
+        - {type: string}
+        - {type: 'null'}
       locked: {type: boolean}
       noindex: {type: boolean}
       note: {type: string}
@@ -1649,6 +1886,36 @@ schemas:
       username: {type: string}
     required: [acct, avatar, avatar_static, bot, created_at, discoverable, display_name, emojis, fields, followers_count, following_count, group, header, header_static, hide_collections, id, indexable,
       last_status_at, locked, noindex, note, roles, statuses_count, uri, url, username]
+    type: object
+  Announcement:
+    properties:
+      all_day: {type: boolean}
+      content: {type: string}
+      emojis:
+        items: {type: 'null'}
+        type: array
+      ends_at:
+        anyOf:
+        - {type: string}
+        - {type: 'null'}
+      id: {type: string}
+      mentions:
+        items: {type: 'null'}
+        type: array
+      published_at: {type: string}
+      reactions:
+        items: {type: 'null'}
+        type: array
+      read: {type: boolean}
+      starts_at: {type: string}
+      statuses:
+        items: {type: 'null'}
+        type: array
+      tags:
+        items: {type: 'null'}
+        type: array
+      updated_at: {type: string}
+    required: [all_day, content, emojis, ends_at, id, mentions, published_at, reactions, read, starts_at, statuses, tags, updated_at]
     type: object
   Application:
     properties:
@@ -1690,7 +1957,7 @@ schemas:
       timelines_access:
         additionalProperties:
           additionalProperties:
-            enum: [public, disabled]
+            enum: [public, authenticated, disabled]
           type: object
         type: object
       translation:
@@ -1767,7 +2034,10 @@ schemas:
       hide_collections: {type: boolean}
       id: {type: string}
       indexable: {type: boolean}
-      last_status_at: {type: 'null'}
+      last_status_at:
+        anyOf:
+        - {type: string}
+        - {type: 'null'}
       locked: {type: boolean}
       noindex: {type: boolean}
       note: {type: string}
@@ -1891,6 +2161,12 @@ schemas:
         type: array
     required: [accounts, notification_groups, statuses]
     type: object
+  Icon:
+    properties:
+      size: {type: string}
+      src: {type: string}
+    required: [size, src]
+    type: object
   Instance:
     properties:
       api_versions:
@@ -1901,7 +2177,7 @@ schemas:
       description: {type: string}
       domain: {type: string}
       icon:
-        items: {type: 'null'}
+        items: {$ref: Icon}
         type: array
       languages:
         items: {type: string}
@@ -1959,6 +2235,12 @@ schemas:
       keyword: {type: string}
       whole_word: {type: boolean}
     required: [id, keyword, whole_word]
+    type: object
+  Language:
+    properties:
+      code: {type: string}
+      name: {type: string}
+    required: [code, name]
     type: object
   Limits:
     properties:
@@ -2028,12 +2310,64 @@ schemas:
       username: {type: string}
     required: [acct, id, url, username]
     type: object
+  Merged:
+    properties:
+      merged: {type: boolean}
+    required: [merged]
+    type: object
   Meta:
     properties:
       focus: {$ref: Focus}
       original: {$ref: Size}
       small: {$ref: Size}
     required: [focus, original, small]
+    type: object
+  MutedAccount:
+    properties:
+      acct: {type: string}
+      avatar: {type: string}
+      avatar_static: {type: string}
+      bot: {type: boolean}
+      created_at: {type: string}
+      discoverable:
+        anyOf:
+        - {type: boolean}
+        - {type: 'null'}
+      display_name: {type: string}
+      emojis:
+        items: {type: 'null'}
+        type: array
+      fields:
+        items: {$ref: Field}
+        type: array
+      followers_count: {type: integer}
+      following_count: {type: integer}
+      group: {type: boolean}
+      header: {type: string}
+      header_static: {type: string}
+      hide_collections: {type: boolean}
+      id: {type: string}
+      indexable: {type: boolean}
+      last_status_at:
+        anyOf:
+        - {type: string}
+        - {type: 'null'}
+      locked: {type: boolean}
+      mute_expires_at:
+        anyOf:
+        - {type: string}
+        - {type: 'null'}
+      noindex: {type: boolean}
+      note: {type: string}
+      roles:
+        items: {type: 'null'}
+        type: array
+      statuses_count: {type: integer}
+      uri: {type: string}
+      url: {type: string}
+      username: {type: string}
+    required: [acct, avatar, avatar_static, bot, created_at, discoverable, display_name, emojis, fields, followers_count, following_count, group, header, header_static, hide_collections, id, indexable,
+      last_status_at, locked, mute_expires_at, noindex, note, roles, statuses_count, uri, url, username]
     type: object
   NodeInfo:
     properties:
@@ -2046,7 +2380,7 @@ schemas:
         type: object
       openRegistrations: {type: boolean}
       protocols:
-        items: {type: 'null'}
+        items: {type: string}
         type: array
       services:
         additionalProperties:
@@ -2070,6 +2404,7 @@ schemas:
     properties:
       account: {$ref: Account}
       created_at: {type: string}
+      filtered: {type: boolean}
       group_key: {type: string}
       id: {type: string}
       status: {$ref: Status}
@@ -2091,6 +2426,38 @@ schemas:
       type: {type: string}
     required: [group_key, latest_page_notification_at, most_recent_notification_id, notifications_count, page_max_id, page_min_id, sample_account_ids, type]
     type: object
+  NotificationPolicy:
+    properties:
+      for_limited_accounts: {type: string}
+      for_new_accounts: {type: string}
+      for_not_followers: {type: string}
+      for_not_following: {type: string}
+      for_private_mentions: {type: string}
+      summary: {$ref: PolicySummary}
+    required: [for_limited_accounts, for_new_accounts, for_not_followers, for_not_following, for_private_mentions, summary]
+    type: object
+  NotificationPolicyV1:
+    properties:
+      filter_new_accounts: {type: boolean}
+      filter_not_followers: {type: boolean}
+      filter_not_following: {type: boolean}
+      filter_private_mentions: {type: boolean}
+      summary: {$ref: PolicySummary}
+    required: [filter_new_accounts, filter_not_followers, filter_not_following, filter_private_mentions, summary]
+    type: object
+  NotificationRequest:
+    properties:
+      account: {$ref: Account}
+      created_at: {type: string}
+      id: {type: string}
+      last_status:
+        anyOf:
+        - {$ref: Status}
+        - {type: 'null'}
+      notifications_count: {type: string}
+      updated_at: {type: string}
+    required: [account, created_at, id, last_status, notifications_count, updated_at]
+    type: object
   OAuthError:
     properties:
       error: {type: string}
@@ -2105,6 +2472,12 @@ schemas:
         enum: [followed]
       title: {type: string}
     required: [exclusive, id, replies_policy, title]
+    type: object
+  PolicySummary:
+    properties:
+      pending_notifications_count: {type: integer}
+      pending_requests_count: {type: integer}
+    required: [pending_notifications_count, pending_requests_count]
     type: object
   Poll:
     properties:
@@ -2205,7 +2578,7 @@ schemas:
         - {type: 'null'}
       quoted_status_id: {type: string}
       state:
-        enum: [accepted, deleted]
+        enum: [accepted, deleted, revoked]
     required: [state]
     type: object
   QuoteApproval:
@@ -2214,7 +2587,7 @@ schemas:
         items: {type: string}
         type: array
       current_user:
-        enum: [automatic, denied]
+        enum: [automatic, denied, unknown]
       manual:
         items: {type: 'null'}
         type: array
@@ -2372,8 +2745,7 @@ schemas:
       note: {type: string}
       privacy:
         enum: [public, unlisted, private, direct]
-      quote_policy:
-        enum: [public]
+      quote_policy: {type: string}
       sensitive: {type: boolean}
     required: [attribution_domains, discoverable, fields, follow_requests_count, hide_collections, indexable, language, note, privacy, quote_policy, sensitive]
     type: object
@@ -2488,6 +2860,10 @@ schemas:
         anyOf:
         - {$ref: PollParams}
         - {type: 'null'}
+      quote_approval_policy:
+        anyOf:
+        - {type: string}
+        - {type: 'null'}
       quoted_status_id:
         anyOf:
         - {type: string}
@@ -2498,7 +2874,7 @@ schemas:
       text: {type: string}
       visibility:
         enum: [public, unlisted, private, direct]
-    required: [idempotency, in_reply_to_id, language, media_ids, poll, quoted_status_id, scheduled_at, sensitive, spoiler_text, text, visibility]
+    required: [idempotency, in_reply_to_id, language, media_ids, poll, quote_approval_policy, quoted_status_id, scheduled_at, sensitive, spoiler_text, text, visibility]
     type: object
   StatusSource:
     properties:
@@ -2548,6 +2924,16 @@ schemas:
       scope: {type: string}
       token_type: {type: string}
     required: [access_token, created_at, scope, token_type]
+    type: object
+  UserInfo:
+    properties:
+      iss: {type: string}
+      name: {type: string}
+      picture: {type: string}
+      preferred_username: {type: string}
+      profile: {type: string}
+      sub: {type: string}
+    required: [iss, name, picture, preferred_username, profile, sub]
     type: object
   WebPushSubscription:
     properties:

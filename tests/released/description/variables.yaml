@@ -1,14 +1,16 @@
-# Written by `python -m tests.released.make e7013a62`. Do not edit.
+# Written by `python -m tests.released.make e3b9fbb3`. Do not edit.
 compose:
   ALLOWED_HOSTS: {}
   ELASTIC_PASSWORD: {required: true}
   EMAIL_FROM: {}
   EMAIL_URL: {}
+  FEDERATION: {}
   GRPC_TOKEN_KEYS: {required: true}
   HTTPS_LISTEN: {}
   HTTP_LISTEN: {}
   JWT_SIGNING_KEY: {required: true}
   JWT_VERIFYING_KEY: {required: true}
+  OIDC_CLIENT_SECRET: {}
   POSTGRES_PASSWORD: {required: true}
   RABBITMQ_PASSWORD: {required: true}
   REDIS_MAXMEMORY: {}
@@ -34,6 +36,7 @@ settings:
   APPLICATION_RATE: {}
   APP_RATE: {}
   ARCHIVES_DATABASE_URL: {}
+  BACKUP_DIR: {}
   CONFIRM_ACCOUNT_RATE: {}
   CONFIRM_RATE: {}
   CORS_ALLOWED_ORIGINS: {}
@@ -45,6 +48,8 @@ settings:
     accepts: ['postgres://a/db', 'postgresql://a:1,b:2/db?sslmode=require', 'sqlite:///db']
     required in: [production, production in one process, production for the feed alone]
   DATA_DIR: {}
+  DEMO_LOGINS:
+    accepts: ['0', '1', 'true', 'false', 'on', 'off']
   ELASTICSEARCH_INDEX: {}
   ELASTICSEARCH_SHARDS:
     accepts: ['1']
@@ -54,6 +59,11 @@ settings:
   EMAIL_FROM: {}
   EMAIL_URL:
     accepts: ['smtp://a', 'smtp+tls://a:1', 'smtps://a']
+  FEDERATION:
+    accepts: ['off', open, listed]
+  FEDERATION_DATABASE_URL: {}
+  FEDERATION_MEDIA_GB:
+    accepts: ['0', '0.5', '1', '3600', '65535', '1000000', '9223372036854775807']
   FEED_DATABASE_URL: {}
   FEED_GRPC: {}
   FEED_GRPC_LISTEN: {}
@@ -88,12 +98,15 @@ settings:
     accepts: [line, json]
   LOG_LEVEL:
     accepts: [CRITICAL, FATAL, ERROR, WARN, WARNING, INFO, DEBUG, NOTSET]
+  LOOKUP_RATE: {}
   MAX_FOLLOWING:
     accepts: ['-1', '0', '1', '3600', '65535', '1000000', '9223372036854775807']
   MEDIA_DATABASE_URL: {}
   MEDIA_DIR: {}
   MEDIA_GRPC: {}
   MEDIA_GRPC_LISTEN: {}
+  MEMBERS_ONLY:
+    accepts: ['0', '1', 'true', 'false', 'on', 'off']
   MODERATION_DATABASE_URL: {}
   MONITOR_LISTEN: {}
   NOTIFICATIONS_DATABASE_URL: {}
@@ -103,12 +116,23 @@ settings:
     accepts: ['0', '1', '3600', '65535', '1000000', '9223372036854775807']
   OAUTH_PASSWORD_GRANT:
     accepts: ['0', '1', 'true', 'false', 'on', 'off']
+  OIDC_CLIENT_ID: {}
+  OIDC_CLIENT_SECRET: {}
+  OIDC_ISSUER: {}
+  OIDC_MEMBERS: {}
+  OIDC_MODERATORS: {}
+  OIDC_NAME: {}
+  OIDC_SCOPES: {}
+  OIDC_SESSION_DAYS:
+    accepts: ['1', '3600']
   OTEL_EXPORTER_OTLP_ENDPOINT: {}
   OTEL_SERVICE_NAME: {}
   OTEL_TRACES_SAMPLER_ARG:
     accepts: ['-1', '0', '0.5', '1', '3600', '65535', '1000000', '9223372036854775807']
   OUTGOING_ALLOW: {}
   OUTGOING_DENY: {}
+  PASSWORD_LOGIN:
+    accepts: ['0', '1', 'true', 'false', 'on', 'off']
   PORT:
     accepts: ['0', '1', '3600', '65535']
   PRIVACY:
@@ -142,6 +166,8 @@ settings:
   SEARCH_GRPC: {}
   SEARCH_GRPC_LISTEN: {}
   SEARCH_RATE: {}
+  SECOND_FACTOR:
+    accepts: ['0', '1', 'true', 'false', 'on', 'off']
   SECRET_KEY:
     required in: [production, production in one process, production for the feed alone]
   SECURE_HSTS_INCLUDE_SUBDOMAINS:
@@ -162,6 +188,8 @@ settings:
   TWEETS_DATABASE_URL: {}
   TWEETS_GRPC: {}
   TWEETS_GRPC_LISTEN: {}
+  TWEET_LENGTH:
+    accepts: []
   TWEET_RATE: {}
   USERS_GRPC:
     accepts: ['a:1', 'ipv4:127.0.0.1:1,127.0.0.1:2', 'dns:///a:1', 'unix:a']
