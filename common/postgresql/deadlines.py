@@ -9,9 +9,10 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 
 _CONNECT_SECONDS = 5.0
-# A process with a deadline uses this shorter timeout, because other requests may wait for the
-# thread.
+# A process with a deadline uses a shorter timeout, because other requests may wait for the thread.
 _SERVER_CONNECT_SECONDS = 2.0
+# That timeout grows with the deadline, which an operator raises when the machine is slow.
+_CONNECT_SHARE_OF_DEADLINE = 0.4
 
 _process_deadline: float | None = None
 _block_deadline: ContextVar[float | None] = ContextVar("deadline", default=None)
@@ -33,7 +34,8 @@ def while_connecting() -> Iterator[None]:
     """Sets the deadline for opening or checking a connection."""
     limit = _CONNECT_SECONDS
     if _process_deadline is not None:
-        limit = min(_process_deadline, _SERVER_CONNECT_SECONDS)
+        wanted = max(_SERVER_CONNECT_SECONDS, _process_deadline * _CONNECT_SHARE_OF_DEADLINE)
+        limit = min(limit, _process_deadline, wanted)
     token = _block_deadline.set(limit)
     try:
         yield

@@ -163,3 +163,15 @@ def test_a_commit_ends_at_the_deadline(connection: DatabaseWrapper, proxy: Proxy
 
     with pytest.raises(OperationalError, match="did not answer within"):
         connection.commit()
+
+
+@pytest.mark.parametrize(
+    ("deadline", "timeout"), [(None, 5), (0.5, 0.5), (3, 2), (5, 2), (10, 4), (15, 5), (3600, 5)]
+)
+def test_a_longer_deadline_allows_more_time_to_connect(
+    deadline: float | None, timeout: float
+) -> None:
+    deadlines.set_for_process(deadline)
+
+    with deadlines.while_connecting():
+        assert deadlines.seconds() == timeout
