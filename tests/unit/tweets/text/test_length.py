@@ -1,6 +1,8 @@
 """A tweet's length is the sum of twitter-text's weights."""
 
 import string
+import sys
+from types import FrameType
 
 import pytest
 from hypothesis import given
@@ -165,10 +167,36 @@ def test_time_is_linear_in_the_length(start: str, unit: str) -> None:
     assert_linear(measure, lambda length: (start + unit * length)[:length])
 
 
-@pytest.mark.parametrize("content", ["a." * 30_000, "é" * 60_000, "👩" * 4001])
-def test_a_text_of_over_4000_characters_is_refused_without_parsing(content: str) -> None:
-    with pytest.raises(Invalid, match=r"characters long$"):
-        check_content(content)
+def trace_refusal(content: str) -> tuple[str, list[str]]:
+    """Returns the error of `check_content`, and the texts that it has passed to `measure`."""
+    parsed_texts = []
+
+    def record(frame: FrameType, event: str, _: object) -> None:
+        if event == "call" and frame.f_code is measure.__code__:
+            parsed_texts.append(frame.f_locals["content"])
+
+    sys.setprofile(record)
+    try:
+        with pytest.raises(Invalid) as refusal:
+            check_content(content)
+    finally:
+        sys.setprofile(None)
+    return str(refusal.value), parsed_texts
+
+
+@pytest.mark.parametrize(("unit", "count"), [("a.", 30_000), ("é", 60_000), ("👩", 4001)])
+def test_a_text_of_over_4000_characters_is_refused_without_parsing(unit: str, count: int) -> None:
+    error, parsed_texts = trace_refusal(unit * count)
+
+    assert error.endswith("must be at most 280 characters long")
+    assert not any(parsed_texts)
+
+
+def test_a_text_of_4000_characters_is_parsed_and_refused_with_its_length() -> None:
+    error, parsed_texts = trace_refusal("👩" * 4000)
+
+    assert error.endswith("it counts 8000")
+    assert "👩" * 4000 in parsed_texts
 
 
 def test_a_long_chain_of_dots_is_no_link() -> None:
