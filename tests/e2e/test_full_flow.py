@@ -17,7 +17,7 @@ from tests.support.features.people import (
 )
 from tests.support.features.search import INDEX
 
-pytestmark = pytest.mark.e2e
+pytestmark = [pytest.mark.e2e, pytest.mark.core]
 
 
 async def test_tweet_appears_in_follower_feed(

@@ -10,7 +10,7 @@ from grpc_services.generated.tweet_service_pb2_grpc import TweetStub
 from tests.support.features.people import Member, expect, follow, post_tweet, register
 from tests.support.servers.system import System
 
-pytestmark = pytest.mark.integration
+pytestmark = [pytest.mark.integration, pytest.mark.core]
 
 
 async def _read_feed(http: AsyncClient, reader: Member, **query: Any) -> dict[str, Any]:

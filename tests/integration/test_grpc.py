@@ -19,7 +19,7 @@ from tests.support.clients import Query
 from tests.support.features.people import Member, expect, follow, post_tweet, register, unique_word
 from tests.support.servers.system import System
 
-pytestmark = pytest.mark.integration
+pytestmark = [pytest.mark.integration, pytest.mark.core]
 
 
 async def test_get_user_grpc(user_service: UserStub, alice: Member) -> None:

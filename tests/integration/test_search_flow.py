@@ -9,7 +9,7 @@ from common.ids import new_id
 from tests.support.features.people import Member, expect, post_tweet, unique_word
 from tests.support.features.search import INDEX
 
-pytestmark = pytest.mark.integration
+pytestmark = [pytest.mark.integration, pytest.mark.core]
 
 Put = Callable[..., str]
 

@@ -8,7 +8,7 @@ from grpc_services.generated.user_service_pb2_grpc import UserStub
 from tests.support.clients import Query, Queue
 from tests.support.features.people import Member, expect, post_tweet
 
-pytestmark = pytest.mark.integration
+pytestmark = [pytest.mark.integration, pytest.mark.core]
 
 
 async def test_create_tweet_persists_to_db(

@@ -12,7 +12,7 @@ from tests.support.clients import Query
 from tests.support.factories import RegistrationFactory
 from tests.support.features.people import Member, expect, follow, register
 
-pytestmark = pytest.mark.integration
+pytestmark = [pytest.mark.integration, pytest.mark.core]
 
 
 async def test_user_registration_persists_to_db(http: AsyncClient, accounts_db: Query) -> None:

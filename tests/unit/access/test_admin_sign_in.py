@@ -48,6 +48,7 @@ def test_outside_production_a_password_is_enough(root: User) -> None:
     assert sign_in(Client())
 
 
+@pytest.mark.core
 @pytest.mark.usefixtures("enforced")
 def test_in_production_a_password_alone_is_refused(root: User) -> None:
     assert not sign_in(Client())

@@ -57,6 +57,7 @@ def tweet(bob: User) -> Tweet:
 # Late writes
 
 
+@pytest.mark.core
 def test_rows_written_with_a_token_after_the_deletion_are_removed(
     alice: User, tweet: Tweet, drain: Drain
 ) -> None:
@@ -68,6 +69,7 @@ def test_rows_written_with_a_token_after_the_deletion_are_removed(
     assert_only(tweet)
 
 
+@pytest.mark.core
 def test_events_handled_twice_remove_rows_once(alice: User, tweet: Tweet, drain: Drain) -> None:
     accounts.delete_user(user_id=alice.id)
     write_something(alice, tweet)

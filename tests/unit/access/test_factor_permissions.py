@@ -35,6 +35,7 @@ class FactorScenario(Scenario):
         return super().body(call, role, refresh)
 
 
+@pytest.mark.core
 @pytest.mark.usefixtures("db", "empty_redis")
 @pytest.mark.parametrize(
     ("minutes_since_factor", "table"),

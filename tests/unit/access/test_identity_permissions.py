@@ -72,6 +72,7 @@ class OmittingScenario(LinkedScenario):
         return json.dumps(fields)
 
 
+@pytest.mark.core
 def test_the_former_password_of_a_linked_member_opens_nothing() -> None:
     assert answers(rows(WITH_PASSWORD), LinkedScenario().ask) == rows(WITH_PASSWORD)
 

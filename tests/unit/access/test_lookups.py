@@ -37,6 +37,7 @@ def test_users_come_once_and_in_the_order_given(
     assert usernames(api.get("/users")) == []
 
 
+@pytest.mark.core
 def test_a_username_does_not_find_a_blocker(
     sign_in: SignIn, alice: User, bob: User, carol: User
 ) -> None:

@@ -132,6 +132,7 @@ def test_a_stranger_cannot_tell_whether_a_user_or_tweet_exists(values: dict[str,
     assert request_all(Client(), unknown) == request_all(Client(), values)
 
 
+@pytest.mark.core
 @pytest.mark.usefixtures("provider")
 def test_only_the_listed_routes_serve_a_stranger(values: dict[str, str]) -> None:
     outcomes = request_all(Client(), values)
@@ -173,6 +174,7 @@ def list_operations() -> list[Operation[Any, Any]]:
     return [operation for service in GRPC_SERVICE_NAMES for operation in operations_of(service)]
 
 
+@pytest.mark.core
 def test_only_the_listed_operations_are_for_strangers() -> None:
     names = {operation.name for operation in list_operations() if operation.is_for_strangers}
 

@@ -114,6 +114,7 @@ def methods(route: str, view: Any) -> set[str]:
     return {"GET"} if view_class is None else {m for m in METHODS if hasattr(view_class, m.lower())}
 
 
+@pytest.mark.core
 def test_every_route_and_method_has_a_row_and_every_row_exists() -> None:
     answered = {
         f"{method} {route}" for route, view in routes().items() for method in methods(route, view)
@@ -361,6 +362,7 @@ def revoke() -> None:
     revocations.reset()
 
 
+@pytest.mark.core
 def test_the_api_answers_as_the_table_says(scenario: Scenario, settings: Settings) -> None:
     settings.ADMIN_TWO_FACTOR = True
     assert answers(API, scenario.ask) == API

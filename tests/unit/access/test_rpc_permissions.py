@@ -62,6 +62,7 @@ def rpcs() -> dict[str, tuple[str, MethodDescriptor]]:
     }
 
 
+@pytest.mark.core
 def test_every_rpc_has_a_row_and_every_row_exists() -> None:
     assert set(rpcs()) == set(RPC)
 
@@ -81,6 +82,7 @@ def grpc_channels(transactional_db: None, settings: Any) -> Iterator[dict[str, g
         yield channels
 
 
+@pytest.mark.core
 def test_every_rpc_answers_as_the_table_says(grpc_channels: dict[str, grpc.Channel]) -> None:
     scenario = Scenario()
     found = {

@@ -382,6 +382,7 @@ def join(signs: Sequence[str]) -> str:
     return signs[0] if len(signs[0]) > 1 and len(set(signs)) == 1 else "".join(signs)
 
 
+@pytest.mark.core
 def test_every_surface_shows_whom_the_table_names(
     db: None, sign_in: SignIn, clean_index: None
 ) -> None:

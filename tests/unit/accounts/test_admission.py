@@ -24,6 +24,7 @@ def moderator(db):
     return CaseAdminClient(make_moderator("mona"), 0).client
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("registration", ["closed", "approval"])
 def test_an_invitation_admits_as_many_people_as_it_says(api, db, settings, registration):
     settings.REGISTRATION = registration

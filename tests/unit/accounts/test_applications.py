@@ -44,6 +44,7 @@ def decide_all(action: str, permission: str = "change_application") -> str:
     return client.post(QUEUE, form, follow=True).content.decode()
 
 
+@pytest.mark.core
 def test_a_closed_site_lets_only_its_members_in(
     api: APIClient, alice: User, settings: Settings
 ) -> None:
@@ -70,6 +71,7 @@ def test_an_application_needs_a_reason_and_a_free_name() -> None:
     assert_refused(apply("DORA"), 409, "username")
 
 
+@pytest.mark.core
 def test_approved_accounts_get_a_mail_and_log_in(api: APIClient) -> None:
     apply(), apply("emil")
 

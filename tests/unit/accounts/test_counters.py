@@ -44,6 +44,7 @@ def test_drift_is_found_page_by_page(db: None) -> None:
     assert pages == 3
 
 
+@pytest.mark.core
 def test_a_repair_corrects_the_wrong_counters_only(alice: User, bob: User, carol: User) -> None:
     FollowFactory.create(follower=bob, following=alice)
     User.objects.filter(id=alice.id).update(num_followers=5, num_following=2)
@@ -78,6 +79,7 @@ def test_a_batch_is_one_statement(alice: User, bob: User, django_assert_num_quer
 numbers = st.integers(0, 11)
 
 
+@pytest.mark.core
 @given(batches=st.lists(st.lists(numbers, max_size=8), max_size=8))
 def test_each_key_counts_once_in_any_batches(db: None, batches: list[list[int]]) -> None:
     User.objects.all().delete()

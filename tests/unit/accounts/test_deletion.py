@@ -55,6 +55,7 @@ def test_the_request_does_not_wait_for_the_lock_of_a_follower(alice: User, bob: 
     assert not User.objects.filter(id=alice.id).exists()
 
 
+@pytest.mark.core
 def test_follows_are_removed_in_batches_with_exact_counters_after_each(
     alice: User, monkeypatch: pytest.MonkeyPatch
 ) -> None:

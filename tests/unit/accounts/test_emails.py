@@ -54,6 +54,7 @@ def forget(email: str) -> str:
     return deliver()[email]
 
 
+@pytest.mark.core
 def test_a_confirmed_address_resets_the_password_and_cannot_be_released() -> None:
     dora = register()
     link = link_in(deliver()[DORA])
@@ -119,6 +120,7 @@ def test_an_undeliverable_address_gets_no_mail_and_delays_none(name: str) -> Non
     assert not QueuedMail.objects.exists()
 
 
+@pytest.mark.core
 @pytest.mark.in_process  # reads the mails of this process
 def test_a_change_tells_the_old_address_and_voids_its_links(
     api: APIClient, alice: User, sign_in: SignIn

@@ -22,6 +22,7 @@ def find(client: APIClient, q: str, **query: Any) -> list[str]:
     ]
 
 
+@pytest.mark.core
 def test_the_followed_come_first_then_the_exact_and_the_popular(
     sign_in: SignIn, alice: User
 ) -> None:

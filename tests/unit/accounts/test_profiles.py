@@ -88,6 +88,7 @@ def test_a_signed_in_viewer_sees_the_relation_to_a_user(
     assert (seen["following"], seen["followed_by"]) == (False, True)
 
 
+@pytest.mark.core
 def test_only_the_account_itself_sees_its_email(sign_in: SignIn, alice: User, bob: User) -> None:
     assert sign_in(alice).get("/users/me").json()["user"]["email"] == "alice@example.com"
     assert "email" not in sign_in(bob).get("/users/alice").json()["user"]
@@ -114,6 +115,7 @@ def test_a_bad_token_is_refused_where_none_is_required(api: APIClient, alice: Us
 # Editing
 
 
+@pytest.mark.core
 def test_a_profile_is_edited_field_by_field(sign_in: SignIn, alice: User) -> None:
     client = sign_in(alice)
     client.patch("/users/me", {"display_name": "  Alice  "})
@@ -260,6 +262,7 @@ def test_limits_count_characters_and_not_bytes(sign_in: SignIn, alice: User) -> 
 # Deleting
 
 
+@pytest.mark.core
 def test_a_deletion_removes_the_follows_from_all_counters(
     sign_in: SignIn, alice: User, bob: User, carol: User, drain: Drain
 ) -> None:
@@ -275,6 +278,7 @@ def test_a_deletion_removes_the_follows_from_all_counters(
     assert list(counters) == [(0, 1), (1, 0)]
 
 
+@pytest.mark.core
 def test_a_deleted_account_is_gone_for_everyone(
     api: APIClient, sign_in: SignIn, alice: User
 ) -> None:
@@ -292,6 +296,7 @@ def test_a_deletion_publishes_an_event(sign_in: SignIn, alice: User) -> None:
     assert event_body()["id"] == str(alice.id)
 
 
+@pytest.mark.core
 def test_a_deletion_requires_the_password(sign_in: SignIn, alice: User) -> None:
     assert_refused(sign_in(alice).delete("/users/me", {"password": "pass124"}), 403, "password")
     assert User.objects.filter(id=alice.id).exists()
@@ -334,6 +339,7 @@ def test_the_token_of_a_deleted_account_is_refused(
 # Suspending
 
 
+@pytest.mark.core
 def test_an_account_is_hidden_until_it_is_restored(api: APIClient, alice: User) -> None:
     services.suspend(user_id=alice.id)
     assert_refused(api.get(f"/users/{alice.id}"), 404)

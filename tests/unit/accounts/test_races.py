@@ -33,6 +33,7 @@ def unfollows(follower: User, following: User) -> Callable[[], Any]:
     return partial(services.unfollow, follower_id=follower.id, following_id=following.id)
 
 
+@pytest.mark.core
 def test_50_concurrent_follows_of_one_pair_write_one(alice: User, bob: User) -> None:
     outcomes = run_concurrently([follows(bob, alice)] * 50)
     assert len({follow.id for follow in outcomes}) == 1
@@ -73,6 +74,7 @@ def test_50_opposite_follows_do_not_deadlock(alice: User, bob: User) -> None:
     assert_counters_equal_rows()
 
 
+@pytest.mark.core
 def test_50_follows_and_unfollows_of_many_pairs_leave_exact_counters() -> None:
     users = UserFactory.create_batch(6)
     pairs = [(a, b) for a in users for b in users if a is not b]

@@ -22,6 +22,7 @@ def register(api: APIClient, **changed: Any) -> Any:
     return api.post("/users/register", ALICE | changed)
 
 
+@pytest.mark.core
 def test_registration_returns_the_account_and_a_session(api: APIClient) -> None:
     response = register(api)
     assert response.status_code == 200
@@ -89,6 +90,7 @@ def test_registration_publishes_an_event(api: APIClient) -> None:
     }
 
 
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("changed", "fields"),
     [

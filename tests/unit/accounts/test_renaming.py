@@ -34,6 +34,7 @@ def let_a_month_pass():
     User.objects.update(renamed_at=F("renamed_at") - timedelta(days=30))
 
 
+@pytest.mark.core
 def test_a_former_name_leads_to_the_account_but_does_not_log_in(alice, api, client):
     token = rename(alice, "Alicia").json()["token"]
 
@@ -70,6 +71,7 @@ def test_a_blocked_user_finds_nobody_by_a_former_name(alice, bob, sign_in):
     assert sign_in(bob).get("/users?usernames=alice").json() == {"users": []}
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("name", ["Alice", "alicia"])
 @pytest.mark.parametrize("is_deleted", [False, True])
 def test_nobody_else_gets_a_name(alice, bob, name, is_deleted):

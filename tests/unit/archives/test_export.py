@@ -95,6 +95,7 @@ def use_everything(owner: APIClient, alice: User, bob: User, bobs: APIClient) ->
     owner.put("/users/me/notifications/mail", {"mentions": True, "messages": False})
 
 
+@pytest.mark.core
 def test_it_has_everything_as_text_and_nothing_of_others(
     owner: APIClient, alice: User, bob: User, carol: User, sign_in: SignIn, settings: Any
 ) -> None:
@@ -161,6 +162,7 @@ def test_apps_of_others_get_no_scope_for_it() -> None:
     assert {one.options.get("scope") for one in operations_of("archives")} == {None}
 
 
+@pytest.mark.core
 def test_wrong_passwords_are_refused_and_limited(owner: APIClient, rates: Rates) -> None:
     rates(guess="2/hour")
     assert [start_export(owner, "wrong").status_code for _ in range(3)] == [403, 403, 429]

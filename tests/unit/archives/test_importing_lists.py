@@ -35,6 +35,7 @@ def test_a_locked_account_is_asked(alice, bob, carol):
     assert FollowRequest.objects.get().target_id == carol.id
 
 
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("kind", "model"), [("follows", Follow), ("blocks", Block), ("mutes", Mute)]
 )
@@ -83,6 +84,7 @@ def test_a_suspended_account_imports_nothing(alice, bob):
         import_file(alice, FOLLOWS)
 
 
+@pytest.mark.core
 def test_our_archive_brings_lists_muted_words_and_hashtags(alice, bob, carol, sign_in):
     made = accounts.create_list(user_id=alice.id, name="=Friends")
     for member in (bob, carol):

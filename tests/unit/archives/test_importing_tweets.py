@@ -63,6 +63,7 @@ def recent(text):
     return x_file(x_tweet(9, text, (timezone.now() - timedelta(seconds=1)).isoformat()))
 
 
+@pytest.mark.core
 def test_a_thread_keeps_its_dates_and_its_order(alice, api):
     for _ in range(2):
         assert import_file(alice, THREAD) == (4, [])
@@ -154,6 +155,7 @@ def test_they_make_no_trend(alice, bob, carol):
     assert trends.calculate() == []
 
 
+@pytest.mark.core
 def test_nothing_becomes_more_public(alice, bob, carol):
     files = {
         "data/tweets.js": x_file(x_tweet(1), x_tweet(2)),
@@ -209,6 +211,7 @@ def test_an_import_during_the_accounts_deletion_leaves_nothing(alice, drain, emp
     assert not Origin.objects.exists()
 
 
+@pytest.mark.core
 def test_photos_come_along_once_and_in_order(alice):
     archive = zipped(
         {

@@ -66,7 +66,10 @@ def test_an_import_reports_its_problems_and_leaves_no_file(
     assert not stored_keys()
 
 
-@pytest.mark.parametrize("storage", ["db", pytest.param("s3", marks=pytest.mark.long)])
+@pytest.mark.parametrize(
+    "storage",
+    [pytest.param("db", marks=pytest.mark.core), pytest.param("s3", marks=pytest.mark.long)],
+)
 def test_another_account_imports_an_export(
     owner: APIClient,
     alice: User,
@@ -99,6 +102,7 @@ def test_another_file_is_refused_in_the_request(owner: APIClient, content: bytes
     assert not stored_keys()
 
 
+@pytest.mark.core
 def test_a_key_starts_one_job(owner: APIClient) -> None:
     first, again = (start_import(owner, key="a").json() for _ in range(2))
     assert first == again

@@ -66,6 +66,7 @@ def test_html_becomes_the_typed_text(html, text):
     assert as_text(html, {}) == text
 
 
+@pytest.mark.core
 def test_no_post_gets_more_readers_and_nobody_is_notified(alice, bob, drain):
     posts = [
         toot(1, cc=[FOLLOWERS]),

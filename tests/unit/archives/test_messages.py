@@ -35,6 +35,7 @@ def named(*users: User) -> list[dict[str, str]]:
     return [{"id": str(user.id), "username": user.username} for user in users]
 
 
+@pytest.mark.core
 def test_received_messages_have_their_people_and_media_also_under_a_block(
     alice: User, bob: User, carol: User, drain: Drain
 ) -> None:

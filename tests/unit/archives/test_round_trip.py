@@ -155,6 +155,7 @@ def test_each_section_is_imported_or_named():
     assert {part.name for part in SECTIONS} == IMPORTED | NOT_IMPORTED.keys()
 
 
+@pytest.mark.core
 def test_an_export_holds_no_secret_of_a_log_in(alice):
     enrolment = enrol(alice)
     passkey = Passkey.objects.create(
@@ -211,6 +212,7 @@ def test_ones_relations_to_a_suspended_user_are_exported(owner, bob, carol):
     assert b'"carol"' in archive.read("blocks.jsonl")
 
 
+@pytest.mark.core
 def test_another_site_keeps_the_tweets_whole_and_names_the_rest(
     owner, alice, bob, sign_in, settings
 ):

@@ -35,6 +35,7 @@ def miss_deadlines(breaker: Breaker) -> None:
         fail(breaker, TimeoutError())
 
 
+@pytest.mark.core
 def test_it_opens_after_several_missed_deadlines_in_a_row(breaker: Breaker) -> None:
     fail(breaker, TimeoutError())
     assert not refuses(breaker)

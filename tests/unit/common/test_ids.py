@@ -18,6 +18,7 @@ def test_an_id_holds_its_creation_time():
     assert abs(ids.created_at(id) - before) < timedelta(seconds=1)
 
 
+@pytest.mark.core
 def test_ids_sort_by_time():
     moment = datetime(2026, 11, 23, tzinfo=UTC)
     earlier = ids.first_id_at(moment) - 1

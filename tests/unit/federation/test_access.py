@@ -58,6 +58,7 @@ def tweet_ids(alice, bob, sign_in, post):
     return ids
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("reader", HEAD[1:])
 def test_reads_follow_the_table(fediverse, peer, dora, alice, bob, tweet_ids, settings, reader):
     follow = fediverse.follow(dora, alice)
@@ -103,6 +104,7 @@ def test_only_readable_tweets_can_be_liked_and_open_ones_reposted(
     )
 
 
+@pytest.mark.core
 def test_collections_list_only_shared_public_tweets(
     fediverse, dora, alice, bob, as_alice, sign_in, tweet_ids
 ):

@@ -45,6 +45,7 @@ def run_import(fediverse, as_alice):
     return run
 
 
+@pytest.mark.core
 def test_an_import_asks_unknown_people_once(run_import, peer, dora, emil, bob):
     assert run_import(dora.handle, "@bob", emil.document["url"], dora.handle) == []
     num_requests = len(peer.received)

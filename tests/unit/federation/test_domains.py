@@ -40,6 +40,7 @@ def confirm(moderator, page):
     )
 
 
+@pytest.mark.core
 def test_lifting_a_suspension_restores_follows_and_sends_missed_deletions(
     fediverse, peer, alice, as_alice, api, post, monkeypatch
 ):

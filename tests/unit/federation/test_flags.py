@@ -2,11 +2,14 @@
 
 import json
 
+import pytest
+
 from common.fediverse.ids import tweet_uri, user_uri
 from moderation.models import Report, Snapshot
 from tests.support.features.federating import SITE_URL, account_of, tweet_of
 
 
+@pytest.mark.core
 def test_a_flag_reports_only_what_its_host_got(fediverse, dora, alice, bob, post):
     ids = [
         post("rude in public"),

@@ -96,6 +96,7 @@ def test_pages_send_servers_to_the_documents(fediverse, alice, post, client):
     assert targets == [user_uri(alice.id), tweet_uri(id), tweet_uri(id)]
 
 
+@pytest.mark.core
 def test_apps_get_handles_and_our_ids(fediverse, dora, alice, post, client):
     fediverse.follow(dora, alice)
     id = post()

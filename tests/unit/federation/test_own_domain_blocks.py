@@ -138,6 +138,7 @@ def test_the_relation_tells_it_and_no_person_is_blocked(as_alice, erik):
     assert as_alice.get(f"/users/{erik.id}/tweets").json()["tweets"] == []
 
 
+@pytest.mark.core
 def test_neither_side_can_follow_or_write(alice, as_alice, erik):
     block(as_alice)
 

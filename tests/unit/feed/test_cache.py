@@ -73,6 +73,7 @@ def test_a_cached_page_equals_one_that_is_not(follower, writer, outsider, tweet)
     assert follower.feed() == cold
 
 
+@pytest.mark.core
 def test_a_like_shows_at_once(writer, follower, tweet):
     assert shown(follower)["num_likes"] == 0
     follower.like(tweet)
@@ -110,11 +111,13 @@ def test_a_new_name_shows_at_once(writer, follower, tweet):
     assert shown(follower)["author"]["display_name"] == "Alice Again"
 
 
+@pytest.mark.core
 def test_a_deletion_shows_at_once(writer, follower, tweet):
     writer.delete(tweet)
     assert follower.feed()["tweets"] == []
 
 
+@pytest.mark.core
 def test_a_suspension_and_its_end_show_at_once(writer, follower, tweet):
     accounts_services.suspend(user_id=writer.id)
     assert follower.feed()["tweets"] == []

@@ -36,6 +36,7 @@ def write_thread(author: Person, length: int) -> list[int]:
     return parts
 
 
+@pytest.mark.core
 def test_replies_stand_below_their_parent_at_the_place_of_the_newest(writer, follower, outsider):
     follower.follow(outsider)
     question = writer.post()

@@ -23,6 +23,7 @@ from tests.support.features.timelines import Person, deliver, deliver_again, del
 pytestmark = pytest.mark.django_db(transaction=True)
 
 
+@pytest.mark.core
 class TestFanOut:
     def test_a_tweet_reaches_followers_and_its_author_only(
         self, writer, follower, outsider, bob_follows_alice
@@ -82,6 +83,7 @@ class TestFanOut:
         assert follower.feed_ids() == [reply, tweet]
 
 
+@pytest.mark.core
 class TestManyFollowers:
     """A slice is two followers instead of 10,000."""
 
@@ -140,6 +142,7 @@ class TestManyFollowers:
             assert raw(person.id) == [tweet, 0]
 
 
+@pytest.mark.core
 class TestFollowing:
     def test_a_follow_adds_earlier_tweets(self, writer, follower):
         tweets = [writer.post(), writer.post()]
@@ -236,6 +239,7 @@ def as_of_2020(deliveries: list[Delivery]) -> list[Delivery]:
     ]
 
 
+@pytest.mark.core
 class TestReposts:
     def test_a_repost_reaches_the_reposters_followers(
         self, writer, follower, outsider, bob_follows_alice
@@ -279,6 +283,7 @@ class TestReposts:
         assert follower.feed_ids() == []
 
 
+@pytest.mark.core
 class TestDeletionAndSuspension:
     def test_a_suspended_author_is_hidden_until_restored(self, writer, follower, bob_follows_alice):
         tweet = writer.post()

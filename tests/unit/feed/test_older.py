@@ -54,6 +54,7 @@ def test_a_cached_block_answers_without_a_query(writer, followed, monkeypatch):
     assert len(queries) == 0
 
 
+@pytest.mark.core
 def test_a_follow_and_an_unfollow_change_what_is_below_the_floor(
     writer, follower, outsider, tweets
 ):

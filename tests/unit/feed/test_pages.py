@@ -228,6 +228,7 @@ def window(person: Person, limit: int) -> list[int]:
     return seen
 
 
+@pytest.mark.core
 def test_a_page_costs_a_fixed_number_of_queries(
     writer, follower, bob_follows_alice, django_assert_max_num_queries
 ):

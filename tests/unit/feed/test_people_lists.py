@@ -2,6 +2,8 @@
 
 from typing import Any
 
+import pytest
+
 from accounts.models import User
 from tests.support.factories import FollowFactory, UserFactory
 from tests.support.features.timelines import Person
@@ -13,6 +15,7 @@ def read(reader: Person, list_id: int, **query: Any) -> tuple[list[int], str | N
     return [int(tweet["id"]) for tweet in page["tweets"]], page["next"]
 
 
+@pytest.mark.core
 def test_pages_are_full_of_the_members_earlier_tweets(alice: User, bob: User, carol: User) -> None:
     shown = []
     for _ in range(3):

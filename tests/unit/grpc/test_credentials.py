@@ -67,6 +67,7 @@ def token(key: str = KEY, **claims: object) -> str:
 # Tokens
 
 
+@pytest.mark.core
 def test_a_client_authenticates_by_its_token(settings: Any, serve: Serve) -> None:
     settings.GRPC_TOKEN_KEYS = [KEY]
     with network_channel("accounts", target=serve()) as channel:

@@ -19,6 +19,7 @@ SERVICES = (accounts.SERVICE,)
 pytestmark = pytest.mark.usefixtures("transport")
 
 
+@pytest.mark.core
 def test_get_relations_returns_both_directions(
     alice: UserRow, bob: UserRow, carol: UserRow
 ) -> None:

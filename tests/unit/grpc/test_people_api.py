@@ -38,6 +38,7 @@ def ask(method: Any, request: Any) -> Any:
     return orjson.loads(json) if json else None
 
 
+@pytest.mark.core
 def test_a_person_signs_up_posts_and_reads(bob: User) -> None:
     accounts = people_api.AccountsStub(channel("accounts"))
     tweets = people_api.TweetsStub(channel("tweets"))

@@ -67,6 +67,7 @@ def notified(reader: Person) -> tuple[int, list[str]]:
     return unread, [one["tweet"]["content"] for one in shown]
 
 
+@pytest.mark.core
 def test_each_surface_obeys_its_context_and_stays_full(
     reader: Person, alice: User, carol: User, clean_index: None
 ) -> None:

@@ -10,6 +10,7 @@ from tweets import services
 pytestmark = pytest.mark.embedded
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("first", ["alice", "bob", "carol", None])
 def test_no_viewer_gets_the_cached_answer_of_another(
     alice: User, bob: User, carol: User, first: str | None
@@ -33,6 +34,7 @@ def test_no_viewer_gets_the_cached_answer_of_another(
         assert [b'"quoted":null' in tweet.json for tweet in seen[2:]] == [not may_see] * 2, name
 
 
+@pytest.mark.core
 def test_a_follower_and_a_stranger_get_answers_of_their_own(
     alice: User, bob: User, carol: User
 ) -> None:

@@ -43,6 +43,7 @@ def audience(visibility: str, relation: str) -> Audience | None:
     return audience_of(shown_tweet(visibility=visibility, mentioned=mentioned))
 
 
+@pytest.mark.core
 @pytest.mark.parametrize(("visibility", "relation", "expected"), cells())
 def test_who_may_see_a_tweet(visibility: str, relation: str, expected: bool) -> None:
     people = People(BOB, {ALICE: b"{}"}, {ALICE: RELATIONS.get(relation, Relation())})
@@ -56,18 +57,21 @@ def test_an_author_sees_every_tweet_of_their_own(visibility: Visibility) -> None
     assert people.may_see(audience(visibility, "stranger"), author_id=ALICE)
 
 
+@pytest.mark.core
 def test_an_anonymous_viewer_sees_tweets_for_everyone_only() -> None:
     people = People(None, {ALICE: b"{}"})
     assert people.may_see(None, author_id=ALICE)
     assert not people.may_see(audience("followers", "stranger"), author_id=ALICE)
 
 
+@pytest.mark.core
 def test_nobody_sees_tweets_of_a_suspended_author_or_reposter() -> None:
     people = People(BOB, {ALICE: None, CAROL: b"{}"})
     assert not people.may_see(None, author_id=ALICE)
     assert not people.may_see(None, author_id=CAROL, reposter_id=ALICE)
 
 
+@pytest.mark.core
 def test_while_accounts_is_down_only_tweets_for_everyone_are_shown() -> None:
     unknown = People(BOB)
     assert unknown.may_see(None, author_id=ALICE)
@@ -75,6 +79,7 @@ def test_while_accounts_is_down_only_tweets_for_everyone_are_shown() -> None:
     assert not unknown.may_see(audience("followers", "stranger"), author_id=ALICE)
 
 
+@pytest.mark.core
 def test_timelines_leave_out_the_muted_and_the_blocked() -> None:
     relations = {
         ALICE: Relation(following=True),

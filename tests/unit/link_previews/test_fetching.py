@@ -42,6 +42,7 @@ HEAD = b"HTTP/1.1 200 OK\r\nContent-Type: text/html\r\n"
 JPEG = {"Content-Type": "image/jpeg"}
 
 
+@pytest.mark.core
 def test_one_request_makes_the_card(
     linked_site: LinkedSite, author: Person, settings: Settings
 ) -> None:
@@ -120,6 +121,7 @@ def test_a_refused_server_sees_no_connection(
         assert (refused.num_connections, LinkPreview.objects.get().due_at) == (0, None)
 
 
+@pytest.mark.core
 def test_the_job_of_the_worker_refuses_this_machine(
     linked_site: LinkedSite, author: Person
 ) -> None:

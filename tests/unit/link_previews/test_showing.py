@@ -32,6 +32,7 @@ def marked_up(linked_site: LinkedSite, author: Person) -> int:
     return linked_site.post(author, url)
 
 
+@pytest.mark.core
 def test_pages_show_the_texts_and_our_picture(
     marked_up: int, linked_site: LinkedSite, author: Person
 ) -> None:

@@ -72,6 +72,7 @@ def test_only_plain_tweets_for_everyone_cause_a_request(
     assert bool(card_of(tweet_id, author)) is (kind == "unlisted")
 
 
+@pytest.mark.core
 def test_a_locked_account_gets_one_only_for_a_public_tweet(
     linked_site: LinkedSite, author: Person
 ) -> None:
@@ -116,6 +117,7 @@ def test_later_posts_of_a_thread_get_one(linked_site: LinkedSite, author: Person
     assert [bool(card_of(post["id"], author)) for post in posts] == [False, True, True]
 
 
+@pytest.mark.core
 def test_it_reaches_cached_feeds_and_is_no_edit(
     linked_site: LinkedSite, author: Person, reader: Person, carol: User
 ) -> None:

@@ -16,6 +16,7 @@ def alice_token(alice: User) -> str:
     return tokens.issue(alice).token
 
 
+@pytest.mark.core
 def test_a_client_without_a_token_is_refused(process: LiveProcess, transport: str) -> None:
     assert Client(process, None, transport=transport).status == 401
 

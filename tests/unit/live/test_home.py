@@ -1,10 +1,13 @@
 """The subscription `home`: the tweets that come into one's timeline."""
 
+import pytest
+
 from accounts.models import User
 from tests.support.features.live import Client, LiveProcess
 from tests.support.features.timelines import Person, deliver_all
 
 
+@pytest.mark.core
 def test_a_followed_authors_tweet_arrives_as_the_feed_shows_it(
     process: LiveProcess, transport: str, writer: Person, follower: Person, bob: User
 ) -> None:

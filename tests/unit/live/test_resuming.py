@@ -42,6 +42,7 @@ def tweets(client: Client, count: int) -> list[int]:
     return [int(event["data"]["id"]) for event in events]
 
 
+@pytest.mark.core
 def test_a_dropped_client_gets_what_it_missed(
     process: LiveProcess, transport: str, bob: User, post: Callable[..., list[int]]
 ) -> None:

@@ -105,6 +105,7 @@ def test_a_thread_brings_its_answers(
     assert (event["to"], event["data"]["id"]) == ([f"tweet:{tweet_id}"], str(answer))
 
 
+@pytest.mark.core
 def test_home_brings_edits_deletions_and_undone_reposts(
     connect: Callable[..., Client], writer: Person, carol: User, drain: Drain
 ) -> None:
@@ -272,6 +273,7 @@ def test_notifications_bring_requests_to_follow(
     assert events["follow_request"]["user"]["relation"]["requested_by"] is True
 
 
+@pytest.mark.core
 @OVER_BOTH
 def test_notifications_come_as_the_api_shows_them(
     connect: Callable[..., Client], follower: Person, carol: User, drain: Drain
@@ -345,6 +347,7 @@ def test_many_notifications_at_once_make_the_client_load_the_list(
     assert events[1]["data"] == {"unread": 51}
 
 
+@pytest.mark.core
 @pytest.mark.parametrize(("act", "name"), [("block", "hidden"), ("mute", "muted")])
 def test_a_block_or_mute_hides_a_person(
     connect: Callable[..., Client],

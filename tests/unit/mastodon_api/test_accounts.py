@@ -22,6 +22,7 @@ from tests.unit.mastodon_api.conftest import image_file
 UPDATE = "accounts/update_credentials"
 
 
+@pytest.mark.core
 def test_a_form_with_a_picture_changes_the_profile(alice: User, alices: AppClient) -> None:
     services.update_profile(user_id=alice.id, website="https://example.com")
     form = {
@@ -55,6 +56,7 @@ def test_a_default_picture_is_a_png_for_any_origin(
     assert response["Cross-Origin-Resource-Policy"] == "cross-origin"
 
 
+@pytest.mark.core
 def test_relationships_have_mutes_and_notes_but_no_blockers(
     alice: User, bob: User, carol: User, alices: AppClient
 ) -> None:
@@ -197,6 +199,7 @@ def test_a_deleted_account_leaves_no_row_of_its_apps(
     )
 
 
+@pytest.mark.core
 def test_the_server_describes_itself(alice: User, guest: AppClient, settings: Any) -> None:
     settings.SITE_URL, settings.REGISTRATION = "https://example.com:8443", "approval"
     SitePage.objects.create(name="rules", text="Be kind.\n\nNo spam.")

@@ -46,6 +46,7 @@ def test_a_group_begins_empty_and_folds_or_hides_by_its_words(
     assert bobs.get("timelines/public") == []
 
 
+@pytest.mark.core
 def test_one_request_adds_changes_and_removes_words(bobs: AppClient) -> None:
     group = create(bobs, "goal", "final", expires_in=3600)
     goal, final = (word["id"] for word in group["keywords"])

@@ -30,6 +30,7 @@ def types(app: AppClient, **params: object) -> list[str]:
     return [item["type"] for item in app.get("notifications", **params)]
 
 
+@pytest.mark.core
 def test_types_and_an_account_narrow_the_list(
     status_id: str, carol: User, alices: AppClient
 ) -> None:
@@ -117,6 +118,7 @@ def test_clearing_leaves_only_later_ones(
     assert sign_in(alice).get("/users/me/notifications/unread").json() == {"unread": 1}
 
 
+@pytest.mark.core
 def test_a_chat_is_read_marked_and_hidden(alices: AppClient, bobs: AppClient, drain: Drain) -> None:
     bobs.post("statuses", status="@alice psst", visibility="direct")
     drain()

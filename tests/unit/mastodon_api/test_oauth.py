@@ -91,6 +91,7 @@ def test_the_code_goes_to_the_uri_as_it_was_registered(
     assert location.endswith("&state=a+b%26c")
 
 
+@pytest.mark.core
 def test_a_code_gives_a_token(alice: User, visit: Visit) -> None:
     app = register_app()
     code = allow(visit(alice), app, scope="read:statuses push", **PKCE)
@@ -139,6 +140,7 @@ def test_a_code_is_bound_to_its_request(
     assert ask_for_token(app, **params | changes).json()["error"] == error
 
 
+@pytest.mark.core
 def test_another_app_cannot_use_a_code(alice: User, visit: Visit) -> None:
     code = allow(visit(alice), register_app())
 
@@ -329,6 +331,7 @@ def test_an_outage_is_no_reason_to_log_in_again(
     assert alices.refusal("GET", VERIFY)[0] == 503
 
 
+@pytest.mark.core
 def test_our_own_api_refuses_an_apps_token(alices: AppClient) -> None:
     assert alices.client.get("/users/me").status_code == 401
 

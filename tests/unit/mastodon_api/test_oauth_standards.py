@@ -75,6 +75,7 @@ def test_the_code_may_go_into_a_form(alice: User, visit: Visit) -> None:
     assert ask_for_token(app, code=fields["code"]).status_code == 200
 
 
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("verifier", "survives"), [(VERIFIER, False), ("x" * 43, True)], ids=["right", "wrong"]
 )

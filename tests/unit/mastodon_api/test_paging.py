@@ -93,6 +93,7 @@ def test_marks_are_in_the_order_of_marking(
     check_both_ways(bobs, path, shown[::-1])
 
 
+@pytest.mark.core
 def test_notifications_and_chats_are_whole(alice: User, alices: AppClient, drain: Drain) -> None:
     senders = UserFactory.create_batch(8)
     for sender in senders:

@@ -43,10 +43,12 @@ def scenario(db: None) -> Scenario:
     return Scenario()
 
 
+@pytest.mark.core
 def test_every_route_has_a_row_and_every_row_exists() -> None:
     assert set(SCOPES) == set(ENDPOINTS)
 
 
+@pytest.mark.core
 def test_each_role_gets_the_status_of_the_table(scenario: Scenario) -> None:
     users = {"app": None, "owner": scenario.owner, "other": scenario.other}
     scopes = {row: "push" if scope in ("-", "any") else scope for row, scope in SCOPES.items()}
@@ -67,6 +69,7 @@ def test_each_role_gets_the_status_of_the_table(scenario: Scenario) -> None:
     assert {row: cells for row, cells in found.items() if cells != STATUSES[row]} == {}
 
 
+@pytest.mark.core
 def test_all_other_scopes_together_are_too_few(scenario: Scenario) -> None:
     @cache
     def app_without(scope: str) -> AppClient:
@@ -82,6 +85,7 @@ def test_all_other_scopes_together_are_too_few(scenario: Scenario) -> None:
     assert found == dict.fromkeys(found, 403)
 
 
+@pytest.mark.core
 def test_a_revoked_token_is_refused(
     scenario: Scenario, django_capture_on_commit_callbacks: Any
 ) -> None:

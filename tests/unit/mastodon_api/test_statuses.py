@@ -20,6 +20,7 @@ from tweets.models import Tweet
 POLL = {"options": ["Skis", "Sledge"], "expires_in": 3600, "hide_totals": True}
 
 
+@pytest.mark.core
 def test_the_content_is_the_text_with_links(alices: AppClient, bob: User) -> None:
     text = '<img src=x onerror="a"> & @bob #Snow\nhttps://www.example.com/a/very/long/path/indeed?x=1&y="2'
 
@@ -57,6 +58,7 @@ def test_our_host_and_a_region_are_dropped(alices: AppClient, bob: User) -> None
     assert (status["language"], status["sensitive"], len(status["mentions"])) == ("pt", True, 1)
 
 
+@pytest.mark.core
 def test_a_repeated_key_posts_once(alices: AppClient) -> None:
     alices.client.defaults["HTTP_IDEMPOTENCY_KEY"] = "once"
 
@@ -73,6 +75,7 @@ def test_errors_name_the_parameter_of_the_app(alices: AppClient) -> None:
     assert alices.refusal("POST", "statuses", status="x", quote_approval_policy="nope")[0] == 422
 
 
+@pytest.mark.core
 def test_a_default_applies_but_never_widens_a_reply(alices: AppClient, bobs: AppClient) -> None:
     alices.patch(
         "accounts/update_credentials",
@@ -133,6 +136,7 @@ def test_a_message_from_the_pages_keeps_its_recipients(
     assert alices.delete(f"statuses/{id}")["text"] == "@bob Never tell carol"
 
 
+@pytest.mark.core
 def test_a_poll_shows_zeros_until_one_has_voted(alices: AppClient, bobs: AppClient) -> None:
     status = alices.post("statuses", status="Which?", poll=POLL | {"hide_totals": False})
     path = f"polls/{status['poll']['id']}"
@@ -204,6 +208,7 @@ def test_a_deleted_status_can_be_written_anew_with_its_media(
     )
 
 
+@pytest.mark.core
 def test_a_boost_is_a_status_of_its_own(alices: AppClient, bobs: AppClient, drain: Drain) -> None:
     id = alices.post("statuses", status="Hello")["id"]
     assert bobs.refusal("POST", f"statuses/{id}/reblog", visibility="private")[0] == 422

@@ -104,6 +104,7 @@ def follow(app: AppClient, user: User) -> None:
     deliver_all()
 
 
+@pytest.mark.core
 def test_the_user_stream_has_a_status_from_its_post_to_its_deletion(
     process: LiveProcess, alice: User, alices: AppClient, bobs: AppClient
 ) -> None:
@@ -190,6 +191,7 @@ def test_a_muted_word_comes_with_its_filter(
     assert socket.next()[2]["filtered"][0]["filter"]["title"] == "final"
 
 
+@pytest.mark.core
 def test_a_stream_needs_its_scope(process: LiveProcess, bob: User, alices: AppClient) -> None:
     app = app_of(bob, "read:statuses write")
     socket = Socket(process, app).subscribe("user")

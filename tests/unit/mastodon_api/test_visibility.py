@@ -4,6 +4,8 @@ from collections.abc import Callable, Sequence
 from functools import cache
 from typing import Any, get_args, get_type_hints, is_typeddict
 
+import pytest
+
 from mastodon_api.entities.statuses import Poll, Status
 from mastodon_api.ids import status_id
 from tests.support.fixture_types import SignIn
@@ -159,6 +161,7 @@ def test_apps_see_what_our_own_api_shows(
     assert {key: cells for key, cells in found.items() if cells != expect(key[1])} == {}
 
 
+@pytest.mark.core
 def test_only_the_author_edits_or_deletes_what_others_may_read(db: None, sign_in: SignIn) -> None:
     scenario = ours.Scenario(sign_in)
     app = app_of(scenario.viewer)

@@ -25,6 +25,7 @@ def media_ids(status: dict[str, Any]) -> list[str]:
     return [attachment["id"] for attachment in status["media_attachments"]]
 
 
+@pytest.mark.core
 def test_an_edit_adds_reorders_and_removes_media(alice: User, alices: AppClient) -> None:
     lake, hill = upload(alice), upload(alice)
     path = f"statuses/{alices.post('statuses', status='Look', media_ids=[lake])['id']}"

@@ -24,6 +24,7 @@ from tests.support.features.uploads import (
 from tests.support.fixture_types import Drain
 
 
+@pytest.mark.core
 def test_a_claim_refuses_what_a_tweet_cannot_have(alice: User, bob: User) -> None:
     own = partial(make_image, alice.id)
     refused = {
@@ -39,6 +40,7 @@ def test_a_claim_refuses_what_a_tweet_cannot_have(alice: User, bob: User) -> Non
             media_client.claim([one.id for one in rows], owner_id=alice.id, purpose="tweet")
 
 
+@pytest.mark.core
 def test_only_unused_uploads_go_after_a_day(author: APIClient, alice: User) -> None:
     posted, late, crashed, _unused = (make_image(alice.id) for _ in range(4))
     avatar = make_image(alice.id, purpose="avatar")

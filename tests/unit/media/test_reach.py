@@ -85,6 +85,7 @@ def test_a_lost_reader_renames_pictures_that_are_not_for_everyone(
     assert all(loads(url_of(reread(author, one))) for one in tweets)
 
 
+@pytest.mark.core
 def test_pictures_follow_their_account(author: APIClient, alice: User, drain: Drain) -> None:
     url = url_of(post_image(author, make_image(alice.id)))
     accounts.suspend(user_id=alice.id)
@@ -136,6 +137,7 @@ def test_a_tweet_that_a_moderator_deletes_leaves_no_upload(
     assert author.get(f"/media/{picture.id}").status_code == 404
 
 
+@pytest.mark.core
 def test_only_staff_with_the_permission_see_hidden_files(staff: Client, alice: User) -> None:
     picture = make_image(alice.id, is_hidden=True, holder_id=1, visibility="public")
     address = f"{ADMIN}{picture.id}/file/"

@@ -32,6 +32,7 @@ from tests.support.settings import read_settings
 GIF = tiny_image("red", "green", "blue")
 
 
+@pytest.mark.core
 def test_an_image_is_ready_at_once_and_its_upload_is_deleted(author: APIClient) -> None:
     answer = send_file(author, alt="teal")
     shown = answer.json()["media"]
@@ -42,6 +43,7 @@ def test_an_image_is_ready_at_once_and_its_upload_is_deleted(author: APIClient) 
     assert stored_keys() == {row.file_key, row.preview_key}
 
 
+@pytest.mark.core
 def test_a_refused_file_leaves_nothing(author: APIClient) -> None:
     answer = send_file(author, b"no picture")
     assert (answer.status_code, list(answer.json()["error"]["fields"])) == (422, ["file"])
@@ -56,6 +58,7 @@ def test_a_crop_must_lie_inside_the_image(author: APIClient) -> None:
     assert send_file(author, purpose="avatar", crop="0.3334,0,0.6667,1").status_code == 200
 
 
+@pytest.mark.core
 def test_a_repeated_key_gives_the_first_upload(author: APIClient) -> None:
     assert send_file(author, key="k").json() == send_file(author, key="k").json()
     assert send_file(author, tiny_image("red"), key="k").status_code == 422

@@ -41,6 +41,7 @@ def consuming(recorder: Recorder):
         thread.join(10)
 
 
+@pytest.mark.core
 def test_messages_are_handled_in_order_and_removed(recorder: Recorder):
     broker().publish([message(n) for n in range(1, 251)])
     assert broker().depth(recorder.worker.queue) == 250
@@ -50,6 +51,7 @@ def test_messages_are_handled_in_order_and_removed(recorder: Recorder):
     assert broker().depth(recorder.worker.queue) == 0
 
 
+@pytest.mark.core
 def test_an_unreadable_message_becomes_a_dead_letter_and_others_are_handled(recorder: Recorder):
     broker().publish([message(1), JUNK, message(2)])
     broker().run_once(recorder.worker)
@@ -132,6 +134,7 @@ def test_a_message_whose_only_queue_was_deleted_is_refused(
     assert broker().publish([asked]) == [replace(asked, queue=worker.queue)]
 
 
+@pytest.mark.core
 def test_an_outage_keeps_the_messages_in_the_queue(recorder: Recorder):
     broker().publish([message(1)])
     recorder.outage = True

@@ -41,6 +41,7 @@ def recorder() -> Recorder:
     return Recorder()
 
 
+@pytest.mark.core
 def test_an_event_is_rolled_back_with_its_change(transactional_db):
     def change() -> None:
         with atomic("tweets"):
@@ -52,6 +53,7 @@ def test_an_event_is_rolled_back_with_its_change(transactional_db):
     assert not OutboxEvent.objects.exists()
 
 
+@pytest.mark.core
 def test_publishing_outside_a_transaction_is_refused(transactional_db):
     with pytest.raises(RuntimeError, match="transaction"):
         publish(deleted(), service="tweets")
@@ -72,6 +74,7 @@ def test_an_event_whose_id_is_taken_gets_another_one(db, monkeypatch):
     assert OutboxEvent.objects.count() == 2
 
 
+@pytest.mark.core
 def test_the_relay_publishes_in_order_and_once(db, recorder):
     publish_all(7)
     ids = [str(id) for id in OutboxEvent.objects.pending().values_list("id", flat=True)]
@@ -80,6 +83,7 @@ def test_the_relay_publishes_in_order_and_once(db, recorder):
     assert not OutboxEvent.objects.pending().exists()
 
 
+@pytest.mark.core
 def test_unconfirmed_events_stay_pending(db, recorder):
     publish_all(3)
     recorder.down = True
@@ -89,6 +93,7 @@ def test_unconfirmed_events_stay_pending(db, recorder):
     assert relay_batch(USING, recorder) == 3
 
 
+@pytest.mark.core
 @pytest.mark.real
 def test_concurrent_relays_publish_every_event_once(transactional_db, recorder):
     publish_all(1000)

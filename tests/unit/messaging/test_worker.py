@@ -59,6 +59,7 @@ def test_unreadable_messages_and_unhandled_types_become_dead_letters():
     assert handled == [1, 4]
 
 
+@pytest.mark.core
 def test_only_the_event_on_which_the_handler_fails_becomes_a_dead_letter():
     handle, handled = failing_on(2, ValueError("a bug"))
     assert worker(tweet_deleted=handle).process([deleted(1), deleted(2), deleted(3)]) == {2}

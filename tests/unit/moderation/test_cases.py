@@ -22,6 +22,7 @@ def appeal(author, action_id):
     author.client.post(f"/users/me/moderation/{action_id}/answer", {"text": "It was a quote."})
 
 
+@pytest.mark.core
 def test_a_case_keeps_the_context_and_says_whether_the_tweet_exists(author, reporter, desk):
     parent = reporter.post("my dog died")
     reply = author.reply(parent, "good")
@@ -91,6 +92,7 @@ def test_the_reason_survives_from_one_action_to_the_next(author, reporter, desk)
     assert '<option value="abuse" selected>' in desk.read()
 
 
+@pytest.mark.core
 def test_an_unreported_tweet_is_removed_from_its_menu_and_its_author_reads_it(
     author, reporter, desk
 ):
@@ -149,6 +151,7 @@ def test_the_author_also_reads_a_tweet_that_was_deleted_from_the_list(author, de
     ]
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("kind", ["remove", "limit"])
 def test_a_granted_appeal_takes_the_decision_off_the_record(author, reporter, desk, kind):
     tweet = author.post()
@@ -185,6 +188,7 @@ def test_a_refused_appeal_has_a_sentence_too(author, desk):
     assert actions_against(author)[0]["response"] == "Quotes count."
 
 
+@pytest.mark.core
 def test_a_suspension_ends_at_its_time_unless_another_one_lasts(author, desk, drain):
     def is_active_after(action_id):
         Action.objects.filter(id=action_id).update(ends_at=timezone.now())

@@ -34,6 +34,7 @@ def tweet(author, reporter):
     return id
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("kind", ["limit", "suspend", "sensitive"])
 def test_an_effect_ends_with_the_last_action_and_a_late_call_changes_nothing(
     kind, author, tweet, desk

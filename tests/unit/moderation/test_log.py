@@ -12,6 +12,7 @@ from moderation.services.recording import record
 from tests.support.features.uploads import make_image
 
 
+@pytest.mark.core
 @pytest.mark.embedded
 def test_the_database_refuses_to_change_the_log(desk):
     desk.act("warn")

@@ -25,6 +25,7 @@ def browse(user):
     return client
 
 
+@pytest.mark.core
 def test_the_person_reads_the_decision_and_nothing_of_reporters(
     alice, author, reporter, desk, drain
 ):
@@ -144,6 +145,7 @@ def test_one_answer_returns_to_the_queue(author, desk):
     assert actions_against(author)[0]["upheld_at"]
 
 
+@pytest.mark.core
 def test_a_suspended_person_reads_and_answers_and_nothing_else(alice, desk, api):
     action = desk.act("suspend", explanation="Too many pills")
     wrong = {"email": alice.email, "password": "wrong"}

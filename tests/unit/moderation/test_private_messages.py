@@ -121,6 +121,7 @@ def test_a_superuser_opens_messages_with_a_reason_which_is_logged(
     assert CaseAdminClient(mona, author.id).client.head(file).status_code == 404
 
 
+@pytest.mark.core
 def test_a_moderator_cannot_open_messages(
     picture: Media, author: Person, desk: CaseAdminClient
 ) -> None:

@@ -2,6 +2,7 @@
 
 from functools import partial
 
+import pytest
 from django.contrib.auth.models import Group, Permission
 
 from accounts.models import User
@@ -22,6 +23,7 @@ from tests.support.features.timelines import Person
 from tweets.models import Tweet
 
 
+@pytest.mark.core
 def test_one_action_handles_fifty_reports_and_can_be_undone(
     author, desk, api, django_assert_max_num_queries
 ):

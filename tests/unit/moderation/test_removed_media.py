@@ -56,6 +56,7 @@ def test_a_removal_right_after_posting_takes_the_upload(author, desk, drain, pla
     assert author.client.post("/tweet", {"media_ids": [str(picture.id)]}).status_code == 422
 
 
+@pytest.mark.core
 def test_the_file_cannot_be_uploaded_again_until_an_appeal_is_granted(
     author, reader, desk, drain, tmp_path
 ):

@@ -44,6 +44,7 @@ def test_a_refused_report_names_the_field(author, reporter, reader):
     assert not Report.objects.exists()
 
 
+@pytest.mark.core
 def test_a_repeated_key_sends_one_report(author, reporter):
     tweet = author.post()
     first = report(reporter, author, tweet, key="k").json()
@@ -135,6 +136,7 @@ def test_a_message_is_reported_as_it_was_before_a_block(
     assert "a worse threat" in desk.read()
 
 
+@pytest.mark.core
 def test_a_report_copies_nothing_that_the_reporter_cannot_read(author, reporter, reader):
     parent = reader.post("@alice the parent", visibility="mentioned")
     message = author.reply(parent, "only for carol")

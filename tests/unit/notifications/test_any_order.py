@@ -186,6 +186,7 @@ def expect_counters() -> None:
         assert inbox.num_unread == unread.count()
 
 
+@pytest.mark.core
 @given(actions=actions, chance=shufflers)
 @scaled_examples(0.3)
 def test_handling_in_any_order_ends_with_the_facts(

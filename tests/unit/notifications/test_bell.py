@@ -23,6 +23,7 @@ def _bobs_bell(alice, bob):
     switch_on(bob, alice)
 
 
+@pytest.mark.core
 def test_a_tweet_notifies_only_followers_with_the_bell(alice, bob, carol, notified):
     accounts.follow(follower_id=carol.id, following_id=alice.id)
     tweet = tweets.post_tweet(user_id=alice.id, content="Snow")

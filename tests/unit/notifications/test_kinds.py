@@ -19,6 +19,7 @@ from tweets.models import Tweet
 # Posts
 
 
+@pytest.mark.core
 def test_a_mention(alice: User, bob: User, notified: Notified) -> None:
     tweet = services.post_tweet(user_id=bob.id, content="hi @alice")
     assert notified(alice) == ["mention by bob"]
@@ -27,6 +28,7 @@ def test_a_mention(alice: User, bob: User, notified: Notified) -> None:
     assert notified(alice) == []
 
 
+@pytest.mark.core
 def test_a_reply_that_mentions_the_author_notifies_once(
     alice: User, bob: User, carol: User, tweet: Tweet, notified: Notified
 ) -> None:
@@ -50,6 +52,7 @@ def test_a_quote_of_a_deleted_tweet_still_notifies_its_author(
     assert notified(alice) == ["quote by bob"]
 
 
+@pytest.mark.core
 def test_nobody_is_notified_of_their_own_acts(
     alice: User, tweet: Tweet, notified: Notified
 ) -> None:
@@ -140,6 +143,7 @@ def test_who_takes_back_the_reaction_is_not_notified_of_the_edit(
 # Reactions
 
 
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("do", "undo", "kind"),
     [
@@ -163,6 +167,7 @@ def test_a_reaction_notifies_once_until_it_is_undone(
 # Follows
 
 
+@pytest.mark.core
 def test_a_follow(alice: User, bob: User, notified: Notified) -> None:
     accounts.follow(follower_id=bob.id, following_id=alice.id)
     assert notified(alice) == ["follow by bob"]

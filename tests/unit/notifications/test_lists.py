@@ -88,6 +88,7 @@ def test_kinds_leave_out_all_others(
     assert_refused(as_alice.get(URL, {"kinds": "like,applause"}), 400, "kinds")
 
 
+@pytest.mark.core
 def test_a_group_joins_the_likes_of_a_tweet(
     as_alice: APIClient, alice: User, bob: User, tweet: Tweet
 ) -> None:
@@ -149,6 +150,7 @@ def test_what_became_invisible_just_now_is_left_out_and_the_page_stays_full(
 # Reading
 
 
+@pytest.mark.core
 def test_reading_moves_a_mark_that_never_goes_back(as_alice: APIClient, tweet: Tweet) -> None:
     like(tweet, 4)
     ids = [item["id"] for item in read(as_alice)["notifications"]]

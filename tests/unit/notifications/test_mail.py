@@ -49,6 +49,7 @@ def read_all(client):
     client.post("/users/me/notifications/read", {"up_to": newest["id"]})
 
 
+@pytest.mark.core
 def test_one_mail_without_names_or_text_comes_after_15_minutes(bob, carol, smtp, wait):
     Person(bob).post("@alice a secret")
     assert wait(minutes=14) == []

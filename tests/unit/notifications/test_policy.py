@@ -100,6 +100,7 @@ def test_each_rule_holds_its_senders(
     assert set(notified(alice)) == {f"mention by {name}" for name in users.keys() - held}
 
 
+@pytest.mark.core
 def test_a_message_is_held_unless_the_recipient_has_written_to_its_sender(
     alice: User, bob: User, carol: User, recipient: Recipient, notified: Notified, drain: Drain
 ) -> None:
@@ -156,6 +157,7 @@ def test_a_request_counts_its_notifications_and_names_the_newest_tweet(
     assert find_problems() == []
 
 
+@pytest.mark.core
 def test_accepting_shows_them_and_the_later_ones_and_pushes_only_those(
     alice: User,
     recipient: Recipient,

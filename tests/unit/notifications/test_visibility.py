@@ -13,6 +13,7 @@ from tweets import services
 from tweets.models import Tweet
 
 
+@pytest.mark.core
 def test_a_block_hides_the_notifications_between_the_two_while_it_lasts(
     alice: User, bob: User, tweet: Tweet, notified: Notified
 ) -> None:
@@ -37,6 +38,7 @@ def test_a_suspended_account_notifies_nobody_until_it_is_restored(
     assert sorted(notified(alice)) == ["like by bob", "repost by bob"]
 
 
+@pytest.mark.core
 def test_a_deleted_account_leaves_no_rows(
     alice: User, bob: User, tweet: Tweet, notified: Notified
 ) -> None:
@@ -51,6 +53,7 @@ def test_a_deleted_account_leaves_no_rows(
     assert [inbox.user_id for inbox in Inbox.objects.all()] == [alice.id]
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("ends_by_itself", [False, True])
 def test_a_mute_hides_notifications_while_it_lasts(
     alice: User, bob: User, carol: User, tweet: Tweet, notified: Notified, ends_by_itself: bool

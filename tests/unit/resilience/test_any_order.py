@@ -161,6 +161,7 @@ def expect_no_differences() -> None:
     assert published.count("tweet.reposted") - published.count("tweet.unreposted") == len(reposts)
 
 
+@pytest.mark.core
 @given(actions=actions, chance=shufflers)
 def test_handling_in_any_order_ends_without_differences(
     db: None, actions: list[tuple[Any, ...]], chance: random.Random

@@ -208,6 +208,7 @@ def test_no_tweet_trends_without_accounts(
     assert trending_tweets.calculate() == []
 
 
+@pytest.mark.core
 def test_a_tweet_waits_in_the_outbox_without_rabbitmq(
     ask_for: Requests, point: Callable[[str, int], None]
 ) -> None:

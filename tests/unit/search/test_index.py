@@ -142,6 +142,7 @@ def test_a_hidden_tweet_is_not_found_until_it_is_shown_again(write: Write) -> No
     assert found_ids("hello") == [entry.id]
 
 
+@pytest.mark.core
 def test_a_write_with_a_lower_version_is_ignored(write: Write) -> None:
     entry = document(1)
     write(entry)

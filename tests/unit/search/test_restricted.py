@@ -67,6 +67,7 @@ def find_problems() -> dict[int, str]:
     return {id: problem for _, found in audit.find() for id, problem in found.items()}
 
 
+@pytest.mark.core
 @pytest.mark.usefixtures("ids")
 def test_only_the_author_finds_them_by_author(
     search: Search, author: Person, follower: Person

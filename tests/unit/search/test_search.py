@@ -64,6 +64,7 @@ def ids(body: dict[str, Any]) -> list[int]:
     return [int(result["id"]) for result in body["results"]]
 
 
+@pytest.mark.core
 @pytest.mark.django_db(transaction=True)
 def test_a_tweet_is_found_from_its_creation_to_its_deletion(
     alice: User,
@@ -103,6 +104,7 @@ def test_the_answer_is_a_page(ask: Ask, post: Callable[..., Tweet]) -> None:
     }
 
 
+@pytest.mark.core
 def test_results_are_hydrated(ask: Ask, alice: User, bob: User, post: Callable[..., Tweet]) -> None:
     tweet = post()
     Tweet.objects.filter(id=tweet.id).update(num_likes=3, parent_id=5)
@@ -138,6 +140,7 @@ def test_a_suspended_authors_tweets_are_dropped_before_the_index_hides_them(
     assert ask("hello")["results"] == []
 
 
+@pytest.mark.core
 def test_a_tweet_for_followers_is_dropped_even_if_the_index_has_it(
     ask: Ask, post: Callable[..., Tweet]
 ) -> None:
@@ -147,6 +150,7 @@ def test_a_tweet_for_followers_is_dropped_even_if_the_index_has_it(
     assert ask("hello")["results"] == []
 
 
+@pytest.mark.core
 def test_others_replace_the_results_of_those_whom_one_blocks(
     ask: Ask, alice: User, bob: User, carol: User, post: Callable[..., Tweet]
 ) -> None:
@@ -240,6 +244,7 @@ def test_pages_by_offset_repeat_nothing(ask: Ask, post: Callable[..., Tweet]) ->
     assert [id for page in pages for id in page] == [tweet.id for tweet in tweets]
 
 
+@pytest.mark.core
 def test_pages_by_cursor_repeat_nothing_while_tweets_arrive(
     ask: Ask, post: Callable[..., Tweet]
 ) -> None:

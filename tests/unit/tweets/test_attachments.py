@@ -29,6 +29,7 @@ def listed(client: APIClient, query: str = "") -> Any:
     return client.get(f"/users/alice/tweets{query}").json()["tweets"]
 
 
+@pytest.mark.core
 def test_a_reply_without_text_reaches_feed_and_notifications(
     as_alice: APIClient, as_bob: APIClient, alice: User, bob: User, drain: Drain
 ) -> None:
@@ -53,6 +54,7 @@ def test_bad_ids_are_refused(as_alice: APIClient, ids: object) -> None:
     assert "media_ids" in answer.json()["error"]["message"]
 
 
+@pytest.mark.core
 def test_a_picture_is_in_one_tweet_of_its_owner(
     as_alice: APIClient, as_bob: APIClient, alice: User
 ) -> None:

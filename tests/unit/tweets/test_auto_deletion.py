@@ -40,6 +40,7 @@ def run_a_day_later():
     auto_deletion.delete_old_tweets()
 
 
+@pytest.mark.core
 def test_it_warns_waits_a_day_and_deletes_what_the_preview_counted(alice, bob, as_alice):
     original, young = write_old(bob, num_reposts=1), write_old(alice, days=6)
     write_old(alice)

@@ -59,6 +59,7 @@ def said(viewer: Person, *others: Person) -> list[int]:
     return [int(one["id"]) for one in viewer.client.get(path_of(viewer, *others)).json()["tweets"]]
 
 
+@pytest.mark.core
 def test_tweets_are_grouped_by_who_takes_part(people: People) -> None:
     alice, bob, carol = people
     first, to_both = say(alice, "@bob hello"), say(alice, "@carol @bob hello")
@@ -96,6 +97,7 @@ def test_edits_and_deletions_move_and_remove_tweets(people: People) -> None:
     assert (ChatMember.objects.count(), ChatTweet.objects.count()) == (0, 0)
 
 
+@pytest.mark.core
 def test_a_mute_holds_until_it_ends_and_a_block_takes_no_message_away(
     people: People, drain: Drain
 ) -> None:

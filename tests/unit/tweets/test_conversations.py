@@ -33,6 +33,7 @@ def outline(tweet: Any) -> str:
     return " ".join([*below, f"+{tweet['more']}"] if tweet["more"] else below)
 
 
+@pytest.mark.core
 def test_depth_is_the_number_of_levels(
     api: APIClient, tweet: Tweet, alice: User, bob: User
 ) -> None:

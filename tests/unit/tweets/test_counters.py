@@ -74,6 +74,7 @@ class Model:
             assert rows.count() == events.count(done) - events.count(undone)
 
 
+@pytest.mark.core
 @given(actions=actions)
 def test_counters_equal_the_numbers_of_rows_after_any_sequence(
     db: None, actions: list[Any]
@@ -84,6 +85,7 @@ def test_counters_equal_the_numbers_of_rows_after_any_sequence(
     model.check()
 
 
+@pytest.mark.core
 def test_drift_is_found_page_by_page_and_repaired(alice: User, bob: User) -> None:
     first, second, third = sorted(
         TweetFactory.create_batch(3, user_id=alice.id), key=lambda tweet: tweet.id

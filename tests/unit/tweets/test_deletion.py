@@ -43,6 +43,7 @@ def make_popular(tweet: Tweet, rows: int) -> list[int]:
     return ids
 
 
+@pytest.mark.core
 def test_the_author_deletes_a_tweet(as_alice: APIClient, alice: User, tweet: Tweet) -> None:
     answer = as_alice.delete(f"/tweet/{tweet.id}")
 
@@ -59,12 +60,14 @@ def test_a_deleted_tweet_is_not_found_again(as_alice: APIClient, tweet: Tweet) -
     assert published() == ["tweet.deleted"]
 
 
+@pytest.mark.core
 def test_another_user_cannot_delete_it(as_bob: APIClient, tweet: Tweet) -> None:
     assert_refused(as_bob.delete(f"/tweet/{tweet.id}"), 403)
     assert Tweet.objects.exists()
     assert published() == []
 
 
+@pytest.mark.core
 def test_deleting_a_hidden_tweet_of_another_user_is_not_found(
     as_bob: APIClient, alice: User, tweet: Tweet
 ) -> None:
@@ -90,6 +93,7 @@ def test_replies_stay_with_parent_deleted(as_alice: APIClient, bob: User, tweet:
     assert (shown["parent_id"], shown["parent_deleted"]) == (str(tweet.id), True)
 
 
+@pytest.mark.core
 def test_deleting_a_reply_decrements_its_parents_counter(
     alice: User, bob: User, tweet: Tweet
 ) -> None:
@@ -99,6 +103,7 @@ def test_deleting_a_reply_decrements_its_parents_counter(
     assert tweet.num_replies == 0
 
 
+@pytest.mark.core
 def test_likes_and_reposts_are_deleted_with_the_tweet(alice: User, bob: User, tweet: Tweet) -> None:
     services.like(tweet_id=tweet.id, user_id=bob.id)
     services.repost(tweet_id=tweet.id, user_id=bob.id)
@@ -224,6 +229,7 @@ def test_removing_many_replies_updates_their_parents_counter(alice: User, bob: U
 # A deleted account's rows
 
 
+@pytest.mark.core
 def test_tweets_reposts_and_likes_are_deleted_with_the_account(
     alice: User, bob: User, drain: Drain
 ) -> None:

@@ -28,6 +28,7 @@ def versions(client: APIClient, tweet: Tweet, **query: Any) -> Any:
     return [version["content"] for version in answer["versions"]], answer["next"]
 
 
+@pytest.mark.core
 def test_an_edit_changes_the_named_fields_only(as_alice: APIClient, bob: User, alice: User) -> None:
     tweet = write(alice, "frist snow", language="en", content_warning="weather")
     services.like(tweet_id=tweet.id, user_id=bob.id)
@@ -101,6 +102,7 @@ def test_a_deleted_tweet_has_no_history(as_alice: APIClient, tweet: Tweet) -> No
     assert not TweetVersion.objects.exists()
 
 
+@pytest.mark.core
 def test_only_its_author_may_edit_an_existing_tweet(
     as_alice: APIClient, as_bob: APIClient, tweet: Tweet, alice: User
 ) -> None:

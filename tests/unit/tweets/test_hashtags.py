@@ -70,6 +70,7 @@ def test_a_text_that_is_no_hashtag_is_not_found(api: APIClient, db: None, text: 
     assert_refused(api.get(f"/tags/{quote(text, safe='')}/tweets"), 404)
 
 
+@pytest.mark.core
 def test_a_hashtags_page_is_newest_first_with_replies(
     api: APIClient, alice: User, bob: User
 ) -> None:
@@ -95,6 +96,7 @@ def people(db: None) -> list[User]:
     return UserFactory.create_batch(4)
 
 
+@pytest.mark.core
 def test_a_trend_counts_authors_and_not_tweets(api: APIClient, people: list[User]) -> None:
     use("snow", *people)
     use("ice", *people[:3], *people[:3])

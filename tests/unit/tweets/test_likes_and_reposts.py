@@ -49,6 +49,7 @@ def test_it_is_counted_and_shown_to_the_user(
     assert seen not in api.get(f"/tweet/{tweet.id}").json()["tweet"]
 
 
+@pytest.mark.core
 @kinds
 def test_doing_it_twice_equals_doing_it_once(as_bob: APIClient, tweet: Tweet, kind: str) -> None:
     counter, _, done, _ = KINDS[kind]
@@ -60,6 +61,7 @@ def test_doing_it_twice_equals_doing_it_once(as_bob: APIClient, tweet: Tweet, ki
     assert published() == [done]
 
 
+@pytest.mark.core
 @kinds
 def test_undoing_it_twice_equals_undoing_it_once(
     as_bob: APIClient, tweet: Tweet, kind: str
@@ -219,6 +221,7 @@ def test_others_replace_those_whom_the_reader_may_not_see(
     assert page["next"] is None
 
 
+@pytest.mark.core
 def test_a_locked_account_reposts_for_its_followers(
     as_alice: APIClient, as_bob: APIClient, alice: User, tweet: Tweet
 ) -> None:

@@ -48,6 +48,7 @@ def test_marking_twice_is_marking_once(
 # Bookmarks
 
 
+@pytest.mark.core
 def test_bookmarks_are_listed_by_the_time_of_the_mark(as_bob: APIClient, alice: User) -> None:
     tweets = [write(alice) for _ in range(3)]
     for tweet in (tweets[1], tweets[2], tweets[0]):
@@ -84,6 +85,7 @@ def test_the_first_page_of_bookmarks_names_the_folders(
     assert as_alice.get("/users/me/bookmarks").json()["folders"] == []
 
 
+@pytest.mark.core
 def test_bookmarks_are_private(as_alice: APIClient, as_bob: APIClient, tweet: Tweet) -> None:
     bookmark(as_bob, tweet)
     assert bookmarks(as_alice) == []
@@ -93,6 +95,7 @@ def test_bookmarks_are_private(as_alice: APIClient, as_bob: APIClient, tweet: Tw
 # Pins
 
 
+@pytest.mark.core
 def test_a_profile_begins_with_at_most_5_pinned_tweets(as_alice: APIClient, alice: User) -> None:
     tweets = [write(alice) for _ in range(6)]
     answers = [as_alice.post(f"/tweet/{tweet.id}/pin") for tweet in tweets]

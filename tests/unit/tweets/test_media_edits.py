@@ -48,6 +48,7 @@ def post_and_remove(author: Person, content: str = "Look", **options: Any) -> tu
     return id, picture
 
 
+@pytest.mark.core
 def test_each_version_keeps_its_own_media(author: Person, drain: Drain) -> None:
     lake, hill = upload(author, "Lake"), upload(author, "Hill")
     id = author.post()

@@ -98,6 +98,7 @@ def test_a_tweet_is_created_at_the_millisecond_of_its_id(alice: User) -> None:
     assert timezone.now() - tweet.created_at < timedelta(minutes=1)
 
 
+@pytest.mark.core
 def test_posting_writes_the_event_with_the_tweet(alice: User) -> None:
     tweet = services.post_tweet(user_id=alice.id, content="hello")
     event = OutboxEvent.objects.get()
@@ -183,6 +184,7 @@ def test_another_id_is_drawn_if_a_tweet_or_an_event_has_it(
 # Replies
 
 
+@pytest.mark.core
 def test_a_reply_names_its_parent_and_is_counted_there(
     as_bob: APIClient, alice: User, bob: User
 ) -> None:
@@ -236,6 +238,7 @@ def test_replying_works_while_accounts_is_down(
 # Idempotency keys
 
 
+@pytest.mark.core
 def test_a_repeated_request_gets_the_first_response(as_alice: APIClient) -> None:
     first = post(as_alice, key="k1")
     second = post(as_alice, " hello ", key="k1")
@@ -319,6 +322,7 @@ def test_a_key_covers_every_field(as_alice: APIClient, alice: User, fields: Any)
     assert_refused(as_alice.post("/tweet", body, headers={HEADER: "k1"}), 422, HEADER)
 
 
+@pytest.mark.core
 def test_the_same_key_with_another_request_is_refused(as_alice: APIClient, alice: User) -> None:
     parent = TweetFactory.create(user_id=alice.id)
     post(as_alice, key="k1")
@@ -327,6 +331,7 @@ def test_the_same_key_with_another_request_is_refused(as_alice: APIClient, alice
     assert Tweet.objects.exclude(id=parent.id).count() == 1
 
 
+@pytest.mark.core
 def test_two_users_may_use_the_same_key(as_alice: APIClient, as_bob: APIClient) -> None:
     first, second = post(as_alice, key="k1"), post(as_bob, "other", key="k1")
     assert (first.status_code, second.status_code) == (200, 200)

@@ -13,6 +13,7 @@ from tests.support.responses import assert_refused, published
 from tweets.models import Tweet
 
 
+@pytest.mark.core
 def test_each_part_answers_the_one_before(as_bob: APIClient, bob: User, tweet: Tweet) -> None:
     picture = str(make_image(bob.id).id)
     body = body_of(
@@ -73,6 +74,7 @@ def test_a_refusal_while_writing_leaves_nothing(as_alice: APIClient, alice: User
     assert (posted(), published()) == before
 
 
+@pytest.mark.core
 def test_a_repeated_key_posts_once(as_alice: APIClient) -> None:
     key = {"Idempotency-Key": "k"}
     first, again = (as_alice.post("/threads", body_of("a", "b"), headers=key) for _ in range(2))

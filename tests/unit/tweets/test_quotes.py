@@ -23,6 +23,7 @@ def num_quotes(tweet: Tweet) -> int:
     return tweet.num_quotes
 
 
+@pytest.mark.core
 def test_a_quote_shows_the_quoted_tweet(as_bob: APIClient, tweet: Tweet) -> None:
     shown = quote(as_bob, tweet.id).json()["tweet"]
 
@@ -63,6 +64,7 @@ def test_a_reply_may_quote_its_parent_or_another_tweet(as_bob: APIClient, tweet:
     assert (num_quotes(tweet), tweet.num_replies, num_quotes(other)) == (1, 2, 1)
 
 
+@pytest.mark.core
 def test_a_deleted_quote_counts_no_more(as_bob: APIClient, tweet: Tweet) -> None:
     shown = quote(as_bob, tweet.id).json()["tweet"]
     as_bob.delete(f"/tweet/{shown['id']}")

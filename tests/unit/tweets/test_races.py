@@ -43,6 +43,7 @@ def assert_counters_equal_rows() -> None:
     assert set(Tweet.objects.reposts().values_list("repost_of_id", flat=True)) <= existing
 
 
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("do", "counter", "event"),
     [("like", "num_likes", "tweet.liked"), ("repost", "num_reposts", "tweet.reposted")],
@@ -71,6 +72,7 @@ def test_50_concurrent_undos_of_one_user_count_once(
     assert_counters_equal_rows()
 
 
+@pytest.mark.core
 def test_50_concurrent_likes_and_reposts_of_many_users_all_count(tweet: Tweet) -> None:
     users = UserFactory.create_batch(25)
     outcomes = run_concurrently(
@@ -235,6 +237,7 @@ def test_removing_users_during_likes_leaves_exact_counters(alice: User) -> None:
     assert_counters_equal_rows()
 
 
+@pytest.mark.core
 def test_concurrent_requests_with_one_key_make_one_tweet(alice: User) -> None:
     post = partial(services.post_tweet, user_id=alice.id, content="hello", idempotency_key="k1")
     outcomes = run_concurrently([post] * 20)

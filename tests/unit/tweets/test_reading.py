@@ -72,6 +72,7 @@ def test_the_id_of_a_repost_gives_its_original(api: APIClient, alice: User, bob:
     assert ids(shown["replies"]) == [reply.id]
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("gone", ["suspend", "delete_user"])
 def test_a_suspended_or_deleted_users_tweet_is_not_found(
     api: APIClient, alice: User, gone: str
@@ -101,6 +102,7 @@ def test_a_tweet_is_read_without_its_author_while_accounts_is_down(
 # Replies
 
 
+@pytest.mark.core
 def test_replies_come_oldest_first_by_pages(api: APIClient, alice: User, bob: User) -> None:
     tweet = write(alice)
     replies = [write(bob, parent_id=tweet.id).id for _ in range(5)]
@@ -146,6 +148,7 @@ def reply_with_id(id: int, author: User, parent: Tweet) -> Tweet:
     return Tweet(**values)
 
 
+@pytest.mark.core
 def test_a_suspended_users_replies_are_hidden(api: APIClient, alice: User, bob: User) -> None:
     tweet = write(alice)
     reply = write(alice, parent_id=tweet.id)

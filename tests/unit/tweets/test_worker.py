@@ -48,6 +48,7 @@ def test_it_is_bound_to_the_events_that_it_handles() -> None:
     assert {"tweet.created", "tweet.deleted", "user.deleted"} <= {*WORKER.bindings}
 
 
+@pytest.mark.core
 def test_accounts_counts_tweets(as_alice: APIClient, alice: User, bob: User, drain: Drain) -> None:
     tweets = [as_alice.post("/tweet", {"content": "hello"}).json()["tweet"] for _ in range(3)]
     services.reply(user_id=alice.id, parent_id=int(tweets[0]["id"]), content="hi")
@@ -61,6 +62,7 @@ def test_accounts_counts_tweets(as_alice: APIClient, alice: User, bob: User, dra
     assert broker().depth(dead_queue(WORKER.queue)) == 0
 
 
+@pytest.mark.core
 def test_a_repeated_event_counts_once(alice: User) -> None:
     tweet = services.post_tweet(user_id=alice.id, content="hello")
     for _ in range(2):
@@ -79,6 +81,7 @@ def test_the_idempotency_key_is_the_events(alice: User) -> None:
     assert TweetCount.objects.get().key == f"tweet.created:{tweet.id}"
 
 
+@pytest.mark.core
 def test_a_deletion_handled_before_its_creation_counts_zero(alice: User) -> None:
     tweet = services.post_tweet(user_id=alice.id, content="hello")
     services.remove_tweets([tweet.id])

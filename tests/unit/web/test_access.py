@@ -69,6 +69,7 @@ def is_sent_to_log_in(route: str, alice: User) -> bool:
     return response.get("Location", "").startswith("/login?next=")
 
 
+@pytest.mark.core
 @pytest.mark.usefixtures("provider")
 def test_only_open_pages_answer_without_a_session(alice: User, settings: Settings) -> None:
     settings.SITE_URL = SITE_URL  # passkeys need it
@@ -107,6 +108,7 @@ def test_a_slash_at_the_end_leads_to_the_page(db: None) -> None:
     assert Client().get("/feed/").status_code == 404
 
 
+@pytest.mark.core
 @pytest.mark.parametrize(
     "headers",
     [
@@ -130,6 +132,7 @@ def test_a_form_from_another_site_is_refused(
     assert "came from another site" in forged.content.decode()
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("target", ["https://evil.example/", "//evil.example", "/\\evil.example"])
 def test_log_in_leads_to_no_other_site(alice: User, target: str) -> None:
     form = {"email": alice.email, "password": PASSWORD, "next": target}

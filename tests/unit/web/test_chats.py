@@ -43,6 +43,7 @@ def picture() -> SimpleUploadedFile:
     return SimpleUploadedFile("photo.png", stripes("red"))
 
 
+@pytest.mark.core
 def test_a_message_is_sent_found_read_and_answered(
     alice: User, bob: User, visit: Visit, drain: Drain
 ) -> None:

@@ -30,6 +30,7 @@ def recent(client: Client) -> list[str]:
     return re.findall(r'name="forget" value="([^"]*)"', client.get("/explore").text)
 
 
+@pytest.mark.core
 @pytest.mark.usefixtures("_empty_index")
 def test_each_tab_has_its_results(alice: User, bob: User, visit: Visit) -> None:
     texts = ("bob bob", "The newer tweet names bob once")

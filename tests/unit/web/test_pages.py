@@ -28,6 +28,7 @@ def read_items(feed: Any) -> list[str | None]:
     ]
 
 
+@pytest.mark.core
 def test_sign_up_leads_to_people_to_follow(db: None) -> None:
     client = Client()
     form = {"username": "newcomer", "email": "new@example.com", "password": PASSWORD}
@@ -60,6 +61,7 @@ def test_a_reply_names_whom_it_answers(alice: User, bob: User, visit: Visit) -> 
     assert "Reply to @alice" in read(client.get("/@bob/replies"))
 
 
+@pytest.mark.core
 @pytest.mark.django_db(transaction=True)  # a commit invalidates the cache
 def test_a_tweet_is_answered_edited_and_deleted(alice: User, bob: User, visit: Visit) -> None:
     tweet = TweetFactory.create(user_id=alice.id, content="Hello")
@@ -78,6 +80,7 @@ def test_a_tweet_is_answered_edited_and_deleted(alice: User, bob: User, visit: V
     assert Client().get(thread).status_code == 404
 
 
+@pytest.mark.core
 def test_a_press_answers_with_the_buttons_as_they_are_now(alice: User, visit: Visit) -> None:
     tweet = TweetFactory.create(user_id=alice.id)
 

@@ -125,6 +125,7 @@ def test_a_list_has_no_page_beyond_the_counted_rows(
     assert staff.get(USERS).context["cl"].result_count == 2
 
 
+@pytest.mark.core
 def test_suspending_and_restoring_publish_their_events(
     staff: Client, alice: User, bob: User
 ) -> None:

@@ -36,6 +36,7 @@ def statuses(api: APIClient, count: int, **attempt: str) -> list[int]:
     return [log_in(api, **attempt).status_code for _ in range(count)]
 
 
+@pytest.mark.core
 @pytest.mark.usefixtures("limited")
 def test_guesses_from_one_address_are_limited_in_any_spelling_of_the_email(
     api: APIClient,
@@ -54,6 +55,7 @@ def test_guesses_from_many_addresses_are_limited(api: APIClient) -> None:
     assert guesses == [401] * 5 + [429] * 2
 
 
+@pytest.mark.core
 @pytest.mark.usefixtures("limited")
 def test_an_attack_does_not_lock_the_owner_out_at_the_usual_address(api: APIClient) -> None:
     assert log_in(api, password=PASSWORD).status_code == 200

@@ -45,6 +45,7 @@ def assert_ended(api: APIClient, pair: dict[str, str]) -> None:
 # Spent tokens
 
 
+@pytest.mark.core
 def test_a_repeated_refresh_gets_the_same_successor(api: APIClient, alice: User) -> None:
     first = log_in(api).json()
     lost = refresh(api, first["refresh"]).json()
@@ -56,6 +57,7 @@ def test_a_repeated_refresh_gets_the_same_successor(api: APIClient, alice: User)
     assert_works(api, again)
 
 
+@pytest.mark.core
 @pytest.mark.django_db(transaction=True)
 def test_reuse_after_the_successor_is_spent_ends_the_session(api: APIClient, alice: User) -> None:
     first = log_in(api).json()
@@ -65,6 +67,7 @@ def test_reuse_after_the_successor_is_spent_ends_the_session(api: APIClient, ali
     assert_ended(api, third)
 
 
+@pytest.mark.core
 @pytest.mark.django_db(transaction=True)
 def test_later_reuse_of_a_spent_token_ends_only_its_session(
     api: APIClient, alice: User, bob: User, caplog: pytest.LogCaptureFixture
@@ -85,6 +88,7 @@ def test_later_reuse_of_a_spent_token_ends_only_its_session(
     assert_works(api, log_in(api).json())
 
 
+@pytest.mark.core
 @pytest.mark.django_db(transaction=True)
 def test_a_log_out_ends_the_access_token_too(api: APIClient, alice: User) -> None:
     ended, other = log_in(api).json(), log_in(api).json()
@@ -94,6 +98,7 @@ def test_a_log_out_ends_the_access_token_too(api: APIClient, alice: User) -> Non
     assert_works(api, other)
 
 
+@pytest.mark.core
 def test_reuse_of_a_logged_out_token_is_refused(api: APIClient, alice: User) -> None:
     first = log_in(api).json()["refresh"]
     log_out(api, first)

@@ -50,6 +50,7 @@ def age(how_long: timedelta) -> None:
     ResetRequest.objects.update(asked_at=then, try_at=then)
 
 
+@pytest.mark.core
 @pytest.mark.in_process  # reads the mails of this process
 def test_the_mailed_link_sets_a_password_and_starts_a_session(api: APIClient, alice: User) -> None:
     assert forget(api, "ALICE@example.com").status_code == 204
@@ -93,6 +94,7 @@ def test_all_sessions_and_links_of_a_user_end_together(
     assert hello(bobs["token"]).status_code == 200
 
 
+@pytest.mark.core
 def test_a_link_expires(api: APIClient, alice: User, monkeypatch: pytest.MonkeyPatch) -> None:
     link = make_link(alice)
     monkeypatch.setattr(

@@ -79,6 +79,7 @@ def change(request: pytest.FixtureRequest, root: User, monkeypatch: pytest.Monke
 # Every interface
 
 
+@pytest.mark.core
 @pytest.mark.django_db(transaction=True)
 def test_a_changed_password_ends_all_sessions(api: APIClient, root: User, change: Change) -> None:
     session, other = log_in(api, root.email).json(), signed_in(root)

@@ -32,6 +32,7 @@ def test_logging_in_returns_the_account_and_a_session(
     assert hello(body["token"]).json() == {"message": "Hello, alice"}
 
 
+@pytest.mark.core
 def test_an_unknown_email_and_a_wrong_password_get_the_same_answer(
     api: APIClient, alice: User
 ) -> None:
@@ -52,6 +53,7 @@ def test_an_access_token_carries_user_name_and_epoch(api: APIClient, alice: User
 # Refreshing
 
 
+@pytest.mark.core
 def test_refreshing_returns_a_new_pair(api: APIClient, alice: User) -> None:
     first = log_in(api).json()
     second = refresh(api, first["refresh"]).json()
@@ -67,16 +69,19 @@ def test_a_new_token_carries_the_current_username(api: APIClient, alice: User) -
     assert hello(refresh(api, first).json()["token"]).json() == {"message": "Hello, alicia"}
 
 
+@pytest.mark.core
 def test_an_access_token_cannot_refresh(api: APIClient, alice: User) -> None:
     token = log_in(api).json()["token"]
     assert_refused(refresh(api, token), 401)
     assert_refused(log_out(api, token), 401)
 
 
+@pytest.mark.core
 def test_a_refresh_token_is_not_an_access_token(api: APIClient, alice: User) -> None:
     assert_refused(hello(log_in(api).json()["refresh"]), 401)
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("is_spent", [False, True])
 @pytest.mark.parametrize("change", ["deleted", "suspended", "other epoch", "logged out"])
 def test_a_refresh_token_ends_with_its_session(
@@ -180,6 +185,7 @@ def test_the_scheme_is_accepted_in_any_case(alice: User, scheme: str) -> None:
 # Changing the password
 
 
+@pytest.mark.core
 def test_a_wrong_old_password_changes_nothing_and_ends_no_session(
     sign_in: SignIn, alice: User
 ) -> None:
@@ -214,6 +220,7 @@ def test_the_slower_of_two_changes_fails_because_its_session_has_ended(alice: Us
 # Suspension
 
 
+@pytest.mark.core
 def test_a_restored_account_logs_in_and_its_old_sessions_stay_ended(
     api: APIClient, alice: User
 ) -> None:

@@ -34,6 +34,7 @@ def test_staff_sign_in_by_username_in_any_case(root: User) -> None:
     assert not can_sign_in("nobody")
 
 
+@pytest.mark.core
 def test_other_users_cannot_sign_in(root: User, alice: User) -> None:
     assert not can_sign_in("alice")
 

@@ -28,6 +28,7 @@ def test_blocking_answers_with_the_user(sign_in: SignIn, alice: User, bob: User,
         assert (user["username"], user["relation"]["blocking"]) == ("bob", blocking)
 
 
+@pytest.mark.core
 def test_a_block_ends_both_follows(sign_in: SignIn, alice: User, bob: User) -> None:
     FollowFactory.create(follower=alice, following=bob)
     FollowFactory.create(follower=bob, following=alice)
@@ -47,6 +48,7 @@ def test_a_block_ends_both_requests(alice: User, bob: User) -> None:
     assert published()[2:] == ["follow.refused", "follow.refused", "user.blocked"]
 
 
+@pytest.mark.core
 def test_blocking_and_unblocking_are_idempotent(alice: User, bob: User) -> None:
     for do in (services.block, services.block, services.unblock, services.unblock):
         do(user_id=alice.id, target_id=bob.id)
@@ -62,6 +64,7 @@ def test_unblocking_does_not_follow_again(sign_in: SignIn, alice: User, bob: Use
     assert (user["following"], user["followed_by"]) == (False, False)
 
 
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("method", "address", "body"),
     [
@@ -116,6 +119,7 @@ def test_the_blocked_defend_themselves(
         assert by_blocker == by_other  # which does not tell who blocks bob
 
 
+@pytest.mark.core
 def test_the_blocked_never_read_the_blockers_profile(
     sign_in: SignIn, alice: User, bob: User, carol: User
 ) -> None:

@@ -36,6 +36,7 @@ def dora(db: None) -> User:
 # Suggestions
 
 
+@pytest.mark.core
 def test_those_whom_most_friends_follow_come_first_with_the_reason(
     sign_in: SignIn, alice: User, bob: User, carol: User, dora: User
 ) -> None:

@@ -108,6 +108,7 @@ def test_parallel_additions_stop_at_the_limit(transactional_db: None, alice: Use
     assert ListMember.objects.count() == MAX_MEMBERS
 
 
+@pytest.mark.core
 def test_members_are_added_once_and_not_told(own: APIClient, alice: User, bob: User) -> None:
     path = f"/lists/{Person(alice).make_list(bob, alice, bob)}"
 

@@ -33,6 +33,7 @@ def relation(client: APIClient, name: str) -> dict[str, Any]:
 # Asking
 
 
+@pytest.mark.core
 def test_following_a_locked_account_asks_it_once(sign_in: SignIn, locked: User, bob: User) -> None:
     client = sign_in(bob)
     for _ in range(2):
@@ -71,6 +72,7 @@ def test_followers_from_before_the_lock_stay(sign_in: SignIn, alice: User, bob: 
 # Answering
 
 
+@pytest.mark.core
 def test_an_accepted_request_becomes_a_follow(sign_in: SignIn, locked: User, bob: User) -> None:
     ask(sign_in(bob), locked)
     client = sign_in(locked)
@@ -107,6 +109,7 @@ def test_the_list_has_the_open_requests(
     assert sign_in(bob).get("/users/me/follow-requests").json()["users"] == []
 
 
+@pytest.mark.core
 def test_a_follower_can_be_removed(sign_in: SignIn, alice: User, bob: User) -> None:
     FollowFactory.create(follower=bob, following=alice)
     FollowFactory.create(follower=alice, following=bob)

@@ -30,6 +30,7 @@ def counters(*users: User) -> list[tuple[int, int]]:
     return [(user.num_followers, user.num_following) for user in users]
 
 
+@pytest.mark.core
 def test_following_writes_a_row_and_counts_it(sign_in: SignIn, alice: User, bob: User) -> None:
     response = follow(sign_in(bob), alice)
     assert response.status_code == 200
@@ -54,6 +55,7 @@ def test_following_publishes_an_event(sign_in: SignIn, alice: User, bob: User) -
     assert body["at"] >= made["created_at"]
 
 
+@pytest.mark.core
 def test_following_is_idempotent(sign_in: SignIn, alice: User, bob: User) -> None:
     client = sign_in(bob)
     assert follow(client, alice).json() == follow(client, alice).json()
@@ -61,6 +63,7 @@ def test_following_is_idempotent(sign_in: SignIn, alice: User, bob: User) -> Non
     assert published() == ["user.followed"]
 
 
+@pytest.mark.core
 def test_unfollowing_undoes_a_follow(sign_in: SignIn, alice: User, bob: User) -> None:
     client = sign_in(bob)
     follow(client, alice)
@@ -77,6 +80,7 @@ def test_following_is_not_mutual(sign_in: SignIn, alice: User, bob: User) -> Non
     assert counters(alice, bob) == [(1, 0), (0, 1)]
 
 
+@pytest.mark.core
 def test_following_oneself_is_refused(sign_in: SignIn, alice: User) -> None:
     assert_refused(follow(sign_in(alice), alice), 400, "following_id")
     assert published() == []
@@ -106,6 +110,7 @@ def test_a_blank_id_is_refused(sign_in: SignIn, bob: User) -> None:
 # The limit
 
 
+@pytest.mark.core
 def test_one_follow_beyond_the_limit_is_refused(
     sign_in: SignIn, alice: User, bob: User, carol: User, settings: Settings
 ) -> None:

@@ -31,6 +31,7 @@ def people(alice: User, bob: User, carol: User) -> list[Person]:
     return people
 
 
+@pytest.mark.core
 @pytest.mark.parametrize(("kind", "listed"), [("followers", "bob"), ("following", "carol")])
 def test_only_their_owner_gets_the_lists(people: list[Person], kind: str, listed: str) -> None:
     alice, bob, carol = people

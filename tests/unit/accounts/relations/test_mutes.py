@@ -22,6 +22,7 @@ def names(client: APIClient) -> list[str]:
     return [user["username"] for user in client.get("/users/me/mutes").json()["users"]]
 
 
+@pytest.mark.core
 def test_a_mute_lasts_for_ever_and_hides_notifications(
     sign_in: SignIn, alice: User, bob: User
 ) -> None:
@@ -129,6 +130,7 @@ def test_a_malformed_mute_is_refused(
 # Notes
 
 
+@pytest.mark.core
 def test_a_note_is_shown_in_the_profile_to_its_writer_only(
     api: APIClient, sign_in: SignIn, alice: User, bob: User, carol: User
 ) -> None:

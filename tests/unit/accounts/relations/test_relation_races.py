@@ -29,6 +29,7 @@ def acts(do: Callable[..., Any], user: User, target: User) -> Callable[[], Any]:
     return partial(do, user_id=user.id, target_id=target.id)
 
 
+@pytest.mark.core
 def test_a_block_during_follows_leaves_none(alice: User, bob: User) -> None:
     run_concurrently(
         [follows(alice, bob), follows(bob, alice)] * 8 + [acts(services.block, alice, bob)]

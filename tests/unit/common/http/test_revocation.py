@@ -1,6 +1,7 @@
 import time
 from functools import partial
 
+import pytest
 import redis
 
 from common.http import revocation
@@ -13,6 +14,7 @@ def revoke(member: str) -> None:
     revocation.write({member: revocation.expiry()})
 
 
+@pytest.mark.core
 def test_tokens_of_earlier_epochs_are_revoked():
     revoke(user_member(5, before_epoch=3))
     assert revocations.is_revoked(5, 2)

@@ -27,6 +27,7 @@ def limits(answer: Any) -> tuple[str, ...]:
     return tuple(answer[name] for name in names)
 
 
+@pytest.mark.core
 def test_answers_say_how_many_requests_are_left_and_when_to_retry(
     api: APIClient, rates: Rates, db: None
 ) -> None:
@@ -45,6 +46,7 @@ def test_answers_say_how_many_requests_are_left_and_when_to_retry(
     assert "Retry-After" not in answers[2]
 
 
+@pytest.mark.core
 def test_a_user_is_counted_by_account_from_all_addresses(
     sign_in: SignIn, alice: User, bob: User, rates: Rates
 ) -> None:

@@ -75,6 +75,7 @@ NOT_PUBLIC = [
 ]
 
 
+@pytest.mark.core
 def test_only_public_addresses_are_public() -> None:
     assert [text for text in PUBLIC + NOT_PUBLIC if is_public(ip_address(text))] == PUBLIC
 
@@ -138,6 +139,7 @@ def test_a_refused_address_sees_no_connection(
     assert refused_site.num_connections == 0
 
 
+@pytest.mark.core
 def test_the_usual_guard_refuses_this_machine(site: Site) -> None:
     with closing(Client()) as client, pytest.raises(Refused):
         post(client, site.url)

@@ -51,6 +51,7 @@ def test_the_host_accepts_a_request(fediverse, peer, dora, pair, feed, form):
     assert (feed(), account_of(dora).num_followers) == (["overtakes the Accept"], 1)
 
 
+@pytest.mark.core
 def test_nobody_else_accepts_a_request(fediverse, peer, pair):
     accounts.follow(**pair)
     fediverse.run()
@@ -108,6 +109,7 @@ def test_a_removed_follower_reads_no_more(
     } == {404}
 
 
+@pytest.mark.core
 def test_following_needs_consent(pair, bob):
     with pytest.raises(Invalid, match="Share with other servers"):
         accounts.follow(**pair | {"follower_id": bob.id})

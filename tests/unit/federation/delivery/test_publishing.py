@@ -37,6 +37,7 @@ def _followed(fediverse, dora, alice):
     fediverse.follow(dora, alice)
 
 
+@pytest.mark.core
 def test_a_tweet_its_edit_and_its_deletion_arrive(fediverse, peer, as_alice, post):
     upload = {"file": SimpleUploadedFile("a.jpg", photo()), "alt": "A card"}
     body = encode_multipart(BOUNDARY, upload)
@@ -64,6 +65,7 @@ def test_a_tweet_its_edit_and_its_deletion_arrive(fediverse, peer, as_alice, pos
     assert (delete["type"], delete["object"]["id"]) == ("Delete", note["id"])
 
 
+@pytest.mark.core
 def test_each_visibility_has_its_audience(fediverse, peer, alice, bob, post):
     for visibility in ("public", "unlisted", "followers", "mentioned"):
         post("hello @bob", visibility=visibility)
@@ -123,6 +125,7 @@ def test_a_locked_account_reposts_to_its_followers_only(
     assert fediverse.get(announce["id"]).status_code == 404
 
 
+@pytest.mark.core
 def test_a_tweet_that_is_deleted_before_it_was_sent_is_never_sent(fediverse, peer, as_alice, post):
     id = post()
     drain()
@@ -203,6 +206,7 @@ def test_the_actions_of_moderators_reach_other_servers(fediverse, peer, alice, p
     assert (suspended["suspended"], bool(restored.get("suspended"))) == (True, False)
 
 
+@pytest.mark.core
 def test_a_deleted_account_sends_one_delete_and_is_then_erased(fediverse, peer, alice, post):
     pem = fediverse.get(user_uri(alice.id)).json()["publicKey"]["publicKeyPem"]
     post()

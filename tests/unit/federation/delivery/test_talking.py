@@ -22,6 +22,7 @@ def note(fediverse, dora, follow):
     return fediverse.publish(dora)
 
 
+@pytest.mark.core
 def test_a_reply_reaches_the_answered_person_and_so_do_its_changes(
     fediverse, peer, dora, note, as_alice
 ):
@@ -76,6 +77,7 @@ def test_mentions_and_quotes_link_to_their_origin(fediverse, peer, dora, note, p
     assert f'RE: <a href="{note["id"]}"' in content
 
 
+@pytest.mark.core
 def test_a_message_and_its_deletion_go_to_its_recipients_alone(
     fediverse, peer, dora, emil, alice, follow, post, as_alice
 ):

@@ -14,6 +14,7 @@ from tests.support.servers.loopback_sites import respond
 from tests.support.servers.peers import Person, verify
 
 
+@pytest.mark.core
 def test_a_follow_is_accepted_with_a_signed_activity(fediverse, peer, dora, alice):
     follow = fediverse.send(dora, "Follow", user_uri(alice.id))
 
@@ -26,6 +27,7 @@ def test_a_follow_is_accepted_with_a_signed_activity(fediverse, peer, dora, alic
     assert_counters_equal_rows()
 
 
+@pytest.mark.core
 def test_a_repeated_follow_gets_a_new_accept(fediverse, peer, dora, alice):
     follow = fediverse.send(dora, "Follow", user_uri(alice.id))
     fediverse.send(dora, "Follow", user_uri(alice.id), id=follow["id"])
@@ -96,6 +98,7 @@ def test_a_block_is_sent_and_undone_under_one_id(fediverse, peer, dora, alice, a
     assert (reject["type"], block["type"], undo["object"]["id"]) == ("Reject", "Block", block["id"])
 
 
+@pytest.mark.core
 def test_a_blocked_person_cannot_follow_like_or_fetch(fediverse, peer, dora, alice, as_alice, post):
     tweet_id = post()
     fediverse.run()
@@ -124,6 +127,7 @@ def test_a_block_stays_here_until_its_user_shares(fediverse, peer, dora, alice, 
     assert peer.take_types() == ["Block"]
 
 
+@pytest.mark.core
 def test_a_remote_block_ends_the_follow_until_it_is_undone(fediverse, peer, dora, alice):
     fediverse.follow(dora, alice)
 

@@ -38,6 +38,7 @@ def follow(fediverse, alice):
     )
 
 
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("type", "counter", "kind"),
     [("Like", "num_likes", "like"), ("Announce", "num_reposts", "repost")],
@@ -79,6 +80,7 @@ def test_a_body_must_be_an_object_of_256_kb(fediverse, dora, body, status):
     assert fediverse.post(dora, body).status_code == status
 
 
+@pytest.mark.core
 def test_a_repeated_request_is_stored_once_and_the_route_fetches_nothing(
     fediverse, peer, dora, alice
 ):
@@ -166,6 +168,7 @@ def test_a_delete_by_an_unknown_actor_causes_no_request(fediverse, peer, dora, r
     assert (peer.num_connections, results()) == (0, {"unknown_actor": 1})
 
 
+@pytest.mark.core
 def test_nobody_acts_for_another_person(fediverse, peer, dora, alice, post, results):
     emil = Person(peer, "emil")
     follow = fediverse.follow(dora, alice)

@@ -21,6 +21,7 @@ def kinds_of(client):
     return [item["kind"] for item in client.get("/users/me/notifications").json()["notifications"]]
 
 
+@pytest.mark.core
 def test_a_post_reaches_the_feed_but_not_the_public_list(fediverse, dora, follow, as_alice):
     published = timezone.now() - timedelta(hours=2)
     note = fediverse.publish(dora, "<p>one</p><p><b>two</b></p>", published=published.isoformat())
@@ -66,6 +67,7 @@ def test_an_unwanted_post_leaves_only_a_count(fediverse, peer, dora, bob, modera
     assert REASONS["unwanted"] in moderator.get("/admin/federation/refusal/", {"q": peer.host}).text
 
 
+@pytest.mark.core
 def test_only_tags_mention_and_they_show_the_real_name(fediverse, dora, emil, alice, bob, follow):
     share(bob)
     tags = [
@@ -136,6 +138,7 @@ def test_the_answered_user_cannot_read_a_private_reply_that_leaves_her_out(
     assert "about alice" in sign_in(bob).get(f"/tweet/{reply.id}").text
 
 
+@pytest.mark.core
 def test_a_message_reaches_its_addressees_and_nobody_whom_it_only_names(
     fediverse, dora, alice, bob, as_alice
 ):
@@ -160,6 +163,7 @@ def test_another_collection_is_not_the_authors_followers(fediverse, dora, emil, 
     assert not Tweet.objects.exists()
 
 
+@pytest.mark.core
 def test_an_edit_needs_a_later_time_and_keeps_the_audience(fediverse, dora, follow, feed):
     note = fediverse.publish(dora, "first", to=dora.followers)
     fediverse.send(dora, "Update", note | {"content": "undated"})
@@ -209,6 +213,7 @@ def test_a_forwarded_activity_is_checked_at_its_origin(fediverse, peer, dora, em
     assert feed() == ["secret"]
 
 
+@pytest.mark.core
 def test_a_strangers_delete_causes_no_request_but_stops_the_late_post(fediverse, peer, dora, alice):
     note = dora.note(mentions=[user_uri(alice.id)])
     fediverse.send(dora, "Delete", note["id"])

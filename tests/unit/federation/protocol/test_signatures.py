@@ -97,6 +97,7 @@ def assert_refused(request, reason=None):
 in_both_formats = pytest.mark.parametrize("sign", [cavage, rfc9421])
 
 
+@pytest.mark.core
 @in_both_formats
 @pytest.mark.parametrize("message", [POST, GET])
 def test_only_the_signers_key_verifies_a_request(sign, message):
@@ -107,6 +108,7 @@ def test_only_the_signers_key_verifies_a_request(sign, message):
     assert not signature.is_by(pem_of(rsa_key("other")))
 
 
+@pytest.mark.core
 def test_an_unsigned_request_is_refused():
     assert_refused(POST, "not signed")
 

@@ -13,6 +13,7 @@ def path_of(note):
     return "/" + note["id"].split("/", 3)[3]
 
 
+@pytest.mark.core
 def test_a_repost_shows_the_post_as_its_origin_serves_it(fediverse, dora, emil, follow, feed):
     announce = fediverse.send(dora, "Announce", emil.note("true") | {"content": "forged"})
     assert feed() == ["true"]

@@ -22,6 +22,7 @@ from tests.support.servers.peers import Person
 from tweets.models import Tweet
 
 
+@pytest.mark.core
 def test_a_profile_is_plain_text_with_our_copy_of_the_avatar(fediverse, peer, alice, api):
     peer.routes["/a.jpg"] = respond(200, photo())
     dora = Person(
@@ -77,6 +78,7 @@ def test_a_person_whom_their_server_suspends_is_hidden_meanwhile(fediverse, dora
         assert account_of(dora).is_active is not is_suspended
 
 
+@pytest.mark.core
 def test_a_deleted_person_takes_their_follows_and_likes_along(fediverse, dora, alice, post):
     fediverse.follow(dora, alice)
     fediverse.send(dora, "Like", tweet_uri(post()))

@@ -86,6 +86,7 @@ def test_a_touched_post_stays_with_its_ancestors(
     assert Tweet.objects.exclude(url="").count() == 2
 
 
+@pytest.mark.core
 def test_received_posts_and_the_threads_of_members_stay(
     fediverse, dora, alice, follow, post, as_alice, wait
 ):

@@ -88,6 +88,7 @@ def count_stored():
     return len(list(files.iter_keys(files.FOLDER))) / 2
 
 
+@pytest.mark.core
 def test_four_images_replace_their_links_without_an_edit(publish, image, peer, api):
     note = publish(image("v", mediaType="video/mp4"), *map(image, "abcde"))
 

@@ -19,6 +19,7 @@ def begin(user_id: int) -> bytes:
     return marker
 
 
+@pytest.mark.core
 def test_entries_that_arrive_during_a_build_are_kept():
     marker = begin(BOB)
     push(30, ALICE, [BOB])

@@ -24,6 +24,7 @@ from tests.unit.notifications.push.conftest import MENTIONED, PAGE, subscribe
 from tests.unit.web.conftest import Visit
 
 
+@pytest.mark.core
 def test_each_kind_leads_to_its_page(
     alice: User, alices: AppClient, bobs: AppClient, device: Device, push_service: PushService
 ) -> None:

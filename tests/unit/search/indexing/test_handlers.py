@@ -88,6 +88,7 @@ def deleted(event: TweetCreated) -> TweetDeleted:
     return TweetDeleted(id=event.id, user_id=event.user_id, deleted_at=now())
 
 
+@pytest.mark.core
 def test_a_deleted_tweet_is_not_found(handle: Handle) -> None:
     event = created()
     handle(event, deleted(event))
@@ -95,6 +96,7 @@ def test_a_deleted_tweet_is_not_found(handle: Handle) -> None:
     assert found_ids("hello") == []
 
 
+@pytest.mark.core
 def test_a_tweet_whose_creation_is_handled_after_its_deletion_is_not_found(handle: Handle) -> None:
     event = created()
     handle(deleted(event))
@@ -110,6 +112,7 @@ def test_more_tweets_than_fit_in_a_bulk_request_are_indexed(handle: Handle) -> N
     assert len(found_ids("hello", limit=2_000)) == 1_200
 
 
+@pytest.mark.core
 @pytest.mark.django_db(transaction=True)
 def test_a_suspended_authors_tweets_are_hidden_until_the_author_is_restored(
     handle: Handle, alice: User, bob: User

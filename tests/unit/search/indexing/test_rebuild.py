@@ -48,6 +48,7 @@ def existing_ids() -> set[int]:
     return set(Tweet.objects.values_list("id", flat=True))
 
 
+@pytest.mark.core
 def test_a_rebuild_fills_an_empty_index(alice: User) -> None:
     tweets = [TweetFactory.create(user_id=alice.id, content="hello") for _ in range(12)]
 

@@ -73,6 +73,7 @@ def numbers(alice: User, bob: User, carol: User, write: Write) -> dict[str, str]
     return {str(id): str(number) for number, id in ids.items()}
 
 
+@pytest.mark.core
 @pytest.mark.parametrize(
     "copied", [streams.MAX_COPIED_TWEETS, 0], ids=["few tweets", "many tweets"]
 )

@@ -29,6 +29,7 @@ def listed(client: APIClient, path: str) -> list[str]:
     return texts
 
 
+@pytest.mark.core
 def test_a_draft_may_be_unfinished_until_it_is_posted(as_alice: APIClient, tweet: Tweet) -> None:
     draft = save(as_alice, "x" * 500, "", reply_to=str(tweet.id), visibility="unlisted")
     path = f"{DRAFTS}/{draft['id']}"
@@ -58,6 +59,7 @@ def test_the_lists_have_their_orders(as_alice: APIClient, as_bob: APIClient) -> 
     assert listed(as_bob, DRAFTS) == listed(as_bob, SCHEDULED) == []
 
 
+@pytest.mark.core
 def test_repeated_keys_save_once_and_post_once(as_alice: APIClient) -> None:
     saving, posting = {"Idempotency-Key": "save"}, {"Idempotency-Key": "post"}
     body = body_of("a", scheduled_at=later(days=1))

@@ -22,6 +22,7 @@ from tweets.services.drafts import saving
 from tweets.services.scheduling import post_due_drafts
 
 
+@pytest.mark.core
 def test_it_is_posted_at_its_time_and_its_poll_begins_then(as_alice: APIClient) -> None:
     schedule(as_alice, "a", {"content": "b", "poll": {"options": ["x", "y"], "expires_in": 600}})
     post_due_drafts()

@@ -23,12 +23,14 @@ def visibility(answer: Any) -> str:
     return str(answer.json()["tweet"]["visibility"])
 
 
+@pytest.mark.core
 def test_a_locked_account_posts_for_its_followers(as_bob: APIClient, locked: User) -> None:
     assert visibility(as_bob.post("/tweet", {"content": "hello"})) == "followers"
     public = {"content": "hello", "visibility": "public"}
     assert visibility(as_bob.post("/tweet", public)) == "public"
 
 
+@pytest.mark.core
 def test_after_locking_no_tweet_is_public_even_if_the_cached_profile_was_not_dropped(
     as_bob: APIClient,
 ) -> None:
@@ -38,6 +40,7 @@ def test_after_locking_no_tweet_is_public_even_if_the_cached_profile_was_not_dro
     assert visibility(as_bob.post("/tweet", {"content": "hello"})) == "followers"
 
 
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("parent", "reply", "reply_of_locked"),
     [
@@ -58,6 +61,7 @@ def test_a_reply_is_not_wider_than_its_parent(
     assert visibility(answer) == reply_of_locked
 
 
+@pytest.mark.core
 def test_whom_a_reply_answers_may_see_it(as_alice: APIClient, as_bob: APIClient, bob: User) -> None:
     tweet = write(bob)
     for name in ("followers", "mentioned"):

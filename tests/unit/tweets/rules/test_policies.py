@@ -17,6 +17,7 @@ def try_reply(client, parent_id, **fields):
     return client.post(f"/tweet/{parent_id}/reply", {"content": "hi", **fields})
 
 
+@pytest.mark.core
 def test_every_way_of_writing_is_refused_at_every_depth(author, bob, as_bob):
     reply_id = author.reply(author.post(reply_policy="followers"))
     thread = {"parts": [{"content": "hi"}], "reply_to": str(reply_id)}
@@ -95,6 +96,7 @@ def test_apps_learn_whether_their_user_may_quote(author, bob, carol):
     assert [page[0]["quote_approval"]["current_user"] for page in pages] == ["automatic", "denied"]
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("is_blocked", [False, True])
 def test_detaching_takes_the_tweet_out_everywhere(author, bob, as_alice, as_bob, drain, is_blocked):
     id = author.post()

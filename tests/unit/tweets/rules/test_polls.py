@@ -40,6 +40,7 @@ def seen_by(viewer: Person, id: int, quote_id: int) -> list[int] | None:
     return totals(poll)
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("hide_totals", [False, True])
 def test_results_show_after_voting_to_the_author_and_at_the_end(
     author: Person, voter: Person, carol: User, hide_totals: bool, drain: Drain
@@ -74,6 +75,7 @@ def test_a_cached_poll_takes_no_query(
         assert load([id], viewer_id=voter.id) == first
 
 
+@pytest.mark.core
 def test_a_vote_counts_once_and_stays(author: Person, voter: Person) -> None:
     id = ask(author, multiple=True)
 
@@ -84,6 +86,7 @@ def test_a_vote_counts_once_and_stays(author: Person, voter: Person) -> None:
     assert published().count("poll.voted") == 1
 
 
+@pytest.mark.core
 def test_bad_votes_are_refused(author: Person, voter: Person) -> None:
     id = ask(author)
 
@@ -154,6 +157,7 @@ def test_an_edit_moves_the_end_but_reveals_and_reopens_nothing(
     assert_refused(edit(author.post()), 422, "poll")
 
 
+@pytest.mark.core
 def test_the_end_notifies_author_and_voters_once(
     author: Person, voter: Person, carol: User, drain: Drain
 ) -> None:

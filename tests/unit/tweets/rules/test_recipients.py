@@ -42,6 +42,7 @@ def notified(person: Person) -> list[tuple[str, int]]:
     return [(one["kind"], int(one["tweet"]["id"])) for one in found]
 
 
+@pytest.mark.core
 def test_the_text_never_changes_who_reads(people: People, drain: Drain) -> None:
     alice, bob, carol = people
     sent = send(alice, "@carol is getting fired", bob)
@@ -135,6 +136,7 @@ def test_a_repeated_request_sends_once_and_other_recipients_need_another_key(
     assert Tweet.objects.count() == 1
 
 
+@pytest.mark.core
 def test_only_followed_users_start_a_chat_with_a_selective_one(people: People) -> None:
     alice, bob, carol = people
     public, to_carol = bob.post(), alice.post("@carol hi", visibility="mentioned")
@@ -226,6 +228,7 @@ def test_an_edit_that_names_somebody_replaces_inherited_recipients(
     assert (history(renamed, carol), notified(carol)) == (["@carol b"], [("mention", renamed)])
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("visibility", ["followers", "mentioned"])
 def test_a_reader_whom_an_edit_adds_gets_no_earlier_version(
     people: People, visibility: str

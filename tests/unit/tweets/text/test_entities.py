@@ -48,6 +48,7 @@ def test_hashtags_and_links_are_those_of_twitter_text() -> None:
         ]
 
 
+@pytest.mark.core
 def test_an_answer_has_all_entities_by_code_points(as_alice: APIClient, bob: User) -> None:
     assert post(as_alice, "❄️ 👩‍🚀 @bob ＃雪 example.com") == {
         "mentions": [{"user_id": str(bob.id), "username": "bob", "start": 7, "end": 11}],

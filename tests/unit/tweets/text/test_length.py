@@ -49,6 +49,7 @@ def test_as_many_fit_as_on_the_platform(unit: str, most: int) -> None:
         check_content(unit * (most + 1) + "a")
 
 
+@pytest.mark.core
 def test_a_link_of_any_length_counts_23() -> None:
     url = "https://example.com/" + "a" * 2000
     assert check_content(f"{url} {'a' * 256}")

@@ -28,6 +28,7 @@ def _longest(settings: Settings) -> None:
     settings.TWEET_LENGTH = 2000
 
 
+@pytest.mark.core
 def test_a_tweet_may_have_the_sites_length(as_alice: APIClient) -> None:
     accepted, refused = (as_alice.post("/tweet", {"content": "a" * n}) for n in (2000, 2001))
 

@@ -14,6 +14,7 @@ from tests.support.features.uploads import tiny_image
 FORM = {"username": "dora", "email": "dora@example.com", "password": PASSWORD}
 
 
+@pytest.mark.core
 def test_a_newcomer_chooses_a_name_and_an_avatar_and_finds_tweets(alice):
     Person(alice).post("the first snow")
     browser = Client()

@@ -7,6 +7,7 @@ from datetime import timedelta
 from io import BytesIO
 from typing import Any
 
+import pytest
 from django.core import mail
 from django.core.cache import caches
 from django.test import Client
@@ -37,6 +38,7 @@ def expire(**times: timedelta) -> Session:
     return Session.objects.get()
 
 
+@pytest.mark.core
 def test_the_cookie_is_out_of_reach_and_its_secret_is_not_stored(alice: User, visit: Visit) -> None:
     cookie = visit(alice).cookies["session"]
     stored = Session.objects.get()
@@ -103,6 +105,7 @@ def test_a_lost_answer_with_new_tokens_ends_no_session(alice: User, visit: Visit
     assert Session.objects.get().tokens != old.tokens
 
 
+@pytest.mark.core
 def test_log_out_ends_the_session_of_accounts_too(alice: User, visit: Visit) -> None:
     client = visit(alice)
 

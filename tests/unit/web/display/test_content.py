@@ -15,6 +15,7 @@ from web.display.content import external_link, render_content
 ATTACKS = ["<script>alert(1)</script>", '"><img src=x onerror=alert(1)>', "{{ 7 + 7 }}", "&amp;"]
 
 
+@pytest.mark.core
 @given(st.text(max_size=60), st.integers(0, 60), st.integers(0, 60))
 def test_no_text_becomes_markup(text: str, start: int, end: int) -> None:
     start, end = min(start, end, len(text)), min(max(start, end), len(text))

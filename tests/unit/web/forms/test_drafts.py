@@ -47,6 +47,7 @@ def drafted() -> list[str]:
     return [part["content"] for part in Draft.objects.get().parts]
 
 
+@pytest.mark.core
 def test_a_thread_is_written_part_by_part_and_posted_once(composer: Any, alice: User) -> None:
     picture = {"media_id": str(make_image(alice.id).id), "media_alt": "a heron"}
     page = press(composer, "add", content="<b>one", visibility="followers", **picture)

@@ -40,6 +40,7 @@ def test_a_refused_form_names_the_field_and_keeps_what_was_typed(alice: User) ->
     assert PASSWORD not in read(answer)
 
 
+@pytest.mark.core
 def test_a_form_sent_twice_posts_one_tweet(alice: User, visit: Visit) -> None:
     client = visit(alice)
     form = {"content": "Once", "key": "chosen-by-the-page"}

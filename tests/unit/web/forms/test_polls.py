@@ -10,6 +10,7 @@ from tests.unit.web.conftest import Visit
 from tweets.models import Tweet
 
 
+@pytest.mark.core
 @pytest.mark.django_db(transaction=True)  # a commit invalidates the cache
 def test_a_poll_is_posted_voted_in_and_edited(alice: User, bob: User, visit: Visit) -> None:
     author, voter = visit(alice), visit(bob)

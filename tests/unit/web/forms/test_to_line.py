@@ -54,6 +54,7 @@ def write_to(author: User, *to: User) -> int:
     return Person(author).post("psst", recipient_ids=[str(user.id) for user in to])
 
 
+@pytest.mark.core
 def test_leading_names_become_the_to_line_before_anything_is_sent(
     alice: User, browser: Client
 ) -> None:

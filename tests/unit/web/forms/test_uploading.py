@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
@@ -27,6 +28,7 @@ def kept_ids(page: str) -> list[str]:
     return re.findall(r'name="media_id" value="(\d+)"', page)
 
 
+@pytest.mark.core
 def test_a_form_sent_twice_posts_once_and_another_file_posts_again(
     alice: User, visit: Visit
 ) -> None:

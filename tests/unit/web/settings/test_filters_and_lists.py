@@ -1,5 +1,7 @@
 """The pages of muted words and lists, without scripts."""
 
+import pytest
+
 from accounts.models import Filter, ListMember, PeopleList, User
 from tests.support.features.timelines import Person
 from tests.support.features.tweets import write
@@ -28,6 +30,7 @@ def test_a_word_is_muted_changed_and_unmuted(alice: User, bob: User, visit: Visi
         assert "You mute no words" in client.post(f"{PAGE}/{made.id}/delete", follow=True).text
 
 
+@pytest.mark.core
 def test_a_list_is_made_filled_read_and_deleted(alice: User, bob: User, visit: Visit) -> None:
     client = visit(bob)
     write(alice, "The first snow.")

@@ -3,6 +3,7 @@
 from io import BytesIO
 from zipfile import ZipFile
 
+import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
 from accounts.models import User
@@ -15,6 +16,7 @@ from tests.unit.web.conftest import Visit
 from tweets.models import Tweet
 
 
+@pytest.mark.core
 def test_an_export_needs_the_password_and_is_its_owners(
     alice: User, bob: User, visit: Visit
 ) -> None:

@@ -26,6 +26,7 @@ def test_a_strangers_page_links_to_nothing_that_is_closed(path: str) -> None:
     assert '"/sidebar"' not in response.text
 
 
+@pytest.mark.core
 def test_a_shared_link_leads_to_the_log_in_and_back() -> None:
     assert Client().get("/@alice/12")["Location"] == "/login?next=/%40alice/12"
 

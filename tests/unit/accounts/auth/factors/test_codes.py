@@ -28,12 +28,14 @@ from tests.unit.accounts.auth.factors.steps import (
 )
 
 
+@pytest.mark.core
 def test_a_code_of_the_app_works_once(app: Enrolment) -> None:
     code = app.code
     assert log_in_with(f"{code[:3]} {code[3:]}").status_code == 200
     assert_refused(log_in_with(code), 401, "code")
 
 
+@pytest.mark.core
 def test_a_recovery_code_works_once_however_it_is_typed(app: Enrolment) -> None:
     code = app.recovery_codes[0]
     assert log_in_with(code.upper().replace("-", " ").replace("0", "O")).status_code == 200

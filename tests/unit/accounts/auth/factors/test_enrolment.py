@@ -45,6 +45,7 @@ def owner(alice: User, api: APIClient) -> APIClient:
     return client_of(log_in(api).json())
 
 
+@pytest.mark.core
 def test_an_app_counts_only_after_its_first_right_code(owner: APIClient, api: APIClient) -> None:
     key = owner.post(KEY).json()["key"]
     assert_refused(owner.post(APP, {"code": code_of(key, steps_ahead=10)}), 422, "code")

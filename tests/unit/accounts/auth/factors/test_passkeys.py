@@ -34,6 +34,7 @@ def browser(device: PasskeyDevice) -> Client:
     return browser
 
 
+@pytest.mark.core
 def test_a_passkey_needs_no_app_and_logs_in_alone(browser: Client) -> None:
     assert "Logged in with a passkey" in browser.get("/settings/sessions").text
     assert (TOTPDevice.objects.count(), RecoveryCode.objects.count()) == (0, 10)
@@ -73,6 +74,7 @@ def test_wrong_passwords_do_not_stop_a_passkey(
     assert device.use_in(Client()).status_code == 302
 
 
+@pytest.mark.core
 def test_a_signature_works_once(device: PasskeyDevice) -> None:
     form = {"passkey": device.sign(services.begin_passkey_check())}
     assert [Client().post("/login", form).status_code for _ in range(2)] == [302, 422]

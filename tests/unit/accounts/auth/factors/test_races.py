@@ -20,6 +20,7 @@ pytestmark = [
 CLIENT = {"ip_address": "192.0.2.7", "device": ""}
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("is_recovery_code", [False, True])
 def test_one_code_starts_one_session(app: Enrolment, is_recovery_code: bool) -> None:
     code = app.recovery_codes[0] if is_recovery_code else app.code

@@ -69,6 +69,7 @@ def test_the_cursor_leads_to_older_sessions(alice: User, api: APIClient) -> None
     assert ([row["current"] for row in page["sessions"]], page["next"]) == ([True], None)
 
 
+@pytest.mark.core
 def test_ending_a_session_stops_its_tokens_and_pushes(alice: User, api: APIClient) -> None:
     mine, other = log_in(api).json(), log_in(api).json()
     push_session = Session(alice.id, 0, tokens.read_refresh(other["refresh"]).family)
@@ -83,6 +84,7 @@ def test_ending_a_session_stops_its_tokens_and_pushes(alice: User, api: APIClien
     assert [row["current"] for row in list_sessions(mine)] == [True]
 
 
+@pytest.mark.core
 def test_nobody_ends_the_session_of_another(alice: User, bob: User, api: APIClient) -> None:
     [row] = list_sessions(log_in(api).json())
     assert_refused(

@@ -30,6 +30,7 @@ def invite() -> Invitation:
     return Invitation.objects.create(max_uses=1)
 
 
+@pytest.mark.core
 def test_a_new_account_has_a_confirmed_address_and_no_password(
     provider: SmallProvider, dora: Client
 ) -> None:
@@ -91,6 +92,7 @@ def test_a_valid_username_is_proposed(
     assert services.get_new_identity(secret).claims.username == proposal
 
 
+@pytest.mark.core
 def test_an_address_never_finds_an_account(provider: SmallProvider, alice: User) -> None:
     browser = arrive(provider, email=alice.email, preferred_username="alice")
     assert browser.post(ACCOUNT_PAGE, NEW_ACCOUNT | {"email": alice.email}).status_code == 422

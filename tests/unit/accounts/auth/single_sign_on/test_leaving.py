@@ -72,6 +72,7 @@ def test_a_moderator_who_became_a_superuser_keeps_the_admin(provider: SmallProvi
     assert User.objects.get().is_administrator
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("cause", ["refusal", "time"])
 def test_leaving_ends_sessions_apps_and_the_role(
     provider: SmallProvider, settings: Settings, cause: str

@@ -40,6 +40,7 @@ PASSWORD_WAYS = [
 ]
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("password_login", [True, False])
 def test_linking_ends_the_sessions_and_the_password(
     provider: SmallProvider, settings: Settings, alice: User, password_login: bool

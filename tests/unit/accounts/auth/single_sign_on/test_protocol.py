@@ -225,6 +225,7 @@ def test_a_provider_that_hangs_gets_no_more_requests(
     assert caplog.text.count("TimeoutError") == FAILURE_THRESHOLD
 
 
+@pytest.mark.core
 def test_a_callback_works_once_and_only_in_its_browser(
     provider: SmallProvider, caplog: pytest.LogCaptureFixture
 ) -> None:
