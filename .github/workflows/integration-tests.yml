@@ -1,13 +1,12 @@
-# .ci/run calls `make check`, `make test` and `make test-system`. They start the servers by
-# docker-compose.test.yml, and install the other programs that the tests start.
+# .ci/run calls `make check`, `make test`, `make test APP=all` and `make test-system`. They start
+# the servers by docker-compose.test.yml, and install the other programs that the tests start.
+# nightly.yml runs the long tests.
 name: integration tests
 
 on:
   push:
     branches: [main]
   pull_request:
-  schedule:
-    - cron: "17 2 * * *" # every night with the long tests
 
 permissions:
   contents: read
@@ -19,7 +18,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 150 # about twice the duration of the nightly run
+    timeout-minutes: 90 # .ci/run takes up to 45 minutes on two cores
     steps:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
         with:
@@ -28,7 +27,3 @@ jobs:
         with:
           python-version: "3.11"
       - run: .ci/run
-        env:
-          FULL: ${{ github.event_name == 'schedule' && '1' || '' }}
-      - if: ${{ !cancelled() && github.event_name == 'schedule' }}
-        run: make services && .venv/bin/pytest --api tests/stack/test_api.py

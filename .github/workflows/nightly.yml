@@ -1,0 +1,39 @@
+# Runs the long tests every night. Each part of `make test FULL=1` is a job of its own.
+name: nightly
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  part:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 75 # a part takes about half an hour at most, after its downloads
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [services, embedded, access, browser, formats, tools, stack, chaos, clients]
+    steps:
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+        with:
+          fetch-depth: 0 # a test runs the last release beside this code
+      - uses: actions/setup-python@a26af69be951a213d495a4c3e4e4022e16d87065 # v5.6.0
+        with:
+          python-version: "3.11"
+      - run: make test FULL=1 PART=${{ matrix.part }}
+
+  api:
+    name: the API's tests over the network
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+      - uses: actions/setup-python@a26af69be951a213d495a4c3e4e4022e16d87065 # v5.6.0
+        with:
+          python-version: "3.11"
+      - run: make .venv/dev services
+      - run: .venv/bin/pytest --api tests/stack/test_api.py
