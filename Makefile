@@ -38,8 +38,8 @@ help: ## list the targets
 run: .venv/base ## serve everything in one process without servers (PORT=8000; LIVELY=1 keeps the demo's people talking; LINK_PREVIEWS=on fetches linked pages)
 	@exec $(BIN)/python manage.py serve --port $(PORT)
 
-test: .venv/dev ## run the guide's tests and those of every service on the four servers (FULL=1 runs all tests; COVERAGE=1)
-	@exec $(BIN)/python -m deploy.test $(if $(FULL),--full) $(if $(COVERAGE),--coverage)
+test: .venv/dev ## run the guide's tests and the core tests on the four servers (APP=tweets or all; FULL=1 runs all tests, or PART=browser of them; COVERAGE=1)
+	@exec $(BIN)/python -m deploy.test $(if $(APP),--app "$(APP)") $(if $(FULL),--full) $(if $(PART),--part "$(PART)") $(if $(COVERAGE),--coverage)
 
 test-system: .venv/dev ## run the tests of browsers, proxies, processes, stored formats and embedded backends (COVERAGE=1)
 	@exec $(BIN)/python -m deploy.test --system $(if $(FULL),--full) $(if $(COVERAGE),--coverage)

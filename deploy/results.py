@@ -7,6 +7,9 @@ from dataclasses import asdict, dataclass, field
 from pathlib import Path
 from typing import Self
 
+# This is no failure, because a folder may have tests for only one kind of backend.
+_NO_TESTS_STATUS = 5
+
 
 @dataclass(frozen=True)
 class Results:
@@ -24,9 +27,16 @@ class Results:
     def read(cls, file: Path, *, status: int) -> Self:
         """Reads the results. If pytest failed without a failed test, that is added as a failure."""
         results = cls(**json.loads(file.read_text())) if file.exists() else cls()
-        if status != 0 and not results.failures:
+        if status not in (0, _NO_TESTS_STATUS) and not results.failures:
             results.failures.append(f"pytest ended with exit status {status}: see above")
         return results
+
+
+def has_passed(runs: Mapping[str, Results]) -> bool:
+    """Returns whether any test passed, and none failed."""
+    return any(run.passed for run in runs.values()) and not any(
+        run.failures for run in runs.values()
+    )
 
 
 def summarise(

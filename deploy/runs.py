@@ -1,56 +1,182 @@
-"""Divides the tests between `make test`, `make test-system` and `make test FULL=1`."""
+"""Divides the tests between `make test`, its variables APP and PART, and `make test-system`."""
 
-import subprocess
-import sys
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import Sequence
+from dataclasses import dataclass
 from enum import Enum
 from pathlib import Path
-from tempfile import TemporaryFile
-from typing import IO
 
 from deploy.local.errors import DeployError
+from deploy.services.needs import EXTRA_PROGRAMS, LONG_TEST_PROGRAMS, SERVER_PROGRAMS
+from deploy.services.programs import CLIENTS
 
 ROOT = Path(__file__).resolve().parents[1]
-REAL, EMBEDDED = "on the real servers", "on embedded backends"
-# `make test` takes its tests from these folders of tests/. All other tests get the marker `system`.
-QUICK_FOLDERS = ("unit", "integration", "e2e")
+# `make test` runs this many tests at most, so that it stays quick as the project grows.
+MAX_CORE_TESTS = 500
+
+# All folders in this module are relative to tests/.
+UNIT_FOLDERS = tuple(
+    sorted(f"unit/{file.parent.name}" for file in ROOT.glob("tests/unit/*/__init__.py"))
+)
+# `make test APP=all` takes its tests from these folders. All other tests get the marker `system`.
+SERVICE_FOLDERS = ("unit", "integration", "e2e")
 # These folders test tools for operators and developers rather than services. Their tests get the
 # marker `system` too.
 TOOL_FOLDERS = tuple(
     f"unit/{name}"
     for name in ("auditing", "benchmarks", "configuration", "deploy", "installation", "monitoring")
 )
+# The tests in these folders use embedded backends, or start servers of their own.
+EMBEDDED_FOLDERS = ("boundaries", "chaos", "clients", "released")
+# Every test in these folders needs the real servers.
+REAL_FOLDERS = ("e2e", "integration", "stack")
+# APP may name these folders. Each test in the other folders needs a further program.
+APP_FOLDERS = {
+    folder.removeprefix("unit/"): folder
+    for folder in (
+        *UNIT_FOLDERS,
+        "backups",
+        "boundaries",
+        "e2e",
+        "formats",
+        "integration",
+        "released",
+    )
+}
+
 # A test with one of these markers gets the marker `system`, too.
 SYSTEM_MARKERS = ("slow", "demo")
 # `make test-system` runs the tests with these markers on embedded backends.
 EMBEDDED_MARKERS = "embedded or demo"
 
 
-class Run(Enum):
-    QUICK = "make test"
-    SYSTEM = "make test-system"
-    FULL = "make test FULL=1"
+class Backends(Enum):
+    REAL = "on the real servers"
+    EMBEDDED = "on embedded backends"
+
+    def can_run(self, folder: str) -> bool:
+        return folder not in (EMBEDDED_FOLDERS if self is Backends.REAL else REAL_FOLDERS)
 
 
-def plan(run: Run, *, has_servers: bool = True) -> dict[str, list[str]]:
-    """Returns the arguments of each pytest invocation, by the backends that it uses."""
-    real, embedded = ["--ds", "settings.test"], ["--ds", "settings.test_embedded"]
-    if run is Run.QUICK:
-        folders = [f"tests/{folder}" for folder in QUICK_FOLDERS]
-        selection = ["-m", "not system", *folders, *_ignore(*TOOL_FOLDERS)]
-        return {REAL: real + selection} if has_servers else {EMBEDDED: embedded + selection}
+REAL, EMBEDDED = Backends.REAL, Backends.EMBEDDED
+_SETTINGS = {REAL: "settings.test", EMBEDDED: "settings.test_embedded"}
 
-    real += _ignore("boundaries", "clients", "released")
-    if run is Run.FULL:
-        real.append("--full")
-        embedded.append("--full")
-    elif has_servers:
-        real += ["-m", "system", *_ignore("browser", "chaos")]
-        embedded += ["-m", EMBEDDED_MARKERS, *_ignore("chaos", "e2e", "integration", "stack")]
-    else:
-        embedded += ["-m", "system"]
-    return {REAL: real, EMBEDDED: embedded} if has_servers else {EMBEDDED: embedded}
+
+@dataclass(frozen=True)
+class Run:
+    """One invocation of pytest."""
+
+    backends: Backends
+    folders: tuple[str, ...]
+    options: tuple[str, ...]
+    programs: tuple[str, ...] = ()  # the programs that its tests need beside the four servers
+    part: str = ""
+
+    @property
+    def name(self) -> str:
+        return f"of {self.part} {self.backends.value}" if self.part else self.backends.value
+
+    @property
+    def arguments(self) -> list[str]:
+        paths = [f"tests/{folder}" for folder in self.folders]
+        return ["--ds", _SETTINGS[self.backends], *self.options, *paths]
+
+
+# Some long tests start servers of their own, so they need these programs even beside Docker.
+_LONG_PROGRAMS = (*EXTRA_PROGRAMS, *LONG_TEST_PROGRAMS, *SERVER_PROGRAMS)
+
+
+@dataclass(frozen=True)
+class Part:
+    """A part of `make test FULL=1`. It should take half an hour at most on two cores."""
+
+    folders: tuple[str, ...]
+    backends: tuple[Backends, ...] = (REAL, EMBEDDED)
+    programs: tuple[str, ...] = _LONG_PROGRAMS
+
+
+_ACCESS_FOLDERS = ("unit/access", "unit/resilience")
+_OTHER_UNIT_FOLDERS = tuple(
+    folder for folder in UNIT_FOLDERS if folder not in (*_ACCESS_FOLDERS, *TOOL_FOLDERS)
+)
+# The tests of `stack`, `chaos` and `clients` wait for many processes within deadlines. They are
+# parts of their own, so that other tests do not take the cores from those processes.
+PARTS = {
+    "services": Part(_OTHER_UNIT_FOLDERS, backends=(REAL,)),
+    "embedded": Part(_OTHER_UNIT_FOLDERS, backends=(EMBEDDED,)),
+    "access": Part(_ACCESS_FOLDERS),
+    "browser": Part(("browser",), programs=(*_LONG_PROGRAMS, *CLIENTS)),
+    "formats": Part(("formats", "backups", "released")),
+    "tools": Part(("boundaries", *TOOL_FOLDERS)),
+    "stack": Part(("stack", "integration", "e2e")),
+    "chaos": Part(("chaos",)),
+    "clients": Part(("clients",), programs=(*_LONG_PROGRAMS, *CLIENTS)),
+}
+
+
+def plan_core(*, has_servers: bool = True) -> list[Run]:
+    """Plans `make test`."""
+    return [_select_from_services("core", has_servers)]
+
+
+def plan_all_apps(*, has_servers: bool = True) -> list[Run]:
+    """Plans `make test APP=all`."""
+    return [_select_from_services("not system", has_servers)]
+
+
+def _select_from_services(markers: str, has_servers: bool) -> Run:
+    options = ("-m", markers, *_ignore(*TOOL_FOLDERS))
+    return Run(REAL if has_servers else EMBEDDED, SERVICE_FOLDERS, options)
+
+
+def plan_apps(
+    names: Sequence[str], *, is_full: bool = False, has_servers: bool = True
+) -> list[Run]:
+    """Plans `make test APP=…`. With `is_full`, the long tests run too, and get their programs."""
+    _refuse_unknown("APP", names, ["all", *sorted(APP_FOLDERS)])
+    folders = tuple(APP_FOLDERS[name] for name in names)
+    if is_full:
+        return _plan_part("", Part(folders), has_servers)
+    option = "--without-programs"
+    if not has_servers:
+        return [Run(EMBEDDED, folders, (option,))]
+    runs = [
+        Run(REAL, _runnable(REAL, folders), (option,)),
+        Run(EMBEDDED, _runnable(EMBEDDED, folders), (option, "-m", EMBEDDED_MARKERS)),
+    ]
+    return [run for run in runs if run.folders]
+
+
+def plan_system(*, has_servers: bool = True) -> list[Run]:
+    """Plans `make test-system`."""
+    if not has_servers:
+        return [Run(EMBEDDED, (), ("-m", "system"), EXTRA_PROGRAMS)]
+    real = ("-m", "system", *_ignore("browser", *EMBEDDED_FOLDERS))
+    embedded = ("-m", EMBEDDED_MARKERS, *_ignore("chaos", *REAL_FOLDERS))
+    return [Run(REAL, (), real, EXTRA_PROGRAMS), Run(EMBEDDED, (), embedded, EXTRA_PROGRAMS)]
+
+
+def plan_parts(names: Sequence[str] = (), *, has_servers: bool = True) -> list[Run]:
+    """Plans `make test FULL=1` for these parts, or for all parts if `names` is empty."""
+    _refuse_unknown("PART", names, list(PARTS))
+    runs = [run for name in names or PARTS for run in _plan_part(name, PARTS[name], has_servers)]
+    # Without servers, `services` and `embedded` have the same tests, which should run only once.
+    unique_runs = {(run.backends, run.folders): run for run in runs}.values()
+    # The servers can stop as soon as the embedded runs begin.
+    return sorted(unique_runs, key=lambda run: run.backends is EMBEDDED)
+
+
+def _plan_part(name: str, part: Part, has_servers: bool) -> list[Run]:
+    if not has_servers:  # the summary counts the tests that pytest then leaves out
+        return [Run(EMBEDDED, part.folders, ("--full",), part.programs, name)]
+    return [
+        Run(backends, folders, ("--full",), part.programs, name)
+        for backends in part.backends
+        if (folders := _runnable(backends, part.folders))
+    ]
+
+
+def _runnable(backends: Backends, folders: Sequence[str]) -> tuple[str, ...]:
+    return tuple(filter(backends.can_run, folders))
 
 
 def _ignore(*folders: str) -> list[str]:
@@ -58,37 +184,7 @@ def _ignore(*folders: str) -> list[str]:
     return [f"--ignore=tests/{folder}" for folder in folders]
 
 
-class Collection:
-    """A pytest process that lists the tests that its arguments select. It needs no server."""
-
-    def __init__(self, process: subprocess.Popen[bytes], output: IO[str]) -> None:
-        self._process, self._output = process, output
-
-    def list_tests(self) -> list[str]:
-        """Waits for pytest, and returns the test ids. Raises DeployError if collection failed."""
-        status = self._process.wait()
-        self._output.seek(0)
-        lines = self._output.read().splitlines()
-        if status != 0:
-            errors = [line for line in lines if line.startswith("ERROR")] or lines[-1:]
-            raise DeployError(f"pytest cannot list the tests: {'; '.join(errors)}")
-        return [line for line in lines if line.startswith("tests/") and "::" in line]
-
-
-@contextmanager
-def collect_in_background(
-    arguments: Sequence[str], environment: dict[str, str] | None = None
-) -> Iterator[Collection]:
-    """Lists tests in the background."""
-    # A `-v` in PYTEST_ADDOPTS would cancel `-q`, and change the format of the list.
-    command = [sys.executable, "-m", "pytest", "--collect-only", "--verbosity=-1"]
-    with (
-        TemporaryFile("w+") as output,
-        subprocess.Popen(
-            [*command, *arguments], cwd=ROOT, env=environment, stdout=output, stderr=output
-        ) as process,
-    ):
-        try:
-            yield Collection(process, output)
-        finally:
-            process.kill()
+def _refuse_unknown(variable: str, names: Sequence[str], known_names: Sequence[str]) -> None:
+    for name in names:
+        if name not in known_names:
+            raise DeployError(f"{variable}={name} is unknown; choose from {', '.join(known_names)}")

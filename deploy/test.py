@@ -6,6 +6,7 @@ failure or an interrupt. Where the servers are unavailable, it runs the tests th
 
 import argparse
 import os
+import shlex
 import signal
 import subprocess
 import sys
@@ -14,12 +15,12 @@ from contextlib import ExitStack, suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from deploy import runs
 from deploy.local.errors import DeployError, ServersUnavailable
 from deploy.local.interrupts import Interrupted, raise_on_interrupts
-from deploy.results import Results, summarise
-from deploy.runs import EMBEDDED, ROOT, Collection, Run, collect_in_background, plan
+from deploy.results import Results, has_passed, summarise
+from deploy.runs import EMBEDDED, REAL, ROOT, Run
 from deploy.services import lifecycle, programs
-from deploy.services.needs import EXTRA_PROGRAMS, LONG_TEST_PROGRAMS, SERVER_PROGRAMS
 
 PYTEST = [
     *(sys.executable, "-m", "pytest", "--tb=short", "-rN"),
@@ -29,44 +30,51 @@ COVERAGE = [sys.executable, "-m", "coverage"]
 # Tests start hundreds of processes. Without cached byte code, each process would compile the
 # project again.
 _WITH_BYTE_CODE = {"PYTHONDONTWRITEBYTECODE": ""}
-# The programs that each run needs beside the four servers. tests/chaos starts servers of its own,
-# so the full run needs their programs even where Docker runs the four.
-_PROGRAMS_BY_RUN = {
-    Run.QUICK: (),
-    Run.SYSTEM: EXTRA_PROGRAMS,
-    Run.FULL: (*EXTRA_PROGRAMS, *LONG_TEST_PROGRAMS, *SERVER_PROGRAMS, *programs.CLIENTS),
-}
+_OTHER_RUNS_NOTE = (
+    "This run has the guide's tests and the core tests. docs/testing.md describes the others:",
+    "  make test APP=tweets   the tests of one service or folder",
+    "  make test APP=all      the tests of all services",
+    "  make test-system       browsers, proxies, processes and stored formats",
+    "  make test FULL=1       everything, with the long tests; PART=browser runs one part",
+)
 
 
 def main() -> int:
-    arguments = _parse_arguments()
-    selected_run = Run.FULL if arguments.full else Run.SYSTEM if arguments.system else Run.QUICK
+    arguments = parse_arguments()
+    command = "make test-system" if arguments.system else "make test"
     raise_on_interrupts()
     try:
-        with ExitStack() as counting, ExitStack() as servers:
-            problem = None if arguments.no_services else _start_servers(servers, selected_run)
-            system_tests: list[Collection] = []
-            # Count the system tests while the servers stop, because the cores are idle then.
-            if selected_run is Run.QUICK:
-                servers.callback(lambda: system_tests.extend(_collect_system_tests(counting)))
-            runs = plan(selected_run, has_servers=problem is None)
-            results = test(runs, has_coverage=arguments.coverage, stop_servers=servers.close)
-            notes = [describe_system_tests(system_tests)] if system_tests else []
+        planned_runs, problem = plan(arguments), None
+        with ExitStack() as servers:
+            if not arguments.no_services and (problem := _prepare(planned_runs, servers)):
+                print(f"{command}: {problem}", flush=True)
+                planned_runs = plan(arguments, has_servers=False)
+            results = test(
+                planned_runs, has_coverage=arguments.coverage, stop_servers=servers.close
+            )
     except Interrupted as error:
         return error.exit_status
     except (DeployError, OSError) as error:
-        print(f"{selected_run.value}: {error}", file=sys.stderr)
+        print(f"{command}: {error}", file=sys.stderr)
         return 1
+    is_core = planned_runs == runs.plan_core(has_servers=problem is None)
+    notes = _OTHER_RUNS_NOTE if is_core else ()
     print("", *summarise(results, without_servers=problem, notes=notes), sep="\n")
-    return 1 if any(run.failures for run in results.values()) else 0
+    return 0 if has_passed(results) else 1
 
 
-def _parse_arguments() -> argparse.Namespace:
+def parse_arguments(words: Sequence[str] | None = None) -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m deploy.test", description=__doc__)
     parser.add_argument(
         "--no-services",
         action="store_true",
         help="do not start or stop the servers: they are running",
+    )
+    parser.add_argument(
+        "--app",
+        type=_split_names,
+        default=[],
+        help="run the tests of these services or folders, such as `tweets,feed`, or of `all`",
     )
     parser.add_argument(
         "--system",
@@ -79,46 +87,58 @@ def _parse_arguments() -> argparse.Namespace:
         help="run all tests: also the long ones, with many generated examples, on both backends",
     )
     parser.add_argument(
+        "--part",
+        type=_split_names,
+        default=[],
+        help=f"run only these parts of --full: {', '.join(runs.PARTS)}",
+    )
+    parser.add_argument(
         "--coverage",
         action="store_true",
         help="report the coverage of all runs together, which takes half as long again",
     )
-    return parser.parse_args()
+    return parser.parse_args(words)
 
 
-def _start_servers(stack: ExitStack, selected_run: Run) -> str | None:
-    """Runs the servers until `stack` closes. If they are unavailable, returns the reason."""
+def _split_names(text: str) -> list[str]:
+    return list(dict.fromkeys(text.replace(",", " ").split()))
+
+
+def plan(arguments: argparse.Namespace, *, has_servers: bool = True) -> list[Run]:
+    """Returns the runs that the arguments ask for. Raises DeployError for an unknown name."""
+    if arguments.app and arguments.part:
+        raise DeployError("give either APP or PART")
+    if arguments.app and "all" not in arguments.app:
+        return runs.plan_apps(arguments.app, is_full=arguments.full, has_servers=has_servers)
+    if arguments.full or arguments.part:
+        return runs.plan_parts(arguments.part, has_servers=has_servers)
+    if arguments.system:
+        return runs.plan_system(has_servers=has_servers)
+    if arguments.app:
+        return runs.plan_all_apps(has_servers=has_servers)
+    return runs.plan_core(has_servers=has_servers)
+
+
+def _prepare(planned_runs: Sequence[Run], stack: ExitStack) -> str | None:
+    """Installs the programs of the runs, and runs the servers that they need until `stack` closes.
+
+    If the servers are unavailable, returns the reason.
+    """
+    names = list(dict.fromkeys(name for run in planned_runs for name in run.programs))
+    if all(run.backends is EMBEDDED for run in planned_runs):
+        lifecycle.install(required=names if programs.is_ci() else (), optional=names)
+        return None
     try:
-        stack.enter_context(lifecycle.running(_PROGRAMS_BY_RUN[selected_run]))
+        stack.enter_context(lifecycle.running(names))
     except ServersUnavailable as error:
         if programs.is_ci():
             raise
-        print(f"{selected_run.value}: {error}", flush=True)
         return str(error)
     return None
 
 
-def _collect_system_tests(stack: ExitStack) -> list[Collection]:
-    return [
-        stack.enter_context(collect_in_background(arguments, os.environ | _WITH_BYTE_CODE))
-        for arguments in plan(Run.SYSTEM).values()
-    ]
-
-
-def describe_system_tests(collections: Sequence[Collection]) -> str:
-    """Returns the line that tells a user of `make test` about the other tests."""
-    try:
-        count = sum(len(collection.list_tests()) for collection in collections)
-    except DeployError as error:
-        return f"`{Run.SYSTEM.value}` will fail, because {error}"
-    return (
-        f"`{Run.SYSTEM.value}` has {count} more tests: "
-        "of browsers, proxies, processes, stored formats and embedded backends."
-    )
-
-
 def test(
-    runs: dict[str, list[str]], *, has_coverage: bool, stop_servers: Callable[[], None]
+    planned_runs: Sequence[Run], *, has_coverage: bool, stop_servers: Callable[[], None]
 ) -> dict[str, Results]:
     """Runs the tests. Stops the servers as soon as the remaining runs do not need them."""
     results = {}
@@ -130,24 +150,25 @@ def test(
             results["to stop the servers"] = Results(failures=[str(error)])
 
     with TemporaryDirectory() as folder:
-        for number, (name, arguments) in enumerate(runs.items()):
-            print(f"\nTests {name}: pytest {' '.join(arguments)}", flush=True)
+        for number, run in enumerate(planned_runs):
+            print(f"\nTests {run.name}: pytest {shlex.join(run.arguments)}", flush=True)
             file = Path(folder, f"results-{number}.json")
-            command, environment = [*PYTEST, *arguments, f"--results={file}"], {}
+            command, environment = [*PYTEST, *run.arguments, f"--results={file}"], {}
             if has_coverage:
                 command += ["--cov", "--cov-report="]
                 environment["COVERAGE_FILE"] = f"{folder}/.coverage.{number}"
-            status = run(command, environment, on_start=try_to_stop if name == EMBEDDED else None)
-            results[name] = Results.read(file, status=status)
-        if EMBEDDED not in runs:
+            on_start = try_to_stop if run.backends is EMBEDDED else None
+            status = execute(command, environment, on_start=on_start)
+            results[run.name] = Results.read(file, status=status)
+        if planned_runs[-1].backends is REAL:
             try_to_stop()
         if has_coverage:
-            run([*COVERAGE, "combine", "--quiet", folder])
-            run([*COVERAGE, "report"])
+            execute([*COVERAGE, "combine", "--quiet", folder])
+            execute([*COVERAGE, "report"])
     return results
 
 
-def run(
+def execute(
     command: Sequence[str],
     environment: Mapping[str, str] | None = None,
     *,

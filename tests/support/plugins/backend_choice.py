@@ -12,11 +12,12 @@ from pathlib import Path
 import pytest
 from _pytest.mark.expression import Expression
 
+from deploy.runs import REAL_FOLDERS, ROOT
+
 # Tests with one of these marks need the real servers.
 REAL_MARKS = frozenset({"real", "integration", "e2e"})
 # Every test in these folders has such a mark.
-_TESTS = Path(__file__).resolve().parents[2]
-_REAL_FOLDERS = [_TESTS / name for name in ("integration", "e2e", "stack")]
+_REAL_FOLDERS = [ROOT / "tests" / name for name in REAL_FOLDERS]
 
 
 @pytest.hookimpl(tryfirst=True)

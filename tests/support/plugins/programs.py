@@ -1,6 +1,6 @@
 """Finds the programs that tests need. A missing program skips a test, or fails it in CI.
 
-As a pytest plugin, it also keeps the tests of `make test` from needing any program.
+As a pytest plugin, it also keeps `make test` and `make test APP=…` from needing any program.
 """
 
 import os
@@ -17,11 +17,21 @@ from deploy.services.needs import SERVICES
 from tests.support.commands import ROOT
 
 _is_quick_test = ContextVar("is_quick_test", default=False)
+_skips_programs = ContextVar("skips_programs", default=False)
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addoption(
+        "--without-programs",
+        action="store_true",
+        help="skip the tests that need a program other than the four servers",
+    )
 
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object]:
     _is_quick_test.set(not any(map(item.get_closest_marker, ("system", "long"))))
+    _skips_programs.set(item.config.getoption("--without-programs"))
     return (yield)
 
 
@@ -29,6 +39,8 @@ def require_program(name: str) -> Path:
     """Returns the program's path, or skips the test. See `deploy/services/programs.py:find`."""
     if _is_quick_test.get():
         pytest.fail(f"`make test` does not get {name}: mark this test `system`", pytrace=False)
+    if _skips_programs.get():
+        pytest.skip(f"{name} is a further program, so `make test-system` runs its tests")
     return programs.find(name) or _give_up(programs.describe_missing(name))
 
 

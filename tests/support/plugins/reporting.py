@@ -1,4 +1,4 @@
-"""A pytest plugin that keeps reports of failures short, and gives `make test` a run's results."""
+"""A pytest plugin that prints each failure at once, and gives `make test` a run's results."""
 
 from collections.abc import Generator
 from pathlib import Path
@@ -15,6 +15,40 @@ _MESSAGE_CHARACTERS = 160
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--results", type=Path, help="write the counts and the failures to this file")
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    if config.getoption("--results") and not hasattr(config, "workerinput"):
+        config.pluginmanager.register(_FailurePrinter(config))
+
+
+class _FailurePrinter:
+    """Prints each failure when it happens. pytest itself would wait for the end of the run."""
+
+    def __init__(self, config: pytest.Config) -> None:
+        self._config = config
+
+    @pytest.hookimpl(trylast=True)  # after pytest has printed the test's letter
+    def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
+        if not report.failed:
+            return
+        writer = self._config.get_terminal_writer()
+        writer.line()
+        writer.sep("_", f"FAILED {report.nodeid}", red=True, bold=True)
+        report.toterminal(writer)
+        for title, text in report.sections:
+            if report.when == "call" or report.when in title:  # the call's report has the rest
+                writer.sep("-", title)
+                writer.line(text.rstrip("\n"))
+        writer.flush()
+
+    def pytest_collectreport(self, report: pytest.CollectReport) -> None:
+        if report.failed:
+            self._config.get_terminal_writer().line(f"\n{report.nodeid}: {report.longreprtext}")
+
+    def pytest_sessionfinish(self) -> None:
+        """Keeps pytest's summary from printing the failures again."""
+        self._config.option.tbstyle = "no"
 
 
 @pytest.hookimpl(wrapper=True)

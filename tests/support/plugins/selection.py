@@ -7,14 +7,18 @@ from typing import Any
 import pytest
 from django.conf import settings
 
-from deploy.runs import EMBEDDED_MARKERS, QUICK_FOLDERS, ROOT, SYSTEM_MARKERS, TOOL_FOLDERS
+from deploy.runs import EMBEDDED_MARKERS, ROOT, SERVICE_FOLDERS, SYSTEM_MARKERS, TOOL_FOLDERS
 from tests.support.plugins.backend_choice import REAL_MARKS
 
 _UNIT = ROOT / "tests/unit"
-_QUICK = tuple(f"{ROOT}/tests/{folder}/" for folder in QUICK_FOLDERS)
+_SERVICES = tuple(f"{ROOT}/tests/{folder}/" for folder in SERVICE_FOLDERS)
 _TOOLS = tuple(f"{ROOT}/tests/{folder}/" for folder in TOOL_FOLDERS)
-# The markers by which a unit test matches each expression of `make test-system`.
-_MARKERS_OF = {"system": ("system", *SYSTEM_MARKERS), EMBEDDED_MARKERS: ("embedded", "demo")}
+# The markers by which a test matches each expression of `make test` and `make test-system`.
+_MARKERS_OF = {
+    "core": ("core",),
+    "system": ("system", *SYSTEM_MARKERS),
+    EMBEDDED_MARKERS: ("embedded", "demo"),
+}
 
 NEED_SERVERS = "the real servers (`make services`, --ds settings.test)"
 # How many tests were left out, by what they need.
@@ -22,10 +26,12 @@ LEFT_OUT = pytest.StashKey[dict[str, int]]()
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
-    """Skips importing the unit test files that lack the markers of `make test-system`."""
+    """Skips importing the test files that lack the markers which the run selects."""
     expression = config.getoption("markexpr")
-    is_unit_file = collection_path.is_relative_to(_UNIT) and collection_path.match("test_*.py")
-    if not is_unit_file or expression not in _MARKERS_OF:
+    if expression not in _MARKERS_OF or not collection_path.match("test_*.py"):
+        return None
+    # Outside tests/unit, a test gets every marker but `core` from its folder.
+    if expression != "core" and not collection_path.is_relative_to(_UNIT):
         return None
     if expression == "system" and str(collection_path).startswith(_TOOLS):
         return None
@@ -35,8 +41,8 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
 
 def pytest_itemcollected(item: pytest.Item) -> None:
     path = str(item.path)
-    is_in_quick_folder = path.startswith(_QUICK) and not path.startswith(_TOOLS)
-    if not is_in_quick_folder or any(map(item.get_closest_marker, SYSTEM_MARKERS)):
+    is_in_service_folder = path.startswith(_SERVICES) and not path.startswith(_TOOLS)
+    if not is_in_service_folder or any(map(item.get_closest_marker, SYSTEM_MARKERS)):
         item.add_marker("system")
 
 

@@ -6,8 +6,8 @@ import pytest
 
 from deploy import test as make_test
 from deploy.local.errors import DeployError
-from deploy.results import Results, summarise
-from deploy.runs import EMBEDDED
+from deploy.results import Results, has_passed, summarise
+from deploy.runs import EMBEDDED, Run
 from tests.support.commands import run
 from tests.support.plugins.reporting import LAST_LINES
 
@@ -59,6 +59,37 @@ def test_the_workers_results_become_one_summary(tmp_path: Path) -> None:
     assert len(answer.stdout.splitlines()) < 200
 
 
+@pytest.mark.slow
+def test_a_failure_is_printed_once_and_before_the_next_test_runs(tmp_path: Path) -> None:
+    examples = tmp_path / "test_examples.py"
+    examples.write_text(
+        "def test_fails(): assert 6 * 7 == 41\n"
+        "def test_is_later(): print('the later test runs', flush=True)\n"
+    )
+    (tmp_path / "conftest.py").write_text("from tests.conftest import *")
+
+    output = run(
+        *("-m", "pytest", "-c", "pytest.ini", "--rootdir", str(tmp_path), "-s", "-rN"),
+        *(f"--results={tmp_path / 'results.json'}", str(examples)),
+    ).stdout
+
+    before, after = output.split("the later test runs")
+    assert "FAILED test_examples.py::test_fails" in before
+    assert "assert (6 * 7) == 41" in before
+    assert "== 41" not in after
+
+
+@pytest.mark.parametrize(
+    ("passed", "failures", "expected"), [(1, [], True), (1, ["a test"], False), (0, [], False)]
+)
+def test_a_run_passes_only_if_a_test_passed_and_none_failed(
+    tmp_path: Path, passed: int, failures: list[str], expected: bool
+) -> None:
+    empty = Results.read(tmp_path / "missing.json", status=pytest.ExitCode.NO_TESTS_COLLECTED)
+
+    assert has_passed({"first": Results(passed, failures), "second": empty}) is expected
+
+
 def test_the_summary_adds_up_all_runs() -> None:
     runs = {"first": Results(passed=2, skips=["why"]), "second": Results(passed=3, skips=["why"])}
 
@@ -85,10 +116,10 @@ def test_a_server_that_does_not_stop_is_a_failure_after_the_last_run() -> None:
     def stop_servers() -> None:
         raise DeployError("redis does not stop")
 
-    plan = {EMBEDDED: ["--version"]}
+    plan = [Run(EMBEDDED, (), ("--version",))]
     runs = make_test.test(plan, has_coverage=False, stop_servers=stop_servers)
 
-    assert runs[EMBEDDED].failures == []
+    assert runs[EMBEDDED.value].failures == []
     assert summarise(runs) == [
         "FAILED to stop the servers: redis does not stop",
         "0 passed, 1 failed, 0 skipped",
