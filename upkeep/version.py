@@ -5,7 +5,7 @@ derive them from. The wheel takes its version from this file. docs/operations/up
 formats.
 """
 
-VERSION = "0.5.0"
+VERSION = "0.6.0.dev0"
 # The first change to the stored data after a release raises this number.
 DATA_FORMAT = 5
 
