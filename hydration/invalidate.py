@@ -39,9 +39,6 @@ def drop(change: Change) -> None:
     """Deletes the stale values immediately. An outage raises, so that the event is retried."""
     commands: list[Command] = [("UNLINK", tweet_key(id)) for id in change.entries]
     commands += [("UNLINK", user_key(id)) for id in change.users]
-    # During an upgrade, processes of the previous version read these names.
-    commands += [("UNLINK", f"tweet:{id}") for id in change.entries]
-    commands += [("UNLINK", f"user:{id}") for id in change.users]
     if change.viewer is not None and change.entries:
         commands.append(("HDEL", marks_key(change.viewer), *change.entries))
     if change.marks_of is not None:

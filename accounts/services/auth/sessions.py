@@ -132,7 +132,7 @@ def refresh_session(*, refresh: str, device: str = "") -> TokenPair:
             log.warning(
                 "a spent refresh token of user %s was used again; ending its session", user.id
             )
-            _end_token_session(claims)
+            _end_family(claims.family)
             user = None
     if user is None:
         raise tokens.invalid_token_error()
@@ -158,7 +158,7 @@ def _is_repeatable(claims: RefreshClaims) -> bool:
 
 def log_out(*, refresh: str) -> None:
     """Ends the token's session, even if the token is spent and was replaced by a newer one."""
-    _end_token_session(tokens.read_refresh(refresh))
+    _end_family(tokens.read_refresh(refresh).family)
 
 
 def end_session(*, user_id: int, login_id: int) -> None:
@@ -169,17 +169,12 @@ def end_session(*, user_id: int, login_id: int) -> None:
     _end_family(login.family)
 
 
-def _end_token_session(claims: RefreshClaims) -> None:
-    # Older releases do not know token families, and check only the `jti`.
-    _end_family(claims.family, SpentRefresh(jti=claims.jti, expires_at=claims.expires_at))
-
-
-def _end_family(family: str, *spent_tokens: SpentRefresh) -> None:
+def _end_family(family: str) -> None:
     """Ends one session. The user's other sessions are not affected."""
     key = SpentRefresh.family_key(family)
     spent_family = SpentRefresh(jti=key, expires_at=tokens.latest_refresh_expiry())
     with atomic("accounts"):
-        SpentRefresh.objects.bulk_create([*spent_tokens, spent_family], ignore_conflicts=True)
+        SpentRefresh.objects.bulk_create([spent_family], ignore_conflicts=True)
         Login.objects.filter(family=family).delete()
         revoke(family_member(family))
 
