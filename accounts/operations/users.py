@@ -148,15 +148,6 @@ def get_public_profiles(caller: NoToken, ids: list[str]) -> Json:
     return {"users": list(map(serialize_user, selectors.get_users(list(map(int, ids))).values()))}
 
 
-@operation("GET", internal=True, scope="read")
-def count_follow_requests(caller: SignedIn) -> Json:
-    """Counts the caller's pending follow requests.
-
-    Only gateways from a release with data format 4 call this, during an upgrade.
-    """
-    return {"num_requests": selectors.count_requests(caller.viewer_id)}
-
-
 def _find_owners(names: list[str]) -> dict[str, User]:
     owners = selectors.find_username_owners(names)
     return {name: user for name in names if (user := owners.get(name))}

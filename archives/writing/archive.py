@@ -10,14 +10,13 @@ from typing import IO, Any, NamedTuple
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
 import orjson
-from django.conf import settings
 from django.utils import timezone
 from jinja2 import ChainableUndefined, Environment, FileSystemLoader
 
 from archives import files
 from archives.writing import tables
 from archives.writing.sections import Section, list_sections
-from common.errors import Unavailable, no_such
+from common.errors import no_such
 from common.limits.media import MEGABYTE
 from common.storage.stored_files import open_seekable
 from common.times import format_time, parse_time
@@ -165,10 +164,7 @@ class Archive:
 
     @cached_property
     def _site_name(self) -> str:
-        try:
-            return own_data.get_site_name()
-        except Unavailable:  # during an upgrade, the service may not have this call yet
-            return settings.SITE_NAME
+        return own_data.get_site_name()
 
     def _add(self, name: str, content: bytes) -> None:
         self._zip.writestr(self._make_zip_info(name), content)

@@ -135,9 +135,8 @@ def serialize_account(user: User, site: str) -> Account:
         "followers_count": user["num_followers"],
         "following_count": user["num_following"],
         "statuses_count": user["num_tweets"],
-        # During an upgrade, an older worker sends users without these two fields.
-        "last_status_at": user.get("last_tweeted_on"),
-        "hide_collections": user.get("hides_follows", False),
+        "last_status_at": user["last_tweeted_on"],
+        "hide_collections": user["hides_follows"],
         "noindex": False,
         "emojis": [],
         "roles": [],

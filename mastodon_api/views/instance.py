@@ -10,7 +10,6 @@ from django.conf.global_settings import LANGUAGES
 
 from accounts import operations as accounts
 from common.ids import EPOCH
-from common.text import plain_pages
 from common.text.html import adapt_site_html, render_paragraphs
 from common.times import format_time
 from hydration.shapes import Json
@@ -183,16 +182,15 @@ def _streaming_url(call: Call) -> str:
 
 def _find_email(site: Json) -> str:
     """Returns the first e-mail address on the contact page."""
-    match = _EMAIL_PATTERN.search(plain_pages.html_of(site, "contact"))
+    match = _EMAIL_PATTERN.search(site["pages_html"].get("contact", ""))
     return match[0] if match else ""
 
 
 def _render_page(call: Call, site: Json, name: str) -> str:
-    return adapt_site_html(plain_pages.html_of(site, name), call.site)
+    return adapt_site_html(site["pages_html"].get(name, ""), call.site)
 
 
 def _serialize_rules(site: Json) -> list[Rule]:
-    rules = (
-        site["rules"] if "rules" in site else plain_pages.list_rules(site["pages"].get("rules", ""))
-    )
-    return [Rule(id=str(number), text=text, hint="") for number, text in enumerate(rules, 1)]
+    return [
+        Rule(id=str(number), text=text, hint="") for number, text in enumerate(site["rules"], 1)
+    ]

@@ -11,7 +11,7 @@ from mastodon_api.entities.statuses import Status, is_sensitive, spoiler_text_of
 from mastodon_api.ids import status_id
 from mastodon_api.paging import read_accounts
 from mastodon_api.presentation import get_tweet, serialize_tweet, serialize_tweets
-from operations.json_types import Attachment, TweetVersion
+from operations.json_types import TweetVersion
 from tweets import operations as tweets
 
 
@@ -76,11 +76,10 @@ def get_context(call: Call, id: str) -> Context:
 @endpoint("GET /api/v1/statuses/<status:id>/history", scope="read:statuses")
 def get_history(call: Call, id: str) -> list[StatusEdit]:
     """Returns the newest 100 versions, the oldest first."""
-    tweet = get_tweet(id)
-    status = serialize_tweet(call, tweet)
+    status = serialize_tweet(call, get_tweet(id))
     versions = tweets.get_history(id, limit=MAX_LIMIT)["versions"]
     return [
-        _serialize_version(version, status["reblog"] or status, tweet["media"], call.site)
+        _serialize_version(version, status["reblog"] or status, call.site)
         for version in reversed(versions)
     ]
 
@@ -95,10 +94,7 @@ def list_likers(call: Call, id: str) -> list[Account]:
     return read_accounts(call, tweets.list_likes, tweet_id=id)
 
 
-def _serialize_version(
-    version: TweetVersion, status: Status, current_media: list[Attachment], site: str
-) -> StatusEdit:
-    version.setdefault("media", current_media)  # servers of an older release (format 4) omit it
+def _serialize_version(version: TweetVersion, status: Status, site: str) -> StatusEdit:
     options = [{"title": title} for title in version["poll_options"]]
     return {
         "content": html.render_content(version["content"], version["entities"], site),
