@@ -4,8 +4,6 @@ Those versions did not push the entries of the authors in the hash `pulled`: rea
 in from separate per-author lists. So the timelines of their followers lack entries.
 """
 
-import time
-
 from common.batches import batched
 from common.redis.client import redis_client
 from common.redis.commands import run, run_all
@@ -14,30 +12,22 @@ from feed.fanout import slices
 from feed.storage import writes
 
 _PULLED_KEY = "pulled"
-_FIRST_DROP_KEY = "dropped:{pulled}"  # holds the first drop's time, in the hash's slot
-# Old workers may run beside new workers for this long, and they still skip these authors.
-OVERLAP_SECONDS = 3600
+# Versions up to 0.5.0 drop the timelines twice, and store the time of the first drop in this key.
+_FIRST_DROP_KEY = "dropped:{pulled}"
 
 
 def drop_incomplete_timelines() -> None:
     """Drops the incomplete timelines, so that they are rebuilt when they are next read.
 
-    It does so on the first call, and once more after `OVERLAP_SECONDS`, when it also deletes the
-    old keys. It is idempotent, so workers may run it concurrently or crash in the middle.
+    It deletes the old keys last, so workers may run it concurrently or crash in the middle.
     """
     fields = run("HKEYS", _PULLED_KEY)
     if not fields:
         return
-    first_drop = run("GET", _FIRST_DROP_KEY)
-    if first_drop and time.time() < float(first_drop) + OVERLAP_SECONDS:
-        return
     for field in fields:
         if field.isdigit():  # the hash also has the field `version`
             _drop_follower_timelines(int(field))
-    if first_drop:
-        _delete_old_keys()
-    else:
-        run("SET", _FIRST_DROP_KEY, time.time(), "NX")
+    _delete_old_keys()
 
 
 def _drop_follower_timelines(author_id: int) -> None:

@@ -39,20 +39,18 @@ def test_all_followers_get_the_tweets_that_were_not_pushed(writer, follower, out
 
 
 @pytest.mark.usefixtures("bob_follows_alice")
-def test_timelines_are_dropped_again_after_an_hour(writer, follower, outsider, monkeypatch):
+@pytest.mark.parametrize("was_begun", [False, True], ids=["not begun", "begun by 0.5.0"])
+def test_timelines_are_dropped_once_and_the_old_keys_go(writer, follower, outsider, was_begun):
     outsider.feed()
-    first = post_without_pushing(writer)
-    redis_client().set(f"pulls:{{feed:{follower.id}}}", f"1:{writer.id}")
-    drop_incomplete_timelines()
     follower.feed()
-    second = post_without_pushing(writer)
-    drop_incomplete_timelines()
-    assert follower.feed_ids() == [first]
+    tweet = post_without_pushing(writer)
+    redis_client().set(f"pulls:{{feed:{follower.id}}}", f"1:{writer.id}")
+    if was_begun:
+        redis_client().set("dropped:{pulled}", timezone.now().timestamp())
 
-    monkeypatch.setattr("feed.repair.upgrading.OVERLAP_SECONDS", 0)
     drop_incomplete_timelines()
 
-    assert follower.feed_ids() == [second, first]
+    assert follower.feed_ids() == [tweet]
     assert redis_client().keys("*pull*") == redis_client().keys("authored:*") == []
     drop_incomplete_timelines()
     assert reads.materialised([follower.id, outsider.id]) == [follower.id, outsider.id]
@@ -64,7 +62,7 @@ def test_an_ordinary_start_does_it(own_redis, settings, tmp_path):
     own_redis.hset("pulled", "7", "pulled")
     server = start("serve", tmp_path, REDIS_URL=settings.REDIS_URL)
     try:
-        server.process.wait_until(lambda: own_redis.exists("dropped:{pulled}"))
+        server.process.wait_until(lambda: not own_redis.exists("pulled"))
     finally:
         server.process.kill_all()
 
