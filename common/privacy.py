@@ -1,8 +1,6 @@
-"""Refuses to create private data that processes of an older version would not hide.
+"""Refuses new blocks, locked accounts and restricted tweets while `PRIVACY` is off.
 
-During an upgrade from a version without blocks, locked accounts and restricted tweets, old
-processes still show everything. `PRIVACY=false` refuses to create any of these until the old
-processes have stopped: see docs/operations/upgrading.md.
+No upgrade needs the variable any more. It keeps working because it is released.
 """
 
 from django.conf import settings

@@ -93,7 +93,7 @@ def _encode(error: errors.ServiceError) -> bytes:
 
 
 def _decode(trailers: Iterable[Any], message: str) -> errors.ServiceError | None:
-    """Returns the error in the trailers, or None if gRPC itself or an older server sent them."""
+    """Returns the error in the trailers, or None if they have no error that we know."""
     for key, value in trailers:
         if key == _TRAILER:
             payload = orjson.loads(value)

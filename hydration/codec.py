@@ -4,10 +4,9 @@
   tweet, without the JSON's closing brace; `R<tweet's id>|<reposter's id>` for a repost; `-` for an
   entry that does not exist. The audience is empty if the tweet is unrestricted. Otherwise it is
   `f` (includes the followers) or `r` (recipients only), followed by `,<id>` for each recipient.
-  A poll follows on a third line. Its totals are secret, so the checksum then begins with `p`, which
-  makes older processes without poll support reject the value. The value ends with a line break.
-  Processes of data formats 3 and 4 omit that line break, and their values are treated as cache
-  misses, because their recipients, mentions and link previews may differ;
+  A poll follows on a third line, and the checksum then begins with `p`. The value ends with a line
+  break. Redis may still hold values of data formats 2 to 4, which lack that line break. They are
+  treated as cache misses, because their recipients, mentions and link previews may differ;
 - `user.2:{user_id}`: `U<user's id>|<checksum>\\n<JSON of an author>`, or `-` for a user who is
   suspended or has no account;
 - `marks.2:{feed:{viewer_id}}`: a hash from tweet ids to a digit for each of `MARKS`. For a poll,
@@ -20,8 +19,8 @@
 A key may also hold a lease (`L…`, see `hydration.leases`) or junk: a corrupt value, which the
 checksum detects. Both are treated as cache misses.
 
-The number in the key names is the version of these formats. Processes of an older version read
-other keys, so they never show tweets that only this version hides.
+The number in the key names is the version of these formats. Raise it if the previous release would
+misread a new value, because both use the same Redis during an upgrade.
 """
 
 import re

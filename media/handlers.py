@@ -42,7 +42,7 @@ def release_from_tweets(batch: Sequence[events.TweetDeleted]) -> None:
 def _find_uploads(batch: Sequence[events.TweetDeleted]) -> dict[int, int]:
     """Maps the id of each upload of the deleted tweets to its tweet's id.
 
-    It also queries the table, because events from an older release (format 4) omit the uploads of a
+    It also queries the table, because a waiting event of data format 4 omits the uploads of the
     tweet's earlier versions.
     """
     former_uploads = Media.objects.filter(

@@ -71,8 +71,7 @@ class Media(models.Model):
     holder_id = models.BigIntegerField("used by", null=True)
     visibility = models.CharField(max_length=16, default="")
     # The tweet that shows the upload only in its edit history. `holder_id` and `unused_since` are
-    # null then, so that processes of an older release (format 4) neither prune the upload nor
-    # report it in their audit.
+    # null then, so the upload is not pruned.
     former_holder_id = models.BigIntegerField("in the history of", null=True)
     claimed_at = models.DateTimeField(null=True)  # set while the holder may be changing
     unused_since = models.DateTimeField(null=True)

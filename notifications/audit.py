@@ -47,8 +47,8 @@ _UNREAD = _SHOWN_ROWS.filter(
 _NUM_SHOWN = Coalesce(Subquery(_ROWS_OF_GROUP.annotate(counted=Count("id")).values("counted")), 0)
 _NEWEST_ID = Subquery(_ROWS_OF_GROUP.annotate(counted=Max("id")).values("counted"))
 _NUM_UNREAD = Coalesce(Subquery(_UNREAD.annotate(counted=Count("id")).values("counted")), 0)
-# The user id columns of rows that an older version may leave behind when it deletes an account's
-# inbox.
+# The user id columns of rows that an older version may have left behind when it deleted an
+# account's inbox.
 _USER_COLUMNS: tuple[tuple[QuerySet[Any], str], ...] = (
     (Subscription.objects.all(), "user_id"),
     (Policy.objects.all(), "user_id"),

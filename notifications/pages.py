@@ -22,8 +22,7 @@ from notifications.services import app_ids
 from operations.joined_lists import JoinedList
 
 _MAX_BATCH_SIZE = 300  # items in one query
-# The kind `report` is sent as `moderation`, because web processes of data format 3 fail on unknown
-# kinds.
+# The released API sends the kind `report` as `moderation`, and tells them apart by `about`.
 _REPORT_FIELDS = {"kind": "moderation", "about": "report"}
 
 

@@ -59,8 +59,7 @@ JOIN notifications_group own ON own.id = stored.group_id
 WHERE stored.kind IN ('quote', 'edited', 'poll', 'follow_accepted')
 """
 
-# Unread direct messages are counted on each read. A stored counter would become wrong whenever an
-# older version marked or deleted their notifications.
+# Unread direct messages are counted on each read, because the inbox stores no counter for them.
 _UNREAD_SQL = """
 SELECT user_id, num_unread, CASE WHEN num_unread = 0 THEN 0 ELSE (
     SELECT count(*) FROM notifications_notification

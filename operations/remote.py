@@ -55,7 +55,7 @@ def _call_for_verdict(method: Any, verdicts: list[Verdict], request: Any, **opti
 
 
 def _read_verdicts(rpc: Any) -> list[Verdict]:
-    """Returns the verdict from the trailer, or an empty list for an older server."""
+    """Returns the verdict from the trailer, or an empty list if the call was not counted."""
     if not (trailer := dict(rpc.trailing_metadata() or ()).get(VERDICT_KEY)):
         return []
     tokens, seconds, *rest = orjson.loads(trailer)

@@ -33,8 +33,8 @@ _MAX_USES = 200_000
 # The query runs at most this many times, each time without the limited, suspended or deleted
 # authors of its earlier results.
 _MAX_ROUNDS = 5
-# The key differs from "named-trends", where earlier versions cache a result that includes hidden
-# hashtags.
+# The key differs from "named-trends", where Redis may still hold a result of data format 4 that
+# includes hidden hashtags.
 _CACHE_KEY = "shown-trends"
 
 # Selects each trend with its newest authors, the highest score first.

@@ -7,7 +7,7 @@ from django.utils import timezone
 
 
 class Identity(models.Model):
-    """A row whose user is gone counts as unknown, because older versions leave it behind."""
+    """A row whose user is gone counts as unknown. Versions before 0.5.0 left such rows behind."""
 
     user_id = models.BigIntegerField(primary_key=True)
     # without a final slash

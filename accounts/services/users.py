@@ -122,7 +122,7 @@ def delete_user(*, user_id: int) -> None:
 
 
 def forget_private_rows(user_id: int) -> None:
-    """Clears the rows of a deleted account that older versions leave behind."""
+    """Clears a deleted account's rows. The audit uses it for those that earlier versions left."""
     LastUnreadMail.objects.filter(user_id=user_id).delete()
     Identity.objects.filter(user_id=user_id).delete()
     FormerUsername.objects.filter(user_id=user_id).update(user_id=None, username="")

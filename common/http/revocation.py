@@ -27,7 +27,7 @@ from common.redis.client import redis_client
 
 KEY = "revoked"
 EVERY_EPOCH = 2**31
-# These prefixes are not user ids, so older processes ignore such members.
+# These prefixes stand where the other members have a user id.
 _FAMILY = "family"
 _EVERYBODY = "everybody"
 REFRESH_SECONDS = 1.0

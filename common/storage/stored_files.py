@@ -76,7 +76,8 @@ def open_seekable(key: str) -> BinaryIO:
 def move(key: str, new_key: str) -> None:
     """Moves a file without downloading it. In an S3 bucket, this works for up to 5 GB.
 
-    In a bucket, a file needs moving only if a process of an earlier version received it.
+    Our gateways store an archive in its final place in a bucket. The released operation that starts
+    an import also accepts the key of an ordinary upload, which needs moving.
     """
     storage: Any = default_storage
     with storage_access():

@@ -31,7 +31,7 @@ class FanOutSliced(Event):
     """Tells the feed service to push an entry to the next slice of its author's followers."""
 
     routing_key = "feed.sliced"
-    action: str  # "push"; earlier versions also publish "remove"
+    action: str  # "push"; a waiting event of an earlier version may have "remove"
     entry_id: int
     author_id: int
     after_id: int  # followers up to this id are done

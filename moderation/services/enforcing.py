@@ -77,8 +77,7 @@ def enforce_due_actions() -> None:
     # The order is random, so that actions that keep failing do not starve the others.
     for action in due_actions.order_by("?")[:_BATCH_SIZE]:
         enforce(action)
-    # Expiry does not use `due_at`, because a relay of data format 3 would clear it without lifting
-    # anything.
+    # `due_at` marks only the actions that are not enforced yet, so expiry has its own query.
     for action in _expired_actions(timezone.now())[:_BATCH_SIZE]:
         _apply(action, is_lifted=True)
         Action.objects.filter(id=action.id).update(has_ended=True)

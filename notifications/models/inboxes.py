@@ -128,13 +128,13 @@ class Notification(models.Model):
     # marked as read individually; notifications up to `Inbox.read_up_to` are read regardless
     marked_read = models.BooleanField(default=False, db_default=False)
     # For the kinds `ADDRESSED_KINDS`, the chat of a direct message, or `NO_CHAT`. Older versions
-    # write null, which `services.file_in_chats` replaces. Other kinds keep null.
+    # stored null, which `services.file_in_chats` replaces. Other kinds keep null.
     chat_id = models.BigIntegerField(null=True)
-    # The id in Mastodon's API. Older versions write null: see `services.app_ids`.
+    # The id in Mastodon's API. Older versions stored null: see `services.app_ids`.
     app_id = models.BigIntegerField(null=True)
     # Set while the recipient's policy holds the notification: the state, shown or hidden, that it
-    # gets if it is accepted. Until then `state` is DROPPED, so that older versions, too, neither
-    # count, list nor change it.
+    # gets if it is accepted. Until then `state` is DROPPED, so that lists and counters skip it
+    # without knowing about policies.
     held_state = models.SmallIntegerField(choices=State.choices, null=True)
 
     class Meta:

@@ -6,9 +6,9 @@ the recipient's notifications of that millisecond. It stays below 2**53 until 20
 sort in the same order. Converting between them only requires reading the rows of one millisecond,
 so app ids do not need an index.
 
-Older versions do not write app ids, so their rows get an app id when they are first read. Within a
-millisecond, such a row never precedes a row that already has an app id, because each write by this
-version starts in a new millisecond.
+Rows from before version 0.5.0 have no app id, and get one when they are first read. Within a
+millisecond, such a row never precedes a row that already has an app id, because each write starts
+in a new millisecond.
 """
 
 from collections.abc import Collection, Iterable

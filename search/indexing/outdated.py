@@ -1,11 +1,12 @@
 """Rewrites the documents that earlier releases indexed.
 
-Such documents lack tokens or traits, so some searches miss them. The events of earlier versions
+Such documents lack tokens or traits, so some searches miss them. Waiting events of earlier versions
 lack some texts and traits, and nothing marks them as incomplete. Therefore new tweets are compared
 with the index for a day after an upgrade.
 
-Workers of earlier versions ignore the events of restricted tweets. So the restricted index is
-filled from all tweets once, and is compared with them again at the end of that day.
+Versions before 0.5.0 did not index restricted tweets. So the restricted index is filled from all
+tweets once. It is compared with them again at the end of that day, because tweets may change while
+it is filled.
 """
 
 import logging
@@ -32,8 +33,8 @@ log = logging.getLogger(__name__)
 # The lock key and the upgrade key contain the version, so that workers of an earlier version don't
 # share them.
 _LOCK_KEY = f"search:outdated:{analysis.VERSION}"
-# One process checks at this interval. Workers of an earlier version may still be writing outdated
-# documents.
+# One process checks at this interval. After a change of `analysis.VERSION`, workers of the previous
+# release write outdated documents until they are restarted.
 _CHECK_INTERVAL_SECONDS = 600
 
 # During an upgrade, this key holds the end of the upgrade window, and the time up to which tweets

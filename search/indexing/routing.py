@@ -1,8 +1,8 @@
 """Chooses the index of a tweet. Direct messages are never indexed.
 
 Public tweets are in `index()`. Unlisted and followers-only tweets are in `index().restricted`, so
-they change neither the totals nor the scores of other searches, and earlier versions never read
-them. Their documents are never hidden, because each search checks who may read them.
+they change neither the totals nor the scores of other searches. Their documents are never hidden,
+because each search checks who may read them.
 """
 
 from collections.abc import Collection, Iterator

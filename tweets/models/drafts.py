@@ -67,9 +67,8 @@ class Draft(models.Model):
 class AddressedDraft(models.Model):
     """Marks a draft that has `recipient_ids`.
 
-    During an upgrade, processes of data format 3 would ignore `recipient_ids` and send the draft to
-    the users that its text mentions. They do not know to delete this row, so its foreign key makes
-    their transaction fail.
+    After a rollback, data format 3 would ignore `recipient_ids` and send the draft to the users
+    that its text mentions. It does not delete this row, so the foreign key makes that fail.
     """
 
     draft = models.OneToOneField(

@@ -18,7 +18,7 @@ class Origin(models.Model):
     # the tweet's identifier in the archive: see `grpc_services.clients.imports.ImportedTweet`
     key = models.CharField(max_length=40)
     # if the exporting site had itself imported the tweet, its identifier in that earlier archive
-    alias = models.CharField(max_length=40, null=True)  # noqa: DJ001 old processes omit it
+    alias = models.CharField(max_length=40, null=True)  # noqa: DJ001 null in older rows
     # True if the tweet's date was shortly before its import. Such a tweet does not get `TweetTag`
     # rows. Null is treated as false.
     was_recent = models.BooleanField(null=True)

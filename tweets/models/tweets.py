@@ -140,8 +140,8 @@ class Tweet(models.Model):
                 condition=Q(repost_of=None) | Q(content="", parent_id=None),
                 name="tweets_tweet_repost_is_bare",
             ),
-            # Processes of data format 3 treat mentioned users as recipients, so their edits must
-            # not add mentions to a direct message that has explicit recipients.
+            # A direct message stores its readers either as recipients or as mentions. After a
+            # rollback, this keeps data format 3 from adding a reader by an edit.
             models.CheckConstraint(
                 condition=Q(recipients__isnull=True) | Q(mentions=""),
                 name="tweets_tweet_addressed_has_no_mentions",

@@ -65,7 +65,7 @@ def reveal_blocked_messages(
 def _as_before_blocks(messages: Sequence[Tweet], viewer_id: int) -> list[Tweet]:
     """Reverts the edits that were made after a block.
 
-    Processes of data format 3 allow such edits, and an edit may race with a block.
+    Data format 3 stored such edits, and an edit may race with a block.
     """
     contacts = get_contacts(
         {tweet.user_id for tweet in messages if tweet.edited_at}, viewer_id=viewer_id

@@ -29,8 +29,7 @@ from tweets.services.hashtags import replace_tags
 from tweets.text.entities import dump_mentions, find_tags, resolve_old_mentions
 
 # Increase this number to backfill all tweets again. That is needed when tweets get new derived data
-# that old rows lack, or that old workers remove. For example, workers of data format 3 remove
-# direct messages with stored recipients from their chats.
+# that old rows lack.
 VERSION = 3
 
 PAGE_SIZE = 500
@@ -41,7 +40,8 @@ STEP_SECONDS = 1.0
 # The lease lasts longer than backfilling one page takes. If a process is killed, another takes over
 # after this time.
 LEASE_DURATION = timedelta(minutes=1)
-# During an upgrade, processes of the earlier version still write incomplete tweets.
+# After `VERSION` is raised, processes of the previous release write incomplete tweets until they
+# are restarted. So new tweets are backfilled too, for this long.
 UPGRADE_WINDOW = timedelta(days=1)
 # A tweet's row commits at most this long after the time in its id.
 COMMIT_DELAY = timedelta(seconds=30)

@@ -93,7 +93,7 @@ def delete_dependent_rows(
     """
     existing_ids = set(Tweet.objects.filter(id__in=list(authors)).values_list("id", flat=True))
     authors_of_deleted = {id: author for id, author in authors.items() if id not in existing_ids}
-    # Processes of earlier versions do not delete these rows together with the tweet.
+    # A waiting event may come from an earlier version, which deleted the tweet without these rows.
     TweetMedia.objects.filter(tweet_id__in=list(authors_of_deleted)).delete()
     SensitiveMark.objects.filter(tweet_id__in=list(authors_of_deleted)).delete()
     HiddenTrendingTweet.objects.filter(id__in=list(authors_of_deleted)).delete()

@@ -1,7 +1,8 @@
 """Recounts `num_tweets` of all users after an upgrade from a version that counted direct messages.
 
 The backfill schedules it, and the relay calls `recount_tweets`. The first pass starts at once. The
-second pass follows a day later, when all old workers, which count direct messages, have stopped.
+second pass follows a day later, because the first pass cannot see an event that still waited in a
+queue after the outbox had pruned it.
 
 A counter lags behind the rows while events wait for the worker. So the recount first applies the
 outbox's events to the counters, with the worker's idempotency keys so that none is applied twice.

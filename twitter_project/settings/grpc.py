@@ -42,8 +42,7 @@ GRPC_TLS: dict[str, str] = {
 if len(GRPC_TLS) not in (0, 3):
     raise ImproperlyConfigured("GRPC_TLS_CA, GRPC_TLS_CERTIFICATE, GRPC_TLS_KEY: set all or none")
 GRPC_DEADLINE_SECONDS: float = read_seconds("GRPC_DEADLINE_SECONDS", 5.0)
-# Keepalive pings are off by default, because servers of older versions (up to format 3) close a
-# connection that pings often.
+# Frequent pings find a frozen server sooner. They help only if a service has several servers.
 GRPC_KEEPALIVE_SECONDS: float | None = env.float("GRPC_KEEPALIVE_SECONDS", None)
 if GRPC_KEEPALIVE_SECONDS is not None and not 2 <= GRPC_KEEPALIVE_SECONDS <= 3600:
     raise ImproperlyConfigured("GRPC_KEEPALIVE_SECONDS: must be from 2 to 3600")

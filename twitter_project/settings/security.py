@@ -17,7 +17,7 @@ OAUTH_PASSWORD_GRANT: bool = env.bool("OAUTH_PASSWORD_GRANT", False)
 
 # False refuses blocks, locked accounts and restricted tweets: see common/privacy.py.
 PRIVACY: bool = env.bool("PRIVACY", True)
-# False refuses new second factors, because processes of data format 4 would ignore them.
+# False refuses new second factors. No upgrade needs it any more, but the variable is released.
 SECOND_FACTOR: bool = env.bool("SECOND_FACTOR", True)
 
 # The largest difference between a machine's clock and a server's that `doctor` accepts. Two

@@ -17,7 +17,7 @@ _COMPONENT = "second factor"
 def check_factors() -> Iterator[Finding]:
     if not settings.SECOND_FACTOR:
         text = "SECOND_FACTOR is off, so nobody can add an authenticator app or a passkey"
-        remedy = "remove SECOND_FACTOR when no old process is left"
+        remedy = "remove SECOND_FACTOR"
         yield Finding(_COMPONENT, text, remedy, is_warning=True)
     with suppress(Error):  # the check of the database reports it
         yield from _check_passkeys()

@@ -56,7 +56,7 @@ def check_processes() -> Iterator[Finding]:
     targets = filter(None, settings.GRPC_TARGETS.values())
     if settings.GRPC_KEEPALIVE_SECONDS is None and any(map(_lists_several_hosts, targets)):
         text = "calls to a frozen server would fail for over a minute"
-        yield _warn("grpc", text, "set GRPC_KEEPALIVE_SECONDS=2 when all servers are upgraded")
+        yield _warn("grpc", text, "set GRPC_KEEPALIVE_SECONDS=2")
 
 
 def check_postgresql(component: str, using: str) -> Iterator[Finding]:

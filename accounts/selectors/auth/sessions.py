@@ -81,7 +81,7 @@ def login_expiry() -> datetime:
 
 def _select_unended() -> QuerySet[Login]:
     """Selects the rows that have neither expired nor logged out. Callers check the epoch."""
-    # A row can outlast its log-out, because of a concurrent refresh or an older process.
+    # A row can outlast its log-out, after a concurrent refresh or a log-out before 0.5.0.
     key = Concat(Value(SpentRefresh.family_key("")), OuterRef("family"))
     log_outs = SpentRefresh.objects.filter(jti=key).values(is_open=Value(False))
     # With `IS NULL`, the planner would expect few matches, and sort all of a user's sessions.

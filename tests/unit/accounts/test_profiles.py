@@ -149,7 +149,7 @@ def test_an_error_in_a_field_names_its_part(sign_in: SignIn, alice: User) -> Non
     assert error["fields"] == {"fields": ["1: name: must not be empty"]}
 
 
-def test_while_old_processes_run_nobody_can_lock_the_account(
+def test_with_privacy_off_nobody_can_lock_the_account(
     sign_in: SignIn, alice: User, settings: Settings
 ) -> None:
     settings.PRIVACY = False

@@ -151,7 +151,7 @@ def test_a_description_changed_under_a_block_does_not_reach_that_recipient(autho
     block = Block.objects.get()
     assert author.client.patch(address, {"alt": "an insult"}).status_code == 403
 
-    Block.objects.all().delete()  # processes of format 3 allow the change
+    Block.objects.all().delete()  # format 3 allowed the change
     tick()
     author.client.patch(address, {"alt": "an insult"})
     block.save(force_insert=True)

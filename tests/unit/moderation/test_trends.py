@@ -52,7 +52,7 @@ def test_a_hashtag_leaves_all_trends_at_once_and_returns(
 
 
 @pytest.mark.usefixtures("trending")
-def test_an_earlier_version_cannot_cache_the_hashtag_again(
+def test_trends_that_an_earlier_version_cached_are_ignored(
     desk: CaseAdminClient, reader: Person
 ) -> None:
     desk.client.post(ADD, {"tag": "cafe"})

@@ -1,4 +1,4 @@
-"""During an upgrade, processes of the version before blocks and visibilities still write."""
+"""A tweet of data format 1, whose event still waits in the outbox at the upgrade."""
 
 import pytest
 from django.db import connections

@@ -161,12 +161,12 @@ def test_the_recount_stays_due_while_accounts_is_down(
     assert Recount.objects.filter(due_at__lte=timezone.now(), is_second_pass=False).exists()
 
 
-def test_a_second_pass_corrects_old_workers_and_is_the_last(
+def test_a_second_pass_corrects_later_drift_and_is_the_last(
     scheduled: None, alice: User, bob: User
 ) -> None:
     finish_first_pass()
     send_as_before(alice)
-    User.objects.filter(id=bob.id).update(num_tweets=-1)  # they subtract a deleted message
+    User.objects.filter(id=bob.id).update(num_tweets=-1)  # a deleted message was subtracted
     recount_tweets()
     assert num_tweets(alice) == 1
 

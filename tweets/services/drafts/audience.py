@@ -2,7 +2,7 @@
 
 A visibility that the author chose is used as it is. Otherwise each save narrows the draft's
 `widest` to the default of that moment, and posting narrows it once more. A private `widest` is also
-stored as `visibility`, because processes of data format 3 read only that column.
+stored as `visibility`, so that the draft stays private after a rollback to data format 3.
 """
 
 from common.errors import Invalid, NotFound, Unavailable

@@ -185,7 +185,7 @@ def test_the_list_leaves_out_suspended_users(sign_in: SignIn, alice: User, bob: 
     assert sign_in(alice).get("/users/me/blocks").json()["users"] == []
 
 
-def test_while_old_processes_run_nobody_can_block(
+def test_with_privacy_off_nobody_can_block(
     sign_in: SignIn, alice: User, bob: User, settings: Settings
 ) -> None:
     settings.PRIVACY = False

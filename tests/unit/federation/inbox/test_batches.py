@@ -73,7 +73,7 @@ def test_a_refused_post_is_counted_and_the_other_is_stored(fediverse, dora, emil
 
 
 def test_a_post_that_fails_its_batch_waits_alone(fediverse, dora, emil, feed, settings):
-    settings.PRIVACY = False  # during an upgrade, restricted posts cannot be stored
+    settings.PRIVACY = False  # restricted posts cannot be stored
 
     deliver_together(
         fediverse, [(dora, dora.note("later", to=dora.followers)), (emil, emil.note("now"))]

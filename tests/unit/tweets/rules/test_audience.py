@@ -70,10 +70,9 @@ def test_whom_a_reply_answers_may_see_it(as_alice: APIClient, as_bob: APIClient,
         assert as_bob.get(f"/tweet/{reply['id']}").status_code == 200
 
 
-def test_during_an_upgrade_all_tweets_are_public(
+def test_with_privacy_off_all_new_tweets_are_public(
     as_alice: APIClient, as_bob: APIClient, locked: User, alice: User, settings: Any
 ) -> None:
-    """Processes of an older version would show every other tweet to everyone."""
     hidden = write(alice, visibility="followers")
     settings.PRIVACY = False
     for name in ("unlisted", "followers", "mentioned"):

@@ -308,7 +308,7 @@ def test_a_block_leaves_a_message_readable_and_unchanged(
 
 
 def test_an_edit_under_a_block_is_not_shown_to_that_reader(people: People) -> None:
-    """Processes of format 3 allow such edits."""
+    """Format 3 stored such edits."""
     alice, bob, carol = people
     id = alice.post("@bob @carol one", visibility="mentioned", poll={"options": ["a", "b"]})
     alice.edit(id, "@bob @carol two")
@@ -334,7 +334,7 @@ def test_an_edit_under_a_block_is_not_shown_to_that_reader(people: People) -> No
     assert len(history(id, carol)) == TweetVersion.objects.count() + 1
 
 
-# Beside processes of format 3. tests/formats/test_side_by_side.py runs them.
+# What format 3 left in the cache, and what it cannot do after a rollback.
 
 
 def test_a_row_with_recipients_takes_no_mentions(people: People) -> None:

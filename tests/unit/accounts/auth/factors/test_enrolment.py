@@ -127,7 +127,7 @@ def test_each_change_mails_the_owner(alice: User, app: Enrolment) -> None:
     assert "A log-in no longer asks for one" in deliver()[alice.email]
 
 
-def test_an_upgrade_stops_new_factors_but_not_the_checks(
+def test_the_switch_stops_new_factors_but_not_the_checks(
     app: Enrolment, settings: Settings
 ) -> None:
     settings.SECOND_FACTOR = False
