@@ -20,13 +20,13 @@ data:
   ALLOWED_HOSTS: microblog.example.com
   EMAIL_FROM: microblog@microblog.example.com
   MEMBERS_ONLY: "off" # see docs/operations/private-site.md
-  FEDERATION: "off" # see docs/operations/federation.md; turn it on only when no old pod is left
+  FEDERATION: "off" # see docs/operations/federation.md
   FEDERATION_MEDIA_GB: "5"
   TWEET_LENGTH: "280"
   NUM_PROXIES: "1"
   MONITOR_LISTEN: 0.0.0.0:9100
   # See docs/operations/single-sign-on.md. Add OIDC_CLIENT_SECRET to the Secret.
-  OIDC_ISSUER: "" # set it only when no old pod is left
+  OIDC_ISSUER: ""
   OIDC_CLIENT_ID: ""
   OIDC_NAME: ""
   OIDC_MEMBERS: ""
@@ -36,7 +36,7 @@ data:
   S3_BUCKET: ""
   S3_ENDPOINT_URL: "" # empty for Amazon's
   S3_REGION: ""
-  # See docs/operations/outgoing.md. In an upgrade, turn previews on only when no old pod is left.
+  # See docs/operations/outgoing.md.
   PUSH: "on"
   LINK_PREVIEWS: "off"
   OUTGOING_ALLOW: ""
