@@ -10,7 +10,7 @@ class Session(models.Model):
     tokens = models.BinaryField()
     # The time at which the access token expires.
     expires_at = models.DateTimeField()
-    # Only earlier versions write this column.
+    # Unused. Dropping the column would break version 0.5.0, which still selects it.
     refreshing_until = models.DateTimeField(null=True)
     # The refresh token expires 14 days after this time.
     refreshed_at = models.DateTimeField(db_index=True)

@@ -4,10 +4,8 @@ Markdown would change such a text, for example its asterisks and its indentation
 match those of `markdown.py`.
 """
 
-from collections.abc import Mapping
 from functools import lru_cache
 from itertools import groupby
-from typing import Any
 
 from jinja2.utils import urlize
 from markupsafe import escape
@@ -45,8 +43,3 @@ def _split_blocks(text: str) -> list[tuple[str, list[str]]]:
         for kind, lines in runs
         if kind != "gap"
     ]
-
-
-def html_of(site: Mapping[str, Any], name: str) -> str:
-    """Returns a page from the response of `GET /site`. An older server sends only its text."""
-    return site.get("pages_html", {}).get(name) or render(site["pages"].get(name, ""))

@@ -17,10 +17,6 @@ def render_conversations(feed: FeedPage, *, viewer_id: int | None) -> Markup:
     tweets = {tweet["id"]: tweet for tweet in feed["tweets"]}
     add_linked_tweets(feed["tweets"])
     names = find_parent_authors(feed["tweets"])
-    # During an upgrade, an older feed service ignores the `view` parameter.
-    conversations = feed.get("conversations") or [
-        {"tweet_ids": [id], "gaps_after": []} for id in tweets
-    ]
     blocks = [
         _render_conversation(
             [tweets[id] for id in conversation["tweet_ids"]],
@@ -28,7 +24,7 @@ def render_conversations(feed: FeedPage, *, viewer_id: int | None) -> Markup:
             names,
             viewer_id,
         )
-        for conversation in conversations
+        for conversation in feed["conversations"]
     ]
     return Markup("".join(blocks))  # noqa: S704 the cards are already escaped
 

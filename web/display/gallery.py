@@ -1,6 +1,6 @@
 """Template filters for a tweet's attachments.
 
-The `media` key is missing from tweets that were serialized by a process of an older version.
+The `media` key is missing from tweets that data format 2 left in the log of live updates.
 """
 
 from string import ascii_lowercase, ascii_uppercase, digits

@@ -161,9 +161,7 @@ def _list_reportable_tweets(
 
 
 def _ignoring_blocks(request: Request) -> AbstractContextManager[object]:
-    # A public site sends no token, because servers of data format 4 ignore `without_viewer`.
-    token = request.token if settings.MEMBERS_ONLY else None
-    return acting(token=token, address=client_address(request), without_viewer=True)
+    return acting(token=request.token, address=client_address(request), without_viewer=True)
 
 
 def _find_chat_id(name: str) -> str | None:

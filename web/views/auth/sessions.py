@@ -172,7 +172,7 @@ def _register(request: Request, **values: str) -> HttpResponse:
 
 
 def _log_in(request: Request, email: str, password: str) -> HttpResponse:
-    """Tries the plain log-in first, because older accounts servers have no other operation."""
+    """Tries the plain log-in first. Its refusal says whether the account needs a second step."""
     if passkey := request.POST.get("passkey"):
         return proceed(request, accounts.log_in_by_passkey(passkey), read_intent(request))
     try:

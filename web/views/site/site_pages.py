@@ -3,7 +3,6 @@
 from django.http import HttpResponse
 
 from accounts import operations as accounts
-from common.text import plain_pages
 from web.pages.decorators import page
 from web.pages.rendering import render_page
 from web.visitors import Request
@@ -11,5 +10,5 @@ from web.visitors import Request
 
 @page
 def site_page(request: Request, kind: str) -> HttpResponse:
-    html = plain_pages.html_of(accounts.get_site(), kind)
+    html = accounts.get_site()["pages_html"].get(kind, "")
     return render_page(request, "site_page.html", name=kind, html=html)
