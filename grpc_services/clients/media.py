@@ -14,7 +14,7 @@ rows alone decide whether an upload is in use, so a crash at any step leaves not
    `refresh_copies`, and invalidates its cache.
 5. The earlier versions of a tweet hold the uploads that edits have removed. They store only ids,
    which the media service reads with `versions.get_earlier_media`. The tweets service calls
-   `keep_for_history` after such an edit, so that processes of data format 4 keep those uploads.
+   `keep_for_history` after such an edit, so that their rows are right before its event arrives.
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence

@@ -60,8 +60,7 @@ def keep_for_history(ids: Collection[int], *, tweet_id: int, visibility: str | N
     """Records the uploads as belonging to the tweet's earlier versions, and claims them.
 
     When the claims are confirmed later, the uploads that the tweet still shows get their holder
-    back. This function does not ask the tweets service first, because a worker of an older release
-    (format 4) might release the uploads meanwhile.
+    back. This function does not ask the tweets service, because an edit's request waits for it.
     """
     rows = Media.objects.filter(Q(holder_id=None) | Q(holder_id=tweet_id), id__in=ids)
     rows.filter(purpose="tweet", state=State.READY).update(

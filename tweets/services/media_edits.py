@@ -68,7 +68,8 @@ def find_changed_ids(tweet: Tweet, values: Mapping[str, object]) -> tuple[int, .
 def keep_for_history(tweet: Tweet, ids: Collection[int]) -> None:
     """Tells the media service to keep the uploads for the edit history. Call after the commit.
 
-    The event `tweet.edited` has the same effect, but old workers ignore it.
+    The event `tweet.edited` has the same effect later. Without this call, the audit would report a
+    wrong holder while that event waits.
     """
     if ids:
         with suppress(Unavailable):
