@@ -55,8 +55,8 @@ class Installation:
             postgresql.load(url, self.data)
         return responses
 
-    def set_clock(self, format: int, vendor: Any, later: float = 0) -> None:
-        at = find_time(format, vendor) + later
+    def set_clock(self, format: int, vendor: Any, later: float = 0, *, club: bool = False) -> None:
+        at = find_time(format, vendor, club=club) + later
         self.program = (sys.executable, "-m", "tests.formats.clock", str(at))
 
     def run(self, *arguments: object, **variables: str) -> CommandResult:

@@ -4,10 +4,10 @@ import json
 import re
 from typing import Any
 
+from tests.formats.apps_4 import STATUS_ID_OFFSET
 from tests.formats.people import Site
 from tests.formats.reading import Read
 
-_OFFSET = 2 * 10**18
 _STATUS_ID_FIELDS = ("in_reply_to_id", "quoted_status_id", "status_id")
 # In format 4, a boost repeated these fields of the boosted status.
 _BOOST_FIELDS = (
@@ -18,8 +18,8 @@ _BOOST_FIELDS = (
 _MARKS = ("favourited", "reblogged", "bookmarked", "muted", "pinned")
 
 
-def correct_statuses(old: Read) -> Read:
-    if not old.path.startswith("/api/"):
+def correct_statuses(old: Read, format: int) -> Read:
+    if format > 4 or not old.path.startswith("/api/"):
         return old
     return old._replace(body=json.loads(json.dumps(old.body), object_hook=_correct))
 
@@ -76,4 +76,4 @@ def _correct(entity: dict[str, Any]) -> Any:
 
 
 def _add_offset(id: str) -> str:
-    return str(int(id) + _OFFSET)
+    return str(int(id) + STATUS_ID_OFFSET)

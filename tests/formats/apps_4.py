@@ -22,6 +22,8 @@ READ_ONLY, REVOKED, WITHOUT_USER = map(app_of, ("a reader", "a former user", "no
 # The names of heidi's two devices and of ivan's device. A push to `BUSY` waits for its retry.
 PHONE, LAPTOP, BUSY = "phone", "laptop", "busy"
 PUSH_RETRY_SECONDS = 1800
+# From format 5 on, the id of a status is that of its tweet plus this number.
+STATUS_ID_OFFSET = 2 * 10**18
 WAITING_PUSH = "@ivan this push has to wait"
 
 
@@ -110,7 +112,7 @@ def _post(site: Site, servers: Servers) -> list[str]:
         )
     ]
     wait_until(lambda: all(map(servers.list_pushes, (PHONE, LAPTOP, BUSY, "refusing"))), 60)
-    return [id.lstrip("0") for id in (status_id, *statuses)]
+    return [str(int(id) % STATUS_ID_OFFSET) for id in (status_id, *statuses)]
 
 
 def _mark_as_read(site: Site) -> None:

@@ -21,3 +21,17 @@ class Credentials:
     confirmation_link: str = ""  # from an e-mail
     # Uploads in Base64, by name. Another version of Pillow would encode the images differently.
     removed_images: dict[str, str] = field(default_factory=dict)
+
+    # The fields below exist from format 5 on.
+    listed_session: str = ""  # the refresh token of a session in wendy's list
+    listed_session_id: str = ""
+    freed_upload: str = ""  # the id of an image whose tweet is deleted
+    banned_link: str = ""  # moderators have removed its preview
+    actors: dict[str, Json] = field(default_factory=dict)  # remote people's documents, by name
+    actors_key: str = ""  # their private key, as DER in Base64
+    activities: dict[str, Json] = field(default_factory=dict)  # a peer has sent or received them
+    public_key: str = ""  # trent's key, as a peer has fetched it
+    # Only the club has these second factors.
+    authenticator_key: str = ""
+    recovery_codes: list[str] = field(default_factory=list)  # the first one is spent
+    passkey: dict[str, str] = field(default_factory=dict)  # its id and private key, in hexadecimal

@@ -15,6 +15,7 @@ from tests.support.servers.mail_server import MailServer
 class Servers:
     mail: MailServer
     push: loopback_sites.Site
+    authority: Authority  # the site trusts its certificates
     environment: dict[str, str]  # the variables that point a site at these servers
 
     def read_mails(self, name: str) -> list[str]:
@@ -36,4 +37,4 @@ def run_servers(folder: Path) -> Iterator[Servers]:
             "OUTGOING_ALLOW": "127.0.0.1/32",
             "SSL_CERT_FILE": authority.file,
         }
-        yield Servers(mail, push, environment)
+        yield Servers(mail, push, authority, environment)

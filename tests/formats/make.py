@@ -1,12 +1,14 @@
 """Makes the test data of a stored format: the data, and the responses of the code that wrote it.
 
-    python -m tests.formats.make FORMAT CHECKOUT [DATABASE_URL]
+    python -m tests.formats.make FORMAT CHECKOUT [DATABASE_URL] [--club]
 
 CHECKOUT is a folder with the code of that format and its packages in `.venv`. The URL points to an
 empty PostgreSQL database; without it the database is SQLite. From format 4 on, that code also
-writes a backup of the same data.
+writes a backup of the same data. `--club` makes the members-only site, which exists from format 5
+on.
 """
 
+import argparse
 import json
 import sqlite3
 import subprocess
@@ -17,15 +19,31 @@ import time
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import closing, contextmanager
 from dataclasses import asdict
+from importlib import import_module
 from pathlib import Path
+from unittest.mock import patch
+
+import django
 
 from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.local.probes import responds
-from tests.formats import apps_4, moderating_4, reading, reading_4, writing, writing_3, writing_4
+from tests.formats import (
+    apps_4,
+    federating_5,
+    moderating_4,
+    reading,
+    reading_4,
+    reading_5,
+    writing,
+    writing_3,
+    writing_4,
+    writing_5,
+)
 from tests.formats.credentials import Credentials
 from tests.formats.loopback import Servers, run_servers
 from tests.formats.people import SITE_URL, Site
+from tests.formats.remote_sites import StoredProvider, run_peers
 from tests.formats.stored import (
     BACKED_UP_ENV,
     CREDENTIALS,
@@ -35,6 +53,7 @@ from tests.formats.stored import (
     archive_of,
     backup_of,
 )
+from tests.formats.variables import CLUB_VARIABLES, ONLY_LOOPBACK_REQUESTS, variables_of
 from twitter_project import env_file
 
 _SECONDS_FOR_WORKERS = 15
@@ -45,14 +64,14 @@ class Checkout:
 
     def __init__(self, folder: Path, environment: Mapping[str, str]) -> None:
         self._folder = folder
-        self._environment = {"MONITOR_LISTEN": "127.0.0.1:0", "RATE_LIMITS": "false", **environment}
+        self.environment = {"MONITOR_LISTEN": "127.0.0.1:0", "RATE_LIMITS": "false", **environment}
 
     def succeed(self, *arguments: str, **variables: str) -> None:
         if self.run(*arguments, **variables).wait():
             sys.exit(f"the code of that format failed to run: {' '.join(arguments)}")
 
     def run(self, *arguments: str, **variables: str) -> "subprocess.Popen[bytes]":
-        environment = [f"{name}={value}" for name, value in (self._environment | variables).items()]
+        environment = [f"{name}={value}" for name, value in (self.environment | variables).items()]
         command = ["env", *environment, ".venv/bin/python", "manage.py", *arguments]
         return subprocess.Popen(command, cwd=self._folder)
 
@@ -89,22 +108,27 @@ def _dump(url: str) -> str:
     return "\n".join(lines)
 
 
-def make(format: int, folder: Path, url: str) -> None:
+def make(format: int, folder: Path, url: str, *, club: bool) -> None:
     vendor: Vendor = "postgresql" if url else "sqlite"
     with tempfile.TemporaryDirectory() as directory, run_servers(Path(directory)) as servers:
         data, backups = Path(directory, "var"), Path(directory, "backups")
         data.mkdir()
         environment = {"DATA_DIR": str(data), "DATABASE_URL": url, "ENV_FILE": ""}
         environment |= {"SITE_URL": SITE_URL} if format >= 4 else {}
-        checkout = Checkout(folder, environment | servers.environment)
-        _write_and_read(format, checkout, servers, data)
+        environment |= ONLY_LOOPBACK_REQUESTS
+        if club:
+            checkout = Checkout(folder, environment | CLUB_VARIABLES)
+            _write_and_read_club(checkout, data)
+        else:
+            checkout = Checkout(folder, environment | servers.environment)
+            _write_and_read(format, checkout, servers, data)
         if format >= 4:
             (data / ".env").write_text(env_file.render(BACKED_UP_ENV))
             checkout.succeed("backup", str(backups), ENV_FILE=str(data / ".env"))
-            _pack(backups, sorted(backups.glob("2*/**/*")), backup_of(format, vendor))
+            _pack(backups, sorted(backups.glob("2*/**/*")), backup_of(format, vendor, club=club))
         if url:
             (data / DUMP).write_text(_dump(url))
-        _pack(data, _list_files(format, data), archive_of(format, vendor))
+        _pack(data, _list_files(format, data), archive_of(format, vendor, club=club))
 
 
 def _write_and_read(format: int, checkout: Checkout, servers: Servers, data: Path) -> None:
@@ -114,6 +138,8 @@ def _write_and_read(format: int, checkout: Checkout, servers: Servers, data: Pat
         tweets = writing.write(site, format)
         format_3_ids = writing_3.write(site) if format >= 3 else []
         format_4_ids = writing_4.write(site, servers, credentials) if format >= 4 else []
+        if format >= 5:
+            writing_5.register(site, servers)
     suspend = f"from accounts import services; services.suspend(user_id={site.ids['dave']})"
     checkout.succeed("shell", "-c", suspend)
     if format >= 3:
@@ -125,21 +151,52 @@ def _write_and_read(format: int, checkout: Checkout, servers: Servers, data: Pat
         if format >= 3:
             writing_3.appeal(site)
 
+    # The site begins to federate only now. An account that joins later can never be renamed.
+    checkout.environment |= variables_of(format)
     if format >= 4:
         # Earlier tweets link to example.com, so their events must be done before previews are on.
         with checkout.serve(LINK_PREVIEWS="on", REGISTRATION="approval") as site.address:
             format_4_ids += writing_4.post_links(site)
             moderating_4.write(site, credentials)
             format_4_ids += apps_4.write(site, servers, credentials)
+            format_5_ids = _write_format_5(site, servers, credentials) if format >= 5 else []
             writing_4.leave_mails_waiting(site, servers)
 
     with checkout.serve() as site.address:
         reads = reading.read_all(site, format, tweets, format_3_ids)
         if format >= 4:
             reads += reading_4.read_all(site, format_4_ids)
+            reads += reading_5.read_all(site, format_5_ids) if format >= 5 else []
             apps_4.begin_sessions(site, credentials)
             (data / CREDENTIALS).write_text(json.dumps(asdict(credentials)))
         reads += reading.read_files(site, reads)
+    (data / RESPONSES_FILE).write_text("\n".join(map(json.dumps, reads)))
+
+
+def _write_format_5(site: Site, servers: Servers, credentials: Credentials) -> list[str]:
+    tweets = writing_5.write(site, credentials)
+    with run_peers(servers.authority) as peers:
+        tweets += federating_5.write(site, *peers, credentials)
+    writing_5.leave_mention_unread(site)
+    return tweets
+
+
+def _write_and_read_club(checkout: Checkout, data: Path) -> None:
+    # The passkey device's module imports models. The checkout must not inherit these settings.
+    with patch.dict("os.environ", DJANGO_SETTINGS_MODULE="twitter_project.settings.test_embedded"):
+        django.setup()
+    club_5 = import_module("tests.formats.club_5")
+
+    credentials = Credentials()
+    with StoredProvider() as provider:
+        with checkout.serve(REGISTRATION="open", **provider.variables) as address:
+            site = Site(address)
+            club_5.register(site)
+            checkout.succeed("shell", "-c", club_5.PROMOTING)
+            club_5.write(site, provider, credentials)
+        with checkout.serve(**provider.variables) as site.address:
+            reads = list(club_5.read_all(site))
+    (data / CREDENTIALS).write_text(json.dumps(asdict(credentials)))
     (data / RESPONSES_FILE).write_text("\n".join(map(json.dumps, reads)))
 
 
@@ -165,4 +222,10 @@ def _pack(folder: Path, files: Iterable[Path], path: Path) -> None:
 
 
 if __name__ == "__main__":
-    make(int(sys.argv[1]), Path(sys.argv[2]), "".join(sys.argv[3:]))
+    parser = argparse.ArgumentParser(prog="python -m tests.formats.make")
+    parser.add_argument("format", type=int)
+    parser.add_argument("checkout", type=Path)
+    parser.add_argument("database_url", nargs="?", default="")
+    parser.add_argument("--club", action="store_true")
+    arguments = parser.parse_args()
+    make(arguments.format, arguments.checkout, arguments.database_url, club=arguments.club)

@@ -76,7 +76,7 @@ def list_actions(site: Site, name: str) -> list[Json]:
     return list(site.do(name, "GET", "/users/me/moderation")["actions"])
 
 
-def _decide(site: Site, name: str, kind: str, **form: str) -> None:
+def decide(site: Site, name: str, kind: str, **form: str) -> None:
     page = site.ask(MODERATOR, "GET", case_of(site, name)).text
     [seen] = re.findall(r'name="seen" value="(\d+)"', page)
     site.submit(case_of(site, name), decide="1", kind=kind, reason="spam", seen=seen, **form)
@@ -96,14 +96,14 @@ def _decide_on_appeals(site: Site, credentials: Credentials) -> None:
         credentials.removed_images[text] = base64.b64encode(image).decode()
         media_id = upload(site, APPELLANT, image)
         tweet = site.post(APPELLANT, f"Only {width} euros", media_ids=[media_id])
-        _decide(site, APPELLANT, "remove", tweets=tweet)
+        decide(site, APPELLANT, "remove", tweets=tweet)
         path = f"/media/{media_id}"
         wait_until(lambda path=path: site.ask(APPELLANT, "GET", path).status_code == 404, 60)
         site.submit(case_of(site, APPELLANT), response=response, **{step: appeal(text)})
 
     marked = site.post(APPELLANT, "A wasp", media_ids=[upload(site, APPELLANT, photo(80))])
-    _decide(site, APPELLANT, "sensitive", tweets=marked)
-    _decide(site, APPELLANT, "limit", duration="30")
+    decide(site, APPELLANT, "sensitive", tweets=marked)
+    decide(site, APPELLANT, "limit", duration="30")
     appeal(OPEN_APPEAL)
 
 
@@ -118,7 +118,7 @@ def _suspend(site: Site) -> None:
     tweets = [message, site.reply(name, parent, "Nobody wants yours")]
     site.do(APPELLANT, "POST", "/reports", reason="spam", username=name, tweet_ids=tweets)
     site.do(APPELLANT, "DELETE", f"/tweet/{parent}")
-    _decide(site, name, "suspend", duration="7")
+    decide(site, name, "suspend", duration="7")
     token, [action] = read_suspension(site)
     path = f"/suspension/actions/{action['id']}/answer"
     site.do("", "POST", path, token=token, text=SUSPENDED_APPEAL)

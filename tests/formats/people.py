@@ -43,9 +43,10 @@ class Site:
 
     def ask(self, name: str, method: str, path: str, /, **body: Any) -> httpx.Response:
         """Sends a person's request, or an anonymous request if the name is empty."""
-        return self._send(name, method, path, json=body or None)
+        return self.send(name, method, path, json=body or None)
 
-    def _send(self, name: str, method: str, path: str, **content: Any) -> httpx.Response:
+    def send(self, name: str, method: str, path: str, **content: Any) -> httpx.Response:
+        """Sends a request like `ask`, but with the arguments of httpx."""
         headers = {"Authorization": f"Bearer {self._tokens[name]}"} if name else {}
         headers |= content.pop("headers", {})
         return self._client.request(method, f"{self.address}{path}", headers=headers, **content)
@@ -57,19 +58,25 @@ class Site:
     def do_once(self, key: str, name: str, path: str, /, **body: Any) -> Json:
         """Sends a POST with this idempotency key."""
         headers = {"Idempotency-Key": key}
-        return _read_success(self._send(name, "POST", path, json=body, headers=headers))
+        return _read_success(self.send(name, "POST", path, json=body, headers=headers))
 
     def upload(self, name: str, path: str, content: bytes, **fields: str) -> Json:
         return _read_success(self.try_upload(name, path, content, **fields))
 
     def try_upload(self, name: str, path: str, content: bytes, **fields: str) -> httpx.Response:
-        return self._send(name, "POST", path, files={"file": content}, data=fields)
+        return self.send(name, "POST", path, files={"file": content}, data=fields)
 
     def submit(self, path: str, **form: object) -> None:
         """Sends a form of the admin as the moderator, who must have logged in."""
-        token = self._client.cookies["csrftoken"]
-        response = self._send("", "POST", path, data={"csrfmiddlewaretoken": token, **form})
+        response = self.send_form(path, {}, **form)
         assert response.status_code == 302, response.text
+
+    def send_form(
+        self, path: str, files: Mapping[str, tuple[str, bytes]], /, **form: object
+    ) -> httpx.Response:
+        """Sends a form like `submit`, but with files, and accepts any response."""
+        form["csrfmiddlewaretoken"] = self._client.cookies["csrftoken"]
+        return self.send("", "POST", path, data=form, files=files)
 
     def use_tokens(self, tokens: Mapping[str, str]) -> None:
         self._tokens |= tokens

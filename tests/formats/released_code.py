@@ -18,8 +18,8 @@ from django.conf import settings
 from deploy.local import ports
 from deploy.local.probes import responds
 from deploy.local.processes import Process
-from tests.formats.starting import NO_OUTGOING_REQUESTS
 from tests.formats.stored import LAST_RELEASE
+from tests.formats.variables import NO_OUTGOING_REQUESTS
 from tests.support.commands import ROOT
 from tests.support.plugins.programs import environment_with, need_commit
 

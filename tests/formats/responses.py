@@ -27,7 +27,8 @@ def find_losses(site: Site, before: Sequence[Read], *, format: int) -> list[str]
         if not is_app(name):
             site.log_in(name)
     before = [_without_messages(site, old, _MESSAGE_COUNTS.get(format, {})) for old in before]
-    before = [correct_notifications(site, correct_statuses(old)) for old in before]
+    if format == 4:
+        before = [correct_notifications(site, correct_statuses(old, format)) for old in before]
     return [
         f"{old.name} {old.path} {loss}"
         for old in before

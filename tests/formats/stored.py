@@ -14,56 +14,59 @@ from tests.formats.reading import Read
 Vendor = Literal["sqlite", "postgresql"]
 
 # The released commit that wrote each format.
-COMMITS = {1: "5a240d1", 2: "6b9abea", 3: "ccb0bc92", 4: "e7013a62"}
+COMMITS = {1: "5a240d1", 2: "6b9abea", 3: "ccb0bc92", 4: "e7013a62", 5: "e3b9fbb3"}
 # A later release may have the same format as an earlier one.
-LAST_RELEASE = "e3b9fbb3"
+LAST_RELEASE = COMMITS[5]
 # The formats that also have a backup, which their own `manage.py backup` wrote.
 BACKED_UP = [format for format in COMMITS if format >= 4]
 BACKED_UP_ENV = {"SITE_NAME": "Tea, Inc"}  # the `.env` in these backups
+# The formats that also have a second site, the members-only *club* of `club_5.py`.
+WITH_CLUB = [format for format in COMMITS if format >= 5]
 
 RESPONSES_FILE = "answers.jsonl"
 CREDENTIALS = "credentials.json"  # from format 4 on
 DUMP = "dump.sql"  # the PostgreSQL dump; the archive's other files come from the data folder
 
 
-def archive_of(format: int, vendor: Vendor) -> Path:
-    return Path(__file__).parent / f"{format}_{vendor}.tar.xz"
+def archive_of(format: int, vendor: Vendor, *, club: bool = False) -> Path:
+    return Path(__file__).parent / f"{format}_{vendor}{'_club' if club else ''}.tar.xz"
 
 
-def backup_of(format: int, vendor: Vendor) -> Path:
-    return Path(__file__).parent / f"{format}_{vendor}_backup.tar.xz"
+def backup_of(format: int, vendor: Vendor, *, club: bool = False) -> Path:
+    return Path(__file__).parent / f"{format}_{vendor}{'_club' if club else ''}_backup.tar.xz"
 
 
-def find_time(format: int, vendor: Vendor) -> float:
+def find_time(format: int, vendor: Vendor, *, club: bool = False) -> float:
     """Returns when the old code gave its responses, in seconds since 1970."""
-    with tarfile.open(archive_of(format, vendor)) as archive:
+    with tarfile.open(archive_of(format, vendor, club=club)) as archive:
         return archive.getmember(RESPONSES_FILE).mtime
 
 
-def unpack(format: int, vendor: Vendor, folder: Path) -> list[Read]:
+def unpack(format: int, vendor: Vendor, folder: Path, *, club: bool = False) -> list[Read]:
     """Unpacks the data, and returns the old code's responses."""
-    _extract(archive_of(format, vendor), folder)
-    return read_responses(format, vendor)
+    _extract(archive_of(format, vendor, club=club), folder)
+    return read_responses(format, vendor, club=club)
 
 
-def unpack_backup(format: int, vendor: Vendor, folder: Path) -> None:
+def unpack_backup(format: int, vendor: Vendor, folder: Path, *, club: bool = False) -> None:
     """Unpacks the format's backup into a subfolder. It has the same data as the archive."""
-    _extract(backup_of(format, vendor), folder)
+    _extract(backup_of(format, vendor, club=club), folder)
 
 
-def read_responses(format: int, vendor: Vendor) -> list[Read]:
-    return [Read(*json.loads(line)) for line in _read(format, vendor, RESPONSES_FILE).splitlines()]
+def read_responses(format: int, vendor: Vendor, *, club: bool = False) -> list[Read]:
+    lines = _read(archive_of(format, vendor, club=club), RESPONSES_FILE).splitlines()
+    return [Read(*json.loads(line)) for line in lines]
 
 
-def read_credentials(format: int, vendor: Vendor) -> Credentials:
+def read_credentials(format: int, vendor: Vendor, *, club: bool = False) -> Credentials:
     """Returns the format's credentials, which are empty before format 4."""
     if format < 4:
         return Credentials()
-    return Credentials(**json.loads(_read(format, vendor, CREDENTIALS)))
+    return Credentials(**json.loads(_read(archive_of(format, vendor, club=club), CREDENTIALS)))
 
 
-def _read(format: int, vendor: Vendor, name: str) -> bytes:
-    with tarfile.open(archive_of(format, vendor)) as archive:
+def _read(path: Path, name: str) -> bytes:
+    with tarfile.open(path) as archive:
         file = archive.extractfile(name)
         assert file is not None
         return file.read()

@@ -9,8 +9,8 @@ import pytest
 from tests.backups.installations import Installation
 from tests.formats.people import email_of, password_of
 from tests.formats.released_code import unpack_code
-from tests.formats.starting import NO_OUTGOING_REQUESTS
 from tests.formats.stored import COMMITS
+from tests.formats.variables import NO_OUTGOING_REQUESTS
 from tests.support.features.factors import code_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.demo, pytest.mark.long]

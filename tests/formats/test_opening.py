@@ -12,7 +12,8 @@ from django.conf import settings
 
 from tests.formats import postgresql
 from tests.formats.opening import assert_opens_intact
-from tests.formats.stored import COMMITS, unpack
+from tests.formats.stored import COMMITS, WITH_CLUB, unpack
+from tests.formats.using_club import assert_club_opens_intact
 from tests.support.commands import run
 
 
@@ -20,10 +21,10 @@ def list_formats(*, long: set[int]) -> list[object]:
     return [pytest.param(old, marks=pytest.mark.long) if old in long else old for old in COMMITS]
 
 
-# Format 1 goes through every migration that format 2 needs.
-ON_SQLITE = list_formats(long={2})
+# Formats 1 and 3 go through every migration that formats 2 and 4 need.
+ON_SQLITE = list_formats(long={2, 4})
 # Every new migration runs on the newer formats, too.
-ON_POSTGRESQL = list_formats(long={1, 2})
+ON_POSTGRESQL = list_formats(long={1, 2, 4})
 
 
 @pytest.mark.slow
@@ -33,6 +34,27 @@ def test_sqlite_answers_as_before(format: int, tmp_path: Path) -> None:
     unpack(format, "sqlite", tmp_path / "var")
 
     assert_opens_intact(tmp_path, format, "sqlite")
+
+
+@pytest.mark.slow
+@pytest.mark.demo
+@pytest.mark.parametrize("format", WITH_CLUB)
+def test_the_club_opens_on_sqlite(format: int, tmp_path: Path) -> None:
+    unpack(format, "sqlite", tmp_path / "var", club=True)
+
+    assert_club_opens_intact(tmp_path, format, "sqlite")
+
+
+@pytest.mark.slow
+@pytest.mark.real
+@pytest.mark.long
+@pytest.mark.parametrize("format", WITH_CLUB)
+def test_the_club_opens_on_postgresql(format: int, tmp_path: Path) -> None:
+    unpack(format, "postgresql", tmp_path / "var", club=True)
+    with postgresql.create("club") as url:
+        postgresql.load(url, tmp_path / "var")
+
+        assert_club_opens_intact(tmp_path, format, "postgresql", url=url)
 
 
 class Migrated(NamedTuple):

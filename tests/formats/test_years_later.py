@@ -7,17 +7,20 @@ from pathlib import Path
 import pytest
 
 from deploy.local.conditions import wait_until
-from tests.formats import moderating_4, postgresql, writing_4
+from tests.formats import club_5, federating_5, moderating_4, postgresql, writing_4, writing_5
 from tests.formats.app_responses import correct_statuses
 from tests.formats.apps_4 import HEIDI_APP
 from tests.formats.clients import Browser
 from tests.formats.credentials import Credentials
 from tests.formats.people import MODERATOR, Json, Site, email_of, password_of
 from tests.formats.reading import Read
+from tests.formats.remote_sites import StoredProvider
 from tests.formats.responses import find_losses
 from tests.formats.starting import serve
-from tests.formats.stored import COMMITS, Vendor, find_time, read_credentials, unpack
+from tests.formats.stored import COMMITS, WITH_CLUB, Vendor, find_time, read_credentials, unpack
 from tests.formats.using import list_readers
+from tests.formats.using_club import use_factors, use_identities
+from tests.formats.variables import CLUB_VARIABLES, variables_of
 from tests.formats.writing_3 import (
     APPEAL,
     CLOSED_REPORT,
@@ -32,8 +35,15 @@ FIVE_YEARS = 5 * 365 * 24 * 3600
 # The site deletes what these paths show after some days or months.
 PRUNED = ("/notifications", "/jobs", "/export", "/admin/")
 RANKED_BY_AGE = "/search?q=kaffee"
-# These people have polls, scheduled tweets or decisions of moderators that end.
-CHANGING = (TRANSIENT, *writing_4.PEOPLE, moderating_4.APPELLANT, moderating_4.SUSPENDED_FOR_A_WEEK)
+# These people have polls, scheduled tweets, decisions of moderators or other data that ends.
+CHANGING = (
+    TRANSIENT,
+    *writing_4.PEOPLE,
+    *writing_5.PEOPLE,
+    writing_5.NEW_NAME,
+    moderating_4.APPELLANT,
+    moderating_4.SUSPENDED_FOR_A_WEEK,
+)
 
 
 @pytest.fixture
@@ -62,6 +72,7 @@ def test_what_is_due_happens_once_and_the_rest_stays(
     if vendor == "postgresql":
         postgresql.load(environment["DATABASE_URL"], tmp_path / "var")
     later = find_time(format, vendor) + FIVE_YEARS
+    environment |= variables_of(format)
 
     with serve(tmp_path, "--migrate", at=later, **environment) as site:
         for name in ("bob", TRANSIENT):
@@ -91,14 +102,39 @@ def test_what_is_due_happens_once_and_the_rest_stays(
         assert APPEAL in read_case(site, SPAMMER)
         assert CLOSED_REPORT not in read_case(site, SPAMMER)
         if format >= 4:
-            assert_format_4_has_aged(site, credentials, before)
+            assert_format_4_has_aged(site, credentials, before, format)
+        if format >= 5:
+            assert_format_5_has_aged(site, credentials)
 
 
-def assert_format_4_has_aged(site: Site, credentials: Credentials, before: list[Read]) -> None:
+@pytest.mark.slow
+@pytest.mark.long
+@pytest.mark.demo
+@pytest.mark.parametrize("format", WITH_CLUB)
+def test_the_clubs_announcement_ends_and_its_members_still_log_in(
+    format: int, tmp_path: Path
+) -> None:
+    unpack(format, "sqlite", tmp_path / "var", club=True)
+    later = find_time(format, "sqlite", club=True) + FIVE_YEARS
+
+    with (
+        StoredProvider() as provider,
+        serve(tmp_path, "--migrate", at=later, **CLUB_VARIABLES, **provider.variables) as site,
+    ):
+        site.log_in("alice")
+        [announcement] = read_own(site, "alice", "announcements")["announcements"]
+        assert (announcement["text"], announcement["read"]) == (club_5.READ_ANNOUNCEMENT, True)
+        use_factors(site, read_credentials(format, "sqlite", club=True))
+        use_identities(site, provider)
+
+
+def assert_format_4_has_aged(
+    site: Site, credentials: Credentials, before: list[Read], format: int
+) -> None:
     for name in writing_4.PEOPLE:
         site.log_in(name)
     # The token of an app lasts, and so do its marker and its subscription.
-    old = {old.path: correct_statuses(old).body for old in before if old.name == HEIDI_APP}
+    old = {old.path: correct_statuses(old, format).body for old in before if old.name == HEIDI_APP}
     marker = next(body["home"] for path, body in old.items() if "/markers" in path)
     assert site.do(HEIDI_APP, "GET", "/api/v1/markers?timeline[]=home")["home"] == marker
     subscription = site.do(HEIDI_APP, "GET", "/api/v1/push/subscription")
@@ -115,6 +151,20 @@ def assert_format_4_has_aged(site: Site, credentials: Credentials, before: list[
     code = credentials.invitations[moderating_4.OPEN_INVITATION]
     guest = {"username": "rupert", "email": email_of("rupert"), "password": password_of("rupert")}
     assert site.ask("", "POST", "/users/register", invitation=code, **guest).status_code == 422
+
+
+def assert_format_5_has_aged(site: Site, credentials: Credentials) -> None:
+    def list_victors_texts() -> list[str]:
+        return [tweet["content"] for tweet in site.do("victor", "GET", "/tweet")["tweets"]]
+
+    for name in writing_5.PEOPLE:
+        site.log_in(name)
+    wait_until(lambda: list_victors_texts() == [writing_5.PINNED], 60)
+    assert site.do("", "GET", "/users/victor")["user"]["username"] == writing_5.NEW_NAME
+    sessions = writing_5.list_sessions(site, "wendy")
+    assert credentials.listed_session_id not in [session["id"] for session in sessions]
+    # Trent has liked the remote post and replied to it, so it is not pruned.
+    assert federating_5.find_in_feed(site, federating_5.REMOTE_POST)
 
 
 def list_lasting(before: list[Read], format: int) -> list[Read]:

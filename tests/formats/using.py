@@ -37,11 +37,11 @@ def use_format_3(site: Site) -> None:
     assert site.do("carol", "GET", "/tweet")["tweets"] == tweets
 
 
-def use_format_4(site: Site, credentials: Credentials, before: list[Read]) -> None:
+def use_format_4(site: Site, credentials: Credentials, before: list[Read], format: int) -> None:
     """Uses the data of format 4. Registration must be closed, and link previews must be on."""
     _use_apps(site, credentials)
     _use_sessions(site, credentials)
-    _use_preferences_and_markers(site, before)
+    _use_preferences_and_markers(site, before, format)
     _use_messages(site)
     _use_drafts(site)
     _use_link_previews(site)
@@ -74,11 +74,15 @@ def _use_sessions(site: Site, credentials: Credentials) -> None:
     session = site.do("", "POST", "/users/refresh", refresh=credentials.refresh_token)
     site.use_tokens({"refreshed": session["token"]})
     assert site.do("refreshed", "GET", "/users/me")["user"]["username"] == "ivan"
+    # Format 4 did not list sessions, so the refresh adds this one to the list.
+    listed = site.do("refreshed", "GET", "/users/me/sessions")["sessions"]
+    assert [row["current"] for row in listed].count(True) == 1
     site.do("ivan", "POST", "/users/me/email/confirm", link=credentials.confirmation_link)
 
 
-def _use_preferences_and_markers(site: Site, before: list[Read]) -> None:
-    [liked] = next(correct_statuses(old).body for old in before if old.path == "/api/v1/favourites")
+def _use_preferences_and_markers(site: Site, before: list[Read], format: int) -> None:
+    favourites = next(old for old in before if old.path == "/api/v1/favourites")
+    [liked] = correct_statuses(favourites, format).body
     assert apps_4.post_repeatably(site)["url"] == liked["url"]
 
     status = site.do(HEIDI_APP, "POST", "/api/v1/statuses", status="With my defaults")

@@ -177,10 +177,10 @@ def post_links(site: Site) -> list[str]:
     """
     image = media.photo((60, 50))
     with loopback_sites.Site() as linked:
-        linked.otherwise = _page(title="A page")
+        linked.otherwise = page_with(title="A page")
         linked.routes = {
             "/picture": loopback_sites.respond(200, image, {"Content-Type": "image/jpeg"}),
-            "/trains": _page(
+            "/trains": page_with(
                 title=PAGE_TITLE, description="Köln to Wien", image=f"{linked.url}/picture"
             ),
             "/gone": loopback_sites.respond(404),
@@ -196,7 +196,7 @@ def post_links(site: Site) -> list[str]:
     return [failed, *tweets]
 
 
-def _page(**tags: str) -> loopback_sites.Route:
+def page_with(**tags: str) -> loopback_sites.Route:
     """Returns a page with these Open Graph tags."""
     html = "".join(f'<meta property="og:{name}" content="{escape(tags[name])}">' for name in tags)
     return loopback_sites.respond(200, html.encode(), {"Content-Type": "text/html; charset=utf-8"})
