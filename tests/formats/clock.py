@@ -6,8 +6,10 @@ Stored data ages: polls end, and notifications are pruned. With this clock a tes
 result whenever it runs. PostgreSQL's clock is not changed.
 """
 
+import os
 import runpy
 import sys
+import tempfile
 import time
 from datetime import datetime, tzinfo
 from importlib import import_module
@@ -33,4 +35,8 @@ def _set_clock(start: float) -> None:
 
 if __name__ == "__main__":
     _set_clock(float(sys.argv.pop(1)))
-    runpy.run_path("manage.py", run_name="__main__")
+    # With a later clock, the temporary files of other processes would look abandoned, and the relay
+    # would delete them.
+    with tempfile.TemporaryDirectory(prefix="microblog-clock-") as folder:
+        tempfile.tempdir = os.environ["TMPDIR"] = folder  # noqa: TID251 child processes inherit it
+        runpy.run_path("manage.py", run_name="__main__")
