@@ -23,10 +23,13 @@ from tests.formats.variables import NO_OUTGOING_REQUESTS
 from tests.support.commands import ROOT
 from tests.support.plugins.programs import environment_with, need_commit
 
-# `serve` would also start workers, which would take the events that a test wants to handle itself.
+# Without RabbitMQ, a web process runs the relay and the workers in threads. They would take the
+# events that a test wants to handle itself.
 _SERVING = """
+from django.conf import settings
 from django.core.servers import basehttp
 
+settings.BACKGROUND_THREADS = []
 basehttp.run("127.0.0.1", {port}, basehttp.get_internal_wsgi_application(), threading=True)
 """
 
