@@ -87,23 +87,29 @@ _LONG_PROGRAMS = (*EXTRA_PROGRAMS, *LONG_TEST_PROGRAMS, *SERVER_PROGRAMS)
 
 @dataclass(frozen=True)
 class Part:
-    """A part of `make test FULL=1`. It should take half an hour at most on two cores."""
+    """A part of `make test FULL=1`, which runs on each kind of backend that its tests support.
+
+    It should take half an hour at most on two cores.
+    """
 
     folders: tuple[str, ...]
-    backends: tuple[Backends, ...] = (REAL, EMBEDDED)
     programs: tuple[str, ...] = _LONG_PROGRAMS
 
 
-_ACCESS_FOLDERS = ("unit/access", "unit/resilience")
-_OTHER_UNIT_FOLDERS = tuple(
-    folder for folder in UNIT_FOLDERS if folder not in (*_ACCESS_FOLDERS, *TOOL_FOLDERS)
-)
+def _unit(*names: str) -> tuple[str, ...]:
+    return tuple(f"unit/{name}" for name in names)
+
+
 # The tests of `stack`, `chaos` and `clients` wait for many processes within deadlines. They are
 # parts of their own, so that other tests do not take the cores from those processes.
 PARTS = {
-    "services": Part(_OTHER_UNIT_FOLDERS, backends=(REAL,)),
-    "embedded": Part(_OTHER_UNIT_FOLDERS, backends=(EMBEDDED,)),
-    "access": Part(_ACCESS_FOLDERS),
+    "writing": Part(
+        _unit("accounts", "tweets", "media", "link_previews", "archives", "moderation")
+    ),
+    "reading": Part(_unit("feed", "search", "notifications", "live", "hydration")),
+    "apis": Part(_unit("mastodon_api", "web", "grpc", "http", "operations", "messaging", "common")),
+    "federation": Part(_unit("federation")),
+    "access": Part(_unit("access", "resilience")),
     "browser": Part(("browser",), programs=(*_LONG_PROGRAMS, *CLIENTS)),
     "formats": Part(("formats", "backups", "released")),
     "tools": Part(("boundaries", *TOOL_FOLDERS)),
@@ -159,10 +165,8 @@ def plan_parts(names: Sequence[str] = (), *, has_servers: bool = True) -> list[R
     """Plans `make test FULL=1` for these parts, or for all parts if `names` is empty."""
     _refuse_unknown("PART", names, list(PARTS))
     runs = [run for name in names or PARTS for run in _plan_part(name, PARTS[name], has_servers)]
-    # Without servers, `services` and `embedded` have the same tests, which should run only once.
-    unique_runs = {(run.backends, run.folders): run for run in runs}.values()
     # The servers can stop as soon as the embedded runs begin.
-    return sorted(unique_runs, key=lambda run: run.backends is EMBEDDED)
+    return sorted(runs, key=lambda run: run.backends is EMBEDDED)
 
 
 def _plan_part(name: str, part: Part, has_servers: bool) -> list[Run]:
@@ -170,7 +174,7 @@ def _plan_part(name: str, part: Part, has_servers: bool) -> list[Run]:
         return [Run(EMBEDDED, part.folders, ("--full",), part.programs, name)]
     return [
         Run(backends, folders, ("--full",), part.programs, name)
-        for backends in part.backends
+        for backends in Backends
         if (folders := _runnable(backends, part.folders))
     ]
 

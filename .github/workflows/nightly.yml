@@ -16,7 +16,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [services, embedded, access, browser, formats, tools, stack, chaos, clients]
+        part:
+          [writing, reading, apis, federation, access, browser, formats, tools, stack, chaos, clients]
     steps:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
         with:

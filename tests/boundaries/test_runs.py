@@ -17,6 +17,7 @@ from deploy import test as make_test
 from deploy.local.errors import DeployError
 from deploy.runs import EMBEDDED, MAX_CORE_TESTS, PARTS, REAL, Backends, Run
 from tests.support.commands import ROOT, make_command, run
+from tests.support.plugins import distribution
 
 # Without this plugin, pytest lists a test even if neither backend can run it.
 NOT_LONG = ["-p", "no:tests.support.plugins.selection", "-m", "not (long or chaos or hosts or api)"]
@@ -123,6 +124,11 @@ def test_each_test_file_is_in_exactly_one_part_for_each_backend(backends: Backen
     assert {file: count for file, count in counts.items() if count != 1} == {}
 
 
+@pytest.mark.parametrize("path", [*distribution.SLOWEST, *distribution.DIVIDED_FILES])
+def test_the_order_of_slow_tests_names_files_that_exist(path: str) -> None:
+    assert (ROOT / "tests" / path).exists()
+
+
 def test_the_parts_together_are_the_full_run() -> None:
     of_parts = [part_run for name in PARTS for part_run in plan(f"--full --part {name}")]
 
@@ -161,7 +167,7 @@ def test_without_servers_each_folder_runs_once_on_embedded_backends() -> None:
     folders = [folder for planned in planned_runs for folder in planned.folders]
 
     assert {planned.backends for planned in planned_runs} == {EMBEDDED}
-    assert sorted(folders) == sorted({folder for part in PARTS.values() for folder in part.folders})
+    assert sorted(folders) == sorted(folder for part in PARTS.values() for folder in part.folders)
 
 
 @pytest.mark.parametrize(
@@ -171,7 +177,7 @@ def test_without_servers_each_folder_runs_once_on_embedded_backends() -> None:
             "--app tweet",
             r"APP=tweet is unknown; choose from all, access, accounts, .*, tweets, web",
         ),
-        ("--full --part all", r"PART=all is unknown; choose from services, .*, clients"),
+        ("--full --part all", r"PART=all is unknown; choose from writing, .*, clients"),
         ("--app feed --part browser", "give either APP or PART"),
     ],
 )
