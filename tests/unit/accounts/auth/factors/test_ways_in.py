@@ -29,7 +29,7 @@ WAYS_IN: dict[str, dict[str, Callable[[Thief], bool] | None]] = {
     "start_session": {
         "logging_in.log_in": Thief.by_api,
         "logging_in.admit_user": None,
-        "recovery.reset_password": Thief.by_reset_link,
+        "password_reset.reset_password": Thief.by_reset_link,
         "emails.confirm_email": Thief.by_confirming_the_address,
         "factors._activate": Thief.by_adding_a_factor,
         "renaming.change_username": Thief.by_renaming,
