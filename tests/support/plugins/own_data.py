@@ -29,12 +29,16 @@ _DATABASE_VARIABLES = {
 
 
 @pytest.hookimpl(optionalhook=True)
-def pytest_xdist_auto_num_workers() -> int | None:
-    """Returns one more worker than there are cores, because tests spend some time waiting."""
+def pytest_xdist_auto_num_workers(config: pytest.Config) -> int | None:
+    """Returns one more worker than there are cores, because tests spend some time waiting.
+
+    The core tests get no such worker. Its imports and migrations would take longer than it saves.
+    """
     if "PYTEST_XDIST_AUTO_NUM_WORKERS" in os.environ:  # noqa: TID251 pytest-xdist reads it
         return None
     cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count()
-    return min((cores or 1) + 1, _count_possible_workers())
+    num_spare = 0 if config.getoption("markexpr") == "core" else 1
+    return min((cores or 1) + num_spare, _count_possible_workers())
 
 
 def pytest_sessionstart(session: pytest.Session) -> None:

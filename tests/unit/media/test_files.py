@@ -63,7 +63,6 @@ def test_other_names_and_lost_files_are_not_found(api: APIClient, url: str) -> N
     assert api.get(url).status_code == 404
 
 
-@pytest.mark.core
 def test_an_upload_from_its_arrival_to_its_deletion(author: APIClient) -> None:
     answer = author.get(send_file(author).json()["media"]["url"])
     assert len(answer.getvalue()) == int(answer["Content-Length"]) > 0

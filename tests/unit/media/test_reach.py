@@ -32,6 +32,7 @@ def reread(client: APIClient, tweet: Any) -> Any:
     return client.get(f"/tweet/{tweet['id']}").json()["tweet"]
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("is_confirmed", [True, False])
 @pytest.mark.parametrize("is_posted_again", [True, False])
 def test_deleting_a_tweet_ends_its_addresses_alone(
