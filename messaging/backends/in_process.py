@@ -62,20 +62,22 @@ class _Arrivals:
     """Wakes the consumer of a queue, and hands it the messages of at most one commit in memory."""
 
     def __init__(self) -> None:
-        self._lock = threading.Lock()
-        self._woken = threading.Event()
+        self._changed = threading.Condition()
+        self._is_woken = False
         self._deliveries: Sequence[Delivery] = ()
 
     def announce(self, deliveries: Sequence[Delivery] = ()) -> None:
-        with self._lock:
-            self._deliveries = () if self._woken.is_set() else deliveries
-            self._woken.set()
+        with self._changed:
+            self._deliveries = () if self._is_woken else deliveries
+            self._is_woken = True
+            self._changed.notify_all()
 
-    def take(self) -> Sequence[Delivery]:
+    def take(self, stop: threading.Event) -> Sequence[Delivery]:
         """Waits for new messages. Returns them all, or none if the caller must read the table."""
-        self._woken.wait()
-        with self._lock:
-            self._woken.clear()
+        with self._changed:
+            # Another consumer of the queue may have taken the wake-up that follows `stop`.
+            self._changed.wait_for(lambda: self._is_woken or stop.is_set())
+            self._is_woken = False
             deliveries, self._deliveries = self._deliveries, ()
         return deliveries
 
@@ -137,7 +139,7 @@ class InProcessBroker:
         arrivals.announce()
         newest_tag = 0
         while True:
-            deliveries = arrivals.take()[: worker.batch]
+            deliveries = arrivals.take(stop)[: worker.batch]
             if stop.is_set():
                 return
             try:

@@ -12,7 +12,7 @@ from common.database.transactions import atomic, execute
 from deploy.local.conditions import wait_until
 from feed.fanout import deliver
 from messaging import loop_health, watches
-from messaging.backends.in_process import InProcessBroker
+from messaging.backends.in_process import InProcessBroker, _Arrivals
 from messaging.broker import broker, dead_queue
 from messaging.models import OutboxEvent, QueuedMessage
 from messaging.relay import relay_batch
@@ -191,3 +191,16 @@ def test_the_statements_that_follow_a_write(
         with django_assert_num_queries(of_handler + reading_and_deleting):
             assert embedded.run_once(by_queue[queue]) == 1
     assert not QueuedMessage.objects.exists()
+
+
+def test_a_consumer_stops_although_another_has_taken_its_wake_up() -> None:
+    arrivals, stop = _Arrivals(), threading.Event()
+    stop.set()
+    arrivals.announce()
+    arrivals.take(threading.Event())
+
+    consumer = threading.Thread(target=arrivals.take, args=[stop], daemon=True)
+    consumer.start()
+    consumer.join(10)
+
+    assert not consumer.is_alive()
