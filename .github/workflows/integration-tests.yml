@@ -18,7 +18,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90 # .ci/run takes up to 45 minutes on two cores
+    timeout-minutes: 110 # .ci/run takes about 55 minutes on two cores
     steps:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
         with:
