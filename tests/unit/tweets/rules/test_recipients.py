@@ -334,7 +334,7 @@ def test_an_edit_under_a_block_is_not_shown_to_that_reader(people: People) -> No
     assert len(history(id, carol)) == TweetVersion.objects.count() + 1
 
 
-# What format 3 left in the cache, and what it cannot do after a rollback.
+# These tests cover the cached values of format 3, and the guards for a rollback to it.
 
 
 def test_a_row_with_recipients_takes_no_mentions(people: People) -> None:
