@@ -18,6 +18,8 @@ _NODE = "index.routing.allocation.require._name"  # the node on which a shard mu
 
 # The type of the fixture `write`, which indexes entries and makes them searchable.
 Write = Callable[..., None]
+# The type of the fixture `ask`, which searches over HTTP and returns the response body.
+Ask = Callable[..., dict[str, Any]]
 
 
 def document(
