@@ -1,10 +1,12 @@
-"""A worker that records likes, and messages for it."""
+"""A worker that records likes, messages for it, and a thread that consumes them."""
 
-from collections.abc import Sequence
+import threading
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from datetime import UTC, datetime
 
 from common.errors import Unavailable
-from messaging.broker import Message
+from messaging.broker import Message, broker
 from messaging.codec import encode
 from messaging.events import TweetLiked
 from messaging.worker import Worker
@@ -36,3 +38,17 @@ def message(tweet_id: int) -> Message:
         body=encode(event).encode(),
         timestamp=1_700_000_000,
     )
+
+
+@contextmanager
+def consuming(worker: Worker) -> Iterator[None]:
+    """Runs a consumer in a thread during the block, and fails if it does not stop afterwards."""
+    stop = threading.Event()
+    thread = threading.Thread(target=broker().consume, args=(worker, stop))
+    thread.start()
+    try:
+        yield
+    finally:
+        stop.set()
+        thread.join(10)
+    assert not thread.is_alive()

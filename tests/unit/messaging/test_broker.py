@@ -1,7 +1,7 @@
 """The promises of `messaging.broker.Broker`, tested on the backend in use."""
 
 import threading
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 
 import pytest
@@ -12,33 +12,9 @@ from messaging.broker import broker, dead_queue
 from messaging.events import TweetLiked
 from messaging.worker import workers
 from tests.support.servers.rabbitmq import delete_queue, policy
-from tests.unit.messaging.recording import JUNK, Recorder, message
+from tests.unit.messaging.recording import JUNK, Recorder, consuming, message
 
 pytestmark = pytest.mark.embedded
-
-
-@pytest.fixture
-def consuming(recorder: Recorder):
-    """Starts a consumer in a thread. Returns a function that stops it."""
-    threads: list[tuple[threading.Thread, threading.Event]] = []
-
-    def start() -> Callable[[], None]:
-        stop = threading.Event()
-        thread = threading.Thread(target=broker().consume, args=(recorder.worker, stop))
-        thread.start()
-        threads.append((thread, stop))
-
-        def end() -> None:
-            stop.set()
-            thread.join(10)
-            assert not thread.is_alive()
-
-        return end
-
-    yield start
-    for thread, stop in threads:
-        stop.set()
-        thread.join(10)
 
 
 @pytest.mark.core
@@ -146,46 +122,39 @@ def test_an_outage_keeps_the_messages_in_the_queue(recorder: Recorder):
     assert recorder.handled == [1]
 
 
-def test_a_consumer_handles_new_messages(recorder: Recorder, consuming):
-    end = consuming()
-    broker().publish([message(n) for n in range(1, 301)])
-    wait_until(lambda: len(recorder.handled) == 300)
-    end()
+def test_a_consumer_handles_new_messages(recorder: Recorder):
+    with consuming(recorder.worker):
+        broker().publish([message(n) for n in range(1, 301)])
+        wait_until(lambda: len(recorder.handled) == 300)
     assert recorder.handled == list(range(1, 301))
     assert broker().depth(recorder.worker.queue) == 0
 
 
-def test_a_consumer_retries_after_an_outage_of_a_dependency(recorder: Recorder, consuming):
+def test_a_consumer_retries_after_an_outage_of_a_dependency(recorder: Recorder):
     recorder.outage = True
-    end = consuming()
-    broker().publish([message(1), message(2)])
-    recorder.outage = False
-    wait_until(lambda: recorder.handled == [1, 2])
-    end()
+    with consuming(recorder.worker):
+        broker().publish([message(1), message(2)])
+        recorder.outage = False
+        wait_until(lambda: recorder.handled == [1, 2])
 
 
-def test_a_consumer_stopped_during_an_outage_keeps_its_messages_in_the_queue(
-    recorder: Recorder, consuming
-):
+def test_a_consumer_stopped_during_an_outage_keeps_its_messages_in_the_queue(recorder: Recorder):
     recorder.outage = True
-    end = consuming()
-    broker().publish([message(1)])
-    end()
+    with consuming(recorder.worker):
+        broker().publish([message(1)])
     recorder.outage = False
     wait_until(lambda: broker().run_once(recorder.worker) == 1)
     assert recorder.handled == [1]
 
 
-def test_two_consumers_share_the_work(recorder: Recorder, consuming):
-    ends = [consuming(), consuming()]
-    broker().publish([message(n) for n in range(1, 101)])
-    wait_until(lambda: set(recorder.handled) == set(range(1, 101)))
-    for end in ends:
-        end()
+def test_two_consumers_share_the_work(recorder: Recorder):
+    with consuming(recorder.worker), consuming(recorder.worker):
+        broker().publish([message(n) for n in range(1, 101)])
+        wait_until(lambda: set(recorder.handled) == set(range(1, 101)))
 
 
 @pytest.mark.real
-def test_a_second_consumer_helps_a_busy_one(recorder: Recorder, consuming):
+def test_a_second_consumer_helps_a_busy_one(recorder: Recorder):
     """The worker handles single messages, as it does with slices."""
     is_busy, is_helped = threading.Event(), threading.Event()
 
@@ -198,7 +167,7 @@ def test_a_second_consumer_helps_a_busy_one(recorder: Recorder, consuming):
 
     recorder.worker = replace(recorder.worker, handlers={"tweet.liked": handle}, batch=1)
     broker().publish([message(n) for n in range(1, 101)])
-    consuming()
-    assert is_busy.wait(10)
-    consuming()
-    assert is_helped.wait(5)
+    with consuming(recorder.worker):
+        assert is_busy.wait(10)
+        with consuming(recorder.worker):
+            assert is_helped.wait(5)

@@ -3,7 +3,6 @@
 import json
 import logging
 import struct
-import threading
 import tracemalloc
 from collections.abc import Callable, Iterator
 from contextlib import suppress
@@ -36,6 +35,7 @@ from messaging.events import (
 )
 from messaging.worker import MAX_BODY_BYTES, Delivery, Worker, workers
 from tests.support.examples import scaled_examples
+from tests.unit.messaging.recording import consuming
 
 AT = datetime(2026, 11, 23, tzinfo=UTC)
 LONGEST_REASON = 500
@@ -265,12 +265,8 @@ def consumed(channel: Any) -> Iterator[Recorder]:
         channel.queue_purge(name)
     channel.exchange_declare(EXCHANGE, exchange_type="topic")
     channel.queue_bind(queue, EXCHANGE, "tweet.deleted")
-    stop = threading.Event()
-    thread = threading.Thread(target=broker().consume, args=(recorder.worker, stop))
-    thread.start()
-    yield recorder
-    stop.set()
-    thread.join(10)
+    with consuming(recorder.worker):
+        yield recorder
     for name in (queue, dead_queue(queue)):
         channel.queue_delete(name)
     channel.exchange_delete(EXCHANGE)

@@ -1,7 +1,6 @@
 """Messages that are set aside while a node of a Redis Cluster is down, on a real RabbitMQ."""
 
-import threading
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import UTC, datetime
 from typing import Any
@@ -18,6 +17,7 @@ from messaging.broker import Message, broker, dead_queue
 from messaging.codec import encode
 from messaging.events import TweetLiked
 from messaging.worker import Worker, workers
+from tests.unit.messaging.recording import consuming
 
 pytestmark = pytest.mark.real
 
@@ -63,22 +63,6 @@ def recorder(monkeypatch: pytest.MonkeyPatch, transactional_db: None) -> Iterato
             connection.channel().queue_delete(queue)
 
 
-@pytest.fixture
-def consuming(recorder: Recorder) -> Iterator[Callable[[], None]]:
-    """A consumer in a thread. Returns a function that stops it."""
-    stop = threading.Event()
-    thread = threading.Thread(target=lambda: broker().consume(recorder.worker, stop))
-
-    def end() -> None:
-        stop.set()
-        thread.join(10)
-        assert not thread.is_alive()
-
-    thread.start()
-    yield end
-    end()
-
-
 def message(tweet_id: int) -> Message:
     at = datetime(2026, 11, 23, tzinfo=UTC)
     event = TweetLiked(tweet_id=tweet_id, user_id=2, author_id=3, at=at)
@@ -91,44 +75,39 @@ def message(tweet_id: int) -> Message:
     )
 
 
-def test_other_messages_are_handled_meanwhile(
-    recorder: Recorder, consuming: Callable[[], None]
-) -> None:
+def test_other_messages_are_handled_meanwhile(recorder: Recorder) -> None:
     recorder.lost = {1}
-    broker().publish([message(1)])
-    wait_until(lambda: broker().depth(ASIDE) == 1)
+    with consuming(recorder.worker):
+        broker().publish([message(1)])
+        wait_until(lambda: broker().depth(ASIDE) == 1)
 
-    broker().publish([message(n) for n in range(2, 30)])
-    wait_until(lambda: set(recorder.handled) >= set(range(2, 30)))
-    assert 1 not in recorder.handled
+        broker().publish([message(n) for n in range(2, 30)])
+        wait_until(lambda: set(recorder.handled) >= set(range(2, 30)))
+        assert 1 not in recorder.handled
 
-    recorder.lost = set()
-    wait_until(lambda: 1 in recorder.handled)
-    assert 1 in recorder.repeated
-    wait_until(lambda: all(broker().depth(queue) == 0 for queue in QUEUES))
-    consuming()
+        recorder.lost = set()
+        wait_until(lambda: 1 in recorder.handled)
+        assert 1 in recorder.repeated
+        wait_until(lambda: all(broker().depth(queue) == 0 for queue in QUEUES))
     assert broker().depth(dead_queue(QUEUE)) == 0
 
 
-def test_dead_letters_in_the_batch_are_not_set_aside(
-    recorder: Recorder, consuming: Callable[[], None]
-) -> None:
+def test_dead_letters_in_the_batch_are_not_set_aside(recorder: Recorder) -> None:
     recorder.lost = {1}
     broken = replace(message(2), body=b"not JSON")
-    broker().publish([message(1), broken, message(3)])
-    wait_until(lambda: broker().depth(dead_queue(QUEUE)) == 1)
-    recorder.lost = set()
-    wait_until(lambda: set(recorder.handled) == {1, 3})
+    with consuming(recorder.worker):
+        broker().publish([message(1), broken, message(3)])
+        wait_until(lambda: broker().depth(dead_queue(QUEUE)) == 1)
+        recorder.lost = set()
+        wait_until(lambda: set(recorder.handled) == {1, 3})
 
 
-def test_messages_come_back_whole_and_in_order(
-    recorder: Recorder, consuming: Callable[[], None]
-) -> None:
+def test_messages_come_back_whole_and_in_order(recorder: Recorder) -> None:
     recorder.lost = set(range(1, 6))
     sent = [message(n) for n in range(1, 6)]
-    broker().publish(sent)
-    wait_until(lambda: broker().depth(ASIDE) == 5)
-    consuming()
+    with consuming(recorder.worker):
+        broker().publish(sent)
+        wait_until(lambda: broker().depth(ASIDE) == 5)
 
     wait_until(lambda: broker().depth(QUEUE) == 5)
     with pika.BlockingConnection(pika.URLParameters(str(settings.RABBITMQ_URL))) as connection:
@@ -144,7 +123,7 @@ def test_messages_come_back_whole_and_in_order(
 
 
 def test_a_crash_before_the_acknowledgement_loses_nothing(
-    recorder: Recorder, monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest
+    recorder: Recorder, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The message is then in both queues."""
     recorder.lost = {1}
@@ -158,10 +137,9 @@ def test_a_crash_before_the_acknowledgement_loses_nothing(
 
     monkeypatch.setattr("messaging.backends.rabbitmq.consumer.acknowledge", crash)
     broker().publish([message(1)])
-    end = request.getfixturevalue("consuming")
-    wait_until(lambda: crashes and recorder.repeated)
-    recorder.lost = set()
-    wait_until(lambda: 1 in recorder.handled)
-    wait_until(lambda: all(broker().depth(queue) == 0 for queue in QUEUES))
-    end()
+    with consuming(recorder.worker):
+        wait_until(lambda: crashes and recorder.repeated)
+        recorder.lost = set()
+        wait_until(lambda: 1 in recorder.handled)
+        wait_until(lambda: all(broker().depth(queue) == 0 for queue in QUEUES))
     assert broker().depth(QUEUE) == 0
