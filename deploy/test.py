@@ -126,7 +126,7 @@ def _prepare(planned_runs: Sequence[Run], stack: ExitStack) -> str | None:
     """
     names = list(dict.fromkeys(name for run in planned_runs for name in run.programs))
     if all(run.backends is EMBEDDED for run in planned_runs):
-        lifecycle.install(required=names if programs.is_ci() else (), optional=names)
+        lifecycle.install_for_tests(names)
         return None
     try:
         stack.enter_context(lifecycle.running(names))

@@ -76,7 +76,7 @@ def running(extra_programs: Sequence[str] = EXTRA_PROGRAMS) -> Iterator[None]:
     services = [service for service in SERVICES if not service.is_replaced]
     with _cleanup_stack() as cleanup:
         with _locked():
-            required = extra_programs if programs.is_ci() else ()
+            required = _select_required(extra_programs)
             _start(
                 services, cleanup, required=required, optional=extra_programs, is_short_lived=True
             )
@@ -118,6 +118,16 @@ def install(
     """Installs programs. The defaults are all programs that tests start, including the servers."""
     with _locked():
         _report(installation.install([*required, *optional]), required=required)
+
+
+def install_for_tests(names: Sequence[str]) -> None:
+    """Installs the programs of a test run that needs none of the four servers."""
+    install(required=_select_required(names), optional=names)
+
+
+def _select_required(test_programs: Sequence[str]) -> Sequence[str]:
+    """CI requires every program. Elsewhere the tests of a missing program are skipped."""
+    return test_programs if programs.is_ci() else ()
 
 
 def _start(
