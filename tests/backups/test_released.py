@@ -26,9 +26,6 @@ from twitter_project import env_file
 
 pytestmark = pytest.mark.slow
 
-# `make test-system` restores only the newest format.
-FORMATS = [*(pytest.param(old, marks=pytest.mark.long) for old in BACKED_UP[:-1]), BACKED_UP[-1]]
-
 # The site's clock must not start before the time at which the restore has ended.
 RESTORE_SECONDS = 180
 
@@ -51,7 +48,7 @@ def restore(
 
 
 @pytest.mark.demo
-@pytest.mark.parametrize("format", FORMATS)
+@pytest.mark.parametrize("format", BACKED_UP)
 def test_a_backup_of_sqlite_restores(format: int, tmp_path: Path) -> None:
     site = restore(tmp_path, format, "sqlite", "--keep-sessions")
 
@@ -61,7 +58,7 @@ def test_a_backup_of_sqlite_restores(format: int, tmp_path: Path) -> None:
 @pytest.mark.real
 @pytest.mark.long
 @pytest.mark.parametrize("vendor", ["postgresql", "sqlite"])
-@pytest.mark.parametrize("format", FORMATS)
+@pytest.mark.parametrize("format", BACKED_UP)
 def test_a_backup_restores_into_postgresql(
     format: int, vendor: Vendor, empty_postgresql: str, tmp_path: Path
 ) -> None:
@@ -74,7 +71,7 @@ def test_a_backup_restores_into_postgresql(
 
 @pytest.mark.demo
 @pytest.mark.long
-@pytest.mark.parametrize("format", FORMATS)
+@pytest.mark.parametrize("format", BACKED_UP)
 def test_an_ordinary_restore_signs_the_apps_out_and_keeps_the_rest(
     format: int, tmp_path: Path
 ) -> None:

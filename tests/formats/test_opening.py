@@ -21,10 +21,10 @@ def list_formats(*, long: set[int]) -> list[object]:
     return [pytest.param(old, marks=pytest.mark.long) if old in long else old for old in COMMITS]
 
 
-# Formats 1 and 3 go through every migration that formats 2 and 4 need.
-ON_SQLITE = list_formats(long={2, 4})
+# Format 1 goes through every migration that format 2 needs.
+ON_SQLITE = list_formats(long={2})
 # Every new migration runs on the newer formats, too.
-ON_POSTGRESQL = list_formats(long={1, 2, 4})
+ON_POSTGRESQL = list_formats(long={1, 2})
 
 
 @pytest.mark.slow
