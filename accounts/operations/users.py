@@ -148,6 +148,15 @@ def get_public_profiles(caller: NoToken, ids: list[str]) -> Json:
     return {"users": list(map(serialize_user, selectors.get_users(list(map(int, ids))).values()))}
 
 
+@operation("GET", internal=True, scope="read")
+def count_follow_requests(caller: SignedIn) -> Json:
+    """Counts the caller's pending follow requests.
+
+    No gateway calls this any more. It stays because it is a released gRPC method.
+    """
+    return {"num_requests": selectors.count_requests(caller.viewer_id)}
+
+
 def _find_owners(names: list[str]) -> dict[str, User]:
     owners = selectors.find_username_owners(names)
     return {name: user for name in names if (user := owners.get(name))}

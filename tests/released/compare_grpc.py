@@ -1,4 +1,4 @@
-"""Finds the changes between two descriptions of the protos that break a client."""
+"""Finds the changes between two descriptions of the gRPC services that break a client."""
 
 from collections.abc import Iterator, Mapping
 

@@ -1,12 +1,15 @@
-"""Describes the protos, one line for each file, service, method, message, field and enum value.
+"""Describes the protos, and the gRPC methods through which gateways call operations.
 
-It reads the generated modules. `make check` compares these with the `.proto` files.
+Each file, service, method, message, field and enum value gets one line. The protos are read from
+the generated modules. `make check` compares these with the `.proto` files.
 """
 
 import pkgutil
 from collections.abc import Iterator
 from importlib import import_module
+from importlib.util import find_spec
 
+from django.conf import settings
 from google.protobuf.descriptor_pb2 import (
     DescriptorProto,
     EnumDescriptorProto,
@@ -15,6 +18,7 @@ from google.protobuf.descriptor_pb2 import (
 )
 
 from grpc_services import generated
+from operations.declaring import operations_of
 
 Lines = Iterator[tuple[str, str]]
 
@@ -25,7 +29,16 @@ def describe() -> dict[str, str]:
         if module.name.endswith("_pb2"):
             serialized = import_module(module.name).DESCRIPTOR.serialized_pb
             description.update(describe_file(FileDescriptorProto.FromString(serialized)))
+    for service in settings.SERVICES:
+        if find_spec(f"{service}.operations"):
+            description.update(_operations(service))
     return description
+
+
+def _operations(service: str) -> Lines:
+    for operation in operations_of(service):
+        for name in operation.remote_names:
+            yield f"{service}.{operation.kind}.{name}", "operation"
 
 
 def describe_file(file: FileDescriptorProto) -> Lines:

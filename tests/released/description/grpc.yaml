@@ -1,4 +1,144 @@
 # Written by `python -m tests.released.make e3b9fbb3`. Do not edit.
+accounts.Reads.count_follow_requests: operation
+accounts.Reads.count_totals: operation
+accounts.Reads.count_waiting: operation
+accounts.Reads.get_account: operation
+accounts.Reads.get_account_with_preferences: operation
+accounts.Reads.get_email: operation
+accounts.Reads.get_factors: operation
+accounts.Reads.get_filter: operation
+accounts.Reads.get_identity: operation
+accounts.Reads.get_list: operation
+accounts.Reads.get_position: operation
+accounts.Reads.get_preferences: operation
+accounts.Reads.get_public_profiles: operation
+accounts.Reads.get_setup: operation
+accounts.Reads.get_site: operation
+accounts.Reads.get_site_image: operation
+accounts.Reads.get_site_profile: operation
+accounts.Reads.get_sso_expiry: operation
+accounts.Reads.get_sso_logout: operation
+accounts.Reads.get_user: operation
+accounts.Reads.get_usernames: operation
+accounts.Reads.hello: operation
+accounts.Reads.list_announcements: operation
+accounts.Reads.list_apps: operation
+accounts.Reads.list_blocks: operation
+accounts.Reads.list_domain_blocks: operation
+accounts.Reads.list_featured_tags: operation
+accounts.Reads.list_filter_groups: operation
+accounts.Reads.list_filters: operation
+accounts.Reads.list_follow_requests: operation
+accounts.Reads.list_followers: operation
+accounts.Reads.list_followers_of: operation
+accounts.Reads.list_following: operation
+accounts.Reads.list_following_of: operation
+accounts.Reads.list_lists: operation
+accounts.Reads.list_members: operation
+accounts.Reads.list_mutes: operation
+accounts.Reads.list_sessions: operation
+accounts.Reads.list_tags: operation
+accounts.Reads.look_up_profiles: operation
+accounts.Reads.look_up_users: operation
+accounts.Reads.open_app_session: operation
+accounts.Reads.read_app_request: operation
+accounts.Reads.read_new_identity: operation
+accounts.Reads.read_pending_login: operation
+accounts.Reads.read_reset_link: operation
+accounts.Reads.read_sso_intent: operation
+accounts.Reads.search_people: operation
+accounts.Reads.suggest: operation
+accounts.Writes.accept_request: operation
+accounts.Writes.add_authenticator: operation
+accounts.Writes.add_member: operation
+accounts.Writes.add_passkey: operation
+accounts.Writes.begin_authenticator: operation
+accounts.Writes.begin_login: operation
+accounts.Writes.begin_passkey: operation
+accounts.Writes.begin_passkey_check: operation
+accounts.Writes.begin_sso: operation
+accounts.Writes.block: operation
+accounts.Writes.block_domain: operation
+accounts.Writes.cancel_email_change: operation
+accounts.Writes.change_email: operation
+accounts.Writes.change_follow: operation
+accounts.Writes.change_password: operation
+accounts.Writes.change_username: operation
+accounts.Writes.confirm_email: operation
+accounts.Writes.confirm_session: operation
+accounts.Writes.create_filter: operation
+accounts.Writes.create_list: operation
+accounts.Writes.decide_app_request: operation
+accounts.Writes.delete_account: operation
+accounts.Writes.delete_filter: operation
+accounts.Writes.delete_filter_group: operation
+accounts.Writes.delete_list: operation
+accounts.Writes.dismiss_setup: operation
+accounts.Writes.dismiss_suggestion: operation
+accounts.Writes.end_session: operation
+accounts.Writes.end_sessions: operation
+accounts.Writes.feature_tag: operation
+accounts.Writes.finish_login: operation
+accounts.Writes.finish_sso: operation
+accounts.Writes.follow: operation
+accounts.Writes.follow_tag: operation
+accounts.Writes.follow_user: operation
+accounts.Writes.forgot_password: operation
+accounts.Writes.issue_app_token: operation
+accounts.Writes.link_identity: operation
+accounts.Writes.log_in: operation
+accounts.Writes.log_in_by_passkey: operation
+accounts.Writes.log_in_suspended: operation
+accounts.Writes.log_out: operation
+accounts.Writes.mark_announcement_read: operation
+accounts.Writes.mute: operation
+accounts.Writes.refresh_session: operation
+accounts.Writes.refuse_request: operation
+accounts.Writes.register: operation
+accounts.Writes.register_app: operation
+accounts.Writes.register_by_app: operation
+accounts.Writes.register_identity: operation
+accounts.Writes.release_email: operation
+accounts.Writes.remove_app: operation
+accounts.Writes.remove_authenticator: operation
+accounts.Writes.remove_follower: operation
+accounts.Writes.remove_member: operation
+accounts.Writes.remove_passkey: operation
+accounts.Writes.rename_list: operation
+accounts.Writes.repeat_sso: operation
+accounts.Writes.replace_recovery_codes: operation
+accounts.Writes.resend_confirmation: operation
+accounts.Writes.reset_password: operation
+accounts.Writes.revoke_app_token: operation
+accounts.Writes.save_filter_group: operation
+accounts.Writes.save_position: operation
+accounts.Writes.turn_off_two_factor: operation
+accounts.Writes.turn_on_two_factor: operation
+accounts.Writes.unblock: operation
+accounts.Writes.unblock_domain: operation
+accounts.Writes.unfeature_tag: operation
+accounts.Writes.unfollow: operation
+accounts.Writes.unfollow_tag: operation
+accounts.Writes.unfollow_user: operation
+accounts.Writes.unmute: operation
+accounts.Writes.update_filter: operation
+accounts.Writes.update_preferences: operation
+accounts.Writes.update_profile: operation
+accounts.Writes.update_profile_with_federates: operation
+accounts.Writes.update_profile_with_hides_follows: operation
+accounts.Writes.update_profile_with_quote_policy: operation
+accounts.Writes.update_profile_with_reply_policy: operation
+accounts.Writes.write_note: operation
+archives.Reads.get_job: operation
+archives.Reads.list_jobs: operation
+archives.Reads.list_problems: operation
+archives.Writes.remove_job: operation
+archives.Writes.start_export: operation
+archives.Writes.start_import: operation
+archives.Writes.start_import_with_deleted_tweets: operation
+federation.Reads.get_lookup: operation
+federation.Reads.poll_lookup: operation
+federation.Writes.start_lookup: operation
 federation_service.Federation: service
 federation_service.Federation.GetBacklog: federation_service.GetBacklogReq -> federation_service.GetBacklogRes
 federation_service.Federation.LookUpForImport: federation_service.LookUpForImportReq -> federation_service.LookUpForImportRes
@@ -16,6 +156,13 @@ federation_service.LookupResultStruct.handle: string = 2
 federation_service.LookupResultStruct.query: string = 1
 federation_service.LookupResultStruct.tweet_id: string = 3
 federation_service.proto: package federation_service
+feed.Reads.read_feed: operation
+feed.Reads.read_list_feed: operation
+media.Reads.get_media: operation
+media.Reads.get_use: operation
+media.Writes.preview_link: operation
+media.Writes.update_media: operation
+media.Writes.upload: operation
 media_service.AttachmentsRes: message
 media_service.AttachmentsRes.attachments: string = 1
 media_service.BanLinksReq: message
@@ -92,6 +239,12 @@ media_service.UploadRemoteImageRes: message
 media_service.UploadRemoteImageRes.media_id: uint64 = 2
 media_service.UploadRemoteImageRes.state: string = 1
 media_service.proto: package media_service
+moderation.Reads.list_actions: operation
+moderation.Reads.list_reports: operation
+moderation.Writes.answer_action: operation
+moderation.Writes.answer_action_suspended: operation
+moderation.Writes.list_actions_suspended: operation
+moderation.Writes.report: operation
 moderation_service.CountWaitingReq: message
 moderation_service.CountWaitingReq.except_id: string = 1
 moderation_service.CountWaitingRes: message
@@ -155,6 +308,34 @@ notification_service.UnreadStruct.num_messages: int64 = 3
 notification_service.UnreadStruct.num_unread: int64 = 2
 notification_service.UnreadStruct.user_id: string = 1
 notification_service.proto: package notification_service
+notifications.Reads.count_unread: operation
+notifications.Reads.count_unread_of_kinds: operation
+notifications.Reads.get_mail_setting: operation
+notifications.Reads.get_merging: operation
+notifications.Reads.get_notification: operation
+notifications.Reads.get_policy: operation
+notifications.Reads.get_push_key: operation
+notifications.Reads.get_read_position: operation
+notifications.Reads.get_request: operation
+notifications.Reads.get_subscription: operation
+notifications.Reads.list_for_app: operation
+notifications.Reads.list_group: operation
+notifications.Reads.list_notifications: operation
+notifications.Reads.list_requests: operation
+notifications.Writes.accept_requests: operation
+notifications.Writes.change_policy: operation
+notifications.Writes.change_subscription: operation
+notifications.Writes.clear: operation
+notifications.Writes.delete: operation
+notifications.Writes.dismiss_all_requests: operation
+notifications.Writes.dismiss_requests: operation
+notifications.Writes.mark_each_read: operation
+notifications.Writes.mark_read: operation
+notifications.Writes.save_read_position: operation
+notifications.Writes.set_mail_setting: operation
+notifications.Writes.stop_mail: operation
+notifications.Writes.subscribe: operation
+notifications.Writes.unsubscribe: operation
 own_data.OwnDataReq: message
 own_data.OwnDataReq.after_id: string = 3
 own_data.OwnDataReq.count_only: bool = 4
@@ -328,6 +509,7 @@ people_api.UpdateProfileReq.locked: optional bool = 6
 people_api.UpdateProfileReq.messages_from: optional string = 8
 people_api.UpdateProfileReq.website: optional string = 3
 people_api.proto: package people_api
+search.Reads.search: operation
 tweet_service.AmongIds: message
 tweet_service.AmongIds.ids: repeated string = 1
 tweet_service.AttachRemoteImageReq: message
@@ -661,6 +843,81 @@ tweet_service.WantedImageStruct.key: uint64 = 1
 tweet_service.WantedImageStruct.may_be_animated: bool = 3
 tweet_service.WantedImageStruct.url: string = 2
 tweet_service.proto: package tweet_service
+tweets.Reads.count_tag_uses: operation
+tweets.Reads.count_unread_conversations: operation
+tweets.Reads.find_conversation: operation
+tweets.Reads.get_auto_deletion: operation
+tweets.Reads.get_context: operation
+tweets.Reads.get_conversation: operation
+tweets.Reads.get_deletion_start: operation
+tweets.Reads.get_draft: operation
+tweets.Reads.get_history: operation
+tweets.Reads.get_preview_choice: operation
+tweets.Reads.get_thread: operation
+tweets.Reads.list_bookmarks: operation
+tweets.Reads.list_conversations: operation
+tweets.Reads.list_drafts: operation
+tweets.Reads.list_liked: operation
+tweets.Reads.list_likes: operation
+tweets.Reads.list_of_hashtag: operation
+tweets.Reads.list_of_user: operation
+tweets.Reads.list_own: operation
+tweets.Reads.list_public: operation
+tweets.Reads.list_public_of_user: operation
+tweets.Reads.list_quotes: operation
+tweets.Reads.list_reposts: operation
+tweets.Reads.list_scheduled: operation
+tweets.Reads.list_trending_tweets: operation
+tweets.Reads.list_trends: operation
+tweets.Reads.look_up_linked: operation
+tweets.Reads.look_up_tweets: operation
+tweets.Reads.name_tags: operation
+tweets.Reads.preview_auto_deletion: operation
+tweets.Reads.search_tags: operation
+tweets.Writes.bookmark: operation
+tweets.Writes.change_conversation: operation
+tweets.Writes.change_draft: operation
+tweets.Writes.change_draft_with_recipient_ids: operation
+tweets.Writes.change_policy: operation
+tweets.Writes.delete: operation
+tweets.Writes.delete_draft: operation
+tweets.Writes.delete_with_delete_media: operation
+tweets.Writes.detach_quote: operation
+tweets.Writes.edit: operation
+tweets.Writes.edit_with_keep_recipients: operation
+tweets.Writes.edit_with_media_ids: operation
+tweets.Writes.end_auto_deletion: operation
+tweets.Writes.find_mentioned: operation
+tweets.Writes.leave_quote: operation
+tweets.Writes.like: operation
+tweets.Writes.mark_conversation_read: operation
+tweets.Writes.mute_thread: operation
+tweets.Writes.pin: operation
+tweets.Writes.post: operation
+tweets.Writes.post_draft: operation
+tweets.Writes.post_thread: operation
+tweets.Writes.post_thread_with_recipient_ids: operation
+tweets.Writes.post_with_quote_policy: operation
+tweets.Writes.post_with_recipient_ids: operation
+tweets.Writes.post_with_reply_policy: operation
+tweets.Writes.remove_bookmark: operation
+tweets.Writes.remove_link_preview: operation
+tweets.Writes.reply: operation
+tweets.Writes.reply_with_quote_policy: operation
+tweets.Writes.reply_with_recipient_ids: operation
+tweets.Writes.reply_with_reply_policy: operation
+tweets.Writes.repost: operation
+tweets.Writes.save_draft: operation
+tweets.Writes.save_draft_with_recipient_ids: operation
+tweets.Writes.schedule: operation
+tweets.Writes.schedule_with_recipient_ids: operation
+tweets.Writes.schedule_with_widest_visibility: operation
+tweets.Writes.set_auto_deletion: operation
+tweets.Writes.undo_repost: operation
+tweets.Writes.unlike: operation
+tweets.Writes.unmute_thread: operation
+tweets.Writes.unpin: operation
+tweets.Writes.vote: operation
 user_service.AlertModeratorsReq: message
 user_service.AlertModeratorsReq.user_ids: repeated string = 1
 user_service.AlertModeratorsRes: message
