@@ -1,4 +1,4 @@
-"""Runs the last release on the database and the cache of the tests.
+"""Runs a release, by default the last one, on the database and the cache of the tests.
 
 Its modules have the paths of that commit, which may differ from today's.
 """
@@ -40,9 +40,9 @@ def unpack_code(commit: str, folder: Path) -> None:
     subprocess.run(["tar", "-xf", "-"], input=archive.stdout, cwd=folder, check=True)
 
 
-def run_released(folder: Path, code: str, **variables: str) -> Any:
+def run_released(folder: Path, code: str, *, commit: str = LAST_RELEASE, **variables: str) -> Any:
     """Runs the code in the release's shell, and returns the JSON that it printed last."""
-    command = [*_install(folder, variables), "shell", "-c", code]
+    command = [*_install(commit, folder, variables), "shell", "-c", code]
     ended = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
     assert ended.returncode == 0, ended.stderr
     return json.loads(ended.stdout.splitlines()[-1])
@@ -51,7 +51,7 @@ def run_released(folder: Path, code: str, **variables: str) -> Any:
 @contextmanager
 def serve_released(folder: Path, **variables: str) -> Iterator[httpx.Client]:
     """Serves the release's routes, and yields a client that keeps cookies as a browser does."""
-    port, program = ports.find_free(), _install(folder, variables)
+    port, program = ports.find_free(), _install(LAST_RELEASE, folder, variables)
     address, code = f"http://127.0.0.1:{port}", _SERVING.format(port=port)
     process = Process(folder / "serve.log", "shell", "-c", code, program=program, cwd=str(folder))
     try:
@@ -63,9 +63,9 @@ def serve_released(folder: Path, **variables: str) -> Iterator[httpx.Client]:
         process.wait()
 
 
-def _install(folder: Path, variables: dict[str, str]) -> list[str]:
+def _install(commit: str, folder: Path, variables: dict[str, str]) -> list[str]:
     """Unpacks the release, and returns the command that starts its `manage.py`."""
-    unpack_code(LAST_RELEASE, folder)
+    unpack_code(commit, folder)
     (folder / "var").mkdir(exist_ok=True)
     # Both versions of a site sign their tokens with the same keys.
     shutil.copy(settings.DATA_DIR / "test_keys.json", folder / "var/keys.json")

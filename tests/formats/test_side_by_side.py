@@ -14,10 +14,10 @@ from media.models import Media
 from media.services import claims
 from notifications.expected import Key
 from notifications.services import refresh
+from tests.formats.changing_messages import write_messages
 from tests.formats.released_code import run_released, serve_released
 from tests.support.factories import PASSWORD
-from tests.support.features.drafts import make_due, save, schedule
-from tests.support.features.messages import ids_of, readers, send
+from tests.support.features.messages import ids_of, readers
 from tests.support.features.timelines import Person
 from tests.support.features.uploads import loads, make_image
 from tests.support.fixture_types import Drain
@@ -26,29 +26,6 @@ from tweets.models import Draft, Tweet
 
 pytestmark = [pytest.mark.real, pytest.mark.long, pytest.mark.django_db(transaction=True)]
 
-# Prints how each step ended.
-_STEPS = """
-import json
-from hydration.read import load
-from tweets import services
-from tweets.services import drafts, scheduling
-
-def attempt(step, **arguments):
-    try:
-        step(**arguments)
-    except Exception as error:
-        return type(error).__name__
-    return "done"
-
-print(json.dumps([
-    attempt(services.edit_tweet, tweet_id={message}, user_id={author}, content="@carol two"),
-    attempt(services.edit_tweet, tweet_id={message}, user_id={author}, content="three"),
-    attempt(drafts.post_draft, draft_id={draft}, user_id={author}),
-    attempt(scheduling.post_due_drafts),
-    attempt(services.file_in_chats, tweet_ids=[{message}]),
-    [one.is_visible for one in load([{message}], viewer_id={stranger})],
-]))
-"""
 # Uses a token of the new code on Mastodon's API, and issues one for it.
 _STEPS_OF_AN_APP = """
 import json
@@ -112,12 +89,8 @@ def _own_storage(settings: Settings, tmp_path: Path) -> None:
 def test_the_last_release_changes_messages_and_adds_no_reader(
     alice: User, bob: User, carol: User, empty_redis: None, tmp_path: Path
 ) -> None:
-    author, reader, stranger = people = [Person(alice), Person(bob), Person(carol)]
-    message = send(author, "@carol one", reader)
-    draft = save(author.client, "@carol saved", recipient_ids=ids_of(reader))["id"]
-    schedule(author.client, "@carol scheduled", recipient_ids=ids_of(reader))
-    make_due()
-    code = _STEPS.format(message=message, author=author.id, draft=draft, stranger=stranger.id)
+    _, reader, _ = people = [Person(alice), Person(bob), Person(carol)]
+    message, _, code = write_messages(*people)
 
     ends = run_released(tmp_path, code)
 
