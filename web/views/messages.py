@@ -2,13 +2,14 @@
 
 import random
 from collections.abc import Collection, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 
 from django.http import HttpResponse, JsonResponse
 from django.shortcuts import redirect
 
 from accounts import operations as accounts
-from common.errors import Invalid, NotFound, ServiceError, Unauthenticated
+from common.errors import Invalid, NotFound, ServiceError, TooMany, Unauthenticated, Unavailable
 from common.fediverse.handles import normalize_handle
 from common.http.multipart import takes_files
 from grpc_services.domain.constants import MAX_MESSAGE_LENGTH, MAX_RECIPIENTS
@@ -150,7 +151,8 @@ def _mark_read(request: Request, open_chat: _OpenChat) -> None:
     """
     chat, messages = open_chat.chat, open_chat.messages
     if (chat["unread"] or chat["muted"]) and messages and not request.GET.get("cursor"):
-        tweets.mark_conversation_read(chat["id"], messages[0]["id"])
+        with suppress(TooMany, Unavailable):  # the next visit marks it
+            tweets.mark_conversation_read(chat["id"], messages[0]["id"])
 
 
 def _send_from_page(request: Request, open_chat: _OpenChat) -> HttpResponse:
