@@ -83,7 +83,7 @@ def send_export(request: HttpRequest) -> HttpResponseBase:
     response=serializers.JobAnswer,
     is_unfinished=_is_unfinished,
     extra_seconds=_MOVE_SECONDS,
-    # An older server must refuse this argument. If it ignored it, it would restore deleted tweets.
+    # The gateways of 0.5.0 call the gRPC method that is named after this argument.
     essential="deleted_tweets",
     errors=[409],
     request_example={"file": "(the bytes of following_accounts.csv)"},

@@ -1,7 +1,7 @@
 from django.db import migrations, models
 from django.db.models.functions import Lower
 
-from accounts.models.name_words import Bytewise
+from accounts.models.users import Bytewise
 from common.indexes import AddIndexOnline
 
 

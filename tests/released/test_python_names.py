@@ -76,6 +76,10 @@ def test_a_call_takes_its_arguments(name: str) -> None:
     signature(resolve_name(name)).bind(*[None] * count, **dict.fromkeys(keywords))
 
 
+def test_a_caller_has_the_earlier_name_of_its_token_family() -> None:
+    assert SignedIn(1, "127.0.0.1", "alice", token_family="abc").family == "abc"
+
+
 @pytest.mark.parametrize("name", ["WORKERS", "SERVICE_HOSTS"])
 def test_a_setting_exists(name: str) -> None:
     assert hasattr(settings, name)

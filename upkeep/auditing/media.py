@@ -157,8 +157,7 @@ def _compare_rows(rows: Collection[Media]) -> list[Finding]:
 def _is_recorded(use: selectors.Use, media: Media) -> bool:
     """Returns whether the row records this use.
 
-    Processes of an older release (format 4) do not clear `former_holder_id` when they record a
-    holder.
+    A row whose holder was recorded by data format 4 may also have an outdated `former_holder_id`.
     """
     if use.holder_id or media.holder_id:
         return use.holder_id == media.holder_id

@@ -1,7 +1,4 @@
-"""Template filters for a tweet's attachments.
-
-The `media` key is missing from tweets that data format 2 left in the log of live updates.
-"""
+"""Template filters for a tweet's attachments."""
 
 from string import ascii_lowercase, ascii_uppercase, digits
 
@@ -23,7 +20,7 @@ def kind_label(attachment: Attachment) -> str:
 
 def describe_media(tweet: Tweet) -> str:
     """Summarizes the attachments as text. Omits the alt text if the tweet is sensitive."""
-    attachments = tweet.get("media")
+    attachments = tweet["media"]
     if not attachments:
         return ""
     name = f"{len(attachments)} pictures" if len(attachments) > 1 else kind_label(attachments[0])
@@ -33,7 +30,7 @@ def describe_media(tweet: Tweet) -> str:
 
 def embeddable_media(tweet: Tweet) -> list[Attachment]:
     """Returns the attachments that other sites may show without a warning."""
-    return [] if tweet["sensitive"] or tweet["content_warning"] else tweet.get("media", [])
+    return [] if tweet["sensitive"] or tweet["content_warning"] else tweet["media"]
 
 
 def card_source(attachment: Attachment, is_large: bool = False) -> str:

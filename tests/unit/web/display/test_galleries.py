@@ -60,9 +60,9 @@ def test_a_picture_replaces_the_drawn_avatar(alice: User, visit: Visit, drain: D
     assert read_preview(client, "/@alice")["image"].endswith(client.get("/avatars/me")["Location"])
 
 
-def test_a_card_takes_the_json_that_format_2_left_in_redis() -> None:
+def test_a_card_takes_an_author_that_format_2_left_in_redis() -> None:
     old = TWEET_EXAMPLE | {"content": "", "author": dict(AUTHOR_EXAMPLE)}
-    del old["media"], old["author"]["avatar_url"]
+    del old["author"]["avatar_url"]
 
     card = render_card(old | {"quote_of": "1", "quoted": old}, viewer_id=None)
 
