@@ -138,7 +138,6 @@ def plan_apps(
     names: Sequence[str], *, is_full: bool = False, has_servers: bool = True
 ) -> list[Run]:
     """Plans `make test APP=…`. With `is_full`, the long tests run too, and get their programs."""
-    _refuse_unknown("APP", names, ["all", *sorted(APP_FOLDERS)])
     folders = tuple(APP_FOLDERS[name] for name in names)
     if is_full:
         return _plan_part("", Part(folders), has_servers)
@@ -186,6 +185,16 @@ def _runnable(backends: Backends, folders: Sequence[str]) -> tuple[str, ...]:
 def _ignore(*folders: str) -> list[str]:
     """Returns options that skip unused folders, which each worker would otherwise import."""
     return [f"--ignore=tests/{folder}" for folder in folders]
+
+
+def check_app_names(names: Sequence[str]) -> None:
+    """Raises DeployError unless APP takes each of the names."""
+    for name in names:
+        if name not in APP_FOLDERS and name in PARTS:
+            raise DeployError(
+                f"{name} is a part of the long tests; run `make test FULL=1 PART={name}`"
+            )
+    _refuse_unknown("APP", names, ["all", *sorted(APP_FOLDERS)])
 
 
 def _refuse_unknown(variable: str, names: Sequence[str], known_names: Sequence[str]) -> None:

@@ -108,6 +108,7 @@ def plan(arguments: argparse.Namespace, *, has_servers: bool = True) -> list[Run
     """Returns the runs that the arguments ask for. Raises DeployError for an unknown name."""
     if arguments.app and arguments.part:
         raise DeployError("give either APP or PART")
+    runs.check_app_names(arguments.app)
     if arguments.app and "all" not in arguments.app:
         return runs.plan_apps(arguments.app, is_full=arguments.full, has_servers=has_servers)
     if arguments.full or arguments.part:

@@ -177,6 +177,8 @@ def test_without_servers_each_folder_runs_once_on_embedded_backends() -> None:
             "--app tweet",
             r"APP=tweet is unknown; choose from all, access, accounts, .*, tweets, web",
         ),
+        ("--app all,nope", "APP=nope is unknown"),
+        ("--app browser", "run `make test FULL=1 PART=browser`"),
         ("--full --part all", r"PART=all is unknown; choose from writing, .*, clients"),
         ("--app feed --part browser", "give either APP or PART"),
     ],
