@@ -64,6 +64,7 @@ def test_a_session_without_a_code_is_refused(root: User) -> None:
     assert client.get("/admin/").status_code == 302
 
 
+@pytest.mark.core
 @pytest.mark.usefixtures("enforced")
 def test_a_code_is_accepted_once(root: User) -> None:
     device = enrol(root)

@@ -89,6 +89,7 @@ def test_a_refused_domain_cannot_register_or_become_an_address(api, alice, moder
     assert register(api, email="dora@nospam.example").status_code == 200
 
 
+@pytest.mark.core
 def test_an_unconfirmed_account_publishes_nothing_where_the_site_asks_for_it(alice, settings):
     newcomer = Person(UserFactory.create(email_state="unconfirmed"))
     tweet = Person(alice).post()

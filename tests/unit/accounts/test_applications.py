@@ -55,6 +55,7 @@ def test_a_closed_site_lets_only_its_members_in(
     assert log_in(api).status_code == 200
 
 
+@pytest.mark.core
 def test_a_waiting_account_is_invisible_and_cannot_log_in(api: APIClient) -> None:
     answer = apply()
 

@@ -84,6 +84,7 @@ def test_a_like_shows_at_once(writer, follower, tweet):
     assert (shown(follower)["num_likes"], shown(follower)["liked"]) == (1, False)
 
 
+@pytest.mark.core
 def test_a_repost_shows_at_once(follower, tweet):
     follower.repost(tweet)
     assert (shown(follower)["num_reposts"], shown(follower)["reposted"]) == (1, True)

@@ -126,6 +126,7 @@ def test_reading_at_two_depths(follower, tweets, monkeypatch):
         assert page_at(follower, tweets[8]) == tweets[9:12]
 
 
+@pytest.mark.core
 def test_reading_back_to_the_first_tweet(follower, tweets, monkeypatch):
     monkeypatch.setattr("feed.older_entries.MAX_ENTRIES", 5)
     assert follower.feed_entries(limit=PAGE) == tweets

@@ -92,6 +92,7 @@ class TestPages:
         assert follower.feed_entries(limit=10) == ids[::50]
         assert rounds <= 20
 
+    @pytest.mark.core
     def test_pages_by_cursor_skip_and_repeat_nothing_while_tweets_arrive(
         self, writer, follower, bob_follows_alice
     ):

@@ -29,13 +29,13 @@ RELATIONS = {
 }
 
 
-def cells() -> list[tuple[str, str, bool]]:
+def cells() -> dict[tuple[str, str], bool]:
     head, *lines = (line.split() for line in TABLE.splitlines() if line)
-    return [
-        (visibility, relation, answer == "yes")
+    return {
+        (visibility, relation): answer == "yes"
         for visibility, *answers in lines
         for relation, answer in zip(head, answers, strict=True)
-    ]
+    }
 
 
 def audience(visibility: str, relation: str) -> Audience | None:
@@ -43,12 +43,16 @@ def audience(visibility: str, relation: str) -> Audience | None:
     return audience_of(shown_tweet(visibility=visibility, mentioned=mentioned))
 
 
-@pytest.mark.core
-@pytest.mark.parametrize(("visibility", "relation", "expected"), cells())
-def test_who_may_see_a_tweet(visibility: str, relation: str, expected: bool) -> None:
+def may_bob_see(visibility: str, relation: str) -> bool:
     people = People(BOB, {ALICE: b"{}"}, {ALICE: RELATIONS.get(relation, Relation())})
+    return people.may_see(audience(visibility, relation), author_id=ALICE)
 
-    assert people.may_see(audience(visibility, relation), author_id=ALICE) is expected
+
+@pytest.mark.core
+def test_who_may_see_a_tweet() -> None:
+    expected = cells()
+
+    assert {cell: may_bob_see(*cell) for cell in expected} == expected
 
 
 @pytest.mark.parametrize("visibility", ["public", "unlisted", "followers", "mentioned"])

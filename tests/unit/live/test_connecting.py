@@ -49,6 +49,7 @@ def with_ticket(process: LiveProcess, transport: str, ticket: str) -> Client:
     return Client(process, None, transport=transport, headers=headers)
 
 
+@pytest.mark.core
 def test_a_ticket_connects_once(process: LiveProcess, transport: str, alice_token: str) -> None:
     ticket = tickets.issue(alice_token)
 

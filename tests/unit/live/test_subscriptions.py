@@ -295,6 +295,7 @@ def test_notifications_come_as_the_api_shows_them(
     assert client.next()["data"] == {"unread": 2, "messages": 1}
 
 
+@pytest.mark.core
 def test_unread_notifications_are_counted_on_every_device(
     connect: Callable[..., Client], follower: Person, writer: Person, carol: User, drain: Drain
 ) -> None:

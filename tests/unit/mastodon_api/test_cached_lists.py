@@ -77,6 +77,7 @@ def test_a_deletion_counts_at_once(scene: Scene, alices: AppClient) -> None:
     assert scene.read("id") == NOWHERE
 
 
+@pytest.mark.core
 def test_a_block_counts_at_once(scene: Scene, alices: AppClient, bob: User) -> None:
     with committing():
         alices.post(f"accounts/{bob.id}/block")

@@ -75,6 +75,7 @@ def test_a_group_has_its_accounts_and_can_be_dismissed(status_id: str, alices: A
     assert types(alices) == ["follow", "mention"]
 
 
+@pytest.mark.core
 def test_only_its_recipient_gets_one(status_id: str, alices: AppClient, bobs: AppClient) -> None:
     newest = alices.get("notifications")[0]
 

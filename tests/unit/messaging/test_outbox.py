@@ -169,6 +169,7 @@ def small_and_large(transactional_db, empty_queues, monkeypatch):
         delete_queues_of(counting.worker)
 
 
+@pytest.mark.core
 @pytest.mark.real
 def test_a_full_queue_delays_no_other_queue_and_loses_nothing(small_and_large):
     small, large = small_and_large

@@ -242,6 +242,7 @@ def test_dismissing_all_leaves_the_newer_requests(
     assert Request.objects.count() == 1
 
 
+@pytest.mark.core
 def test_only_its_recipient_answers_a_request(recipient: Recipient, stranger: Person) -> None:
     [request] = recipient.requests()
 

@@ -55,6 +55,7 @@ def test_ids_rise_after_a_worker_whose_clock_is_ahead(liked):
     assert Notification.objects.get().id > in_an_hour
 
 
+@pytest.mark.core
 def test_concurrent_and_repeated_likes_are_counted_once(liked, tweet):
     fans = UserFactory.create_batch(4)
     for fan in fans:

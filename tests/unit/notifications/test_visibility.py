@@ -26,6 +26,7 @@ def test_a_block_hides_the_notifications_between_the_two_while_it_lasts(
     assert (notified(alice), notified(bob)) == (["like by bob"], ["mention by alice"])
 
 
+@pytest.mark.core
 def test_a_suspended_account_notifies_nobody_until_it_is_restored(
     alice: User, bob: User, tweet: Tweet, notified: Notified
 ) -> None:

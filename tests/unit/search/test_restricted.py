@@ -121,6 +121,7 @@ def test_pages_have_each_tweet_once(
     assert [page["total"] for page in pages] == [3, 3, 3]
 
 
+@pytest.mark.core
 def test_nobody_else_can_use_their_cursor(
     search: Search, author: Person, follower: Person, ids: list[int]
 ) -> None:

@@ -239,6 +239,7 @@ def test_a_suspended_authors_list_is_not_found(api: APIClient, alice: User) -> N
     assert_refused(api.get(f"/users/{alice.id}/tweets"), 404)
 
 
+@pytest.mark.core
 def test_a_blockers_list_is_not_found_and_a_blocked_users_is_empty(
     as_alice: APIClient, as_bob: APIClient, alice: User, bob: User
 ) -> None:

@@ -126,6 +126,7 @@ def test_a_signature_is_useless_for_another_method_or_target(sign, change):
     assert not is_verified(sign(GET)._replace(**change))
 
 
+@pytest.mark.core
 @in_both_formats
 def test_a_request_for_another_site_is_useless_here(sign):
     assert not is_verified(sign(with_headers(POST, {"host": "third.example"})))
@@ -324,6 +325,7 @@ def test_a_damaged_header_never_verifies_another_text(sign, name, start, length,
         assert not is_verified(request) or signatures.read(request).signed_text == signed_text
 
 
+@pytest.mark.core
 @in_both_formats
 @scaled_examples(3)
 @given(body=st.binary(min_size=1), suffix=st.binary(min_size=1))

@@ -52,6 +52,7 @@ def test_posting_takes_the_choice_or_the_narrower_default(
     assert Tweet.objects.get(content="scheduled").visibility == expected
 
 
+@pytest.mark.core
 def test_a_private_reply_stays_private_without_its_parent(alice: User, bob: User) -> None:
     author, other = Person(alice), Person(bob)
     parent = send(other, "hello", author)

@@ -129,6 +129,7 @@ def test_a_text_that_was_replaced_meanwhile_is_not_posted(as_alice: APIClient) -
         saving.replace_by_tweets(read, saving.prepare(read))
 
 
+@pytest.mark.core
 @pytest.mark.usefixtures("transactional_db")
 def test_parallel_relays_and_requests_post_once(as_alice: APIClient, alice: User) -> None:
     texts = [str(number) for number in range(30)]

@@ -199,6 +199,7 @@ def test_more_voters_than_a_page_are_notified(author: Person, drain: Drain) -> N
     call_command("audit", wait=0, only=["notifications"])
 
 
+@pytest.mark.core
 def test_a_deleted_account_takes_its_votes_along(
     author: Person, voter: Person, drain: Drain
 ) -> None:

@@ -82,6 +82,7 @@ def test_a_mention_is_the_longest_run_that_names_an_account(
     assert mentions(as_alice, content) == found
 
 
+@pytest.mark.core
 def test_names_of_blocked_blocking_and_suspended_people_stay_text(
     as_alice: APIClient, alice: User, bob: User, carol: User
 ) -> None:

@@ -42,6 +42,7 @@ def test_a_recovery_code_works_once_however_it_is_typed(app: Enrolment) -> None:
     assert_refused(log_in_with(code), 401, "code")
 
 
+@pytest.mark.core
 def test_the_recovery_code_of_another_user_is_wrong(app: Enrolment, bob: User) -> None:
     assert_refused(log_in_with(enrol(bob).recovery_codes[0]), 401, "code")
 
