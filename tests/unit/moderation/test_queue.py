@@ -10,7 +10,7 @@ from common.database.transactions import alias
 from common.ids import new_id
 from common.permissions import MODERATORS_GROUP
 from moderation import roles
-from moderation.models import LogEntry
+from moderation.models import Action, LogEntry
 from moderation.services import reporting
 from tests.support.factories import UserFactory
 from tests.support.features.moderation import (
@@ -66,6 +66,20 @@ def test_a_bulk_action_asks_first_and_skips_staff(author, reporter, reader, desk
     decide(kind="remove", reason="spam", seen=new_id())
 
     assert (desk.queue(), Tweet.objects.count()) == ([("max", 1, 0)], 1)
+
+
+def test_only_a_superuser_undoes_an_action_against_staff(mona):
+    colleague = make_moderator("max")
+    superuser = UserFactory.create(is_staff=True, is_superuser=True)
+    superusers_desk = CaseAdminClient(superuser, colleague.id)
+    action = superusers_desk.act("limit")
+
+    refused = CaseAdminClient(mona, colleague.id).press(undo=action)
+
+    assert "this account is staff; ask a superuser" in refused.text.lower()
+    assert Action.objects.get(id=action).undone_at is None
+    superusers_desk.undo(action)
+    assert Action.objects.get(id=action).undone_at
 
 
 def test_only_the_accounts_tweets_are_removed_and_for_good(author, reporter, reader, desk):
