@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from datetime import UTC, datetime
 from typing import Any
 
 import pika
@@ -13,11 +12,10 @@ from common.errors import NodeDown
 from deploy.local.conditions import wait_until
 from messaging.backends.rabbitmq.messages import read_delivery
 from messaging.backends.rabbitmq.queues import acknowledge
-from messaging.broker import Message, broker, dead_queue
-from messaging.codec import encode
+from messaging.broker import broker, dead_queue
 from messaging.events import TweetLiked
 from messaging.worker import Worker, workers
-from tests.unit.messaging.recording import consuming
+from tests.unit.messaging.recording import consuming, message
 
 pytestmark = pytest.mark.real
 
@@ -63,18 +61,6 @@ def recorder(monkeypatch: pytest.MonkeyPatch, transactional_db: None) -> Iterato
             connection.channel().queue_delete(queue)
 
 
-def message(tweet_id: int) -> Message:
-    at = datetime(2026, 11, 23, tzinfo=UTC)
-    event = TweetLiked(tweet_id=tweet_id, user_id=2, author_id=3, at=at)
-    return Message(
-        message_id=f"m{tweet_id}",
-        routing_key="tweet.liked",
-        body=encode(event).encode(),
-        timestamp=1_700_000_000,
-        traceparent=f"00-{tweet_id:032x}-{tweet_id:016x}-01",
-    )
-
-
 def test_other_messages_are_handled_meanwhile(recorder: Recorder) -> None:
     recorder.lost = {1}
     with consuming(recorder.worker):
@@ -104,7 +90,7 @@ def test_dead_letters_in_the_batch_are_not_set_aside(recorder: Recorder) -> None
 
 def test_messages_come_back_whole_and_in_order(recorder: Recorder) -> None:
     recorder.lost = set(range(1, 6))
-    sent = [message(n) for n in range(1, 6)]
+    sent = [replace(message(n), traceparent=f"00-{n:032x}-{n:016x}-01") for n in range(1, 6)]
     with consuming(recorder.worker):
         broker().publish(sent)
         wait_until(lambda: broker().depth(ASIDE) == 5)
