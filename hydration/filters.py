@@ -137,10 +137,10 @@ def _read_texts(json: bytes) -> list[tuple[str, str]]:
 
 
 def _iter_texts(tweet: Json) -> Iterator[str]:
-    """Yields a tweet's texts. Older cached tweets and the search index lack some fields."""
+    """Yields a tweet's texts. In a tweet from the search index, most fields are null."""
     yield tweet["content"]
     yield tweet["content_warning"] or ""
-    yield from (attachment["alt"] for attachment in tweet.get("media") or ())
+    yield from (attachment["alt"] for attachment in tweet["media"] or ())
     if poll := tweet.get("poll"):
         yield from (option["text"] for option in poll["options"])
     if preview := tweet.get("link_preview"):

@@ -181,8 +181,8 @@ def warning_of(tweet: Tweet) -> str:
 
     If the tweet has attachments, `sensitive` hides only the attachments and not the text.
     """
-    hides_text = tweet.get("sensitive") and not tweet.get("media")
-    return tweet.get("content_warning") or ("Sensitive" if hides_text else "")
+    hides_text = tweet["sensitive"] and not tweet["media"]
+    return tweet["content_warning"] or ("Sensitive" if hides_text else "")
 
 
 def preview(tweet: Tweet) -> str:

@@ -187,7 +187,7 @@ def spoiler_text_of(tweet: TweetContent) -> str:
     Our website folds the text of such a tweet. In apps, `sensitive` hides only media, so they need
     a warning to do the same.
     """
-    is_folded = tweet["sensitive"] and not tweet.get("media")
+    is_folded = tweet["sensitive"] and not tweet["media"]
     return tweet["content_warning"] or ("Sensitive" if is_folded else "")
 
 

@@ -113,9 +113,9 @@ def _preview(tweet: Json) -> str:
         return ""
     if tweet["content_warning"]:
         return f"Content warning: {tweet['content_warning']}"
-    if tweet["sensitive"] and not tweet.get("media"):
+    if tweet["sensitive"] and not tweet["media"]:
         return "Content warning: Sensitive"
-    return str(tweet["content"]) or _name_attachments(tweet.get("media") or [])
+    return str(tweet["content"]) or _name_attachments(tweet["media"])
 
 
 def _name_attachments(media: list[Json]) -> str:

@@ -170,7 +170,7 @@ def _render_poll(tweet: Tweet) -> str:
 def _render_media(tweet: Tweet) -> str:
     """Renders the attachments. Sensitive media become a link, as feeds cannot hide them."""
     attachments = embeddable_media(tweet)
-    if tweet.get("media") and not attachments:
+    if tweet["media"] and not attachments:
         return format_html('<p><a href="{}">Show the sensitive media</a></p>', tweet_url(tweet))
     return format_html_join(
         "",
