@@ -170,6 +170,12 @@ def link_identity(*, has_factor: bool, admin_needs_factor: bool) -> Decision:
     return has_factor or not admin_needs_factor or Forbidden(message)
 
 
+@Rule
+def link_without_mail(*, is_email_verified: bool, can_mail_owner: bool) -> Decision:
+    """Decides whether a password alone links an account, which its owner could not undo."""
+    return is_email_verified or not can_mail_owner
+
+
 # Third-party apps
 
 

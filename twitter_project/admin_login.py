@@ -4,13 +4,14 @@ The second way is a button, not a redirect. The admin's cookie is `Strict`, so t
 it after a link from another site, and a redirect would loop.
 """
 
+import time
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any, cast
 from urllib.parse import urlencode
 
 from django.conf import settings
-from django.contrib import auth
+from django.contrib import auth, messages
 from django.contrib.admin.forms import AdminAuthenticationForm
 from django.contrib.auth.forms import UsernameField
 from django.core.exceptions import ValidationError
@@ -23,7 +24,8 @@ from rest_framework_simplejwt.exceptions import InvalidToken
 
 from accounts import permissions, selectors, services
 from accounts.auth import attempts
-from accounts.models import Login, Method, User
+from accounts.models import FACTOR_METHODS, Login, Method, User
+from accounts.selectors.auth.sessions import CONFIRMATION_LIFETIME
 from accounts.serializers.sessions import MAX_CODE_LENGTH
 from common.errors import OUTAGES, ServiceError, TooMany, Unauthenticated
 from common.http.authentication import read_token
@@ -37,6 +39,7 @@ _FACTOR_LIFETIME = timedelta(hours=12)
 _FAMILY_KEY = "family"  # the session on the pages that it continues
 _FACTORS_KEY = "factor_ids"  # the factors for which a recovery code stood in
 _CODES_KEY = "recovery_code_ids"  # the other codes of that code's set
+_FACTOR_AT_KEY = "factor_at"  # when the admin's form accepted a factor, in seconds since 1970
 
 
 class _CodeInput(TextInput):
@@ -111,6 +114,7 @@ def record_form_login(request: HttpRequest) -> None:
     if method := getattr(request.user, "login_method", None):
         request.session.pop(_FAMILY_KEY, None)
         request.session.pop(_FACTORS_KEY, None)
+        request.session[_FACTOR_AT_KEY] = time.time() if method in FACTOR_METHODS else 0
         if method == Method.RECOVERY_CODE:
             user = cast(User, request.user)
             request.session[_FACTORS_KEY] = sorted(selectors.get_factor_ids(user))
@@ -182,9 +186,27 @@ def is_continued(request: HttpRequest) -> bool:
     return _FAMILY_KEY in request.session
 
 
-def log_out_of_pages(request: HttpRequest, response: HttpResponse) -> None:
+def is_confirmed(request: HttpRequest) -> bool:
+    """Returns whether the admin's session has a recent log-in with a factor."""
+    if family := request.session.get(_FAMILY_KEY):
+        return selectors.is_confirmed(cast(User, request.user), family)
+    seconds: float = time.time() - request.session.get(_FACTOR_AT_KEY, 0)
+    return timedelta(seconds=seconds) < CONFIRMATION_LIFETIME
+
+
+def repeat_login(request: HttpRequest) -> HttpResponse:
+    """Leads through the log-in that opened the admin's session, and back to this page."""
+    query = urlencode({"next": request.get_full_path()})
+    if is_continued(request):
+        return HttpResponseRedirect(f"/login/confirm?{query}")
+    auth.logout(request)
+    messages.warning(request, "That page needs a recent log-in with your second factor.")
+    return HttpResponseRedirect(f"{reverse('admin:login')}?{query}")
+
+
+def log_out_of_pages(request: HttpRequest, response: HttpResponse, user: User) -> None:
     with acting(token=None, address=client_address(request)):
-        sign_out(request, response)
+        sign_out(request, response, is_linked=selectors.is_linked(user))
 
 
 def _needs_factor(user: User) -> bool:

@@ -97,7 +97,9 @@ class Site(AdminSite):
     def password_change(  # type: ignore[override]  # the stubs lack the redirect
         self, request: HttpRequest, extra_context: dict[str, Any] | None = None
     ) -> HttpResponseBase:
-        """Runs Django's view with `OwnPasswordForm`."""
+        """Runs Django's view with `OwnPasswordForm`. Two-step log-in guards it, as in the API."""
+        if cast(User, request.user).two_factor and not admin_login.is_confirmed(request):
+            return admin_login.repeat_login(request)
         request.current_app = self.name
         view = PasswordChangeView.as_view(
             form_class=partial(OwnPasswordForm, request=request),
@@ -135,10 +137,10 @@ class Site(AdminSite):
         self, request: HttpRequest, extra_context: dict[str, Any] | None = None
     ) -> TemplateResponse:
         """Also ends the session on the pages, whose button would otherwise reopen the admin."""
-        is_continued = admin_login.is_continued(request)
+        user, is_continued = cast(User, request.user), admin_login.is_continued(request)
         response = super().logout(request, extra_context)
         if is_continued and request.method == "POST":
-            admin_login.log_out_of_pages(request, response)
+            admin_login.log_out_of_pages(request, response, user)
         return response
 
     def admin_view(self, view: View, cacheable: bool = False) -> View:

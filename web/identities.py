@@ -32,6 +32,11 @@ def find_identity() -> Json:
     return {}
 
 
+def may_be_linked() -> bool:
+    """Returns whether the visitor's account is linked, and True if that cannot be found out."""
+    return bool(find_identity().get("is_linked", settings.OIDC_ISSUER))
+
+
 def find_sso_expiry() -> str | None:
     """Returns when the visitor's sessions end, if it is time to renew the provider's log-in."""
     with suppress(ServiceError, *OUTAGES):

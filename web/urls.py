@@ -149,6 +149,7 @@ FORMS = {
     "login/code": sessions.second_step,
     "login/confirm": security.confirm,
     "login/sso/account": single_sign_on.choose_account,
+    "login/sso/link": single_sign_on.link_by_mail,
     "oauth/authorize": apps.authorize,
     "oauth/authorize/": apps.authorize,
     "forgot": sessions.forgot,

@@ -48,6 +48,8 @@ SEARCHES_COOKIE, SEARCHES_PATH = "searches", "/explore"
 SETUP_COOKIE = "setup"
 # Without this cookie, Home checks whether the user has decided on sharing with other servers.
 DECIDED_COOKIE = "sharing_decided"
+# While this cookie exists, the provider of single sign-on is told to ask who logs in.
+LOGGED_OUT_COOKIE = "logged_out"
 _ROLE_BY_COOKIE = {
     "moderator": "moderator",
     "administrator": "administrator",
@@ -193,7 +195,7 @@ def renew_avatar(response: HttpResponse) -> None:
     )
 
 
-def sign_out(request: HttpRequest, response: HttpResponse) -> None:
+def sign_out(request: HttpRequest, response: HttpResponse, *, is_linked: bool) -> None:
     """Ends the session, and deletes its cookies.
 
     It sets the cookie `left`, which tells the next page's scripts to clear the browser's storage.
@@ -203,6 +205,15 @@ def sign_out(request: HttpRequest, response: HttpResponse) -> None:
     response.delete_cookie(SEARCHES_COOKIE, path=SEARCHES_PATH)
     forget_account(response)
     response.set_cookie("left", "1", max_age=60, samesite="Lax")
+    if is_linked:
+        response.set_cookie(
+            LOGGED_OUT_COOKIE, "1", max_age=COOKIE_LIFETIME, httponly=True, samesite="Lax"
+        )
+
+
+def has_logged_out(request: HttpRequest) -> bool:
+    """Returns whether a linked account has logged out since this browser was at the provider."""
+    return bool(request.COOKIES.get(LOGGED_OUT_COOKIE))
 
 
 def end_session(request: HttpRequest) -> None:

@@ -11,8 +11,10 @@ from accounts.mail.delivery import Outcome, deliver
 from accounts.selectors.site_profile import find_site_name
 from common.errors import Invalid
 
-LINK_LIFETIME = timedelta(days=3)
-_SALT = "accounts.mails"
+# The purposes of mailed links. Each is the salt of its signature, so a link serves only one.
+CONFIRMING = "accounts.mails"  # such a link also releases an unconfirmed address
+LINKING = "accounts.linking"
+LINK_LIFETIMES = {CONFIRMING: timedelta(days=3), LINKING: timedelta(hours=1)}
 
 _CONFIRM_TEXT = """\
 Confirm this address within three days. The page asks you to log in:
@@ -65,6 +67,16 @@ TEXTS: Mapping[str, tuple[str, ...]] = {
     ),
     "sso_only": ("How to log in to {site}", _SSO_ONLY_TEXT),
     "sso_only_unconfirmed": ("How to log in to {site}", _SSO_ONLY_TEXT, _RELEASE_TEXT),
+    "linking": (
+        "Link your account on {site} to single sign-on",
+        "Somebody gave the password of @{username}, and asked to link the account to their log-in "
+        "at your organization.",
+        "If it was you, open this link within an hour, in the browser in which you asked:",
+        "{url}/login/sso/link?link={link}",
+        "If it was not you, somebody else knows your password. Do not pass this link on, and "
+        "change the password: {url}/settings/password",
+        "If you cannot log in, write to us: {url}/about/contact",
+    ),
     "linked": (
         "Your account on {site} now uses single sign-on",
         "The account @{username} was linked to a log-in at your organization, and its earlier "
@@ -223,15 +235,17 @@ def send(kind: str, *, email: str, username: str, **values: str) -> Outcome:
     )
 
 
-def make_link(user_id: int, email: str) -> str:
+def make_link(user_id: int, email: str, purpose: str = CONFIRMING) -> str:
     """Returns a token that proves access to the mailbox. It gives no access to the account."""
-    return signing.dumps([user_id, fingerprint(email)], salt=_SALT)
+    return signing.dumps([user_id, fingerprint(email)], salt=purpose)
 
 
-def read_link(link: str) -> tuple[int, str]:
+def read_link(link: str, purpose: str = CONFIRMING) -> tuple[int, str]:
     """Returns the user's id, and the fingerprint of the address. Raises `Invalid`."""
     try:
-        user_id, email_fingerprint = signing.loads(link, salt=_SALT, max_age=LINK_LIFETIME)
+        user_id, email_fingerprint = signing.loads(
+            link, salt=purpose, max_age=LINK_LIFETIMES[purpose]
+        )
     except signing.BadSignature:
         raise outdated_link_error() from None
     return user_id, email_fingerprint
@@ -239,7 +253,7 @@ def read_link(link: str) -> tuple[int, str]:
 
 def fingerprint(email: str) -> str:
     """Returns a hash that replaces the e-mail address in links, which proxies and browsers log."""
-    return salted_hmac(_SALT, email.lower(), algorithm="sha256").hexdigest()[:24]
+    return salted_hmac(CONFIRMING, email.lower(), algorithm="sha256").hexdigest()[:24]
 
 
 def outdated_link_error() -> Invalid:

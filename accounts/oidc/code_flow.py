@@ -15,9 +15,18 @@ from django.utils.crypto import constant_time_compare
 from django.utils.http import urlsafe_base64_encode
 
 from accounts.oidc import id_tokens
-from accounts.oidc.provider import Configuration, ProviderError, fetch, get_configuration
+from accounts.oidc.provider import (
+    ClientRefused,
+    Configuration,
+    ProviderError,
+    fetch,
+    get_configuration,
+)
 
-MAX_REQUESTS = 4  # of `redeem`: discovery, token, keys and userinfo
+MAX_REQUESTS = 5  # of `redeem`: discovery, the token twice, keys and userinfo
+# A log-in of this age still counts as fresh. It must not be 0, which providers refuse, loop on or
+# ignore.
+_MAX_AGE_SECONDS = 60
 
 
 def get_redirect_url() -> str:
@@ -38,8 +47,8 @@ def build_login_url(secret: str, *, is_fresh: bool) -> str:
         nonce=_derive(secret, "nonce"),
         code_challenge=urlsafe_base64_encode(challenge),
         code_challenge_method="S256",
-        # Both parameters mean the same, but a provider may take a `max_age` of 0 for none.
-        **({"max_age": "0", "prompt": "login"} if is_fresh else {}),
+        # Some providers honour only one of these two parameters.
+        **({"max_age": str(_MAX_AGE_SECONDS), "prompt": "login"} if is_fresh else {}),
     )
 
 
@@ -86,9 +95,20 @@ def _fetch_tokens(configuration: Configuration, secret: str, code: str) -> dict[
     client = {"client_id": settings.OIDC_CLIENT_ID, "client_secret": settings.OIDC_CLIENT_SECRET}
     if configuration.needs_secret_in_form:
         return fetch("code exchange", configuration.token_url, form=form | client).fields
-    pair = ":".join(quote(value, safe="") for value in client.values())  # RFC 6749, section 2.3.1
-    basic = f"Basic {b64encode(pair.encode()).decode()}"
-    return fetch("code exchange", configuration.token_url, authorization=basic, form=form).fields
+
+    def exchange(pair: str) -> dict[str, Any]:
+        url, basic = configuration.token_url, f"Basic {b64encode(pair.encode()).decode()}"
+        return fetch("code exchange", url, authorization=basic, form=form).fields
+
+    # RFC 6749, section 2.3.1, demands the encoding, but some providers do not decode it.
+    encoded_pair = ":".join(quote(value, safe="") for value in client.values())
+    plain_pair = ":".join(client.values())
+    try:
+        return exchange(encoded_pair)
+    except ClientRefused:
+        if plain_pair == encoded_pair:
+            raise
+    return exchange(plain_pair)
 
 
 def _read_token(tokens: dict[str, Any], name: str) -> str:
@@ -100,11 +120,13 @@ def _read_token(tokens: dict[str, Any], name: str) -> str:
 
 def _check_auth_time(auth_time: object, fresh_since: float, configuration: Configuration) -> None:
     """Requires the claim of a provider that offers it, because anybody can edit the log-in URL."""
+    if auth_time == 0:  # glewlwyd sends this in place of a time
+        auth_time = None
     if auth_time is None and not configuration.sends_auth_time:
         return
     if not isinstance(auth_time, int | float):
         raise ProviderError("auth_time: the ID token lacks it, although discovery lists it")
-    if auth_time < fresh_since - id_tokens.LEEWAY_SECONDS:
+    if auth_time < fresh_since - _MAX_AGE_SECONDS - id_tokens.LEEWAY_SECONDS:
         raise ProviderError("auth_time: the provider did not ask for the credentials again")
 
 

@@ -15,7 +15,8 @@ from common.resilience.breakers import Breaker
 from common.resilience.thread_slots import ThreadSlots
 
 CACHE_SECONDS = 3600
-_REMEDIES = {
+# These error codes refuse the site's own credentials.
+_CLIENT_REMEDIES = {
     "invalid_client": "; check OIDC_CLIENT_ID and OIDC_CLIENT_SECRET",
     "unauthorized_client": "; check OIDC_CLIENT_SECRET, and that the client may use the code flow",
 }
@@ -29,6 +30,10 @@ class ProviderError(Exception):
 
 class ProviderDown(ProviderError):
     """The provider gave no response, or reported an error of its own."""
+
+
+class ClientRefused(ProviderError):
+    """The provider did not accept the client's id and secret."""
 
 
 class Document(NamedTuple):
@@ -94,8 +99,7 @@ def fetch(
         raise ProviderDown(f"{name}: the request to {url} failed: {error}") from None
 
     if response.status != 200:
-        error_class = ProviderDown if response.status >= 500 else ProviderError
-        raise error_class(f"{name}: {url} responded with {response.status}{_explain(fields)}")
+        raise _status_error(f"{name}: {url}", response.status, fields)
     if not isinstance(fields, dict):
         raise ProviderError(f"{name}: {url} did not respond with a JSON object")
     return Document(fields, _read_time(response.headers))
@@ -124,10 +128,15 @@ def _read_time(headers: Mapping[str, str]) -> int | None:
     return date and date + (int(age) if age.isdecimal() and len(age) < 10 else 0)
 
 
-def _explain(fields: Any) -> str:
-    """Returns OAuth's error code. It omits the description, which may quote a token."""
+def _status_error(source: str, status: int, fields: Any) -> ProviderError:
+    """Names OAuth's error code. It omits the description, which may quote a token."""
     code = fields.get("error") if isinstance(fields, dict) else None
-    return f" {code!r:.40}{_REMEDIES.get(code, '')}" if isinstance(code, str) else ""
+    message = f"{source} responded with {status}"
+    if isinstance(code, str):
+        message += f" {code!r:.40}"
+        if remedy := _CLIENT_REMEDIES.get(code):
+            return ClientRefused(message + remedy)
+    return ProviderDown(message) if status >= 500 else ProviderError(message)
 
 
 @cache

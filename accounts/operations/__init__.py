@@ -128,6 +128,7 @@ from accounts.operations.single_sign_on import (
     get_sso_expiry,
     get_sso_logout,
     link_identity,
+    link_identity_by_mail,
     read_new_identity,
     read_sso_intent,
     register_identity,

@@ -43,6 +43,7 @@ def change_email(caller: SignedIn, email: str, password: str | None = None) -> J
     A confirmation link is sent to the new address. The old address remains in use until the new one
     is confirmed. A wrong `password` results in a 403.
     An account without a password omits it, and needs a confirmed session.
+    With two-step log-in, the session must be confirmed, too.
     """
     user = services.change_email(
         user_id=caller.viewer_id,

@@ -179,12 +179,14 @@ def change_password(caller: SignedIn, password: str, new_password: str) -> None:
     """Change the password.
 
     Ends all sessions, the current one included. A wrong `password` results in a 403.
+    With two-step log-in, the session must be confirmed, too.
     """
     services.change_password(
         user_id=caller.viewer_id,
         password=password,
         new_password=new_password,
         ip_address=caller.address,
+        family=caller.token_family,
     )
 
 

@@ -17,8 +17,10 @@ _PROVIDER_SECONDS = MAX_REQUESTS * (WAIT_SECONDS + settings.OIDC_TIMEOUT_SECONDS
 
 
 @operation("POST", internal=True, body=serializers.BeginSsoBody, extra_seconds=_PROVIDER_SECONDS)
-def begin_sso(caller: NoToken, /, is_fresh: bool, **intent: str) -> Json:
-    secret, url = services.begin_sso(intent, is_fresh=is_fresh)
+def begin_sso(
+    caller: NoToken, /, is_fresh: bool, follows_logout: bool = False, **intent: str
+) -> Json:
+    secret, url = services.begin_sso(intent, is_fresh=is_fresh, follows_logout=follows_logout)
     return {"secret": secret, "url": url}
 
 
@@ -69,6 +71,7 @@ def read_new_identity(caller: NoToken, secret: str) -> Json:
         "email": identity.claims.email,
         "registration": identity.registration,
         "has_old_invitation": identity.has_old_invitation,
+        "mailed_username": identity.mailed_user and identity.mailed_user.username,
         "sends_email": texts.can_send(),
         "has_applied": selectors.select_application(identity.claims).exists(),
     }
@@ -103,6 +106,14 @@ def link_identity(caller: NoToken, secret: str, email: str, password: str) -> Js
         password=password,
         ip_address=caller.address,
         device=caller.device,
+    )
+    return serialize_outcome(outcome)
+
+
+@operation("POST", internal=True, rate="login", body=serializers.LinkByMailBody)
+def link_identity_by_mail(caller: NoToken, secret: str, link: str) -> Json:
+    outcome = services.link_by_mail(
+        secret=secret, link=link, ip_address=caller.address, device=caller.device
     )
     return serialize_outcome(outcome)
 

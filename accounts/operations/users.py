@@ -64,6 +64,7 @@ def delete_account(caller: SignedIn, password: str | None = None) -> None:
     Also deletes the account's tweets. The body must contain the account's `password`. A wrong
     password results in a 403.
     An account without a password omits it, and needs a confirmed session.
+    With two-step log-in, the session must be confirmed, too.
     """
     services.delete_account(
         user_id=caller.viewer_id,

@@ -88,6 +88,7 @@ from accounts.serializers.sessions import (
 from accounts.serializers.single_sign_on import (
     BeginSsoBody,
     CallbackBody,
+    LinkByMailBody,
     LinkIdentityBody,
     RegisterIdentityBody,
 )

@@ -4,6 +4,7 @@ from accounts.models import MAX_REASON_LENGTH
 from accounts.serializers.sessions import (
     CredentialsBody,
     EmailField,
+    LinkBody,
     PendingLoginBody,
     UsernameField,
 )
@@ -19,6 +20,7 @@ def _optional_text(max_length: int = _MAX_PARAMETER_LENGTH) -> TextField:
 
 class BeginSsoBody(StrictSerializer):
     is_fresh = FlagField()
+    follows_logout = FlagField(required=False)
     next = _optional_text()
     follow = _optional_text()
     invitation = _optional_text(100)
@@ -39,4 +41,8 @@ class RegisterIdentityBody(PendingLoginBody):
 
 
 class LinkIdentityBody(PendingLoginBody, CredentialsBody):
+    pass
+
+
+class LinkByMailBody(PendingLoginBody, LinkBody):
     pass

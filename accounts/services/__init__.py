@@ -46,6 +46,7 @@ from accounts.services.auth.logging_in import (
 )
 from accounts.services.auth.new_identities import (
     get_new_identity,
+    link_by_mail,
     link_by_password,
     register_identity,
 )

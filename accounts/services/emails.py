@@ -35,7 +35,7 @@ def change_email(
     The response does not reveal whether another account uses that address.
     """
     verified_user = check_own_password(
-        user_id=user_id, password=password, ip_address=ip_address, family=family
+        user_id=user_id, password=password, ip_address=ip_address, family=family, can_lock_out=True
     )
     _require_mail()
     if email.lower() == verified_user.email.lower():

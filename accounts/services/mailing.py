@@ -44,14 +44,17 @@ _MIN_UNREAD_PAUSE = timedelta(minutes=55)
 Queued = TypeVar("Queued", QueuedMail, ResetRequest)
 
 
-def check_mail_rate(*, email: str, username: str, ip_address: str) -> None:
-    """Raises `TooMany` if the client, the account or the recipient has had too many mails."""
+def check_mail_rate(*, email: str, username: str, ip_address: str | None) -> None:
+    """Raises `TooMany` if the client, the account or the recipient has had too many mails.
+
+    Without `ip_address`, the client is not counted.
+    """
     for count, scope, owner in (
         (count_ip_address, "confirm", ip_address),
         (count_owner, "confirm_account", username.lower()),
         (count_owner, "confirm_account", email.lower()),
     ):
-        verdict = count(scope, owner)
+        verdict = count(scope, owner) if owner is not None else None
         if verdict and verdict.wait:
             raise TooMany("too many e-mails; try again later", retry_after=verdict.wait)
 
@@ -91,7 +94,8 @@ def send_mails() -> None:
 def _send(mail: QueuedMail) -> Outcome:
     if mail.kind in UNREAD_KINDS.values():
         return _send_unread(mail)
-    link = texts.make_link(mail.user_id, mail.email) if mail.user_id else ""
+    purpose = texts.LINKING if mail.kind == "linking" else texts.CONFIRMING
+    link = texts.make_link(mail.user_id, mail.email, purpose) if mail.user_id else ""
     return texts.send(mail.kind, email=mail.email, username=mail.username, link=link)
 
 

@@ -93,7 +93,9 @@ def delete_account(
     *, user_id: int, password: str | None, ip_address: str, family: str | None
 ) -> None:
     """Deletes the account at its owner's request, after checking the password."""
-    check_own_password(user_id=user_id, password=password, ip_address=ip_address, family=family)
+    check_own_password(
+        user_id=user_id, password=password, ip_address=ip_address, family=family, can_lock_out=True
+    )
     delete_user(user_id=user_id)
 
 

@@ -18,12 +18,14 @@ from django.test import Client, override_settings
 from django.utils import timezone
 from jwt.algorithms import ECAlgorithm
 
-from accounts.models import Identity
+from accounts.mail import texts
+from accounts.models import Identity, User
 from accounts.services import expire_identities
 
 LOGIN_PATH = "/login/sso"
 
 _CALLBACK_PATH, _ACCOUNT_PATH = f"{LOGIN_PATH}/back", f"{LOGIN_PATH}/account"
+_LINK_PATH = f"{LOGIN_PATH}/link"
 _KEY = ec.generate_private_key(ec.SECP256R1())
 
 
@@ -73,10 +75,13 @@ def visit(subject: str, path: str, body: str) -> None:
     browser = Client(headers={"Accept": "text/html"})
     if path == _CALLBACK_PATH:
         _check_redirect(_log_in(browser, subject), "/home", _ACCOUNT_PATH)
-    elif path == _ACCOUNT_PATH:
+    elif path in (_ACCOUNT_PATH, _LINK_PATH):
         _check_redirect(_log_in(browser, subject), _ACCOUNT_PATH)
         if body:
-            _check_redirect(browser.post(path, json.loads(body)), "/home", "/welcome")
+            form = json.loads(body)
+            if path == _LINK_PATH:
+                form = _ask_for_link(browser, form)
+            _check_redirect(browser.post(path, form), "/home", "/welcome")
         elif browser.get(path).status_code != 200:
             sys.exit(f"single sign-on failed: {path} shows no form")
     else:
@@ -100,6 +105,13 @@ def _log_in(browser: Client, subject: str) -> Any:
     }
     code = jwt.encode(claims, _KEY, "ES256")
     return browser.get(_CALLBACK_PATH, {"code": code, "state": query["state"]})
+
+
+def _ask_for_link(browser: Client, credentials: dict[str, str]) -> dict[str, str]:
+    """Sends the password. Returns the form of the page that the mail leads to."""
+    _check_redirect(browser.post(_ACCOUNT_PATH, credentials), _ACCOUNT_PATH)
+    user = User.objects.named(credentials["account"]).get()
+    return {"link": texts.make_link(user.id, user.email, texts.LINKING)}
 
 
 def _check_redirect(response: Any, *targets: str) -> None:

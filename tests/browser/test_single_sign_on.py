@@ -93,9 +93,9 @@ def test_a_newcomer_joins_an_open_site_and_returns(
     page.evaluate("navigator.serviceWorker.register('/sw.js').then(() => {})")
     wait_until(lambda: page.evaluate("!!navigator.serviceWorker.controller"))
     page.get_by_role("button", name="Log out").click()
-    page.wait_for_url("/login?left=1")
+    page.wait_for_url("/login")
     look(visitor, "login")
-    press(page, "Log in with Acme ID", "link")
+    pass_provider(page, person)  # the provider remembers the person, but asks after a log-out
     expect_user(page, person["preferred_username"])
 
 
@@ -168,6 +168,39 @@ def test_a_member_with_a_factor_links_and_changes_their_address(
     press(page, "Use this address")
     expect_text(page, "A link is on its way")
     ignore_status(member, 401)  # linking ended the session of the open page
+
+
+def test_a_member_links_by_a_mailed_link(
+    open_browser: OpenBrowser, tmp_path: Path, demo_data: Path, look: Look
+) -> None:
+    def find_mailed_links() -> list[str]:  # without a mail server, the site prints its mails
+        output = "".join(log.read_text() for log in tmp_path.glob("*.log"))
+        return re.findall(r"/login/sso/link\?link=\S+", output)
+
+    with run_site(tmp_path, demo_data) as url:
+        visitor, other = open_browser(base_url=url), open_browser(base_url=url)
+        page = visitor.page
+        page.goto("/login?next=/bookmarks")
+        pass_provider(page, make_person())
+        press(page, "link your account", "link")
+        page.get_by_label("E-mail or username").fill("bob")
+        page.get_by_label("Password", exact=True).fill("password")
+        press(page, "Link my account")
+        expect(page.get_by_text("Look in your mailbox")).to_be_in_viewport()
+        look(visitor, "mailed")
+        wait_until(find_mailed_links)
+        link = find_mailed_links()[0]
+
+        other.page.goto(link)
+        expect_text(other.page, "only in the browser")
+        look(other, "link-elsewhere")
+        page.goto(link)
+        look(visitor, "mailed-link")
+        press(page, "Link my account")
+
+        page.wait_for_url("/bookmarks")
+        expect_user(page, "bob")
+        page.close()
 
 
 def test_a_company_refuses_one_group_and_admits_another(
@@ -249,7 +282,7 @@ def test_toot_logs_in_after_a_switch_of_accounts_and_posts(
 def open_admin(page: Page, path: str) -> None:
     """Links the demo's bob, whom the provider makes a moderator."""
     page.goto(path)
-    pass_provider(page, make_person(groups=["moderators"]))
+    pass_provider(page, make_person(groups=["moderators"], email="bob@example.com"))
     page.get_by_label("E-mail or username").fill("bob")
     page.get_by_label("Password").fill("password")
     press(page, "Link my account")
@@ -342,7 +375,7 @@ def test_it_works_with_accounts_behind_grpc(gateway: str, open_browser: OpenBrow
 
     visitor.register()
     page.goto("/settings")
-    page.get_by_role("link", name="Single sign-on").click()
+    pass_provider(page, person, "Single sign-on")
     link_in_settings(visitor)
     expect_text(page, "Your account is linked to Acme ID.")
     ignore_status(visitor, 401)  # linking ended the session of the open page

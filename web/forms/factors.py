@@ -3,6 +3,7 @@
 from django.http import HttpRequest
 from django.http.request import split_domain_port
 
+from accounts import operations as accounts
 from common.site.relying_party import find_relying_party
 
 
@@ -16,3 +17,9 @@ def find_passkey_host(request: HttpRequest) -> str | None:
 def read_proof(request: HttpRequest) -> dict[str, str]:
     """Returns the fields of `jinja2/web/factor_fields.html`."""
     return {name: request.POST.get(name, "") for name in ("code", "passkey")}
+
+
+def must_repeat_login() -> bool:
+    """Returns whether a change that could lock the owner out must wait for the second factor."""
+    factors = accounts.get_factors()
+    return factors["two_factor"] and not factors["confirmed"]

@@ -21,7 +21,11 @@ class NextStep(NamedTuple):
 
 
 def begin_step(
-    step: Step, user: User | None = None, *, details: dict[str, Any] | None = None
+    step: Step,
+    user: User | None = None,
+    *,
+    details: dict[str, Any] | None = None,
+    lifetime: timedelta = STEP_LIFETIME,
 ) -> str:
     """Returns the secret that finishes the step."""
     secret = secrets.token_urlsafe(32)
@@ -29,7 +33,7 @@ def begin_step(
         digest=digest_of(secret),
         step=step,
         details=details,
-        expires_at=timezone.now() + STEP_LIFETIME,
+        expires_at=timezone.now() + lifetime,
         **_owner_columns(user),
     )
     return secret

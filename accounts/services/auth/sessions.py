@@ -179,9 +179,13 @@ def _end_family(family: str) -> None:
         revoke(family_member(family))
 
 
-def change_password(*, user_id: int, password: str, new_password: str, ip_address: str) -> None:
+def change_password(
+    *, user_id: int, password: str, new_password: str, ip_address: str, family: str | None = None
+) -> None:
     """Changes the password, and ends all of the user's sessions, including the current session."""
-    user = check_own_password(user_id=user_id, password=password, ip_address=ip_address)
+    user = check_own_password(
+        user_id=user_id, password=password, ip_address=ip_address, family=family, can_lock_out=True
+    )
     set_password(user_id=user_id, new_password=new_password, of_epoch=user.session_epoch)
 
 
@@ -219,17 +223,25 @@ def set_password(*, user_id: int, new_password: str, of_epoch: int | None = None
 
 
 def check_own_password(
-    *, user_id: int, password: str | None, ip_address: str, family: str | None = None
+    *,
+    user_id: int,
+    password: str | None,
+    ip_address: str,
+    family: str | None = None,
+    can_lock_out: bool = False,
 ) -> User:
     """Checks the password before an irreversible action. Raises `Forbidden` if it is wrong.
 
     An account without a password omits it, and the session `family` must be confirmed instead.
+    With two-step log-in, an action that can lock the owner out needs both, because a borrowed
+    browser often holds the session and the password.
     """
     user = selectors.get_account(user_id)
-    if password is None:
-        if user.has_usable_password():
-            raise missing_password_error()
+    if password is None and user.has_usable_password():
+        raise missing_password_error()
+    if password is None or (can_lock_out and user.two_factor):
         permissions.act_as_confirmed.check(is_confirmed=selectors.is_confirmed(user, family))
+    if password is None:
         return user
     with attempts.limit_attempts(account=user.email, ip_address=ip_address, is_signed_in=True):
         permissions.confirm.check(password_is_right=user.check_password(password))

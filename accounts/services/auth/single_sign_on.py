@@ -5,6 +5,7 @@ import time
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from datetime import timedelta
 from typing import Any, NamedTuple
 
 from django.conf import settings
@@ -29,6 +30,9 @@ from common.observability.metrics import SSO_LOGINS
 
 log = logging.getLogger(__name__)
 
+# A newcomer may first have to set a password or a second factor at the provider.
+_PROVIDER_STEP_LIFETIME = timedelta(hours=1)
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Callback:
@@ -48,12 +52,18 @@ class _Arrival(NamedTuple):
     is_fresh: bool  # the person had to give their credentials again
 
 
-def begin_sso(intent: Mapping[str, str], *, is_fresh: bool) -> tuple[str, str]:
-    """Returns the secret for the browser's cookie, and the URL of the provider's page."""
+def begin_sso(
+    intent: Mapping[str, str], *, is_fresh: bool, follows_logout: bool = False
+) -> tuple[str, str]:
+    """Returns the secret for the browser's cookie, and the URL of the provider's page.
+
+    Both flags make the provider ask for the credentials. Only `is_fresh` checks that it has asked,
+    so that a provider which cannot ask still lets people log in.
+    """
     with _reporting_failure():
         details = {"intent": intent, "fresh_since": time.time() if is_fresh else None}
-        secret = begin_step(Step.PROVIDER, details=details)
-        return secret, code_flow.build_login_url(secret, is_fresh=is_fresh)
+        secret = begin_step(Step.PROVIDER, details=details, lifetime=_PROVIDER_STEP_LIFETIME)
+        return secret, code_flow.build_login_url(secret, is_fresh=is_fresh or follows_logout)
 
 
 def get_sso_intent(secret: str) -> dict[str, str]:

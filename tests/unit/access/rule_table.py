@@ -63,6 +63,9 @@ accounts.enter_by_provider   is_restricted=yes is_member=no           forbidden
 accounts.repeat_provider_login user_id=1 owner_id=1                   allowed
 accounts.repeat_provider_login user_id=1 owner_id=2                   forbidden
 accounts.repeat_provider_login user_id=1 owner_id=none                forbidden
+accounts.link_without_mail   is_email_verified=yes can_mail_owner=yes allowed
+accounts.link_without_mail   is_email_verified=no can_mail_owner=no   allowed
+accounts.link_without_mail   is_email_verified=no can_mail_owner=yes  forbidden
 accounts.link_identity       has_factor=no admin_needs_factor=no      allowed
 accounts.link_identity       has_factor=yes admin_needs_factor=yes    allowed
 accounts.link_identity       has_factor=no admin_needs_factor=yes     forbidden

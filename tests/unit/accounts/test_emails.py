@@ -183,7 +183,7 @@ def test_a_mistyped_address_is_not_told_of_its_correction() -> None:
 
 def test_a_link_expires(monkeypatch: pytest.MonkeyPatch) -> None:
     dora = register()
-    monkeypatch.setattr(mails, "LINK_LIFETIME", timedelta(seconds=-1))
+    monkeypatch.setitem(mails.LINK_LIFETIMES, mails.CONFIRMING, timedelta(seconds=-1))
 
     assert_refused(confirm(dora, link_in(deliver()[DORA])), 422, "link")
 

@@ -24,7 +24,14 @@ from tests.support.rollback import rolled_back
 from tests.support.servers.relays import relay_running
 from tests.support.servers.small_provider import SmallProvider
 from tests.unit.accounts.auth.single_sign_on import conftest
-from tests.unit.accounts.auth.single_sign_on.steps import NEW_ACCOUNT, arrive, is_signed_in, join
+from tests.unit.accounts.auth.single_sign_on.steps import (
+    NEW_ACCOUNT,
+    arrive,
+    is_signed_in,
+    join,
+    link,
+    read_mailed_link,
+)
 
 pytestmark = pytest.mark.embedded
 
@@ -98,10 +105,15 @@ def test_a_registration_may_die_at_any_statement(provider: SmallProvider) -> Non
 
 
 def test_linking_may_die_at_any_statement(provider: SmallProvider, alice: User) -> None:
-    secret = arrive(provider).cookies["login"].value
+    secret = arrive(provider, email=alice.email).cookies["login"].value
     assert_all_or_nothing(
         lambda: services.link_by_password(secret=secret, email="alice", password=PASSWORD, **CALLER)
     )
+
+
+def test_linking_by_mail_may_die_at_any_statement(provider: SmallProvider, alice: User) -> None:
+    secret, form = link(provider, email=None).cookies["login"].value, read_mailed_link()
+    assert_all_or_nothing(lambda: services.link_by_mail(secret=secret, **form, **CALLER))
 
 
 def test_an_expiry_may_die_at_any_statement(provider: SmallProvider) -> None:

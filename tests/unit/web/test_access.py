@@ -27,7 +27,7 @@ OPEN = {
     "about/manifest.json", "about/offline", "sw.js",
     "about/site.css", "about/images/<slug:kind>-<slug:digest>.png", "favicon.ico", "robots.txt",
     "auth/edit", "auth/password/new", "terms", "privacy-policy", "login/code", "login/passkey",
-    "login/sso", "login/sso/back", "login/sso/account", "login/sso/out",
+    "login/sso", "login/sso/back", "login/sso/account", "login/sso/link", "login/sso/out",
 }  # fmt: skip
 ROUTES = [str(route.pattern) for route in urls.urlpatterns]
 

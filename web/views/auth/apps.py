@@ -13,7 +13,7 @@ from django.utils.text import get_text_list
 
 from accounts import operations as accounts
 from common.tokens.scopes import SUBJECTS, covers
-from web.identities import find_identity
+from web.identities import may_be_linked
 from web.pages.decorators import View, page, signed_in
 from web.pages.errors import redirect_to_login
 from web.pages.rendering import render_page
@@ -72,9 +72,8 @@ def authorize(request: Request) -> HttpResponse:
     if not request.visitor:
         return redirect_to_login(request)
     if "switch" in request.POST:
-        suffix = "&left=1" if find_identity().get("is_linked") else ""
-        response = HttpResponseRedirect(f"/login?{urlencode({'next': request.form_path})}{suffix}")
-        sign_out(request, response)
+        response = HttpResponseRedirect(f"/login?{urlencode({'next': request.form_path})}")
+        sign_out(request, response, is_linked=may_be_linked())
         return response
 
     name, uri = app_request["app"]["name"], app_request["redirect_uri"]

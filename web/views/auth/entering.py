@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Mapping
-from urllib.parse import urlencode
+from urllib.parse import parse_qsl, urlencode
 
 from django.conf import settings
 from django.contrib import messages
@@ -25,6 +25,7 @@ from web.visitors import Request, end_session, sign_in
 Intent = Mapping[str, str]  # see `read_intent`
 
 _STEP_PATHS = {"second_factor": "/login/code", "new_identity": "/login/sso/account"}
+_MAX_COOKIE_LENGTH = 4000  # browsers drop longer cookies
 
 
 def read_intent(request: Request) -> dict[str, str]:
@@ -63,6 +64,23 @@ def redirect_to_step(request: Request, url: str, secret: str) -> HttpResponse:
     return response
 
 
+def remember_intent(request: Request, response: HttpResponse, intent: Intent) -> None:
+    """Stores the intent in the browser, for a log-in that expires or goes on from a mail."""
+    name, query = _intent_cookie_name(request), urlencode(intent)
+    if 0 < len(query) <= _MAX_COOKIE_LENGTH:
+        response.set_cookie(name, query, httponly=True, samesite="Lax", secure=request.is_secure())
+    elif name in request.COOKIES:
+        response.delete_cookie(name)
+
+
+def recall_intent(request: Request) -> dict[str, str]:
+    return dict(parse_qsl(request.COOKIES.get(_intent_cookie_name(request), "")))
+
+
+def _intent_cookie_name(request: Request) -> str:
+    return f"{step_cookie_name(request)}_intent"
+
+
 def proceed(request: Request, outcome: Json, intent: Intent) -> HttpResponse:
     """Continues after an operation has accepted a step of the log-in."""
     if step := outcome.get("step"):
@@ -97,6 +115,7 @@ def enter(
     default_url = default_url or ("/welcome" if _is_new_applicant(session["user"]) else "/home")
     response = redirect_within_site(request, intent.get("next"), default_url)
     sign_in(request, response, session)
+    remember_intent(request, response, {})
     return response
 
 

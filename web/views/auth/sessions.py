@@ -12,7 +12,7 @@ from common.errors import ServiceError, Unauthenticated, Unavailable
 from common.tokens.suspension import SUSPENDED_MESSAGE
 from hydration.shapes import Json
 from web.forms.factors import find_passkey_host, read_proof
-from web.identities import find_identity
+from web.identities import may_be_linked
 from web.pages.decorators import page
 from web.pages.errors import errors_by_field
 from web.pages.redirects import redirect_within_site
@@ -28,7 +28,7 @@ from web.views.auth.entering import (
     welcome,
 )
 from web.views.moderation import enter_suspended
-from web.visitors import Request, sign_in, sign_out
+from web.visitors import Request, has_logged_out, sign_in, sign_out
 
 _MAX_INVITATION_LENGTH = 100
 
@@ -69,7 +69,7 @@ def log_in(request: Request) -> HttpResponse:
         _log_in,
         ("email", "password"),
         passkey_host=find_passkey_host(request),
-        offers_provider_logout="left" in request.GET,
+        offers_provider_logout="left" in request.GET or has_logged_out(request),
     )
 
 
@@ -121,8 +121,9 @@ def forgot(request: Request) -> HttpResponse:
 
 @page
 def log_out(request: Request) -> HttpResponse:
-    response = redirect("/login?left=1" if find_identity().get("is_linked") else "/")
-    sign_out(request, response)
+    is_linked = may_be_linked()
+    response = redirect("/login" if is_linked else "/")
+    sign_out(request, response, is_linked=is_linked)
     return response
 
 

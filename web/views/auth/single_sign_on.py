@@ -14,6 +14,7 @@ from django.utils.text import capfirst
 from accounts import operations as accounts
 from common.errors import Forbidden, Invalid, ServiceError, Unauthenticated
 from common.http.waiting import PROVIDER_SLOTS
+from hydration.shapes import Json
 from web.pages.decorators import View, page
 from web.pages.errors import errors_by_field
 from web.pages.redirects import redirect_within_site
@@ -26,10 +27,12 @@ from web.views.auth.entering import (
     proceed,
     read_intent,
     read_step_secret,
+    recall_intent,
     redirect_to_step,
+    remember_intent,
     welcome,
 )
-from web.visitors import Request, cookie_name, discard_session
+from web.visitors import LOGGED_OUT_COOKIE, Request, cookie_name, discard_session, has_logged_out
 
 _CALLBACK_PARAMETERS = ("state", "code", "error", "error_description")
 
@@ -58,26 +61,39 @@ def begin(request: Request) -> HttpResponse:
         intent.pop("follow", None)  # the provider may ask nothing, so a foreign link would suffice
     try:
         with PROVIDER_SLOTS.take(_busy_error):
-            step = accounts.begin_sso(is_fresh="confirm" in request.GET, **intent)
+            step = accounts.begin_sso(
+                is_fresh="confirm" in request.GET,
+                follows_logout=has_logged_out(request),
+                **intent,
+            )
     except Invalid as error:
         return _start_over(request, error.message, intent)
-    return redirect_to_step(request, step["url"], step["secret"])
+    response = redirect_to_step(request, step["url"], step["secret"])
+    remember_intent(request, response, intent)
+    return response
 
 
 @_sso_page
 def callback(request: Request) -> HttpResponse:
+    response = _return_from_provider(request)
+    # After an error, too, so that a provider which refuses to ask again locks nobody out.
+    response.delete_cookie(LOGGED_OUT_COOKIE)
+    return response
+
+
+def _return_from_provider(request: Request) -> HttpResponse:
     secret = read_step_secret(request)
-    intent = accounts.read_sso_intent(secret) if secret else {}
+    intent = (accounts.read_sso_intent(secret) if secret else {}) or recall_intent(request)
     finish = accounts.repeat_sso if request.visitor else accounts.finish_sso
     query = {name: request.GET.get(name, "") for name in _CALLBACK_PARAMETERS}
     try:
         with PROVIDER_SLOTS.take(_busy_error):
             outcome = finish(secret=secret, **query)
     except Invalid as error:
-        if request.visitor and "state" in error.fields:  # they went back, or had a second tab
+        if request.visitor and "state" in error.fields:  # they were slow, or went back
             name = request.visitor.username
             messages.info(request, f"That page has expired. You are still logged in as @{name}.")
-            return redirect("/home")
+            return redirect_within_site(request, intent.get("next"), "/home")
         return _start_over(request, error.message, intent)
     except Forbidden as error:
         return _start_over(request, error.message, intent | {"left": "1"})
@@ -117,6 +133,27 @@ def choose_account(request: Request) -> HttpResponse:
             raise
         context |= {"status": 422, "errors": errors_by_field(error)}
     return render_page(request, "login_account.html", **context)
+
+
+@_sso_page
+def link_by_mail(request: Request) -> HttpResponse:
+    """Serves the mailed link. A GET only asks, because mail scanners open links automatically."""
+    secret, link = (
+        read_step_secret(request),
+        request.POST.get("link") or request.GET.get("link", ""),
+    )
+    intent = recall_intent(request)
+    context: Json = {"link": link, "login_query": format_query(intent)}
+    try:
+        context["person"] = accounts.read_new_identity(secret)
+        if request.method == "POST":
+            return proceed(request, accounts.link_identity_by_mail(secret, link), intent)
+    except ServiceError as error:
+        if "person" not in context and "secret" not in error.fields:
+            raise
+        if request.method == "POST":
+            context |= {"status": 422, "errors": errors_by_field(error)}
+    return render_page(request, "login_link.html", **context)
 
 
 @_sso_page

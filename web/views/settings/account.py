@@ -1,6 +1,8 @@
 """The settings pages of the visitor's account."""
 
+from collections.abc import Callable
 from contextlib import suppress
+from functools import partial
 from itertools import zip_longest
 from typing import Final
 
@@ -13,10 +15,11 @@ from common.errors import Invalid, NotFound
 from common.http.multipart import takes_files
 from hydration.shapes import Json
 from operations.json_types import ProfileField
+from web.forms.factors import must_repeat_login
 from web.forms.policies import read_policies, render_policy_fields
 from web.forms.profile_images import ProfileImages
 from web.forms.unsent import form_page, submitted_or_saved_form
-from web.identities import find_identity, get_identity
+from web.identities import find_identity, get_identity, may_be_linked
 from web.pages.decorators import page, signed_in
 from web.pages.redirects import redirect_back
 from web.pages.rendering import render_page
@@ -148,11 +151,16 @@ def username(request: Request) -> HttpResponse:
 def password(request: Request) -> HttpResponse:
     def save() -> HttpResponse:
         old, new = (request.POST.get(name, "") for name in ("password", "new_password"))
-        accounts.change_password(password=old, new_password=new)
-        messages.success(request, "Your password is changed. Log in with the new one.")
-        return _sign_out_and_redirect(request, "/login")
+        change = partial(accounts.change_password, password=old, new_password=new)
+        return _leave(request, change, "Your password is changed. Log in with the new one.")
 
-    return handle_form(request, "settings_password.html", save, identity=get_identity())
+    return handle_form(
+        request,
+        "settings_password.html",
+        save,
+        identity=get_identity(),
+        must_confirm=must_repeat_login(),
+    )
 
 
 @signed_in
@@ -169,19 +177,22 @@ def sessions(request: Request) -> HttpResponse:
     if request.method != "POST":
         listing = accounts.list_sessions(cursor=request.GET.get("cursor") or None)
         return render_page(request, "settings_sessions.html", methods=_LOGIN_METHODS, **listing)
-    accounts.end_sessions()
-    messages.success(request, "You are logged out everywhere.")
-    return _sign_out_and_redirect(request, "/login")
+    return _leave(request, accounts.end_sessions, "You are logged out everywhere.")
 
 
 @signed_in
 def delete(request: Request) -> HttpResponse:
     def save() -> HttpResponse:
-        accounts.delete_account(password=request.POST.get("password"))
-        messages.success(request, "Your account is deleted.")
-        return _sign_out_and_redirect(request, "/")
+        deletion = partial(accounts.delete_account, password=request.POST.get("password"))
+        return _leave(request, deletion, "Your account is deleted.", "/")
 
-    return handle_form(request, "settings_delete.html", save, identity=get_identity())
+    return handle_form(
+        request,
+        "settings_delete.html",
+        save,
+        identity=get_identity(),
+        must_confirm=must_repeat_login(),
+    )
 
 
 @page
@@ -196,7 +207,13 @@ def theme(request: Request) -> HttpResponse:
     return response
 
 
-def _sign_out_and_redirect(request: Request, target: str) -> HttpResponse:
+def _leave(
+    request: Request, end_sessions: Callable[[], object], message: str, target: str = "/login"
+) -> HttpResponse:
+    """Calls an operation that ends all of the visitor's sessions, and logs the browser out."""
+    is_linked = may_be_linked()  # this needs the session
+    end_sessions()
+    messages.success(request, message)
     response = redirect(target)
-    sign_out(request, response)
+    sign_out(request, response, is_linked=is_linked)
     return response

@@ -6,6 +6,7 @@ from django.shortcuts import redirect
 
 from accounts import operations as accounts
 from common.errors import Invalid, TooMany
+from web.forms.factors import must_repeat_login
 from web.identities import get_identity
 from web.pages.decorators import page, signed_in
 from web.pages.submitting import handle_form
@@ -22,7 +23,7 @@ def email(request: Request) -> HttpResponse:
         return redirect("/settings/email")
 
     context = accounts.get_email() | {"sends_email": accounts.get_site()["sends_email"]}
-    context["identity"] = get_identity()
+    context |= {"identity": get_identity(), "must_confirm": must_repeat_login()}
     return handle_form(request, "settings_email.html", save, typed=new_email, **context)
 
 

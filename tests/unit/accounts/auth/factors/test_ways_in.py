@@ -41,6 +41,7 @@ WAYS_IN: dict[str, dict[str, Callable[[Thief], bool] | None]] = {
         "logging_in.log_in_by_passkey": Thief.by_page,
         "single_sign_on.finish_sso": Thief.by_provider,
         "new_identities.link_by_password": Thief.by_linking,
+        "new_identities.link_by_mail": Thief.by_linking_with_the_mailbox,
     },
     "issue_token": {
         "logging_in.log_in_suspended": Thief.by_api_while_suspended,

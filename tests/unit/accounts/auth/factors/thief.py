@@ -101,9 +101,16 @@ class Thief:
         return is_signed_in(self._visit_provider(is_linked=True))
 
     def by_linking(self) -> bool:
-        return is_signed_in(self._visit_provider(is_linked=False)) or Identity.objects.exists()
+        return self._link(email=self.user.email)
 
-    def _visit_provider(self, *, is_linked: bool) -> Client:
+    def by_linking_with_the_mailbox(self) -> bool:
+        return self._link(email="thief@example.com")
+
+    def _link(self, *, email: str) -> bool:
+        browser = self._visit_provider(is_linked=False, email=email)
+        return is_signed_in(browser) or Identity.objects.exists()
+
+    def _visit_provider(self, *, is_linked: bool, **claims: str) -> Client:
         browser = Client()
         caches["process"].clear()
         with SmallProvider() as provider, override_settings(**provider.variables):
@@ -111,8 +118,10 @@ class Thief:
                 Identity.objects.create(
                     user_id=self.user.id, issuer=provider.url, subject=DORA["sub"]
                 )
-            provider.visit(browser)
+            provider.visit(browser, **claims)
             browser.post("/login/sso/account", {"account": "alice", "password": PASSWORD})
+            link = texts.make_link(self.user.id, self.user.email, texts.LINKING)
+            browser.post("/login/sso/link", {"link": link})
         return browser
 
     def _ask_oauth(self, **form: str) -> bool:

@@ -10,7 +10,7 @@ from pytest_django import Settings
 from common.database.transactions import alias
 from moderation.roles import create_group
 from tests.support.features.factors import SITE_URL
-from tests.support.servers.small_provider import SmallProvider
+from tests.support.servers.small_provider import HABITS, SmallProvider
 from tests.unit.accounts.auth.single_sign_on.steps import join
 
 
@@ -23,6 +23,12 @@ def provider(settings: Settings, db: None, empty_redis: None) -> Iterator[SmallP
         for name, value in provider.variables.items():
             setattr(settings, name, value)
         yield provider
+
+
+@pytest.fixture(params=HABITS)
+def each_provider(provider: SmallProvider, request: pytest.FixtureRequest) -> None:
+    """Repeats a test with the habits of each real provider."""
+    provider.habits = HABITS[request.param]
 
 
 @pytest.fixture

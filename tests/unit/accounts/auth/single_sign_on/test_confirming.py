@@ -46,6 +46,7 @@ def add_app(provider: SmallProvider, browser: Client) -> str:
 
 
 @pytest.mark.parametrize("path", EFFECTS)
+@pytest.mark.usefixtures("each_provider")
 def test_an_irreversible_action_needs_a_fresh_login(
     provider: SmallProvider, dora: Client, path: str
 ) -> None:
@@ -79,11 +80,13 @@ def test_the_api_names_the_missing_proof(
     assert (response.status_code, "session: is not confirmed" in response.text) == (403, True)
 
 
+@pytest.mark.usefixtures("each_provider")
 def test_a_confirmation_holds_for_one_session_and_ten_minutes(
     provider: SmallProvider, dora: Client
 ) -> None:
-    assert "max_age=0" in dora.get("/login/sso?confirm=1")["Location"]
-    provider.visit(dora, "confirm=1", auth_time=int(time.time()))
+    assert "max_age=60&prompt=login" in dora.get("/login/sso?confirm=1")["Location"]
+    provider.visit(dora, "confirm=1")
+    assert provider.has_asked
     assert is_confirmed(dora)
     assert not is_confirmed(arrive(provider))
     age_logins(minutes=11)
@@ -93,6 +96,7 @@ def test_a_confirmation_holds_for_one_session_and_ten_minutes(
 @pytest.mark.parametrize(
     "claims", [{"sub": "unknown"}, {"sub": "alice-1"}, {"auth_time": 1}, {"auth_time": "now"}]
 )
+@pytest.mark.usefixtures("each_provider")
 def test_another_person_or_an_old_login_confirms_nothing(
     provider: SmallProvider, dora: Client, alice: User, claims: dict[str, Any]
 ) -> None:
@@ -102,6 +106,14 @@ def test_another_person_or_an_old_login_confirms_nothing(
     assert is_signed_in(dora)
 
 
+@pytest.mark.parametrize(("age", "confirms"), [(100, True), (130, False)])
+def test_a_login_may_be_a_minute_old_by_a_clock_that_is_a_minute_off(
+    provider: SmallProvider, dora: Client, age: int, confirms: bool
+) -> None:
+    provider.visit(dora, "confirm=1", auth_time=int(time.time()) - age)
+    assert is_confirmed(dora) is confirms
+
+
 def test_a_provider_that_lists_auth_time_must_send_it(provider: SmallProvider) -> None:
     provider.discovery["claims_supported"] = ["auth_time"]
     browser = join(provider)
@@ -109,6 +121,7 @@ def test_a_provider_that_lists_auth_time_must_send_it(provider: SmallProvider) -
     assert not is_confirmed(browser)
 
 
+@pytest.mark.usefixtures("each_provider")
 def test_an_account_with_a_factor_needs_both_steps(provider: SmallProvider, dora: Client) -> None:
     code = add_app(provider, dora)
     age_logins(minutes=11)
@@ -119,6 +132,7 @@ def test_an_account_with_a_factor_needs_both_steps(provider: SmallProvider, dora
     assert is_confirmed(dora)
 
 
+@pytest.mark.usefixtures("each_provider")
 def test_a_moderator_adds_the_first_factor_without_the_operator(
     provider: SmallProvider, settings: Settings
 ) -> None:

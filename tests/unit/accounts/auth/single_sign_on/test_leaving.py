@@ -36,6 +36,7 @@ def stay_away(*, days: int) -> None:
     services.expire_identities()
 
 
+@pytest.mark.usefixtures("each_provider")
 def test_the_role_follows_the_groups(provider: SmallProvider) -> None:
     browser = join(provider, groups=["teachers"])
     user = User.objects.get()
@@ -114,6 +115,7 @@ def test_an_outage_of_userinfo_ends_nothing(
     assert is_signed_in(dora)
 
 
+@pytest.mark.usefixtures("each_provider")
 def test_home_offers_a_renewal_in_the_last_week(provider: SmallProvider, dora: Client) -> None:
     stay_away(days=22)
     assert "/login/sso" not in dora.get("/home").text

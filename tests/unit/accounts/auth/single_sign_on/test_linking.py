@@ -23,12 +23,15 @@ from tests.unit.accounts.auth.factors.steps import begin_login
 from tests.unit.accounts.auth.factors.thief import Thief
 from tests.unit.accounts.auth.single_sign_on.steps import (
     ACCOUNT_PAGE,
+    LINK_PAGE,
     NEW_ACCOUNT,
     OLD_ACCOUNT,
+    OLD_EMAIL,
     arrive,
     is_signed_in,
     join,
     link,
+    read_mailed_link,
 )
 
 PASSWORD_WAYS = [
@@ -54,16 +57,19 @@ def test_linking_ends_the_sessions_and_the_password(
     assert is_signed_in(arrive(provider))
 
 
+@pytest.mark.usefixtures("each_provider")
 def test_a_signed_in_member_still_needs_the_password(provider: SmallProvider, alice: User) -> None:
     browser = begin_login()
     assert provider.visit(browser)["Location"] == ACCOUNT_PAGE
     assert browser.post(ACCOUNT_PAGE, OLD_ACCOUNT | {"password": PASSWORD * 2}).status_code == 422
     assert not Identity.objects.exists()
     browser.post(ACCOUNT_PAGE, OLD_ACCOUNT)
+    browser.post(LINK_PAGE, read_mailed_link())
     assert Identity.objects.get().user_id == alice.id
     assert is_signed_in(browser)
 
 
+@pytest.mark.usefixtures("each_provider")
 def test_linking_and_later_logins_need_the_factor(provider: SmallProvider, alice: User) -> None:
     app = enrol(alice)
     browser = link(provider)
@@ -76,6 +82,7 @@ def test_linking_and_later_logins_need_the_factor(provider: SmallProvider, alice
     assert is_signed_in(browser)
 
 
+@pytest.mark.usefixtures("each_provider")
 def test_a_passkey_is_only_a_second_step(provider: SmallProvider, alice: User) -> None:
     device = PasskeyDevice()
     device.add_in(begin_login())
@@ -97,6 +104,7 @@ def test_a_staff_password_alone_links_nothing(
     assert Identity.objects.exists()
 
 
+@pytest.mark.usefixtures("each_provider")
 def test_a_superuser_keeps_the_password_and_has_one_identity(
     provider: SmallProvider, alice: User
 ) -> None:
@@ -164,7 +172,7 @@ def test_the_form_works_only_for_the_person_whom_it_names(
 ) -> None:
     browser = arrive(provider)
     assert browser.get(ACCOUNT_PAGE).text.count('name="subject" value="dora-1"') == 2
-    provider.visit(browser, sub="other")  # in another tab
+    provider.visit(browser, sub="other", email=OLD_EMAIL)  # in another tab
     response = browser.post(ACCOUNT_PAGE, form | {"subject": "dora-1"}, follow=True)
     assert "Somebody else has logged in" in response.text
     assert not Identity.objects.exists()

@@ -205,12 +205,31 @@ def test_the_providers_time_includes_the_age_of_a_cached_response(provider: Smal
     assert start <= fetch_configuration().sent_at - 900 <= time.time()
 
 
+@pytest.mark.usefixtures("each_provider")
 def test_a_wrong_secret_is_named(
     provider: SmallProvider, settings: Settings, caplog: pytest.LogCaptureFixture
 ) -> None:
     settings.OIDC_CLIENT_SECRET += "x"
     assert_refused(arrive(provider), caplog, "code exchange")
     assert "OIDC_CLIENT_SECRET" in caplog.text
+
+
+@pytest.mark.parametrize(
+    ("secret", "error", "num_requests"),
+    [
+        ("a+b/c=", "invalid_client", 2),
+        ("a+b/c=", "unauthorized_client", 2),
+        ("a+b/c=", "invalid_grant", 1),
+        ("abc", "invalid_client", 1),
+    ],
+)
+def test_the_secret_is_sent_again_only_if_its_encoding_may_be_the_fault(
+    provider: SmallProvider, settings: Settings, secret: str, error: str, num_requests: int
+) -> None:
+    settings.OIDC_CLIENT_ID, settings.OIDC_CLIENT_SECRET = "microblog", secret
+    provider.routes["/token"] = respond(400, json.dumps({"error": error}).encode())
+    arrive(provider)
+    assert provider.count_requests("/token") == num_requests
 
 
 def test_a_provider_that_hangs_gets_no_more_requests(
@@ -291,6 +310,7 @@ def test_a_refusal_by_the_provider_keeps_the_destination(
 @pytest.mark.parametrize(
     ("next", "location"), [("/oauth/authorize", "/oauth/authorize"), ("//other.example", "/home")]
 )
+@pytest.mark.usefixtures("each_provider")
 def test_the_login_returns_only_to_our_pages(
     provider: SmallProvider, next: str, location: str
 ) -> None:

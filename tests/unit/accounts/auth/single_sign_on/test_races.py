@@ -11,7 +11,7 @@ from accounts.models import Identity, User
 from tests.support.factories import PASSWORD
 from tests.support.races import kinds, run_concurrently
 from tests.support.servers.small_provider import SmallProvider
-from tests.unit.accounts.auth.single_sign_on.steps import arrive
+from tests.unit.accounts.auth.single_sign_on.steps import OLD_EMAIL, arrive
 
 pytestmark = [
     pytest.mark.real,
@@ -24,7 +24,7 @@ link_alice = partial(services.link_by_password, email="alice", password=PASSWORD
 
 
 def new_secret(provider: SmallProvider, subject: str = "dora-1") -> str:
-    return arrive(provider, sub=subject).cookies["login"].value
+    return arrive(provider, sub=subject, email=OLD_EMAIL).cookies["login"].value
 
 
 def test_one_callback_starts_one_session(provider: SmallProvider, dora: Client) -> None:
