@@ -11,7 +11,13 @@ from typing import TypeAlias
 
 import orjson
 
-from common.fediverse.handles import find_handles, find_words, handle_of, is_foreign, is_handle
+from common.fediverse.handles import (
+    find_mentioned_names,
+    find_words,
+    handle_of,
+    is_foreign,
+    is_handle,
+)
 from common.text.hashtags import find_hashtags
 from common.text.links import find_links_and_private_urls
 from common.text.mentions import AtWord
@@ -87,7 +93,7 @@ def resolve_mentions(
 
     `original` is the tweet before an edit. Its mentions keep referring to the same accounts, even
     if these were renamed, blocked or deleted. Otherwise a user who took over such a name would gain
-    access to the tweet. For the same reason, a restricted tweet's other handles stay text.
+    access to the tweet. For the same reason, a restricted tweet's other names stay text.
     So does a handle that meant somebody else in the `parent`, from which clients copy it.
     """
     is_restricted = visibility not in (PUBLIC, UNLISTED)
@@ -96,7 +102,7 @@ def resolve_mentions(
         return ()
     names, tweet_id = _names_in(candidates), original.id if original else 0
     if original and is_restricted:
-        names.difference_update(find_handles(original.content))
+        names.difference_update(find_mentioned_names(original.content))
     handles = set(filter(is_handle, names))
     if handles and not consent.may_leave_site(author_id=author_id, tweet_id=tweet_id):
         names -= handles
