@@ -1274,8 +1274,11 @@ class FindHiddenReq(_message.Message):
 
     USER_IDS_FIELD_NUMBER: _builtins.int
     WITH_LIMITED_FIELD_NUMBER: _builtins.int
+    WITH_EXPIRED_FIELD_NUMBER: _builtins.int
     with_limited: _builtins.bool
     """adds the limited users, whom search and trends leave out"""
+    with_expired: _builtins.bool
+    """adds the users whose single sign-on has expired"""
     @_builtins.property
     def user_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
     def __init__(
@@ -1283,10 +1286,11 @@ class FindHiddenReq(_message.Message):
         *,
         user_ids: _abc.Iterable[_builtins.str] | None = ...,
         with_limited: _builtins.bool = ...,
+        with_expired: _builtins.bool = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["user_ids", b"user_ids", "with_limited", b"with_limited"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["user_ids", b"user_ids", "with_expired", b"with_expired", "with_limited", b"with_limited"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 

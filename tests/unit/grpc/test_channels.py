@@ -10,6 +10,7 @@ from typing import Any
 import grpc
 import pytest
 from django.db import OperationalError
+from google.protobuf import descriptor_pool
 from google.protobuf.message import Message
 from grpc_health.v1 import health_pb2, health_pb2_grpc
 from grpc_reflection.v1alpha import reflection_pb2, reflection_pb2_grpc
@@ -149,17 +150,33 @@ def cancelling(name: str, *, times: int) -> Iterator[tuple[grpc.Channel, Any]]:
     [
         ("user_service.User/GetUsers", 2, 3),
         ("user_service.User/GetUsers", 3, 3),
+        ("user_service.User/MailUnread", 1, 2),
+        ("user_service.User/WarnOfDeletion", 1, 1),
+        ("user_service.User/CheckPassword", 1, 1),
+        ("media_service.Media/UploadRemoteAvatar", 1, 1),
+        ("user_service.User/SomeNewMethod", 1, 1),
         ("people_api.Tweets/GetTrends", 1, 2),
         ("people_api.Tweets/Post", 1, 1),
         ("tweets.Reads/list_trends", 1, 2),
         ("tweets.Writes/post", 1, 1),
     ],
 )
-def test_a_cancelled_call_is_retried_unless_a_person_writes(name, cancelled, attempts):
+def test_a_cancelled_call_is_retried_only_if_that_is_declared_safe(name, cancelled, attempts):
     outcome = nullcontext() if attempts > cancelled else pytest.raises(errors.Unavailable)
     with cancelling(name, times=cancelled) as (channel, asked), outcome:
         assert call(channel.unary_unary(f"/{name}"), b"", "accounts") == b"answer"
     assert len(asked) == attempts
+
+
+def test_each_rpc_between_services_declares_whether_it_is_safe_to_repeat():
+    undeclared = [
+        method.full_name
+        for names in GRPC_SERVICE_NAMES.values()
+        for name in names
+        for method in descriptor_pool.Default().FindServiceByName(name).methods
+        if not (name.startswith("people_api.") or method.GetOptions().HasField("idempotency_level"))
+    ]
+    assert undeclared == []
 
 
 def test_an_rpc_that_an_older_server_lacks_is_an_outage():
