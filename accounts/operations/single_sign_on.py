@@ -122,8 +122,10 @@ def link_identity_by_mail(caller: NoToken, secret: str, link: str) -> Json:
 def get_identity(caller: SignedIn) -> Json:
     """Returns how the user logs in, and how far this session has repeated that."""
     user = selectors.get_account(caller.viewer_id)
+    expiry = selectors.find_expiry(user)
     return {
         "is_linked": selectors.is_linked(user),
+        "expires_at": expiry and format_time(expiry),
         "lacks_password": not user.has_usable_password(),
         "has_passed_first_step": selectors.has_passed_first_step(user, caller.token_family),
         "is_confirmed": selectors.is_confirmed(user, caller.token_family),

@@ -11,6 +11,8 @@ from accounts.selectors.auth.factors import (
     has_factor,
 )
 from accounts.selectors.auth.identities import (
+    find_expired_ids,
+    find_expiry,
     find_near_expiry,
     get_bypass_facts,
     is_linked,

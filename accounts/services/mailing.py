@@ -14,6 +14,7 @@ from django.utils import timezone
 from accounts.mail import texts
 from accounts.mail.delivery import Outcome
 from accounts.models import LastUnreadMail, QueuedMail, ResetRequest, User
+from accounts.selectors.auth.identities import find_expired_ids
 from common.database.transactions import atomic, prune
 from common.errors import TooMany
 from common.http.throttling import count_ip_address, count_owner
@@ -100,10 +101,10 @@ def _send(mail: QueuedMail) -> Outcome:
 
 
 def _send_unread(mail: QueuedMail) -> Outcome:
-    """Drops the mail if it is outdated, or if its user is suspended or unconfirmed by now."""
+    """Drops the mail if it is outdated, or if its user is suspended, unconfirmed or has left."""
     user = User.objects.active().filter(id=mail.user_id or 0).first()
     is_outdated = mail.created_at < timezone.now() - _UNREAD_LIFETIME
-    if user is None or not user.has_trusted_email or is_outdated:
+    if user is None or not user.has_trusted_email or is_outdated or find_expired_ids([user.id]):
         return Outcome.DONE
     url = make_unsubscribe_url(user.id)
     return texts.send(mail.kind, email=user.email, username=user.username, unsubscribe_url=url)

@@ -62,15 +62,18 @@ def post_due_drafts() -> None:
 def _post_batch(due_drafts: Sequence[Draft]) -> None:
     """Posts the drafts. Suspensions are read from the accounts service, as the cache may lag."""
     user_ids = {draft.user_id for draft in due_drafts}
-    hidden_ids = accounts.find_hidden(user_ids).user_ids
-    deleted_ids = accounts.find_deleted(hidden_ids)
-    authors = load_people(user_ids - hidden_ids, viewer_id=None)
+    absent_ids = accounts.find_hidden(user_ids, with_expired=True).user_ids
+    expired_ids = absent_ids - accounts.find_hidden(absent_ids).user_ids
+    deleted_ids = accounts.find_deleted(absent_ids)
+    authors = load_people(user_ids - absent_ids, viewer_id=None)
     for draft in due_drafts:
         if draft.user_id in deleted_ids:
             saving.remove_drafts_of(draft.user_id)
-        elif draft.user_id in hidden_ids:
+        elif draft.user_id in expired_ids:
+            _fail(draft, "your single sign-on had expired at that time")
+        elif draft.user_id in absent_ids:
             _fail(draft, "your account was suspended at that time")
-    allowed_drafts = (draft for draft in due_drafts if draft.user_id not in hidden_ids)
+    allowed_drafts = (draft for draft in due_drafts if draft.user_id not in absent_ids)
     for is_batchable, group in groupby(allowed_drafts, _is_batchable):
         batch = list(group)
         if not (is_batchable and _post_together(batch, authors)):

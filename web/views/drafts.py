@@ -4,13 +4,14 @@ from collections.abc import Sequence
 from contextlib import suppress
 from datetime import timedelta
 
+from django.conf import settings
 from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.utils import timezone
 
 from common.errors import NotFound, ServiceError, Unauthenticated
-from common.times import format_time
+from common.times import format_time, parse_time
 from hydration.shapes import Json
 from tweets import operations as tweets
 from web import zones
@@ -25,6 +26,7 @@ from web.forms.drafts import (
     present_all,
 )
 from web.forms.recipients import Recipient, explain_refusal, explaining_rejected_recipients
+from web.identities import find_identity
 from web.lookups import fetch_mentioned
 from web.pages.decorators import signed_in
 from web.pages.rendering import render_list
@@ -47,6 +49,7 @@ def overview(request: Request, kind: str) -> HttpResponse:
 def schedule(request: Request, draft_id: str) -> HttpResponse:
     form, zone = request.POST, zones.choose(request)
     draft = present(tweets.get_draft(draft_id)["draft"], zone)
+    sso_expiry = find_identity().get("expires_at")
 
     def save() -> HttpResponse:
         if "cancel" in form:
@@ -63,6 +66,12 @@ def schedule(request: Request, draft_id: str) -> HttpResponse:
         ):
             tweets.change_draft(draft_id, scheduled_at=format_time(moment))
         messages.success(request, "It is scheduled.")
+        if sso_expiry and moment >= parse_time(sso_expiry):
+            messages.error(
+                request,
+                f"Your log-in with {settings.OIDC_NAME} expires before then. "
+                "Renew it when Home reminds you, or this post stays a draft.",
+            )
         response = redirect("/drafts/scheduled")
         zones.remember(response, form["zone"])
         return response
@@ -78,6 +87,7 @@ def schedule(request: Request, draft_id: str) -> HttpResponse:
         suggested=None if form else format_time(suggested_time),
         time=form.get("time", f"{suggested_time:%Y-%m-%dT%H:%M}"),
         zone=form.get("zone", zone.key),
+        sso_expiry=sso_expiry,
         zones=zones.group_by_region(),
     )
 

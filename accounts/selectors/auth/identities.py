@@ -1,5 +1,6 @@
 """Reads which accounts are linked to the provider of single sign-on."""
 
+from collections.abc import Collection
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -47,10 +48,20 @@ def select_application(claims: Claims) -> QuerySet[Application]:
 
 def select_due_identities(moment: Any) -> QuerySet[Identity]:
     """Selects the identities that must expire by this time or expression, the oldest first."""
-    # With NOT EXISTS, PostgreSQL would read all users to find the superusers.
-    is_superuser = Subquery(User.objects.filter(id=OuterRef("user_id")).values("is_superuser"))
-    identities = Identity.objects.filter(~Coalesce(is_superuser, False), is_expired=False)
+    identities = Identity.objects.filter(~_is_superuser(), is_expired=False)
     return identities.filter(logged_in_at__lt=moment - _lifetime()).order_by("logged_in_at")
+
+
+def find_expired_ids(user_ids: Collection[int]) -> set[int]:
+    """Returns the users who cannot get in until the provider vouches for them again."""
+    identities = Identity.objects.filter(~_is_superuser(), user_id__in=user_ids, is_expired=True)
+    return set(identities.values_list("user_id", flat=True))
+
+
+def find_expiry(user: User) -> datetime | None:
+    """Returns when the user's identity expires, or None if it never does."""
+    identity = None if user.is_superuser else Identity.objects.filter(user_id=user.id).first()
+    return identity.logged_in_at + _lifetime() if identity else None
 
 
 def find_near_expiry(user_id: int) -> datetime | None:
@@ -58,6 +69,12 @@ def find_near_expiry(user_id: int) -> datetime | None:
     notice = min(_RENEWAL_NOTICE, _lifetime() / 2)
     identity = select_due_identities(timezone.now() + notice).filter(user_id=user_id).first()
     return identity.logged_in_at + _lifetime() if identity else None
+
+
+def _is_superuser() -> Coalesce:
+    # With NOT EXISTS, PostgreSQL would read all users to find the superusers.
+    flags = User.objects.filter(id=OuterRef("user_id")).values("is_superuser")
+    return Coalesce(Subquery(flags), False)
 
 
 def _lifetime() -> timedelta:

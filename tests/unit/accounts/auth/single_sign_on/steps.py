@@ -5,9 +5,10 @@ from typing import Any
 
 from django.db.models import F
 from django.test import Client
+from django.utils import timezone
 
 from accounts import services
-from accounts.models import PendingLogin
+from accounts.models import Identity, PendingLogin
 from tests.support.factories import PASSWORD
 from tests.support.features.mailbox import deliver, link_in
 from tests.support.servers.small_provider import SmallProvider
@@ -46,6 +47,11 @@ def read_mailed_link() -> dict[str, str]:
 
 def age_steps(*, minutes: int) -> None:
     PendingLogin.objects.update(expires_at=F("expires_at") - timedelta(minutes=minutes))
+
+
+def stay_away(*, days: int) -> None:
+    Identity.objects.update(logged_in_at=timezone.now() - timedelta(days=days))
+    services.expire_identities()
 
 
 def is_signed_in(browser: Client) -> bool:

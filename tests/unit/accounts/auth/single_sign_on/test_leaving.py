@@ -1,16 +1,11 @@
 """The moderators' role and the sessions last as long as the provider vouches for the person."""
 
-from datetime import timedelta
-
 import pytest
 from django.contrib.auth.models import Group
 from django.test import Client
-from django.utils import timezone
 from pytest_django import Settings
 
-from accounts import services
 from accounts.models import (
-    Identity,
     Invitation,
     Login,
     User,
@@ -23,17 +18,13 @@ from tests.unit.accounts.auth.single_sign_on.steps import (
     arrive,
     is_signed_in,
     join,
+    stay_away,
 )
 
 
 @pytest.fixture(autouse=True)
 def _moderators(settings: Settings, provider: SmallProvider) -> None:
     settings.OIDC_MODERATORS = ["groups=teachers"]
-
-
-def stay_away(*, days: int) -> None:
-    Identity.objects.update(logged_in_at=timezone.now() - timedelta(days=days))
-    services.expire_identities()
 
 
 @pytest.mark.usefixtures("each_provider")
