@@ -17,7 +17,7 @@ from benchmarks.server_pids import POSTGRES
 from benchmarks.testbed import Testbed
 from common.limits.media import MEGABYTE, PREVIEW_SIDE
 from media.models import Media
-from media.processing.images import QUALITY, fit_size
+from media.processing.images import PREVIEW_QUALITIES, QUALITY, REDUCING_GAP, fit_size
 
 PHOTO_SIZE = (4032, 3024)
 UPLOAD_MEGABYTES = 200
@@ -44,8 +44,8 @@ def prepare_images(testbed: Testbed) -> Comparison:
         for _ in range(_PHOTOS_PER_ROUND):
             image = ImageOps.exif_transpose(Image.open(io.BytesIO(photo)))
             image.save(folder / "file.jpg", quality=QUALITY)
-            small = image.resize(fit_size(image.size, PREVIEW_SIDE), reducing_gap=2)
-            small.save(folder / "preview.jpg", quality=QUALITY)
+            small = image.resize(fit_size(image.size, PREVIEW_SIDE), reducing_gap=REDUCING_GAP)
+            small.save(folder / "preview.jpg", quality=PREVIEW_QUALITIES[0])
         return watch.stop(_PHOTOS_PER_ROUND)
 
     return Comparison(ours=ours, baseline=baseline, pid=pid)

@@ -25,7 +25,9 @@ IMAGE_SIDE = 4096
 # A long image, such as a screenshot of a page, is not scaled below this width, unless its area
 # would exceed IMAGE_SIDE².
 LONG_IMAGE_WIDTH = 2048
-PREVIEW_SIDE = 640
+PREVIEW_SIDE = 1280
+# The previews that older releases made have this size, and so do the images of link previews.
+SMALL_PREVIEW_SIDE = 640
 VIDEO_SIDE = 1280
 PROFILE_SIZES = {"avatar": (400, 400), "header": (1500, 500)}
 VIDEO_FRAME_RATE = 60

@@ -2,7 +2,7 @@
 
 from typing import Literal, NotRequired, TypedDict
 
-from common.limits.media import PREVIEW_SIDE
+from common.limits.media import SMALL_PREVIEW_SIDE
 from operations.json_types import Attachment, Upload
 
 
@@ -40,7 +40,8 @@ class MediaAttachment(TypedDict):
 
 def serialize_attachment(media: Attachment | Upload, site: str) -> MediaAttachment:
     width, height = media["width"] or 1, media["height"] or 1
-    scale = min(1, PREVIEW_SIDE / max(width, height))
+    # A preview's size is not stored. Every preview has this shape, and at least this size.
+    scale = min(1, SMALL_PREVIEW_SIDE / max(width, height))
     original = _serialize_size(width, height)
     if media["duration"] is not None:
         original["duration"] = media["duration"]

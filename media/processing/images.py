@@ -18,6 +18,11 @@ from .results import Crop, Processed, Refused
 Size = tuple[int, int]
 
 QUALITY = 85
+# A preview gets the best of these qualities with which ten previews fit into 2 MB.
+PREVIEW_QUALITIES = (75, 55, 40, 25)
+_PREVIEW_BYTES = 200_000
+# With this gap, Pillow halves a 12-megapixel photo cheaply before it resamples it.
+REDUCING_GAP = 1.5
 _BLURHASH_SIDE = 24  # small, because the BlurHash encoder is pure Python and slow
 _MIN_LINK_SIDE = 50  # smaller images are icons or tracking pixels
 # The longest sides that the formats allow.
@@ -50,9 +55,9 @@ def convert(
 
 
 def convert_for_link(source: Path, format: str, folder: Path) -> Processed:
-    """Converts a link preview's image at preview size. Refuses it if it is tiny or huge."""
+    """Converts a link preview's image at a small size. Refuses it if it is tiny or huge."""
     image, colours, rotation = open_image(source, format)
-    size = fit_size(image.size, limits.PREVIEW_SIDE)
+    size = fit_size(image.size, limits.SMALL_PREVIEW_SIDE)
     if min(size) < _MIN_LINK_SIDE:
         raise Refused("is too small or too narrow")
     if format == "jpeg" and "progressive" not in image.info:  # progressive JPEGs decode in full
@@ -68,26 +73,41 @@ def convert_for_link(source: Path, format: str, folder: Path) -> Processed:
 
 def write(image: Image.Image, folder: Path, *, is_drawing: bool) -> Processed:
     """Saves an RGB or RGBA image and its preview."""
-    preview = image.resize(fit_size(image.size, limits.PREVIEW_SIDE), reducing_gap=2)
+    preview = image.resize(fit_size(image.size, limits.PREVIEW_SIDE), reducing_gap=REDUCING_GAP)
     return Processed(
         kind="image",
         file=save(image, folder / "file", is_drawing=is_drawing),
-        preview=save(preview, folder / "preview", is_drawing=is_drawing),
+        preview=save_preview(preview, folder, is_drawing=is_drawing),
         width=image.width,
         height=image.height,
         blurhash=blurhash_of(preview),
     )
 
 
-def save(image: Image.Image, stem: Path, *, is_drawing: bool = False) -> Path:
+def save_preview(preview: Image.Image, folder: Path, *, is_drawing: bool = False) -> Path:
+    """Saves a preview or a poster. It can exceed `_PREVIEW_BYTES` only at the lowest quality.
+
+    A small image's preview keeps the full quality, because it can replace a lost file.
+    """
+    is_small = max(preview.size) <= limits.SMALL_PREVIEW_SIDE
+    for quality in (QUALITY,) if is_small else PREVIEW_QUALITIES:
+        path = save(preview, folder / "preview", is_drawing=is_drawing, quality=quality)
+        if path.stat().st_size <= _PREVIEW_BYTES:
+            break
+    return path
+
+
+def save(
+    image: Image.Image, stem: Path, *, is_drawing: bool = False, quality: int = QUALITY
+) -> Path:
     """Saves as WebP or JPEG. Drawings skip chroma subsampling, which blurs coloured text."""
     image.info = {}  # otherwise Pillow copies the original's comment into the new file
     if image.mode == "RGBA":
         path = stem.with_suffix(".webp")
-        image.save(path, quality=QUALITY, method=2)
+        image.save(path, quality=quality, method=2)
     else:
         path = stem.with_suffix(".jpg")
-        image.save(path, quality=QUALITY, subsampling="4:4:4" if is_drawing else "4:2:0")
+        image.save(path, quality=quality, subsampling="4:4:4" if is_drawing else "4:2:0")
     return path
 
 

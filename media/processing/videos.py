@@ -234,7 +234,7 @@ def describe(kind: str, path: Path, folder: Path) -> Processed:
         return Processed(
             kind=kind,
             file=path,
-            preview=images.save(poster, folder / "preview"),
+            preview=images.save_preview(poster, folder),
             width=video.width,
             height=video.height,
             blurhash=images.blurhash_of(poster),

@@ -4,7 +4,7 @@ import logging
 from pathlib import Path
 
 from common.errors import Unavailable
-from common.limits.media import PREVIEW_SIDE
+from common.limits.media import SMALL_PREVIEW_SIDE
 from media import files, processing
 from media.models import Media, State
 from media.services.changes import change
@@ -13,8 +13,11 @@ log = logging.getLogger(__name__)
 
 
 def has_full_size_preview(media: Media) -> bool:
-    """Returns whether the preview has the dimensions of the file itself, as every avatar's does."""
-    return media.kind == "image" and max(media.width, media.height) <= PREVIEW_SIDE
+    """Returns whether the preview is as good as the file itself, as every avatar's is.
+
+    A larger image's preview has a lower quality, or fewer pixels if an older release made it.
+    """
+    return media.kind == "image" and max(media.width, media.height) <= SMALL_PREVIEW_SIDE
 
 
 def remake_preview(media: Media) -> None:

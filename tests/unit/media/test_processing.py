@@ -135,7 +135,7 @@ def test_a_long_screenshot_keeps_its_width(process):
 
     assert (result.width, result.height) == (600, 12_000)
     with Image.open(result.preview) as preview:
-        assert preview.size == (32, 640)
+        assert preview.size == (64, 1280)
 
 
 @pytest.mark.parametrize(
