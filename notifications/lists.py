@@ -46,6 +46,7 @@ SELECT id, kind, (SELECT subject_id FROM notifications_group WHERE id = listed.g
 FROM ({listed} ORDER BY id DESC LIMIT %(limit)s) listed
 ORDER BY id DESC
 """
+_IDS_SQL = "SELECT id FROM ({listed} ORDER BY id DESC LIMIT %(limit)s) listed"
 _ACTOR_SQL = """(
     SELECT actor_id FROM notifications_notification
     WHERE group_id = listed.id AND state = 0 ORDER BY id DESC LIMIT 1 OFFSET {position}
@@ -124,6 +125,22 @@ def list_of_group(
         Item(id, kind, subject_id, 1, [actor_id], *rest)
         for id, actor_id, *rest in rows.values_list("id", "actor_id", *_ITEM_COLUMNS)[:limit]
     ]
+
+
+def list_newest_ids(user_id: int, *, after: int, up_to: int, limit: int) -> list[int]:
+    """Returns the ids of the newest shown notifications in a range of ids."""
+    condition = " AND state = 0 AND id > %(after)s"
+    listed = " UNION ALL ".join(
+        _OF_KIND_SQL.format(
+            kind=kind, table="notifications_notification", id="id", condition=condition
+        )
+        for kind in KINDS
+    )
+    statement = _IDS_SQL.format(listed=listed)
+    rows = fetch(
+        "notifications", statement, user_id=user_id, after=after, key=up_to + 1, limit=limit
+    )
+    return [id for (id,) in rows]
 
 
 def find_received(ids: Collection[int], *, with_held: bool = False) -> list[tuple[int, Item]]:

@@ -99,8 +99,14 @@ class GroupQuery(PageQuery):
     tweet_id = IdField(required=False)
 
 
-class ReadBody(StrictSerializer):
+class ReadPositionBody(StrictSerializer):
     up_to = TextField(help_text="the id of the newest notification that you have seen")
+
+
+class ReadBody(ReadPositionBody):
+    messages = FlagField(
+        required=False, help_text="`false` leaves the notifications of direct messages unread"
+    )
 
 
 class ReadEachBody(StrictSerializer):

@@ -102,7 +102,7 @@ def get_read_position(caller: SignedIn) -> Json:
     return {"read_up_to": str(id), "app_id": str(app_ids.last_app_id_up_to(caller.viewer_id, id))}
 
 
-@operation("POST", internal=True, scope="write", body=serializers.ReadBody)
+@operation("POST", internal=True, scope="write", body=serializers.ReadPositionBody)
 def save_read_position(caller: SignedIn, up_to: str) -> None:
     last_id = app_ids.last_id_up_to(caller.viewer_id, require_id(up_to, "notification"))
     services.mark_read(user_id=caller.viewer_id, up_to=last_id)

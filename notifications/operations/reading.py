@@ -86,14 +86,15 @@ def count_unread(caller: SignedIn, messages: Literal["true", "false"] = "true") 
     request_example={"up_to": _NOTIFICATION_EXAMPLE["id"]},
     response_example={"unread": 0},
 )
-def mark_read(caller: SignedIn, up_to: str) -> Json:
+def mark_read(caller: SignedIn, up_to: str, messages: bool = True) -> Json:
     """Mark my notifications as read.
 
     Marks all notifications up to an id. The read position never moves back, so a lower id than
     before has no effect. The response has the remaining unread count.
     """
     last_id = require_id(up_to, "notification")
-    return {"unread": services.mark_read(user_id=caller.viewer_id, up_to=last_id)}
+    mark = services.mark_read if messages else services.mark_read_outside_chats
+    return {"unread": mark(user_id=caller.viewer_id, up_to=last_id)}
 
 
 @operation(

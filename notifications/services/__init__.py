@@ -10,7 +10,14 @@ from notifications.services.bells import (
 from notifications.services.chats import file_in_chats, mark_chat_read
 from notifications.services.pruning import prune_notifications, prune_read_chats
 from notifications.services.push_keys import get_public_key
-from notifications.services.recipients import clear, drop, drop_older, mark_each_read, mark_read
+from notifications.services.recipients import (
+    clear,
+    drop,
+    drop_older,
+    mark_each_read,
+    mark_read,
+    mark_read_outside_chats,
+)
 from notifications.services.requests import (
     accept_requests,
     change_policy,

@@ -11,13 +11,14 @@ from common.errors import NotFound
 from common.ids import MAX_ID
 from messaging.events import NotificationsSliced
 from messaging.outbox import publish
+from notifications import lists
 from notifications.announcing import announce_unread
-from notifications.models import KINDS, Inbox, Notification, State
-from notifications.selectors import read_rows
+from notifications.models import KINDS, NO_CHAT, Inbox, Notification, State
+from notifications.selectors import count_unread, read_rows
 from notifications.services.requests import dismiss_all_requests
 from notifications.services.writing import Changes
 
-# The number of notifications that one transaction drops.
+# The number of notifications that one transaction drops, or marks one by one.
 BATCH_SIZE = 1000
 
 
@@ -41,6 +42,31 @@ def mark_read(*, user_id: int, up_to: int) -> int:
             inbox.save(update_fields=["read_up_to", "num_unread"])
     announce_unread([user_id])
     return inbox.num_unread
+
+
+def mark_read_outside_chats(*, user_id: int, up_to: int) -> int:
+    """Works like `mark_read`, but leaves the notifications of direct messages unread.
+
+    The read position stops before the oldest unread message, and the notifications after it are
+    marked one by one. To bound that work, only the newest `BATCH_SIZE` rows can stop it.
+    """
+    inbox = find_row(Inbox, user_id) or Inbox(user_id=user_id)
+    up_to = min(up_to, inbox.newest_id)
+    if up_to <= inbox.read_up_to:
+        return inbox.num_unread
+    seen_rows = _select_shown(user_id).filter(id__gt=inbox.read_up_to, id__lte=up_to)
+    if not seen_rows.filter(chat_id__gt=NO_CHAT, marked_read=False).exists():
+        return mark_read(user_id=user_id, up_to=up_to)
+    unread = count_unread([user_id]).get(user_id)
+    if unread and unread.total == unread.messages:  # a repeated page view ends here
+        return unread.total
+
+    ids = lists.list_newest_ids(user_id, after=inbox.read_up_to, up_to=up_to, limit=BATCH_SIZE)
+    unread_rows = read_rows(Notification.objects.filter(id__in=ids, marked_read=False))
+    position = min((row.id - 1 for row in unread_rows if row.chat_id), default=up_to)
+    num_unread = mark_read(user_id=user_id, up_to=position)
+    later_ids = [row.id for row in unread_rows if row.id > position and not row.chat_id]
+    return mark_each_read(user_id=user_id, ids=later_ids) if later_ids else num_unread
 
 
 def mark_each_read(*, user_id: int, ids: Collection[int]) -> int:

@@ -168,3 +168,17 @@ def test_the_settings_page_opens_while_accounts_is_down(alice, client, accounts_
 
     assert page.status_code == 200
     assert "Update e-mails" not in page.text
+
+
+def test_the_notifications_page_keeps_the_mail_about_a_message(alice, bob, client, drain, wait):
+    Person(bob).post("@alice Tea?", visibility="mentioned")
+    drain()
+    Person(bob).follow(Person(alice))
+    Person(bob).post("@alice hi")
+    drain()
+    client.post("/login", {"email": alice.email, "password": PASSWORD})
+
+    assert "followed you" in client.get("/notifications").text
+
+    assert client.get("/notifications/unread").json() == {"unread": 0}
+    assert wait(minutes=16) == [MESSAGES]
