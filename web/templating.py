@@ -83,6 +83,7 @@ def environment(**options: Any) -> Environment:
         "frame_ratio": gallery.frame_ratio,
         "handle": handle,
         "icon": icon,
+        "length_label": gallery.length_label,
         "link": external_link,
         "linked": render_text,
         "may_be_cut": may_be_cut,

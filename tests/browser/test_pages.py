@@ -29,7 +29,7 @@ SIGNED_IN = [
     "/home", "/explore", "/explore?q=bread", "/notifications", "/bookmarks", "/compose", "{thread}",
     "/drafts", "/drafts/scheduled",
     "/messages", "/messages/new", "/messages/@bob",
-    "/@bob/replies", "/likes", "/tags", "/t/{id}/folder", "/t/{id}/detach",
+    "/@bob/replies", "/@bob/media", "/likes", "/tags", "/t/{id}/folder", "/t/{id}/detach",
     "{thread}/likes", "{thread}/quotes", "{thread}/history", "{thread}/edit", "{thread}/delete",
     "/@bob", "/@bob/mute", "/@bob/note", "/@alice/followers", "/requests",
     "/lists", "/settings/filters", "/settings/notifications/filter", "/notifications/requests",

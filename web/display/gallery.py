@@ -1,5 +1,6 @@
 """Template filters for a tweet's attachments."""
 
+import math
 from string import ascii_lowercase, ascii_uppercase, digits
 
 from operations.json_types import Attachment, Tweet
@@ -8,7 +9,7 @@ _NOUNS = {"gif": "GIF", "video": "Video"}
 # https://github.com/woltapp/blurhash/blob/master/Algorithm.md
 _BASE83 = f"{digits}{ascii_uppercase}{ascii_lowercase}#$%*+,-.:;=?@[]^_{{|}}~"
 # A single attachment is cropped if its ratio of width to height is outside this range.
-_MIN_ASPECT_RATIO, _MAX_ASPECT_RATIO = 0.8, 3.0
+_MIN_ASPECT_RATIO, _MAX_ASPECT_RATIO = 0.75, 3.0
 # If an image's long side exceeds its short side by more than this factor, its preview has too few
 # pixels for a card, so the full image is used.
 _MAX_PREVIEW_RATIO = 2
@@ -16,6 +17,12 @@ _MAX_PREVIEW_RATIO = 2
 
 def kind_label(attachment: Attachment) -> str:
     return _NOUNS.get(attachment["kind"], "Picture")
+
+
+def length_label(attachment: Attachment) -> str:
+    """Returns a video's duration, such as "1:05", or "GIF"."""
+    minutes, seconds = divmod(math.ceil(attachment["duration"] or 0), 60)
+    return "GIF" if attachment["kind"] == "gif" else f"{minutes}:{seconds:02}"
 
 
 def describe_media(tweet: Tweet) -> str:

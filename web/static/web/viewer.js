@@ -1,7 +1,8 @@
-// The viewer shows a tweet's images in the dialog.
-// They are in a scrolling row, so the browser handles swiping and zooming.
+// The viewer shows a tweet's images in the dialog, above its text and its buttons.
+// The images are in a scrolling row, so the browser handles swiping and zooming.
 import { closeDialog, showDialog } from "./dialog.js";
 import { renewCard } from "./gallery.js";
+import { showTimes } from "./times.js";
 
 const VIEWER_HTML = `<div class="viewer">
   <header>
@@ -37,7 +38,40 @@ function isOutsideImage({ target: image, offsetX, offsetY }) {
     || Math.abs(2 * offsetY - image.height) > image.naturalHeight * scale;
 }
 
+// Resolves to undefined if the tweet is gone, or the browser is offline.
+async function fetchCard(id) {
+  const response = await fetch(`/t/${id}`, { headers: { "HX-Request": "true" } }).catch(() => {});
+  const html = response?.ok && (await response.text().catch(() => {}));
+  if (html) return new DOMParser().parseFromString(html, "text/html").querySelector("article.tweet");
+}
+
+// Copies the author, the text and the buttons from a card. marks.js keeps all copies of the buttons in step.
+function showTweet(viewer, card) {
+  if (!card?.querySelector(":scope > .actions")) return;
+  const [header, content, actions] = ["header", ".content", ".actions"].map((selector) => card.querySelector(selector).cloneNode(true));
+  header.removeAttribute("id");
+  if (content.textContent) content.tabIndex = 0; // a long text scrolls
+  const tweet = createElement("article", { className: "viewer-tweet" });
+  tweet.append(header, content, actions);
+  viewer.append(tweet);
+  showTimes(tweet);
+  window.htmx?.process(tweet);
+}
+
+// A quoted tweet and a tile of a profile's grid have no card on the page, so theirs is fetched.
 export async function openViewer(link) {
+  const id = link.closest("[data-tweet]")?.dataset.tweet;
+  if (!link.matches(".tile")) {
+    const viewer = await showImages(link);
+    return showTweet(viewer, id ? await fetchCard(id) : link.closest(".tweet:not(.bubble)"));
+  }
+  const card = await fetchCard(id);
+  const firstLink = card?.querySelector(".text > .gallery [data-view]");
+  if (firstLink) showTweet(await showImages(firstLink), card);
+  else location.assign(link.href); // the tweet's page shows the error or the warning
+}
+
+async function showImages(link) {
   const links = [...(link.closest(".gallery")?.querySelectorAll("[data-view]") ?? [link])];
   const viewer = (await showDialog(VIEWER_HTML)).firstElementChild;
   const slides = viewer.querySelector(".slides");
@@ -75,4 +109,5 @@ export async function openViewer(link) {
     if (button) goTo(currentIndex + Number(button.dataset.step));
     else if (event.target.matches("img") && event.detail < 2 && isOutsideImage(event)) closeDialog();
   });
+  return viewer;
 }

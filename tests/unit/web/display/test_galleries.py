@@ -30,10 +30,12 @@ def test_the_tab_shows_pictures_around_their_focus(alice: User) -> None:
     [picture] = post(alice).media
 
     html = Client().get("/@alice/media").text
+    cards = Client().get("/@alice").text
 
-    assert f'<a href="{picture.url}" data-view> <img class="x10 y0"' in html
+    assert f'<a href="{picture.url}" data-view> <img class="x10 y0"' in cards
+    assert f'<img class="x10 y0" src="{picture.preview_url}"' in html
     assert "only words" not in html
-    assert "<u>" not in html
+    assert "<u>" not in html + cards
 
 
 @pytest.mark.parametrize("hiding", [{}, {"sensitive": True}, {"content_warning": "Deep"}])
