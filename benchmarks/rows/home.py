@@ -35,7 +35,9 @@ def prepare(testbed: Testbed) -> Comparison:
     if max(map(len, ids_by_reader)) <= PAGE_SIZE:
         raise CheckFailed("no reader has a full page with a reply")
     for page, ids in zip(page_requests, ids_by_reader, strict=True):
-        if re.findall(rb'data-id="(\d+)"', connection.fetch(page).body) != ids:
+        # The site's newest tweets follow a short feed.
+        feed_html = connection.fetch(page).body.partition(b'<section id="others"')[0]
+        if re.findall(rb'data-id="(\d+)"', feed_html) != ids:
             raise CheckFailed("a home page differs from its feed")
     first_markers = [b'data-id="%b"' % ids[0] for ids in ids_by_reader]
 
