@@ -18,8 +18,10 @@ from notifications.selectors import count_unread, read_rows
 from notifications.services.requests import dismiss_all_requests
 from notifications.services.writing import Changes
 
-# The number of notifications that one transaction drops, or marks one by one.
+# The number of notifications that one transaction drops.
 BATCH_SIZE = 1000
+# The number of notifications by which an unread message can hold the read position back.
+MAX_LAG = 100
 
 
 def mark_read(*, user_id: int, up_to: int) -> int:
@@ -48,7 +50,7 @@ def mark_read_outside_chats(*, user_id: int, up_to: int) -> int:
     """Works like `mark_read`, but leaves the notifications of direct messages unread.
 
     The read position stops before the oldest unread message, and the notifications after it are
-    marked one by one. To bound that work, only the newest `BATCH_SIZE` rows can stop it.
+    marked one by one. To bound that work, only the newest `MAX_LAG` rows can stop it.
     """
     inbox = find_row(Inbox, user_id) or Inbox(user_id=user_id)
     up_to = min(up_to, inbox.newest_id)
@@ -61,7 +63,7 @@ def mark_read_outside_chats(*, user_id: int, up_to: int) -> int:
     if unread and unread.total == unread.messages:  # a repeated page view ends here
         return unread.total
 
-    ids = lists.list_newest_ids(user_id, after=inbox.read_up_to, up_to=up_to, limit=BATCH_SIZE)
+    ids = lists.list_newest_ids(user_id, after=inbox.read_up_to, up_to=up_to, limit=MAX_LAG)
     unread_rows = read_rows(Notification.objects.filter(id__in=ids, marked_read=False))
     position = min((row.id - 1 for row in unread_rows if row.chat_id), default=up_to)
     num_unread = mark_read(user_id=user_id, up_to=position)

@@ -53,7 +53,7 @@ def test_the_position_moves_on_when_the_message_is_read(alice, as_alice, receive
 
 
 def test_a_message_far_behind_does_not_hold_the_position_back(as_alice, receive, monkeypatch):
-    monkeypatch.setattr(recipients, "BATCH_SIZE", 2)
+    monkeypatch.setattr(recipients, "MAX_LAG", 2)
     *_, new_message, seen = receive("old message", "one", "two", "new message", "seen")
 
     assert mark(as_alice, seen) == [new_message]
