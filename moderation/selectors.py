@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from django.db.models import Count, F, Max, Prefetch, Q, QuerySet
+from django.db.models import Count, Exists, F, Max, OuterRef, Prefetch, Q, QuerySet
 
 from common.http.pagination import Page, cut_page
 from common.ids import MAX_ID, created_at
@@ -18,6 +18,7 @@ from moderation.models import (
     Action,
     Case,
     Kind,
+    LogEntry,
     Report,
     ReportedMedia,
     Snapshot,
@@ -51,12 +52,22 @@ class Evidence:
 SNAPSHOT_FIELDS = ("tweet_id", "text", "is_message", "pictures", "posted_at", "context")
 
 
+def select_actions(user_id: int) -> QuerySet[Action]:
+    """Selects the actions against the user, each with `has_reason`.
+
+    The admin's lists of users, tweets and media ask for no reason, so their actions keep the
+    default. Only these actions share their id with a log entry: see `services.recording`.
+    """
+    entry = LogEntry.objects.filter(id=OuterRef("id"))
+    return Action.objects.filter(case=user_id).annotate(has_reason=~Exists(entry))
+
+
 def actions_visible_to(user_id: int) -> QuerySet[Action]:
     """Selects the actions that the user may read.
 
     Dismissals are excluded, because they would reveal that the user was reported.
     """
-    return Action.objects.filter(case=user_id).exclude(kind=Kind.DISMISS)
+    return select_actions(user_id).exclude(kind=Kind.DISMISS)
 
 
 def list_actions(user_id: int, *, cursor: int | None, limit: int) -> Page[Action]:

@@ -77,6 +77,7 @@ ACTION = (
         "warn, sensitive, limit, suspend, remove, remove_media or remove_preview",
     ),
     Field("reason", TEXT, "spam", "as in a report"),
+    Field("has_reason", FLAG, True, "false if the moderator chose none; `reason` is then `other`"),
     Field("explanation", TEXT_OR_EMPTY, "Please post each link once.", "by the moderator"),
     Field("tweet_ids", _IDS, ["923456789012345678"]),
     Field("created_at", TIME, "2026-11-23T08:00:00.000Z"),

@@ -3,7 +3,7 @@
 from typing import Any
 
 from django.contrib import messages
-from django.db.models import BooleanField, ExpressionWrapper, F
+from django.db.models import BooleanField, ExpressionWrapper, F, Q
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.text import capfirst
@@ -11,7 +11,7 @@ from django.utils.text import capfirst
 from common.errors import Invalid, ServiceError
 from common.ids import new_id, parse_id
 from grpc_services.clients import enforcement
-from moderation import permissions
+from moderation import permissions, selectors
 from moderation.admin.evidence import read_evidence
 from moderation.admin.forms import AppealForm, DecisionForm, NoteForm, moderator_of
 from moderation.models import MAX_TEXT_LENGTH, OPEN_APPEAL, REMOVAL_KINDS, Action, Case, Kind
@@ -61,7 +61,7 @@ def respond(request: HttpRequest, object_id: str, context: dict[str, Any]) -> Ht
 
 def _suggest_reason(case: Case) -> str:
     """Returns the open reports' most common reason, or else the last action's reason, if any."""
-    actions = case.actions.exclude(kind=Kind.DISMISS).order_by("-id")
+    actions = selectors.actions_visible_to(case.id).filter(Q(has_reason=True)).order_by("-id")
     return case.main_reason or actions.values_list("reason", flat=True).first() or ""
 
 
@@ -122,7 +122,9 @@ def _build_context(request: HttpRequest, case: Case, selected_ids: list[int]) ->
             with_messages=knows_reporters,  # a reported direct message reveals its reporter
             with_recent=request.user.has_perm("tweets.view_tweet"),
         ),
-        "actions": list(case.actions.order_by(appeals_first, "-id")[:_MAX_ROWS]),
+        "actions": list(
+            selectors.select_actions(case.id).order_by(appeals_first, "-id")[:_MAX_ROWS]
+        ),
         "final": REMOVAL_KINDS,
     }
     if not knows_reporters:

@@ -61,6 +61,7 @@ def _log_once(event: TrendModerated | DomainsModerated, detail: str) -> None:
 
 
 def _write_actions(case: Case, event: StaffActed) -> None:
+    """Gives an action the id of its log entry, which tells readers that it has no reason."""
     if event.kind != "restore":
         values: dict[str, object] = {"moderator": event.moderator, "kind": event.kind}
         texts = dict(zip(map(str, event.subject_ids), event.texts, strict=False))
