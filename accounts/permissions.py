@@ -353,12 +353,7 @@ def manage(*, by_superuser: bool, target_is_staff: bool) -> Decision:
 
 
 @Rule
-def rename(*, was_shared: bool, days_to_wait: int) -> Decision:
-    """Other servers know an account by its name, and would take a renamed one for a stranger."""
-    if was_shared:
-        return Invalid.of_field(
-            "username", "cannot change, because the account has been shared with other servers"
-        )
+def rename(*, days_to_wait: int) -> Decision:
     problem = (
         f"was changed recently, and can change again in {days_to_wait} day{pluralize(days_to_wait)}"
     )

@@ -61,7 +61,8 @@ class UserForm(forms.ModelForm):  # type: ignore[type-arg]
     new_username = forms.CharField(
         required=False,
         initial="",
-        help_text="The present name then leads nowhere, and nobody can take it.",
+        help_text="The present name then leads nowhere, and nobody can take it. If the account is "
+        "shared with other servers, some of them keep showing that name.",
     )
     revoke_former_names = forms.BooleanField(
         required=False, initial=False, help_text="They stop leading to this account."
@@ -88,7 +89,6 @@ class UserForm(forms.ModelForm):  # type: ignore[type-arg]
         if username := self.cleaned_data["new_username"]:
             try:
                 validate(UsernameBody, {"username": username})
-                renaming.check_may_rename(self.instance, by_staff=True)
                 renaming.check_free(username, user_id=self.instance.id, by_staff=True)
             except (ValidationError, ServiceError) as error:
                 raise forms.ValidationError(str(to_service_error(error))) from None

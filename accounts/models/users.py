@@ -96,7 +96,7 @@ class User(AbstractBaseUser, PermissionsMixin):
     # Null until the user has decided on sharing, then `NOT_SHARING` or the id at which sharing
     # began. Read it through `has_decided_on_sharing`, `is_sharing` and `sharing_start_id`.
     federates_from = models.BigIntegerField(null=True, blank=True)
-    # true if the user has declined to share, and never has shared
+    # Only processes of version 0.5.0 use this column, and they may run beside this code.
     has_never_shared = models.BooleanField(default=False, db_default=False)
     # free text; if it is empty, the username is shown
     display_name = models.CharField(max_length=50, blank=True)
@@ -263,11 +263,6 @@ class User(AbstractBaseUser, PermissionsMixin):
     def sharing_start_id(self) -> int:
         """Only tweets with a greater id go to other servers. It is 0 unless `is_sharing`."""
         return self.federates_from or NOT_SHARING
-
-    @property
-    def was_shared(self) -> bool:
-        """Whether other servers may know the account."""
-        return self.has_decided_on_sharing and not self.has_never_shared
 
     @property
     def public_name(self) -> str:

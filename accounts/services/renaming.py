@@ -52,7 +52,6 @@ def rename_by_staff(*, user_id: int, username: str, moderator: str) -> None:
     with atomic("accounts"):
         user = User.objects.local().lock(user_id).get(user_id)
         if user and user.username != username:
-            check_may_rename(user, by_staff=True)
             _rename(user, username, by_staff=True)
             _log("rename", user_id, moderator)
 
@@ -71,11 +70,11 @@ def _log(kind: str, user_id: int, moderator: str) -> None:
     outbox.publish(event, service="accounts")
 
 
-def check_may_rename(user: User, *, by_staff: bool = False) -> None:
+def check_may_rename(user: User) -> None:
     days = 0
-    if user.renamed_at and not by_staff:
+    if user.renamed_at:
         days = math.ceil((user.renamed_at + RENAMING_PAUSE - timezone.now()) / timedelta(days=1))
-    permissions.rename.check(was_shared=user.was_shared, days_to_wait=days)
+    permissions.rename.check(days_to_wait=days)
 
 
 def check_free(username: str, *, user_id: int, by_staff: bool) -> None:

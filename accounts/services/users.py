@@ -57,7 +57,6 @@ def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Pr
                 columns["federates_from"] = NOT_SHARING
             else:
                 columns["federates_from"] = user.sharing_start_id if user.is_sharing else new_id()
-            columns["has_never_shared"] = not (federates or user.was_shared)
         changed_names = {name for name in columns if getattr(user, name) != columns[name]}
         inputs: Mapping[str, Any] = changes
         new_values = {

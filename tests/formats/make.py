@@ -151,7 +151,7 @@ def _write_and_read(format: int, checkout: Checkout, servers: Servers, data: Pat
         if format >= 3:
             writing_3.appeal(site)
 
-    # The site begins to federate only now. An account that joins later can never be renamed.
+    # The site begins to federate only now. Version 0.5.0 renames no account that joins later.
     checkout.environment |= variables_of(format)
     if format >= 4:
         # Earlier tweets link to example.com, so their events must be done before previews are on.

@@ -27,9 +27,8 @@ accounts.edit_profile        account=active by_staff=yes              allowed
 accounts.edit_profile        account=suspended by_staff=no            not_authenticated
 accounts.edit_profile        account=suspended by_staff=yes           allowed
 accounts.edit_profile        account=none by_staff=yes                not_authenticated
-accounts.rename              was_shared=no days_to_wait=0             allowed
-accounts.rename              was_shared=no days_to_wait=1             invalid
-accounts.rename              was_shared=yes days_to_wait=0            invalid
+accounts.rename              days_to_wait=0                           allowed
+accounts.rename              days_to_wait=1                           invalid
 accounts.confirm             password_is_right=yes                    allowed
 accounts.confirm             password_is_right=no                     forbidden
 

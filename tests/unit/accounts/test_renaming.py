@@ -101,14 +101,12 @@ def test_one_waits_a_month_holds_five_names_and_can_take_one_back(alice):
     assert rename(alice, "alice").status_code == 200
 
 
-@pytest.mark.parametrize(
-    ("choices", "status"), [([False], 200), ([False, True], 422), ([True, False, False], 422)]
-)
-def test_an_account_that_was_ever_shared_keeps_its_name(alice, settings, choices, status):
+@pytest.mark.parametrize("choices", [[False], [False, True], [True, False, False]])
+def test_sharing_with_other_servers_does_not_fix_the_name(alice, settings, choices):
     settings.FEDERATES = True
     for choice in choices:
         services.update_profile(user_id=alice.id, federates=choice)
-    assert rename(alice, "alicia").status_code == status
+    assert rename(alice, "alicia").status_code == 200
 
 
 def test_a_renamed_demo_account_is_still_recognized(alice):
