@@ -16,6 +16,10 @@ from common.text import markdown
 
 
 class AnnouncementForm(forms.ModelForm):  # type: ignore[type-arg]
+    show_again = forms.BooleanField(
+        required=False, help_text="Users who have dismissed it see it on Home again."
+    )
+
     class Meta:
         field_classes: ClassVar = {
             "text": MultilineField,
@@ -23,7 +27,8 @@ class AnnouncementForm(forms.ModelForm):  # type: ignore[type-arg]
             "ends_at": DateTimePickerField,
         }
         help_texts: ClassVar = {
-            "text": f"Each user sees it on Home until they dismiss it. {markdown.HELP_TEXT}",
+            "text": "Each user sees it on Home until they dismiss it. "
+            f"You can use @names and #hashtags. {markdown.HELP_TEXT}",
             "starts_at": "In UTC.",
             "ends_at": "In UTC. Without an end, it stays until you delete it.",
         }
@@ -46,6 +51,16 @@ class AnnouncementAdmin(ProfileInvalidatingAdmin):
         if announcement.starts_at > now:
             return "scheduled"
         return "ended" if announcement.ends_at and announcement.ends_at <= now else "current"
+
+    def get_fields(self, request: HttpRequest, obj: Announcement | None = None) -> Any:
+        fields = ("text", "starts_at", "ends_at")
+        is_editing = obj and self.has_change_permission(request, obj)
+        return (*fields, "show_again") if is_editing else fields
+
+    def save_model(self, request: HttpRequest, obj: Announcement, form: Any, change: bool) -> None:
+        super().save_model(request, obj, form, change)
+        if form.cleaned_data["show_again"]:
+            services.show_announcement_again(obj.id)
 
     def get_deleted_objects(self, objs: Any, request: HttpRequest) -> Any:
         """Lists only the announcements. Django would load and list every user's read mark."""

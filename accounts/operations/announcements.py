@@ -31,7 +31,8 @@ def list_announcements(caller: SignedIn) -> Json:
     The list has the newest 20, including those that you have read.
     """
     rows = selectors.list_announcements(caller.viewer_id)
-    return {"announcements": [_serialize(announcement, is_read) for announcement, is_read in rows]}
+    usernames = selectors.find_mentioned_names(row for row, _ in rows)
+    return {"announcements": [_serialize(row, is_read, usernames) for row, is_read in rows]}
 
 
 @operation("POST /users/me/announcements/{announcement_id}/read", scope="write")
@@ -45,11 +46,11 @@ def mark_announcement_read(caller: SignedIn, announcement_id: str) -> None:
     )
 
 
-def _serialize(announcement: Announcement, is_read: bool) -> Json:
+def _serialize(announcement: Announcement, is_read: bool, usernames: frozenset[str]) -> Json:
     return {
         "id": str(announcement.id),
         "text": announcement.text,
-        "html": markdown.render(announcement.text),
+        "html": markdown.render_with_entities(announcement.text, usernames),
         "starts_at": format_time(announcement.starts_at),
         "ends_at": announcement.ends_at and format_time(announcement.ends_at),
         "updated_at": format_time(announcement.updated_at),

@@ -1,6 +1,6 @@
 """Read queries of the accounts service. Their number does not grow with the batch or page size."""
 
-from accounts.selectors.announcements import list_announcements
+from accounts.selectors.announcements import find_mentioned_names, list_announcements
 from accounts.selectors.auth.apps import get_grant, select_grants
 from accounts.selectors.auth.factors import (
     admin_needs_factor,

@@ -2,7 +2,11 @@
 
 from accounts.services.admission import is_valid_invitation, withdraw_unauthorized_invitations
 from accounts.services.alerts import alert_of_cases, send_alerts
-from accounts.services.announcements import delete_announcement, mark_announcement_read
+from accounts.services.announcements import (
+    delete_announcement,
+    mark_announcement_read,
+    show_announcement_again,
+)
 from accounts.services.auth.apps import (
     create_grant,
     open_app_session,

@@ -1,4 +1,4 @@
-"""Marks announcements as read, and deletes them with their marks."""
+"""Marks announcements as read or unread, and deletes them with their marks."""
 
 from accounts import permissions
 from accounts.models import Announcement, AnnouncementRead, User
@@ -16,6 +16,10 @@ def mark_announcement_read(*, user_id: int, announcement_id: int) -> None:
             raise no_such("announcement")
         mark = AnnouncementRead(user_id=user_id, announcement_id=announcement_id)
         AnnouncementRead.objects.bulk_create([mark], ignore_conflicts=True)
+
+
+def show_announcement_again(announcement_id: int) -> None:
+    AnnouncementRead.objects.filter(announcement_id=announcement_id).delete()
 
 
 def delete_announcement(announcement_id: int) -> None:

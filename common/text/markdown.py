@@ -1,12 +1,18 @@
 """Renders the Markdown of site pages and announcements. HTML in it stays text."""
 
 import re
-from functools import lru_cache
+from collections.abc import Callable, Iterator
+from functools import lru_cache, partial
+from urllib.parse import quote
 
+from django.utils.html import format_html
 from jinja2.utils import urlize
 from markdown_it import MarkdownIt
 from markdown_it.rules_inline import StateInline
 from markdown_it.token import Token
+
+from common.text.hashtags import find_hashtags
+from common.text.mentions import find_mentions
 
 HELP_TEXT = (
     "Markdown: # Heading, - list item, **bold**, *italic*, [name](https://example.com). "
@@ -44,6 +50,28 @@ _parser.inline.ruler.after("text", "bare_url", _keep_bare_url)
 @lru_cache(_MAX_MEMOIZED)
 def render(text: str) -> str:
     """Returns safe HTML. The highest heading becomes an `h2`, because the page has the `h1`."""
+    return _render(text, urlize)
+
+
+@lru_cache(_MAX_MEMOIZED)
+def render_with_entities(text: str, usernames: frozenset[str]) -> str:
+    """Works like `render`, and also links hashtags and mentions of these lower-case usernames."""
+    return _render(text, partial(_link_entities, usernames=usernames))
+
+
+@lru_cache(_MAX_MEMOIZED)
+def find_usernames(text: str) -> frozenset[str]:
+    """Returns the lower-case names that the text mentions outside links and code."""
+    return frozenset(
+        token.content[start + 1 : end].lower()
+        for block in _parser.parse(text)
+        for token in _iterate_unlinked_text(block)
+        for start, end in find_mentions(token.content)
+    )
+
+
+def _render(text: str, render_text: Callable[[str], str]) -> str:
+    """Passes each piece of plain text to `render_text`, which must escape it."""
     tokens = _parser.parse(text)
     top_level = min(
         (int(token.tag[1]) for token in tokens if token.type == "heading_open"), default=1
@@ -53,7 +81,8 @@ def render(text: str) -> str:
             token.tag = f"h{min(int(token.tag[1]) - top_level + 2, 6)}"
         if token.level == 0 and token.type.endswith("_open"):
             token.attrSet("dir", "auto")
-        _link_bare_urls(token.children or [])
+        for child in _iterate_unlinked_text(token):
+            child.type, child.content = "html_inline", render_text(child.content)
     return str(_parser.renderer.render(tokens, _parser.options, {})).strip()
 
 
@@ -75,13 +104,28 @@ def list_rules(text: str) -> tuple[str, ...]:
     return tuple("\n".join(lines) for lines in items if lines) or tuple(paragraphs)
 
 
-def _link_bare_urls(inline_tokens: list[Token]) -> None:
+def _iterate_unlinked_text(block: Token) -> Iterator[Token]:
     link_depth = 0
-    for token in inline_tokens:
+    for token in block.children or ():
         if token.tag == "a":
             link_depth += token.nesting
         elif token.type == "text" and not link_depth:
-            token.type, token.content = "html_inline", urlize(token.content)  # escapes the text
+            yield token
+
+
+def _link_entities(text: str, usernames: frozenset[str]) -> str:
+    links = [(start, end, "/tags/") for start, end in find_hashtags(text)]
+    for start, end in find_mentions(text):
+        if text[start + 1 : end].lower() in usernames:
+            links.append((start, end, "/@"))
+
+    pieces, position = [], 0
+    for start, end, prefix in sorted(links):
+        url = prefix + quote(text[start + 1 : end], safe="")
+        pieces.append(urlize(text[position:start]))
+        pieces.append(format_html('<a href="{}" dir="auto">{}</a>', url, text[start:end]))
+        position = end
+    return "".join(pieces) + urlize(text[position:])
 
 
 def _to_plain_text(inline_tokens: list[Token]) -> str:

@@ -5,6 +5,7 @@ from datetime import timedelta
 import pytest
 from django.test import Client
 from django.utils import timezone
+from selectolax.lexbor import LexborHTMLParser
 
 from accounts import services
 from accounts.models import Announcement, AnnouncementRead, User
@@ -100,3 +101,50 @@ def test_bad_input_names_its_field(field: str, value: str, superuser: Client) ->
 
     assert list(response.context["adminform"].errors) == [field]
     assert not Announcement.objects.exists()
+
+
+def test_a_corrected_one_can_be_shown_again(
+    announcement: Announcement, alice: User, visit: Visit, superuser: Client
+) -> None:
+    client, other = visit(alice), Announcement.objects.create(text="Regatta")
+    client.post(f"/announcements/{announcement.id}/dismiss")
+    client.post(f"/announcements/{other.id}/dismiss")
+    form = {"text": "Row on Saturday", "starts_at": "2020-01-01T10:00", "show_again": "on"}
+
+    superuser.post(f"{ADMIN}{announcement.id}/change/", form)
+
+    assert "Row on Saturday" in client.get("/home").text
+    assert "Regatta" not in client.get("/home").text
+    assert "show_again" not in superuser.get(f"{ADMIN}add/").text
+
+
+@pytest.mark.parametrize(
+    ("text", "targets"),
+    [
+        ("Ask @Alice.", ["/@Alice"]),
+        ("#regatta with **@alice** <b>", ["/tags/regatta", "/@alice"]),
+        ("#Größe", ["/tags/Gr%C3%B6%C3%9Fe"]),
+        ("@nobody is #1", []),
+        ("`@alice #code`", []),
+        ("[@alice #tag](/about)", ["/about"]),
+        ("https://example.com/@alice/#top", ["https://example.com/@alice/#top"]),
+        ("bob@alice.org", ["mailto:bob@alice.org"]),
+    ],
+)
+def test_names_and_hashtags_become_links(
+    alice: User, visit: Visit, text: str, targets: list[str]
+) -> None:
+    Announcement.objects.create(text=text)
+
+    page = LexborHTMLParser(visit(alice).get("/home").text)
+
+    assert [link.attributes["href"] for link in page.css(".announcement .prose a")] == targets
+    assert not page.css(".announcement .prose b")
+
+
+def test_an_app_gets_absolute_links(alice: User) -> None:
+    Announcement.objects.create(text="@alice #regatta")
+
+    [announcement] = app_of(alice).get("announcements")
+
+    assert announcement["content"].count('href="http') == 2
