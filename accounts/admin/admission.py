@@ -1,6 +1,7 @@
 """Admin pages for account applications, invitations and refused e-mail domains."""
 
 from collections.abc import Callable
+from datetime import datetime
 from functools import partial
 from typing import Any
 
@@ -11,6 +12,7 @@ from django.db.models import DateTimeField, Model, QuerySet
 from django.http import HttpRequest
 from django.utils import timezone
 from django.utils.html import format_html
+from django.utils.translation import ngettext
 
 from accounts import permissions, services
 from accounts.models import Application, Invitation, RefusedDomain, User
@@ -95,6 +97,24 @@ class AdmissionAdmin(LargeTableAdmin):
         return action in self.staff_may and request.user.has_perm(APPROVE_PERMISSION)
 
 
+def warn_of_withdrawn_invitations(request: HttpRequest, count: int) -> None:
+    if count:
+        text = ngettext(
+            "%d open invitation was withdrawn, because its maker may no longer invite.",
+            "%d open invitations were withdrawn, because their makers may no longer invite.",
+            count,
+        )
+        messages.warning(request, f"{text % count} People who have not joined yet need a new link.")
+
+
+class FutureTimeField(DateTimePickerField):
+    def validate(self, value: datetime | None) -> None:
+        super().validate(value)
+        now = timezone.now()
+        if value and value <= now:
+            raise forms.ValidationError(f"Choose a time in the future. It is now {now:%H:%M} UTC.")
+
+
 @admin.register(Invitation)
 class InvitationAdmin(AdmissionAdmin):
     staff_may = permissions.STAFF_MAY["invitation"]
@@ -102,7 +122,7 @@ class InvitationAdmin(AdmissionAdmin):
     list_display_links = None
     fields = ("note", "max_uses", "expires_at")
     formfield_overrides = {  # noqa: RUF012 Django declares it as an instance variable
-        DateTimeField: {"form_class": DateTimePickerField}
+        DateTimeField: {"form_class": FutureTimeField}
     }
 
     class Media:

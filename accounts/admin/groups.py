@@ -9,6 +9,7 @@ from django.db.models import QuerySet
 from django.http import HttpRequest
 
 from accounts import services
+from accounts.admin.admission import warn_of_withdrawn_invitations
 from common.database.transactions import atomic
 
 admin.site.unregister(Group)
@@ -18,13 +19,13 @@ admin.site.unregister(Group)
 class GroupAdmin(auth_admin.GroupAdmin):
     def save_related(self, request: HttpRequest, form: Any, formsets: Any, change: bool) -> None:
         super().save_related(request, form, formsets, change)
-        services.withdraw_unauthorized_invitations()
+        warn_of_withdrawn_invitations(request, services.withdraw_unauthorized_invitations())
 
     def delete_model(self, request: HttpRequest, obj: Group) -> None:
         super().delete_model(request, obj)
-        services.withdraw_unauthorized_invitations()
+        warn_of_withdrawn_invitations(request, services.withdraw_unauthorized_invitations())
 
     def delete_queryset(self, request: HttpRequest, queryset: QuerySet[Group]) -> None:
         with atomic("accounts"):
             super().delete_queryset(request, queryset)
-            services.withdraw_unauthorized_invitations()
+            warn_of_withdrawn_invitations(request, services.withdraw_unauthorized_invitations())

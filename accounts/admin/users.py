@@ -16,9 +16,11 @@ from django.forms import ModelForm, ModelMultipleChoiceField
 from django.http import HttpRequest
 
 from accounts import permissions, selectors, services
+from accounts.admin.admission import warn_of_withdrawn_invitations
+from accounts.selectors.invitations import is_open
 from accounts.admin.factor_reset import reset_factors
 from accounts.admin.user_form import CUSTOM_FIELD_ROWS, PROFILE_FIELDS, UserForm
-from accounts.models import Follow, FormerUsername, User, UserQuerySet
+from accounts.models import Follow, FormerUsername, Invitation, User, UserQuerySet
 from accounts.profiles import load_fields
 from accounts.services import renaming
 from common.admin import LargeTableAdmin, format_admin_time
@@ -212,7 +214,7 @@ class UserAdmin(LargeTableAdmin):
         if "groups" in form.changed_data:
             self._save_groups(request, form)
         if any(name in form.changed_data for name in _PRIVILEGES):
-            services.withdraw_unauthorized_invitations()
+            warn_of_withdrawn_invitations(request, services.withdraw_unauthorized_invitations())
 
     def _save_groups(self, request: HttpRequest, form: "ModelForm[User]") -> None:
         """Adds and removes the changed groups only: others may change while the form is open."""
@@ -229,7 +231,11 @@ class UserAdmin(LargeTableAdmin):
 
     @admin.action(description="Suspend the selected users", permissions=["change"])
     def suspend(self, request: HttpRequest, queryset: QuerySet[User]) -> None:
+        usernames = list(queryset.values_list("username", flat=True))
+        invitations = Invitation.objects.filter(is_open(), created_by__in=usernames)
+        num_before = invitations.count()
         self._apply_to_users(request, queryset, services.suspend, "suspended")
+        warn_of_withdrawn_invitations(request, num_before - invitations.count())
 
     @admin.action(description="Restore the selected users", permissions=["change"])
     def restore(self, request: HttpRequest, queryset: QuerySet[User]) -> None:

@@ -1,10 +1,9 @@
 """Checks invitations and e-mail domains."""
 
 from django.db.models import F, QuerySet
-from django.utils import timezone
 
 from accounts.models import Invitation, RefusedDomain, User
-from accounts.selectors.invitations import is_unauthorized
+from accounts.selectors.invitations import is_open, is_unauthorized
 from common.errors import Invalid
 
 
@@ -29,12 +28,16 @@ def withdraw_invitations(user: User) -> None:
     Invitation.objects.filter(created_by=user.username).delete()
 
 
-def withdraw_unauthorized_invitations() -> None:
+def withdraw_unauthorized_invitations() -> int:
     """Deletes the invitations of users who have lost the right to invite.
 
     Otherwise the invitations would become valid again if their creator regained that right.
+    Returns the number of those that were still open.
     """
-    Invitation.objects.filter(is_unauthorized()).delete()
+    invitations = Invitation.objects.filter(is_unauthorized())
+    num_open = invitations.filter(is_open()).count()
+    invitations.delete()
+    return num_open
 
 
 def check_domain(email: str) -> None:
@@ -50,7 +53,7 @@ def _usable(code: str) -> QuerySet[Invitation]:
     It also checks the creator, because an operator can change privileges outside the admin.
     """
     invitation = Invitation.objects.filter(code=code).exclude(is_unauthorized())
-    return invitation.filter(expires_at__gt=timezone.now(), num_uses__lt=F("max_uses"))
+    return invitation.filter(is_open())
 
 
 def _invalid_invitation_error() -> Invalid:

@@ -8,6 +8,7 @@ from functools import partial
 from typing import Any
 
 from django.conf import settings
+from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
@@ -31,7 +32,7 @@ from web.pages.decorators import page, signed_in
 from web.pages.redirects import find_return_url
 from web.pages.rendering import count_moderation_queue, is_partial, render_page
 from web.pages.submitting import handle_form
-from web.visitors import Request, remember_roles
+from web.visitors import Request, remember_roles, was_moderator
 
 _SUSPENDED_URL = "/suspended"
 _COOKIE = "suspension"
@@ -190,18 +191,28 @@ def decisions(request: Request) -> HttpResponse:
 
 @signed_in
 def queue(request: Request) -> HttpResponse:
-    """Redirects moderators to the Django admin.
+    """Redirects moderators to the Django admin, and former ones to Home, without the link.
 
     Other users get a 404, so that they do not learn the admin's URL.
     """
     account = accounts.get_account()["user"]
-    if not account.get("moderator"):
+    if account.get("moderator"):
+        response = _redirect_to_admin(request, is_administrator=bool(account.get("administrator")))
+    elif was_moderator(request):
+        messages.info(request, "You no longer moderate this site.")
+        response = redirect("/home")
+    else:
         raise NotFound("there is no such page")
+    remember_roles(response, account)
+    return response
+
+
+def _redirect_to_admin(request: Request, *, is_administrator: bool) -> HttpResponse:
     if tweet_id := request.GET.get("tweet"):
         tweet = tweets.get_thread(tweet_id, limit=1)["tweet"]
         case = reverse("admin:moderation_case_change", args=[tweet["user_id"]])
         return redirect(f"{case}?tweet={tweet['id']}")
-    if account.get("administrator"):
+    if is_administrator:
         return redirect("admin:index")
     with suppress(Unavailable):
         waiting = accounts.count_waiting()

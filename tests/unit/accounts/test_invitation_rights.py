@@ -92,3 +92,15 @@ def test_they_admit_nobody_after_a_dismissal_outside_the_admin(
 
     assert not services.is_valid_invitation(invitation.code)
     assert invitation.code not in root.get("/admin/accounts/invitation/").text
+
+
+def test_a_change_to_a_group_says_how_many_it_withdrew(root: Client, group: Group) -> None:
+    page = root.post(f"{GROUPS}{group.pk}/change/", {"name": group.name}, follow=True)
+    assert "1 open invitation was withdrawn" in page.text
+
+
+def test_a_suspension_says_how_many_it_withdrew(root: Client, mona: User) -> None:
+    Invitation.objects.create(created_by="mona")
+    form = {"action": "suspend", "_selected_action": mona.id}
+    page = root.post("/admin/accounts/user/", form, follow=True)
+    assert "2 open invitations were withdrawn" in page.text
