@@ -353,6 +353,14 @@ def manage(*, by_superuser: bool, target_is_staff: bool) -> Decision:
 
 
 @Rule
+def correct_email(*, by_superuser: bool, is_unconfirmed: bool) -> Decision:
+    """Only its owner changes a trusted address, because it can reset the password."""
+    if not by_superuser:
+        return Forbidden("only superusers correct an e-mail address")
+    return is_unconfirmed or Forbidden("this account has no unconfirmed e-mail address")
+
+
+@Rule
 def rename(*, days_to_wait: int) -> Decision:
     problem = (
         f"was changed recently, and can change again in {days_to_wait} day{pluralize(days_to_wait)}"

@@ -3,7 +3,7 @@
 from django.conf import settings
 
 from accounts.auth.tokens import TokenPair
-from accounts.models import EmailState, Login, Passkey, User
+from accounts.models import EmailNotice, EmailState, Login, Passkey, User
 from accounts.selectors import ListedFollow, Person, Suggestion, as_public_user
 from accounts.serializers import FOLLOW
 from common.http.pagination import Page, format_cursor
@@ -32,10 +32,15 @@ def serialize_account(row: User) -> Json:
 
 
 def serialize_email(row: User) -> Json:
+    is_notice_outdated = row.email_state == EmailState.RELEASED or (
+        row.email_notice == EmailNotice.UNSENT and row.has_trusted_email
+    )
+    notice = "" if is_notice_outdated else row.email_notice
     return {
         "email": None if row.email_state == EmailState.RELEASED else row.email,
         "email_state": row.email_state,
         "new_email": row.new_email or None,
+        **({"notice": notice} if notice else {}),
     }
 
 

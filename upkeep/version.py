@@ -7,7 +7,7 @@ formats.
 
 VERSION = "0.6.0.dev0"
 # The first change to the stored data after a release raises this number.
-DATA_FORMAT = 5
+DATA_FORMAT = 6
 
 
 def describe_version() -> str:

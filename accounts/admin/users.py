@@ -17,18 +17,22 @@ from django.http import HttpRequest
 
 from accounts import permissions, selectors, services
 from accounts.admin.admission import warn_of_withdrawn_invitations
-from accounts.selectors.invitations import is_open
+from accounts.admin.email_correction import correct_email
 from accounts.admin.factor_reset import reset_factors
 from accounts.admin.user_form import CUSTOM_FIELD_ROWS, PROFILE_FIELDS, UserForm
 from accounts.models import Follow, FormerUsername, Invitation, User, UserQuerySet
 from accounts.profiles import load_fields
+from accounts.selectors.invitations import is_open
 from accounts.services import renaming
 from common.admin import LargeTableAdmin, format_admin_time
 from common.errors import ServiceError
 from common.ids import parse_id_unless_username
 
 _IDENTITY_FIELDS = ("id", "name", "email", "email_state", "two_factor")
-_ACTIVITY_FIELDS = ("tweets", "followers", "following", "joined", "suspended_at", "last_login")
+_ACTIVITY_FIELDS = (
+    *("tweets", "followers", "following"),
+    *("joined", "invitation", "suspended_at", "last_login"),
+)
 # The fields that control access to the admin and permissions in it.
 _FLAGS = ("is_staff", "is_superuser")
 _PRIVILEGES = (*_FLAGS, "groups")
@@ -71,11 +75,16 @@ class GroupsField(ModelMultipleChoiceField):  # type: ignore[type-arg]
 class UserAdmin(LargeTableAdmin):
     staff_may = permissions.STAFF_MAY["user"]
     form = UserForm
-    list_display = ("name", "email_address", "state", "tweets", "followers", "joined")
+    list_display = (
+        *("name", "display_name", "email_address", "state"),
+        *("tweets", "followers", "joined", "invitation"),
+    )
     list_filter = (StateFilter,)
     search_fields = ("username",)
-    search_help_text = "an id, an e-mail address, or the start of a username"
-    actions = ("suspend", "restore", "trust_email", reset_factors)
+    search_help_text = (
+        "an id, an e-mail address, or the start of a username, first name or last name"
+    )
+    actions = ("suspend", "restore", "trust_email", correct_email, reset_factors)
     fields = (
         *_IDENTITY_FIELDS,
         *("new_username", "former_names", "revoke_former_names"),
@@ -162,6 +171,8 @@ class UserAdmin(LargeTableAdmin):
             return queryset, False
         name = term.removeprefix("@")
         users = queryset.with_username_prefix(name)
+        if not term.startswith("@"):
+            users |= queryset.with_display_name_prefix(term) | queryset.with_words(term)
         for former in FormerUsername.objects.filter(hash=FormerUsername.of(name).hash):
             users |= queryset.filter(id=former.user_id or 0)
         return users, False
@@ -187,6 +198,11 @@ class UserAdmin(LargeTableAdmin):
     def has_reset_factors_permission(self, request: HttpRequest) -> bool:
         return permissions.reset_factors.allows(
             by_superuser=_is_superuser(request), is_own_account=False
+        )
+
+    def has_correct_email_permission(self, request: HttpRequest) -> bool:
+        return permissions.correct_email.allows(
+            by_superuser=_is_superuser(request), is_unconfirmed=True
         )
 
     def save_model(

@@ -17,7 +17,7 @@ from rest_framework_simplejwt.exceptions import TokenError
 from rest_framework_simplejwt.tokens import RefreshToken
 
 from accounts.mail import texts
-from accounts.models import EmailState, User
+from accounts.models import EmailNotice, EmailState, User
 from common.errors import Unauthenticated
 from common.ids import parse_id
 
@@ -54,7 +54,9 @@ def issue(user: User, *, family: str | None = None, jti: str | None = None) -> T
     refresh["username"] = user.username
     refresh["epoch"] = user.session_epoch
     refresh["family"] = family or uuid.uuid4().hex
-    if user.email_state != EmailState.CONFIRMED and texts.can_send():
+    if user.email_notice == EmailNotice.CORRECTED:  # a site without mail shows this notice, too
+        refresh["email_state"] = str(EmailNotice.CORRECTED)
+    elif user.email_state != EmailState.CONFIRMED and texts.can_send():
         refresh["email_state"] = str(user.email_state)  # lets pages show a reminder without a query
     return TokenPair(token=str(refresh.access_token), refresh=str(refresh))
 

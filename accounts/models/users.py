@@ -43,6 +43,13 @@ class EmailState(models.TextChoices):
     RELEASED = "released"
 
 
+class EmailNotice(models.TextChoices):
+    # No confirmation mail was queued when the account was created, or since.
+    UNSENT = "unsent"
+    # An administrator replaced the address, and the user has not acknowledged that yet.
+    CORRECTED = "corrected"
+
+
 class UserManager(BaseUserManager["User"].from_queryset(UserQuerySet)):  # type: ignore[misc]
     def is_taken(self, username: str) -> bool:
         """Returns whether an account has or had this username."""
@@ -83,6 +90,8 @@ class User(AbstractBaseUser, PermissionsMixin):
     email_state = models.CharField(
         max_length=11, choices=EmailState, default="assumed", db_default="assumed"
     )
+    # an `EmailNotice` that the pages show to the user, or empty
+    email_notice = models.TextField(blank=True, default="", db_default="")
     # a pending address, which replaces `email` once it is confirmed; not unique
     new_email = models.EmailField(max_length=254, blank=True, default="", db_default="")
     # Unique ignoring case, and shown as typed. A remote person has `~` and the id instead.
@@ -134,6 +143,8 @@ class User(AbstractBaseUser, PermissionsMixin):
     # changes a reliable order, which timestamps from different hosts cannot do.
     follows_version = models.BigIntegerField(default=0, db_default=0)
     created_at = models.DateTimeField(default=timezone.now)
+    # describes the invitation that admitted the user; a copy, because invitations get deleted
+    invitation = models.TextField(blank=True, default="", db_default="")
     # when staff suspended the account; null while it is active
     suspended_at = models.DateTimeField(null=True, blank=True)
     # true if a `Restriction` keeps the account out of search, trends and public lists

@@ -26,6 +26,7 @@ from accounts.operations.emails import (
     cancel_email_change,
     change_email,
     confirm_email,
+    dismiss_email_notice,
     get_email,
     release_email,
     resend_confirmation,

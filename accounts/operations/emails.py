@@ -66,6 +66,12 @@ def cancel_email_change(caller: SignedIn) -> Json:
     return serialize_email(services.cancel_email_change(user_id=caller.viewer_id))
 
 
+@operation("POST", internal=True)
+def dismiss_email_notice(caller: SignedIn) -> None:
+    """Records that the caller has read the notice about their address."""
+    emails.dismiss_email_notice(user_id=caller.viewer_id)
+
+
 @operation("POST /users/me/email/resend", tag="users")
 def resend_confirmation(caller: SignedIn) -> None:
     """Get a link that confirms my e-mail address.

@@ -5,7 +5,7 @@ from typing import Any
 from django.core.validators import EmailValidator
 from rest_framework import serializers
 
-from accounts.models import MAX_REASON_LENGTH, EmailState, Method
+from accounts.models import MAX_REASON_LENGTH, EmailNotice, EmailState, Method
 from accounts.passwords import normalize_password
 from accounts.usernames import MAX_LENGTH, PLACEHOLDER_DOMAIN, is_reserved, is_username
 from common.http.serializers import (
@@ -206,3 +206,8 @@ class EmailAnswer(serializers.Serializer[Any]):
         EmailState.values, help_text="the site trusts `confirmed` and `assumed` addresses"
     )
     new_email = serializers.CharField(allow_null=True, help_text="waits for its confirmation")
+    notice = serializers.ChoiceField(
+        EmailNotice.values,
+        required=False,
+        help_text="no confirmation link was sent, or an administrator has corrected the address",
+    )

@@ -17,10 +17,15 @@ def check_invitation(code: str) -> None:
         raise _invalid_invitation_error()
 
 
-def use_invitation(code: str) -> None:
-    """Records one use of the invitation. Call it in the transaction that creates the account."""
+def use_invitation(code: str) -> str:
+    """Records one use of the invitation, and returns its description for staff.
+
+    Call it in the transaction that creates the account.
+    """
     if not _usable(code).update(num_uses=F("num_uses") + 1):
         raise _invalid_invitation_error()
+    invitation = Invitation.objects.get(code=code)
+    return f"{invitation}, by @{invitation.created_by}"
 
 
 def withdraw_invitations(user: User) -> None:

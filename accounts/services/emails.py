@@ -9,7 +9,7 @@ from django.db import IntegrityError
 
 from accounts import permissions, selectors
 from accounts.mail import texts
-from accounts.models import EmailState, User
+from accounts.models import EmailNotice, EmailState, QueuedMail, User
 from accounts.services.admission import check_domain
 from accounts.services.auth.revocations import end_all_sessions
 from accounts.services.auth.sessions import (
@@ -22,7 +22,7 @@ from accounts.services.auth.sessions import (
 from accounts.services.mailing import check_mail_rate, queue_mail, warn_owner
 from accounts.usernames import placeholder_email
 from common.database.transactions import atomic, violates_constraint
-from common.errors import Conflict, Invalid, Unauthenticated, Unavailable
+from common.errors import Conflict, Invalid, Unauthenticated, Unavailable, no_such
 
 ALREADY_CONFIRMED_MESSAGE = "was used before, and your address is confirmed"
 
@@ -96,8 +96,8 @@ def confirm_email(current: CurrentSession, *, link: str) -> Session:
         if fingerprint == texts.fingerprint(user.new_email):
             _replace_email(user)
         elif fingerprint == texts.fingerprint(user.email) and _awaits_confirmation(user):
-            user.email_state = EmailState.CONFIRMED
-            user.save(update_fields=["email_state"])
+            user.email_state, user.email_notice = EmailState.CONFIRMED, ""
+            user.save(update_fields=["email_state", "email_notice"])
         elif (
             fingerprint == texts.fingerprint(user.email)
             and user.email_state == EmailState.CONFIRMED
@@ -116,6 +116,42 @@ def trust_email(*, user_id: int, by_superuser: bool) -> None:
             raise Conflict("has no unconfirmed e-mail address")
         permissions.manage.check(by_superuser=by_superuser, target_is_staff=user.has_privileges)
         User.objects.filter(id=user_id).update(email_state=EmailState.ASSUMED)
+
+
+def check_correctable(user: User, *, by_superuser: bool) -> None:
+    permissions.correct_email.check(
+        by_superuser=by_superuser, is_unconfirmed=not (user.is_remote or user.has_trusted_email)
+    )
+
+
+def correct_email(*, user_id: int, email: str, by_superuser: bool) -> None:
+    """Lets an administrator replace an unconfirmed address. The new one is unconfirmed, too.
+
+    It ends all sessions, because that invalidates the password reset links in the wrong mailbox.
+    """
+    check_domain(email)
+    with atomic("accounts"):
+        user = User.objects.lock(user_id).get(user_id)
+        if user is None:
+            raise no_such("user")
+        check_correctable(user, by_superuser=by_superuser)
+        if email.lower() == user.email.lower():
+            raise Invalid.of_field("email", "is the present address")
+
+        QueuedMail.objects.filter(user_id=user_id).delete()
+        user.email, user.new_email = email, ""
+        user.email_state, user.email_notice = EmailState.UNCONFIRMED, EmailNotice.CORRECTED
+        try:
+            end_all_sessions(user, "email", "new_email", "email_state", "email_notice")
+        except IntegrityError as error:
+            if not violates_constraint(error, "accounts_user_email_unique"):
+                raise
+            raise Conflict.of_field("email", "is taken by another account") from None
+        _queue("registered", user, email)
+
+
+def dismiss_email_notice(*, user_id: int) -> None:
+    User.objects.filter(id=user_id).update(email_notice="")
 
 
 def release_email(*, link: str) -> None:
@@ -138,8 +174,9 @@ def _release(user: User) -> bool:
 def _replace_email(user: User) -> None:
     warn_owner("changed", user)
     user.email, user.new_email, user.email_state = user.new_email, "", EmailState.CONFIRMED
+    user.email_notice = ""
     try:
-        end_all_sessions(user, "email", "new_email", "email_state")
+        end_all_sessions(user, "email", "new_email", "email_state", "email_notice")
     except IntegrityError as error:
         if not violates_constraint(error, "accounts_user_email_unique"):
             raise
@@ -159,6 +196,9 @@ def _lock(user_id: int) -> User:
 
 def _queue(kind: str, user: User, email: str) -> None:
     queue_mail(kind, email=email, username=user.username, user_id=user.id)
+    if user.email_notice == EmailNotice.UNSENT:
+        User.objects.filter(id=user.id, email_notice=EmailNotice.UNSENT).update(email_notice="")
+        user.email_notice = ""
 
 
 def _require_mail() -> None:

@@ -10,7 +10,8 @@ from django.db import IntegrityError
 from django.utils import timezone
 
 from accounts import passwords, permissions, selectors
-from accounts.models import Application, EmailState, FormerUsername, Method, User
+from accounts.mail import texts
+from accounts.models import Application, EmailNotice, EmailState, FormerUsername, Method, User
 from accounts.oidc.claims import Claims
 from accounts.services.admission import check_domain, check_invitation, use_invitation
 from accounts.services.alerts import alert_of_application
@@ -88,8 +89,10 @@ def create_account(
 
     mail = None
     if not (claims and claims.verifies(email)):
+        # An invitation has its own limit, and its users often join from one network.
+        counted_ip_address = None if invitation else ip_address
         with suppress(TooMany):  # register anyway; the user can request the confirmation mail later
-            check_mail_rate(email=email, username=username, ip_address=ip_address)
+            check_mail_rate(email=email, username=username, ip_address=counted_ip_address)
             mail = "registered"
     # An app's form does not mention federation, so its users are asked later, as applicants are.
     federates = settings.FEDERATES and not is_by_app
@@ -197,6 +200,7 @@ def _create_user(
             id=id,
             email=email,
             email_state=EmailState.CONFIRMED if is_verified else EmailState.UNCONFIRMED,
+            email_notice="" if is_verified or (mail and texts.can_send()) else EmailNotice.UNSENT,
             username=username,
             password=password_hash,
             created_at=created_at(id),
@@ -208,7 +212,7 @@ def _create_user(
             if application:
                 _delete_application(application)
             if invitation:
-                use_invitation(invitation)
+                user.invitation = use_invitation(invitation)
             user.save(force_insert=True)
             # An account with this name may have been deleted since `_refuse_taken` ran.
             if FormerUsername.is_former(username):

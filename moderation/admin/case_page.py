@@ -14,7 +14,7 @@ from grpc_services.clients import enforcement
 from moderation import permissions, selectors
 from moderation.admin.evidence import read_evidence
 from moderation.admin.forms import AppealForm, DecisionForm, NoteForm, moderator_of
-from moderation.models import MAX_TEXT_LENGTH, OPEN_APPEAL, REMOVAL_KINDS, Action, Case, Kind
+from moderation.models import MAX_TEXT_LENGTH, OPEN_APPEAL, REMOVAL_KINDS, Action, Case
 from moderation.services import deciding
 
 # The page shows at most this many reports, and as many actions and notes.

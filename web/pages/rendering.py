@@ -138,5 +138,7 @@ def _find_email_reminder(request: Request) -> str:
     state = request.visitor.email_state if request.path in _PATHS_WITH_EMAIL_REMINDER else ""
     if state and state != "assumed":
         with suppress(ServiceError, *OUTAGES):
-            state = accounts.get_email()["email_state"]
+            email = accounts.get_email()
+            # A token still says `corrected` after the visitor has dismissed that notice.
+            state = email.get("notice", "" if state == "corrected" else email["email_state"])
     return "" if state == "confirmed" else state

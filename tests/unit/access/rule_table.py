@@ -27,6 +27,9 @@ accounts.edit_profile        account=active by_staff=yes              allowed
 accounts.edit_profile        account=suspended by_staff=no            not_authenticated
 accounts.edit_profile        account=suspended by_staff=yes           allowed
 accounts.edit_profile        account=none by_staff=yes                not_authenticated
+accounts.correct_email       by_superuser=yes is_unconfirmed=yes      allowed
+accounts.correct_email       by_superuser=yes is_unconfirmed=no       forbidden
+accounts.correct_email       by_superuser=no is_unconfirmed=yes       forbidden
 accounts.rename              days_to_wait=0                           allowed
 accounts.rename              days_to_wait=1                           invalid
 accounts.confirm             password_is_right=yes                    allowed

@@ -29,7 +29,10 @@ def email(request: Request) -> HttpResponse:
 
 @signed_in
 def pending(request: Request) -> HttpResponse:
-    """Cancels a pending change of the e-mail address, or resends the confirmation link."""
+    """Dismisses the notice about the address, cancels its change, or resends the link."""
+    if "dismiss" in request.POST:
+        accounts.dismiss_email_notice()
+        return redirect("/home")
     if "cancel" in request.POST:
         accounts.cancel_email_change()
         messages.success(request, "Your address stays as it is.")

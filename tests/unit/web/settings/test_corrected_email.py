@@ -1,0 +1,102 @@
+"""An administrator corrects an e-mail address that was never confirmed."""
+
+import pytest
+from django.test import Client
+
+from accounts.mail import texts
+from accounts.models import QueuedMail, User
+from accounts.services.auth import password_reset
+from tests.support.factories import UserFactory
+from tests.support.features.moderation import make_moderator
+
+USERS = "/admin/accounts/user/"
+MISTYPED, CORRECT = "dora@exmaple.com", "dora@example.com"
+NOTICE = "An administrator changed your e-mail address"
+
+
+@pytest.fixture
+def dora(db):
+    return UserFactory.create(username="dora", email=MISTYPED, email_state="unconfirmed")
+
+
+def correct(client, user, **changes):
+    form = {"action": "correct_email", "_selected_action": user.id}
+    form |= {"email": CORRECT, "reason": "She asked at the meeting"}
+    page = client.post(USERS, form | changes, follow=True)
+    user.refresh_from_db()
+    return page.text
+
+
+@pytest.mark.parametrize("state", ["unconfirmed", "released"])
+def test_it_stays_unconfirmed_gets_a_link_and_is_logged(superuser, dora, state):
+    User.objects.filter(id=dora.id).update(email_state=state)
+    QueuedMail.objects.create(kind="registered", email=MISTYPED, user_id=dora.id)
+
+    correct(superuser, dora)
+
+    assert (dora.email, dora.email_state) == (CORRECT, "unconfirmed")
+    assert QueuedMail.objects.get().email == CORRECT
+    assert "She asked at the meeting" in superuser.get(f"{USERS}{dora.id}/history/").text
+
+
+def test_home_tells_the_member_on_a_site_without_mail(superuser, dora, visit, settings):
+    settings.DEFAULT_FROM_EMAIL = ""
+    correct(superuser, dora)
+    client = visit(dora)
+    assert NOTICE in client.get("/home").text
+
+    client.post("/settings/email/pending", {"dismiss": ""})
+
+    assert "e-mail address" not in client.get("/home").text
+    assert "e-mail address" not in visit(dora).get("/home").text
+
+
+def test_trusting_the_address_keeps_the_notice_and_confirming_ends_it(superuser, dora, visit):
+    correct(superuser, dora)
+    superuser.post(USERS, {"action": "trust_email", "_selected_action": dora.id})
+    client = visit(dora)
+    assert NOTICE in client.get("/home").text
+
+    client.post("/settings/email/confirm", {"link": texts.make_link(dora.id, CORRECT)})
+
+    assert NOTICE not in visit(dora).get("/home").text
+
+
+def test_links_in_the_wrong_mailbox_stop_working(superuser, dora, client):
+    reset = {"link": password_reset.make_link(dora), "new_password": "a stranger's choice"}
+    release = {"link": texts.make_link(dora.id, MISTYPED)}
+
+    correct(superuser, dora)
+
+    assert client.post("/forgot", reset).status_code == 422
+    assert client.post("/users/email/release", release, "application/json").status_code == 422
+
+
+@pytest.mark.parametrize(
+    ("changes", "problem"),
+    [
+        ({"reason": " "}, "is required"),
+        ({"email": "dora@exämple.com"}, "not an e-mail address"),
+        ({"email": "ALICE@example.com"}, "another account"),
+        ({"email": MISTYPED}, "present address"),
+    ],
+)
+def test_bad_input_changes_nothing(superuser, dora, alice, changes, problem):
+    assert problem in correct(superuser, dora, **changes)
+    assert (dora.email, dora.session_epoch) == (MISTYPED, 0)
+
+
+@pytest.mark.parametrize("state", ["confirmed", "assumed"])
+def test_a_trusted_address_cannot_be_corrected(superuser, dora, state):
+    User.objects.filter(id=dora.id).update(email_state=state)
+
+    assert "Nothing changed" in correct(superuser, dora)
+    assert dora.email == MISTYPED
+
+
+def test_a_moderator_cannot_correct_an_address(dora):
+    client = Client()
+    client.force_login(make_moderator("mona"))
+
+    assert "Correct the e-mail address" not in correct(client, dora)
+    assert dora.email == MISTYPED
