@@ -16,8 +16,10 @@ from common.text import markdown
 
 
 class AnnouncementForm(forms.ModelForm):  # type: ignore[type-arg]
-    show_again = forms.BooleanField(
-        required=False, help_text="Users who have dismissed it see it on Home again."
+    mark_unread = forms.BooleanField(
+        label="Show again",
+        required=False,
+        help_text="Users who have dismissed it see it on Home again.",
     )
 
     class Meta:
@@ -55,12 +57,12 @@ class AnnouncementAdmin(ProfileInvalidatingAdmin):
     def get_fields(self, request: HttpRequest, obj: Announcement | None = None) -> Any:
         fields = ("text", "starts_at", "ends_at")
         is_editing = obj and self.has_change_permission(request, obj)
-        return (*fields, "show_again") if is_editing else fields
+        return (*fields, "mark_unread") if is_editing else fields
 
     def save_model(self, request: HttpRequest, obj: Announcement, form: Any, change: bool) -> None:
         super().save_model(request, obj, form, change)
-        if form.cleaned_data["show_again"]:
-            services.show_announcement_again(obj.id)
+        if form.cleaned_data["mark_unread"]:
+            services.mark_announcement_unread(obj.id)
 
     def get_deleted_objects(self, objs: Any, request: HttpRequest) -> Any:
         """Lists only the announcements. Django would load and list every user's read mark."""

@@ -13,7 +13,7 @@ from django.contrib import admin, messages
 from django.core.exceptions import ValidationError
 from django.db.models import Model, Q, QuerySet
 from django.forms import ModelForm, ModelMultipleChoiceField
-from django.http import HttpRequest
+from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 
 from accounts import permissions, selectors, services
 from accounts.admin.admission import warn_of_withdrawn_invitations
@@ -231,6 +231,13 @@ class UserAdmin(LargeTableAdmin):
             self._save_groups(request, form)
         if any(name in form.changed_data for name in _PRIVILEGES):
             warn_of_withdrawn_invitations(request, services.withdraw_unauthorized_invitations())
+
+    def response_change(self, request: HttpRequest, obj: User) -> HttpResponse:
+        """Leaves the admin after a superuser steps down, because its pages may now refuse them."""
+        if obj.id == request.user.pk and not obj.is_administrator:
+            self.message_user(request, "You no longer administer this site.")
+            return HttpResponseRedirect("/settings")
+        return super().response_change(request, obj)
 
     def _save_groups(self, request: HttpRequest, form: "ModelForm[User]") -> None:
         """Adds and removes the changed groups only: others may change while the form is open."""

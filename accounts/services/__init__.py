@@ -5,7 +5,7 @@ from accounts.services.alerts import alert_of_cases, send_alerts
 from accounts.services.announcements import (
     delete_announcement,
     mark_announcement_read,
-    show_announcement_again,
+    mark_announcement_unread,
 )
 from accounts.services.auth.apps import (
     create_grant,

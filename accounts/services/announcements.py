@@ -18,7 +18,7 @@ def mark_announcement_read(*, user_id: int, announcement_id: int) -> None:
         AnnouncementRead.objects.bulk_create([mark], ignore_conflicts=True)
 
 
-def show_announcement_again(announcement_id: int) -> None:
+def mark_announcement_unread(announcement_id: int) -> None:
     AnnouncementRead.objects.filter(announcement_id=announcement_id).delete()
 
 

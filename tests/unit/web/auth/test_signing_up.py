@@ -56,7 +56,7 @@ def test_a_taken_address_is_freed_by_a_press(client: Client) -> None:
     other.post("/signup", DORA | {"username": "other"})
     form = {"link": link_in(deliver()[DORA["email"]], "release")}
     client.get("/release", form)
-    assert "It is your address?" in client.post("/signup", DORA).text
+    assert "Is it your address?" in client.post("/signup", DORA).text
 
     client.post("/release", form)
 

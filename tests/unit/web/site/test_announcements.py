@@ -109,13 +109,13 @@ def test_a_corrected_one_can_be_shown_again(
     client, other = visit(alice), Announcement.objects.create(text="Regatta")
     client.post(f"/announcements/{announcement.id}/dismiss")
     client.post(f"/announcements/{other.id}/dismiss")
-    form = {"text": "Row on Saturday", "starts_at": "2020-01-01T10:00", "show_again": "on"}
+    form = {"text": "Row on Saturday", "starts_at": "2020-01-01T10:00", "mark_unread": "on"}
 
     superuser.post(f"{ADMIN}{announcement.id}/change/", form)
 
     assert "Row on Saturday" in client.get("/home").text
     assert "Regatta" not in client.get("/home").text
-    assert "show_again" not in superuser.get(f"{ADMIN}add/").text
+    assert "mark_unread" not in superuser.get(f"{ADMIN}add/").text
 
 
 @pytest.mark.parametrize(
