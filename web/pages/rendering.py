@@ -140,5 +140,5 @@ def _find_email_reminder(request: Request) -> str:
         with suppress(ServiceError, *OUTAGES):
             email = accounts.get_email()
             # A token still says `corrected` after the visitor has dismissed that notice.
-            state = email.get("notice", "" if state == "corrected" else email["email_state"])
+            state = email.get("notice") or ("" if state == "corrected" else email["email_state"])
     return "" if state == "confirmed" else state
