@@ -3,8 +3,9 @@
 const LEASE_MS = 10 * 60 * 1000; // a tab that crashes can't release its autosaves
 
 const read = (storage, key) => JSON.parse(storage.getItem(key));
-const keyOf = (name) => `draft ${document.body.dataset.visitor} ${name}`;
+const keyOf = (name) => `draft #${document.forms.act.elements.visitor?.value} ${name}`;
 const copyKeyOf = (key) => `${key} ${(sessionStorage.draftsTab ||= String(Math.random()).slice(2))}`;
+const isFree = (copyKey) => (read(localStorage, copyKey).heldUntil ?? 0) <= Date.now();
 
 export const readOwnAutosave = (name) => read(sessionStorage, keyOf(name));
 export const hasAutosave = (name) => Object.keys(readAutosave(name)).length > 0;
@@ -13,7 +14,6 @@ export function readAutosave(name) {
   const key = keyOf(name);
   const ownAutosave = readOwnAutosave(name);
   if (ownAutosave) return ownAutosave;
-  const isFree = (copyKey) => (read(localStorage, copyKey).heldUntil ?? 0) <= Date.now();
   const copyKey = Object.keys(localStorage).find((copyKey) => `${copyKey} `.startsWith(`${key} `) && isFree(copyKey));
   if (!copyKey) return {};
   const autosave = read(localStorage, copyKey);
@@ -43,7 +43,18 @@ function leaseAutosaves(duration) {
   }
 }
 
+// Version 0.5.0 has the username in its keys. Its open tabs keep their autosaves.
+function moveToId(storage) {
+  for (const key of Object.keys(storage).filter((key) => key.startsWith(`draft ${document.body.dataset.visitor} `))) {
+    if (storage === localStorage && !isFree(key)) continue;
+    storage.setItem(key.replace(/^draft \S+ /, keyOf("")), storage.getItem(key));
+    storage.removeItem(key);
+  }
+}
+
 export function startAutosaves() {
+  moveToId(sessionStorage);
+  moveToId(localStorage);
   leaseAutosaves(LEASE_MS);
   window.addEventListener("pageshow", () => leaseAutosaves(LEASE_MS));
   window.addEventListener("pagehide", () => leaseAutosaves(0));

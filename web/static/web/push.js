@@ -4,6 +4,9 @@ const SETTINGS_KEY = "push"; // in localStorage
 const RENEWED_AT_KEY = "pushRenewedAt"; // in sessionStorage
 const DAY_MS = 24 * 3600 * 1000;
 
+const { visitor } = document.body.dataset;
+const visitorId = document.forms.act.elements.visitor?.value;
+
 export const hasPush = "serviceWorker" in navigator && "PushManager" in window && "Notification" in window;
 
 export async function startWorker() {
@@ -23,7 +26,7 @@ export async function subscribe(key) {
 }
 
 export function remember(key, choices) {
-  localStorage.setItem(SETTINGS_KEY, JSON.stringify({ visitor: document.body.dataset.visitor, key, choices }));
+  localStorage.setItem(SETTINGS_KEY, JSON.stringify({ visitor, visitorId, key, choices }));
 }
 
 // Unsubscribes and closes the open notifications, because somebody else may use this browser next.
@@ -43,10 +46,12 @@ export async function closeShown(path) {
 // Renews the subscription once a day, because it would otherwise expire, and the browser or server may have lost it.
 export async function keepAlive() {
   const settings = JSON.parse(localStorage.getItem(SETTINGS_KEY));
-  const { visitor } = document.body.dataset;
   if (!settings) return startWorker();
   if (!visitor) return;
-  if (settings.visitor !== visitor || Notification.permission !== "granted") return forget();
+  // Version 0.5.0 stores and reads only the username.
+  const isOwn = settings.visitorId ? settings.visitorId === visitorId : settings.visitor === visitor;
+  if (!isOwn || Notification.permission !== "granted") return forget();
+  remember(settings.key, settings.choices);
   if (Date.now() - Number(sessionStorage.getItem(RENEWED_AT_KEY)) < DAY_MS) return;
 
   const body = new URLSearchParams(await subscribe(settings.key));
