@@ -30,10 +30,11 @@ from common.database.transactions import prune
 from common.errors import OUTAGES, ServiceError, Unauthenticated, Unavailable
 from common.http.devices import describe_device
 from common.http.throttling import client_address
+from grpc_services.domain.constants import EVERYONE
 from grpc_services.people import acting
 from hydration.shapes import Json
 from notifications import operations as notifications
-from operations.json_types import User
+from operations.json_types import Author, User
 from operations.responses import SessionResponse
 from web.models import Session
 
@@ -79,6 +80,21 @@ class Visitor:
         return f"/@{self.username}"
 
 
+class Defaults(NamedTuple):
+    """The account's settings that apply to a new tweet, unless its author chooses otherwise."""
+
+    is_locked: bool
+    reply_policy: str
+    quote_policy: str
+
+    @classmethod
+    def of(cls, user: User | Author) -> "Defaults":
+        """Reads the visitor's own account or a tweet's author. A profile lacks the policies."""
+        return cls(
+            user["locked"], user.get("reply_policy", EVERYONE), user.get("quote_policy", EVERYONE)
+        )
+
+
 class Request(HttpRequest):
     """A request that came through `web.middleware.Sessions`."""
 
@@ -115,13 +131,13 @@ def sign_in(request: HttpRequest, response: HttpResponse, login: SessionResponse
         secure=request.is_secure(),
     )
     forget_account(response)  # the previous session may have ended without a log-out
-    remember_locked(response, login["user"]["locked"])
+    remember_defaults(response, Defaults.of(login["user"]))
     remember_roles(response, login["user"])
 
 
 def forget_account(response: HttpResponse) -> None:
     """Deletes the cookies that would tell the browser's next user about the account."""
-    for name in (*_ROLE_BY_COOKIE, "chats", "chats_asked", "locked"):
+    for name in (*_ROLE_BY_COOKIE, "chats", "chats_asked", "locked", "limits"):
         response.delete_cookie(name)
     if settings.FEDERATES:
         response.delete_cookie(DECIDED_COOKIE)
@@ -145,20 +161,25 @@ def had_unread_chats(request: Request) -> bool:
     return request.COOKIES.get("chats") == str(request.viewer_id)
 
 
-def remember_locked(response: HttpResponse, is_locked: bool) -> None:
-    """Stores in a cookie whether the account is locked.
+def remember_defaults(response: HttpResponse, defaults: Defaults) -> None:
+    """Stores the defaults in cookies, so that the composer can show them without a query."""
+    policies = (defaults.reply_policy, defaults.quote_policy)
+    cookies = {
+        "locked": "1" if defaults.is_locked else "",
+        "limits": "" if policies == (EVERYONE, EVERYONE) else ".".join(policies),
+    }
+    for name, value in cookies.items():
+        if value:
+            response.set_cookie(name, value, max_age=COOKIE_LIFETIME, httponly=True, samesite="Lax")
+        else:
+            response.delete_cookie(name)
 
-    The composer can then show the default audience without a query.
-    """
-    if is_locked:
-        response.set_cookie("locked", "1", max_age=COOKIE_LIFETIME, httponly=True, samesite="Lax")
-    else:
-        response.delete_cookie("locked")
 
-
-def was_locked(request: HttpRequest) -> bool:
-    """Returns whether the account is locked, according to a cookie that may be out of date."""
-    return bool(request.COOKIES.get("locked"))
+def recall_defaults(request: HttpRequest) -> Defaults:
+    """Returns the defaults according to the cookies, which may be out of date or invalid."""
+    reply_policy, _, quote_policy = request.COOKIES.get("limits", "").partition(".")
+    is_locked = bool(request.COOKIES.get("locked"))
+    return Defaults(is_locked, reply_policy or EVERYONE, quote_policy or EVERYONE)
 
 
 def remember_roles(response: HttpResponse, account: User) -> None:

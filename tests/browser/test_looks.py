@@ -71,7 +71,7 @@ def test_everything_is_in_reach_on_a_phone(open_browser: OpenBrowser) -> None:
     visitor.become("alice").page.goto("/tags/bread")
     page.evaluate("scrollTo(0, document.body.scrollHeight)")
     [bar], [post] = (edges(page.locator(name), "top") for name in (".side", ".side .compose"))
-    assert max(edges(page.locator(".actions"), "bottom")) <= bar <= post
+    assert max(edges(page.locator(".actions"), "bottom")) <= post < bar
 
     page.context.new_cdp_session(page).send("Page.setFontSizes", {"fontSizes": {"standard": 24}})
     for address in ("/home", "/explore", "/@bob"):

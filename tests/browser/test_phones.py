@@ -15,19 +15,39 @@ pytestmark = [pytest.mark.browser, pytest.mark.slow]
 SHEET = "navigator.share = async data => { window.shared = data.url; }"
 
 
-def test_more_shows_unread_messages(open_browser: OpenBrowser) -> None:
+def test_the_bar_shows_unread_messages(open_browser: OpenBrowser) -> None:
     reader, writer = open_browser(viewport=PHONE).register(), open_browser().register()
     reader.page.goto("/home")
-    mark = reader.page.locator(".side summary .dot")
-    expect(mark).to_be_hidden()
+    expect(reader.page.locator(".side .dot")).to_be_hidden()
 
     send(writer, reader, "Hello")
 
-    expect(mark).to_be_visible()
-    reader.page.locator(".side summary").click()
     dot = reader.page.get_by_role("link", name="Messages unread").locator(".dot")
     expect(dot).to_be_visible()
     assert dot.bounding_box()["width"] < 20
+
+
+def test_messages_and_the_profile_take_one_press(open_browser: OpenBrowser) -> None:
+    visitor = open_browser(viewport=PHONE, java_script_enabled=False).register().explore()
+    bar = visitor.page.get_by_role("navigation", name="Main")
+
+    bar.get_by_role("link", name="Messages").click()
+    expect(visitor.page).to_have_url("/messages")
+    bar.get_by_role("link", name="Profile").click()
+    expect(visitor.page).to_have_url(f"/@{visitor.username}")
+
+
+def test_the_floating_button_gives_way_to_writing(open_browser: OpenBrowser) -> None:
+    friend, page = open_browser().register(), open_browser(viewport=PHONE).register().page
+    button = page.get_by_role("link", name="Post", exact=True)
+    page.goto("/home")
+    expect(button).to_be_in_viewport(ratio=1)
+
+    page.get_by_label("What is happening?").fill("Snow")
+    expect(button).to_be_hidden()
+
+    page.goto(f"/messages/@{friend.username}")
+    expect(button).to_be_hidden()
 
 
 @pytest.mark.demo

@@ -94,7 +94,7 @@ def test_pictures_are_added_described_ordered_kept_and_posted(alice: Visitor) ->
         form.get_by_label(f"Description of picture {place}").fill(colour)
     form.get_by_label("Move picture 3 earlier").press("Enter")
     page.keyboard.press("Enter")
-    form.get_by_label("Sensitive").check()
+    form.get_by_label("Mark as sensitive").check()
     wait_until_ready(form, 3)
     assert Axe().run(page, context=".composer", options=AXE).violations_count == 0
 
@@ -142,7 +142,7 @@ def test_a_picture_outlasts_a_busy_site_a_bad_file_and_a_refused_text(alice: Vis
     press(form, "Remove picture 2")
     text.fill("x" * 281)
     text.press("Control+Enter")
-    expect(page.locator(".toast")).to_contain_text("280")
+    expect(form.get_by_role("alert")).to_contain_text("280")
 
     text.fill("Shorter")
     press(form, "Post")

@@ -82,6 +82,8 @@ def test_sending_shows_before_the_answer(alice: Visitor) -> None:
     page, text = alice.page, open_composer(alice.page)
     intercept(page, "**/compose", lambda route: None)
     text.fill("Guten Tag")
+    expect(page.get_by_label("Language")).to_be_hidden()
+    page.get_by_text("Limits and language").click()
     page.get_by_label("Language").select_option("de")
 
     with page.expect_request("**/compose"):
@@ -91,6 +93,21 @@ def test_sending_shows_before_the_answer(alice: Visitor) -> None:
     page.unroute("**/compose")  # the request goes on
     expect(alice.tweet("Guten Tag").locator("[lang=de]")).to_be_visible()
     expect(page.get_by_label("Language")).to_have_value("de")
+    page.reload()
+    expect(page.get_by_label("Language")).to_be_visible()  # it is not the browser's language
+
+
+@pytest.mark.parametrize("has_scripts", [True, False])
+def test_a_default_limit_is_in_view(open_browser: OpenBrowser, has_scripts: bool) -> None:
+    page = open_browser(java_script_enabled=has_scripts).register().page
+    page.request.post("/settings/privacy", form={"reply_policy": "mentioned"})
+
+    page.goto("/home")
+
+    menu = page.get_by_label("Who may reply")
+    expect(menu).to_be_visible()
+    expect(menu.locator(":checked")).to_have_text("Only people I mention (default)")
+    expect(page.get_by_label("Who may quote")).to_be_hidden()
 
 
 def test_a_long_name_fits_the_form_that_quotes(alice: Visitor) -> None:

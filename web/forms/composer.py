@@ -13,13 +13,13 @@ from operations.json_types import Tweet
 from web.display.audiences import PUBLIC_LABEL, UNLISTED_LABEL
 from web.forms import languages, recipients
 from web.forms.policies import render_policy_fields
-from web.visitors import Request, was_locked
+from web.visitors import Defaults, Request, recall_defaults
 
 # The label of each visibility, from the widest to the narrowest.
 _AUDIENCE_LABELS = {
     "public": PUBLIC_LABEL,
     "unlisted": UNLISTED_LABEL,
-    "followers": "My followers and the mentioned",
+    "followers": "Followers",
     "mentioned": "Direct message",
 }
 FORM_FIELDS = (
@@ -56,15 +56,14 @@ def composer_context(
     *,
     reply_to: Tweet | None = None,
     quoted: Tweet | None = None,
-    is_locked: bool | None = None,
+    defaults: Defaults | None = None,
     values: Mapping[str, str] | None = None,
     draft: Json | None = None,
 ) -> Json:
     """Returns the context of composer.html. It does not query the database."""
     values = values or {}
-    if is_locked is None:
-        is_locked = was_locked(request)
-    audiences = _choose_audiences(reply_to, draft, is_locked)
+    defaults = defaults or recall_defaults(request)
+    audiences = _choose_audiences(reply_to, draft, defaults.is_locked)
     default = next(audience for audience in audiences if audience.is_usual)
     selection = next(
         (audience for audience in audiences if audience.value == values.get("visibility")), default
@@ -87,8 +86,10 @@ def composer_context(
         "key": f"{random.getrandbits(64):016x}",
         "audiences": audiences,
         "chosen_audience": selection,
-        "policy_fields": render_policy_fields(values, is_reply=bool(reply_to), offers_default=True),
-        "languages": languages.render_options(languages.choose(request, values.get("language"))),
+        "policy_fields": render_policy_fields(values, is_reply=bool(reply_to), defaults=defaults),
+        "languages": languages.render_options(
+            languages.choose(request, values.get("language")), languages.of_browser(request)
+        ),
         # A new reply inherits its parent's content warning, but a saved draft does not.
         "content_warning": reply_to["content_warning"] or "" if reply_to and not draft else "",
         **values,

@@ -19,7 +19,7 @@ from web.forms.composer import FORM_FIELDS, composer_context
 from web.forms.policies import read_policies
 from web.forms.polls import check_poll, read_poll
 from web.forms.recipients import Recipient
-from web.visitors import Request, was_locked
+from web.visitors import Defaults, Request, recall_defaults
 
 _CHECK_RECIPIENTS_MESSAGE = "not sent yet: check the To line"
 
@@ -119,7 +119,7 @@ def form_context(
     request: Request,
     form: Mapping[str, Any],
     *,
-    is_locked: bool | None,
+    defaults: Defaults | None,
     may_be_gone: bool = True,
     draft: Json | None = None,
 ) -> Json:
@@ -133,7 +133,7 @@ def form_context(
         request,
         reply_to=parent["tweet"] if parent else None,
         quoted=quoted["tweet"] if quoted else None,
-        is_locked=is_locked,
+        defaults=defaults,
         values={name: form[name] for name in FORM_FIELDS if name in form},
         draft=draft,
     )
@@ -144,24 +144,24 @@ def resubmission_context(
     form: QueryDict,
     attachments: list[Json],
     *,
-    is_locked: bool | None = None,
+    defaults: Defaults | None = None,
     draft: Json | None = None,
 ) -> Json:
     """Returns the composer's context with all values of a rejected or unsent form."""
-    context = form_context(request, form, is_locked=is_locked, draft=draft)
+    context = form_context(request, form, defaults=defaults, draft=draft)
     context |= uploading.attachments_context(form, attachments) | _to_line_context(request, form)
     if request.method == "POST" and "key" in form:
         context["key"] = form["key"]
     return context | {"poll": read_poll(form), "unshown": form.get("unshown", "")}
 
 
-def fetch_is_locked(request: Request) -> bool:
+def fetch_defaults(request: Request) -> Defaults:
     try:
-        return bool(accounts.get_user(str(request.viewer_id))["user"]["locked"])
+        return Defaults.of(accounts.get_account()["user"])
     except Unauthenticated:
         raise
     except (ServiceError, *OUTAGES):  # users can post while the accounts service is down
-        return was_locked(request)
+        return recall_defaults(request)
 
 
 def _to_line_context(request: Request, form: QueryDict) -> Json:

@@ -11,17 +11,9 @@ from hydration.shapes import Json
 from operations.json_types import UserSummary
 from web.forms import recipients
 from web.lookups import find_users
+from web.pages.field_errors import describe_problem
 
 _FIELD_PATTERN = re.compile(r"(?:parts\[(?P<index>\d+)\]\.?)?(?P<name>\w*): ")
-# The API's errors have no subject, as in "must not be empty". These words supply it for each field.
-_SUBJECTS = {
-    "content": "the text ",
-    "content_warning": "the warning ",
-    "poll": "the poll's ",
-    "parts": "the thread ",
-    "scheduled_at": "the time ",
-    "visibility": "the audience ",
-}
 
 
 def present(draft: Json, zone: ZoneInfo) -> Json:
@@ -103,4 +95,4 @@ def _explain(problem: str, *, is_thread: bool) -> str:
     if field is None:
         return problem
     prefix = f"in part {int(field['index']) + 1}, " if is_thread and field["index"] else ""
-    return prefix + _SUBJECTS.get(field["name"], "") + problem[field.end() :]
+    return prefix + describe_problem(field["name"], problem[field.end() :])

@@ -1,7 +1,7 @@
 """The language of a new tweet. The browser remembers the last choice in a cookie."""
 
 import re
-from functools import cache
+from functools import lru_cache
 
 from django.conf.global_settings import LANGUAGES
 from django.http import HttpRequest, HttpResponse
@@ -29,8 +29,13 @@ def choose(request: HttpRequest, form_value: str | None) -> str:
 
     The form's value takes precedence over the cookie, and the cookie over `Accept-Language`.
     """
-    browser_code = _CODE_END.split(request.META.get("HTTP_ACCEPT_LANGUAGE", ""), maxsplit=1)[0]
-    code = request.COOKIES.get(_COOKIE, browser_code) if form_value is None else form_value
+    code = request.COOKIES.get(_COOKIE, of_browser(request)) if form_value is None else form_value
+    return code if code in _NAMES else ""
+
+
+def of_browser(request: HttpRequest) -> str:
+    """Returns the browser's first language, or "" if the menu does not offer it."""
+    code = _CODE_END.split(request.META.get("HTTP_ACCEPT_LANGUAGE", ""), maxsplit=1)[0]
     return code if code in _NAMES else ""
 
 
@@ -38,9 +43,16 @@ def remember(response: HttpResponse, code: str) -> None:
     response.set_cookie(_COOKIE, code, max_age=COOKIE_LIFETIME, httponly=True, samesite="Lax")
 
 
-@cache
-def render_options(selected_code: str) -> SafeString:
+@lru_cache(256)
+def render_options(selected_code: str, browser_code: str) -> SafeString:
+    """Renders the menu. The composer folds it away while the `data-usual` option is selected."""
     rows = (
-        (code, " selected" if code == selected_code else "", name) for code, name in _NAMES.items()
+        (
+            " data-usual" if code == browser_code else "",
+            code,
+            " selected" if code == selected_code else "",
+            name,
+        )
+        for code, name in _NAMES.items()
     )
-    return format_html_join("", '<option value="{}"{}>{}</option>', rows)
+    return format_html_join("", '<option{} value="{}"{}>{}</option>', rows)

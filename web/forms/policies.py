@@ -8,7 +8,9 @@ from django.conf import settings
 from django.template.loader import render_to_string
 from markupsafe import Markup
 
+from grpc_services.domain.constants import EVERYONE
 from web.display.audiences import PUBLIC_LABEL
+from web.visitors import Defaults
 
 POLICY_LABELS = {
     "reply_policy": {
@@ -27,23 +29,31 @@ def read_policies(form: Mapping[str, Any]) -> dict[str, str]:
 
 
 def render_policy_fields(
-    values: Mapping[str, Any], *, is_reply: bool = False, offers_default: bool = False
+    values: Mapping[str, Any], *, is_reply: bool = False, defaults: Defaults | None = None
 ) -> Markup:
+    """Renders the menus. With `defaults`, each begins with an option that names its default."""
     names = ["quote_policy"] if is_reply else POLICY_LABELS
     selections = tuple(
         (name, values[name] if values.get(name) in POLICY_LABELS[name] else "") for name in names
     )
-    return _render(selections, offers_default, settings.MEMBERS_ONLY)
+    default_policies = tuple(
+        (name, policy if (policy := getattr(defaults, name)) in POLICY_LABELS[name] else EVERYONE)
+        for name in names
+        if defaults
+    )
+    return _render(selections, default_policies, settings.MEMBERS_ONLY)
 
 
 @cache
 def _render(
-    selections: tuple[tuple[str, str], ...], offers_default: bool, members_only: bool
+    selections: tuple[tuple[str, str], ...],
+    defaults: tuple[tuple[str, str], ...],
+    members_only: bool,
 ) -> Markup:
     """Memoizes the HTML. `members_only` is part of the key, because it changes a label."""
     context = {
         "policies": dict(selections),
         "policy_labels": POLICY_LABELS,
-        "offers_default": offers_default,
+        "defaults": dict(defaults),
     }
     return Markup(render_to_string("web/policy_fields.html", context))  # noqa: S704 Jinja2 escapes it

@@ -11,6 +11,7 @@ from django.utils.text import capfirst
 from common.errors import OUTAGES, NotFound, ServiceError, TooMany, Unauthenticated, Unavailable
 from common.http.exceptions import STATUS
 from common.http.multipart import MULTIPART
+from web.pages.field_errors import base_name, describe_problem
 from web.pages.rendering import is_partial, render_page
 from web.visitors import (
     Request,
@@ -39,10 +40,12 @@ def render_error(request: Request, error: ServiceError) -> HttpResponse:
     if is_partial(request):  # the script shows the reason on the open page
         reason = capfirst(first_message(error))
         response = HttpResponse(status=status, headers={"X-Reason": quote(reason, safe=" ,:;")})
+        if error.fields:
+            response["X-Field"] = base_name(next(iter(error.fields)))
         if isinstance(error, TooMany):
             response["Retry-After"] = error.retry_after
         return response
-    heading, text = _ERROR_TEXTS.get(type(error), ("That did not work", error.message))
+    heading, text = _ERROR_TEXTS.get(type(error), ("That did not work", first_message(error)))
     can_retry = request.form_path and request.method == "POST" and status in RETRYABLE_STATUSES
     form_fields = list(request.POST.lists()) if can_retry else []
     # The profile of a user who blocks the visitor looks like a missing page. The visitor must still
@@ -89,9 +92,17 @@ def redirect_to_login(request: Request) -> HttpResponse:
 
 
 def first_message(error: ServiceError) -> str:
-    """Returns the message of the error's first field, or else the error's own message."""
-    field_messages = next(iter(errors_by_field(error).values()))
-    return str(field_messages[0])
+    """Returns a sentence about the error's first field, or else the error's own message."""
+    return next(iter(sentences_by_field(error).values()))[0]
+
+
+def sentences_by_field(error: ServiceError, field: str = "form") -> dict[str, list[str]]:
+    """Works like `errors_by_field`, for a form that shows its errors apart from their fields."""
+    sentences = {
+        name: [describe_problem(name, problem) for problem in problems]
+        for name, problems in error.fields.items()
+    }
+    return sentences or {field: [error.message]}
 
 
 def errors_by_field(error: ServiceError, field: str = "form") -> Mapping[str, Any]:

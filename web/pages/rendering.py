@@ -62,7 +62,7 @@ def render_page(
     if request.visitor:
         base_context["own_avatar_url"] = own_avatar_url(request)
         base_context["unread_messages"] = had_unread_chats(request)
-        base_context["moderates"] = was_moderator(request)
+        base_context["moderates"] = context.get("moderates", was_moderator(request))
         base_context["administers"] = was_administrator(request)
         base_context["visitor_field"] = format_html(_VISITOR_FIELD, request.visitor.id)
         if not is_partial(request):

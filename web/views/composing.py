@@ -24,7 +24,7 @@ from web.forms import languages, recipients, uploading
 from web.forms.composer import FORM_FIELDS
 from web.forms.composer_form import (
     Destination,
-    fetch_is_locked,
+    fetch_defaults,
     form_context,
     make_idempotency_key,
     read_destination,
@@ -34,11 +34,11 @@ from web.forms.composer_form import (
 from web.forms.unsent import LOST_FILES_FIELD, form_page
 from web.lookups import fetch_mentioned
 from web.pages.decorators import signed_in
-from web.pages.errors import errors_by_field
+from web.pages.errors import sentences_by_field
 from web.pages.rendering import is_partial, render_page
 from web.templating import chat_or_tweet_url
 from web.views import drafting
-from web.visitors import Request, remember_locked
+from web.visitors import Defaults, Request, remember_defaults
 
 _MAX_SUGGESTIONS = 6
 
@@ -48,13 +48,13 @@ _MAX_SUGGESTIONS = 6
 def compose(request: Request) -> HttpResponse:
     if request.method == "POST":
         return _post(request)
-    is_locked = fetch_is_locked(request)
+    defaults = fetch_defaults(request)
     if form := request.saved_form:
         context = resubmission_context(
-            request, form, uploading.list_attachments(form), is_locked=is_locked
+            request, form, uploading.list_attachments(form), defaults=defaults
         )
     else:
-        context = form_context(request, request.GET, is_locked=is_locked, may_be_gone=False)
+        context = form_context(request, request.GET, defaults=defaults, may_be_gone=False)
         context["is_refused"] = bool(context["refusal"])
         # A form that a link has prefilled gets its own autosave key. Otherwise it would overwrite
         # the text and audience that were autosaved on the home page.
@@ -63,7 +63,7 @@ def compose(request: Request) -> HttpResponse:
             context |= {"autosave": f"link-{digest}", "is_stored": True}
     template = "compose_dialog.html" if is_partial(request) else "compose.html"
     response = render_page(request, template, **context)
-    remember_locked(response, is_locked)
+    remember_defaults(response, defaults)
     return response
 
 
@@ -146,7 +146,7 @@ def _post(request: Request) -> HttpResponse:
             raise
         context, errors = (
             resubmission_context(request, form, attachments),
-            errors_by_field(error, "content"),
+            sentences_by_field(error, "content"),
         )
         return render_page(request, "compose.html", status=422, errors=errors, **context)
     languages.remember(response, form.get("language", ""))
@@ -170,8 +170,8 @@ def _post_now(request: Request, fields: Json, destination: Destination) -> HttpR
         # recipient cannot receive the direct message.
         return _post_now(request, fields, destination._replace(reply_to=""))
     response = _respond_with_tweet(request, tweet)
-    if not visibility and tweet["visibility"] == "followers" and not tweet["parent_id"]:
-        remember_locked(response, True)
+    if author := tweet["author"]:
+        remember_defaults(response, Defaults.of(author))
     return response
 
 

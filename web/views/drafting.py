@@ -24,7 +24,7 @@ from web.forms import recipients, uploading
 from web.forms.composer_form import (
     Destination,
     dump_hidden_attributes,
-    fetch_is_locked,
+    fetch_defaults,
     form_context,
     make_idempotency_key,
     read_destination,
@@ -34,7 +34,7 @@ from web.forms.composer_form import (
 from web.forms.drafts import draft_list_url, draft_url, explaining_errors, present
 from web.forms.unsent import LOST_FILES_FIELD, form_page, submitted_or_saved_form
 from web.lookups import fetch_mentioned, find_users
-from web.pages.errors import errors_by_field
+from web.pages.errors import sentences_by_field
 from web.pages.rendering import is_partial, render_page
 from web.views.drafts import publish
 from web.visitors import Request
@@ -85,7 +85,7 @@ def edit(request: Request, draft_id: str) -> HttpResponse:
         if is_partial(request):
             raise
         context = resubmission_context(request, form, attachments, draft=draft) | {
-            "errors": errors_by_field(error)
+            "errors": sentences_by_field(error)
         }
         return _render_draft(request, draft, form, context, status=422)
 
@@ -203,7 +203,7 @@ def _open(request: Request, draft: Json) -> HttpResponse:
     visibility = None if draft["widest_visibility"] else draft["visibility"]
     form |= {"reply": draft["reply_to"], "visibility": visibility}
     form["reply_policy"] = posts[0].get("reply_policy", "")
-    context = form_context(request, form, is_locked=fetch_is_locked(request), draft=draft)
+    context = form_context(request, form, defaults=fetch_defaults(request), draft=draft)
     if ids := draft["recipient_ids"]:
         context["to"] = recipients.from_ids(ids, find_users(ids))
     elif context["chosen_audience"].value == "mentioned":

@@ -95,7 +95,7 @@ def test_a_refused_press_says_why_in_plain_words(alice: User, visit: Visit) -> N
     answer = visit(alice).post("/compose", {"content": " "}, headers={"hx-request": "true"})
 
     assert answer.status_code == 422
-    assert answer["X-Reason"] == "Must not be empty"
+    assert answer["X-Reason"] == "The text must not be empty"
 
 
 def test_an_address_under_another_name_leads_to_the_right_one(alice: User, bob: User) -> None:

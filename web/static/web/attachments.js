@@ -47,7 +47,7 @@ function addFiles(form, files) {
   for (const file of files) {
     const others = uploadsOf(form);
     if (others.length >= limits.most || others.some(isVideoOrGif) || (others.length && isVideo(file))) {
-      toast(`You can attach up to ${limits.most} pictures, or one video or GIF`);
+      toast(`You can attach up to ${limits.most} pictures, or one video or GIF`, { role: "alert" });
       continue;
     }
     const upload = new Upload();

@@ -144,7 +144,7 @@ const loadPage = (cursor) => enqueue(async () => merge(await fetchPage(cursor), 
 const reloadMessage = ({ id }) => (byId(`t${id}`) ? loadPage(BigInt(id) + 1n).then(refreshList, () => {}) : queue.catch(() => {}));
 // A remote message may get its image while the message itself is still being loaded.
 const reloadEdited = (message) => queue.catch(() => {}).then(() => reloadMessage(message));
-const showFailure = () => toast("That could not be loaded. Try again.");
+const showFailure = () => toast("That could not be loaded. Try again.", { role: "alert" });
 
 function onClick(event) {
   const { target } = event;

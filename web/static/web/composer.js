@@ -1,9 +1,9 @@
 import { listPictures, restorePictures, startAttaching, startDropping, uploadsOf } from "./attachments.js";
 import { closeDialog } from "./dialog.js";
 import { dropAutosave, hasAutosave, readAutosave, readOwnAutosave, writeAutosave } from "./autosave.js";
+import { startErrors } from "./composer_errors.js";
 import { askLengths, measure } from "./length.js";
 import { fillPoll, readPoll } from "./poll_fields.js";
-import { showOwnReply } from "./new_replies.js";
 import { toast } from "./toast.js";
 
 const DEFAULT_LENGTH = 280;
@@ -52,7 +52,7 @@ function saveForm(form, key) {
 function showPostedTweet(form, xhr) {
   const [card, url] = [xhr.responseText, xhr.getResponseHeader("X-Posted")];
   if (location.pathname === "/compose") return location.assign(url); // this page has only the form
-  if (form.elements.reply) showOwnReply(card);
+  if (form.elements.reply) import("./new_replies.js").then(({ showOwnReply }) => showOwnReply(card), () => {});
   if (url.startsWith("/messages/")) return toast("Sent", { link: url, label: "Open the chat" });
   if (!form.elements.reply && document.querySelector("[data-live]")?.dataset.live === "home") {
     document.querySelector("#feed > .empty")?.remove();
@@ -130,7 +130,7 @@ function waitForUploads(form) {
     if (event.target !== form || !(hasUploadIn("failed") || hasUploadIn("working"))) return;
     submitter = event.detail.triggeringEvent.submitter;
     event.preventDefault();
-    if (hasUploadIn("failed")) return toast("Not posted: an upload has failed. Remove it first.");
+    if (hasUploadIn("failed")) return toast("Not posted: an upload has failed. Remove it first.", { role: "alert" });
     pendingUploads = uploadsOf(form);
     setLabel(form, submitter?.name || !form.matches(".composer") ? "Saves when ready…" : "Posts when ready…");
     form.closest("dialog")?.addEventListener("close", () => stop("Not posted. Your text is kept."), { once: true });
@@ -252,6 +252,7 @@ function prepare(form) {
   // On a phone the form stays expanded, or the page would move under the next press.
   for (const name of ["focusin", "input", "uploads"]) form.addEventListener(name, () => form.classList.add("used"));
   startTools(form);
+  startErrors(form);
   startAttaching(form);
   form.dataset.names = readRecipients(form);
   restoreForm(form, hasAutosave(key) ? key : topic);

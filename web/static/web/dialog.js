@@ -52,8 +52,9 @@ async function openDialog(url) {
   if (signal.aborted) return;
   if (html && isReady && response.ok && !response.redirected) return fill(html);
   await closeDialog();
-  if (html === undefined) toast("You seem to be offline. Try again.");
-  else location.assign(url); // the page shows the error
+  if (html === undefined) return toast("You seem to be offline. Try again.", { role: "alert" });
+  if (response.ok || response.status === 401) return location.assign(url);
+  toast(decodeURIComponent(response.headers.get("X-Reason") || "That did not work. Try again."), { role: "alert" });
 }
 
 function fill(html) {

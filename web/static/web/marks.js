@@ -1,7 +1,6 @@
 // Likes and bookmarks show at once, and are reverted if the request fails.
 import { rememberButtons } from "./restore.js";
 import { toast } from "./toast.js";
-import { showNumber } from "./updates.js";
 
 function flipButton(button) {
   const isOn = button.classList.toggle("on");
@@ -52,6 +51,18 @@ function describeError(xhr) {
   return decodeURIComponent(xhr.getResponseHeader("X-Reason") || "That did not work. Try again.");
 }
 
+function showError({ target, detail: { xhr, requestConfig } }) {
+  const isBackground = requestConfig.verb === "get" && !["click", "submit", "input"].includes(requestConfig.triggeringEvent?.type);
+  if (isBackground) return;
+  const logInUrl = `/login?next=${encodeURIComponent(location.pathname + location.search)}`;
+  if (xhr.status !== 401) {
+    // A composer cancels this event, and shows the reason itself.
+    const reason = describeError(xhr);
+    if (window.htmx.trigger(target, "failed", { reason, xhr })) toast(reason, { role: "alert" });
+  } else if (document.body.dataset.visitor) toast("Your session has ended", { link: logInUrl, label: "Log in again", role: "alert" });
+  else location.assign(logInUrl);
+}
+
 export function startMarks() {
   document.addEventListener("click", deferPress, true);
   document.addEventListener("htmx:beforeSend", ({ target }) => {
@@ -61,13 +72,7 @@ export function startMarks() {
     button.addEventListener("htmx:afterRequest", ({ detail }) => finish(button, detail), { once: true });
   });
   for (const name of ["htmx:responseError", "htmx:sendError", "htmx:timeout"]) {
-    document.addEventListener(name, (event) => {
-      const { xhr } = event.detail;
-      const logInUrl = `/login?next=${encodeURIComponent(location.pathname + location.search)}`;
-      if (xhr?.status !== 401) toast(describeError(xhr));
-      else if (document.body.dataset.visitor) toast("Your session has ended", { link: logInUrl, label: "Log in again" });
-      else location.assign(logInUrl);
-    });
+    document.addEventListener(name, showError);
   }
   document.addEventListener("htmx:beforeSwap", ({ detail }) => {
     const { target, requestConfig, shouldSwap } = detail;
@@ -75,7 +80,9 @@ export function startMarks() {
     detail.selectOverride = ".actions > *"; // the pressed button may be gone, with its inherited attributes
     target.addEventListener("htmx:afterSettle", () => syncButtons(requestConfig.elt, target), { once: true });
   });
-  document.addEventListener("htmx:load", ({ target }) => target.matches?.("form.relation") && syncRelation(target));
+  document.addEventListener("htmx:load", ({ target }) => {
+    if (target.matches?.("form.relation")) import("./relation.js").then(({ syncRelation }) => syncRelation(target), () => {});
+  });
   document.addEventListener("htmx:beforeSwap", ({ target }) => target.matches("div.poll:focus-within") && target.closest("article").focus({ preventScroll: true }));
 }
 
@@ -92,14 +99,4 @@ function syncButtons(pressedButton, actions) {
   }
   const className = pressedButton.matches(".act") && [...pressedButton.classList].find((name) => name !== "act" && name !== "on");
   if (className && isFocusLost()) actions.querySelector(`.${className}`).focus({ preventScroll: true });
-}
-
-// After a response has replaced a follow button, restores the focus and updates the follower count.
-function syncRelation(form) {
-  form.tabIndex = -1; // its new button does something else, so a second Enter must not press it
-  if (isFocusLost()) form.focus({ preventScroll: true });
-  const link = document.querySelector(`.profile a[href="${form.getAttribute("action")}ers"]`);
-  if (link) showNumber(link, Number(form.dataset.followers), "follower");
-  const { unfollowed } = form.dataset;
-  if (unfollowed) toast(`You unfollowed @${unfollowed}`, { undo: () => form.querySelector("button").click() });
 }

@@ -47,7 +47,7 @@ export function saveOnLeaving(form) {
 async function saveAndNotify(form) {
   const [draftUrl, index] = [form.getAttribute("action"), form.elements.part.value];
   const problem = await save(form);
-  if (problem) toast(`Your last part is not in the draft: ${problem}`, { link: `${draftUrl}?part=${index}&opened=new`, label: "Open it" });
+  if (problem) toast(`Your last part is not in the draft: ${problem}`, { link: `${draftUrl}?part=${index}&opened=new`, label: "Open it", role: "alert" });
   else toast("Draft saved", { link: draftUrl, label: "View" });
 }
 

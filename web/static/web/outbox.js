@@ -89,7 +89,7 @@ async function post({ key, to, content, pictures: attachments, sensitive }) {
   }
 }
 
-const showRefusal = ({ url }) => toast("A message was not sent", { link: url, label: "Open the chat" });
+const showRefusal = ({ url }) => toast("A message was not sent", { link: url, label: "Open the chat", role: "alert" });
 
 function refuse(message, error) {
   updateMessage(message.key, { error });

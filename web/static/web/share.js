@@ -9,6 +9,6 @@ document.addEventListener("click", ({ target }) => {
   menu.open = false;
   menu.querySelector("summary").focus();
   navigator.share({ url: new URL(button.dataset.share, location).href }).catch(({ name }) => {
-    if (name !== "AbortError") toast("Sharing failed. Copy the link instead.");
+    if (name !== "AbortError") toast("Sharing failed. Copy the link instead.", { role: "alert" });
   });
 });

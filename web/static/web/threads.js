@@ -24,6 +24,6 @@ export function startThreads() {
     detail.serverResponse = partial.innerHTML;
     const firstId = partial.querySelector(".tweet")?.dataset.id;
     if (firstId) setTimeout(() => find(firstId)?.focus({ preventScroll: true }));
-    else toast("The other replies are unavailable.");
+    else toast("The other replies are unavailable.", { role: "alert" });
   });
 }

@@ -1,10 +1,10 @@
 let currentToast;
 
-export function toast(text, { link, label, undo } = {}) {
+export function toast(text, { link, label, undo, role = "status" } = {}) {
   currentToast?.remove();
   currentToast = document.createElement("p");
   currentToast.className = "toast";
-  currentToast.role = "status";
+  currentToast.role = role;
   currentToast.textContent = text;
   if (link) currentToast.append(" · ", Object.assign(document.createElement("a"), { href: link, textContent: label }));
   if (undo) {

@@ -181,7 +181,7 @@ function placeReplies(event) {
   const ids = [...newItems.ids.keys()];
   import("./new_replies.js")
     .then(({ showReplies }) => showReplies(ids))
-    .then(() => newItems.remove(...ids), () => toast("The replies could not be loaded. Try again."));
+    .then(() => newItems.remove(...ids), () => toast("The replies could not be loaded. Try again.", { role: "alert" }));
 }
 
 // Tweets that arrive while the button is loading stay behind the button.

@@ -11,10 +11,10 @@ from django.http import HttpResponse
 from django.shortcuts import redirect
 
 from accounts import operations as accounts
-from common.errors import Invalid, NotFound
+from common.errors import OUTAGES, Invalid, NotFound, ServiceError
 from common.http.multipart import takes_files
 from hydration.shapes import Json
-from operations.json_types import ProfileField
+from operations.json_types import ProfileField, User
 from web.forms.factors import must_repeat_login
 from web.forms.policies import read_policies, render_policy_fields
 from web.forms.profile_images import ProfileImages
@@ -24,7 +24,16 @@ from web.pages.decorators import page, signed_in
 from web.pages.redirects import redirect_back
 from web.pages.rendering import render_page
 from web.pages.submitting import handle_form
-from web.visitors import Request, discard_session, remember_locked, renew_avatar, sign_in, sign_out
+from web.visitors import (
+    Defaults,
+    Request,
+    discard_session,
+    remember_defaults,
+    remember_roles,
+    renew_avatar,
+    sign_in,
+    sign_out,
+)
 
 _THEMES = {"": "Those of the device", "light": "Light", "dark": "Dark"}
 _TEXT_FIELDS: Final = ("display_name", "bio", "website", "location")
@@ -42,7 +51,22 @@ _LOGIN_METHODS = {
 
 @page
 def overview(request: Request) -> HttpResponse:
-    return render_page(request, "settings.html", themes=_THEMES.items(), identity=find_identity())
+    """Lists the settings, and renews the cookies that describe the account."""
+    context: Json = {"themes": _THEMES.items(), "identity": find_identity()}
+    account = _find_account(request)
+    if account is None:
+        return render_page(request, "settings.html", **context)
+    context |= {"moderates": account.get("moderator"), "administers": account.get("administrator")}
+    response = render_page(request, "settings.html", **context)
+    remember_roles(response, account)
+    remember_defaults(response, Defaults.of(account))
+    return response
+
+
+def _find_account(request: Request) -> User | None:
+    with suppress(ServiceError, *OUTAGES):  # the visitor can log out during an outage
+        return accounts.get_account()["user"] if request.visitor else None
+    return None
 
 
 @takes_files
@@ -97,12 +121,12 @@ def privacy(request: Request) -> HttpResponse:
             choices["messages_from"] = request.POST["messages_from"]
         choices["hides_follows"] = _read_switch(request, "hides_follows")
         choices["federates"] = _read_switch(request, "federates")
-        accounts.update_profile(**choices)
+        account = accounts.update_profile(**choices)["user"]
         if (discoverable := _read_switch(request, "discoverable")) is not None:
             accounts.update_preferences(discoverable=discoverable)
         messages.success(request, "Your choice is saved.")
         response = redirect("/settings")
-        remember_locked(response, "locked" in request.POST)
+        remember_defaults(response, Defaults.of(account))
         return response
 
     user, discoverable = accounts.get_account()["user"], accounts.get_preferences()["discoverable"]

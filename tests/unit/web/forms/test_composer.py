@@ -12,13 +12,13 @@ from tests.unit.web.conftest import Visit
 from tweets.models import Tweet
 from tweets.services import post_tweet
 
-FOLLOWERS = ("followers", "My followers and the mentioned")
+FOLLOWERS = ("followers", "Followers")
 
 
 def chosen(client: Client, address: str = "/home", **headers: str) -> list[tuple[str, str]]:
     """The value and the name of the audience, then of the language."""
     html = client.get(address, headers=headers).text
-    return re.findall(r'<option value="([a-z]*)" selected>([^<]+)', html)
+    return re.findall(r'<option(?: data-usual)? value="([a-z]*)" selected>([^<]+)', html)
 
 
 def test_the_audience_follows_the_lock(alice: User, visit: Visit) -> None:

@@ -194,7 +194,7 @@ def test_a_draft_without_recipients_gets_those_of_all_its_parts(
     ("visibility", "name"),
     [
         ("unlisted", "Everyone, but not in searches"),
-        ("followers", "My followers and the mentioned"),
+        ("followers", "Followers"),
         (MESSAGE, "Direct message"),
     ],
 )

@@ -1,0 +1,39 @@
+"""Turns the API's errors about a field into sentences that name the field."""
+
+import re
+
+# Most of these errors have no subject, as in "must not be empty". Others are whole sentences.
+_PREDICATE_PATTERN = re.compile(r"(must|is|are|has|can|cannot|may|needs|contains|takes|does)\b")
+# Other fields are called by their names.
+_SUBJECTS = {
+    "Idempotency-Key": "this form",
+    "alt": "a description",
+    "choices": "your choice",
+    "content": "the text",
+    "content_warning": "the warning",
+    "media_ids": "the list of attachments",
+    "parts": "the thread",
+    "q": "a search",
+    "quote_of": "the quoted post",
+    "recipient_ids": "the To line",
+    "scheduled_at": "the time",
+    "visibility": "the audience",
+}
+# An error about a part of a field begins with that part, as in "options: must differ".
+_PART_PATTERN = re.compile(r"(options|expires_in)\S* (?:\d+: )?")
+
+
+def base_name(field: str) -> str:
+    """Returns the field without its index or part: `poll` for `poll.options[1]`."""
+    return re.split(r"[^\w-]", field, maxsplit=1, flags=re.ASCII)[0]
+
+
+def describe_problem(field: str, problem: str) -> str:
+    name = base_name(field)
+    if name == "poll" and (part := _PART_PATTERN.match(problem)):
+        subject = "options" if part[1] == "options" else "duration"
+        return f"the poll's {subject} {problem[part.end() :]}"
+    if not (name and _PREDICATE_PATTERN.match(problem)):
+        return problem
+    subject = _SUBJECTS.get(name) or "the " + name.removesuffix("_id").replace("_", " ")
+    return f"{subject} {problem}"
