@@ -28,7 +28,8 @@ def club(tmp_path: Path, empty_data: Path) -> Iterator[str]:
     """The URL of a members-only site, whose administrator was created as its greeting says."""
     variables = FAST_SIGNUP_ENV | {"MEMBERS_ONLY": "on", "TWEET_LENGTH": "2000"}
     with start("serve", tmp_path, "--no-seed", copy_of=empty_data, **variables) as server:
-        command = server.process.find_in_log(r"(manage\.py createsuperuser)").split()
+        pattern = r"(manage\.py createsuperuser)"
+        command = server.process.wait_until(lambda: server.process.find_in_log(pattern)).split()
         variables |= {"DATA_DIR": str(server.data), "DJANGO_SUPERUSER_PASSWORD": PASSWORD}
         options = ("--noinput", "--username=dora", "--email=dora@example.com")
         result = run(*command, *options, environment=EMBEDDED_BACKENDS_ENV | variables)
