@@ -27,7 +27,7 @@ REASONS = {
     "too_many_requests": "It needs too many requests.",
     "undone": "Its actor had already undone or deleted it.",
     "unknown_actor": "It changes or deletes something of an actor whom this site does not know.",
-    "unknown_object": "Its user, tweet or follow does not exist here, or is not shared.",
+    "unknown_object": "Its user, post or follow does not exist here, or is not shared.",
     "unreachable": "The host of its post did not respond.",
     "unsupported": "This site does not support its type.",
     "unwanted": "Nobody here follows its actor, or is addressed.",

@@ -25,7 +25,7 @@ from media.services import bans
 @admin.register(Media)
 class MediaAdmin(ContentAdmin):
     staff_may = permissions.STAFF_MAY["media"]
-    list_display = ("id", "preview", "kind", "purpose", "user_id", "holder_id", "uploaded_at")
+    list_display = ("id", "preview", "kind", "used_for", "user_id", "holder_id", "uploaded_at")
     fields = (
         *list_display,
         "former_holder_id",
@@ -40,7 +40,7 @@ class MediaAdmin(ContentAdmin):
     readonly_fields = fields
     search_fields = ("id",)
     search_help_text = (
-        "the address of a file, the id of a picture, its tweet or its owner, or a @username"
+        "the address of a file, the id of a picture, its post or its owner, or a @username"
     )
 
     @admin.display
@@ -54,6 +54,10 @@ class MediaAdmin(ContentAdmin):
             reverse("admin:media_media_file", args=[media.id]),
             media.alt or str(media),
         )
+
+    @admin.display
+    def used_for(self, media: Media) -> str:
+        return "post" if media.purpose == "tweet" else media.purpose
 
     @admin.display
     def alt_text(self, media: Media) -> str:

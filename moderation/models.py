@@ -29,10 +29,10 @@ class Reason(models.TextChoices):
 class Kind(models.TextChoices):
     DISMISS = "dismiss", "Dismiss"
     WARN = "warn", "Warn"
-    SENSITIVE = "sensitive", "Mark tweets as sensitive"
+    SENSITIVE = "sensitive", "Mark posts as sensitive"
     LIMIT = "limit", "Hide from search, trends and public lists"
     SUSPEND = "suspend", "Suspend"
-    REMOVE = "remove", "Remove tweets"
+    REMOVE = "remove", "Remove posts"
     REMOVE_MEDIA = "remove_media", "Remove pictures"
     REMOVE_PREVIEW = "remove_preview", "Remove link previews"
 

@@ -99,8 +99,8 @@ class TweetAdmin(ContentAdmin):
     list_filter = (KindFilter, PostedFilter)
     search_fields = ("content",)
     search_help_text = (
-        "the id of a tweet, its parent or its author, or an author's @username; "
-        f"other text is searched in the newest {MAX_ROWS:,} tweets"
+        "the id of a post, its parent or its author, or an author's @username; "
+        f"other text is searched in the newest {MAX_ROWS:,} posts"
     )
     fields = (
         "id",
@@ -148,7 +148,7 @@ class TweetAdmin(ContentAdmin):
             return text
         return format_html('{}<br><img src="{}" alt="" height="160">', text, preview.image_url)
 
-    @admin.action(description="Remove the link previews of selected tweets", permissions=["delete"])
+    @admin.action(description="Remove the link previews of selected posts", permissions=["delete"])
     def remove_link_previews(self, request: HttpRequest, queryset: QuerySet[Tweet]) -> None:
         tweets = list(queryset)
         services.remove_previews_as_staff(
@@ -157,7 +157,7 @@ class TweetAdmin(ContentAdmin):
         for tweet in tweets:
             if tweet.link_preview:
                 self.log_change(request, tweet, "Removed the link preview.")
-        self.message_user(request, "The selected tweets have no link previews any more.")
+        self.message_user(request, "The selected posts have no link previews any more.")
 
     @admin.display
     def posted(self, tweet: Tweet) -> str:
@@ -236,9 +236,13 @@ def _oldest_searched() -> int:
 class LikeAdmin(LargeTableAdmin):
     staff_may = permissions.STAFF_MAY["like"]
     actions = None
-    list_display = ("id", "tweet_id", "user_id", "created_at")
+    list_display = fields = ("id", "post_id", "user_id", "created_at")
     search_fields = ("tweet",)
-    search_help_text = "the id of the tweet or of the user who likes it"
+    search_help_text = "the id of the post or of the user who likes it"
+
+    @admin.display
+    def post_id(self, like: Like) -> int:
+        return like.tweet_id
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Like]:
         # This is a scalar subquery because PostgreSQL would turn NOT EXISTS into a join that reads

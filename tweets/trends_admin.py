@@ -23,7 +23,7 @@ _MAX_BYTES = 2000
 class HiddenTrendForm(forms.ModelForm):  # type: ignore[type-arg]
     tag = forms.CharField(
         label="Hashtag",
-        help_text="It leaves the trends in every spelling. Its tweets and its page stay.",
+        help_text="It leaves the trends in every spelling. Its posts and its page stay.",
     )
 
     def clean_tag(self) -> str:
@@ -40,7 +40,7 @@ class HiddenTrendForm(forms.ModelForm):  # type: ignore[type-arg]
 
 class HiddenTweetForm(forms.ModelForm):  # type: ignore[type-arg]
     id = forms.CharField(
-        label="Tweet", help_text="Its URL or its id. The tweet stays everywhere else."
+        label="Post", help_text="Its URL or its id. The post stays everywhere else."
     )
 
     def clean_id(self) -> int:
@@ -50,9 +50,9 @@ class HiddenTweetForm(forms.ModelForm):  # type: ignore[type-arg]
         ids = possible_tweet_ids(entered_id) if entered_id else ()
         id = next((id for id in ids if public_tweets.filter(id=id).exists()), None)
         if id is None:
-            raise forms.ValidationError("Enter the URL or the id of a public tweet.")
+            raise forms.ValidationError("Enter the URL or the id of a public post.")
         if HiddenTrendingTweet.objects.filter(id=id).exists():
-            raise forms.ValidationError("This tweet is kept out of the trends already.")
+            raise forms.ValidationError("This post is kept out of the trends already.")
         return id
 
 
@@ -113,7 +113,7 @@ class HiddenTrendAdmin(TrendExclusionAdmin):
 
 class HiddenTweetAdmin(TrendExclusionAdmin):
     staff_may = permissions.STAFF_MAY["hiddentrendingtweet"]
-    noun = "tweet"
+    noun = "post"
     form = HiddenTweetForm
     list_display = ("id", "content")
 

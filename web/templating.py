@@ -26,6 +26,7 @@ from web.display.audiences import PUBLIC_LABEL, UNLISTED_LABEL
 from web.display.avatars import avatar_of, draw_banner, drawn_avatar_of
 from web.display.content import external_link, render_content, render_text, render_unlinked
 from web.scripts import load_module
+from web.wording import reword
 
 _AUDIENCE_LABELS = {
     "unlisted": UNLISTED_LABEL,
@@ -94,6 +95,7 @@ def environment(**options: Any) -> Environment:
         "preview": preview,
         "quote": partial(quote, safe=""),
         "remote_suffix": remote_suffix,
+        "reword": reword,
         "short_handle": short_handle,
         "shorten": shorten,
         "shorten_handle": shorten_handle,

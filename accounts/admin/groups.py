@@ -17,6 +17,12 @@ admin.site.unregister(Group)
 
 @admin.register(Group)
 class GroupAdmin(auth_admin.GroupAdmin):
+    def formfield_for_manytomany(self, *args: Any, **kwargs: Any) -> Any:
+        field: Any = super().formfield_for_manytomany(*args, **kwargs)
+        # Django names each permission after its model, and keeps that name in the database.
+        field.label_from_instance = lambda permission: str(permission).replace("tweet", "post")
+        return field
+
     def save_related(self, request: HttpRequest, form: Any, formsets: Any, change: bool) -> None:
         super().save_related(request, form, formsets, change)
         warn_of_withdrawn_invitations(request, services.withdraw_unauthorized_invitations())

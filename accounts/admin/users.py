@@ -30,7 +30,7 @@ from common.ids import parse_id_unless_username
 
 _IDENTITY_FIELDS = ("id", "name", "email", "email_state", "two_factor")
 _ACTIVITY_FIELDS = (
-    *("tweets", "followers", "following"),
+    *("posts", "followers", "following"),
     *("joined", "invitation", "suspended_at", "last_login"),
 )
 # The fields that control access to the admin and permissions in it.
@@ -77,7 +77,7 @@ class UserAdmin(LargeTableAdmin):
     form = UserForm
     list_display = (
         *("name", "display_name", "email_address", "state"),
-        *("tweets", "followers", "joined", "invitation"),
+        *("posts", "followers", "joined", "invitation"),
     )
     list_filter = (StateFilter,)
     search_fields = ("username",)
@@ -115,7 +115,7 @@ class UserAdmin(LargeTableAdmin):
         return ", ".join(label for label, applies in states.items() if applies)
 
     @admin.display
-    def tweets(self, user: User) -> int:
+    def posts(self, user: User) -> int:
         return user.num_tweets
 
     @admin.display

@@ -178,7 +178,7 @@ TEXTS: Mapping[str, tuple[str, ...]] = {
         _UNSUBSCRIBE_TEXT,
     ),
     "auto_deletion": (
-        "Your old tweets on {site} will be deleted",
+        "Your old posts on {site} will be deleted",
         "Automatic deletion was turned on or changed for @{username}. It begins in 24 hours.",
         "If it was not you, turn it off here, and change your password. A new password alone does "
         "not stop it: {url}/settings/auto-deletion",

@@ -13,16 +13,16 @@ class Section(NamedTuple):
 
 
 SECTIONS = (
-    Section("tweets", "tweets", "Tweets and replies"),
+    Section("tweets", "tweets", "Posts and replies"),
     Section("tweets", "messages", "Messages that you sent"),
     Section("tweets", "received_messages", "Messages that you received"),
     Section("tweets", "drafts", "Drafts"),
-    Section("tweets", "scheduled", "Scheduled tweets"),
+    Section("tweets", "scheduled", "Scheduled posts"),
     Section("tweets", "reposts", "Reposts"),
     Section("tweets", "likes", "Likes"),
     Section("tweets", "bookmarks", "Bookmarks"),
     Section("tweets", "votes", "Polls that you voted in"),
-    Section("tweets", "pins", "Pinned tweets"),
+    Section("tweets", "pins", "Pinned posts"),
     Section("tweets", "auto_deletion", "Your rule for automatic deletion"),
     Section("accounts", "following", "Following"),
     Section("accounts", "followers", "Followers"),

@@ -18,7 +18,7 @@ SUBJECTS = {
     "notifications": "notifications",
     "reports": "reports",
     "search": "searches",
-    "statuses": "tweets and direct messages",
+    "statuses": "posts and direct messages",
 }
 DEFAULT = "read"
 

@@ -17,13 +17,13 @@ from moderation.services import deciding
 CHOICES = {
     Kind.DISMISS: "Dismiss the reports. The person is not told.",
     Kind.WARN: "Warn.",
-    Kind.SENSITIVE: "Mark the tweets as sensitive.",
-    Kind.REMOVE_PREVIEW: "Remove the link previews. New tweets with these links get none.",
+    Kind.SENSITIVE: "Mark the posts as sensitive.",
+    Kind.REMOVE_PREVIEW: "Remove the link previews. New posts with these links get none.",
     Kind.LIMIT: "Hide the account from search, trends and public lists.",
     Kind.SUSPEND: "Suspend the account.",
-    Kind.REMOVE: "Remove the tweets. This cannot be undone.",
+    Kind.REMOVE: "Remove the posts. This cannot be undone.",
     f"{Kind.REMOVE} {Kind.SUSPEND}": (
-        "Remove the tweets and suspend the account. Only the suspension can be undone."
+        "Remove the posts and suspend the account. Only the suspension can be undone."
     ),
 }
 _DURATIONS = {

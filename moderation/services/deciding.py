@@ -202,7 +202,7 @@ def _describe(action: Action, num_closed: int) -> str:
     if action.ends_at:
         facts.append(f"until: {action.ends_at:%Y-%m-%d %H:%M} UTC")
     if action.kind in TWEET_KINDS:
-        facts.append(f"tweets: {', '.join(map(str, action.tweet_ids))}")
+        facts.append(f"posts: {', '.join(map(str, action.tweet_ids))}")
     return "; ".join(filter(None, [*facts, action.explanation]))
 
 

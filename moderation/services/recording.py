@@ -37,7 +37,7 @@ def record(events: Sequence[StaffActed]) -> None:
 
 def record_trends(events: Sequence[TrendModerated]) -> None:
     for event in events:
-        _log_once(event, f"tweet {event.tweet_id}" if event.tweet_id else f"#{event.tag}")
+        _log_once(event, f"post {event.tweet_id}" if event.tweet_id else f"#{event.tag}")
 
 
 def record_domains(events: Sequence[DomainsModerated]) -> None:

@@ -38,7 +38,7 @@ def test_a_bell_rings_for_a_limited_tweet_whose_quote_is_detached(register, chec
     author, reader = alice.page, bob.page
     reader.goto(f"/@{alice.username}")
     press(reader, f"Follow @{alice.username}")
-    press(reader, "Notify me of new tweets")
+    press(reader, "Notify me of new posts")
     expect(reader.locator("#bell")).to_have_attribute("aria-pressed", "true")
     expect(reader.get_by_role("link", name="Message", exact=True)).to_be_visible()
     reader.get_by_label("More about").click()
@@ -70,7 +70,7 @@ def test_a_bell_rings_for_a_limited_tweet_whose_quote_is_detached(register, chec
 
     author.goto(f"/@{bob.username}")
     author.locator("article").get_by_label("More").click()
-    press(author, "Remove my tweet from this quote", "link")
+    press(author, "Remove my post from this quote", "link")
     author.get_by_role("button", name="Remove", exact=True).click()
     expect(author.locator("article").get_by_text("Removed by its author")).to_be_visible()
     check_page(author, "detached")
@@ -93,7 +93,7 @@ def test_a_member_sets_a_deletion_rule_and_a_new_name(register, check_page):
     page.get_by_label("Password", exact=True).fill(PASSWORD)
     check_page(page, "preview")
     press(page, "Delete automatically")
-    expect(page.get_by_text("Your tweets are deleted after 365 days")).to_be_visible()
+    expect(page.get_by_text("Your posts are deleted after 365 days")).to_be_visible()
     page.goto("/home")
     expect(page.get_by_role("link", name="Change or stop it")).to_be_visible()
     check_page(page, "home")

@@ -54,7 +54,7 @@ def top_of(element: Locator) -> float:
 def test_new_tweets_wait_behind_a_button(alice: Visitor, bob: Visitor) -> None:
     alice.post("A live one")
 
-    fresh = bob.page.get_by_role("button", name="1 new tweet")
+    fresh = bob.page.get_by_role("button", name="1 new post")
     expect(fresh).to_be_visible()
     expect(bob.tweet("A live one")).not_to_be_visible()
     fresh.click()
@@ -77,7 +77,7 @@ def test_a_follow_offers_new_tweets_only_if_it_brings_some(
         tab.goto(f"/@{person.username}")
         with page.expect_request_finished(lambda request: request.url.endswith("/home")):
             tab.get_by_role("button", name=f"Follow @{person.username}").click()
-        expect(page.get_by_role("button", name="new tweet")).to_be_visible(visible=has_tweets)
+        expect(page.get_by_role("button", name="new post")).to_be_visible(visible=has_tweets)
 
 
 def test_counts_edits_and_deletions_show_without_moving_the_page(
@@ -103,7 +103,7 @@ def test_counts_edits_and_deletions_show_without_moving_the_page(
     alice.tweet("The upper one").get_by_label("More").click()
     alice.tweet("The upper one").get_by_role("link", name="Delete").click()
     alice.page.get_by_role("dialog").get_by_role("button", name="Delete").click()
-    expect(edited.get_by_text("This tweet was deleted.")).to_be_visible()
+    expect(edited.get_by_text("This post was deleted.")).to_be_visible()
     expect(edited.get_by_text("The upper one")).not_to_be_visible()
     assert top_of(lower) == top
 
@@ -144,7 +144,7 @@ def test_the_badge_and_the_list_of_notifications_follow(alice: Visitor, bob: Vis
     like.click()
     expect(badge).to_contain_text("1")
     fresh.click()
-    expect(other.get_by_text("liked your tweet")).to_be_visible()
+    expect(other.get_by_text("liked your post")).to_be_visible()
     expect(badge).not_to_be_visible()
 
 
@@ -181,7 +181,7 @@ def test_a_blocked_person_disappears_from_all_pages(alice: Visitor, bob: Visitor
     other.get_by_role("button", name="Block").click()
     expect(other.get_by_role("button", name=f"Unblock @{alice.username}")).to_be_visible()
 
-    hidden = bob.tweet("Goodbye").get_by_text("This tweet is unavailable.")
+    hidden = bob.tweet("Goodbye").get_by_text("This post is unavailable.")
     expect(hidden).to_be_visible()
     expect(bob.page.get_by_text("Goodbye")).not_to_be_visible()
 
@@ -220,14 +220,14 @@ def test_a_page_shows_once_what_it_missed_while_its_server_was_dead(
     server = start()
     bob = follow(alice, open_browser(base_url=address).register())
     alice.post("Before")
-    fresh = bob.page.get_by_role("button", name="new tweet")
-    expect(fresh).to_have_text("1 new tweet")
+    fresh = bob.page.get_by_role("button", name="new post")
+    expect(fresh).to_have_text("1 new post")
 
     server.kill_all()
     alice.post("Meanwhile")
     start()
 
-    expect(fresh).to_have_text("2 new tweets", timeout=60_000)  # the browser tries ever less often
+    expect(fresh).to_have_text("2 new posts", timeout=60_000)  # the browser tries ever less often
     fresh.click()
     expect(bob.page.locator("article.tweet", has_text="Meanwhile")).to_have_count(1)
     expect(fresh).not_to_be_visible()

@@ -78,7 +78,7 @@ def test_a_newcomers_picture_is_reported_and_removed(open_browser: OpenBrowser, 
     victim.page.goto("/@pill_shop")
     victim.tweet("Cheap pills").get_by_label("More", exact=True).click()
     expect(victim.page.get_by_role("link", name="Moderate")).to_be_hidden()
-    victim.page.get_by_role("link", name="Report tweet").click()
+    victim.page.get_by_role("link", name="Report post").click()
     victim.page.get_by_label("Spam or fraud").check()
     press(victim.page, "Send report")
     expect(victim.page.get_by_text("The moderators have your report")).to_be_visible()
@@ -95,7 +95,7 @@ def test_a_newcomers_picture_is_reported_and_removed(open_browser: OpenBrowser, 
     look(moderator, "evidence")
     preview.click(position={"x": 5, "y": 5})
     expect(preview).to_have_css("filter", "none")
-    admin.get_by_label("Remove the tweets. This").check()
+    admin.get_by_label("Remove the posts. This").check()
     press(admin, "Apply and close 1 report")
     expect(admin.get_by_text("It no longer exists")).to_be_visible()
     for path in ("", "accounts/user/", "accounts/invitation/add/", "tweets/tweet/"):
@@ -117,7 +117,7 @@ def test_a_report_leads_to_a_suspension_whose_appeal_is_granted(
     page = reporter.page
     page.goto("/@dave")
     reporter.tweet("18 km").get_by_label("More", exact=True).click()
-    page.get_by_role("link", name="Report tweet").click()
+    page.get_by_role("link", name="Report post").click()
     page.get_by_label("Spam or fraud").check()
     look(reporter, "report")
     press(page, "Send report")

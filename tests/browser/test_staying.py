@@ -36,9 +36,9 @@ def test_forms_about_a_tweet_leave_the_page_and_its_history(open_browser: OpenBr
     expect(dialog.locator(".counter")).to_have_text("271")
     dialog.get_by_role("button", name="Save").click()
     choose(alice.tweet("The bread"), "Delete").get_by_role("button", name="Delete").click()
-    expect(page.get_by_text("Your tweet is deleted")).to_be_visible()
+    expect(page.get_by_text("Your post is deleted")).to_be_visible()
 
-    expect(page.get_by_text("This tweet was deleted.")).to_be_visible()
+    expect(page.get_by_text("This post was deleted.")).to_be_visible()
     page.go_back()
     expect(page).to_have_url("/explore")
 
@@ -105,7 +105,7 @@ def test_people_are_unfollowed_with_undo_and_blocked_in_place(open_browser: Open
     page.wait_for_url(f"**/@{alice.username}/*")
     choose(tweet, "Block").get_by_role("button", name="Block").click()
 
-    expect(tweet.get_by_text("This tweet is unavailable.")).to_be_visible()
+    expect(tweet.get_by_text("This post is unavailable.")).to_be_visible()
 
 
 def test_the_whole_row_of_a_notification_is_a_link(open_browser: OpenBrowser) -> None:

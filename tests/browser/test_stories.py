@@ -36,7 +36,7 @@ def test_a_thread_grows_live_without_side_talk_and_back_returns_to_it(
     write("An aside", writer_for(carol)("A stranger asks"))
     write("Part 5", write("Part 4", third))
     load_home(alice, "Part 5")
-    bob.page.get_by_role("button", name="2 new tweets").click()
+    bob.page.get_by_role("button", name="2 new posts").click()
 
     expect(bob.page.locator("#feed .content")).to_have_text(
         ["Part 1", "Part 4", "Part 5", "An old one"]

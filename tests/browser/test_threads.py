@@ -43,7 +43,7 @@ def test_a_conversation_grows_in_place(open_browser: OpenBrowser) -> None:
     expect(texts).to_have_text(["second part", "a question", "an answer", "third part"])
 
     say(bob, "never mind", question)
-    page.get_by_role("button", name="1 new tweet").click()
+    page.get_by_role("button", name="1 new post").click()
     expect(page.locator(f"#t{question} + .below .content")).to_have_text(
         ["never mind", "an answer"]
     )

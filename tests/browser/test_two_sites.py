@@ -35,7 +35,7 @@ class Member:
 
     def search(self, query: str) -> None:
         self.page.goto("/explore")
-        self.page.get_by_role("main").get_by_label("Search tweets and people").fill(query)
+        self.page.get_by_role("main").get_by_label("Search posts and people").fill(query)
         with self.page.expect_navigation():
             self.page.keyboard.press("Enter")
 
@@ -141,7 +141,7 @@ def see_a_picture_arrive(alice: Member, dora: Member) -> None:
     dora.page.locator(".composer [type=file]").first.set_input_files(file)
     dora.visitor.post("My new boat")
 
-    alice.page.get_by_role("button", name="new tweet").click()
+    alice.page.get_by_role("button", name="new post").click()
     picture = alice.visitor.tweet("My new boat").locator(".gallery img")
     picture.scroll_into_view_if_needed()
     expect(picture).not_to_have_js_property("naturalWidth", 0)

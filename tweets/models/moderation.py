@@ -46,8 +46,8 @@ class HiddenTrendingTweet(models.Model):
     id = models.BigIntegerField(primary_key=True)
 
     class Meta:
-        verbose_name = "tweet kept out of trends"
-        verbose_name_plural = "tweets kept out of trends"
+        verbose_name = "post kept out of trends"
+        verbose_name_plural = "posts kept out of trends"
 
     def __str__(self) -> str:
-        return f"tweet {self.id}"
+        return f"post {self.id}"

@@ -126,6 +126,7 @@ class Tweet(models.Model):
     objects = TweetQuerySet.as_manager()
 
     class Meta:
+        verbose_name = "post"
         constraints: ClassVar = [
             models.UniqueConstraint(
                 fields=["user_id", "repost_of"],
@@ -206,7 +207,7 @@ class Tweet(models.Model):
     def __str__(self) -> str:
         if self.repost_of_id:
             return f"repost of {self.repost_of_id}"
-        return self.content[:50] or f"tweet {self.id}"
+        return self.content[:50] or f"post {self.id}"
 
     @property
     def addressed_ids(self) -> tuple[int, ...] | None:

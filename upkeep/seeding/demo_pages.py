@@ -14,7 +14,7 @@ People come here for good company. Help to keep it that way.
 - Put a content warning on things that others may not want to see.
 
 # If somebody breaks them
-Choose Report in the menu of the tweet or profile. The person never learns who reported them.
+Choose Report in the menu of the post or profile. The person never learns who reported them.
 """,
     "privacy": """\
 This is a demo, and its passwords are public. Write nothing private here.

@@ -18,7 +18,7 @@ _UNDO_LABELS: dict[UndoAction, str] = {
     "unlike": "Unlike",
     "undo_repost": "Undo repost",
     "remove_bookmark": "Remove bookmark",
-    "detach": "Remove my tweet from it",
+    "detach": "Remove my post from it",
 }
 # The number of cards that a process memoizes. Each takes about 6 kB.
 _CACHE_SIZE = 4096

@@ -12,6 +12,7 @@ from operations.json_types import UserSummary
 from web.forms import recipients
 from web.lookups import find_users
 from web.pages.field_errors import describe_problem
+from web.wording import reword
 
 _FIELD_PATTERN = re.compile(r"(?:parts\[(?P<index>\d+)\]\.?)?(?P<name>\w*): ")
 
@@ -50,7 +51,7 @@ def _present(draft: Json, zone: ZoneInfo, users: Mapping[str, UserSummary]) -> J
         "local_time": time and parse_time(time).astimezone(zone),
         "failure": failure,
         "to": to,
-        "noun": "message" if to else "tweet",
+        "noun": "message" if to else "post",
     }
 
 
@@ -93,6 +94,6 @@ def _explain(problem: str, *, is_thread: bool) -> str:
     """Turns `parts[1].content: must not be empty` into `in part 2, the text must not be empty`."""
     field = _FIELD_PATTERN.match(problem)
     if field is None:
-        return problem
+        return reword(problem)
     prefix = f"in part {int(field['index']) + 1}, " if is_thread and field["index"] else ""
-    return prefix + describe_problem(field["name"], problem[field.end() :])
+    return prefix + reword(describe_problem(field["name"], problem[field.end() :]))

@@ -53,7 +53,7 @@ def list_attachments(form: QueryDict) -> list[Json]:
     removed = form.getlist("media_removed")
     attachments = [{"id": id, "alt": _clean(alt)} for id, alt in pairs if id not in removed]
     if len(attachments) > MAX_PER_TWEET:
-        raise Invalid(f"a tweet has at most {MAX_PER_TWEET} pictures")
+        raise Invalid(f"a post has at most {MAX_PER_TWEET} pictures")
     return attachments
 
 

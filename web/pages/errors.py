@@ -1,8 +1,6 @@
 """Turns the errors of operations into error pages, or into redirects to the log-in page."""
 
-from collections.abc import Mapping
 from contextlib import suppress
-from typing import Any
 from urllib.parse import quote
 
 from django.http import HttpResponse, HttpResponseRedirect
@@ -19,6 +17,7 @@ from web.visitors import (
     discard_session,
     forget_account,
 )
+from web.wording import reword
 
 # The heading and the text of an error page. Other errors show their own message.
 _ERROR_TEXTS: dict[type[ServiceError], tuple[str, str]] = {
@@ -99,12 +98,13 @@ def first_message(error: ServiceError) -> str:
 def sentences_by_field(error: ServiceError, field: str = "form") -> dict[str, list[str]]:
     """Works like `errors_by_field`, for a form that shows its errors apart from their fields."""
     sentences = {
-        name: [describe_problem(name, problem) for problem in problems]
+        name: [reword(describe_problem(name, problem)) for problem in problems]
         for name, problems in error.fields.items()
     }
-    return sentences or {field: [error.message]}
+    return sentences or errors_by_field(error, field)
 
 
-def errors_by_field(error: ServiceError, field: str = "form") -> Mapping[str, Any]:
+def errors_by_field(error: ServiceError, field: str = "form") -> dict[str, list[str]]:
     """Returns the error's messages by field. A message without a field goes under `field`."""
-    return error.fields or {field: [error.message]}
+    fields = error.fields or {field: [error.message]}
+    return {name: list(map(reword, problems)) for name, problems in fields.items()}

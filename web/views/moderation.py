@@ -43,19 +43,19 @@ _CHAT_SEARCH_LIMIT = 100  # the form searches this many chats and messages for t
 _ACTION_TEXTS = {
     "warn": ("You were warned", "Your account works as before."),
     "sensitive": (
-        "Tweets were marked as sensitive",
+        "Posts were marked as sensitive",
         "Readers see their pictures, or the text if there are none, only after a press.",
     ),
     "limit": (
         "Your account was hidden from search, trends and public lists",
-        "Your followers and visitors of your profile still see your tweets.",
+        "Your followers and visitors of your profile still see your posts.",
     ),
-    "suspend": ("Your account was suspended", "Nobody sees your profile and tweets."),
-    "remove": ("Tweets were removed", "They cannot be restored."),
+    "suspend": ("Your account was suspended", "Nobody sees your profile and posts."),
+    "remove": ("Posts were removed", "They cannot be restored."),
     "remove_media": ("Pictures were removed", "They cannot be restored."),
     "remove_preview": (
         "Link previews were removed",
-        "The tweets and their links stay. New tweets with these links get no preview.",
+        "The posts and their links stay. New posts with these links get no preview.",
     ),
 }
 
@@ -122,7 +122,7 @@ def _read_link(text: str) -> list[str]:
         return []
     if match := _TWEET_LINK_PATTERN.search(text.strip()):
         return [match[1]]
-    raise Invalid.of_field("link", "this is not the link of a tweet")
+    raise Invalid.of_field("link", "this is not the link of a post")
 
 
 def _list_reportable_tweets(

@@ -214,7 +214,7 @@ def test_the_page_names_app_account_destination_and_scopes(alice: User, visit: V
         "@alice",
         "<b>evil.example</b>",
         "Read your lists",
-        "Receive your notifications, with the beginning of each tweet or direct message",
+        "Receive your notifications, with the beginning of each post or direct message",
     ):
         assert text in page
     assert "form-action" not in response["Content-Security-Policy"]

@@ -38,7 +38,7 @@ def test_a_case_keeps_the_context_and_says_whether_the_tweet_exists(author, repo
     assert "It replies to @bob" in page
     assert "my dog died" in page
     assert "It no longer exists" in page
-    assert f"Tweet of {timezone.now():%-d %b %Y}" in page
+    assert f"Post of {timezone.now():%-d %b %Y}" in page
     assert ">good<" in desk.client.get(QUEUE).text
 
 
@@ -77,7 +77,7 @@ def test_the_form_offers_a_blocked_accounts_tweets_and_takes_a_link(author, repo
     send = partial(browser.post, "/@alice/report")
 
     assert f'name="tweet_ids" value="{tweet}"' in browser.get("/@alice/report").text
-    assert "not the link of a tweet" in send({"reason": "abuse", "link": "alice"}).text
+    assert "not the link of a post" in send({"reason": "abuse", "link": "alice"}).text
     send({"reason": "abuse", "link": f"https://example.com/@alice/{tweet}#reply"})
     assert Snapshot.objects.filter(tweet_id=tweet).exists()
 

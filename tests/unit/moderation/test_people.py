@@ -64,7 +64,7 @@ def test_an_imported_tweet_is_not_dated_by_its_id(alice, author, reporter, desk)
     desk.act("remove", *tweets)
 
     page = browse(alice).get("/settings/moderation").text
-    assert page.count("Imported tweet from before 2020") == page.count("Tweet of <time") == 1
+    assert page.count("Imported post from before 2020") == page.count("Post of <time") == 1
 
 
 def test_a_restored_person_is_notified_of_both_decisions(author, desk, drain):

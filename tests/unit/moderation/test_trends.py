@@ -112,15 +112,15 @@ def test_a_tweet_leaves_the_trends_at_once_and_returns_and_both_are_logged(
     drain()
     entries = desk.client.get(LOG).context["cl"].result_list
     assert [(one.moderator, one.step, one.detail) for one in entries] == [
-        ("mona", "show_trend", f"tweet {id}"),
-        ("mona", "hide_trend", f"tweet {id}"),
+        ("mona", "show_trend", f"post {id}"),
+        ("mona", "hide_trend", f"post {id}"),
     ]
 
 
 def test_only_a_public_tweet_is_accepted(desk: CaseAdminClient, author: Person) -> None:
     """The list shows the text, and moderators may not read messages."""
     for text in (author.post("A note", visibility="mentioned"), 5, "9" * 30, "#snow"):
-        assert "the id of a public tweet" in desk.client.post(ADD_TWEET, {"id": text}).text
+        assert "the id of a public post" in desk.client.post(ADD_TWEET, {"id": text}).text
 
 
 @pytest.mark.parametrize("form", ["{}", "http://testserver/@alice/{}"])

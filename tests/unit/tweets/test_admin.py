@@ -182,7 +182,7 @@ def test_an_action_deletes_a_limited_number_of_tweets(
     monkeypatch.setattr("common.admin.MAX_SELECTED", 2)
     tweets = TweetFactory.create_batch(3, user_id=alice.id)
     delete(staff, tweets[0], select_across="1")
-    assert "An action changes 2 tweets at most" in staff.get(TWEETS).content.decode()
+    assert "An action changes 2 posts at most" in staff.get(TWEETS).content.decode()
     assert Tweet.objects.count() == 3
 
     services.remove_tweets([tweets[0].id])

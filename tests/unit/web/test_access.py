@@ -33,7 +33,7 @@ ROUTES = [str(route.pattern) for route in urls.urlpatterns]
 
 
 def fill(route: str, author: User) -> str:
-    tweet = TweetFactory.create(user_id=author.id)
+    tweet = TweetFactory.create(user_id=author.id, content="hello")
     values = {
         "<int:job_id>": "1",
         "<int:announcement_id>": "1",

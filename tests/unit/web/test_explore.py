@@ -33,7 +33,7 @@ def recent(client: Client) -> list[str]:
 @pytest.mark.core
 @pytest.mark.usefixtures("_empty_index")
 def test_each_tab_has_its_results(alice: User, bob: User, visit: Visit) -> None:
-    texts = ("bob bob", "The newer tweet names bob once")
+    texts = ("bob bob", "The newer post names bob once")
     index().write(read_documents([TweetFactory.create(content=text).id for text in texts]))
     index().refresh()
     client = visit(alice)
@@ -59,8 +59,8 @@ def test_the_page_says_how_it_read_a_search(alice: User, visit: Visit) -> None:
 
     partial = ask("what is the weather like")
     assert "Fine weather" in partial
-    assert "No tweet has all of your words" in partial
-    assert "No tweet has all of your words" not in ask("weather")
+    assert "No post has all of your words" in partial
+    assert "No post has all of your words" not in ask("weather")
     assert "<bdi>is:a&lt;b&gt;</bdi>" in ask("is:a<b>")
     assert "A search may have 50 terms at most" in ask("a OR " * 51 + "b")
 

@@ -217,7 +217,7 @@ def test_a_mark_of_a_tweet_that_is_unavailable_now_is_taken_back(
     block(user_id=bob.id, target_id=alice.id)
 
     shown = read(client.get(page))
-    assert "This tweet is unavailable." in shown
+    assert "This post is unavailable." in shown
     [address] = re.findall(f'formaction="(/t/[0-9]+/{undo})"', shown)
     assert client.post(address, {"next": page})["Location"] == page
     assert "unavailable" not in read(client.get(page))
@@ -296,7 +296,7 @@ def test_the_top_of_a_long_thread_is_reached(alice: User) -> None:
     address = re.search(r'href="([^"]+)">Earlier tweets', page)
     assert address
     assert address[1] == f"/@alice/{tweets[5].id}"
-    assert "Earlier tweets" not in read(Client().get(address[1]))
+    assert "Earlier posts" not in read(Client().get(address[1]))
 
 
 def test_a_search_finds_people_by_their_names(alice: User, bob: User, visit: Visit) -> None:

@@ -5,7 +5,7 @@ import { handlers } from "./updates.js";
 
 const dialog = document.getElementById("dialog");
 
-const nounOf = (id) => (document.querySelector(`[data-id="${id}"]:is(.bubble, [data-message])`) ? "message" : "tweet");
+const nounOf = (id) => (document.querySelector(`[data-id="${id}"]:is(.bubble, [data-message])`) ? "message" : "post");
 
 // Each key is the last segment of a form's URL. `id` identifies the tweet or the user.
 const SUCCESS_HANDLERS = {
@@ -22,7 +22,7 @@ const SUCCESS_HANDLERS = {
     handlers.tweet_edited({ id });
   },
   detach(id) {
-    toast("Your tweet is removed from the quote");
+    toast("Your post is removed from the quote");
     handlers.tweet_edited({ id });
   },
   folder(_, fields) {

@@ -1,9 +1,9 @@
 // The list of keyboard shortcuts.
 const SHORTCUTS = [
-  ["j / k", "Next / previous tweet"],
-  ["Enter", "Open the tweet"],
+  ["j / k", "Next / previous post"],
+  ["Enter", "Open the post"],
   ["o", "Open its pictures"],
-  ["n", "New tweet"],
+  ["n", "New post"],
   ["r", "Reply"],
   ["l", "Like"],
   ["t", "Repost or quote"],
@@ -11,7 +11,7 @@ const SHORTCUTS = [
   ["/", "Search"],
   ["g then h, e, n, b, s", "Home, explore, notifications, bookmarks, settings"],
   ["g then m, l, d", "Messages, lists, drafts"],
-  [".", "Show new tweets"],
+  [".", "Show new posts"],
   ["?", "This list"],
 ];
 

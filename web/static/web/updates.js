@@ -123,7 +123,7 @@ export const handlers = {
     }
   },
   tweet_deleted({ id }) {
-    for (const tweet of tweetsOf(id)) hide(tweet, "This tweet was deleted.");
+    for (const tweet of tweetsOf(id)) hide(tweet, "This post was deleted.");
     const repost = document.getElementById(`t${id}`);
     if (repost) hide(repost, "This repost was undone.");
     newItems.remove(id);
@@ -147,7 +147,7 @@ export const handlers = {
   },
   hidden({ user_id }) {
     for (const tweet of document.querySelectorAll(`.tweet[data-people~="${user_id}"]`)) {
-      hide(tweet, "This tweet is unavailable.");
+      hide(tweet, "This post is unavailable.");
     }
   },
   muted(person) {

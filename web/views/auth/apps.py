@@ -32,7 +32,7 @@ _BROAD_SCOPE_TEXTS = {
     "read": "Read everything that you can see, including your direct messages",
     "write": "Post, send messages, and change your profile and everything else in your name",
     "follow": "See and change whom you follow, block and mute",
-    "push": "Receive your notifications, with the beginning of each tweet or direct message",
+    "push": "Receive your notifications, with the beginning of each post or direct message",
 }
 # The endpoints of these scopes respond with whole tweets, which may be direct messages.
 _SCOPES_THAT_REVEAL_MESSAGES = (
@@ -125,7 +125,7 @@ def describe_scopes(scopes: Sequence[str]) -> list[str]:
             sentences.append(f"{verb} your {get_text_list(subjects, 'and')}")
     shows_messages = any(covers(scopes, scope) for scope in _SCOPES_THAT_REVEAL_MESSAGES)
     if shows_messages and not covers(scopes, "read:statuses"):
-        sentences.append("Read the tweets that this involves, including direct messages")
+        sentences.append("Read the posts that this involves, including direct messages")
     return sentences
 
 

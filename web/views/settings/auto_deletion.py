@@ -23,11 +23,11 @@ _PAGE_URL = "/settings/auto-deletion"
 _CHECKED_COOKIE = "deletion_checked"
 _CHECKED_SECONDS = 300
 _EXCEPTIONS = {
-    "keep_pinned": "Pinned tweets",
-    "keep_bookmarked": "Tweets that I have bookmarked",
+    "keep_pinned": "Pinned posts",
+    "keep_bookmarked": "Posts that I have bookmarked",
     "keep_messages": "Direct messages",
-    "keep_imported": "Imported tweets",
-    "keep_media": "Tweets with pictures or videos",
+    "keep_imported": "Imported posts",
+    "keep_media": "Posts with pictures or videos",
     "keep_polls": "Polls",
     "keep_reposts": "Reposts",
 }

@@ -27,18 +27,16 @@ class _Choice(NamedTuple):
 _CHOICES = {
     "messages": _Choice("Direct messages", ("message",)),
     "mentions": _Choice("Mentions, replies and quotes", ("mention", "reply", "quote")),
-    "posts": _Choice("New tweets of people whose bell you switched on", ("post",)),
+    "posts": _Choice("New posts of people whose bell you switched on", ("post",)),
     "follows": _Choice(
         "New followers and follow requests", ("follow", "follow_request", "follow_accepted")
     ),
     "likes": _Choice("Likes", ("like",), is_default=False),
     "reposts": _Choice("Reposts", ("repost",), is_default=False),
     "polls": _Choice("Polls that have ended", ("poll",), is_default=False),
-    "edits": _Choice(
-        "Edits of tweets that you reposted or answered", ("edited",), is_default=False
-    ),
+    "edits": _Choice("Edits of posts that you reposted or answered", ("edited",), is_default=False),
     "account": _Choice(
-        "Moderators' decisions, and scheduled tweets that failed",
+        "Moderators' decisions, and scheduled posts that failed",
         ("moderation", "report", "draft_failed"),
     ),
 }

@@ -142,7 +142,7 @@ def _render_item(tweet: Tweet, site: str) -> str:
             _render_tweet(quoted),
         )
     elif tweet["quote_of"]:
-        html += "<blockquote>This tweet is unavailable.</blockquote>"
+        html += "<blockquote>This post is unavailable.</blockquote>"
     elif tweet.get("quote_detached"):
         html += "<blockquote>Removed by its author</blockquote>"
     for attribute in ("href", "src"):

@@ -49,7 +49,7 @@ def _samples(theme: str, number: int) -> Json:
     tagged_tweet["entities"] = TWEET_EXAMPLE["entities"] | {"hashtags": [tag]}
     quote_tweet = TWEET_EXAMPLE | second_id
     quote_tweet |= {"quote_of": "1", "quoted": TWEET_EXAMPLE, "visibility": "followers"}
-    notice = first_id | {"kind": "like", "icon": "heart", "words": "liked your tweet", "count": 3}
+    notice = first_id | {"kind": "like", "icon": "heart", "words": "liked your post", "count": 3}
     notice |= {"actors": [AUTHOR_EXAMPLE], "created_at": TWEET_EXAMPLE["created_at"]}
     return {
         "name": theme,

@@ -52,7 +52,7 @@ def _list_steps(is_done: dict[str, bool]) -> list[Step]:
         "profile": ("Choose a name and a logo", reverse("admin:accounts_siteprofile_changelist")),
         "rules": ("Write the rules", page_url("rules")),
         "contact": ("Say how to contact you", page_url("contact")),
-        "tweet": ("Post a first tweet", "/compose"),
+        "tweet": ("Write a first post", "/compose"),
         "invitation": ("Invite somebody", reverse("admin:accounts_invitation_add")),
     }
     return [Step(label, url, is_done[name]) for name, (label, url) in links.items()]

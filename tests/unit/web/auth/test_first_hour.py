@@ -35,7 +35,7 @@ def test_the_welcome_offers_to_import_tweets_and_not_follows_of_other_sites(alic
 
     people = browser.post("/welcome", {"display_name": "Dora"}, follow=True)
 
-    assert "import your tweets from X or Mastodon" in people.text
+    assert "import your posts from X or Mastodon" in people.text
 
 
 @pytest.mark.parametrize(

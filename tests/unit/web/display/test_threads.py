@@ -61,7 +61,7 @@ def test_a_deleted_middle_is_a_gap_from_above_and_below(alice: User, bob: User) 
     services.delete_tweet(tweet_id=middle, user_id=bob.id)
 
     for id in (root, last):
-        assert texts(f"/@alice/{id}") == ["root", "This tweet was deleted.", "2"]
+        assert texts(f"/@alice/{id}") == ["root", "This post was deleted.", "2"]
 
 
 def test_each_tab_has_its_tweets_once(alice: User, bob: User, visit: Visit) -> None:

@@ -142,7 +142,7 @@ def test_a_failure_leads_from_the_notification_to_the_text(
     drain()
 
     assert 'href="/drafts">Your scheduled tweet was not posted' in client.get("/notifications").text
-    assert "Not posted at its time: the tweet to answer is" in client.get("/drafts").text
+    assert "Not posted at its time: the post to answer is" in client.get("/drafts").text
     page = client.get(f"/drafts/{Draft.objects.get().id}")
     assert "no longer a reply" in page.text
     press(page)

@@ -12,11 +12,11 @@ def test_it_counts_asks_announces_and_stops(alice, visit):
     write_old(alice)
     browser = visit(alice)
     assert PAGE not in browser.get("/home").text
-    assert "<b>1 tweet</b>" in browser.get(PAGE, {"after_days": 7}).text
+    assert "<b>1 post</b>" in browser.get(PAGE, {"after_days": 7}).text
 
     assert browser.post(PAGE, {"after_days": 7, "password": PASSWORD}).status_code == 302
     assert PAGE in browser.get("/home").text
-    assert "will delete imported tweets" in browser.get("/settings/data").text
+    assert "will delete imported posts" in browser.get("/settings/data").text
 
     browser.post(PAGE, {"off": ""})
     assert PAGE not in browser.get("/home").text

@@ -53,4 +53,4 @@ def test_explore_has_the_trending_tweets_of_discoverable_users(
     page = read_trending()
     assert ("Liked words" in page, "Unnoticed words" in page) == (True, False)
     visit(alice).post(PRIVACY, {"discoverable": OFF})
-    assert "No tweets are trending" in read_trending()
+    assert "No posts are trending" in read_trending()
