@@ -9,10 +9,8 @@ from accounts import selectors, services
 from accounts.models import MAX_KEY_LENGTH
 from common.errors import Malformed, NotFound
 from common.ids import parse_id
-from grpc_services.clients.accounts import (
-    TweetIncrement,
-)
 from grpc_services.clients.calls import MAX_IDS
+from grpc_services.clients.tweet_counts import TweetIncrement
 from grpc_services.generated import user_service_pb2 as pb
 from grpc_services.requests import (
     check_size,

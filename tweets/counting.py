@@ -5,7 +5,7 @@ Direct messages are not counted.
 
 from collections.abc import Iterable
 
-from grpc_services.clients.accounts import TweetIncrement
+from grpc_services.clients.tweet_counts import TweetIncrement
 from grpc_services.clients.tweets import MENTIONED
 from messaging.events import TweetCreated, TweetDeleted, TweetImported
 

@@ -7,7 +7,7 @@ of `user.deleted` finds the rows that were committed before the deletion.
 
 from collections.abc import Sequence
 
-from grpc_services.clients import accounts
+from grpc_services.clients import accounts, tweet_counts
 from grpc_services.clients.tweets import MENTIONED
 from grpc_services.domain import link_previews
 from hydration.invalidate import Change, drop
@@ -60,7 +60,7 @@ def count_imported(events: Sequence[TweetImported]) -> None:
 def count_deleted(events: Sequence[TweetDeleted]) -> None:
     drop(Change(entries=[*(event.id for event in events), *_parent_and_quoted_ids(events)]))
     services.file_in_chats([event.id for event in events if event.visibility == MENTIONED])
-    accounts.increment_tweets(increments_of(events))
+    tweet_counts.increment_tweets(increments_of(events))
     services.delete_dependent_rows({event.id: event.user_id for event in events}, MAX_BATCHES)
 
 
@@ -196,7 +196,7 @@ def _count(events: Sequence[CountedEvent]) -> set[int]:
     uncounted_ids = {event.user_id for event in events} - {
         increment.user_id for increment in increments
     }
-    return accounts.increment_tweets(increments) | accounts.find_deleted(uncounted_ids)
+    return tweet_counts.increment_tweets(increments) | accounts.find_deleted(uncounted_ids)
 
 
 HANDLERS: dict[str, Handler] = {

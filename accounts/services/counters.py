@@ -15,7 +15,7 @@ from accounts import selectors
 from accounts.models import TweetCount, User
 from common.database.transactions import alias, atomic, execute, prune
 from common.drift import Drift
-from grpc_services.clients.accounts import TweetIncrement
+from grpc_services.clients.tweet_counts import TweetIncrement
 
 # Idempotency keys are kept for longer than any event can take to arrive.
 KEY_RETENTION = timedelta(days=90)

@@ -1,11 +1,54 @@
-"""The calls by which the tweets service corrects `num_tweets` in the accounts service."""
+"""The calls by which the tweets service keeps `num_tweets` in the accounts service."""
 
 from collections.abc import Collection
+from dataclasses import dataclass
+from datetime import date
 
 from common.drift import Drift
+from common.errors import NotFound
 from grpc_services.clients import accounts
 from grpc_services.clients.calls import call, call_batches
 from grpc_services.generated import user_service_pb2 as pb
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TweetIncrement:
+    """A change of a user's number of tweets. It is applied once per idempotency key."""
+
+    user_id: int
+    delta: int
+    idempotency_key: str
+    tweeted_on: date | None = None  # the day of a new tweet, in UTC
+
+
+def increment_tweets(increments: Collection[TweetIncrement]) -> set[int]:
+    """Applies each increment once per idempotency key. Returns the ids of unknown users.
+
+    A single increment is sent with `IncrementTweets`, so it also works with servers that lack the
+    batch RPC.
+    """
+    requests = [
+        pb.IncrementTweetsReq(
+            user_id=str(increment.user_id),
+            delta=increment.delta,
+            idempotency_key=increment.idempotency_key,
+            tweeted_on=increment.tweeted_on.isoformat() if increment.tweeted_on else "",
+        )
+        for increment in increments
+    ]
+    if len(requests) != 1:
+        responses = call_batches(
+            accounts.stub().IncrementTweetsBatch,
+            lambda batch: pb.IncrementTweetsBatchReq(increments=batch),
+            requests,
+            accounts.SERVICE,
+        )
+        return {int(id) for response in responses for id in response.unknown_user_ids}
+    try:
+        call(accounts.stub().IncrementTweets, requests[0], accounts.SERVICE)
+    except NotFound:
+        return {increment.user_id for increment in increments}
+    return set()
 
 
 def list_stored(*, after_id: int, limit: int) -> dict[int, int]:

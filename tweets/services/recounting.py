@@ -18,7 +18,7 @@ from django.utils import timezone
 from common.database.transactions import alias
 from common.drift import Drift
 from common.ids import first_id_at
-from grpc_services.clients import accounts, tweet_counts
+from grpc_services.clients import tweet_counts
 from messaging import periodic
 from messaging.codec import decode
 from messaging.events import TweetCreated, TweetDeleted, TweetImported
@@ -60,7 +60,7 @@ def _step(progress: Recount, leased_rows: QuerySet[Recount]) -> None:
     # Very recent events are skipped, because an event with a lower id may not have committed yet.
     committed_events = outbox.filter(id__lt=first_id_at(timezone.now() - COMMIT_DELAY))
     if events := list(committed_events.order_by("id")[:EVENTS_PER_STEP]):
-        accounts.increment_tweets(increments_of(_decode(events)))
+        tweet_counts.increment_tweets(increments_of(_decode(events)))
         leased_rows.update(event_id=events[-1].id)
     if len(events) == EVENTS_PER_STEP:
         return
@@ -88,7 +88,7 @@ def _recount_page(after_id: int, recent_events: QuerySet[OutboxEvent]) -> int | 
     """
     user_ids = tweet_counts.list_stored(after_id=after_id, limit=USERS_PER_STEP).keys()
     earlier_events = [event for event in _decode(recent_events.all()) if event.user_id in user_ids]
-    accounts.increment_tweets(increments_of(earlier_events))
+    tweet_counts.increment_tweets(increments_of(earlier_events))
     stored_counts = tweet_counts.list_stored(after_id=after_id, limit=USERS_PER_STEP)
     if not stored_counts:
         return None

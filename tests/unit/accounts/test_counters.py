@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 from accounts import selectors, services
 from accounts.models import SpentRefresh, TweetCount, User
 from common.drift import Drift
-from grpc_services.clients.accounts import TweetIncrement
+from grpc_services.clients.tweet_counts import TweetIncrement
 from tests.support.factories import FollowFactory, UserFactory
 
 pytestmark = pytest.mark.embedded

@@ -5,8 +5,8 @@ from datetime import date
 import pytest
 
 from accounts.models import User
-from grpc_services.clients import accounts
-from grpc_services.clients.accounts import TweetIncrement
+from grpc_services.clients import accounts, tweet_counts
+from grpc_services.clients.tweet_counts import TweetIncrement
 from tests.support.features.timelines import Person
 from tests.support.fixture_types import Drain
 from tweets.models import Tweet
@@ -41,7 +41,7 @@ def test_a_late_event_and_a_deletion_leave_it(alice: User, size: int) -> None:
     ]
 
     for first in range(0, 3, size):
-        accounts.increment_tweets(increments[first : first + size])
+        tweet_counts.increment_tweets(increments[first : first + size])
 
     user = accounts.get_users([alice.id])[alice.id]
     assert (user.num_tweets, user.last_tweeted_on) == (1, TUESDAY)

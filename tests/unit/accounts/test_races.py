@@ -12,7 +12,7 @@ from accounts import services
 from accounts.auth import tokens
 from accounts.models import Follow, SpentRefresh, TweetCount, User
 from common.errors import Conflict, NotFound, Unauthenticated
-from grpc_services.clients.accounts import TweetIncrement
+from grpc_services.clients.tweet_counts import TweetIncrement
 from tests.support.factories import PASSWORD, FollowFactory, UserFactory
 from tests.support.features.follows import assert_counters_equal_rows, remove_all_follows
 from tests.support.races import kinds, run_concurrently
